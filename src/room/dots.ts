@@ -1,7 +1,7 @@
 import { hasLeft } from '../cluster/assemble.ts';
 import type { NodeId, StoringNode } from '../gossip/types.ts';
 import { badgeOf } from './badge.ts';
-import type { Dot } from './view.ts';
+import type { Dot } from './view-parts.ts';
 
 /** Who has told no name yet, or one that the instructor has hidden. */
 const NAMELESS = 'somebody';

@@ -1,5 +1,6 @@
-import type { Belief, NodeId } from '../gossip/types.ts';
+import type { NodeId } from '../gossip/types.ts';
 import type { ActName } from './acts/acts.ts';
+import type { Curve, Dot } from './view-parts.ts';
 
 /** What the wall shows. The page draws it, and the terminal tells it. */
 export interface View {
@@ -27,20 +28,4 @@ export interface View {
   /** What to type to join, and the address for phones; none where nobody else can reach this machine. */
   readonly join?: string | undefined;
   readonly phone?: string | undefined;
-}
-
-/** After how many seconds each has heard the rumor, in this order, of so many. */
-export interface Curve {
-  readonly times: readonly number[];
-  readonly of: number;
-}
-
-export interface Dot {
-  readonly id: NodeId;
-  readonly name: string;
-  /** What the wall's own node believes of it. */
-  readonly belief: Belief | 'alive';
-  /** Which steps are its owner's own code. */
-  readonly steps?: string | undefined;
-  readonly help?: boolean | undefined;
 }

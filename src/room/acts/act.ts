@@ -1,6 +1,6 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Fault } from '../notice.ts';
-import type { Curve, Dot } from '../view.ts';
+import type { Curve, Dot } from '../view-parts.ts';
 
 /** Something that the whole room does. First everybody guesses. */
 export interface Act {

@@ -1,4 +1,4 @@
-import type { Dot } from '../view.ts';
+import type { Dot } from '../view-parts.ts';
 import type { Act } from './act.ts';
 
 /** For so long a lid is closed, and so much later everybody has heard what there is to hear; in milliseconds. */

@@ -1,5 +1,5 @@
 import { FAINT, INK, MUTED, ORANGE } from '../../../slides/element/palette.ts';
-import type { Curve } from '../view.ts';
+import type { Curve } from '../view-parts.ts';
 
 /** So many seconds are shown at least. */
 const LEAST = 8;

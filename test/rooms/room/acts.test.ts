@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Now, Scene } from '../../../src/room/acts/act.ts';
 import { ACTS, type ActName } from '../../../src/room/acts/acts.ts';
-import type { Dot } from '../../../src/room/view.ts';
+import type { Dot } from '../../../src/room/view-parts.ts';
 
 /** One letter is one member: alive, suspected or dead. */
 const dotsOf = (beliefs: string): Dot[] =>
