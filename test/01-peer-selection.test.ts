@@ -200,7 +200,7 @@ test('returns all others when the fanout is as large as the group, or larger', (
 test('returns an empty list when there is nobody else, or the fanout is 0', () => {
   const cases = [
     { self: 7, members: [7], fanout: 3, because: 'the first node of a cluster is alone' },
-    { self: 0, members: numbered(5), fanout: 0, because: 'the fanout is a budget, and a node without one still listens' },
+    ...[5, 2].map((size) => ({ self: 0, members: numbered(size), fanout: 0, because: 'the fanout is a budget, and a node without one still listens' })),
   ];
   for (const { self, members, fanout, because } of cases) {
     const { peers, did } = select(self, members, fanout);

@@ -11,6 +11,7 @@ import { replayOf } from './support/run.ts';
 import { seeded, seeds } from './support/seed.ts';
 import { numbered } from './support/show.ts';
 import { ensure, inSituation, test } from './support/step-test.ts';
+import { Story, tellStories, type Choice } from './support/story.ts';
 
 type Rumors = OneNode<Push | Feedback>;
 
@@ -204,20 +205,6 @@ test('begins to count anew after a useful contact', () => {
   }
 });
 
-test('counts its own contacts, and not what others tell it', () => {
-  const one = spreading([RUMOR], { k: 2 });
-  for (const times of [1, 2]) {
-    one.tell(7, pushOf(RUMOR));
-    one.tell(8, pushOf(RUMOR));
-    bore(one, RUMOR, 1);
-    ensure(one.node.isHot('rumor') === times < 2, () => ({
-      did: `with k = 2, ${hot(one)} after ${contacts(times)};\nbefore each, two others had told it the same rumor`,
-      expected: times < 2 ? 'still hot: that was 1 of 2' : 'cooled: that was 2 of 2',
-      because: 'only the answers to its own calls say whether those are still useful',
-    }));
-  }
-});
-
 test('still knows a rumor that has cooled, and calls it no news', () => {
   const one = spreading([RUMOR], { k: 2 });
   bore(one, RUMOR, 2);
@@ -284,6 +271,82 @@ test('lets each rumor cool by itself', () => {
     expected: "'a' and 'c': only 'b' has had two in a row",
     because: 'one rumor may be old news while others have just begun',
   }));
+});
+
+/** A node that hears of one key, and what it should make of that by now. */
+interface Life {
+  readonly story: Story;
+  readonly one: Rumors;
+  readonly k: number;
+  readonly fanout: number;
+  readonly peers: number;
+  known?: Update;
+  fresh: boolean;
+  unnecessary: number;
+}
+
+/** From old to new. The node wrote the last one itself, before a restart made it forget. */
+const VERSIONS: readonly Update[] = [RUMOR, TWIN, { ...NEWER, writer: 0 }];
+
+const isHot = ({ known, unnecessary, k }: Life): boolean => known !== undefined && unnecessary < k;
+
+function begin(choice: Choice): Life {
+  const [k, fanout, peers] = [1 + choice.int(3), 1 + choice.int(2), choice.of([3, 1])];
+  const one = start({ k, fanout, members: numbered(peers + 1) });
+  return { story: new Story(), one, k, fanout, peers, fresh: false, unnecessary: 0 };
+}
+
+function ensureHeat(life: Life): void {
+  const { story, one, k, peers, known, unnecessary } = life;
+  story.ensure(one.node.isHot('rumor') === isHot(life), () => ({
+    did: `with k = ${k}, in a group of ${peers + 1}, took the rumor for ${isHot(life) ? 'cold' : 'hot'}`,
+    expected: `${isHot(life) ? 'hot' : 'cold'}: ${nameOf(known!)} has had ${contacts(unnecessary)} in a row`,
+    because: 'only answers about this very update count, and only a newer update makes the key hot again',
+  }));
+}
+
+function getsPush(life: Life, choice: Choice): void {
+  const update = choice.of(VERSIONS);
+  life.story.happens(() => `node 1 pushed ${nameOf(update)}`);
+  if (life.known === undefined || VERSIONS.indexOf(update) > VERSIONS.indexOf(life.known)) {
+    [life.known, life.fresh, life.unnecessary] = [update, true, 0];
+  }
+  const sent = life.one.tell(1, pushOf(update));
+  const news = update === life.known && life.fresh;
+  life.story.ensure(newsOf(sent) === String(news), () => ({
+    did: `as node 0, ${told(sent)}`,
+    expected: `one answer, with news: ${news}`,
+    because: 'an update is news in the round in which you learn it, whoever wrote it, unless you know a newer one',
+  }));
+  ensureHeat(life);
+}
+
+function getsAnswer(life: Life, choice: Choice): void {
+  if (life.known === undefined) return;
+  // Nobody answers before the node has told them.
+  if (life.fresh) playsRound(life);
+  const about = choice.of([life.known, ...VERSIONS.slice(0, VERSIONS.indexOf(life.known))]);
+  const news = choice.of([false, false, true]);
+  life.story.happens(() => `node 1 answered that ${nameOf(about)} was ${news ? 'news' : 'known'}`);
+  if (about === life.known && isHot(life)) life.unnecessary = news ? 0 : life.unnecessary + 1;
+  life.one.tell(1, answer(about, news));
+  ensureHeat(life);
+}
+
+function playsRound(life: Life): void {
+  life.story.happens(() => 'a round began');
+  life.fresh = false;
+  const calls = only('push', life.one.round()).length;
+  const right = isHot(life) ? Math.min(life.fanout, life.peers) : 0;
+  life.story.ensure(calls === right, () => ({
+    did: `with k = ${life.k} and fanout ${life.fanout}, called ${calls} of its ${life.peers} peers`,
+    expected: `${right} of them: ${isHot(life) ? 'the rumor is still hot' : 'nothing is hot'}`,
+    because: 'a rumor is hot or cold. It is told with the whole fanout until it has cooled',
+  }));
+}
+
+test('holds in whatever order things happen', () => {
+  tellStories({ count: 60, length: 20, begin, happenings: [getsPush, getsAnswer, getsAnswer, getsAnswer, playsRound] });
 });
 
 test('leaves about as many without the rumor as were counted in 1987, for as many messages', () => {

@@ -541,6 +541,22 @@ test('takes an ack until the round is over, whoever brings it', () => {
   }
 });
 
+test('goes on with its order after a verdict of its own', () => {
+  for (const n of numbered(3)) {
+    const one = start({ random: seeded(n) });
+    const before = targets(one, 4);
+    const { target } = probe(one);
+    one.wait(999);
+    const after = targets(one, 4);
+    const due = numbered(10).filter((peer) => ![0, target, ...before].includes(peer));
+    ensure(due.every((peer) => after.includes(peer)), {
+      did: `pinged ${list(before)}, found node ${target} dead, and pinged ${list(after)}`,
+      expected: `${list(due)}: they have not had a turn, and the others have`,
+      because: 'those who have waited longest come first; only then is it time to shuffle again',
+    });
+  }
+});
+
 test('takes no ack of an earlier ping for the answer to this one', () => {
   const one = start({ members: [0, 1] });
   const first = probe(one);

@@ -177,13 +177,19 @@ test('compares with the dead, too', () => {
 });
 
 test('compares with a member that it has only heard of', () => {
-  const one = start({ members: [0, 3], repairEvery: 1 });
-  comparison(one);
+  // It begins alone, as each node of a real cluster does.
+  const one = start({ members: [0], repairEvery: 1 });
+  one.node.write({ key: 'member/3', value: 'alive', version: 1, writer: 3 });
+  ensure(nextDigest(one) !== undefined, {
+    did: 'began alone, heard of node 3, and sent no digest in 20 rounds',
+    expected: 'a digest to node 3: `this.everybody()` has the newcomers, too, if you call it each time',
+    because: 'members come and go; the list that a node starts with is soon out of date',
+  });
   one.node.write({ key: 'member/42', value: 'dead', version: 3, writer: 42 });
   const chosen = new Set(numbered(35).map(() => comparison(one).to));
   // Two others: one of them is missed in 35 draws with probability 2^-34 = 6e-11.
   ensure(chosen.has(42) && chosen.has(3), {
-    did: `began with node 3, heard of node 42, and then compared with ${[...chosen].join(', ')} only, 35 times`,
+    did: `knew node 3, heard of node 42, and then compared with ${[...chosen].join(', ')} only, 35 times`,
     expected: 'with both of them. `this.everybody()` has the newcomers, too, if you call it each time',
     because: chosen.has(3) ? 'members come and go; the list that a node starts with is soon out of date' : 'those who are alive miss something now and then, too',
   });

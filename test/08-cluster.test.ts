@@ -58,7 +58,7 @@ function whyUnread(): string {
   const [short] = MESSAGES.filter(({ type }) => type === 'feedback');
   return decode(encode(short!)) === undefined
     ? 'none of them is read. Does the shape have a `type`? Those in SHAPES do not, and `exactly` refuses a field too many'
-    : 'others are read. What is different about this one? Its kind, its length, an empty list?';
+    : 'others are read. What is different about this one? Its kind, its length, a character, an empty list?';
 }
 
 function survives(message: RepairMessage): void {
@@ -74,7 +74,9 @@ function survives(message: RepairMessage): void {
 test('reads what it has written, whatever kind of message', () => {
   for (const message of MESSAGES) survives(message);
   // The digest of a large cluster. Its bytes fill more than one datagram; the sockets of this workshop see to that.
-  survives({ type: 'digest', versions: numbered(100).map((n) => ({ key: `member/${n}`, version: n + 1, writer: n })) });
+  survives({ type: 'digest', versions: numbered(200).map((n) => ({ key: `member/${n}`, version: n + 1, writer: n })) });
+  // The sign for a broken byte is a character too, and somebody may write it.
+  survives({ type: 'delta', updates: [], wanted: ['\uFFFD'] });
 });
 
 test('reads the bytes that it was handed, and not those around them', () => {
