@@ -145,10 +145,11 @@ async function verifyLesson(step: Step, { printer }: Staff, { root, quotes, comm
 }
 
 async function verifyWhole({ inSteps, printer }: Staff, { root, steps, quotes, commands, update }: VerifyOptions): Promise<Report> {
-  if (update && quotes) await updateSnapshots(root);
+  const failing = update && quotes ? await updateSnapshots(root) : [];
   const documents = await readDocuments(DOCUMENTS, root, update && quotes ? printer : undefined);
   const findings = await Promise.all([
     ...documents.map((document) => checkLinks(root, document, commands)),
+    failing,
     findStrayFolders(root, steps, { inSteps }),
     checkRooms(root, { inSteps }),
     ...(quotes ? [...documents.map((document) => checkQuotes(document, printer)), checkPicture(root, update)] : []),
