@@ -1,6 +1,6 @@
 import { exponentOf } from './estimate.ts';
 import type { Compared, LabRow, LabTable } from './measure.ts';
-import { FIGURES, figuresOf, TABLES } from './tables.ts';
+import { FIGURES, figuresOf } from './tables.ts';
 
 const COLUMNS = ['k', 'paper', 'measured', 'std error', 'deviation'] as const;
 const WIDTHS = [3, 10, 11, 12, 12] as const;
@@ -10,16 +10,13 @@ export function renderTable(table: LabTable): string[] {
   return table.written ? measuredTable(table) : unwrittenTable(table);
 }
 
-/** What was published, and that there is nothing to put beside it. */
+/** Only a sentence: an empty table would push the measured one off the screen. */
 function unwrittenTable({ number, title, decay }: LabTable): string[] {
-  const rows = TABLES.find((each) => each.decay === decay)?.rows ?? [];
-  const figures = figuresOf(rows);
   return [
     headingOf(number, title),
     '',
     ` Your step 04 does not do this variant (decay ${decay}): it is a further`,
     ' task, and not written yet. So there is nothing to measure.',
-    ...figures.flatMap((figure) => ['', ` ${figure}, ${FIGURES[figure]}`, cells(COLUMNS), ...rows.map(({ k, figures: paper }) => cells([String(k), String(paper[figure]), '-', '-', 'not written']))]),
   ];
 }
 

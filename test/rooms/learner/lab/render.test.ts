@@ -20,10 +20,10 @@ test('a table puts paper and measured side by side', async () => {
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThan(80);
 });
 
-test('a variant that is not written says so in each row, and is measured nowhere', () => {
+test('a variant that is not written says so in a sentence, and is measured nowhere', () => {
   const lines = renderTable({ number: 2, title: 'push, blind and coin', decay: 'blind-coin', written: false, rows: [] });
   expect(lines.slice(0, 4).join('\n')).toContain('Your step 04 does not do this variant (decay blind-coin)');
-  expect(lines.filter((line) => /^ +[1-5] .* - +- +not written$/.test(line))).toHaveLength(10);
+  expect(lines).toHaveLength(4);
   expect(lines.join('\n')).not.toContain('%');
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThan(80);
 });
