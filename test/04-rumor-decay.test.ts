@@ -178,7 +178,7 @@ test('loses interest after exactly k unnecessary contacts in a row', () => {
       ensure(one.node.isHot('rumor') === times < k, () => ({
         did: `with k = ${k}, ${hot(one)} after ${contacts(times)}${times === 1 ? '' : ', one a round'}`,
         expected: times < k ? `still hot: that was ${times} of ${k}` : `cooled: that was ${times} of ${k}`,
-        because: 'one contact more or less changes how many nodes never hear the rumor several times over',
+        because: 'off by one matters: with one contact less, three to five times as many nodes miss the rumor',
       }));
     }
     const sent = one.round();

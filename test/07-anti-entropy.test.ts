@@ -501,7 +501,7 @@ test('heals a network that was cut in two', () => {
 
 // ---- further tasks
 
-further('offers a death certificate until it is older than `graceRounds`', () => {
+further('deletes: offers a death certificate until it is older than `graceRounds`', () => {
   const one = knowing([updateOf('other')], { graceRounds: 6, repairEvery: 1 });
   one.node.write(GONE('list', 2));
   const ages: number[] = [];
@@ -523,7 +523,7 @@ further('offers a death certificate until it is older than `graceRounds`', () =>
   });
 });
 
-further('asks for nothing that it knows, also when it offers that no longer', () => {
+further('deletes: asks for nothing that it knows, also when it offers that no longer', () => {
   const one = knowing([], { graceRounds: 6, repairEvery: 1 });
   one.node.write(GONE('list', 2));
   for (let at = 1; at <= 10; at++) round(one);
@@ -548,7 +548,7 @@ function gapIn(chosen: readonly Update[], known: readonly Update[]): Update | un
   return known.find((left) => !chosen.some(({ key }) => key === left.key) && chosen.some((update) => isLater(update, left)));
 }
 
-further('sends at most `budget` updates in a message, of each writer the oldest first', () => {
+further('budget: sends at most `budget` updates in a message, of each writer the oldest first', () => {
   const known = numbered(30).map((n) => updateOf(`key ${n}`, 1 + ((n * 7) % 30), n % 2));
   const one = knowing(known, { budget: 8 });
   for (const sent of [delta(one.tell(6, digestOf())), delta(one.tell(6, deltaOf([], known.map(({ key }) => key))))]) {
@@ -580,7 +580,7 @@ function exchange(a: Node, b: Node): void {
   }
 }
 
-further('leaves no gap behind when it asks, either', () => {
+further('budget: leaves no gap behind when it asks, either', () => {
   // In the order in which they are known, versions go up and down.
   const known = numbered(30).map((n) => updateOf(`key ${n}`, 1 + ((n * 7) % 30), n % 2));
   const [a, b] = [0, 1].map((id) => start({ id, members: [0, 1], budget: 8 })) as [Node, Node];

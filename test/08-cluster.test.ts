@@ -115,7 +115,7 @@ test('decode(encode(m)) is m, and decode never throws, for any m and any bytes',
     const text = JSON.stringify(spoiled(message, random));
     refused(bytesOf(text), text, 'what is not exactly a message is none: SHAPES and `exactly` say what each kind has');
     const bytes = Uint8Array.from(numbered(random.int(20)), () => random.int(256));
-    refused(bytes, `the bytes ${bytes.join(' ')}`, 'whatever arrives, what is no message is nothing');
+    refused(bytes, `the bytes ${bytes.join(' ')}`, 'anything can arrive. Drop it unless it is a valid message');
   }
 });
 

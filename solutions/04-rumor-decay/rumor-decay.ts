@@ -68,7 +68,7 @@ class RumorNode implements StoringNode<Push | Feedback> {
 
   /**
    * Somebody tells you something. Learn it, and answer for each update whether it was news, so that they know
-   * whether to go on. It is news in the whole round in which you learn it: others who bring it then could not know.
+   * whether to go on. An update stays news until the next round begins, no matter how many others bring it too.
    *
    * Further task: with a blind `setup.decay`, nobody answers.
    */
@@ -103,7 +103,7 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * One more unnecessary call for this rumor. Count it. Was it the last one? It is after `setup.k` in a row.
+   * One more unnecessary call for this rumor. Count it, and return true once there are `setup.k` in a row.
    *
    * Further task: with a coin in `setup.decay` nothing is counted, and each call ends it with probability 1/k.
    */

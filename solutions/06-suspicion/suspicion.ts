@@ -54,9 +54,9 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 
   /**
-   * Your step 05 calls this in place of its verdict: `peer` has not answered. Keep a statement that it is suspect, in
-   * the incarnation that you know it in: `this.detector.write`. Then `hear` the peer, as after such news from others.
-   * The accused should be the first to learn of it, so ping it at once.
+   * Your step 05 calls this in place of its verdict: `peer` has not answered. Write a `statement` that it is suspect,
+   * in its current incarnation, with `this.detector.write`. That changes what you know, so `hear` has to react.
+   * The peer should be the first to learn that it is accused, so ping it at once.
    */
   private suspect(peer: NodeId): Effect<SuspicionMessage>[] {
     // --- your code starts here: suspect a silent peer, and let it know ---
@@ -78,9 +78,9 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 
   /**
-   * What is known about `member` has changed. If that is you, and you are said to be anything but alive, deny it. If it
-   * is somebody else, believe it. The dead are not called any more. Suspects are called, or they would never hear that
-   * they are accused.
+   * There is a new statement about `member`. If it calls you suspect or dead, deny it. If it is about somebody else,
+   * your `beliefs` follow it, and so does your `detector`: it stops calling the dead, and calls everybody else. That
+   * includes suspects, or they would never hear that they are accused.
    *
    * A suspect has `setup.suspicionTimeout` to deny. When a timer named by `timerId` goes off, `condemn` is called.
    */

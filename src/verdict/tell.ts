@@ -8,6 +8,8 @@ import { tellPrinted } from '../terminal/printed.ts';
 import { wrap } from '../terminal/wrap.ts';
 
 const BLANK: Line = [];
+/** Without this, a run that works before the code is written is a riddle. */
+const STANDS_IN = 'Until you have written the other gaps, the reference stands in for them.';
 
 /** How something is told. */
 export interface Telling {
@@ -58,11 +60,11 @@ function nextGapLines({ gaps }: StepOutcome, { width = Infinity }: Telling): Lin
   const told =
     written.length === 0
       ? `Write ${next.name}, in line ${next.line}, and save: it is tested at once.`
-      : `${listed(written)} ${written.length === 1 ? 'holds' : 'hold'}. Next: ${next.name}, in line ${next.line}.`;
+      : `${listed(written)} ${written.length === 1 ? 'passes' : 'pass'}. Next: ${next.name}, in line ${next.line}.`;
   return [
     ...wrap(`  ${told}`, width).map((text) => line(text, written.length === 0 ? 'bold' : 'good')),
     ...(width === Infinity ? next.about : next.about.replace(/\n(?!\n)/g, ' ')).split('\n').flatMap((text) => wrap(`    ${text}`, width)).map((text) => line(text)),
-    BLANK,
+    ...(written.length === 0 ? [BLANK] : wrap(`  ${STANDS_IN}`, width).map((text) => line(text, 'dim'))),
   ];
 }
 

@@ -72,7 +72,7 @@ class DetectorNode implements Detector {
    * Whose turn is it? Everybody has one turn, in an order that chance decides, and then everybody another one in a new
    * order. Whoever is believed dead has no turn. Undefined if nobody else is alive.
    *
-   * With `setup.probeOrder` `'random'`, it is anybody's turn in every round.
+   * With `setup.probeOrder` `'random'`, there are no turns: each round picks any living peer.
    */
   private nextTarget(): NodeId | undefined {
     // --- your code starts here: say whose turn it is ---

@@ -83,7 +83,7 @@ class RepairNode implements StoringNode<RepairMessage> {
 
   /**
    * A digest is answered with what `compare` finds. A delta brings updates, and wants some of yours. Take its updates
-   * in first, then send what you know now, and want nothing yourself, so that the exchange ends.
+   * in first, then send the ones it wants. Ask for nothing in return, so that the exchange ends.
    */
   private answer(from: NodeId, message: Digest | Delta): Effect<RepairMessage>[] {
     // --- your code starts here: answer a digest, take a delta in ---
@@ -94,8 +94,8 @@ class RepairNode implements StoringNode<RepairMessage> {
   /**
    * One delta to `to`, with copies of the updates. None if there is nothing to say.
    *
-   * Further task: only `setup.budget` updates fit. Whoever gets an update of some writer must not miss an earlier
-   * one, so the oldest go first.
+   * Further task: only `setup.budget` updates fit. The lowest versions go first, so that nobody gets a writer's
+   * later update without the earlier ones.
    */
   private delta(to: NodeId, updates: readonly Update[], wanted: readonly string[]): Effect<RepairMessage>[] {
     // --- your code starts here: send what there is to say ---

@@ -1,4 +1,4 @@
-import { line, type Line } from '../../terminal/line.ts';
+import { join, line, type Line } from '../../terminal/line.ts';
 import { fileOf, STEPS } from '../../course/steps.ts';
 import { isHuntable } from '../../hunt/worlds.ts';
 import { openFurther } from '../../verdict/outcome.ts';
@@ -62,5 +62,9 @@ function menu(state: LoopState, columns: number): Line {
     if (` ${[...kept, item, ...always].join('  ')}`.length > columns) break;
     kept = [...kept, item];
   }
-  return line(` ${[...kept, ...always].join('  ')}`, 'dim');
+  const text = ` ${[...kept, ...always].join('  ')}`;
+  if (typeof reward !== 'string' || !kept.includes(reward)) return line(text, 'dim');
+  // Dim like the other keys, the reward is easy to miss.
+  const [before, after] = text.split(reward);
+  return join(line(before!, 'dim'), line(reward, 'good'), line(after!, 'dim'));
 }

@@ -262,7 +262,7 @@ class Loop {
 
   /** Plays the learner's rumors often enough to put them beside the figures of 1987. */
   async #measure(): Promise<void> {
-    const trials = 100;
+    const trials = 50;
     const say = (more: string): void => this.#dispatch({ type: 'notice', text: `Playing ${5 * trials} rumors through your code${more} …` });
     say('');
     const request = { code: resolve(ROOT, this.#options.code), trials, seed: 1, decays: ['feedback-counter'] as const };

@@ -94,7 +94,7 @@ function figures(film: Film, position: number, about: NodeId | undefined): Figur
   if (about === undefined) return [{ words: ['nobody is down, and nobody is believed dead'] }, ...written];
   const wrong =
     frame.wrongPairs > 0
-      ? `WRONG: ${plural(frame.wrongPairs, 'belief')} that a living node is dead`
+      ? `${plural(frame.wrongPairs, 'wrong belief')} that a living node is dead`
       : frame.wronged > 0
         ? `nobody is wrongly believed dead now, ${plural(frame.wronged, 'node')} ${frame.wronged === 1 ? 'was' : 'were'}`
         : 'nobody wrongly believed dead';
@@ -155,7 +155,7 @@ function truthOf(film: Film, frame: Frame, subject: NodeId): Figure {
   const alive = film.scenario.nodes - frame.crashed - suspect - dead;
   const wrong = !down && dead > 0;
   const others = [...(hasSuspects(film) ? [`suspect by ${suspect}`] : []), `alive by ${alive}`];
-  return { words: [`node ${subject} is ${down ? 'DOWN' : isSlow(film, frame, subject) ? 'up, but slow' : 'up'}`, `believed dead by ${dead}${wrong ? ': WRONG' : ''}`, ...others], ...(wrong ? { style: 'dead' } : {}) };
+  return { words: [`node ${subject} is ${down ? 'DOWN' : isSlow(film, frame, subject) ? 'up, but slow' : 'up'}`, `believed dead by ${dead}${wrong ? ', wrongly' : ''}`, ...others], ...(wrong ? { style: 'dead' } : {}) };
 }
 
 /** Does the network hold back what this one sends, and not what all send? */

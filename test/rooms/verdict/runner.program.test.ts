@@ -4,7 +4,8 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { fillGaps, gapsIn, starterOf } from '../../../src/course/gaps.ts';
 import { fileOf, STEPS } from '../../../src/course/steps.ts';
 import { holds, isDone, type StepOutcome, type TestOutcome } from '../../../src/verdict/outcome.ts';
-import { firstFailure } from '../../../src/verdict/tell.ts';
+import { textOf } from '../../../src/terminal/line.ts';
+import { firstFailure, verdictLines } from '../../../src/verdict/tell.ts';
 import { TestRunner, type RunOptions } from '../../../src/verdict/runner.ts';
 import { ROOT } from '../support/cli.ts';
 import { solutionsWith, temporaryFolder } from '../support/code-folder.ts';
@@ -200,6 +201,7 @@ describe('a step that is written in part', () => {
     const { outcome, failures } = await withFirstGap((code) => code);
     expect([holds(outcome), isDone(outcome), failures]).toEqual([true, false, []]);
     expect(outcome.gaps?.open.map(({ name }) => name)).toEqual(['merge']);
+    expect(verdictLines(outcome).map(textOf).join('\n')).toMatch(/isNewer passes\. Next: merge[^]*reference stands in/);
   });
 
   test('fails for what is written, and never for what is open', async () => {
