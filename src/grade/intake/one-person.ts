@@ -148,6 +148,8 @@ export function readTogether(pieces: readonly Person[]): Steps {
       for (const note of steps.notes ?? []) notes.add(note);
     } catch (error) {
       failure ??= error as Error;
+      const { message } = error as Error;
+      if (!message.endsWith(NO_STEPS)) notes.add(`${nameOf(piece)} was not read: ${message}`);
     }
   }
   if (files.size === 0 && unread.size === 0) throw failure ?? new IntakeError(NO_STEPS);

@@ -325,3 +325,12 @@ test('a small archive of the large kind (zip64) is read', () => {
   const top = written({ 'ann.zip': Buffer.concat([small.subarray(0, end), large, locator, small.subarray(end)]) });
   expect(rowsIn(join(top, 'ann.zip'))).toEqual([['ann', undefined, 'ann']]);
 });
+
+test('a damaged archive beside one that is read is told, and one without steps is not', () => {
+  const noteWith = (later: Buffer): string | undefined => {
+    const path = written({ 'ann_1_901_ann.zip': work('ann'), 'ann_1_902_ann-1.zip': later });
+    return [...findPeople({ path })][0]!.read().note;
+  };
+  expect(noteWith(work('later').subarray(0, 50))).toEqual(expect.stringMatching(/ann-1\.zip was not read: .*damaged/));
+  expect(noteWith(zipOf({ 'picture.png': 'x' }))).toBeUndefined();
+});
