@@ -10,7 +10,7 @@ const SAYS_WHAT = new Set([
   ...['repo', 'repository', 'submission', 'submissions', 'hand', 'in', 'handin', 'home', 'work', 'homework'],
   ...['assignment', 'project', 'solution', 'solutions', 'workshop', 'code', 'file', 'files', 'src', 'archive'],
   ...['abgabe', 'aufgabe', 'entrega', 'rendu', 'tp', 'final', 'new', 'old', 'neu', 'alt', 'fixed', 'last', 'latest'],
-  ...['main', 'master', 'backup', 'bak', 'before', 'copy', 'kopie', 'version'],
+  ...['main', 'master', 'backup', 'bak', 'before', 'copy', 'kopie', 'version', 'screenshots'],
 ]);
 /** `2`, `v2` or `step2`; more digits are somebody's number. */
 const COUNTED = /^(v|step|ex|task)?\d{1,3}$/;
@@ -38,8 +38,15 @@ export function byPerson(parts: readonly Part[]): Part[][] {
 
 function keyOf(label: readonly string[]): string | undefined {
   const names = label.map(plain);
-  while (names.length > 1 && saysWhat(names.at(-1)!)) names.pop();
+  while (names.length > 1 && namesNobodyElse(names.at(-1)!, names.at(-2)!)) names.pop();
   return names.length === 0 || saysWhat(names.at(-1)!) ? undefined : names.join('/');
+}
+
+/** In the folder `ann`: `steps`, `ann` or `ann_final`. But `team-1` and `team-2` in `team` are two. */
+function namesNobodyElse(name: string, folder: string): boolean {
+  if (name === folder || saysWhat(name)) return true;
+  const rest = name.startsWith(folder) ? name.slice(folder.length) : '';
+  return /^[-_. ]\D/.test(rest) && saysWhat(rest.replace(/^[-_. ]+(?=[a-z])/, ''));
 }
 
 /** The folder that all lie in, if they lie in one. */

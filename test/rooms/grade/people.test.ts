@@ -334,3 +334,16 @@ test('a damaged archive beside one that is read is told, and one without steps i
   expect(noteWith(work('later').subarray(0, 50))).toEqual(expect.stringMatching(/ann-1\.zip was not read: .*damaged/));
   expect(noteWith(zipOf({ 'picture.png': 'x' }))).toBeUndefined();
 });
+
+test('archives that are called after the folder they lie in are of one person, unless they are numbered', () => {
+  const tree = {
+    'ann/ann-step1.zip': zipOf({ [FIRST]: 'one' }),
+    'ann/Ann_step2.zip': zipOf({ [SECOND]: 'one' }),
+    'bob/bob.zip': work('bob'),
+    'bob/bob_final.zip': work('bob'),
+    'bob/screenshots.zip': zipOf({ 'picture.png': 'x' }),
+    'team/team-1.zip': work('cid'),
+    'team/team-2.zip': work('dee'),
+  };
+  expect(rowsIn(written(tree)).map(([name]) => name)).toEqual(['ann', 'bob', 'team/team-1', 'team/team-2']);
+});
