@@ -64,7 +64,7 @@ function* peopleIn(entries: readonly Entry[], nested: number, share: Share, list
   if (owned.length > MOST_IN_A_CLASS) throw new IntakeError(crowded(owned.length, MOST_IN_A_CLASS));
   if (parts.length === 0 && owned.length === 0) throw new IntakeError(noStepsIn(entries));
   const groups = byPerson(parts);
-  listener.expect(groups.length + owned.length - 1);
+  listener.expect(parts.length + owned.length - 1);
   if (owned.length > 0 || parts.length > 1) for (const name of leftOver(rest, parts)) listener.passOver(name);
   // What lies on disk takes from nobody else.
   const each = nested === 0 ? share : shareOf(owned.length + parts.filter(({ content }) => 'archive' in content).length);

@@ -347,3 +347,10 @@ test('archives that are called after the folder they lie in are of one person, u
   };
   expect(rowsIn(written(tree)).map(([name]) => name)).toEqual(['ann', 'bob', 'team/team-1', 'team/team-2']);
 });
+
+test('as many people are expected as are found, though one handed in twice', () => {
+  const path = written({ 'ann.zip': work('1'), 'ann (1).zip': work('2'), 'bob.zip': work('bob') });
+  let expected = 1;
+  const found = [...findPeople({ path }, false, { expect: (more) => void (expected += more), passOver: () => {} })];
+  expect([expected, found.length]).toEqual([2, 2]);
+});
