@@ -116,7 +116,7 @@ export function tellFilled(
   most: number,
 ): string[] {
   const listed = (what: string, names: readonly string[]): string[] =>
-    names.length === 0 ? [] : [`${what}: ${names.join(', ')}`];
+    names.length === 0 ? [] : [`${what}: ${names.join('; ')}`];
   const who = count === 1 ? '1 person has' : `${count} people have`;
   return [
     '',

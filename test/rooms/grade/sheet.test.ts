@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { SubmissionResult } from '../../../src/grade/result.ts';
 import { tableIn } from '../../../src/grade/sheet/cells.ts';
-import { fill } from '../../../src/grade/sheet/fill.ts';
+import { fill, tellFilled } from '../../../src/grade/sheet/fill.ts';
 
 const person = (name: string, total: number | null, id?: string): SubmissionResult => ({
   name,
@@ -105,4 +105,9 @@ test.each([
   expect(filled.bytes.toString(encoding)).toBe(
     before.slice(0, from) + written.replaceAll('"', '') + before.slice(to),
   );
+});
+
+test('a name with a comma is not listed as two people', () => {
+  const filled = fill(Buffer.from(CANVAS), [person('exampleann', 1)], 50, 'gossip');
+  expect(tellFilled(filled, 'grades.csv', undefined, 50).at(-1)).toContain("Müller, Jürgen; O'Neill, Cid");
 });
