@@ -5,6 +5,7 @@ import { ROOT } from '../course/root.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
 import { Refusal } from '../host/refusal.ts';
 import { compileAll, compileModule, type Compiled } from './compile.ts';
+import { nearlyCaughtUp } from './doubts.ts';
 import { explain } from './explain.ts';
 import type { Submission } from './intake/take-in.ts';
 import { compileKit, type Kit } from './kit.ts';
@@ -131,13 +132,14 @@ export async function judge(bench: Bench, submission: Submission): Promise<Submi
     cell.close();
   }
   const worth = steps.map(pointsOf);
+  const notes = [submission.note ?? [], nearlyCaughtUp(steps, own, bench.reference)].flat();
   return {
     name: submission.name,
     path: submission.path,
     id: submission.id,
     time: submission.time,
     problem: submission.problem,
-    note: submission.note,
+    note: notes.length === 0 ? undefined : notes.join('; '),
     steps,
     total: submission.problem !== undefined || worth.includes(null) ? null : sum(worth as number[]),
     points: { own: sum(steps.map(({ own: { points } }) => points)), reference: sum(steps.map(({ reference: { points } }) => points)) },

@@ -112,3 +112,12 @@ describe('honest oddities', () => {
     expect(renderTable(report).map(textOf)).toContainEqual(expect.stringMatching(/^ {2}from-windows\/Möller: .*code page 437/));
   });
 });
+
+test('the solution is told in the row also after a formatter, or with a name above it', async () => {
+  const formatted = ownOf(second).replaceAll("'", '"').replaceAll(';\n', '\n').replace('(to) =>', 'to =>');
+  const { note, total } = await gradeWith({
+    [fileOf(first)]: ownOf(first).replaceAll('chosen', 'picked'),
+    [fileOf(second)]: `// Ann Example\n${formatted}`,
+  });
+  expect([note, total]).toEqual(["02: counted, though it is the workshop's solution but for comments and layout", 20]);
+});
