@@ -5,7 +5,7 @@ import { ROOT } from '../course/root.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
 import { Refusal } from '../host/refusal.ts';
 import { compileAll, compileModule, type Compiled } from './compile.ts';
-import { nearlyCaughtUp } from './doubts.ts';
+import { nearlyCaughtUp, workElsewhere } from './doubts.ts';
 import { explain } from './explain.ts';
 import type { Submission } from './intake/take-in.ts';
 import { compileKit, type Kit } from './kit.ts';
@@ -132,7 +132,7 @@ export async function judge(bench: Bench, submission: Submission): Promise<Submi
     cell.close();
   }
   const worth = steps.map(pointsOf);
-  const notes = [submission.note ?? [], nearlyCaughtUp(steps, own, bench.reference)].flat();
+  const notes = [submission.note ?? [], nearlyCaughtUp(steps, own, bench.reference), workElsewhere(steps, own)].flat();
   return {
     name: submission.name,
     path: submission.path,

@@ -69,6 +69,6 @@ function readAnyway(read: Person['read']): Pick<Steps, 'files' | 'notes'> & Part
   }
 }
 
-function onOneLine(text: string): string {
+export function onOneLine(text: string): string {
   return printableName(text).replaceAll(/[\t\n\p{Default_Ignorable_Code_Point}]/gu, '?');
 }
