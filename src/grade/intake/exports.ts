@@ -100,7 +100,7 @@ export function isOfAnExport(name: string): boolean {
 }
 
 /** Whose a file is that lies among the hand-ins of a class. */
-function namedLoosely(name: string): Named | undefined {
+export function namedLoosely(name: string): Named | undefined {
   const loose = LOOSE.exec(name)?.groups as Parts | undefined;
   if (loose === undefined) return undefined;
   return { who: { name: loose['name']! }, key: loose['name']!.toLowerCase(), attempt: '', rest: loose['rest']! };

@@ -1,5 +1,6 @@
 import { nearMiss } from '../../course/near-miss.ts';
-import { anyStepFile } from './limits.ts';
+import { namedLoosely } from './exports.ts';
+import { anyStepFile, isArchive } from './limits.ts';
 import { isBelow, isSeen, type Item, type Near } from './part.ts';
 
 /** A file that is nearly called like that of a step, and which one that is. */
@@ -9,10 +10,26 @@ export interface Missed extends Item {
 
 /** All such files. One that is called rightly is none of them. */
 export function missedIn(items: readonly Item[]): Missed[] {
+  const writer = onlyWriterOf(items);
   return items.flatMap(({ parts, entry }) => {
-    const file = entry.kind === 'file' && isSeen(parts) ? nearMiss(parts) : undefined;
+    const file = entry.kind === 'file' && isSeen(parts) ? (nearMiss(parts) ?? signed(parts, writer)) : undefined;
     return file === undefined || anyStepFile(parts.join('/'))?.name === file ? [] : [{ parts, entry, file }];
   });
+}
+
+/** The step file that `ann_push.ts` is, where Ann is the only writer, or the folder is called after her. */
+function signed(parts: readonly string[], writer: string | undefined): string | undefined {
+  const loose = namedLoosely(parts.at(-1)!);
+  const isTheirs = loose !== undefined && [writer, parts.at(-2)?.toLowerCase()].includes(loose.key);
+  return isTheirs ? nearMiss([loose.rest]) : undefined;
+}
+
+/** The one name that stands in front of step files, where there is nothing else to read. */
+function onlyWriterOf(items: readonly Item[]): string | undefined {
+  const names = items.flatMap(({ parts, entry }) => (entry.kind === 'file' && isSeen(parts) ? parts.slice(-1) : []));
+  if (names.some((name) => isArchive(name) || nearMiss([name]) !== undefined)) return undefined;
+  const [writer, another] = new Set(names.flatMap((name) => namedLoosely(name)?.key ?? []));
+  return another === undefined ? writer : undefined;
 }
 
 /**

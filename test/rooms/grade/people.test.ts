@@ -354,3 +354,13 @@ test('as many people are expected as are found, though one handed in twice', () 
   const found = [...findPeople({ path }, false, { expect: (more) => void (expected += more), passOver: () => {} })];
   expect([expected, found.length]).toEqual([2, 2]);
 });
+
+test('files with the name of their writer in front are read, and those of two writers are not mixed', () => {
+  const whatOf = (tree: Tree): string[] => rowsIn(written({ ...tree, 'zoe.zip': work('zoe') })).map((row) => row[2]);
+  for (const before of ['ann/', 'Ann Example_1_assignsubmission_file_/', 'exampleann_1_901_']) {
+    const tree = { [`${before}Ann_push.ts`]: 'ann', [`${before}Ann_select-peers.ts`]: 'ann' };
+    expect(whatOf(tree)).toEqual(['ann', 'zoe']);
+  }
+  expect(whatOf({ 'monday.zip': zipOf({ 'ann-push.ts': 'ann', 'bob-push.ts': 'bob' }) })).toEqual([NO_FILE, 'zoe']);
+  expect(whatOf({ 'ann.zip': zipOf({ 'push.ts': 'ann', 'test-push.ts': 'a test' }) })).toEqual(['ann', 'zoe']);
+});
