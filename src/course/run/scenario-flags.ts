@@ -1,5 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { TOO_MANY_EFFECTS } from '../../host/answer.ts';
+import { refuse } from '../../sim/checks.ts';
 import { UNLIMITED, type Kind } from '../../sim/kinds.ts';
 import { checkKnobs, KNOB_NAMES, knobRow } from '../../sim/knobs.ts';
 import { defineScenario, numberVersions, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
@@ -32,7 +34,26 @@ export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
   if (writes.length > 0) changes.writes = numberVersions(writes);
   const faults = FAULT_FLAGS.flatMap(({ name, read }) => args.texts(name).map((text) => read(text, nodes)));
   if (faults.length > 0) changes.faults = faults;
-  return defineScenario({ ...base, ...(changes as Partial<Scenario>) });
+  const scenario = defineScenario({ ...base, ...(changes as Partial<Scenario>) });
+  checkSize(step, scenario);
+  return scenario;
+}
+
+/** Beside its calls, a node has a ping, a timer or a digest to return. */
+const MOST_CALLS = TOO_MANY_EFFECTS - 10;
+/** Where each node keeps a list of all, the work grows with the square of their number. */
+const MOST_MEMBERS = 5000;
+const FIRST_WITH_MEMBERS = 5;
+
+/** Refuses a run that is so large that right code would be stopped, and taken for wrong. */
+function checkSize({ number }: Step, scenario: Scenario): void {
+  const { nodes } = scenario;
+  for (const name of ['fanout', 'proxies'] as const) {
+    if (Math.min(scenario[name], nodes - 1) > MOST_CALLS) refuse(name, scenario[name], `at most ${MOST_CALLS}`);
+  }
+  if (number >= FIRST_WITH_MEMBERS && nodes > MOST_MEMBERS) {
+    refuse('nodes', nodes, `at most ${MOST_MEMBERS} from step 05 on, where each node keeps a list of all others`);
+  }
 }
 
 function knobIn(flag: string, text: string, { read }: Kind<unknown>): unknown {
