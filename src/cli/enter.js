@@ -17,7 +17,7 @@ export async function enter(argv) {
   const root = truePath(join(dirname(fileURLToPath(import.meta.url)), '..', '..'));
   const home = isPutAway(root) ? moveOut(root, process.cwd()) : root;
   if (home === undefined) return void (process.exitCode = 1);
-  const folder = home === root ? truePath(process.cwd()) : home;
+  const folder = truePath(process.cwd());
   if (folder !== process.cwd()) process.chdir(folder);
   const { launch } = await import(new URL('launch.js', pathToFileURL(join(home, 'src', 'cli', 'enter.js'))).href);
   await launch(argv);

@@ -52,3 +52,11 @@ test('where no folder can be made, one sentence says so', () => {
   expect([code, stderr.split('\n').length]).toEqual([1, 2]);
   expect(stderr).toMatch(/^The workshop cannot be written into .+rumor-has-it \(\w+\)\. Go to a folder that is /);
 });
+
+test('a file that is named is one of the folder where the command is typed', () => {
+  const home = installed();
+  const launch = "import fs from 'node:fs'; export const launch = () => console.log(fs.existsSync('mine.json'));";
+  writeFileSync(join(home, PUT_AWAY, 'src', 'cli', 'launch.js'), launch);
+  writeFileSync(join(home, 'mine.json'), '{}');
+  expect(start(home).stdout).toContain('true');
+});
