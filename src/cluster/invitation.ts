@@ -11,11 +11,24 @@ export function makeSecret(): string {
 }
 
 /** What somebody on another machine types to join. Which of the addresses they can reach, only they can find out. */
-export function invitation(addresses: readonly string[], secret: string, label: string | undefined): string {
-  return ['node rumor cluster', ...addresses.map((address) => `--join ${address}`), '--secret', quoted(secret), ...(label === undefined ? [] : ['--label', quoted(label)])].join(' ');
+export function invitation(
+  addresses: readonly string[],
+  secret: string,
+  label: string | undefined,
+  round?: number,
+): string {
+  return [
+    'node rumor cluster',
+    ...addresses.map((address) => `--join ${address}`),
+    `--secret ${quoted(secret)}`,
+    ...(label === undefined ? [] : [`--label ${quoted(label)}`]),
+    ...(round === undefined ? [] : [`--round ${round}`]),
+  ].join(' ');
 }
 
 /** So that a shell reads one word. */
 function quoted(text: string): string {
+  // Between double quotes, bash or PowerShell would make something else of these.
+  if (/[$`!\\"]/.test(text)) return `'${text.replaceAll("'", String.raw`'\''`)}'`;
   return /^[\w.,:@/-]+$/.test(text) ? text : JSON.stringify(text);
 }

@@ -114,8 +114,8 @@ function missOthers({ known }: Others, { round }: Cluster, { seeds }: Settings, 
   told.sayOnce('nobody', `nobody at ${seeds.join(', ')} has answered yet. Is the address right, and the secret? node rumor doctor looks whether this machine lets datagrams through.`);
 }
 
-function inviteTo(running: Cluster, { secret, label }: Settings): string {
-  return invitation(running.members[0]!.addresses, secret, label);
+function inviteTo(running: Cluster, { secret, label, round }: Settings): string {
+  return invitation(running.members[0]!.addresses, secret, label, round === ROUND ? undefined : round);
 }
 
 /** An address that only this machine can reach. */

@@ -9,3 +9,11 @@ test('what others type is one line, which a shell reads as it was meant', () => 
   expect(invitation(['192.168.1.5:7946'], 'k7f3-9qmx-2wtb', undefined)).toBe('node rumor cluster --join 192.168.1.5:7946 --secret k7f3-9qmx-2wtb');
   expect(invitation(['[::1]:7', '10.0.0.1:7'], 'two words', 'class')).toBe('node rumor cluster --join [::1]:7 --join 10.0.0.1:7 --secret "two words" --label class');
 });
+
+test.each(['pa$$word', 'hello!you', 'a`b', 'a\\b', 'say "hi"'])('no shell makes another secret of %s', (secret) => {
+  expect(invitation([], secret, undefined)).toBe(`node rumor cluster --secret '${secret}'`);
+});
+
+test('who joins is told a round of another length, for it must be the same on all machines', () => {
+  expect(invitation([], 'word', undefined, 200)).toBe('node rumor cluster --secret word --round 200');
+});

@@ -13,7 +13,7 @@ const sees = (alive: number) => ({ errors, others }: RoundReport): boolean => er
 async function joinAll(room: Room, laptops: number, nodes: number): Promise<Running[]> {
   const first = room.type(0, `node rumor cluster --open --nodes ${nodes} ${FLAGS}`);
   const line = await first.invitation;
-  expect(line).toMatch(/^node rumor cluster --join 10\.77\.0\.1:7946 --secret \w{4}-\w{4}-\w{4}$/);
+  expect(line).toMatch(/^node rumor cluster --join 10\.77\.0\.1:7946 --secret \w{4}-\w{4}-\w{4} --round 250$/);
   return [first, ...Array.from({ length: laptops - 1 }, (_, i) => room.type(i + 1, `${line} --nodes ${nodes} ${FLAGS}`))];
 }
 
