@@ -12,7 +12,7 @@ export function addressOf(host: string, port: number): Address {
 }
 
 /** Networks that exist inside of one machine, or of one company, by the names that systems give them. */
-const VIRTUAL = /^(veth|vethernet|docker|br-|virbr|vmnet|vmware|virtualbox|vbox|hyper-v|wsl|utun|tun|tap|wg|tailscale|zt|zerotier|bridge|ham|ppp|llw|awdl|lxc|podman|cni)/i;
+const VIRTUAL = /^(veth|vethernet|docker|br-|virbr|vmnet|vmware|virtualbox|vbox|hyper-v|wsl|utun|tun|tap|wg|tailscale|zt|zerotier|bridge|ham|ppp|llw|awdl|lxc|lxd|incus|mpqemu|flannel|podman|cni)/i;
 
 /**
  * Where others may reach what listens at `host`: there, or at each address of this machine, the likeliest
@@ -25,5 +25,6 @@ export function addressesOf(host: string, port: number, interfaces: Interfaces =
   const likeliest = Object.entries(interfaces).sort(([a], [b]) => Number(VIRTUAL.test(a)) - Number(VIRTUAL.test(b)));
   const all = likeliest.flatMap(([, list]) => list ?? []).filter((each) => each.family === family);
   const outward = all.filter(({ internal, address }) => !internal && !/^(fe80:|169\.254\.)/i.test(address));
-  return (outward.length > 0 ? outward : all).map(({ address }) => addressOf(address, port));
+  const usable = all.filter(({ address }) => !/^fe80:/i.test(address));
+  return (outward.length > 0 ? outward : usable).map(({ address }) => addressOf(address, port));
 }

@@ -25,3 +25,11 @@ test('a network that may exist in this machine alone comes last', () => {
 test('without a network, only this machine is left', () => {
   expect(addressesOf('0.0.0.0', 7, LOOPBACK)).toEqual(['127.0.0.1:7']);
 });
+
+test.each(['lxdbr0', 'incusbr0', 'mpqemubr0', 'flannel.1'])('%s comes after the network of the room', (name) => {
+  expect(addressesOf('0.0.0.0', 7, { [name]: [each('10.5.5.1')], ...LAPTOP })[0]).toBe('192.168.1.5:7');
+});
+
+test('a link-local address of IPv6 is never named: without the name of a card nobody can use it', () => {
+  expect(addressesOf('::', 7, { ...LOOPBACK, wifi: [each('fe80::1', 'IPv6')] })).toEqual(['[::1]:7']);
+});
