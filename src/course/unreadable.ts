@@ -1,8 +1,9 @@
 import { readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { transformSync, type TransformFailure } from 'esbuild';
 import { decode, encodingOf } from './decode.ts';
 import { filesIn } from './material.ts';
-import { nearMiss } from './near-miss.ts';
+import { nearMiss, plainName } from './near-miss.ts';
 import { fileOf, type Step } from './steps.ts';
 
 /** Windows PowerShell and some editors save text in UTF-16. Node and Vite do not read that. */
@@ -45,6 +46,9 @@ export function hasConflict(text: string): boolean {
 
 /** What lies where the file of a step should, under nearly its name: `push.ts.txt`, `Push.ts`. */
 export function insteadOf(folder: string, step: Step): string | undefined {
-  const found = filesIn(folder, step.folder).find((name) => nearMiss([step.folder, name]) === fileOf(step));
-  return found === undefined ? undefined : `${step.folder}/${found}`;
+  return filesIn(folder, '.')
+    .filter((name) => plainName(name) === plainName(step.folder) && statSync(join(folder, name)).isDirectory())
+    .flatMap((name) => filesIn(folder, name).map((file) => [name, file]))
+    .find((parts) => nearMiss(parts) === fileOf(step))
+    ?.join('/');
 }

@@ -118,7 +118,8 @@ function bytesOf(file: string): Buffer {
 function likeIt(file: string): string | undefined {
   const folder = dirname(resolve(file));
   if (existsSync(file) || !existsSync(folder)) return undefined;
-  return readdirSync(folder).find((name) => plainName(name) === plainName(basename(file)));
+  const meant = plainName(basename(file));
+  return readdirSync(folder).find((name) => [meant, `${meant}.json`].includes(plainName(name)));
 }
 
 function writeOf(text: string, nodes: number): Omit<Write, 'version'> {

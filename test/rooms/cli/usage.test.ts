@@ -34,6 +34,7 @@ describe('what makes no sense gets one sentence that says what is allowed', () =
     [['play', '3', '--write', 'a'], '--write a: write it as NODE=VALUE@ROUND'],
     [['play', '2', '--scenario', 'nowhere.json'], '--scenario nowhere.json: the file cannot be read'],
     [['play', '2', '--scenario', 'Package.json.txt'], '--scenario Package.json.txt: that file is not there, but package.json is'],
+    [['play', '2', '--scenario', 'package'], '--scenario package: that file is not there, but package.json is'],
     // Copied from slides or a chat, where two hyphens are one long dash.
     [['play', '5', '—kill', '99@3'], '--kill 99@3: there is no node 99; allowed: 0 to 39'],
     [['play', '5', '--cut', '20@8–3'], '--cut 20@8-3: it ends in round 3'],
