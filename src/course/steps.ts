@@ -110,3 +110,6 @@ export function standardScenario(step: Step): Scenario {
 export function fileOf(step: Step): string {
   return `${step.folder}/${step.file}`;
 }
+
+/** From this step on, each node keeps a list of all others. */
+export const FIRST_WITH_MEMBERS = 5;

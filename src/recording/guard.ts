@@ -8,29 +8,33 @@ import { theyRun } from '../host/watch/watch.ts';
 import { loadCode } from '../course/load-code.ts';
 import { placeIn } from '../course/place.ts';
 import { ROOT } from '../course/root.ts';
-import type { Step } from '../course/steps.ts';
+import { FIRST_WITH_MEMBERS, type Step } from '../course/steps.ts';
 import { withoutWorld } from '../host/without-world.ts';
 import { FloodError } from './flood.ts';
 import type { RunFault } from './messages.ts';
 
 /** How much of the processor a piece of a run may take, in milliseconds: two seconds, more for large groups. */
-const patienceFor = (nodes: number): number => 2000 + nodes / 20;
+function patienceFor(nodes: number, step = 1): number {
+  // Where each node goes through a list of all others, the work of a round grows with the square of their number.
+  const pairs = step < FIRST_WITH_MEMBERS ? 0 : nodes ** 2;
+  return 2000 + nodes / 20 + pairs / 2000;
+}
 
 /** One piece of a run, in a world without clocks. */
-export function guarded<T>({ nodes }: Pick<Scenario, 'nodes'>, body: () => T): T {
-  return stopIfEndless(patienceFor(nodes), () => withoutWorld(body));
+export function guarded<T>({ nodes, step }: Pick<Scenario, 'nodes'> & { step?: number }, body: () => T): T {
+  return stopIfEndless(patienceFor(nodes, step), () => withoutWorld(body));
 }
 
 /** The code of a step while it loads, and after it has: what it leaves behind is watched from outside, too. */
 export async function loadGuarded(folder: string, step: Step, nodes: number): Promise<CreateNode> {
-  theyRun(patienceFor(nodes));
+  theyRun(patienceFor(nodes, step.number));
   // A process with nothing left to do ends. A file that waits for what never comes is to be told as that.
   const awake = setInterval(() => undefined, 1000);
   try {
     return await loadCode(folder, step);
   } finally {
     clearInterval(awake);
-    theyRun(patienceFor(nodes));
+    theyRun(patienceFor(nodes, step.number));
   }
 }
 

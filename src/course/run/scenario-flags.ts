@@ -9,7 +9,7 @@ import { plainName } from '../near-miss.ts';
 import { jsonIn } from '../read-json.ts';
 import { ROOT } from '../root.ts';
 import { existing, FAULT_FLAGS } from './fault-flags.ts';
-import { standardScenario, type Step } from '../steps.ts';
+import { FIRST_WITH_MEMBERS, standardScenario, type Step } from '../steps.ts';
 import { UsageError, type Arguments, type Flags } from '../../terminal/usage.ts';
 
 /** The flags that change a run. `replay.ts` writes them, this file reads them. */
@@ -41,9 +41,8 @@ export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
 
 /** Beside its calls, a node has a ping, a timer or a digest to return. */
 const MOST_CALLS = TOO_MANY_EFFECTS - 10;
-/** Where each node keeps a list of all, the work grows with the square of their number. */
-const MOST_MEMBERS = 5000;
-const FIRST_WITH_MEMBERS = 5;
+/** Where each node keeps a list of all, the memory grows with the square of their number. */
+const MOST_MEMBERS = 10_000;
 
 /** Refuses a run that is so large that right code would be stopped, and taken for wrong. */
 function checkSize({ number }: Step, scenario: Scenario): void {

@@ -19,7 +19,7 @@ describe('what makes no sense gets one sentence that says what is allowed', () =
     [['play', '2', '--fanout', '0'], 'fanout is 0; allowed: a whole number from 1 to'],
     [['play', '2', '--nodes', '1001', '--fanout', '1000'], 'fanout is 1000; allowed: at most 990'],
     [['play', '5', '--nodes', '1100', '--proxies', '1000'], 'proxies is 1000; allowed: at most 990'],
-    [['play', '5', '--nodes', '5001', '--rounds', '1'], 'nodes is 5001; allowed: at most 5000 from step 05 on'],
+    [['play', '5', '--nodes', '10001', '--rounds', '1'], 'nodes is 10001; allowed: at most 10000 from step 05 on'],
     [['play', '2', '--loss', '1.5'], 'loss is 1.5; allowed: a probability, from 0 to 1'],
     [['play', '2', '--nodes', 'many'], '--nodes many: that is not a number'],
     [['play', '2', '--nodes', 'NaN'], '--nodes NaN: that is not a number'],
