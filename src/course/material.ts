@@ -1,10 +1,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { decode } from './decode.ts';
 import { fileOf, type Step } from './steps.ts';
 
 /** Reads a file below `root`, with the line ends of this repository. */
 export function readText(root: string, where: string): string {
-  return readFileSync(join(root, where), 'utf8').replaceAll('\r\n', '\n');
+  return decode(readFileSync(join(root, where)));
 }
 
 export function solutionOf(root: string, step: Step): string {

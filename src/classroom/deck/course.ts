@@ -10,6 +10,7 @@ import { ROOT } from './vite-config.ts';
 /** What the deck imports, and what Vite calls a module that is no file. */
 const NAME = 'virtual:course';
 const INSIDE = `\0${NAME}`;
+const SECTION = /slides\/content\/[^/]+\.md(?=\?raw$)/;
 const MISTAKE = /^(.*)\?mistake=(\d+)$/;
 
 /**
@@ -19,9 +20,13 @@ const MISTAKE = /^(.*)\?mistake=(\d+)$/;
 export function course(): Plugin {
   return {
     name: 'rumor-course',
+    enforce: 'pre',
     resolveId: (id) => (id === NAME ? INSIDE : undefined),
     load(id) {
       if (id === INSIDE) return courseModule();
+      // Vite would read a section as UTF-8, whatever it was saved in.
+      const section = SECTION.exec(id)?.[0];
+      if (section !== undefined) return `export default ${JSON.stringify(readText(ROOT, section))};`;
       const [, file, place] = MISTAKE.exec(id) ?? [];
       const step = STEPS.find((each) => file?.replaceAll('\\', '/').endsWith(fileOf(each)));
       return step && mistakesOf(ROOT, step)[Number(place)]?.source;
