@@ -5,6 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { tellWhatIsMissing } from './packages.js';
 import { refusePath } from './odd-path.js';
 import { isSetUp, setUp } from './set-up.js';
+import { refuseSettings } from './settings.js';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
@@ -26,6 +27,8 @@ export async function launch(argv) {
   if (command === 'doctor') return (await import('./doctor.js')).main(rest);
   const refusal = refusePath(ROOT);
   if (refusal !== undefined) return tell(refusal);
+  const spoiled = refuseSettings(ROOT);
+  if (spoiled !== undefined) return tell(spoiled, 2);
   if (!isSetUp(ROOT) && !(await setUp(ROOT))) return void (process.exitCode = 1);
   try {
     if (Object.hasOwn(VITEST, command)) await runVitest([...VITEST[command], ...rest]);
@@ -37,9 +40,9 @@ export async function launch(argv) {
   }
 }
 
-function tell(sentence) {
+function tell(sentence, code = 1) {
   process.stderr.write(`${sentence}\n`);
-  process.exitCode = 1;
+  process.exitCode = code;
 }
 
 async function runOurs(command, argv) {

@@ -1,5 +1,5 @@
 // For who has installed the workshop as a package. Plain JavaScript, with imports from Node alone.
-import { copyFileSync, cpSync, existsSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 
 const NAME = 'rumor-has-it';
@@ -23,6 +23,8 @@ export function moveOut(root, cwd) {
   const isOurs = (path) => relative(root, path) !== 'rumor.js' && !relative(root, path).split(sep).some(isMade);
   try {
     cpSync(root, folder, { recursive: true, filter: isOurs });
+    // npm leaves ours out of a package.
+    writeFileSync(join(folder, '.gitignore'), 'node_modules/\n.workshop/\ndist/\n');
     // It comes last: where it is, all is, and a copy that was broken off is made again.
     copyFileSync(join(root, 'rumor.js'), door);
   } catch (error) {

@@ -41,12 +41,14 @@ export function tellWhatIsMissing(error) {
   const text = String(error?.message ?? error);
   const missing = /^Cannot find package '((?:@[^\\/']+\/)?[^\\/'.][^\\/']*)' imported/.exec(text)?.[1];
   if (missing !== undefined) return `The package ${missing} is missing: run npm ci, and then this again.`;
+  const unread = /^Error parsing: (.*package\.json)$/.exec(text)?.[1];
+  if (unread !== undefined) return `${unread} cannot be read: save it as JSON, in UTF-8 without a byte order mark (BOM).`;
   const blocked = tellWhatIsBlocked(error);
   if (blocked !== undefined) return blocked;
   const half = /^The service (was stopped|is no longer running)/.test(text) ? 'esbuild' : HALF_THERE.map((form) => form.exec(text)?.[1]).find((name) => name !== undefined);
   if (half !== undefined) return `A part of the package ${half.replace('\\', '/')} is missing or damaged: run npm ci, and then this again.`;
   if (!/another platform|native binding|could not be found, and is needed by esbuild/.test(text)) return undefined;
-  return 'The packages here are those of another system, or a part of them was left out: run npm ci --include=optional, and then this again.';
+  return 'The packages here are those of another system, or a part of them is missing or damaged: run npm ci --include=optional, and then this again.';
 }
 
 /** What is said of a package whose files are not all there, or end in their middle: an install was broken off, or the disk was full. */

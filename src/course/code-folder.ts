@@ -14,7 +14,9 @@ export function codeFolder(named: string, step: Step): string {
   }
   if (!existsSync(join(folder, fileOf(step)))) {
     const instead = insteadOf(folder, step);
-    throw new UsageError(`--code ${named}: that folder has no ${fileOf(step)}${instead === undefined ? '' : `; it has ${instead}`}`);
+    // Nobody types --code steps: it is the default.
+    const which = named === 'steps' ? 'the folder steps' : `--code ${named}: that folder`;
+    throw new UsageError(`${which} has no ${fileOf(step)}${instead === undefined ? '' : `; it has ${instead}`}`);
   }
   return truePath(folder);
 }

@@ -11,7 +11,7 @@ export const update: Command = {
   examples: ['node rumor update     after a newer version of the workshop has come'],
   async run() {
     const { left, spared, ...change } = await putGivenCode(ROOT, outdated(ROOT), new Date());
-    tellChange(change, 'up to date around your gaps');
+    if (change.changed.length > 0 || spared.length === 0) tellChange(change, 'up to date around your gaps');
     for (const step of spared) process.stdout.write(`${tellSpared(step)}\n`);
     for (const { step, task } of left) process.stdout.write(`Step ${step.number} has no gap “${task}” any more: what you wrote there stands at the end of the file, as a comment.\n`);
     return 0;

@@ -38,6 +38,13 @@ test('the first file that runs is old JavaScript, and imports nothing by itself'
   expect(text).not.toMatch(/^\s*(import\s|export\s)|[^.]\brequire\(|=>|\bconst\b|\blet\b|`.*\$\{|\bawait\b/m);
 });
 
+test('a conflict that git has left in the settings is named in one sentence', async () => {
+  const root = freshClone();
+  writeFileSync(join(root, 'tsconfig.json'), '<<<<<<< HEAD\n{}\n=======\n{ }\n>>>>>>> main\n');
+  const { stderr } = await rumor(['list'], npmThat(root, ''), root);
+  expect(stderr).toMatch(/^git has left a conflict in tsconfig.*\n$/);
+});
+
 test('a Node that is too old is told which one is needed, before anything is imported', () => {
   const root = temporaryFolder();
   const old = "Object.defineProperty(process, 'versions', { value: { node: '18.20.8' } });\n";
