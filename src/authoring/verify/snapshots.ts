@@ -8,7 +8,8 @@ import { runProgram } from './programs.ts';
 export async function updateSnapshots(root: string): Promise<Finding[]> {
   const tests = modulesIn(root, ['test/rooms']).map(({ where }) => where);
   const comparing = tests.filter((where) => readText(root, where).includes('toMatchFileSnapshot('));
-  const { code } = await runProgram(process.execPath, [join(root, 'rumor.js'), 'test', '--update', ...comparing], root);
+  // The flag comes last: Vitest takes a path behind it for its value.
+  const { code } = await runProgram(process.execPath, [join(root, 'rumor.js'), 'test', ...comparing, '--update'], root);
   if (code === 0) return [];
   return [{ where: 'test/rooms', problem: 'a test still fails with the new golden files; npm test shows which' }];
 }
