@@ -31,6 +31,14 @@ await test('a value reaches everybody, and the last write wins', async (t) => {
   await until(() => anna.get('colour') === 'blue' && ben.get('colour') === 'blue');
 });
 
+await test('more values than fit into one message reach a newcomer', async (t) => {
+  const anna = await start(t, 'anna');
+  const keys = Array.from({ length: 100 }, (_, i) => `page/${i}`);
+  for (const key of keys) anna.set(key, 'x'.repeat(1000));
+  const ben = await start(t, 'ben', [anna.address]);
+  await until(() => keys.every((key) => ben.get(key) !== undefined));
+});
+
 await test('who was killed is dead, and who has said goodbye has left', async (t) => {
   const anna = await start(t, 'anna');
   const options = JSON.stringify({ name: 'dan', seeds: [anna.address], secret: 'for tests', round });

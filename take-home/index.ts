@@ -11,7 +11,8 @@ import { EventEmitter } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId, NodeSetup } from '../src/gossip/types.ts';
 import { memberIn } from '../steps/06-suspicion/suspicion.ts';
-import { createNode, encode, run } from '../steps/08-cluster/cluster.ts';
+import { createNode, decode, encode, run } from '../steps/08-cluster/cluster.ts';
+import { ROOM } from './datagram.ts';
 import { openWire } from './transport.ts';
 
 export interface Options {
@@ -64,6 +65,16 @@ const OWN = /^(member|address|name)\/(\d+)$/;
 /** The address of who has left. */
 const NOWHERE = 'left';
 
+/** Many updates travel as several messages, so that a lost datagram costs only its own. */
+function split(bytes: Uint8Array): Uint8Array[] {
+  const message = bytes.length > ROOM ? decode(bytes) : undefined;
+  if ((message?.type !== 'push' && message?.type !== 'delta') || message.updates.length < 2) return [bytes];
+  const half = Math.ceil(message.updates.length / 2);
+  const first = { ...message, updates: message.updates.slice(0, half) };
+  const second = { ...message, updates: message.updates.slice(half), ...('wanted' in message && { wanted: [] }) };
+  return [...split(encode(first)), ...split(encode(second))];
+}
+
 /** Comes back when a seed has answered, or when all were asked in vain: then you are alone so far. */
 export async function join({ name, secret, seeds = [], host = '127.0.0.1', round = 1000 }: Options): Promise<Gossip> {
   if (!name || !secret) throw new TypeError('join needs a name that nobody else has, and a secret that all know');
@@ -109,7 +120,7 @@ export async function join({ name, secret, seeds = [], host = '127.0.0.1', round
   };
   const member = run(node, {
     random: SETTINGS.random,
-    send: wire.send,
+    send: (to, bytes) => split(bytes).forEach((part) => wire.send(to, part)),
     listen: (listener) => wire.listen((from, bytes) => (listener(from, bytes), look())),
     // To your steps, a round is a second.
     after: (milliseconds, then) => wire.after((milliseconds * round) / 1000, () => (then(), look())),

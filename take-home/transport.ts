@@ -102,7 +102,7 @@ export async function openWire({ id, secret, host, ports, life }: WireOptions) {
     send(to: NodeId | string, bytes: Uint8Array): void {
       const addresses = typeof to === 'string' ? [to] : (places.get(to)?.addresses ?? []);
       const parts = Math.ceil(bytes.length / ROOM);
-      if (parts > MOST_PARTS) return;
+      if (parts > MOST_PARTS) return void warnOnce('too many keys for one message: some values may never arrive');
       number++;
       for (let part = 0; part < parts; part++) {
         const piece = Buffer.from(bytes.subarray(part * ROOM, (part + 1) * ROOM));
