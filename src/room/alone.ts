@@ -30,7 +30,7 @@ export async function playAlone({ count, first, openWays, clock, ...setup }: Alo
   const guests: Played[] = [];
   for (let i = 0; i < count; i++) {
     const id = first + i;
-    const name = NAMES[i] ?? `${NAMES[i % NAMES.length]} ${1 + Math.floor(i / NAMES.length)}`;
+    const name = NAMES[i] ?? `${NAMES[i % NAMES.length]} ${'ABCDEFGHIJKLMN'[Math.floor(i / NAMES.length)]}.`;
     const { transport, addresses } = await openWays(id);
     const laptop = playLaptop(transport, clock ?? machineClock);
     // How far they are differs, as it does in a class.

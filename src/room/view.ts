@@ -14,11 +14,15 @@ export interface View {
   readonly hint?: string | undefined;
   /** The act that is guessed, or has begun. */
   readonly act?: ActName | undefined;
+  /** What was asked, once the act has begun and the sentence is another one. */
+  readonly asked?: string | undefined;
   /** The three answers, and how many chose each before it began. */
   readonly guesses?: readonly (readonly [answer: string, count: number])[] | undefined;
   /** Which of them was right. */
   readonly right?: number | undefined;
   readonly curve?: Curve | undefined;
+  /** Who has heard the rumor, while that is the act. */
+  readonly knowing?: readonly NodeId[] | undefined;
   /** The dot that the keys are about. */
   readonly chosen?: NodeId | undefined;
   /** Members below this id are cut off from the others. */

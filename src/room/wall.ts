@@ -11,8 +11,7 @@ import { openGuest, type OpenGuest, type OpenGuestSetup } from './open-guest.ts'
 import type { View } from './view.ts';
 
 const WALL_NAME = 'the wall';
-const IDLE =
-  'Each dot is one of you, as this laptop believes you are. Nobody tells it: it hears rumors, like all of you.';
+const IDLE = 'Each dot is one of you. The wall is a node like yours: it shows only what it has heard.';
 const CHOOSE_FIRST = 'Choose a dot first, with the arrows or with a click.';
 const BUSY = 'This machine is too busy: some only seem dead.';
 /** In milliseconds. */
@@ -119,6 +118,7 @@ export function openWall({ played, places, clock = machineClock, ...setup }: Wal
       const here = dots.at(at, on?.begun?.at);
       return {
         ...{ ...places, ...now(at, here), dots: here, cut: cut?.cut, chosen: dots.chosen, act: on?.act },
+        asked: on?.begun && ACTS[on.act].question.split('. ').at(-1),
         guesses: on && (on.begun?.guesses ?? guessesOn(on)),
         hint: at < hinted + HINT_LASTS ? CHOOSE_FIRST : undefined,
         note: `${played.length > 0 ? `Rehearsal: ${played.length} played members. ` : ''}${isBusy ? BUSY : ''}`.trim(),

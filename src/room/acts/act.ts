@@ -39,4 +39,6 @@ export interface Now {
   /** Which of the answers is right, once that is known. */
   readonly right?: number | undefined;
   readonly curve?: Curve;
+  /** Who has heard the rumor. */
+  readonly knowing?: readonly NodeId[];
 }

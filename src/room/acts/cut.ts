@@ -2,7 +2,7 @@ import type { Act } from './act.ts';
 import { FAULT_ENDS, faultNow } from './fault-now.ts';
 
 export const cut: Act = {
-  question: 'The network is cut in two for 30 seconds. How many of the other half are believed dead then?',
+  question: 'The network is cut in two for 30 seconds. How many of the other half are believed dead during the cut?',
   answers: ['nobody', 'some', 'all'],
   fault: (ids) => ({ cut: ids[Math.ceil(ids.length / 2)] ?? 0 }),
   begin({ beyond }) {

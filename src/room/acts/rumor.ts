@@ -18,9 +18,9 @@ export const rumor: Act = {
       }
       const say =
         right === undefined
-          ? 'Each step of the curve is one of you who has heard the rumor.'
+          ? 'On the wall, your dot turns into a square when you have heard the rumor.'
           : 'Everybody has heard the rumor. Where is the curve steepest, and why there?';
-      return { say, right, curve: { times, of: audience.length } };
+      return { say, right, curve: { times, of: audience.length }, knowing: [...heard.keys()] };
     };
   },
 };

@@ -4,7 +4,7 @@ import { Layer } from '../../../slides/element/layer.ts';
 import { Legend } from '../../../slides/element/legend.ts';
 import type { Look } from '../../../slides/element/looks.ts';
 import { paintNetwork } from '../../../slides/element/network.ts';
-import { BLUE, PINK, VERMILLION } from '../../../slides/element/palette.ts';
+import { BLUE, ORANGE, PINK, VERMILLION } from '../../../slides/element/palette.ts';
 import { Surface } from '../../../slides/element/surface.ts';
 import { fromScreen, viewOf } from '../../../slides/element/viewport.ts';
 import { border, nearest, places, type Point } from '../../../slides/model/place.ts';
@@ -19,6 +19,7 @@ const LOOKS: Readonly<Record<View['dots'][number]['belief'], Look>> = {
   suspect: { word: 'suspected', shape: 'triangle', color: PINK },
   dead: { word: 'believed dead', shape: 'cross', color: VERMILLION },
 };
+const KNOWS: Look = { word: 'knows', shape: 'square', color: ORANGE };
 const KINDS = { all: Object.values(LOOKS), rare: [], of: () => LOOKS.alive };
 /** The legend asks them what was sent, which is not shown here. */
 const NO_SETTINGS = { view: 'calls' } as Settings;
@@ -54,12 +55,13 @@ byId('acts').append(...acts.map(([, control]) => control), over, hide);
 
 function draw(): void {
   if (view === undefined) return;
-  const { dots, cut } = view;
+  const { dots, cut, knowing = [] } = view;
   if (at.length !== dots.length) at = places(dots.length);
   const looks = dots.map(({ belief }) => LOOKS[belief]);
   const chosen = dots.findIndex(({ id }) => id === view?.chosen);
   const line = cut === undefined ? undefined : border(at, new Set(dots.flatMap(({ id }, i) => (id < cut ? [i] : []))));
-  const scene = { places: at, looks, flights: [], cut: line, pending: [], asked: undefined, bare: true };
+  const drawn = looks.map((look, i) => (look === LOOKS.alive && knowing.includes(dots[i]!.id) ? KNOWS : look));
+  const scene = { places: at, looks: drawn, flights: [], cut: line, pending: [], asked: undefined, bare: true };
   surface.canvas.setAttribute(
     'aria-label',
     dots.map(({ name, belief }) => `${name}: ${LOOKS[belief].word}`).join(', '),
@@ -72,7 +74,7 @@ function draw(): void {
   showWords(view);
 }
 
-/** `123457` are the steps 1–5 7. */
+/** `123457` are the steps 1–5, 7. */
 function inRanges(steps: string): string {
   const runs: string[][] = [];
   for (const step of steps) {
@@ -80,14 +82,14 @@ function inRanges(steps: string): string {
     if (run !== undefined && Number(run.at(-1)) + 1 === Number(step)) run.push(step);
     else runs.push([step]);
   }
-  return runs.map((run) => (run.length > 2 ? `${run[0]}–${run.at(-1)}` : run.join(' '))).join(' ');
+  return runs.map((run) => (run.length > 1 ? `${run[0]}–${run.at(-1)}` : run[0])).join(', ');
 }
 
 /** More do not stand on a ring, and have no room for all names: then those have one who need a look. */
 const MOST_NAMED = 60;
 
 function placeNames({ dots, chosen }: View, width: number, height: number): void {
-  const size = Math.min(innerHeight * 0.03, (innerHeight * 1.25) / Math.min(MOST_NAMED, dots.length));
+  const size = Math.min(innerHeight * 0.03, (innerHeight * 1.15) / Math.min(MOST_NAMED, dots.length));
   const port = viewOf(width, height, dots.length);
   const spots = dots.length > MOST_NAMED ? spotsBeside(at, port) : spotsAround(at, port, size * 1.2);
   ring.style.setProperty('--size', `${size}px`);
@@ -114,10 +116,11 @@ function placeNames({ dots, chosen }: View, width: number, height: number): void
   }
 }
 
-function showWords({ say, left, hint, act, guesses, right, curve: heard, note, join, phone }: View): void {
+function showWords({ say, left, hint, act, asked, guesses, right, curve: heard, note, join, phone }: View): void {
   setText(byId('say'), hint ?? say);
   setText(byId('left'), left === undefined || hint !== undefined ? '' : `${left} s left`);
   setText(byId('note'), note);
+  setText(byId('asked'), asked ?? '');
   for (const [name, control] of acts) control.setAttribute('aria-pressed', String(name === act));
   over.hidden = act === undefined;
   byId('guesses').hidden = guesses === undefined;

@@ -37,8 +37,10 @@ test('without a chosen dot, the wall says what h needs; an act shows only its ow
   expect(wall.view().dots.map(({ name }) => name)).toEqual(['Ann', 'Ben', 'Chloé', 'somebody']);
   wall.act('rumor');
   wall.act('rumor');
-  expect(pass(6).at(-1)).toMatchObject({ right: 0, curve: { of: 4 } });
+  expect(pass(6).at(-1)).toMatchObject({ right: 0, curve: { of: 4 }, asked: 'How long until everybody knows it?' });
+  expect(wall.view().knowing).toEqual(expect.arrayContaining([101, 102, 103, 104]));
   wall.act('cut');
+  expect([wall.view().asked, wall.view().knowing]).toEqual([undefined, undefined]);
   expect(wall.view().curve).toBeUndefined();
   wall.act(undefined);
   expect(wall.view()).not.toHaveProperty('curve');
