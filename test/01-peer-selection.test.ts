@@ -249,8 +249,8 @@ function ensureEven(what: string, chosen: readonly { readonly who: string; reado
     const [rarest, ...more] = [...chosen].sort((a, b) => a.times - b.times);
     const commonest = more.at(-1)!;
     return {
-      did: `answered ${CALLS} calls of selectPeers(4, [0, 1, 2 … 9], 3, …)\nwith ${commonest.who} in ${commonest.times} of the answers, but with ${rarest!.who} in ${rarest!.times}`,
-      expected: `each of the ${chosen.length} ${what} in about ${Math.round(share)}`,
+      did: `in ${CALLS} calls of selectPeers(4, [0, 1, 2 … 9], 3, …),\n${commonest.who} came up ${commonest.times} times, but ${rarest!.who} only ${rarest!.times} times`,
+      expected: `each of the ${chosen.length} ${what} about ${Math.round(share)} times`,
       because,
     };
   });

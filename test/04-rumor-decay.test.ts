@@ -200,7 +200,7 @@ test('begins to count anew after a useful contact', () => {
     ensure(one.node.isHot('rumor') !== isLast, () => ({
       did: `with k = 3, ${hot(one)} after the answers ${soFar.join(', ')}`,
       expected: isLast ? 'cooled: three in a row' : 'still hot: a useful contact sets the counter back to 0',
-      because: 'somebody had not heard it yet, and others may not have either. If you stop here, a third more never do',
+      because: 'somebody had not heard it yet, so it is still worth telling. If you stop early, more nodes miss it',
     }));
   }
 });

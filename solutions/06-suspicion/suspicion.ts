@@ -55,7 +55,7 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
 
   /**
    * Your step 05 calls this in place of its verdict: `peer` has not answered. Write a `statement` that it is suspect,
-   * in its current incarnation, with `this.detector.write`. That changes what you know, so `hear` has to react.
+   * in its current incarnation, with `this.detector.write`. Then call `hear`, as for any new statement.
    * The peer should be the first to learn that it is accused, so ping it at once.
    */
   private suspect(peer: NodeId): Effect<SuspicionMessage>[] {
@@ -128,7 +128,7 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
     return this.detector.handle({ type: 'message', from, message: bare });
   }
 
-  /** Takes `updates` in. Whoever your merge has learned something about is heard: each once, after all of it. */
+  /** Merges `updates`, and then calls `hear` once for each member whose statement has changed. */
   private hearing(updates: readonly Update[], takeIn: () => Effect<SuspicionMessage>[]): Effect<SuspicionMessage>[] {
     const members = new Set(updates.flatMap((update) => memberIn(update) ?? []));
     const before = new Map([...members].map((member) => [member, this.read(keyOf(member))?.version]));

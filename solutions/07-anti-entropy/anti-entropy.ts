@@ -62,7 +62,7 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * A round has begun. In every `setup.repairEvery`th one, begin a comparison: send a digest of what you offer to
+   * A round has begun. Every `setup.repairEvery` rounds, begin a comparison: send a digest of what you offer to
    * one member. It may be any of `everybody()`. The dead should hear, too, what is said about them.
    */
   private repair(): Effect<RepairMessage>[] {

@@ -29,7 +29,7 @@ export function encode(message: RepairMessage): Uint8Array {
 
 /**
  * The message in these bytes, or undefined if they are not exactly one. They come from strangers, so expect
- * anything, and never throw. `SHAPES` says what each kind of message has beside its `type`.
+ * anything, even invalid UTF-8, and never throw. `SHAPES` says what each kind of message has beside its `type`.
  */
 export function decode(bytes: Uint8Array): RepairMessage | undefined {
   // --- your code starts here: read a message, and take nothing else ---
@@ -111,8 +111,8 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Say goodbye, so that nobody has to suspect you: `TOLD` of the `living` hear that you are dead, in your present
-   * `incarnation`. Then be silent.
+   * Say goodbye, so that nobody has to suspect you: tell `TOLD` peers from `living()` that you are dead, in your
+   * present `incarnation()`. Then be silent.
    */
   leave(): void {
     // --- your code starts here: tell some others that you are gone, and stop ---

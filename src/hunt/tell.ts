@@ -29,7 +29,7 @@ export function coverage(step: Step, { states, surprises }: HuntReport): Line[] 
   return [
     line(`Nothing goes wrong in ${states.toLocaleString('en')} states of ${size}.`, 'good'),
     line(part),
-    line('A surprise is a random draw out of turn, or a message that overtakes another.', 'dim'),
+    line('A surprise: a random choice goes another way, or two messages swap places.', 'dim'),
     line('What nodes promise stands in src/hunt/promises.', 'dim'),
   ];
 }

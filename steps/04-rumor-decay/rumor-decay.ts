@@ -75,7 +75,7 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * An answer has come: was it news? Then the count begins again. If not, `losesInterest` counts the call, and says
+   * An answer has come. If it was news, the count goes back to 0. If not, `losesInterest` counts the call, and says
    * whether it was the last one: then the rumor is not hot any more. Answers may be late, about something that you no
    * longer tell.
    *

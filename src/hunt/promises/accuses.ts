@@ -7,7 +7,7 @@ import type { Broken, Promised } from './promise.ts';
 import { nodes } from './words.ts';
 
 export const accuses: Promised = {
-  sentence: 'A node is accused because it is silent, and for nothing else.',
+  sentence: 'Only silence counts against a node: a ping with no ack, or a suspicion that it has not denied.',
   since: 5,
   isAboutTalk: false,
   broken: (now, given, step) =>

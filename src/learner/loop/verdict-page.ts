@@ -1,5 +1,5 @@
 import { drawFrame } from '../../view/frame.ts';
-import { join, line, type Line, type Size } from '../../terminal/line.ts';
+import { join, line, textOf, type Line, type Size } from '../../terminal/line.ts';
 import { standingsOf } from '../progress/standing.ts';
 import { isDone } from '../../verdict/outcome.ts';
 import { tellPrinted } from '../../terminal/printed.ts';
@@ -34,7 +34,8 @@ export function verdictBody(state: LoopState, size: Size, room: number, unicode:
   }
   const pictured = state.film !== undefined || state.recording || state.smallWorld !== undefined;
   const free = room - 1 - explained.length - advice.length - rest.length;
-  const most = Math.max(LEAST_EXPLAINED, explained.length - Math.max(0, GOOD_PICTURE - free));
+  const needed = Math.min(untilExpected(explained), explained.length + free - LEAST_PICTURE);
+  const most = Math.max(LEAST_EXPLAINED, needed, explained.length - Math.max(0, GOOD_PICTURE - free));
   const words = [...shortened(explained, most, state), ...advice, ...rest];
   const picture = room - 1 - words.length;
   if (!pictured) return withoutPicture({ explained, advice, rest }, room, state);
@@ -43,6 +44,11 @@ export function verdictBody(state: LoopState, size: Size, room: number, unicode:
     return told.length < room ? [...told, line('  A taller window shows the picture.', 'dim')] : told;
   }
   return [...words, line('-'.repeat(size.columns), 'dim'), ...pictureOf(state, { columns: size.columns, rows: picture + 1 }, unicode)];
+}
+
+/** So many lines show what was expected, and the key to the rest. The picture shrinks for them. */
+function untilExpected(explained: readonly Line[]): number {
+  return explained.findIndex((each) => textOf(each).startsWith('    expected ')) + 2;
 }
 
 /** Where there is little room even so, the failure and where to look matter most: the first lines count the others anyway. */
@@ -71,7 +77,7 @@ function smallWorldLines(lines: readonly Line[], room: number): Line[] {
   if (lines.length <= room) return [...lines];
   const [heading, ...arrows] = lines.slice(0, lines.findIndex((each) => each.length === 0));
   const rest = line('  w shows the rest', 'dim');
-  return room < 2 ? [rest] : [heading!, ...arrows.slice(-(room - 2)), rest].slice(0, room);
+  return room < 3 ? [rest] : [heading!, ...arrows.slice(-(room - 2)), rest].slice(0, room);
 }
 
 interface Words {

@@ -129,7 +129,7 @@ function curves(film: Film, position: number, about: NodeId | undefined, unicode
     const wrong: Series = { values: shown.map((frame) => frame.wrongPairs / top), style: 'dead', shape: 'line', sign: '!' };
     const suspected: Series = { values: shown.map((frame) => suspicions(frame) / top), style: 'suspect', shape: 'dots', sign: '?' };
     const title = join(
-      line(unicode ? '⠤⠤ wrong pairs' : '! wrong pairs', 'dead'),
+      line(unicode ? '⠤⠤ wrong beliefs' : '! wrong beliefs', 'dead'),
       hasSuspects(film) ? line(unicode ? '  ⠂⠂ suspicions' : '  ? suspicions', 'suspect') : [],
     );
     return { title, series: hasSuspects(film) ? [suspected, wrong] : [wrong], axes: { ...roundAxes(film), top: String(top) } };
