@@ -129,7 +129,8 @@ function showWords({ say, left, hint, act, asked, guesses, right, curve: heard, 
       el('li', i === right ? { class: 'right' } : {}, answer, el('b', {}, String(count))),
     ),
   );
-  byId('join').hidden = join === undefined;
+  // The curve needs the room of the QR code.
+  byId('join').hidden = join === undefined || heard !== undefined;
   setText(byId('line'), join ?? '');
   byId('qr').title = phone ?? '';
   curve.hidden = heard === undefined;
