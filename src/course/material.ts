@@ -12,6 +12,13 @@ export function solutionOf(root: string, step: Step): string {
   return readText(root, `solutions/${fileOf(step)}`);
 }
 
+/** The solutions of earlier versions, letter for letter. Some end in `.txt`, so that nobody lays them out anew. */
+export function earlierSolutionsOf(root: string, step: Step): string[] {
+  const folder = `test/earlier/${step.folder}`;
+  const names = filesIn(root, folder).filter((name) => /^[^.].*\.ts(\.txt)?$/.test(name));
+  return names.map((name) => readText(root, `${folder}/${name}`));
+}
+
 /** The names in a folder, sorted; none if there is no such folder. */
 export function filesIn(root: string, folder: string): string[] {
   return existsSync(join(root, folder)) ? readdirSync(join(root, folder)).sort() : [];

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { starterOf } from '../course/gaps.ts';
+import { earlierSolutionsOf } from '../course/material.ts';
 import { ROOT } from '../course/root.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
 import { Refusal } from '../host/refusal.ts';
@@ -24,10 +25,10 @@ export interface Bench {
   readonly kit: Kit;
   /** The compiled solutions. */
   readonly reference: Modules;
-  /** The solutions as catching up copies them, by step file. */
-  readonly copies: ReadonlyMap<string, string>;
-  /** What everybody starts from, normalised, by step file. */
-  readonly starters: ReadonlyMap<string, string>;
+  /** The solutions as catching up copies them, by step file: that of this version, then the earlier ones. */
+  readonly copies: ReadonlyMap<string, readonly string[]>;
+  /** What everybody starts from in each of those versions, normalised, by step file. */
+  readonly starters: ReadonlyMap<string, readonly string[]>;
   /** The fingerprints of the solutions, by step folder. */
   readonly solutions: ReadonlyMap<string, string>;
   /** What the tests of each step are called, by step folder. */
@@ -52,12 +53,14 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
   const most = Math.max(...steps.map(({ number }) => number));
   const solutions = new Map(STEPS.filter(({ number }) => number <= most).map((step) => [fileOf(step), readFileSync(join(ROOT, 'solutions', fileOf(step)), 'utf8')]));
   const [kit, reference] = await Promise.all([compileKit(steps), compileAll(solutions)]);
-  const starters = new Map(steps.map((step) => [fileOf(step), normalised(starterOf(solutions.get(fileOf(step))!, step.number))]));
+  const copiesOf = (step: Step): string[] => [solutions.get(fileOf(step))!, ...earlierSolutionsOf(ROOT, step)];
+  const startersOf = (step: Step): string[] => copiesOf(step).map((copy) => normalised(starterOf(copy, step.number)));
+  const starters = new Map(steps.map((step) => [fileOf(step), startersOf(step)]));
   return {
     steps,
     kit,
     reference,
-    copies: solutions,
+    copies: new Map(steps.map((step) => [fileOf(step), copiesOf(step)])),
     starters,
     solutions: fingerprintsOf(steps, { files: solutions }, starters),
     titles: {},
@@ -78,7 +81,7 @@ export async function openBench(steps: readonly Step[], store: Store, jobs = 1):
   await inLanes(jobs, steps, async (step) => {
     const cell = new Cell(bench.kit, {});
     try {
-      await tryOut(bench, cell, step, starterOf(bench.copies.get(fileOf(step))!, step.number));
+      await tryOut(bench, cell, step, starterOf(bench.copies.get(fileOf(step))![0]!, step.number));
     } finally {
       cell.close();
     }
@@ -151,8 +154,9 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   const file = fileOf(step);
   const text = submission.files.get(file);
   if (text === undefined) return absent(bench, step, submission.unread?.has(file) === true ? 'unread' : 'missing', submission);
-  if (text.trimEnd() === bench.copies.get(file)!.trimEnd()) return absent(bench, step, 'caught-up', submission);
-  if (normalised(text) === bench.starters.get(file)) return absent(bench, step, 'untouched', submission);
+  const isCopy = bench.copies.get(file)!.some((copy) => copy.trimEnd() === text.trimEnd());
+  if (isCopy) return absent(bench, step, 'caught-up', submission);
+  if (bench.starters.get(file)!.includes(normalised(text))) return absent(bench, step, 'untouched', submission);
   const free = bench.free[step.folder] ?? 0;
   const first = mark(explain(await runUnit(bench, cell, step, own), own), free);
   const mixed = upTo(step, new Map([...own, ...bench.reference, [file, own.get(file)!]]));

@@ -26,12 +26,12 @@ export function normalised(source: string): string {
 }
 
 /** What the step files of somebody say, a few bytes by step folder: a class of files need not be kept. What everybody starts from is left out. */
-export function fingerprintsOf(steps: readonly Step[], { files }: Pick<Submission, 'files'>, starters: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+export function fingerprintsOf(steps: readonly Step[], { files }: Pick<Submission, 'files'>, starters: ReadonlyMap<string, readonly string[]>): ReadonlyMap<string, string> {
   return new Map(
     steps.flatMap((step) => {
       const text = files.get(fileOf(step));
       const said = text === undefined ? undefined : normalised(text);
-      return said === undefined || said === starters.get(fileOf(step)) ? [] : [[step.folder, createHash('sha256').update(said).digest('hex')]];
+      return said === undefined || starters.get(fileOf(step))?.includes(said) === true ? [] : [[step.folder, createHash('sha256').update(said).digest('hex')]];
     }),
   );
 }

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { starterOf } from '../../course/gaps.ts';
+import { earlierSolutionsOf } from '../../course/material.ts';
 import { readIfThere } from '../../course/read-if-there.ts';
 import { fileOf, STEPS, type Step } from '../../course/steps.ts';
 
@@ -45,7 +46,7 @@ export function lookAt(root: string, code: string): Written[] {
   return STEPS.map((step) => {
     const text = read(resolve(root, code, fileOf(step)));
     const reference = read(resolve(root, 'solutions', fileOf(step)));
-    const file = kindOf(step, text, reference);
+    const file = kindOf(step, text, [reference ?? [], earlierSolutionsOf(root, step)].flat());
     allReference &&= file === 'reference';
     hash.update(`${text ?? ''}\0`);
     const tests = read(resolve(root, 'test', `${step.folder}.test.ts`)) ?? '';
@@ -53,10 +54,10 @@ export function lookAt(root: string, code: string): Written[] {
   });
 }
 
-function kindOf(step: Step, text: string | undefined, reference: string | undefined): Written['file'] {
+function kindOf(step: Step, text: string | undefined, references: readonly string[]): Written['file'] {
   if (text === undefined) return 'missing';
-  if (text === reference) return 'reference';
-  return reference !== undefined && text === starterOf(reference, step.number) ? 'starter' : 'own';
+  if (references.includes(text)) return 'reference';
+  return references.some((reference) => text === starterOf(reference, step.number)) ? 'starter' : 'own';
 }
 
 function read(file: string): string | undefined {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { decode } from '../../course/decode.ts';
 import { gapsIn, starterOf, withoutMarks } from '../../course/gaps.ts';
 import { makeFolder } from '../../course/make-folder.ts';
-import { filesIn, readText, solutionOf } from '../../course/material.ts';
+import { earlierSolutionsOf, solutionOf } from '../../course/material.ts';
 import { removeFolder } from '../../course/remove-folder.ts';
 import { replaceFile } from '../../course/replace-file.ts';
 import { fileOf, STEPS, type Step } from '../../course/steps.ts';
@@ -55,7 +55,10 @@ function mergedFor(root: string, step: Step): Merged | undefined {
   const mine = existsSync(file) ? decode(readFileSync(file)) : '';
   if (mine === '') return undefined;
   const now = starterOf(solutionOf(root, step), step.number);
-  const before = originOf(mine, [now, ...earlierStarters(root, step)]);
+  const earlier = earlierSolutionsOf(root, step);
+  const before = originOf(mine, [now, ...earlier.map((solution) => starterOf(solution, step.number))]);
+  // Merged, a step that was caught up would be the solution of no version, and pass for their own.
+  if (before !== now && earlier.includes(mine)) return { text: solutionOf(root, step), left: [] };
   if (before !== now && gapsIn(mine).length > 0) return mergeGiven(laidOutAs(before, mine), before, now);
   if (before !== now) return withoutItsMarks(mine, before) ? mergeGiven(mine, withoutMarks(before), withoutMarks(now)) : undefined;
   // Nothing else of ours could read it.
@@ -65,12 +68,6 @@ function mergedFor(root: string, step: Step): Merged | undefined {
 /** Has somebody finished the step, and deleted nothing but the marks? */
 function withoutItsMarks(mine: string, given: string): boolean {
   return missingIn(mine, given) === 0 && !mine.includes("throw new Error('TODO ");
-}
-
-/** What learners began with in earlier versions: `test/earlier` has a finished file of each. */
-function earlierStarters(root: string, step: Step): string[] {
-  const folder = `test/earlier/${step.folder}`;
-  return filesIn(root, folder).map((name) => starterOf(readText(root, `${folder}/${name}`), step.number));
 }
 
 /** The steps whose tests pass now, and would not with these texts. Nothing in `steps/` is touched to find out. */

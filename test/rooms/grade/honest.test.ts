@@ -129,6 +129,6 @@ test('a file beside a step that is missing or not begun is named: the work may b
   };
   const told = '02-push/mine.ts was not graded, and their work may be in it';
   expect(await noteOf()).toBe(told);
-  expect(await noteOf([fileOf(second), bench.starters.get(fileOf(second))!])).toBe(told);
+  expect(await noteOf([fileOf(second), bench.starters.get(fileOf(second))![0]!])).toBe(told);
   expect(await noteOf([fileOf(second), 'export {};'])).toBeUndefined();
 });

@@ -1,8 +1,9 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { fillGaps, gapsIn, withoutMarks } from '../../../../src/course/gaps.ts';
+import { fillGaps, gapsIn, starterOf, withoutMarks } from '../../../../src/course/gaps.ts';
 import { fileOf, STEPS, type Step } from '../../../../src/course/steps.ts';
+import { lookAt } from '../../../../src/learner/progress/standing.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { outdated, update } from '../../../../src/learner/progress/update.ts';
 import { ROOT } from '../../support/cli.ts';
@@ -183,4 +184,14 @@ test.each(BACK)('step %i of the first version with eight steps gets the code of 
   expect(numbers(outdated(root))).toContain(step);
   await updateAll(root);
   expect(code(read(step))).toBe(code(solution(step)));
+});
+
+test('what was caught up or not begun in an earlier version stays so, before an update and after it', async () => {
+  const { root, read, write } = fromBefore();
+  write(2, starterOf(read(2), 2));
+  const kinds = (): string[] => lookAt(root, 'steps').map(({ file }) => file);
+  const expected = STEPS.map(({ number }) => (number === 2 ? 'starter' : 'reference'));
+  expect(kinds()).toEqual(expected);
+  await updateAll(root);
+  expect(kinds()).toEqual(expected);
 });

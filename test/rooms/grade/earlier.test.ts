@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { starterOf } from '../../../src/course/gaps.ts';
+import { filesIn, readText } from '../../../src/course/material.ts';
+import { ROOT } from '../../../src/course/root.ts';
+import { fileOf, STEPS } from '../../../src/course/steps.ts';
+import { judge, setUp } from '../../../src/grade/judge.ts';
+import { fingerprintsOf } from '../../../src/grade/same-files.ts';
+import { storeInMemory } from './bench.ts';
+
+test.each(STEPS)("$folder as an earlier version gave it is nobody's own work", async (step) => {
+  const bench = await setUp([step], storeInMemory());
+  const handIn = (text: string) => ({ name: 'ann', path: 'ann', files: new Map([[fileOf(step), text]]) });
+  for (const name of filesIn(ROOT, `test/earlier/${step.folder}`)) {
+    const solution = readText(ROOT, `test/earlier/${step.folder}/${name}`);
+    const notBegun = handIn(starterOf(solution, step.number));
+    expect(await judge(bench, handIn(solution))).toMatchObject({ total: 0, steps: [{ state: 'caught-up' }] });
+    expect(await judge(bench, notBegun)).toMatchObject({ total: 0, steps: [{ state: 'untouched' }] });
+    expect(fingerprintsOf([step], notBegun, bench.starters).size).toBe(0);
+  }
+});
