@@ -12,7 +12,7 @@ import { removeFolder } from '../../course/remove-folder.ts';
 import { replaceFile } from '../../course/replace-file.ts';
 import { fileOf, STEPS, type Step } from '../../course/steps.ts';
 import { isUtf16 } from '../../course/unreadable.ts';
-import { isDone } from '../../verdict/outcome.ts';
+import { isDone, required } from '../../verdict/outcome.ts';
 import { laidOutAs } from './lay-out.ts';
 import { mergeGiven, missingIn, originOf, type Merged } from './merge-given.ts';
 import { replace, type Change } from './replace-files.ts';
@@ -22,13 +22,13 @@ import { testSteps } from './test-steps.ts';
 export interface Updated extends Change {
   /** Gaps of the learner's files that this version does not have. */
   readonly left: readonly { readonly step: Step; readonly task: string }[];
-  /** Steps that are done, and would not be with the code of this version: they are as they were. */
+  /** Steps that would pass fewer tests with the code of this version: they are as they were. */
   readonly spared: readonly Step[];
 }
 
 /** What to say of a step that was left alone. */
 export function tellSpared({ number }: Step): string {
-  return `Step ${number} is done, and would not be with the code of this version, so it is as it was.`;
+  return `Step ${number} would pass fewer tests with the code of this version, so it is as it was.`;
 }
 
 /** The steps whose given code is that of an earlier version. Those before `step`, if one is named. */
@@ -37,12 +37,12 @@ export function outdated(root: string, before: number = STEPS.length + 1): Step[
 }
 
 /** Brings the given code of these steps up to date, after a backup. What passes its tests goes on passing them. */
-export async function update(root: string, steps: readonly Step[], now: Date, doneIn: DoneIn = passingIn): Promise<Updated> {
+export async function update(root: string, steps: readonly Step[], now: Date, howFar: HowFar = passingIn): Promise<Updated> {
   const merged = new Map(steps.flatMap((step) => {
     const one = mergedFor(root, step);
     return one === undefined ? [] : [[step, one] as const];
   }));
-  const spared = await wouldBreak(root, merged, doneIn);
+  const spared = await wouldBreak(root, merged, howFar);
   for (const step of spared) merged.delete(step);
   const change = replace(root, [...merged.keys()], (step) => merged.get(step)!.text, now, { why: 'update' });
   const left = [...merged].flatMap(([step, one]) => one.left.map(({ task }) => ({ step, task })));
@@ -70,28 +70,34 @@ function withoutItsMarks(mine: string, given: string): boolean {
   return missingIn(mine, given) === 0 && !mine.includes("throw new Error('TODO ");
 }
 
-/** The steps whose tests pass now, and would not with these texts. Nothing in `steps/` is touched to find out. */
-async function wouldBreak(root: string, merged: ReadonlyMap<Step, Merged>, doneIn: DoneIn): Promise<Step[]> {
-  const done = await doneIn(root, 'steps', [...merged.keys()]);
-  if (done.length === 0) return [];
+/** The steps that would be worse with these texts. Nothing in `steps/` is touched to find out. */
+async function wouldBreak(root: string, merged: ReadonlyMap<Step, Merged>, howFar: HowFar): Promise<Step[]> {
+  const worse: Step[] = [];
+  if (merged.size === 0) return worse;
   makeFolder(join(root, '.workshop'));
   const folder = mkdtempSync(join(root, '.workshop', 'update-'));
   try {
     cpSync(join(root, 'steps'), folder, { recursive: true });
-    for (const [step, { text }] of merged) replaceFile(join(folder, fileOf(step)), text);
-    const still = await doneIn(root, folder, done);
-    return done.filter((step) => !still.includes(step));
+    for (const [step, { text }] of merged) {
+      const before = await howFar(root, 'steps', step);
+      replaceFile(join(folder, fileOf(step)), text);
+      if (before === 0 || (await howFar(root, folder, step)) >= before) continue;
+      worse.push(step);
+      // Later steps are tried on what will be there.
+      replaceFile(join(folder, fileOf(step)), readFileSync(join(root, 'steps', fileOf(step))));
+    }
+    return worse;
   } finally {
     removeFolder(folder);
   }
 }
 
-/** Which of these steps are done, with the code of a folder. */
-type DoneIn = (root: string, code: string, steps: readonly Step[]) => Promise<Step[]>;
+/** How many required tests of a step pass, with the code of a folder. Infinity for a step that is done. */
+type HowFar = (root: string, code: string, step: Step) => Promise<number>;
 
-async function passingIn(root: string, code: string, steps: readonly Step[]): Promise<Step[]> {
-  const done: Step[] = [];
-  if (steps.length === 0) return done;
-  for await (const [step, outcome] of testSteps(root, code, steps)) if (isDone(outcome)) done.push(step);
-  return done;
+async function passingIn(root: string, code: string, step: Step): Promise<number> {
+  let count = 0;
+  for await (const [, outcome] of testSteps(root, code, [step]))
+    count = isDone(outcome) ? Number.POSITIVE_INFINITY : required(outcome).filter(({ passed }) => passed).length;
+  return count;
 }

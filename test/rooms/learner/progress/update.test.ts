@@ -20,8 +20,10 @@ function fromBefore() {
   return repository;
 }
 
+const DONE = Number.POSITIVE_INFINITY;
+
 /** An update that is told that all goes on passing. */
-const updateAll = (root: string, steps = outdated(root)) => update(root, steps, NOW, async (_root, _code, all) => [...all]);
+const updateAll = (root: string, steps = outdated(root)) => update(root, steps, NOW, async () => DONE);
 
 test('given code of the version before is found, and only that', () => {
   const { root, write, solution } = fromBefore();
@@ -105,8 +107,9 @@ test('a finished step to which a formatter has been gets the code of this versio
   // The formatter has changed a quote in a comment.
   const empty = (code: string): string => fillGaps(code, () => []).replace(/[\s'"]/g, '');
   const isOfToday = (folder: string): boolean => empty(readFileSync(join(folder, fileOf(STEPS[4]!)), 'utf8')) === empty(solution(5) + own);
-  const doneIn = async (_root: string, code: string, steps: readonly Step[]) => steps.filter(({ number }) => number !== 5 || code === 'steps' || isOfToday(code));
-  const { spared } = await update(root, outdated(root), NOW, doneIn);
+  const howFar = async (_root: string, code: string, { number }: Step) =>
+    number !== 5 || code === 'steps' || isOfToday(code) ? DONE : 0;
+  const { spared } = await update(root, outdated(root), NOW, howFar);
   expect(numbers(spared)).toEqual([]);
   expect(gapsIn(read(5)).map(({ lines }) => lines)).toEqual(gaps);
 });
@@ -142,7 +145,7 @@ test('a file in another encoding is read, and its letters stay', async () => {
 test('a step that is done, and would not be afterwards, stays as it was', async () => {
   const { root, read } = fromBefore();
   const before = read(5);
-  const { changed, spared } = await update(root, outdated(root), NOW, async (_root, code, steps) => steps.filter(({ number }) => code === 'steps' || number !== 5));
+  const { changed, spared } = await update(root, outdated(root), NOW, async (_root, code, { number }) => (code === 'steps' || number !== 5 ? DONE : 0));
   expect([numbers(changed), numbers(spared)]).toEqual([[4], [5]]);
   expect(read(5)).toBe(before);
 });

@@ -1,0 +1,24 @@
+import { cpSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readText } from '../../../../src/course/material.ts';
+import { STEPS } from '../../../../src/course/steps.ts';
+import { outdated, update } from '../../../../src/learner/progress/update.ts';
+import { ROOT } from '../../support/cli.ts';
+import { learnersRepository, numbers } from './repository.ts';
+
+test('a half-finished step that would no longer run stays as it was, and keeps no later one back', async () => {
+  const { root, read, write, solution } = learnersRepository();
+  for (const name of ['src', 'test', 'package.json', 'tsconfig.json', 'vitest.config.ts'])
+    cpSync(join(ROOT, name), join(root, name), { recursive: true });
+  symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
+  for (const { number } of STEPS) write(number, solution(number));
+  const given = readText(ROOT, 'test/earlier/05-failure-detection/failure-detection-640c0a9.ts.txt');
+  // The given code of today has a helper of this name too.
+  const mine = `${given.replace('    this.bury(peer);\n', '')}const timerId = String;\n`;
+  write(5, mine);
+  write(8, readText(ROOT, 'test/earlier/08-cluster/cluster-640c0a9.ts.txt'));
+  const { changed, spared } = await update(root, outdated(root), new Date());
+  expect([numbers(changed), numbers(spared)]).toEqual([[8], [5]]);
+  expect(read(5)).toBe(mine);
+});
