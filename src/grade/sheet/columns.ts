@@ -24,6 +24,9 @@ const GRADE = /^(grade|bewertung|note|calificaci[oó]n|nota|valutazione|cijfer|o
 /** `Gossip (78)`: an assignment in the gradebook of Canvas. */
 const ASSIGNMENT = /\(\d+\)\s*$/;
 const POINTS_POSSIBLE = /points possible/i;
+/** In the title of a column: `[Total Pts: 100 Score]` of Blackboard, `<Numeric MaxPoints:100>` of Brightspace. */
+const OUT_OF = /(?:\[Total Pts|MaxPoints): ?(\d+(?:[.,]\d\d?)?)[ \]>]/;
+const MAXIMUM = /\b(m[aá]x|out of|possible|bestwertung)/i;
 const FIRST_NAME = /^(first ?name|vorname|nombre|pr[eé]nom|nome|voornaam)$/i;
 const LAST_NAME = /^(last ?name|surname|nachname|apellido\(?s?\)?|nom|cognome|achternaam)$/i;
 
@@ -48,8 +51,8 @@ export function columnsIn(rows: readonly (readonly Cell[])[], wanted?: string): 
   const numbers = head.findIndex((title) => GRADE.test(title) || ASSIGNMENT.test(title));
   const until = section !== -1 ? section : Math.min(points, numbers === -1 ? points : numbers);
   const next = rows[1]?.[points + 1]?.text.trim() ?? '';
-  const most = !isCanvas && /^\d+([.,]\d+)?$/.test(next) ? points + 1 : undefined;
-  const outOf = rows[possible]?.[points]?.text;
+  const outOf = rows[possible]?.[points]?.text ?? OUT_OF.exec(head[points]!)?.[1];
+  const most = !isCanvas && outOf === undefined && isMaximum(rows, points + 1) ? points + 1 : undefined;
   return {
     firstRow: possible === -1 ? 1 : possible + 1,
     // Moodle's worksheet begins with a number, and the name comes after it.
@@ -60,8 +63,17 @@ export function columnsIn(rows: readonly (readonly Cell[])[], wanted?: string): 
     title: head[points]!,
     most,
     outOf,
-    hasCommas: /^\d+,\d+$/.test((most === undefined ? outOf : next) ?? ''),
+    hasCommas: /^\d+,\d+$/.test((isCanvas ? outOf : next) ?? ''),
   };
+}
+
+/** Has this column the most points there are, and not those of another assignment? */
+function isMaximum(rows: readonly (readonly Cell[])[], column: number): boolean {
+  const [title = '', first = '', ...others] = rows.flatMap((row) => row[column]?.text.trim() ?? []);
+  if (MAXIMUM.test(title)) return /^\d+([.,]\d+)?$/.test(first);
+  // In any language, Moodle's rows begin like "Participant 11", and all have the same maximum.
+  const isMoodle = /^\D{3,}\d+$/.test(rows[1]?.[0]?.text ?? '');
+  return isMoodle && /^\d+([.,]\d+)?$/.test(first) && others.every((text) => text === first || text === '');
 }
 
 /** The first column with words, and no number, in it. */

@@ -111,3 +111,21 @@ test('a name with a comma is not listed as two people', () => {
   const filled = fill(Buffer.from(CANVAS), [person('exampleann', 1)], 50, 'gossip');
   expect(tellFilled(filled, 'grades.csv', undefined, 50).at(-1)).toContain("Müller, Jürgen; O'Neill, Cid");
 });
+
+test.each([
+  ['Blackboard', 'Gossip [Total Pts: 100 Score] |123'],
+  ['Brightspace', 'Gossip Points Grade <Numeric MaxPoints:100 Weight:10>'],
+])('a sheet of %s counts out of what its title says, whatever stands in the next column', (_, title) => {
+  const sheet = (points: string): string => `Last Name,First Name,${title},Essay\nExample,Ann,${points},7\n`;
+  expect(fill(Buffer.from(sheet('')), [person('Ann Example', 10)], 20, 'Gossip').bytes.toString()).toBe(sheet('50'));
+});
+
+test('the points of the next assignment are not what a sheet counts out of', () => {
+  const sheet = (points: string): string => `Name,Gossip,Essay\nAnn Example,${points},7\n`;
+  expect(fill(Buffer.from(sheet('')), [person('Ann Example', 10)], 20, 'Gossip').bytes.toString()).toBe(sheet('10'));
+});
+
+test("Moodle's worksheet is known by its form in any language", () => {
+  const sheet = (points: string): string => `ID,氏名,評点,最大評点\n参加者11,Ann,${points},100.00\n`;
+  expect(fill(Buffer.from(sheet('')), [person('Ann', 10)], 20, '評点').bytes.toString()).toBe(sheet('50'));
+});
