@@ -2,6 +2,7 @@ import { STEPS } from '../../course/steps.ts';
 import type { Entry } from './entry.ts';
 import { submittersIn } from './gradescope.ts';
 import { NOBODYS } from './junk.ts';
+import { inEnglish } from './months.ts';
 import type { Who } from './who.ts';
 
 /** A name in an export, taken apart. */
@@ -34,7 +35,7 @@ const CANVAS = /^(?:(?<name>[^_].*?)_)??(?<late>LATE_)?(?<id>\d+|anon_[A-Za-z0-9
 const BLACKBOARD = /^(?<key>.+?)_attempt_(?<time>\d{4}(?:-\d\d){5})(?:_(?<rest>.+)|\.txt)$/;
 /** `12345-67890 - Ann Example - Jan 31, 2026 1159 PM`. */
 const BRIGHTSPACE =
-  /^(?<id>\d+)-\d+ ?- ?(?<name>.+?) ?- (?<time>[^-]*\d{4},? \d{3,4}(?: ?[AP]M)?)(?: ?- ?(?<rest>.+))?$/;
+  /^(?<id>\d+)-\d+ ?- ?(?<name>.+?) ?- (?<time>[^-]*\d{4},? \d\d?[_:]?\d\d(?: ?[AP]M)?)(?: ?- ?(?<rest>.+))?$/;
 
 const STEP_FOLDERS = new Set(STEPS.map(({ folder }) => folder));
 
@@ -108,8 +109,8 @@ export function namedLoosely(name: string): Named | undefined {
 
 /** `2026-01-31 23:59`, of `Jan 31, 2026 1159 PM`; as it is in languages that nobody here reads. */
 function timeOf(text: string): string {
-  const [, day, hours, minutes, half = ''] = /^(.*?) (\d{1,2})(\d\d) ?([AP]M)?$/.exec(text) ?? [];
-  const date = new Date(`${day} ${hours}:${minutes} ${half} UTC`);
+  const [, day = '', hours, minutes, half = ''] = /^(.*?) (\d{1,2})[_:]?(\d\d) ?([AP]M)?$/.exec(text) ?? [];
+  const date = new Date(`${inEnglish(day)} ${hours}:${minutes} ${half} UTC`);
   return Number.isNaN(date.getTime()) ? text : date.toISOString().slice(0, 16).replace('T', ' ');
 }
 

@@ -364,3 +364,14 @@ test('files with the name of their writer in front are read, and those of two wr
   expect(whatOf({ 'monday.zip': zipOf({ 'ann-push.ts': 'ann', 'bob-push.ts': 'bob' }) })).toEqual([NO_FILE, 'zoe']);
   expect(whatOf({ 'ann.zip': zipOf({ 'push.ts': 'ann', 'test-push.ts': 'a test' }) })).toEqual(['ann', 'zoe']);
 });
+
+test.each([
+  ['31 maart 2026 2359', '1 mei 2026 0900'],
+  ['9 février 2026 2359', '10 février 2026 900'],
+  ['31 de enero de 2026 900', '31 de enero de 2026 1000'],
+  ['30 juin 2026 1000', '1 juil. 2026 1000'],
+  ['Jan 31, 2026 9_00 AM', 'Jan 31, 2026 10_00 AM'],
+])("of Brightspace's attempts %s and %s, the later one counts", (earlier, later) => {
+  const tree = { [`1-2 - Ann - ${earlier}/a.zip`]: work('earlier'), [`1-2 - Ann - ${later}/a.zip`]: work('later') };
+  expectRows(tree, [['Ann', '1', 'later']]);
+});
