@@ -1,5 +1,7 @@
 import { resolve } from 'node:path';
-import { gapsIn, todoIn, type Gap } from './gaps.ts';
+import { gapsIn, starterOf, todoIn, type Gap } from './gaps.ts';
+import { earlierSolutionsOf } from './material.ts';
+import { originOf } from './origin.ts';
 import { readIfThere } from './read-if-there.ts';
 import { fileOf, type Step } from './steps.ts';
 
@@ -29,7 +31,11 @@ export function howFar(root: string, code: string, step: Step): SoFar | undefine
   const [mine, solution] = [code, 'solutions'].map((folder) => readIfThere(resolve(root, folder, fileOf(step))));
   if (mine === undefined || solution === undefined) return undefined;
   const far = soFar(mine, solution);
-  return far?.open.length === 0 ? undefined : far;
+  if (far === undefined || far.open.length === 0) return undefined;
+  // The reference of today may call helpers that a file of an earlier version does not have.
+  const versions = [solution, ...earlierSolutionsOf(root, step)];
+  const starters = versions.map((version) => starterOf(version, step.number));
+  return soFar(mine, versions[starters.indexOf(originOf(mine, starters))]!) ?? far;
 }
 
 /** Is something written beside what is open? */

@@ -8,13 +8,14 @@ import { decode } from '../../course/decode.ts';
 import { gapsIn, starterOf, withoutMarks } from '../../course/gaps.ts';
 import { makeFolder } from '../../course/make-folder.ts';
 import { earlierSolutionsOf, solutionOf } from '../../course/material.ts';
+import { missingIn, originOf } from '../../course/origin.ts';
 import { removeFolder } from '../../course/remove-folder.ts';
 import { replaceFile } from '../../course/replace-file.ts';
 import { fileOf, STEPS, type Step } from '../../course/steps.ts';
 import { isUtf16 } from '../../course/unreadable.ts';
 import { isDone, required } from '../../verdict/outcome.ts';
 import { laidOutAs } from './lay-out.ts';
-import { mergeGiven, missingIn, originOf, type Merged } from './merge-given.ts';
+import { mergeGiven, type Merged } from './merge-given.ts';
 import { replace, type Change } from './replace-files.ts';
 import { testSteps } from './test-steps.ts';
 

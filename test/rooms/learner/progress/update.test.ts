@@ -2,6 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fillGaps, gapsIn, starterOf, withoutMarks } from '../../../../src/course/gaps.ts';
+import { howFar as howFarWritten } from '../../../../src/course/so-far.ts';
 import { fileOf, STEPS, type Step } from '../../../../src/course/steps.ts';
 import { lookAt } from '../../../../src/learner/progress/standing.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
@@ -197,4 +198,12 @@ test('what was caught up or not begun in an earlier version stays so, before an 
   expect(kinds()).toEqual(expected);
   await updateAll(root);
   expect(kinds()).toEqual(expected);
+});
+
+test('in a file of an earlier version, the reference that stands in needs no helper of today', async () => {
+  const { root, read, write } = fromBefore();
+  write(5, starterOf(read(5), 5));
+  expect(howFarWritten(root, 'steps', STEPS[4]!)!.completed).not.toContain('timerId(');
+  await updateAll(root);
+  expect(howFarWritten(root, 'steps', STEPS[4]!)!.completed).toContain('id: timerId(seq)');
 });

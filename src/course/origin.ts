@@ -1,0 +1,26 @@
+import { fillGaps } from './gaps.ts';
+
+/** The version of the given code that this file began with: the one of which least is missing. Of equals the first. */
+export function originOf(mine: string, versions: readonly string[]): string {
+  const missing = versions.map((version) => missingIn(mine, version));
+  return versions[missing.indexOf(Math.min(...missing))]!;
+}
+
+/** How many words of the code that was given are no longer in somebody's file. */
+export function missingIn(mine: string, given: string): number {
+  const there = wordsOf(mine);
+  return [...wordsOf(given)].reduce((sum, [word, count]) => sum + Math.max(0, count - (there.get(word) ?? 0)), 0);
+}
+
+/** How often each word stands in the code that was given. Layout, comments and imports are everybody's own. */
+function wordsOf(code: string): Map<string, number> {
+  const given = fillGaps(withPlainImports(code), () => []).replace(/^import .*$|\/\*[\s\S]*?\*\/|\/\/.*$/gm, '');
+  const words = new Map<string, number>();
+  for (const [word] of given.matchAll(/[\p{L}\p{N}_$]+/gu)) words.set(word, (words.get(word) ?? 0) + 1);
+  return words;
+}
+
+/** Imports on a line each: editors wrap them as they like. */
+export function withPlainImports(code: string): string {
+  return code.replace(/^import\s[^;'"]*\sfrom\s/gm, (head) => head.replace(/\s+/g, ' ').replace(', }', ' }'));
+}
