@@ -58,6 +58,8 @@ export async function compileModule(name: string, source: string): Promise<Compi
       sourcesContent: false,
       logLevel: 'silent',
       tsconfigRaw: {},
+      // A step may look for a switch such as DEBUG, and finds none.
+      define: { 'process.env': '{}' },
     });
     // Constants that are put together while compiling double with each line.
     if (code.length > MOST_COMPILED) return throwing('RangeError', `steps/${name} compiles to more than ${megabytes(MOST_COMPILED)}`);

@@ -132,3 +132,8 @@ test('a file beside a step that is missing or not begun is named: the work may b
   expect(await noteOf([fileOf(second), bench.starters.get(fileOf(second))![0]!])).toBe(told);
   expect(await noteOf([fileOf(second), 'export {};'])).toBeUndefined();
 });
+
+test('a switch for debugging is off, as it is in the loop', async () => {
+  const result = await gradeWith({ [fileOf(first)]: `${ownOf(first)}\nif (process.env.DEBUG) console.log('on');\n` });
+  expect(pointsOf(result)).toEqual([[10, 10], [10, 10]]);
+});
