@@ -23,7 +23,7 @@ import { runLab } from '../lab/measure.ts';
 import { catchUp, reset, type Change } from '../progress/replace-files.ts';
 import { lookAt } from '../progress/standing.ts';
 import { choosingEditor, loadProgress, saveProgress, STATE_FILE } from '../progress/store.ts';
-import { outdated, update } from '../progress/update.ts';
+import { outdated, tellSpared, update, type Updated } from '../progress/update.ts';
 import { Answers } from './answers.ts';
 import { Recordings } from './recordings.ts';
 import { firstState, reduce } from './reduce.ts';
@@ -212,10 +212,11 @@ class Loop {
   async #change(make: () => Change | Promise<Change>, done: string, goTo = this.#state.progress.current): Promise<void> {
     this.#searching = false;
     try {
-      const { changed, backup } = await make();
+      const { changed, backup, spared = [] }: Change & Partial<Updated> = await make();
       const names = changed.map(({ number }) => number).join(', ');
       const kept = backup === undefined ? '' : ` Your files are in ${backup}; node rumor undo brings them back.`;
-      const text = changed.length === 0 ? 'Nothing had to change.' : `${done}: step ${names}.${kept}`;
+      const told = changed.length === 0 ? [] : [`${done}: step ${names}.${kept}`];
+      const text = [...told, ...spared.map(tellSpared)].join(' ') || 'Nothing had to change.';
       this.#enter(STEPS[goTo - 1]!);
       this.#dispatch({ type: 'notice', text });
     } catch (error) {

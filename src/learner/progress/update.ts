@@ -57,7 +57,10 @@ function mergedFor(root: string, step: Step): Merged | undefined {
   if (mine === '') return undefined;
   const now = starterOf(solutionOf(root, step), step.number);
   const earlier = earlierSolutionsOf(root, step);
-  const before = originOf(mine, [now, ...earlier.map((solution) => starterOf(solution, step.number))]);
+  const starters = earlier.map((solution) => starterOf(solution, step.number));
+  // A step that nobody has begun gets the new comments too: they say what its gaps are for.
+  if (mine !== now && starters.includes(mine)) return { text: now, left: [] };
+  const before = originOf(mine, [now, ...starters]);
   // Merged, a step that was caught up would be the solution of no version, and pass for their own.
   if (before !== now && earlier.includes(mine)) return { text: solutionOf(root, step), left: [] };
   if (before !== now && gapsIn(mine).length > 0) return mergeGiven(laidOutAs(before, mine), before, now);

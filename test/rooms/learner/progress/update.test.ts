@@ -207,3 +207,10 @@ test('in a file of an earlier version, the reference that stands in needs no hel
   await updateAll(root);
   expect(howFarWritten(root, 'steps', STEPS[4]!)!.completed).toContain('id: timerId(seq)');
 });
+
+test('a step that nobody has begun gets the comments of today', async () => {
+  const { root, read, write, solution } = fromBefore();
+  write(2, starterOf(read(2), 2));
+  await updateAll(root);
+  expect(read(2)).toBe(starterOf(solution(2), 2));
+});
