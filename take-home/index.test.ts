@@ -8,8 +8,8 @@ import { join, type Gossip } from './index.ts';
 const round = 100;
 
 /** A member that leaves when the test is over. */
-async function start(t: TestContext, name: string, seeds: string[] = [], secret = 'for tests'): Promise<Gossip> {
-  const member = await join({ name, seeds, secret, round });
+async function start(t: TestContext, name: string, seeds: string[] = []): Promise<Gossip> {
+  const member = await join({ name, seeds, secret: 'for tests', round });
   t.after(() => member.leave());
   return member;
 }
@@ -31,14 +31,6 @@ await test('a value reaches everybody, and the last write wins', async (t) => {
   await until(() => anna.get('colour') === 'blue' && ben.get('colour') === 'blue');
 });
 
-await test('more values than fit into one message reach a newcomer', async (t) => {
-  const anna = await start(t, 'anna');
-  const keys = Array.from({ length: 100 }, (_, i) => `page/${i}`);
-  for (const key of keys) anna.set(key, 'x'.repeat(1000));
-  const ben = await start(t, 'ben', [anna.address]);
-  await until(() => keys.every((key) => ben.get(key) !== undefined));
-});
-
 await test('who was killed is dead, and who has said goodbye has left', async (t) => {
   const anna = await start(t, 'anna');
   const options = JSON.stringify({ name: 'dan', seeds: [anna.address], secret: 'for tests', round });
@@ -50,10 +42,4 @@ await test('who was killed is dead, and who has said goodbye has left', async (t
   dan.kill('SIGKILL');
   await eva.leave();
   await until(() => stateOf(anna, 'dan') === 'dead' && stateOf(anna, 'eva') === 'left');
-});
-
-await test('who has another secret is not heard', async (t) => {
-  const anna = await start(t, 'anna');
-  const eve = await start(t, 'eve', [anna.address], 'a guess');
-  assert.deepEqual([anna.members().length, eve.members().length], [1, 1]);
 });

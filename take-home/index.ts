@@ -70,9 +70,8 @@ function split(bytes: Uint8Array): Uint8Array[] {
   const message = bytes.length > ROOM ? decode(bytes) : undefined;
   if ((message?.type !== 'push' && message?.type !== 'delta') || message.updates.length < 2) return [bytes];
   const half = Math.ceil(message.updates.length / 2);
-  const first = { ...message, updates: message.updates.slice(0, half) };
-  const second = { ...message, updates: message.updates.slice(half), ...('wanted' in message && { wanted: [] }) };
-  return [...split(encode(first)), ...split(encode(second))];
+  const rest = { ...message, updates: message.updates.slice(half), ...('wanted' in message && { wanted: [] }) };
+  return [{ ...message, updates: message.updates.slice(0, half) }, rest].map(encode).flatMap(split);
 }
 
 /** Comes back when a seed has answered, or when all were asked in vain: then you are alone so far. */

@@ -108,12 +108,7 @@ export type Decay = 'feedback-counter' | 'feedback-coin' | 'blind-counter' | 'bl
 export type ProbeOrder = 'round-robin' | 'random';
 
 /** Step 01: at most `fanout` distinct members, never `self`, each choice equally likely. */
-export type SelectPeers = (
-  self: NodeId,
-  members: readonly NodeId[],
-  fanout: number,
-  random: Random,
-) => NodeId[];
+export type SelectPeers = (self: NodeId, members: readonly NodeId[], fanout: number, random: Random) => NodeId[];
 
 /** Step 03: takes `incoming` into `known`, and answers with the updates that were news. */
 export type Merge = (known: Map<string, Update>, incoming: readonly Update[]) => Update[];

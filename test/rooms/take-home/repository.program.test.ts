@@ -94,6 +94,21 @@ test('what is set after a restart is newer, and two who set a key at once end wi
   await until(() => anna.get('animal') === again.get('animal'));
 });
 
+test('more values than fit into one message reach a newcomer', async () => {
+  const anna = await start('anna', []);
+  const keys = Array.from({ length: 100 }, (_, i) => `page/${i}`);
+  for (const key of keys) anna.set(key, 'x'.repeat(1000));
+  const ben = await start('ben', [anna.address]);
+  await until(() => keys.every((key) => ben.get(key) !== undefined));
+  expect(ben.get('page/99')).toHaveLength(1000);
+});
+
+test('who has another secret is not heard', async () => {
+  const anna = await start('anna', []);
+  const eve = await start('eve', [anna.address], 'a guess');
+  expect([anna.members().length, eve.members().length]).toEqual([1, 1]);
+});
+
 test('what cannot be sent is refused where it is set', async () => {
   const anna = await start('anna', []);
   expect(() => anna.set('load', 5 as unknown as string)).toThrow('load: a value is a text; use JSON.stringify');
