@@ -11,6 +11,9 @@ const NAMES = (
   'Rósa Søren Tomás Ursula Věra Wolfgang Ximena Yusuf Zoë Alexandra-Maria Bartholomew Christopher Dagmar'
 ).split(' ');
 
+/** So many join at once, and the others so many milliseconds apart: a crowd is more news than one process carries. */
+const [AT_ONCE, APART] = [15, 500];
+
 /** Nobody guesses at once; in milliseconds. */
 const LONGEST_THOUGHT = 8_000;
 
@@ -33,6 +36,7 @@ export async function playAlone({ count, first, openWays, clock, ...setup }: Alo
     const name = NAMES[i] ?? `${NAMES[i % NAMES.length]} ${'ABCDEFGHIJKLMN'[Math.floor(i / NAMES.length)]}.`;
     const { transport, addresses } = await openWays(id);
     const laptop = playLaptop(transport, clock ?? machineClock);
+    if (i >= AT_ONCE) laptop.close((i + 1 - AT_ONCE) * APART);
     // How far they are differs, as it does in a class.
     const badge = { name, steps: '12345678'.slice(0, 1 + ((i * 5) % 8)) };
     const guest = openGuest({
