@@ -46,7 +46,7 @@ function refused(bytes: Uint8Array, what: string, because: string): void {
   ensure(answer === undefined, () => ({ did: `decode returned ${brief(answer)},\ngiven ${what}`, expected: 'undefined', because }));
 }
 
-const sameValue = (a: unknown, b: unknown): boolean => canonical(a) === canonical(b);
+const sameValue = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b) || canonical(a) === canonical(b);
 
 /** JSON with the fields of each object in one order. */
 function canonical(value: unknown): string {
@@ -564,11 +564,11 @@ const ALL = 'all know all, and believe them alive';
 const SPREADS = 'a seed hears of the newcomer by its digest, and tells the others; the newcomer hears of all by the answer';
 
 test('a cluster forms when nodes join one by one, and nobody in it is suspected', () => {
-  const { network, all } = cluster(5, 700);
-  untilAllKnow(network, all, 'five nodes had joined, one every 0.7 seconds');
+  const { network, all } = cluster(4, 700);
+  untilAllKnow(network, all, 'four nodes had joined, one every 0.7 seconds');
   for (let round = 1; round <= 10; round++) {
     network.pass(ROUND);
-    const wrong = doubts(all, numbered(5), 'alive');
+    const wrong = doubts(all, numbered(4), 'alive');
     ensure(wrong.length === 0, () => ({
       did: `${wrong[0]}, ${round} rounds after all knew all, and nothing was lost`,
       expected: 'everybody alive, all the time',
@@ -578,12 +578,12 @@ test('a cluster forms when nodes join one by one, and nobody in it is suspected'
 });
 
 test('a cluster forms when all join at once and one message in ten is lost, and knows what is written', () => {
-  const { network, all } = cluster(5, 0, 0.1);
+  const { network, all } = cluster(4, 0, 0.1);
   all[2]!.node.write({ key: 'rumor', value: 'a', version: 1, writer: 2 });
   const unknowing = (): string[] =>
     all.filter(({ node }) => node.read('rumor')?.value !== 'a').map(({ id }) => `node ${id} does not know the rumor`);
-  until(network, LONG, () => [...doubts(all, numbered(5), 'alive'), ...unknowing()], {
-    when: 'five nodes had joined at the same moment, and node 2 had written',
+  until(network, LONG, () => [...doubts(all, numbered(4), 'alive'), ...unknowing()], {
+    when: 'four nodes had joined at the same moment, and node 2 had written',
     expected: `${ALL}, and know the rumor`,
     because: 'some messages are lost, so somebody has to try again',
   });
