@@ -238,6 +238,22 @@ function whyOtherAck({ to, message }: Sent<Ack>, from: NodeId, origin: NodeId): 
   return `node ${from} asks for node ${origin}, whose own way to you may be broken: answer the one that asked`;
 }
 
+test('still gives a turn to a node that has pinged it', () => {
+  // Left out of this order, it is the first of the next in one group of four.
+  for (const n of numbered(8)) {
+    const one = start({ members: numbered(5), random: seeded(n) });
+    const [first] = targets(one, 1);
+    const caller = first === 1 ? 2 : 1;
+    one.tell(caller, { type: 'ping', seq: 7, origin: caller });
+    const after = targets(one, 3);
+    ensure(after.includes(caller), {
+      did: `as node 0 of 0 to 4, pinged node ${first}, got a ping from node ${caller}, and pinged ${list(after)}`,
+      expected: `node ${caller} among them: it has not had a turn`,
+      because: 'its ping shows that it can send. Only an ack shows that it can hear, too',
+    });
+  }
+});
+
 test('pings for somebody who asks', () => {
   const one = start({ id: 3, members: [0, 3] });
   for (const [from, target] of [
