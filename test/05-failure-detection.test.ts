@@ -595,6 +595,21 @@ test('takes no ack of an earlier ping for the answer to this one', () => {
   });
 });
 
+test("takes no ack for somebody else's ping for the answer to its own", () => {
+  const one = start({ members: numbered(4) });
+  const { target, ping } = probe(one);
+  const [origin, from] = [1, 2, 3].filter((peer) => peer !== target) as [NodeId, NodeId];
+  one.tell(origin, { type: 'ping-req', seq: ping.seq, target: from });
+  one.tell(from, { type: 'ack', seq: ping.seq, origin });
+  one.wait(999);
+  one.round();
+  ensure(deadFor(one).includes(target), {
+    did: `took its ping ${ping.seq} for answered when it had helped node ${origin} with a ping of the same number`,
+    expected: `node ${target} dead: the only ack had origin ${origin}, and this is node 0`,
+    because: 'every node counts its own pings, so the number alone does not say whose ack it is',
+  });
+});
+
 // ---- all of it
 
 /** A node, and what the others can expect of it by now. */
