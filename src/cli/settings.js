@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** Not package.json: with a conflict there, Node stops before any of our code runs. */
-const SETTINGS = ['package-lock.json', 'tsconfig.json', 'vitest.config.ts'];
+const SETTINGS = ['tsconfig.json', 'vitest.config.ts'];
 
 /** One sentence if git has left a conflict in a file that the tools need to start. @param {string} root */
 export function refuseSettings(root) {
