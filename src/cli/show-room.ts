@@ -37,7 +37,8 @@ export async function showRoom({ wall, page }: Room): Promise<void> {
 }
 
 /** What is so: a line each for what is asked, who is chosen, who is believed what, and how far a rumor is. */
-function linesOf({ dots, say: sentence, act, guesses = [], right, curve, chosen, hint, note }: View): string[] {
+function linesOf(view: View): string[] {
+  const { dots, say: sentence, act, asked = [], guesses = [], right, curve, chosen, hint, note } = view;
   const named = (isMeant: (dot: View['dots'][number]) => boolean, before: string): string[] => {
     const names = dots.filter(isMeant).map(({ name }) => name);
     return names.length === 0 ? [] : [before + names.join(', ')];
@@ -54,7 +55,7 @@ function linesOf({ dots, say: sentence, act, guesses = [], right, curve, chosen,
     ...(note === '' ? [] : [note]),
     ...(hint === undefined ? [] : [hint]),
     ...(act === undefined ? [] : [sentence]),
-    ...(right === undefined && guesses.every(([, count]) => count === 0) ? [] : [answers.join('   ')]),
+    ...(right === undefined && guesses.every(([, count]) => count === 0) ? [] : [[asked, answers].flat().join('   ')]),
     ...named(({ id }) => id === chosen, 'chosen: '),
     beliefs.join('; '),
     ...(curve === undefined || last === undefined
