@@ -70,7 +70,7 @@ export const cluster: Command = {
       throw new UsageError('member 0 listens nowhere, so nobody could join, and nothing is played');
     }
     const invited = settings.open ? inviteTo(running, settings) : undefined;
-    if (invited !== undefined && running.members[0]!.addresses.every(isHere)) told.say('member 0 has no address in a network, so only members on this machine can join');
+    if (invited !== undefined && running.members[0]!.addresses.every(isHere)) told.say('other machines cannot reach this address, so only members on this one can join');
     if (live) {
       await showLive({ cluster: running, maker, round, capacity, told, invitation: invited, onOthers: (others) => missOthers(others, running, settings, told) });
       process.exit(await end(running, settings, 0));

@@ -29,7 +29,7 @@ export interface Updated extends Change {
 
 /** What to say of a step that was left alone. */
 export function tellSpared({ number }: Step): string {
-  return `Step ${number} would pass fewer tests with the code of this version, so it is as it was.`;
+  return `Step ${number} would pass fewer tests with the code of this version, so your file was not changed.`;
 }
 
 /** The steps whose given code is that of an earlier version. Those before `step`, if one is named. */
