@@ -30,6 +30,6 @@ export function coverage(step: Step, { states, surprises }: HuntReport): Line[] 
     line(`Nothing goes wrong in ${states.toLocaleString('en')} states of ${size}.`, 'good'),
     line(part),
     line('A surprise: a random choice goes another way, or two messages swap places.', 'dim'),
-    line('What nodes promise stands in src/hunt/promises.', 'dim'),
+    line('You can read the rules that were checked in src/hunt/promises.', 'dim'),
   ];
 }

@@ -88,9 +88,10 @@ function wrongTimer(now: Moment, { suspicionTimeout }: Given): Broken | undefine
   const timers = since.flatMap(timersOf).filter(({ after }) => after === suspicionTimeout);
   // Who is silent once more may get another one.
   if (timers.length >= suspects.length) return undefined;
+  const set = `${plural(timers.length, 'timer')} of ${suspicionTimeout} ms`;
   return {
-    did: `suspects ${nodes(suspects.map(({ key }) => memberIn(key)!))}, and sets ${plural(timers.length, 'timer')}`,
-    right: `${plural(suspects.length, 'timer')}, with suspicionTimeout: ${suspicionTimeout} ms`,
+    did: `suspects ${nodes(suspects.map(({ key }) => memberIn(key)!))}, and sets ${set}`,
+    right: `one for each suspect: suspicionTimeout is ${suspicionTimeout}`,
   };
 }
 

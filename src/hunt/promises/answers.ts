@@ -12,7 +12,7 @@ interface Sent {
 }
 
 export const answers: Promised = {
-  sentence: 'Whoever asks or tells gets one answer, and a true one. Nobody else gets any.',
+  sentence: 'A node answers each message once and truthfully, if that message needs an answer.',
   since: 2,
   isAboutTalk: true,
   broken(now, _given, step) {
@@ -21,16 +21,16 @@ export const answers: Promised = {
     const right = answersTo(now, event.from, event.message, step);
     const sent = sendsOf(now).map(({ to, message }) => ({ to, message: bare(message) }));
     if (sameData(sent, right)) return undefined;
+    const among = [...now.before!.view.known.values(), ...heardIn(now)];
+    const quote = ({ to, message }: Sent): string => wordsOf(message, now.node, to, among);
     const words = (all: readonly Sent[]): string =>
-      listOf(
-        all.map(({ to, message }) => `"${wordsOf(message, now.node, to)}"${to === event.from ? '' : ` to node ${to}`}`),
-      );
+      listOf(all.map((each) => `"${quote(each)}"${each.to === event.from ? '' : ` to node ${each.to}`}`));
     // Where the difference is in a field that words leave out, show the fields.
     const tell =
       words(sent) === words(right)
         ? (all: readonly Sent[]): string => listOf(all.map(({ message }) => brief(message)))
         : words;
-    const asked = `"${wordsOf(event.message, event.from, now.node)}" of node ${event.from}`;
+    const asked = `"${wordsOf(event.message, event.from, now.node)}" from node ${event.from}`;
     return {
       did: sent.length === 0 ? `does not answer ${asked}` : `answers ${asked} with ${tell(sent)}`,
       right: right.length === 0 ? 'no answer' : tell(right),

@@ -71,7 +71,7 @@ function wrongHelp(now: Moment, given: Given, timer: string): Broken | undefined
     return {
       did: `asks ${nodes(told)} for help`,
       right: isDue
-        ? `${amongText(count, helpers)}, since node ${probe.target} is silent`
+        ? `node ${probe.target} is silent, and can be pinged through ${amongText(count, helpers)}`
         : 'nobody: that ping is answered, or is an old one',
     };
   }

@@ -1,3 +1,4 @@
+import { brief } from '../../host/brief.ts';
 import { plural } from '../../terminal/line.ts';
 import { backFrom, sendsOf, type Moment } from '../moment.ts';
 import type { Promised } from './promise.ts';
@@ -26,8 +27,8 @@ export const compares: Promised = {
     const wrong = digests.find(({ message }) => !sameData(message.versions, known));
     return (
       wrong && {
-        did: `lists ${wrong.message.versions?.length} keys in its digest`,
-        right: `the versions of all ${known.length} that it knows, and no values`,
+        did: `sends the digest ${brief(wrong.message.versions)}`,
+        right: `every version that it knows, without values: ${brief(known)}`,
       }
     );
   },

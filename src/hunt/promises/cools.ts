@@ -1,10 +1,11 @@
 import type { Update } from '../../gossip/types.ts';
 import { plural } from '../../terminal/line.ts';
+import { factOf } from '../../view/columns/talk.ts';
 import { backFrom, isSame, type Moment } from '../moment.ts';
 import type { Promised } from './promise.ts';
 
 export const cools: Promised = {
-  sentence: 'News is hot. It cools after exactly `k` unnecessary contacts in a row, and stays cool.',
+  sentence: 'News is hot. It cools after exactly `k` unnecessary calls in a row, and stays cool.',
   since: 4,
   isAboutTalk: false,
   broken(now, { k }) {
@@ -14,12 +15,12 @@ export const cools: Promised = {
       const contacts = isNews ? 0 : unnecessaryContacts(now, update);
       const right = isNews || (before.hot.has(key) && contacts < k);
       if (now.view.hot.has(key) === right) continue;
-      const when = isNews
-        ? 'when it has just heard of it'
-        : `after ${plural(contacts, 'unnecessary contact')} in a row`;
+      if (isNews) return { did: `does not spread ${key}, which it has just learned`, right: 'news is hot' };
+      if (!before.hot.has(key)) return { did: `spreads ${key} again after it has cooled`, right: 'it stays cool' };
+      const calls = plural(contacts, 'unnecessary call');
       return {
-        did: `${right ? 'no longer spreads' : 'still spreads'} ${key} ${when}`,
-        right: isNews ? 'news is hot' : `k is ${k}`,
+        did: `${right ? 'stops spreading' : 'still spreads'} ${factOf(update)} after ${calls} in a row`,
+        right: `${right ? 'it stays hot' : 'it cools'}, because k is ${k}`,
       };
     }
     return undefined;

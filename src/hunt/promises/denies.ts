@@ -39,7 +39,7 @@ function notPinged(now: Moment): Broken | undefined {
     sendsOf(now).some(({ to, message }) => to === silent && message.type === 'ping' && message.seq === TELLING)
   )
     return undefined;
-  return { did: `accuses node ${silent}, and does not ping it`, right: 'one more ping, so that it hears of it' };
+  return { did: `accuses node ${silent}, and sends it no extra ping`, right: 'a ping that tells it at once' };
 }
 
 /** What is said about somebody travels with each ping to them, and with each ack of theirs. */
@@ -51,7 +51,7 @@ function notTold(now: Moment): Broken | undefined {
     const told = message.updates ?? [];
     const needed = said !== undefined && (said.value !== 'alive' || about === now.node);
     if (needed && !told.some((update) => isSame(update, said)))
-      return { did: `sends node ${to} a ${message.type} without "${factOf(said)}"`, right: 'it travels along' };
+      return { did: `leaves "${factOf(said)}" out of its ${message.type} to node ${to}`, right: 'it is sent along' };
     const untrue = told.find((update) => !isSame(update, now.view.known.get(update.key)));
     if (untrue !== undefined)
       return { did: `tells node ${to} "${factOf(untrue)}"`, right: 'it does not believe that itself' };

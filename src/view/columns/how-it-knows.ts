@@ -109,7 +109,7 @@ function rowsOf(film: Film, change: Change): Row[] {
   const belief = beliefIn(film, change);
   const note = (text: string): Row => ({ round, node, text: `* ${text}` });
   if (from !== -1) return [{ round, from, to: node, text: belief, fate: 'arrives' }];
-  if (about === -1) return [note(`client: ${belief}`)];
+  if (about === -1) return [note(`writes ${belief}`)];
   const probe = film.probes?.get(at);
   if (probe === undefined) return [note('its time is up'), note(belief)];
   return [...probe.map((message) => probeRow(round - 1, message)), note('no ack has come'), note(belief)];

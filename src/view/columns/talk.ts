@@ -16,21 +16,21 @@ export interface Talk extends Message {
 /** Which version of a key, without its value. */
 export type Version = Pick<Update, 'key' | 'version' | 'writer'>;
 
-/** What a message says, as one would note it beside an arrow between these two. */
-export function wordsOf(message: Talk, from: NodeId, to: NodeId): string {
+/** What a message says, as one would note it beside an arrow between these two. `among`: the updates of the story. */
+export function wordsOf(message: Talk, from: NodeId, to: NodeId, among: readonly Update[] = []): string {
   const told = (message.updates ?? []).map(factOf);
   const { origin } = message;
   switch (message.type) {
     case 'push':
       return told.join(', ') || 'nothing';
     case 'feedback':
-      return message.news === true ? 'news!' : 'knew it';
+      return feedbackWords(message, among);
     case 'ping':
       return withFacts(origin === from ? 'ping' : `ping for ${origin}`, told);
     case 'ack':
       return withFacts(origin === to ? 'ack' : `ack for ${origin}`, told);
     case 'ping-req':
-      return `ping ${message.target}?`;
+      return `please ping ${message.target}`;
     case 'digest':
       return `I know ${(message.versions ?? []).map(({ key, version }) => `${key} v${version}`).join(', ')}`;
     case 'delta':
@@ -38,6 +38,17 @@ export function wordsOf(message: Talk, from: NodeId, to: NodeId): string {
     default:
       return message.type;
   }
+}
+
+/** Where several updates go round, an answer says which one it is about. */
+function feedbackWords({ key, version, writer, news }: Talk, among: readonly Update[]): string {
+  const isMeant = (update: Update): boolean =>
+    update.key === key && update.version === version && update.writer === writer;
+  const meant = among.find(isMeant);
+  if (meant === undefined || among.every(isMeant)) return news === true ? 'news!' : 'knew it';
+  const isOneKey = among.every((update) => update.key === key);
+  const name = isOneKey && meant.value !== '' ? meant.value : factOf(meant);
+  return `${news === true ? 'news' : 'no news'}: ${name}`;
 }
 
 function withFacts(word: string, facts: readonly string[]): string {

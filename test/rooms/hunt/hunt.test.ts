@@ -21,6 +21,7 @@ test.each(Object.keys(SMALL_WORLDS).map(Number))('the solution of step %i keeps 
 test.each([
   [3, 'Compares the versions with `>`,', 'tie'],
   [4, 'Judges by what it knew before the push', 'second-caller'],
+  [4, 'Drops all rumors when one has cooled', 'messages-that-cross'],
   [5, 'An ack counts only if the target', 'ack-through-a-helper'],
   [6, 'The timer kills, denied or not', 'denied-in-vain'],
 ])('step %i: "%s …" is drawn as a few arrows', async (number, title, name) => {

@@ -14,7 +14,7 @@ test('news leads back to the client that wrote it', () => {
   const [question, , nodes, written, ...told] = whyLines(filmOf('decay'), Infinity, 12).map(textOf);
   expect(question).toBe('How does node 12 know that rumor=a?');
   expect(nodes).toMatch(/^ +node 0 .* node 12$/);
-  expect(written).toContain('* client: rumor=a');
+  expect(written).toContain('* writes rumor=a');
   expect(told.length).toBeGreaterThan(1);
   for (const row of told) expect(row).toContain('- rumor=a -');
 });
