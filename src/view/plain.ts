@@ -22,13 +22,6 @@ export function plainStory(film: Film): string[] {
   return [plainTitle(film), ...film.frames.slice(1).map((frame) => plainRound(film, frame)), ...plainSummary(film)];
 }
 
-/** What there is to see in the end: the last round in a sentence or two, and what came of it all. */
-export function plainEnd(film: Film): string {
-  const last = film.frames.at(-1)!;
-  const sentences = topicOf(film).story(film, last).filter((sentence) => sentence !== '').slice(0, 2);
-  return `round ${last.round}: ${sentences.join('. ')}. ${topicOf(film).summary(film, last)}`;
-}
-
 function plainTitle(film: Film): string {
   const { nodes, fanout, k, loss, duplicate, seed } = film.scenario;
   const key = topicOf(film).key?.(film);

@@ -8,13 +8,14 @@ import type { Step } from '../../course/steps.ts';
 import { isHuntable } from '../../hunt/worlds.ts';
 import { differingLines, mistakeOf, writeLiar } from '../../learner/liar/liar-code.ts';
 import { choicesOf, liarsOf, type Liar } from '../../learner/liar/liars.ts';
+import { sideBySide } from '../../learner/liar/side-by-side.ts';
+import type { RunFault } from '../../recording/messages.ts';
 import { record } from '../../recording/record.ts';
 import { tellBusy } from '../../terminal/busy.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { join, line, type Line } from '../../terminal/line.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { wrap } from '../../terminal/wrap.ts';
-import { plainEnd } from '../../view/plain.ts';
 
 const COLUMNS = 80;
 
@@ -71,8 +72,9 @@ async function besideEachOther(args: Arguments, step: Step, number: number, aske
     ),
     ...choicesOf(step).map(({ letter, liar: { is } }) => join(line(`  ${letter}  `, 'bold'), line(is))),
     [],
-    ...told('right nodes', right.film === undefined ? right.fault!.sentence : plainEnd(right.film)),
-    ...told('this liar', wrong.film === undefined ? wrong.fault!.sentence : plainEnd(wrong.film)),
+    ...(right.film === undefined || wrong.film === undefined ? [] : sideBySide(right.film, wrong.film)),
+    ...stopped('The right nodes', right.fault),
+    ...stopped('The liar', wrong.fault),
     [],
     line(`Other flags may show more:  node rumor liar ${step.number} ${number} --nodes 100 --loss 0.1`),
     line(`Watch it round by round:    node rumor play ${step.number} --code ${slashed(relative(ROOT, code))}${flags}`),
@@ -80,10 +82,8 @@ async function besideEachOther(args: Arguments, step: Step, number: number, aske
   ];
 }
 
-function told(who: string, end: string): Line[] {
-  return wrap(`${who.padEnd(13)}${end}`, COLUMNS, 13).map((text) =>
-    join(line(text.slice(0, 13), 'bold'), line(text.slice(13))),
-  );
+function stopped(who: string, fault: RunFault | undefined): Line[] {
+  return fault === undefined ? [] : wrap(`  ${who} stopped: ${fault.sentence}`, COLUMNS).map((text) => line(text));
 }
 
 /** The flags of the run, as they were typed. */
@@ -113,7 +113,7 @@ function judge(said: string, step: Step, number: number, asked: Liar): Line[] {
       : [[], line(`The next one is harder: node rumor liar ${step.number} ${number + 1}`)];
   return [
     line(`Yes. ${asked.is}`, 'good'),
-    ...(tempting === undefined ? [] : wrap(`Why one writes it so: ${tempting}`, COLUMNS).map((text) => line(text))),
+    ...(tempting === undefined ? [] : wrap(`Why it is tempting: ${tempting}`, COLUMNS).map((text) => line(text))),
     [],
     ...differingLines(ROOT, step, source),
     ...next,
