@@ -3,6 +3,7 @@ import { percent } from '../host/percent.ts';
 import { colourLevel, knowsUnicode } from '../terminal/colour.ts';
 import { processIo } from '../terminal/io.ts';
 import { listenToKeys } from '../terminal/keys.ts';
+import { plural } from '../terminal/line.ts';
 import { painter } from '../terminal/paint.ts';
 import { openScreen } from '../terminal/screen.ts';
 import type { FilmMaker } from '../view/film/film-maker.ts';
@@ -14,14 +15,12 @@ import { Reporter, type RoundReport } from './report.ts';
 import type { Deed } from './script.ts';
 import type { Told } from './told.ts';
 
-const KEYS = ['k kill', '0-9 choose', 's stop/go', 'b back', 'n one more', 'w write', 'c cut', 'l loss', '? help', 'q quit'];
-const FIRST = 'press k: member 0 is killed (kill -9). Who suspects it, and when do all know?';
-/** A line each, one after the other. */
+const KEYS = ['k kill', '0-9 choose', '? help', 's pause', 'b restart', 'w write', 'c cut', 'l loss', 'n add'];
 const HELP = [
-  'a number or the arrows choose a member, k kills it (kill -9); ? for more',
-  's: it stands still, or goes on. b: it is started again. w: it writes. ? more',
-  'n starts one more member, c cuts the network in two, l loses datagrams',
-];
+  'Choose a node with its number or the arrows. k kills it, b restarts it.',
+  's pauses it or lets it go on. w writes a value on it. n adds a node.',
+  'c cuts the network in two or heals it. l makes it lose messages.',
+].join('\n');
 const LOSSES = [0, 0.1, 0.3, 0.5];
 const QUIT = ['q', 'ctrl-c'];
 
@@ -33,6 +32,8 @@ export interface LiveOptions {
   /** The members that there can be: those that run, and those that may be started. */
   readonly capacity: number;
   readonly told: Told;
+  /** Was it started by the learner's loop, to which q goes back? */
+  readonly inLoop: boolean;
   /** What others type to join, where they may. */
   readonly invitation: string | undefined;
   /** Called with each count of the members of other machines. */
@@ -48,8 +49,9 @@ export async function showLive(options: LiveOptions): Promise<void> {
   options.told.listen((sentence) => hand.hear(sentence));
   const reporter = new Reporter(cluster);
   const draw = (): void => {
-    const film = maker.soFar(cluster.members.length);
-    if (film.frames.length > 0) screen.draw(drawFrame(film, film.frames.length - 1, screen.size(), { unicode, ...hand.told() }));
+    const paused = cluster.members.filter(({ state }) => state === 'stopped').map(({ id }) => id);
+    const film = { ...maker.soFar(cluster.members.length), paused };
+    if (film.frames.length > 0) screen.draw(drawFrame(film, film.frames.length - 1, screen.size(), { unicode, overview: true, ...hand.told() }));
   };
   const screen = openScreen({ output: io.stdout, paint: painter(colourLevel(io.env, io.stdout)), host: io.host, writeNow: io.writeNow, onResize: draw });
   const timer = setInterval(() => {
@@ -57,7 +59,7 @@ export async function showLive(options: LiveOptions): Promise<void> {
     hand.nextRound();
     draw();
     void reporter.look({ round: cluster.round, done: [] }, 2 * round).then((report) => {
-      hand.report = report;
+      hand.see(report);
       options.onOthers(report.others);
       draw();
     });
@@ -78,7 +80,7 @@ export async function showLive(options: LiveOptions): Promise<void> {
 
 /** What somebody at the keys has done so far, and is told. */
 class Hand {
-  report: RoundReport | undefined;
+  #report: RoundReport | undefined;
   readonly #options: LiveOptions;
   #mark: NodeId = 0;
   /** The digits typed so far of the number of a member. */
@@ -86,14 +88,26 @@ class Hand {
   #said: string | undefined;
   /** In which round it was said; undefined for what stays until a key is pressed. */
   #saidIn: number | undefined;
+  #hasActed = false;
   #cut = false;
-  #helped = 0;
+  /** The last kill, until everybody knows of it. */
+  #killed: { readonly id: NodeId; readonly round: number } | undefined;
   #loss = 0;
   #writes = 0;
 
   constructor(options: LiveOptions) {
     this.#options = options;
-    this.#said = this.#invite() ?? FIRST;
+    this.#said = this.#invite();
+  }
+
+  /** Tells how long it took when the last node has found out about a kill. */
+  see(report: RoundReport): void {
+    this.#report = report;
+    if (this.#killed === undefined || report.round <= this.#killed.round || report.errors.length > 0) return;
+    const { id, round } = this.#killed;
+    this.#killed = undefined;
+    if (report.up === 0 || this.#options.cluster.members[id]?.state !== 'gone') return;
+    this.hear(`After ${plural(report.round - round, 'round')}, all others know that node ${id} is dead. b restarts it.`);
   }
 
   /** What was done is told for a round or two. */
@@ -107,16 +121,27 @@ class Hand {
   }
 
   told(): Omit<FrameOptions, 'unicode'> {
-    return { mark: this.#mark, status: 'LIVE', speed: `${this.#options.round} ms a round`, facts: this.#facts(), keys: this.#options.invitation === undefined ? KEYS : [...KEYS.slice(0, 2), 'j join', ...KEYS.slice(2)], notice: this.#said };
+    const { round, invitation, inLoop } = this.#options;
+    const keys = [...(invitation === undefined ? KEYS : KEYS.toSpliced(2, 0, 'j join')), inLoop ? 'q back' : 'q quit'];
+    return { mark: this.#mark, status: 'LIVE', speed: `${round} ms a round`, facts: this.#facts(), keys, caption: this.#said ?? this.#prompt() };
+  }
+
+  /** What to do first, or what to wait for. */
+  #prompt(): string {
+    const { cluster, inLoop } = this.#options;
+    if (this.#killed !== undefined) return `Node ${this.#killed.id} is killed, and nobody was told. Watch the others find out.`;
+    if (this.#hasActed) return '';
+    return `${inLoop ? 'Step 8 is done! ' : ''}Each of these ${cluster.members.length} nodes is a real process. k kills node ${this.#mark}.`;
   }
 
   press(key: string): void {
     const members = this.#options.cluster.members;
-    // It speaks of member 0, and has been read.
-    if (this.#said === FIRST) this.#said = undefined;
+    const wasHelp = this.#said === HELP;
+    if (wasHelp) this.#said = undefined;
+    if (wasHelp && key === '?') return;
     if (/^\d$/.test(key)) return this.#choose(key, members.length);
     this.#typed = '';
-    if (key === '?') this.hear(HELP[this.#helped++ % HELP.length]!);
+    if (key === '?') this.hear(HELP);
     else if (['left', 'up'].includes(key)) this.#mark = (this.#mark + members.length - 1) % members.length;
     else if (['right', 'down', 'tab'].includes(key)) this.#mark = (this.#mark + 1) % members.length;
     else if (key === 'c') this.#cutOrHeal();
@@ -130,7 +155,7 @@ class Hand {
   #choose(digit: string, count: number): void {
     this.#typed = Number(this.#typed + digit) < count ? this.#typed + digit : digit;
     if (Number(this.#typed) < count) this.#mark = Number(this.#typed);
-    else return this.#say(`there is no member ${this.#typed}: they are 0 to ${count - 1}`);
+    else return this.#say(`there is no node ${this.#typed}: they are 0 to ${count - 1}`);
   }
 
   #invite(): string | undefined {
@@ -140,18 +165,18 @@ class Hand {
 
   #toMember(key: string, state: string | undefined): void {
     const [id, round] = [this.#mark, this.#options.cluster.round];
-    if (key === 'k') this.#perform({ do: 'kill', id, round }, `member ${id} was killed`);
-    if (key === 's' && state === 'stopped') this.#perform({ do: 'go', id, round }, `member ${id} goes on`);
-    else if (key === 's') this.#perform({ do: 'stop', id, round }, `member ${id} stands still, and lives`);
-    if (key === 'b') this.#perform({ do: 'start', id, round }, `member ${id} was started, and knows nothing`);
-    if (key === 'w') this.#perform({ do: 'write', id, value: String.fromCharCode(97 + (this.#writes++ % 26)), round }, `member ${id} has written`);
+    if (key === 'k') this.#perform({ do: 'kill', id, round }, `node ${id} was killed`);
+    if (key === 's' && state === 'stopped') this.#perform({ do: 'go', id, round }, `node ${id} goes on`);
+    else if (key === 's') this.#perform({ do: 'stop', id, round }, `node ${id} is paused; s lets it go on`);
+    if (key === 'b') this.#perform({ do: 'start', id, round }, `node ${id} was restarted, with an empty memory`);
+    if (key === 'w') this.#perform({ do: 'write', id, value: String.fromCharCode(97 + (this.#writes++ % 26)), round }, `node ${id} has written`);
   }
 
   #startOneMore(): void {
     const { cluster, capacity } = this.#options;
     const id = cluster.members.length;
-    if (id < capacity) this.#perform({ do: 'start', id, round: cluster.round }, `member ${id} was started, and joins`);
-    else this.#say(`there is room for ${capacity} members`);
+    if (id < capacity) this.#perform({ do: 'start', id, round: cluster.round }, `node ${id} was started, and joins`);
+    else this.#say(`there is room for ${capacity} nodes`);
   }
 
   #cutOrHeal(): void {
@@ -167,7 +192,12 @@ class Hand {
   }
 
   #perform(deed: Deed, done: string): void {
-    this.#say(this.#options.cluster.perform(deed) ?? done);
+    const refusal = this.#options.cluster.perform(deed);
+    this.#say(refusal ?? done);
+    if (refusal !== undefined) return;
+    this.#hasActed = true;
+    // Whatever else is done changes how long it takes.
+    this.#killed = deed.do === 'kill' ? deed : undefined;
   }
 
   #say(sentence: string): void {
@@ -181,12 +211,12 @@ class Hand {
 
   /** What is so, the most important first: how many live, what they do not know, and what it costs. */
   #facts(): string[] {
-    if (this.report === undefined) return ['starting'];
-    const { up, stopped, gone, errors, datagrams, bytes, others } = this.report;
+    if (this.#report === undefined) return ['starting'];
+    const { up, stopped, gone, errors, datagrams, bytes, others } = this.#report;
     const truth = errors.length === 0 ? 'all know the truth' : 'not all know the truth yet';
     const perSecond = 1_000 / this.#options.round;
     return [
-      [`${up} up`, ...(stopped > 0 ? [`${stopped} stopped`] : []), ...(gone > 0 ? [`${gone} gone`] : []), truth, ...this.#faults()].join(', '),
+      [`${up} up`, ...(stopped > 0 ? [`${stopped} paused`] : []), ...(gone > 0 ? [`${gone} gone`] : []), truth, ...this.#faults()].join(', '),
       ...(others.known > 0 ? [`others ${others.alive} of ${others.known} alive`] : []),
       `${Math.round(datagrams * perSecond)} datagrams, ${((bytes * perSecond) / 1_000).toFixed(1)} kB a second`,
     ];

@@ -1,4 +1,5 @@
 import { cut, cutMark, line, type Line, type Size } from '../terminal/line.ts';
+import { wrap } from '../terminal/wrap.ts';
 import { figureRow } from './figures.ts';
 import type { Film } from './film/film.ts';
 import { faultRows, header } from './header.ts';
@@ -28,8 +29,12 @@ function partsOf({ film, frame, position, size: { columns }, options, topic, abo
     figures: topic.figures(film, position, about).map((figure) => figureRow(figure, columns)),
     fault: faultRows(film, position === film.frames.length - 1, columns),
     node: options.mark === undefined ? [] : nodeRows(film, frame, options.mark, columns),
-    keys: keyRow(options, columns),
+    keys: [...captionRows(options, columns), ...keyRow(options, columns)],
   };
+}
+
+function captionRows({ caption }: FrameOptions, columns: number): Line[] {
+  return caption === undefined ? [] : caption.split('\n').flatMap((text) => wrap(` ${text}`, columns)).map((text) => line(text, 'bold'));
 }
 
 /** What the keys do, as many as fit in a row. The first ones and the last are the most important. */

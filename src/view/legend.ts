@@ -1,7 +1,7 @@
 import type { Entry } from './glyphs.ts';
 import { join, line, widthOf, type Line, type Style } from '../terminal/line.ts';
 
-/** What there is none of must not catch the eye. */
+/** Dim the rows whose count is 0. */
 function styleOf({ style, count }: Entry): Style {
   return count === 0 ? 'dim' : style;
 }
@@ -18,14 +18,17 @@ export function legendColumn(legend: readonly Entry[], heading: string | undefin
   return heading === undefined ? rows : [line(heading, 'dim'), ...rows];
 }
 
-/** The same in one row: in full, or in short, or as many entries as fit. */
+/** The same in one row: in full, or in short, or as many signs as fit without their counts. */
 export function legendRow(legend: readonly Entry[], columns: number): Line {
-  const full = rowOf(legend.map((entry) => line(`${entry.text} ${entry.meaning} ${entry.count}`, styleOf(entry))), 2);
+  const full = rowOf(legend.map((entry) => line(`${entry.text} ${entry.meaning}: ${entry.count}`, styleOf(entry))), 3);
   if (widthOf(full) <= columns) return full;
-  const short = legend.map((entry) => line(`${entry.text} ${entry.short} ${entry.count}`, styleOf(entry)));
-  for (let kept = short.length; kept > 0; kept--) {
-    const row = rowOf(short.slice(0, kept), 1);
-    if (widthOf(row) <= columns) return row;
+  const short = legend.map((entry) => line(`${entry.text} ${entry.short}: ${entry.count}`, styleOf(entry)));
+  const counted = rowOf(short, 3);
+  if (widthOf(counted) <= columns) return counted;
+  const bare = legend.map((entry) => line(`${entry.text} ${entry.short}`, styleOf(entry)));
+  for (let kept = bare.length; kept > 0; kept--) {
+    const row = [2, 1].map((gap) => rowOf(bare.slice(0, kept), gap)).find((each) => widthOf(each) <= columns);
+    if (row !== undefined) return row;
   }
   return [];
 }

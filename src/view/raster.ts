@@ -1,6 +1,7 @@
 import type { NodeId } from '../gossip/types.ts';
-import { join, line, type Line, type Span } from '../terminal/line.ts';
+import { join, line, textOf, type Line, type Span } from '../terminal/line.ts';
 import type { Film } from './film/film.ts';
+import { filled } from './messages.ts';
 import { inOrder, ORDER_WORDS, type Order, type Stop } from './order.ts';
 import { topicOf } from './topics/topics.ts';
 
@@ -39,32 +40,48 @@ export interface Pointed {
 
 /** Above the raster: what a column is, and where the marked node has its own. */
 export function rasterHeading(film: Film, plan: RasterPlan, { mark, about }: Pointed): Line {
-  const many = plan.bucket === 1 ? '' : `, ${plan.bucket} a column`;
+  const many = plan.bucket === 1 ? '' : `, ${plan.bucket} per column`;
   if (mark === undefined) {
-    const { traceHeading = 'a row a round', orderWords } = topicOf(film);
-    return line(` ${traceHeading}, nodes ${orderWords?.(plan.order) ?? ORDER_WORDS[plan.order]}${many}`, 'dim');
+    const { traceHeading = 'round by round', orderWords } = topicOf(film);
+    return line(` ${traceHeading}, ${orderWords?.(plan.order) ?? ORDER_WORDS[plan.order]}${many}`, 'dim');
   }
   const at = Math.floor(layoutOf(film, plan.order, about).indexOf(mark) / plan.bucket);
-  const name = String(mark);
-  const arrow =
-    at + 2 + name.length <= plan.columns
-      ? `${' '.repeat(at)}v ${name}`
-      : `${' '.repeat(Math.max(0, at - name.length - 1))}${at > name.length ? `${name} ` : ''}v`;
+  const name = `node ${mark}`;
+  const isNameFirst = at + 2 + name.length > plan.columns && at > name.length;
+  const arrow = isNameFirst ? `${name} v`.padStart(at + 1) : `${' '.repeat(at)}v ${name}`;
   return join(line(' '.repeat(plan.label)), line(arrow, 'bold'));
 }
 
 /** One line a round, the latest last: as many as there is room for, up to `position`. */
 export function drawRaster(film: Film, position: number, plan: RasterPlan, pointed: Pointed): Line[] {
   const first = firstRow(position, plan.rows);
-  const keep = keptFor(film, plan, pointed);
-  return Array.from({ length: plan.rows }, (_, i) => {
-    const at = first + i;
+  return drawRounds(film, Array.from({ length: plan.rows }, (_, i) => first + i), position, plan, pointed);
+}
+
+/** The whole run at once. If there are more rounds than rows, it shows some of those in which something changes. */
+export function drawOverview(film: Film, position: number, plan: RasterPlan, pointed: Pointed): Line[] {
+  const all = [...film.frames.keys()];
+  const rows = all.map((at) => textOf(keptRow(film, at, plan, pointed)));
+  const changing = all.filter((at) => at > 0 && rows[at] !== rows[at - 1]);
+  const span = (changing.at(-1) ?? 0) - (changing[0] ?? 0) + 1;
+  const first = Math.max(0, (changing.at(-1) ?? 0) + 1 - plan.rows);
+  const rounds = span <= plan.rows ? all.slice(first, first + plan.rows) : sample(changing, plan.rows);
+  return filled(drawRounds(film, rounds, position, plan, pointed), plan.rows);
+}
+
+/** At most `count` items, evenly spaced. The last one is always among them. */
+function sample(items: readonly number[], count: number): readonly number[] {
+  if (items.length <= count || count === 1) return items.slice(-count);
+  return Array.from({ length: count }, (_, i) => items[Math.round((i * (items.length - 1)) / (count - 1))]!);
+}
+
+function drawRounds(film: Film, rounds: readonly number[], position: number, plan: RasterPlan, pointed: Pointed): Line[] {
+  return rounds.map((at) => {
     const frame = film.frames[at];
     if (frame === undefined) return [];
     const label = line(`${frame.round} `.padStart(plan.label).slice(0, plan.label), at === position ? 'bold' : 'dim');
     if (at > position) return label;
-    let row = keep.get(at);
-    if (row === undefined) keep.set(at, (row = drawRow(film, at, plan, pointed)));
+    const row = keptRow(film, at, plan, pointed);
     const stops = pointed.way.filter(({ round }) => round === frame.round);
     return join(label, stops.length === 0 ? row : withStops(film, row, stops, plan, pointed));
   });
@@ -100,11 +117,12 @@ function withStops(film: Film, row: Line, stops: readonly Stop[], { order, bucke
 /** A round that is over stays as it is, so its row is drawn once. */
 const KEPT = new WeakMap<Film, { key: string; rows: Map<number, Line> }>();
 
-function keptFor(film: Film, { order, columns, bucket }: RasterPlan, { about }: Pointed): Map<number, Line> {
-  const key = `${order} ${columns} ${bucket} ${about}`;
+function keptRow(film: Film, at: number, plan: RasterPlan, pointed: Pointed): Line {
+  const key = `${plan.order} ${plan.columns} ${plan.bucket} ${pointed.about}`;
   let kept = KEPT.get(film);
   if (kept?.key !== key) KEPT.set(film, (kept = { key, rows: new Map() }));
-  return kept.rows;
+  if (!kept.rows.has(at)) kept.rows.set(at, drawRow(film, at, plan, pointed));
+  return kept.rows.get(at)!;
 }
 
 const LAYOUTS = new WeakMap<Film, Map<string, NodeId[]>>();

@@ -5,7 +5,7 @@ import type { Film, Frame } from './film/film.ts';
 import type { Glyphs } from './glyphs.ts';
 import { planGrid, type GridPlan, type Marks } from './grid.ts';
 import { wayTo, type Order, type Stop } from './order.ts';
-import { drawRaster, planRaster, rasterHeading } from './raster.ts';
+import { drawOverview, drawRaster, planRaster, rasterHeading } from './raster.ts';
 import { topicOf } from './topics/topics.ts';
 import type { Topic } from './topics/topic.ts';
 
@@ -24,10 +24,14 @@ export interface FrameOptions {
   readonly keys?: readonly string[];
   /** A sentence for the reader, in place of the keys. */
   readonly notice?: string | undefined;
+  /** A sentence above the keys. It has its row even while it is empty. */
+  readonly caption?: string;
   /** How the columns of the raster are put in order; as the topic has it, unless told. */
   readonly order?: Order | undefined;
   /** List every message of the round, in place of raster and chart. */
   readonly messages?: boolean;
+  /** For a picture that nobody can step through: no list of messages, and a raster that does not scroll. */
+  readonly overview?: boolean;
 }
 
 /** What the layout of one frame is made from. */
@@ -77,7 +81,7 @@ export function rasterBlock({ film, position, order, about, way, options }: Scen
   const heading = cut(rasterHeading(film, plan, pointed), columns - 1, cutMark(options.unicode));
   // As wide as its heading would be without a node pointed out, so that nothing moves when there is one.
   const words = rasterHeading(film, plan, { ...pointed, mark: undefined });
-  return { lines: [heading, ...drawRaster(film, position, plan, pointed)], columns: Math.min(columns, Math.max(plan.label + plan.columns, widthOf(words))) };
+  return { lines: [heading, ...(options.overview === true ? drawOverview : drawRaster)(film, position, plan, pointed)], columns: Math.min(columns, Math.max(plan.label + plan.columns, widthOf(words))) };
 }
 
 /** The chart below its title, in so many rows; nothing where there is no room. */

@@ -18,7 +18,8 @@ const MOST_CHART_ROWS = 14;
 export function drawStacked(scene: Scene, parts: Parts, budget: number): Line[] {
   const { film, frame, size: { columns }, options } = scene;
   const least = Math.max(1, Math.min(Math.ceil(film.scenario.nodes / Math.max(1, columns - 1)), Math.floor(budget / 2)));
-  const rest = rowsWithin(parts, budget - least, budget >= 9 ? LEAST_RASTER : 0, scene.topic.news(film, frame).told !== undefined);
+  const mostNews = options.overview === true ? 0 : scene.topic.news(film, frame).told === undefined ? 1 : 2;
+  const rest = rowsWithin(parts, budget - least, budget >= 9 ? LEAST_RASTER : 0, mostNews);
   const grid = gridAndLegend(scene, budget - rest.used, budget - rest.used >= 6 ? Math.min(film.frames.length + 1, WANTED_RASTER) : rest.raster);
   let left = budget - rest.used - grid.length + rest.raster;
   const natural = film.frames.length + 1;
@@ -35,7 +36,7 @@ export function drawStacked(scene: Scene, parts: Parts, budget: number): Line[] 
 }
 
 /** Which of the parts, the header among them, fit in so many rows; what is left is for grid and raster. */
-function rowsWithin(parts: Parts, budget: number, raster: number, tells: boolean) {
+function rowsWithin(parts: Parts, budget: number, raster: number, mostNews: number) {
   let used = 1;
   const take = (rows: readonly Line[]): readonly Line[] => {
     const taken = rows.slice(0, Math.max(0, budget - used));
@@ -48,10 +49,10 @@ function rowsWithin(parts: Parts, budget: number, raster: number, tells: boolean
   const keptForRaster = Math.min(raster, Math.max(0, budget - used));
   used += keptForRaster;
   const node = take(parts.node);
-  const news = take([[]]);
   const keys = take(parts.keys);
+  const news = take(mostNews > 0 ? [[]] : []);
   const others = take(budget - used >= more.length + 3 ? more : []);
-  const second = take(tells && budget - used >= 7 ? [[]] : []);
+  const second = take(mostNews > 1 && budget - used >= 7 ? [[]] : []);
   return { used, raster: keptForRaster, figures: [...main, ...others], fault, node, news: news.length + second.length, keys };
 }
 

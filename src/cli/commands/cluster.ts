@@ -72,7 +72,7 @@ export const cluster: Command = {
     const invited = settings.open ? inviteTo(running, settings) : undefined;
     if (invited !== undefined && running.members[0]!.addresses.every(isHere)) told.say('other machines cannot reach this address, so only members on this one can join');
     if (live) {
-      await showLive({ cluster: running, maker, round, capacity, told, invitation: invited, onOthers: (others) => missOthers(others, running, settings, told) });
+      await showLive({ cluster: running, maker, round, capacity, told, inLoop: process.env.RUMOR_IN_LOOP === '1', invitation: invited, onOthers: (others) => missOthers(others, running, settings, told) });
       process.exit(await end(running, settings, 0));
     }
     return playPlain(running, settings, args, told, invited);

@@ -77,7 +77,7 @@ export class Answers {
     this.#types = checkTypes(ROOT, step, ({ first, count }) => this.#tell(save, { type: 'checked', first, count }));
     // The picture follows the verdict: nobody waits for it, and the next save need not either.
     void this.#record(step, save);
-    if (firstFailure(outcome) !== undefined) void this.#drawSmallWorld(step, save);
+    if (firstFailure(outcome) !== undefined || isDone(outcome)) void this.#drawSmallWorld(step, save);
     this.#running = this.#running.then(() => this.#survey(save)).catch(() => undefined);
   }
 

@@ -15,8 +15,8 @@ export function endLines(state: LoopState, columns = Infinity): Line[] {
     ...(own.length === 0 ? [] : [`You built: ${own.join(', ')}.`]),
     ...(caughtUp.length === 0 ? [] : [`From the reference: ${caughtUp.join(', ')}.`]),
     `${written} lines of yours, ${tests} tests passed, ${progress.rounds} rounds played.`,
-    'In the wild, memberlist keeps the members of Serf and Consul with such nodes, and Cassandra the state of its cluster. Below: yours.',
-    'g runs your nodes as processes of this machine: kill one.',
+    'Consul and Cassandra use gossip like this to keep track of their servers.',
+    'g starts your cluster of real processes again, as node rumor cluster does.',
     'Yours to keep, as a library: node rumor take-home ../my-gossip',
     'What to read, and where to go: FURTHER.md. l goes back to a step.',
   ];

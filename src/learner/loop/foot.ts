@@ -33,7 +33,7 @@ const QUESTIONS = {
 
 /** What the solution would give away that is not the step itself. */
 function furtherShown({ outcome }: LoopState): string {
-  return `The solution does the further tasks too, and yours are open: ${openFurther(outcome!).join(', ')}.`;
+  return `The solution also gives away further tasks that you have not done: ${openFurther(outcome!).join(', ')}.`;
 }
 
 

@@ -5,7 +5,7 @@ import { wrap } from '../../terminal/wrap.ts';
 const TWO_COLUMNS = 80;
 
 const KEYS = [
-  ['h', 'next hint; when this is done: why', 'v', 'viewer: step, rewind, kill a node'],
+  ['h', 'a hint, or notes on the solution', 'v', 'viewer: step, rewind, kill a node'],
   ['t', 'all tests, further tasks too', 'd', 'your code beside the reference'],
   ['n', 'next step; opens it in your editor', 'l', 'list of the steps, to jump'],
   ['r', 'run the tests again', 'c', 'catch up: solutions before a step'],
@@ -25,8 +25,8 @@ export function helpLines(columns: number, plain: boolean): Line[] {
     '',
     ...(columns < TWO_COLUMNS || plain ? oneColumn(columns, plain) : twoColumns()),
     '',
-    ...text('Nothing is lost: catch-up and reset copy your files to .workshop/backups first. `node rumor undo` brings the latest copy back; again, the one before it.'),
-    ...(plain ? [] : ['', ...text('esc or the same key closes a page. A long one: space and page up, up and down, home and end.')]),
+    ...text('Nothing is lost: catch-up and reset copy your files to .workshop/backups first. `node rumor undo` brings them back, the newest copy first.'),
+    ...(plain ? [] : ['', ...text('esc or the same key closes a page. Space and the arrows scroll.')]),
   ].map((each) => line(each));
 }
 

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -73,6 +73,7 @@ class Loop {
   /** The step that the file of the state names, as far as we know. */
   #remembered: number;
   #watcher: Watcher | undefined;
+  #cluster: ChildProcess | undefined;
 
   constructor(options: LoopOptions, stateFile: string, loaded: ReturnType<typeof loadProgress>, runner: TestRunner) {
     this.#options = options;
@@ -116,6 +117,10 @@ class Loop {
         return this.#dispatch({ type: 'ended', written: this.#written() });
       case 'reward':
         return void (step.number === 4 ? this.#measure() : this.#runCluster());
+      case 'finale':
+        // Where text is only appended, a picture must not take the screen unasked.
+        if (this.#options.plain) return this.#dispatch({ type: 'notice', text: 'g runs your nodes as real processes, so that you can kill one.' });
+        return void this.#runCluster();
       case 'look in small worlds':
         return void this.#answers.lookInSmallWorlds(step);
       case 'reset':
@@ -187,6 +192,7 @@ class Loop {
 
   /** A command in another terminal may have changed files and the step, as catch-up does: then it is followed there. */
   #saved(changed: readonly string[]): void {
+    this.#cluster?.kill();
     const { found, progress } = loadProgress(this.#stateFile);
     if (!this.#writable || !found || progress.current === this.#remembered) return this.#test(changed);
     this.#goTo(STEPS[progress.current - 1]!);
@@ -264,7 +270,7 @@ class Loop {
   /** Plays the learner's rumors often enough to put them beside the figures of 1987. */
   async #measure(): Promise<void> {
     const trials = 50;
-    const say = (more: string): void => this.#dispatch({ type: 'notice', text: `Playing ${5 * trials} rumors through your code${more} …` });
+    const say = (more: string): void => this.#dispatch({ type: 'notice', text: `Playing ${5 * trials} rumors through your code, which takes a few seconds${more} …` });
     say('');
     const request = { code: resolve(ROOT, this.#options.code), trials, seed: 1, decays: ['feedback-counter'] as const };
     const { tables, fault } = await runLab(request, undefined, () => say(`: ${BUSY}`));
@@ -275,12 +281,19 @@ class Loop {
     this.#dispatch({ type: 'measured', figures: { table, trials } });
   }
 
-  /** The learner's nodes as processes of this machine, until q is pressed there. */
+  /** The learner's nodes as processes of this machine, until q is pressed there or a file is saved. */
   async #runCluster(): Promise<void> {
     if (this.#surface.lent !== undefined) return;
     await this.#surface.lend('viewer', async () => {
-      const child = spawn(process.execPath, [join(ROOT, 'rumor.js'), 'cluster', '--code', resolve(ROOT, this.#options.code)], { stdio: 'inherit' });
-      await once(child, 'close');
+      const child = spawn(process.execPath, [join(ROOT, 'rumor.js'), 'cluster', '--code', resolve(ROOT, this.#options.code)], {
+        stdio: 'inherit',
+        env: { ...process.env, RUMOR_IN_LOOP: '1' },
+      });
+      this.#cluster = child;
+      const [code] = await once(child, 'close');
+      this.#cluster = undefined;
+      // What it has printed is gone when the loop has the screen again.
+      if (code !== 0 && !child.killed) this.#dispatch({ type: 'notice', text: 'The cluster ended with an error: node rumor cluster shows it.' });
     });
   }
 
@@ -288,6 +301,7 @@ class Loop {
   #quit(code: number): void {
     this.#surface.close();
     this.#answers.abandon();
+    this.#cluster?.kill();
     if (code === 0) this.#io.writeNow('npm start brings you back.\n');
     process.exit(code);
   }

@@ -4,7 +4,7 @@ import { STEPS } from '../../course/steps.ts';
 import { tellPrinted } from '../../terminal/printed.ts';
 import { verdictLines } from '../../verdict/tell.ts';
 import { wrap } from '../../terminal/wrap.ts';
-import { comparedLines, earlierLines, faultLines, typeLines } from './verdict-page.ts';
+import { comparedLines, doubtLines, earlierLines, faultLines, typeLines } from './verdict-page.ts';
 import { questionOf } from './foot.ts';
 import { guessLines, questionLines } from './guess.ts';
 import { panelLines } from './panels.ts';
@@ -26,6 +26,7 @@ export function sayLoop(before: LoopState | undefined, now: LoopState, columns =
     ...(now.fault === undefined || now.fault === before?.fault ? [] : faultLines(now, columns)),
     ...(now.film === undefined || now.film === before?.film ? [] : plainStory(now.film).map((text) => line(text))),
     ...(now.compared === before?.compared ? [] : comparedLines(now, columns)),
+    ...(before?.doubted === true ? [] : doubtLines(now, columns)),
     ...page(before, now, columns),
     ...(now.asked === undefined || now.asked === before?.asked || now.testing ? [] : questionLines(now, columns)),
     ...(now.question === undefined || now.question === before?.question ? [] : [line(questionOf(now))]),

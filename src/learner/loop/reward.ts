@@ -16,12 +16,12 @@ const WIDTHS = [3, 12, 10, 14, 10];
 export function figureLines({ rows }: LabTable, trials: number, columns = Infinity): Line[] {
   const cells = (texts: readonly string[]): string => texts.map((text, i) => text.padStart(WIDTHS[i]!)).join('');
   const share = (value = 0): string => `${short(value * 100, 2)} %`;
-  const about = `Your step 04 among ${POPULATION} nodes, the mean of ${trials} runs a row, beside the paper that ` +
-    'described these rumors first (Demers and others, 1987). node rumor lab shows more.';
+  const about = `Each row is the average of ${trials} runs of your code on ${POPULATION} nodes. ` +
+    'The paper is by Demers and others. node rumor lab shows more.';
   return [
     line('  Your figures beside those of 1987', 'bold'),
     [],
-    line(`${'never hear it'.padStart(25)}${'messages a node'.padStart(24)}`, 'dim'),
+    line(`${'never hear it'.padStart(25)}${'messages per node'.padStart(24)}`, 'dim'),
     line(cells(['k', '1987', 'yours', '1987', 'yours']), 'dim'),
     ...rows.map(({ k, figures: { s, m } }) =>
       join(

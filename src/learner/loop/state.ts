@@ -70,6 +70,10 @@ export interface LoopState {
   readonly recalled?: string;
   /** A few arrows between two or three nodes: the smallest world in which this code fails, or how far was looked. */
   readonly smallWorld?: readonly Line[];
+  /** All tests pass, but the search has found a small world in which the code fails. */
+  readonly doubted?: boolean;
+  /** The last step has passed since it was entered, so its cluster does not start by itself again. */
+  readonly finished?: boolean;
   /** What step 04 does, in the figures of 1987. */
   readonly figures?: { readonly table: LabTable; readonly trials: number };
   /** How many lines stand in the gaps of the learner's own files, for the page after the last step. */
@@ -130,6 +134,7 @@ export type Todo =
   | { readonly do: 'read both' }
   | { readonly do: 'end' }
   | { readonly do: 'reward' }
+  | { readonly do: 'finale' }
   | { readonly do: 'look in small worlds' }
   | { readonly do: 'reset' }
   | { readonly do: 'catch up'; readonly step: number }

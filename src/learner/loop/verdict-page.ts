@@ -1,5 +1,6 @@
 import { drawFrame } from '../../view/frame.ts';
 import { join, line, textOf, type Line, type Size } from '../../terminal/line.ts';
+import { STEPS } from '../../course/steps.ts';
 import { standingsOf } from '../progress/standing.ts';
 import { isDone } from '../../verdict/outcome.ts';
 import { tellPrinted } from '../../terminal/printed.ts';
@@ -61,7 +62,7 @@ function withoutPicture({ explained, advice, rest }: Words, room: number, state:
 
 function pictureOf({ film, position, early, busy, smallWorld, outcome }: LoopState, size: Size, unicode: boolean): Line[] {
   if (smallWorld !== undefined && outcome !== undefined && !isDone(outcome)) return smallWorldLines(smallWorld, size.rows - 1);
-  if (film !== undefined) return drawFrame(film, position, size, { unicode });
+  if (film !== undefined) return drawFrame(film, position, size, { unicode, overview: true, status: outcome?.step === STEPS.length ? 'SIMULATED' : '' });
   return [
     line(
       early === undefined
@@ -95,9 +96,15 @@ function wordsOf(state: LoopState, columns: number): Words {
   const { explained, counted } = verdictParts(state.outcome!, telling);
   const printed = tellPrinted(state.outcome!.printed, MOST_PRINTED);
   const advice = earlierLines(state, columns);
-  const rest = [...counted, ...comparedLines(state, columns), ...guessLines(state, columns), ...typeLines(state, columns), ...faultLines(state, columns), ...printed];
+  const rest = [...counted, ...doubtLines(state, columns), ...comparedLines(state, columns), ...guessLines(state, columns), ...typeLines(state, columns), ...faultLines(state, columns), ...printed];
   // The verdict on the code before this save must not be taken for the new one.
   return state.testing ? { explained: explained.map(dimmed), advice: advice.map(dimmed), rest: rest.map(dimmed) } : { explained, advice, rest };
+}
+
+/** The search sees some mistakes that no test does. */
+export function doubtLines({ doubted }: LoopState, columns = Infinity): Line[] {
+  if (doubted !== true) return [];
+  return wrap('  But your code goes wrong in a case that the tests miss: w shows it.', columns).map((text) => line(text, 'suspect'));
 }
 
 /** The number that this step changes, beside that of the step before. */

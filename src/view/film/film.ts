@@ -122,6 +122,8 @@ export interface Film {
   readonly denials: readonly Denial[];
   /** Topic beliefs: for entries in `changes` whose node found out itself, the probe that nobody answered. */
   readonly probes?: ReadonlyMap<number, readonly ProbeMessage[]>;
+  /** In a real cluster: the processes that are paused right now. */
+  readonly paused?: readonly NodeId[];
   readonly ending?: Ending;
   readonly fault?: FilmFault;
 }

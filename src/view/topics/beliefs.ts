@@ -7,7 +7,7 @@ import { CRASHED, FRESH, type Film, type Frame } from '../film/film.ts';
 import { beliefsAbout, isDown, subjectOf } from '../film/reading.ts';
 import { DOWN, STATES, tenths, type Glyphs } from '../glyphs.ts';
 import { named } from '../words.ts';
-import { believerWords, denialsOf, hasSuspects } from './believer.ts';
+import { believerWords, denialsOf, hasSuspects, upOrPaused } from './believer.ts';
 import type { Curves, Figure, Topic } from './topic.ts';
 
 /** Who is believed dead, by whom, and whether it is true. */
@@ -15,12 +15,11 @@ export const BELIEFS: Topic = {
   name: 'beliefs',
   messages: 'all',
   keeps: 'beliefs',
-  note: 'The grid shows what each node believes about one node. "is up" and "is DOWN" are the truth; what the others believe stands behind it. Point out another node that was accused, and the grid is about that one. A wrong pair is somebody, and a living node that it believes dead: there may be more of them than nodes. Suspicions are counted alike.',
+  note: 'The grid shows what each node believes about one node. "is up" and "is DOWN" are the truth. Choose another accused node, and the grid is about that one. If 3 nodes each believe 2 living nodes dead, that makes 6 wrong beliefs. Suspicions are counted the same way.',
   signs: { screen: '(> arrived  ! lost)', plain: '3>7 arrived, 3!7 was lost', duplicates: false, kinds: true },
   order: 'heard',
   about: subjectOf,
   glyphs: beliefGlyphs,
-  orderWords: (order) => (order === 'heard' ? 'as they believed it' : undefined),
   curves,
   figures,
   news: (film, frame) => {
@@ -75,9 +74,9 @@ function beliefGlyphs(film: Film, frame: Frame, subject: NodeId | undefined): Gl
       return tenths(dead, nodes.length);
     },
     legend: [
-      { ...shapes[0]!, meaning: subject === undefined ? 'nothing to report' : `believes ${subject} alive`, short: 'alive', count: counts[0]! },
+      { ...shapes[0]!, meaning: subject === undefined ? 'nothing to report' : `believes ${subject} alive`, short: subject === undefined ? 'alive' : `thinks ${subject} alive`, count: counts[0]! },
       ...(hasSuspects(film) ? [{ ...shapes[1]!, meaning: 'suspects it', short: 'suspect', count: counts[1]! }] : []),
-      { ...STATES[FRESH]!, meaning: 'now believes it dead', short: 'now', count: counts[3]! },
+      { ...STATES[FRESH]!, meaning: 'now believes it dead', short: 'new', count: counts[3]! },
       { ...shapes[2]!, meaning: 'believes it dead', short: 'dead', count: counts[2]! },
       { ...DOWN, meaning: 'down (the truth)', short: 'down', count: frame.crashed },
     ],
@@ -96,7 +95,7 @@ function figures(film: Film, position: number, about: NodeId | undefined): Figur
     frame.wrongPairs > 0
       ? `${plural(frame.wrongPairs, 'wrong belief')} that a living node is dead`
       : frame.wronged > 0
-        ? `nobody is wrongly believed dead now, ${plural(frame.wronged, 'node')} ${frame.wronged === 1 ? 'was' : 'were'}`
+        ? `wrongly believed dead: ${plural(frame.wronged, 'node')} earlier, none now`
         : 'nobody wrongly believed dead';
   // Who will be accused later has no row yet, but the room for it is kept.
   const concerned = subjects.filter((other) => other === about || isConcerned(film, position, other));
@@ -154,8 +153,8 @@ function truthOf(film: Film, frame: Frame, subject: NodeId): Figure {
   const { suspect, dead } = frame.opinions[film.subjects.indexOf(subject)] ?? { suspect: 0, dead: 0 };
   const alive = film.scenario.nodes - frame.crashed - suspect - dead;
   const wrong = !down && dead > 0;
-  const others = [...(hasSuspects(film) ? [`suspect by ${suspect}`] : []), `alive by ${alive}`];
-  return { words: [`node ${subject} is ${down ? 'DOWN' : isSlow(film, frame, subject) ? 'up, but slow' : 'up'}`, `believed dead by ${dead}${wrong ? ', wrongly' : ''}`, ...others], ...(wrong ? { style: 'dead' } : {}) };
+  const others = [...(hasSuspects(film) ? [`${suspect} suspect it`] : []), `${alive} believe it alive`];
+  return { words: [`node ${subject} is ${down ? 'DOWN' : isSlow(film, frame, subject) ? 'up, but slow' : upOrPaused(film, subject)}`, `${dead} ${wrong ? 'wrongly ' : ''}believe it dead`, ...others], ...(wrong ? { style: 'dead' } : {}) };
 }
 
 /** Does the network hold back what this one sends, and not what all send? */
@@ -179,8 +178,8 @@ function denialSentence({ denials }: Film, { round }: Frame): string {
 /** Where clients write as well: who has heard of which value last. An empty one is a delete. */
 function writtenWords({ scenario, key, values }: Film, { holders }: Frame): string[] {
   if (scenario.writes.length === 0) return [];
-  const heard = values.flatMap((value, i) => ((holders[i] ?? 0) === 0 ? [] : [`as ${value === '' ? 'deleted' : `"${ascii(value)}"`} by ${holders[i]}`]));
-  return [`"${ascii(key)}" ${heard.length === 0 ? 'was heard of by nobody yet' : `was last heard ${heard.join(', ')}`}`];
+  const heard = values.flatMap((value, i) => ((holders[i] ?? 0) === 0 ? [] : [`${value === '' ? 'deleted' : `"${ascii(value)}"`} on ${plural(holders[i]!, 'node')}`]));
+  return [heard.length === 0 ? 'no value has been written yet' : `"${ascii(key)}" is ${heard.join(', ')}`];
 }
 
 function summary(film: Film, last: Frame): string {

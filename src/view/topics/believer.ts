@@ -19,6 +19,10 @@ function accusersOf({ changes }: Film, { round }: Frame, subject: NodeId): NodeI
   return [...new Set(Array.from(nodes).filter((_, i) => rounds[i]! <= round && about[i] === subject && values[i]! > 0 && froms[i] === -1))];
 }
 
+export function upOrPaused({ paused = [] }: Film, node: NodeId): string {
+  return paused.includes(node) ? 'paused' : 'up';
+}
+
 /** One node: what it is, whom it believes dead, and who says so of it. */
 export function believerWords(film: Film, frame: Frame, node: NodeId): [string, string] {
   const views = film.subjects.flatMap((subject) => {
@@ -31,9 +35,9 @@ export function believerWords(film: Film, frame: Frame, node: NodeId): [string, 
   const denied = denials.length === 0 ? '' : `, has denied ${plural(denials.length, 'time')} and is in incarnation ${denials.at(-1)!.incarnation}`;
   const accusers = hasSuspects(film) ? accusersOf(film, frame, node) : [];
   const told = [...new Set(film.subjects.flatMap((subject) => toldBy(film, node, frame.round, subject)))];
-  const heard = told.length === 0 ? 'nobody has heard news from it' : `news from it reached ${told.join(' ')}`;
+  const heard = told.length === 0 ? 'it has passed on no accusation' : `it passed news on to ${told.join(' ')}`;
   return [
-    `node ${node}: ${isDown(frame, node) ? 'DOWN' : 'up'}${denied}, ${views.length === 0 ? 'believes everybody alive' : `believes ${views.join(', ')}`}`,
+    isDown(frame, node) ? `node ${node}: DOWN` : `node ${node}: ${upOrPaused(film, node)}${denied}, ${views.length === 0 ? 'believes everybody alive' : `believes ${views.join(', ')}`}`,
     accusers.length === 0 ? heard : `accused by ${accusers.join(' ')}; ${heard}`,
   ];
 }

@@ -11,7 +11,7 @@ export const CALLS: Topic = {
   name: 'calls',
   messages: 'all',
   keeps: 'calls',
-  note: 'Too seldom and too often mean further from the mean than an even choice would ever be.',
+  note: '"Too seldom" and "too often" are counts that a fair draw would almost never give.',
   signs: { screen: '(3>7: 3 calls 7)', plain: '3>7 arrived, 3!7 was lost', duplicates: false, kinds: false },
   order: 'number',
   glyphs: callGlyphs,
@@ -19,7 +19,7 @@ export const CALLS: Topic = {
   traceHeading: 'calls in each round',
   traceKey: '. not called in this round, otherwise how often',
   layout,
-  orderWords: (order) => (order === 'heard' ? 'the most often called first' : undefined),
+  orderWords: (order) => (order === 'heard' ? 'most called first' : undefined),
   curves,
   figures,
   news: (_, { now: { sent, lost }, callers }) => ({ rest: [`${plural(sent, 'call')} from ${plural(callers, 'node')}`, ...(lost > 0 ? [`${lost} lost`] : [])] }),
@@ -32,7 +32,7 @@ export const CALLS: Topic = {
   },
   summary: (_, last) => {
     const { mean, deviation, never, neglected, favoured } = sharesOf(last);
-    return `end: ${never} never called, ${neglected} far too seldom, ${favoured} far too often. Mean ${mean.toFixed(1)}, an even choice is about ${deviation.toFixed(1)} off.`;
+    return `end: ${never} never called, ${neglected} far too seldom, ${favoured} far too often. A fair draw calls each node ${mean.toFixed(1)} times, give or take ${deviation.toFixed(1)}.`;
   },
 };
 
@@ -83,7 +83,7 @@ function figures(film: Film, position: number): Figure[] {
     {
       words: [
         `${frame.total.sent} calls`,
-        `uneven by ${spread.toFixed(1)}; chance alone gives ${deviation.toFixed(1)}`,
+        `standard deviation ${spread.toFixed(1)} (a fair draw has about ${deviation.toFixed(1)})`,
         ...(frame.total.lost > 0 ? [`lost ${frame.total.lost}`] : []),
       ],
     },

@@ -77,7 +77,7 @@ describe('a frame', () => {
     maker.listen({ type: 'believes', round: 1, at: 1000, node: 2, peer: 3, belief: 'suspect' });
     const suspicious = drawFrame(maker.finish(), 1, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n');
     expect(suspicious).toMatch(/\? suspects it +1/);
-    expect(suspicious).toContain('node 3 is up   believed dead by 0   suspect by 1   alive by 3');
+    expect(suspicious).toContain('node 3 is up   0 believe it dead   1 suspect it   3 believe it alive');
     expect(text('detection', 5, 80, 24)).not.toContain('suspect');
   });
 
@@ -85,7 +85,7 @@ describe('a frame', () => {
     const film = replay('detection', { ...filmOf('detection').scenario, nodes: 20, rounds: 14, faults: [cutAt(4)] });
     expect(drawFrame(film, 14, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toMatch(/^ \d+ wrong beliefs that a living node is dead/m);
     expect(drawFrame(film, 14, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toContain('⠤⠤ wrong beliefs');
-    expect(text('detection', 5, 80, 24)).toContain('node 17 is DOWN   believed dead by 10');
+    expect(text('detection', 5, 80, 24)).toContain('node 17 is DOWN   10 believe it dead');
   });
 
   it('says nothing of nodes that are accused later, and keeps their rows free', () => {
@@ -158,7 +158,7 @@ describe('news', () => {
     const drawn = text('decay', 5, 80, 24, { messages: true });
     expect(drawn).toContain(' every message of the round (> new  = duplicate  ! lost)');
     expect(drawn).toContain(' 0=1 0=4 1=8');
-    expect(drawn).not.toContain('a row a round');
+    expect(drawn).not.toContain('round by round');
   });
 
   it('is at most as wide as it is told, whole words only, with the rest counted', () => {

@@ -19,7 +19,7 @@ function seen(columns = 80): string {
 test('who has not come yet is neither drawn nor counted', () => {
   expect(seen()).toContain(' 7.');
   expect(seen()).not.toContain(' 8.');
-  expect(seen()).toMatch(/node 2 is DOWN +believed dead by 0 +alive by 7/);
+  expect(seen()).toMatch(/node 2 is DOWN +0 believe it dead +7 believe it alive/);
 });
 
 test('who goes down without a script is said to be down', () => {

@@ -61,9 +61,9 @@ describe('plain text', () => {
     maker.listen({ type: 'round', round: 3, at: 3000 });
     learned(3, 1, '', 2);
     const text = plainLines(maker.finish());
-    expect(text[1]).toContain('"list" was heard of by nobody yet.');
-    expect(text[2]).toContain('"list" was last heard as "a" by 2.');
-    expect(text[3]).toContain('"list" was last heard as "a" by 1, as deleted by 1.');
+    expect(text[1]).toContain('no value has been written yet.');
+    expect(text[2]).toContain('"list" is "a" on 2 nodes.');
+    expect(text[3]).toContain('"list" is "a" on 1 node, deleted on 1 node.');
   });
 
   it('says why a run stopped', () => {
@@ -74,8 +74,8 @@ describe('plain text', () => {
 
   it('points to a round and a node', () => {
     expect(plainSpot(filmOf('push'), 3, 17)).toEqual(['look at round 3: node 17: infective, heard by way of 0 > 27 > 17 in rounds 1, 1, 2; it was first to tell 5 21.']);
-    expect(plainSpot(filmOf('detection'), 8, 9)).toEqual(['look at round 8: node 9: up, believes 17 dead (found out itself, round 4); news from it reached 5 2.']);
-    expect(plainSpot(filmOf('detection'), 8, 8)).toEqual(['look at round 8: node 8: up, believes everybody alive; nobody has heard news from it.']);
+    expect(plainSpot(filmOf('detection'), 8, 9)).toEqual(['look at round 8: node 9: up, believes 17 dead (found out itself, round 4); it passed news on to 5 2.']);
+    expect(plainSpot(filmOf('detection'), 8, 8)).toEqual(['look at round 8: node 8: up, believes everybody alive; it has passed on no accusation.']);
     expect(plainSpot(filmOf('push'), 99, undefined)).toEqual(['look at round 10 above.']);
     expect(plainSpot(filmOf('push'), undefined, undefined)).toEqual([]);
   });

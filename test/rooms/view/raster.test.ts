@@ -4,7 +4,7 @@ import { FilmMaker } from '../../../src/view/film/film-maker.ts';
 import type { Film } from '../../../src/view/film/film.ts';
 import { inOrder, wayTo, wayWords } from '../../../src/view/order.ts';
 import { plainLines } from '../../../src/view/plain.ts';
-import { drawRaster, planRaster, rasterHeading, type Pointed, type RasterPlan } from '../../../src/view/raster.ts';
+import { drawOverview, drawRaster, planRaster, rasterHeading, type Pointed, type RasterPlan } from '../../../src/view/raster.ts';
 import { topicNamed } from '../../../src/view/topics/topics.ts';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { filmOf } from './films.ts';
@@ -103,7 +103,7 @@ describe('the raster', () => {
   it('gives a column to several nodes where there is no room for one each', () => {
     const plan = planOf(25, 20);
     expect(plan.bucket).toBe(2);
-    expect(textOf(rasterHeading(film, plan, NOBODY))).toContain('2 a column');
+    expect(textOf(rasterHeading(film, plan, NOBODY))).toContain('2 per column');
     expect(text(drawRaster(film, last, plan, NOBODY)).at(-1)).toBe(` 10 ${'#'.repeat(20)}`);
     expect(planOf(40, 20)).toMatchObject({ label: 0, bucket: 1 });
     expect(planRaster(film, 'heard', 8, 20)).toBeUndefined();
@@ -114,7 +114,7 @@ describe('the raster', () => {
     const pointed: Pointed = { mark: 17, way, about: undefined };
     const rows = text(drawRaster(film, last, planOf(60, 20), pointed));
     const column = 4 + inOrder(film, 'heard').indexOf(17);
-    expect(textOf(rasterHeading(film, planOf(60, 20), pointed))).toBe(`${' '.repeat(column)}v 17`);
+    expect(textOf(rasterHeading(film, planOf(60, 20), pointed))).toBe(`${' '.repeat(column)}v node 17`);
     expect(rows[2]![column]).toBe('*');
     expect(rows.join('').replaceAll(/[^*]/g, '')).toHaveLength(way.length);
   });
@@ -153,5 +153,17 @@ describe('the raster in plain text', () => {
       expect(rows.at(-1)).toMatch(new RegExp(`^ *${each.frames.length - 1} `));
     }
     expect(plainLines(long).join('\n')).toContain('every 3 rounds');
+  });
+});
+
+describe('the overview', () => {
+  const rows = (film: Film, count: number): string[] => drawOverview(film, 3, planRaster(film, 'heard', 80, count)!, NOBODY).map(textOf);
+
+  it('keeps the beginning and the end of a run that has more rounds than rows', () => {
+    expect(rows(FILM, 2)).toEqual([' 1 @@....', ' 3 ####@.']);
+  });
+
+  it('leaves out the rounds after the last change', () => {
+    expect(rows(told(3, [0, 1, undefined]), 2)).toEqual([' 1 @..', ' 2 #..']);
   });
 });

@@ -137,7 +137,7 @@ describe('the screen', () => {
     expect(asked(FAILED)).toMatch(/The tests do not pass yet\. Show the solution all the same\? y yes \/ any other key no$/);
     const titles = ['blind: counts contacts', 'blind: sends no answers', 'coin: tosses', 'coin: is fair'];
     const open = { ...GREEN, tests: [...GREEN.tests, ...titles.map((title) => ({ title, further: true, passed: title === 'coin: tosses' }))] };
-    expect(asked(open)).toMatch(/The solution does the further tasks too, and yours are open: blind, coin\. Show the solution all the same\?/);
+    expect(asked(open)).toMatch(/The solution also gives away further tasks that you have not done: blind, coin\. Show the solution all the same\?/);
   });
 
   test.each([40, 80])('cuts nothing off a question, a sentence, or why a run broke off (%i columns)', (columns) => {

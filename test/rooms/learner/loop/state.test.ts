@@ -7,6 +7,7 @@ import type { Question, Questions } from '../../../../src/course/questions.ts';
 import type { OpenGap } from '../../../../src/course/so-far.ts';
 import { reduce } from '../../../../src/learner/loop/reduce.ts';
 import type { LoopEvent, LoopState, Look, Todo } from '../../../../src/learner/loop/state.ts';
+import { doubtLines } from '../../../../src/learner/loop/verdict-page.ts';
 import type { Film } from '../../../../src/view/film/film.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
 import type { Written } from '../../../../src/learner/progress/standing.ts';
@@ -371,5 +372,24 @@ describe('after the last step', () => {
   test('rounds are counted as they are recorded', () => {
     const film = { frames: [1, 2, 3] } as unknown as Film;
     expect(after(LAST, { type: 'recorded', film, fault: undefined }).state.progress.rounds).toBe(42);
+  });
+});
+
+describe('a step that turns green', () => {
+  const [red, green]: LoopEvent[] = [RED, GREEN].map((outcome) => ({ type: 'tested', outcome }));
+  const LAST = { ...START, progress: { ...AT_THE_START, current: 8 } };
+
+  test('starts the cluster if it is the last one, and only once', () => {
+    expect(after(LAST, red!, green!).todo).toContainEqual({ do: 'finale' });
+    for (const { todo } of [after(START, red!, green!), after(LAST, green!), after(LAST, red!, green!, green!), after(LAST, red!, green!, red!, green!)]) {
+      expect(todo).toEqual([{ do: 'remember' }]);
+    }
+  });
+
+  test('is doubted if a small world fails, until the next verdict', () => {
+    const found: LoopEvent = { type: 'small world', lines: [], open: false };
+    const told = (...events: LoopEvent[]): string => doubtLines(after(START, ...events).state).map(textOf).join();
+    expect(told(green!, found)).toContain('a case that the tests miss: w shows it');
+    expect([told(red!, found), told(green!, found, green!), told(green!, { ...found, open: true })]).toEqual(['', '', '']);
   });
 });
