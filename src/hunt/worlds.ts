@@ -29,6 +29,7 @@ export const SMALL_WORLDS: Readonly<Record<number, readonly SmallWorld[]>> = {
     { nodes: 3, rounds: 2, writes: [GREEN], given: { fanout: 0 } },
     { nodes: 4, rounds: 2, writes: [GREEN, LAMP, write(1, 2, 'n', 'y')], given: { fanout: 2 } },
     { nodes: 2, rounds: 3, writes: ODD.filter(({ update }) => update.version !== 10) },
+    { nodes: 2, rounds: 3, writes: [GREEN, write(2, 0, 'lamp', 'on', 1)], faults: { late: 1, slow: 1 } },
   ],
   3: [
     { nodes: 2, rounds: 2, writes: [GREEN, BLUE] },
@@ -41,6 +42,8 @@ export const SMALL_WORLDS: Readonly<Record<number, readonly SmallWorld[]>> = {
   4: [
     { nodes: 2, rounds: 5, writes: [GREEN] },
     { nodes: 2, rounds: 4, writes: [GREEN, BLUE, RED] },
+    { nodes: 2, rounds: 4, writes: [GREEN, LAMP] },
+    { nodes: 3, rounds: 1, writes: [GREEN, LAMP], given: { fanout: 2 }, faults: { twice: 1 } },
     { nodes: 3, rounds: 5, writes: [GREEN] },
     { nodes: 3, rounds: 5, writes: [GREEN, BLUE, LAMP, write(3, 1, 'door', 'red', 2)] },
     { nodes: 3, rounds: 3, writes: [GREEN, BLUE], given: { fanout: 2, k: 1 } },

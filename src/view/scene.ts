@@ -30,7 +30,9 @@ export interface FrameOptions {
   readonly order?: Order | undefined;
   /** List every message of the round, in place of raster and chart. */
   readonly messages?: boolean;
-  /** For a picture that nobody can step through: no list of messages, and a raster that does not scroll. */
+  /** Leave out who told whom: nobody can read that in a picture that cannot be paused. */
+  readonly brief?: boolean;
+  /** Fit the whole run into the raster, which scrolls otherwise. */
   readonly overview?: boolean;
 }
 

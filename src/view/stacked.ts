@@ -18,7 +18,7 @@ const MOST_CHART_ROWS = 14;
 export function drawStacked(scene: Scene, parts: Parts, budget: number): Line[] {
   const { film, frame, size: { columns }, options } = scene;
   const least = Math.max(1, Math.min(Math.ceil(film.scenario.nodes / Math.max(1, columns - 1)), Math.floor(budget / 2)));
-  const mostNews = options.overview === true ? 0 : scene.topic.news(film, frame).told === undefined ? 1 : 2;
+  const mostNews = options.brief === true ? 0 : scene.topic.news(film, frame).told === undefined ? 1 : 2;
   const rest = rowsWithin(parts, budget - least, budget >= 9 ? LEAST_RASTER : 0, mostNews);
   const grid = gridAndLegend(scene, budget - rest.used, budget - rest.used >= 6 ? Math.min(film.frames.length + 1, WANTED_RASTER) : rest.raster);
   let left = budget - rest.used - grid.length + rest.raster;

@@ -57,7 +57,7 @@ function endBody(state: LoopState, size: Size, room: number, unicode: boolean): 
   return [
     ...lines,
     line('-'.repeat(size.columns), 'dim'),
-    ...drawFrame(state.film, state.film.frames.length - 1, { columns: size.columns, rows: left + 1 }, { unicode, overview: true, status: 'SIMULATED' }),
+    ...drawFrame(state.film, state.film.frames.length - 1, { columns: size.columns, rows: left + 1 }, { unicode, brief: true, overview: true, status: 'SIMULATED' }),
   ];
 }
 

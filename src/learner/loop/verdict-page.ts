@@ -62,7 +62,7 @@ function withoutPicture({ explained, advice, rest }: Words, room: number, state:
 
 function pictureOf({ film, position, early, busy, smallWorld, outcome }: LoopState, size: Size, unicode: boolean): Line[] {
   if (smallWorld !== undefined && outcome !== undefined && !isDone(outcome)) return smallWorldLines(smallWorld, size.rows - 1);
-  if (film !== undefined) return drawFrame(film, position, size, { unicode, overview: true, status: outcome?.step === STEPS.length ? 'SIMULATED' : '' });
+  if (film !== undefined) return drawFrame(film, position, size, { unicode, brief: true, overview: true, status: outcome?.step === STEPS.length ? 'SIMULATED' : '' });
   return [
     line(
       early === undefined

@@ -30,7 +30,7 @@ export function wordsOf(message: Talk, from: NodeId, to: NodeId, among: readonly
     case 'ack':
       return withFacts(origin === to ? 'ack' : `ack for ${origin}`, told);
     case 'ping-req':
-      return `please ping ${message.target}`;
+      return `ping-req ${message.target}`;
     case 'digest':
       return `I know ${(message.versions ?? []).map(({ key, version }) => `${key} v${version}`).join(', ')}`;
     case 'delta':
