@@ -297,12 +297,13 @@ export class GossipSim extends HTMLElement {
     if (this.dataset['moment'] !== moment) this.dataset['moment'] = moment;
     if (this.offsetWidth === 0) return;
     const position = this.#shown();
-    this.#layout.network.paint((ctx, width, height) => this.#picture.paintNetwork(ctx, width, height, position, this.#dragged));
+    const answer = this.#answers.to(run);
+    this.#layout.network.paint((ctx, width, height) => this.#picture.paintNetwork(ctx, width, height, position, this.#dragged, answer?.chain));
     this.#layout.chart.paint((ctx, width, height) => this.#picture.paintChart(ctx, width, height, position));
     const beside = [run.film, run.now.round, run.head.playing, run.said, this.#picture.looksAt(position), run.film.fault];
     if (inFrames && run.asked === undefined && beside.every((each, i) => each === this.#beside[i])) return;
     this.#beside = beside;
-    this.#layout.show(run, this.#picture, position, this.#answers.to(run));
+    this.#layout.show(run, this.#picture, position, answer);
     this.#layout.fault(run.film.fault);
   }
 

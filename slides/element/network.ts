@@ -1,7 +1,9 @@
 import type { NodeId } from '../../src/gossip/types.ts';
+import type { Arrow } from '../../src/view/columns/columns.ts';
 import type { Flight } from '../model/frame.ts';
 import type { Point } from '../model/place.ts';
 import type { Across, Pending } from '../model/run-state.ts';
+import { fade, paintChain } from './chain.ts';
 import type { Layer } from './layer.ts';
 import type { Look } from './looks.ts';
 import { CROWD, paintLines, paintLost, paintMessages, type MovingFlight } from './messages.ts';
@@ -19,6 +21,8 @@ export interface Scene {
   readonly pending: readonly Pending[];
   /** The message that was asked. */
   readonly asked: Flight | undefined;
+  /** How the node that was asked came to know. */
+  readonly chain?: readonly Arrow[] | undefined;
   /** Names stand beside the nodes, and no numbers in them. */
   readonly bare?: boolean;
 }
@@ -31,7 +35,7 @@ export interface Kept {
 
 /** Draws the network into `width` by `height` CSS pixels. Nodes, and lines that are finished, are drawn when they change. */
 export function paintNetwork(ctx: CanvasRenderingContext2D, width: number, height: number, scene: Scene, kept: Kept): void {
-  const { places, looks, flights, cut } = scene;
+  const { places, looks, flights, cut, chain = [] } = scene;
   const view = viewOf(width, height, places.length);
   const underWay = flights.filter(({ progress }) => progress > 0 && progress < 1);
   const finished = flights.filter(({ progress }) => progress >= 1);
@@ -47,13 +51,19 @@ export function paintNetwork(ctx: CanvasRenderingContext2D, width: number, heigh
   if (places.length <= CROWD) paintLines(ctx, view, places, underWay);
   kept.nodes.put(ctx, width, height, [places, looks], (under) => paintNodes(under, view, scene));
   paintMessages(ctx, view, places, underWay);
+  if (chain.length > 0) {
+    fade(ctx, width, height);
+    paintNodes(ctx, view, scene, new Set(chain.flatMap(({ from, to }) => [from, to])));
+    paintChain(ctx, view, places, chain);
+  }
   for (const each of scene.pending) paintPending(ctx, view, places[each.node]!, each);
   if (scene.chosen !== undefined) paintChoice(ctx, view, places[scene.chosen]!);
   if (scene.asked !== undefined) paintAsked(ctx, view, places[scene.asked.from]!, places[scene.asked.to]!);
 }
 
-function paintNodes(ctx: CanvasRenderingContext2D, view: Viewport, { places, looks, bare = false }: Scene): void {
+function paintNodes(ctx: CanvasRenderingContext2D, view: Viewport, { places, looks, bare = false }: Scene, only?: ReadonlySet<NodeId>): void {
   places.forEach((place, node) => {
+    if (only?.has(node) === false) return;
     const { x, y } = toScreen(view, place);
     const look = looks[node]!;
     if (places.length > CROWD) paintDot(ctx, look, x, y, view.radius);

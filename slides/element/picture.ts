@@ -1,3 +1,4 @@
+import type { Chain } from '../model/chain.ts';
 import { NOBODY, type Flight, type Frame, type NodeState } from '../model/frame.ts';
 import type { Run } from '../model/run.ts';
 import type { Across } from '../model/run-state.ts';
@@ -55,14 +56,14 @@ export class Picture {
     return this.#reel(frame).passages.map(({ flight, depart, takes }) => ({ flight, progress: (phase - depart) / takes }));
   }
 
-  paintNetwork(ctx: CanvasRenderingContext2D, width: number, height: number, position: number, dragged: Across | undefined): void {
+  paintNetwork(ctx: CanvasRenderingContext2D, width: number, height: number, position: number, dragged: Across | undefined, chain?: Chain): void {
     const run = this.#run;
     const { round } = roundAt(position);
     // A picture that stands still shows what a press on Play would meet.
     const cut = dragged ?? (run.isCut(run.head.playing ? round : round + 1) ? run.cutLine : undefined);
     const asked = run.film?.frames[round - 1]?.flights[run.asked?.message ?? -1];
     const scene = {
-      places: run.places, looks: this.looksAt(position), flights: this.flightsAt(position), cut, asked,
+      places: run.places, looks: this.looksAt(position), flights: this.flightsAt(position), cut, asked, chain: asked === undefined ? chain?.arrows : undefined,
       chosen: run.asked?.node ?? run.chosen, pending: run.head.playing ? [] : run.pending,
     };
     paintNetwork(ctx, width, height, scene, { lines: this.#lines, nodes: this.#nodes });

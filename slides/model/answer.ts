@@ -2,6 +2,7 @@ import type { CreateNode, Message, NodeId } from '../../src/gossip/types.ts';
 import { ROUND } from '../../src/host/round.ts';
 import { Simulation } from '../../src/sim/simulate.ts';
 import { topicNamed } from '../../src/view/topics/topics.ts';
+import { chainTo, type Chain } from './chain.ts';
 import { Diary } from './diary.ts';
 import type { Film } from './film.ts';
 import type { Flight, Frame } from './frame.ts';
@@ -21,6 +22,7 @@ interface Choice {
 export interface Answer {
   readonly title: string;
   readonly lines: readonly string[];
+  readonly chain: Chain;
   readonly messages: readonly Choice[];
   /** More about the one message that was asked. */
   readonly message: string | undefined;
@@ -32,6 +34,7 @@ class Interview {
   readonly node: NodeId;
   /** The round that the answer is about. */
   round = -1;
+  chain: Chain = { arrows: [] };
   #lines: readonly string[] = [];
   readonly #createNode: CreateNode;
   readonly #diary: Diary;
@@ -57,7 +60,8 @@ class Interview {
     const { inTerminal } = this.film;
     const words = topicNamed(settings.view).nodeWords(inTerminal, inTerminal.frames[round]!, this.node);
     const known = settings.view === 'calls' ? [] : this.#diary.words(settings);
-    this.#lines = [...words, ...known].map(([first = '', ...rest]) => `${first.toUpperCase()}${rest.join('')}.`);
+    this.chain = chainTo(inTerminal, this.node, round);
+    this.#lines = [...words, ...(this.chain.origin === undefined ? [] : [this.chain.origin]), ...known].map(([first = '', ...rest]) => `${first.toUpperCase()}${rest.join('')}.`);
     return this.#lines;
   }
 }
@@ -79,6 +83,7 @@ export class Answers {
     return {
       title: `Node ${asked.node}, at the end of round ${round}`,
       lines: this.#interview.after(round, settings),
+      chain: this.#interview.chain,
       messages: messagesOf(frame, asked.node, at),
       message: messageWords(frame, asked, at),
     };

@@ -36,7 +36,8 @@ export function omissions(moment: Moment, showsSent: boolean): string[] {
   if (answered !== undefined && view.hot.has(answered)) return [`${answered} stays hot`];
   return heardIn(moment).flatMap((update) => {
     const known = view.known.get(update.key);
-    return known === undefined || isSame(known, update) ? [] : [`keeps ${factOf(known)}`];
+    if (known === undefined) return [`drops ${factOf(update)}`];
+    return isSame(known, update) ? [] : [`keeps ${factOf(known)}`];
   });
 }
 

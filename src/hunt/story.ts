@@ -81,6 +81,9 @@ function cause(i: number, scenes: readonly Scene[], matters: boolean): (Arrow | 
 
 /** Half arrows for what a node sends: what is lost, what arrives further down, and all of it where the node fails. */
 function departures(moment: Moment, i: number, scenes: readonly Scene[]): Arrow[] {
+  // A scene that seems to lead to nothing is still needed for the failure, or it would have been left out.
+  const isBare = moment.event.type === 'round' && changesIn(moment).length === 0 && !isFollowed(i, scenes);
+  const showsAll = (isBare && moment.node === scenes.at(-1)!.turn.node) || i === scenes.length - 1;
   return causedBy(moment).flatMap(({ to, event, name }): Arrow[] => {
     if (event.type !== 'message') return [];
     const { message } = event;
@@ -92,9 +95,13 @@ function departures(moment: Moment, i: number, scenes: readonly Scene[]): Arrow[
     const fate = scenes[end]?.turn.fate;
     if (fate === 'happened') return isDelayed(end, scenes) ? [{ ...arrow, fate: 'leaves' }] : [];
     if (fate !== undefined) return isProbe || fate === 'lost' ? [{ ...arrow, fate: 'lost' }] : [];
-    const matters = i === scenes.length - 1 || (isProbe && message.type === 'ping' && actsAgain(i, scenes));
+    const matters = showsAll || (isProbe && message.type === 'ping' && actsAgain(i, scenes));
     return matters ? [{ ...arrow, fate: 'leaves' }] : [];
   });
+}
+
+function isFollowed(i: number, scenes: readonly Scene[]): boolean {
+  return scenes.some((_, j) => sentIn(j, scenes) === i);
 }
 
 /** How the way of a message can end. */

@@ -7,7 +7,7 @@ import type { Broken, Promised } from './promise.ts';
 import { nodes } from './words.ts';
 
 export const accuses: Promised = {
-  sentence: 'Only silence counts against a node: a ping with no ack, or a suspicion that it has not denied.',
+  sentence: 'A peer is accused exactly when it stays silent: it misses an ack, or does not deny in time.',
   since: 5,
   isAboutTalk: false,
   broken: (now, given, step) =>

@@ -6,7 +6,7 @@ import { livingFor, nodes } from './words.ts';
 
 export const asks: Promised = {
   sentence:
-    'In each round, a node pings one other that it believes alive. If no ack comes in time, others ping it, too.',
+    'In each round, a node pings one peer that it believes alive. If no ack comes in time, it asks others to try.',
   since: 5,
   isAboutTalk: true,
   broken(now, given) {

@@ -5,7 +5,7 @@ import { openProbe, TELLING } from './probe.ts';
 import type { Broken, Promised } from './promise.ts';
 
 export const denies: Promised = {
-  sentence: 'Whoever is accused hears of it, and denies in a greater incarnation.',
+  sentence: 'An accused node is told so, and denies it in a greater incarnation.',
   since: 6,
   isAboutTalk: true,
   broken: (now) => wrongDenial(now) ?? notPinged(now) ?? notTold(now),

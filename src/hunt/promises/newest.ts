@@ -4,7 +4,7 @@ import { heardIn, isSame, wins, type Moment, type View } from '../moment.ts';
 import type { Broken, Promised } from './promise.ts';
 
 export const newest: Promised = {
-  sentence: 'Of all that it has heard, a node believes the newest, and forgets nothing.',
+  sentence: 'For each key, a node keeps the newest update that it has heard.',
   since: 2,
   isAboutTalk: false,
   broken: (now) => wrongKnowledge(now) ?? (heardIn(now).length > 0 ? wrongBelief(now) : undefined),

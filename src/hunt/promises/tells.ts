@@ -6,7 +6,7 @@ import { listOf, livingFor, nodes } from './words.ts';
 import type { Broken, Promised } from './promise.ts';
 
 export const tells: Promised = {
-  sentence: 'In each round, a node tells `fanout` others all that is hot, in one message each.',
+  sentence: 'In each round, a node sends one message to each of `fanout` peers, with every update that it spreads.',
   since: 2,
   isAboutTalk: true,
   broken(now, given) {
@@ -43,6 +43,6 @@ function wrongPeers(now: Moment, given: Given, hot: readonly Update[], told: rea
 function wrongNews(hot: readonly Update[], told: readonly (readonly Update[])[]): Broken | undefined {
   const wrong = told.find((updates) => !sameData(updates, hot));
   return (
-    wrong && { did: `tells ${listOf(wrong.map(factOf))}`, right: `${listOf(hot.map(factOf))}: that is all that is hot` }
+    wrong && { did: `sends ${listOf(wrong.map(factOf))}`, right: listOf(hot.map(factOf)) }
   );
 }

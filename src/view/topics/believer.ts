@@ -23,6 +23,8 @@ export function upOrPaused({ paused = [] }: Film, node: NodeId): string {
   return paused.includes(node) ? 'paused' : 'up';
 }
 
+const MOST_VIEWS = 2;
+
 /** One node: what it is, whom it believes dead, and who says so of it. */
 export function believerWords(film: Film, frame: Frame, node: NodeId): [string, string] {
   const views = film.subjects.flatMap((subject) => {
@@ -31,13 +33,14 @@ export function believerWords(film: Film, frame: Frame, node: NodeId): [string, 
     const told = lastTold(film, node, frame.round, subject)!;
     return [`${subject} ${belief === 2 ? 'dead' : 'suspect'} (${told.from === undefined ? 'found out itself' : `told by ${told.from}`}, round ${told.round})`];
   });
+  const more = views.length > MOST_VIEWS ? `, and ${views.length - MOST_VIEWS} more` : '';
   const denials = denialsOf(film, frame, node);
   const denied = denials.length === 0 ? '' : `, has denied ${plural(denials.length, 'time')} and is in incarnation ${denials.at(-1)!.incarnation}`;
   const accusers = hasSuspects(film) ? accusersOf(film, frame, node) : [];
   const told = [...new Set(film.subjects.flatMap((subject) => toldBy(film, node, frame.round, subject)))];
   const heard = told.length === 0 ? 'it has passed on no accusation' : `it passed news on to ${told.join(' ')}`;
   return [
-    isDown(frame, node) ? `node ${node}: DOWN` : `node ${node}: ${upOrPaused(film, node)}${denied}, ${views.length === 0 ? 'believes everybody alive' : `believes ${views.join(', ')}`}`,
+    isDown(frame, node) ? `node ${node}: DOWN` : `node ${node}: ${upOrPaused(film, node)}${denied}, ${views.length === 0 ? 'believes everybody alive' : `believes ${views.slice(0, MOST_VIEWS).join(', ')}${more}`}`,
     accusers.length === 0 ? heard : `accused by ${accusers.join(' ')}; ${heard}`,
   ];
 }

@@ -31,6 +31,16 @@ test.each([['decay', 5], ['kill', 5], ['values', 7], ['calls', 3]] as const)(
     }
   });
 
+test('its chain leads from the lost ping to the node that was asked', () => {
+  const run = picture('kill');
+  run.seek(12);
+  run.ask(4);
+  const { chain: { arrows }, lines } = new Answers().to(run)!;
+  expect(arrows[0]).toMatchObject({ text: 'ping', to: 17, fate: 'lost' });
+  expect(arrows.at(-1)).toMatchObject({ text: '17 is dead', to: 4, fate: 'arrives' });
+  expect(lines[2]).toContain(`when ${arrows[0]!.from} pinged 17 and got no ack`);
+});
+
 test('it says what is hot, and how its counter stands', () => {
   const run = picture('decay', { k: '3' });
   const answers = new Answers();
