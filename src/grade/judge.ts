@@ -140,6 +140,7 @@ export async function judge(bench: Bench, submission: Submission): Promise<Submi
     name: submission.name,
     path: submission.path,
     id: submission.id,
+    system: submission.system,
     time: submission.time,
     problem: submission.problem,
     note: notes.length === 0 ? undefined : notes.join('; '),

@@ -1,4 +1,5 @@
 import { isDone, required } from '../verdict/outcome.ts';
+import type { System } from './intake/who.ts';
 
 /** What one test said about a submission. */
 export interface TestResult {
@@ -53,6 +54,7 @@ export interface SubmissionResult {
   readonly path: string;
   /** What the learning system calls them. */
   readonly id?: string;
+  readonly system?: System;
   /** When it was handed in, or changed last. */
   readonly time?: string;
   /** Why it could not be graded at all. */

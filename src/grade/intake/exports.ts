@@ -52,7 +52,8 @@ function named(name: string): Named | undefined {
   const moodle = MOODLE.exec(name)?.groups as Parts | undefined;
   if (moodle !== undefined) {
     // Where names are hidden, everybody is called "Participant".
-    const who = {
+    const who: Who = {
+      system: 'moodle',
       name: moodle['name'] === 'Participant' ? `Participant ${moodle['id']}` : moodle['name']!,
       id: moodle['id'],
     };
@@ -63,7 +64,7 @@ function named(name: string): Named | undefined {
     const [key, time] = [blackboard['key']!, blackboard['time']!];
     const id = key.split('_').at(-1)!;
     return {
-      who: { name: id, id, time: `${time.slice(0, 10)} ${time.slice(11, 16).replace('-', ':')}` },
+      who: { system: 'blackboard', name: id, id, time: `${time.slice(0, 10)} ${time.slice(11, 16).replace('-', ':')}` },
       key,
       attempt: time,
       rest: blackboard['rest'] ?? 'comment.txt',
@@ -73,7 +74,7 @@ function named(name: string): Named | undefined {
   if (brightspace !== undefined) {
     const time = timeOf(brightspace['time']!);
     return {
-      who: { name: brightspace['name']!, id: brightspace['id'], time },
+      who: { system: 'brightspace', name: brightspace['name']!, id: brightspace['id'], time },
       key: `${brightspace['id']} ${brightspace['name']}`,
       attempt: time,
       rest: brightspace['rest'] ?? '',
@@ -83,6 +84,7 @@ function named(name: string): Named | undefined {
   if (canvas === undefined || (canvas['file'] === undefined && !/^(text|link)\.html$/.test(canvas['rest']!)))
     return undefined;
   const who: Who = {
+    system: 'canvas',
     name: canvas['name'] ?? canvas['id']!,
     id: canvas['id'],
     ...(canvas['late'] === undefined ? {} : { late: true as const }),

@@ -32,7 +32,7 @@ export function submittersIn(metadata: Entry): ReadonlyMap<string, readonly Who[
 }
 
 function whoOf({ name, sid, email }: Record<string, string>, time: string | undefined): Who {
-  return { name: name || email || sid || 'somebody', id: sid || email, time };
+  return { system: 'gradescope', name: name || email || sid || 'somebody', id: sid || email, time };
 }
 
 function unquoted(text: string): string {

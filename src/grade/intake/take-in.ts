@@ -5,6 +5,7 @@ import { IntakeError, withoutExtension } from './limits.ts';
 import { NOBODY_LISTENS, peopleAt, type Listener } from './people.ts';
 import type { Person } from './person.ts';
 import type { Steps } from './read-steps.ts';
+import type { System } from './who.ts';
 
 /** What somebody handed in: the text of their step files, by names such as `02-push/push.ts`. */
 export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'unread'>> {
@@ -14,6 +15,7 @@ export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'u
   readonly path: string;
   /** What the learning system calls them. */
   readonly id?: string;
+  readonly system?: System;
   /** When it was handed in, or changed last: `2026-01-31 23:59`. */
   readonly time?: string;
   /** What whoever reads the row should know. */
@@ -42,6 +44,7 @@ export function* findPeople(handed: Handed, among = false, listener: Listener = 
       path: onOneLine(join(handed.path, ...inside)),
       // In somebody's own archive, who is called what is theirs to say: it is no proof of who they are.
       id: who?.id === undefined || label.length !== 1 ? undefined : onOneLine(who.id),
+      system: who?.system,
       time,
     };
     yield {

@@ -26,7 +26,9 @@ export function tableIn(bytes: Buffer): Table {
   const raw = bytes.toString(wide ? 'utf16le' : 'latin1');
   const isLatin = encodingOf(bytes) === 'windows-1252';
   const textOf = (piece: string): string => (wide || isLatin ? piece : decode(Buffer.from(piece, 'latin1')));
-  const start = raw.startsWith('\ufeff') ? 1 : raw.startsWith('\xef\xbb\xbf') ? 3 : 0;
+  const mark = raw.startsWith('\ufeff') ? 1 : raw.startsWith('\xef\xbb\xbf') ? 3 : 0;
+  // A first line `sep=;` is for Excel, and no row.
+  const start = mark + (/^"?sep=."?\r?\n/.exec(raw.slice(mark))?.[0].length ?? 0);
   const head = raw
     .slice(start)
     .split(/[\r\n]/, 1)[0]!

@@ -10,6 +10,9 @@ export interface Columns {
   readonly surname?: number;
   /** The columns that say who it is. */
   readonly people: readonly number[];
+  /** The column with the ids that the system which wrote the sheet has for itself. */
+  readonly internal?: { readonly system: 'moodle' | 'canvas'; readonly column: number };
+  readonly titles: readonly string[];
   readonly points: number;
   readonly title: string;
   /** The column with the most points there are, or those of everybody. */
@@ -47,6 +50,8 @@ export function columnsIn(rows: readonly (readonly Cell[])[], wanted?: string): 
   );
   const surname = head.findIndex((title) => LAST_NAME.test(title));
   const first = head.findIndex((title) => FIRST_NAME.test(title));
+  if ([0, first, surname].includes(points) && rows.slice(1).some((row) => /\p{L}{3}/u.test(row[points]?.text ?? '')))
+    throw new UsageError(`the column "${head[points]}" says who is who; name the one for the points with --column`);
   const section = head.indexOf('Section');
   const numbers = head.findIndex((title) => GRADE.test(title) || ASSIGNMENT.test(title));
   const until = section !== -1 ? section : Math.min(points, numbers === -1 ? points : numbers);
@@ -59,6 +64,8 @@ export function columnsIn(rows: readonly (readonly Cell[])[], wanted?: string): 
     name: first !== -1 && surname !== -1 ? first : isCanvas ? 0 : nameIn(rows, until),
     surname: first !== -1 && surname !== -1 ? surname : undefined,
     people: [...head.keys()].filter((column) => column < until),
+    internal: internalIn(rows, most !== undefined),
+    titles: head,
     points,
     title: head[points]!,
     most,
@@ -67,13 +74,23 @@ export function columnsIn(rows: readonly (readonly Cell[])[], wanted?: string): 
   };
 }
 
+/** In any language, Moodle's rows begin like "Participant 11". */
+function isMoodle(rows: readonly (readonly Cell[])[]): boolean {
+  return /^\D{3,}\d+$/.test(rows[1]?.[0]?.text ?? '');
+}
+
+function internalIn(rows: readonly (readonly Cell[])[], hasMaximum: boolean): Columns['internal'] {
+  const head = rows[0]!.map(({ text }) => text.trim());
+  if (head.includes('ID') && head.includes('Section')) return { system: 'canvas', column: head.indexOf('ID') };
+  return hasMaximum && isMoodle(rows) ? { system: 'moodle', column: 0 } : undefined;
+}
+
 /** Has this column the most points there are, and not those of another assignment? */
 function isMaximum(rows: readonly (readonly Cell[])[], column: number): boolean {
   const [title = '', first = '', ...others] = rows.flatMap((row) => row[column]?.text.trim() ?? []);
   if (MAXIMUM.test(title)) return /^\d+([.,]\d+)?$/.test(first);
-  // In any language, Moodle's rows begin like "Participant 11", and all have the same maximum.
-  const isMoodle = /^\D{3,}\d+$/.test(rows[1]?.[0]?.text ?? '');
-  return isMoodle && /^\d+([.,]\d+)?$/.test(first) && others.every((text) => text === first || text === '');
+  // In Moodle's worksheet, all have the same maximum.
+  return isMoodle(rows) && /^\d+([.,]\d+)?$/.test(first) && others.every((text) => text === first || text === '');
 }
 
 /** The first column with words, and no number, in it. */

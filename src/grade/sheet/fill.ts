@@ -1,8 +1,9 @@
 import { UsageError } from '../../terminal/usage.ts';
 import type { SubmissionResult } from '../result.ts';
-import { columnsIn, type Columns } from './columns.ts';
+import { columnsIn } from './columns.ts';
 import { tableIn, type Cell } from './cells.ts';
-import { keysOfPerson, keysOfRow } from './match.ts';
+import { nameIn } from './keys.ts';
+import { matched } from './match.ts';
 
 /** A sheet with points in it, and whom that was not possible for. */
 export interface Filled {
@@ -18,7 +19,12 @@ export interface Filled {
   readonly absent: readonly string[];
   /** Whose cell was left as it was, and why. */
   readonly left: readonly string[];
+  /** Whose cell had other points, and which. */
+  readonly replaced: readonly string[];
 }
+
+/** How .xlsx and .ods begin, and .xls. */
+const WORKBOOKS = ['504b0304', 'd0cf11e0'];
 
 /** Says of a cell that it is not for points: excused, or not meant to hand in. */
 const NOT_FOR_POINTS = /^(EX|N\/A)$/i;
@@ -29,14 +35,21 @@ const NOT_FOR_POINTS = /^(EX|N\/A)$/i;
  * @param wanted how the column begins that is meant, where there are several
  */
 export function fill(bytes: Buffer, results: readonly SubmissionResult[], most: number, wanted?: string): Filled {
+  if (WORKBOOKS.includes(bytes.toString('hex', 0, 4)))
+    throw new UsageError('--into: this is a workbook or an archive, which cannot be filled; save the sheet as CSV');
   const table = tableIn(bytes);
   const columns = columnsIn(table.rows, wanted);
-  const owners = matched(table.rows.slice(columns.firstRow), columns, results);
+  const rows = table.rows
+    .slice(columns.firstRow)
+    .filter((row) => row.length > columns.points && row.some(({ text }) => text.trim() !== ''));
+  if (rows.length === 0) throw new UsageError('there is nobody in the sheet; export it again, with everybody in it');
+  const owners = matched(rows, columns, results);
   const texts = new Map<Cell, string>();
-  const [absent, left]: [string[], string[]] = [[], []];
+  const [absent, left, replaced]: [string[], string[], string[]] = [[], [], []];
   let outOf: number | undefined;
-  for (const [row, result] of owners.rows) {
-    const [cell, name] = [row[columns.points]!, result?.name ?? row[columns.name]?.text ?? ''];
+  for (const row of rows) {
+    const result = owners.rows.get(row);
+    const [cell, name] = [row[columns.points]!, result?.name ?? nameIn(row, columns)];
     if (result === undefined) absent.push(name);
     else if (result.total === null) left.push(`${name} (could not be read)`);
     else if (NOT_FOR_POINTS.test(cell.text.trim())) left.push(`${name} (the sheet says ${cell.text.trim()})`);
@@ -44,6 +57,8 @@ export function fill(bytes: Buffer, results: readonly SubmissionResult[], most: 
       const full = numberOf(columns.most === undefined ? columns.outOf : row[columns.most]?.text) ?? most;
       if (full !== most) outOf = full;
       texts.set(cell, written((result.total / most) * full, columns.hasCommas));
+      const isOther = /\d/.test(cell.text) && numberOf(cell.text) !== numberOf(texts.get(cell));
+      if (isOther) replaced.push(`${name} (${cell.text})`);
     }
   }
   return {
@@ -54,6 +69,7 @@ export function fill(bytes: Buffer, results: readonly SubmissionResult[], most: 
     unmatched: owners.unmatched,
     absent,
     left,
+    replaced,
   };
 }
 
@@ -68,49 +84,9 @@ function written(points: number, hasCommas: boolean): string {
   return hasCommas ? text.replace('.', ',') : text;
 }
 
-type Row = readonly Cell[];
-
-interface Matched {
-  readonly rows: ReadonlyMap<Row, SubmissionResult | undefined>;
-  readonly unmatched: readonly string[];
-}
-
-/** Whose row is whose. First by what the system calls them, then by name; only where there is one of each. */
-function matched(rows: readonly Row[], columns: Columns, results: readonly SubmissionResult[]): Matched {
-  const found = new Map<Row, SubmissionResult | undefined>(
-    rows.filter((row) => row.length > columns.points).map((row) => [row, undefined]),
-  );
-  const open = new Set(results);
-  for (const strength of ['id', 'name', 'letters'] as const) {
-    const wanted = new Map<string, SubmissionResult[]>();
-    for (const result of open)
-      for (const key of keysOfPerson(result)[strength]) wanted.set(key, [...(wanted.get(key) ?? []), result]);
-    const offered = new Map<string, Set<Row>>();
-    for (const [row, taken] of found) {
-      if (taken === undefined)
-        for (const key of keysOfRow(row, columns)[strength])
-          offered.set(key, (offered.get(key) ?? new Set()).add(row));
-    }
-    for (const [key, [result, ...others]] of wanted) {
-      const [row, ...more] = offered.get(key) ?? [];
-      if (
-        row === undefined ||
-        others.length > 0 ||
-        more.length > 0 ||
-        found.get(row) !== undefined ||
-        !open.delete(result!)
-      )
-        continue;
-      found.set(row, result);
-    }
-  }
-  if (found.size === 0) throw new UsageError('there is nobody in the sheet; export it again, with everybody in it');
-  return { rows: found, unmatched: [...open].map(({ name }) => name) };
-}
-
 /** What whoever uploads the sheet should know first. */
 export function tellFilled(
-  { count, column, outOf, unmatched, absent, left }: Filled,
+  { count, column, outOf, unmatched, absent, left, replaced }: Filled,
   file: string,
   earlier: string | undefined,
   most: number,
@@ -128,5 +104,6 @@ export function tellFilled(
     ...listed('Handed in, and not found in the sheet; enter them yourself', unmatched),
     ...listed('In the sheet, and handed in nothing', absent),
     ...listed('Left as it was', left),
+    ...listed('Had other points before', replaced),
   ];
 }

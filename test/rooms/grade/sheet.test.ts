@@ -98,7 +98,7 @@ test.each([
     '7.5',
   ],
 ] as const)('a sheet with %s stays one', (_, bytes, encoding, written) => {
-  const filled = fill(bytes, [person('x', 7.5, '11')], 50);
+  const filled = fill(bytes, [person('Jürgen', 7.5, '11')], 50);
   const { rows } = tableIn(bytes);
   const { from, to } = rows[1]![2]!;
   const before = bytes.toString(encoding);
@@ -128,4 +128,54 @@ test('the points of the next assignment are not what a sheet counts out of', () 
 test("Moodle's worksheet is known by its form in any language", () => {
   const sheet = (points: string): string => `ID,氏名,評点,最大評点\n参加者11,Ann,${points},100.00\n`;
   expect(fill(Buffer.from(sheet('')), [person('Ann', 10)], 20, '評点').bytes.toString()).toBe(sheet('50'));
+});
+
+const from = (system: SubmissionResult['system'], name: string, id: string): SubmissionResult => ({
+  ...person(name, 7, id),
+  system,
+});
+
+/** The first cell of each row that was filled. */
+function filledIn(sheet: string, column: string, ...people: SubmissionResult[]): string[] {
+  const before = sheet.split('\n');
+  const after = fill(Buffer.from(sheet), people, 50, column).bytes.toString().split('\n');
+  return after.filter((line, i) => line !== before[i]).map((line) => line.split(/[,;]/)[0]!.replaceAll('"', ''));
+}
+
+test('an id matches only ids of its kind', () => {
+  const ann = from('brightspace', 'Ann Lee', '11');
+  const named = 'OrgDefinedId,Last Name,First Name,Gossip\n#11,Lee,Bob,\n#12,Lee,Ann,\n';
+  expect(filledIn(named, 'Gossip', ann)).toEqual(['#12']);
+  expect(filledIn('OrgDefinedId,Gossip\n#11,\n', 'Gossip', ann)).toEqual([]);
+  expect(filledIn(CANVAS, 'Gossip', from('gradescope', 'Ann Lee', '11'))).toEqual([]);
+});
+
+test.each([
+  ['the id of another', 'Cid Other', '14', 'Zoe Absent'],
+  ['the name of another', 'Zoe Absent', '99', 'another id'],
+])('somebody with %s fills no row, and is listed with the reason', (_, name, id, why) => {
+  const filled = fill(Buffer.from(MOODLE), [from('moodle', name, id)], 50);
+  expect([filled.count, filled.unmatched]).toEqual([0, [expect.stringContaining(why)]]);
+});
+
+test('a second hand-in does not go to a namesake whose row is still free', () => {
+  const twice = [from('moodle', 'Ann Example', '11'), person('Ann Example', 1)];
+  expect(filledIn(MOODLE, 'Grade', ...twice)).toEqual(['Participant 11']);
+});
+
+test('a name may be hidden, changed, or spelled without its accents', () => {
+  const withId = ['Participant 13', 'Jürgen Married', 'mllerjrgen'].map((name) => from('moodle', name, '13'));
+  for (const who of [...withId, person('jurgen-muller', 1), person('Mueller_Juergen', 1)])
+    expect(filledIn(MOODLE, 'Grade', who)).toEqual(['Participant 13']);
+});
+
+test("Excel's sep= line and empty rows are nobody, and points that are replaced are told", () => {
+  const filled = fill(Buffer.from('sep=;\nName;Grade\nAnn;3\n;\n'), [person('Ann', 7)], 50);
+  expect(filled.bytes.toString()).toBe('sep=;\nName;Grade\nAnn;7\n;\n');
+  expect(tellFilled(filled, 'a.csv', undefined, 50).slice(2)).toEqual(['Had other points before: Ann (3)']);
+});
+
+test('a workbook is refused, and so are points in place of the names', () => {
+  expect(() => fill(Buffer.from('PK\x03\x04a,b\nc,d'), [], 50)).toThrow(/workbook.*CSV/);
+  expect(() => fill(Buffer.from(CANVAS), [], 50, 'Student')).toThrow(/says who is who/);
 });
