@@ -1,5 +1,4 @@
 import { fileOf, STEPS } from '../course/steps.ts';
-import { onOneLine } from './intake/take-in.ts';
 import type { Compiled } from './compile.ts';
 import type { StepResult } from './result.ts';
 import { normalised } from './same-files.ts';
@@ -16,13 +15,4 @@ export function nearlyCaughtUp(steps: readonly StepResult[], own: Modules, refer
   if (same.length === 0) return [];
   const numbers = same.map(({ folder }) => folder.slice(0, 2)).join(', ');
   return [`${numbers}: counted, though it is the workshop's solution but for comments and layout`];
-}
-
-/** A note on each file in the folder of a step that seems not begun: `push copy.ts`, or `solution.ts`. */
-export function workElsewhere(steps: readonly StepResult[], own: Modules): string[] {
-  const notBegun = steps.filter(({ state }) => state === 'missing' || state === 'untouched');
-  return [...own.keys()]
-    .filter((name) => !name.includes('/.') && !STEPS.some((step) => fileOf(step) === name))
-    .filter((name) => notBegun.some(({ folder }) => name.startsWith(`${folder}/`)))
-    .map((name) => `${onOneLine(name)} was not graded, and their work may be in it`);
 }

@@ -7,7 +7,7 @@ import { inLanes } from './lanes.ts';
 import type { Report, Shard } from './report/report.ts';
 import type { SubmissionResult } from './result.ts';
 import type { Store } from './store.ts';
-import { findTwins, fingerprintsOf } from './same-files.ts';
+import { findTwins } from './same-files.ts';
 
 export interface GradeOptions {
   readonly handed: readonly Handed[];
@@ -34,11 +34,10 @@ export async function grade({ handed, steps = STEPS, jobs, store, shard = { inde
     if (index % shard.of !== shard.index - 1) return void (rows[index] = { ...found, place });
     const submission = found.read();
     const result = await judgeAnyway(bench, submission);
-    rows[index] = { ...result, place, graded: { result, fingerprints: fingerprintsOf(steps, submission, bench.starters) } };
+    rows[index] = { ...result, place, graded: result };
     onProgress?.(++done, Math.ceil(of / shard.of), result);
   });
-  const named = withOwnNames(inOrder(rows)).flatMap(({ name, graded }, row) => (graded === undefined ? [] : [{ ...graded, result: { ...graded.result, name, row } }]));
-  const results = named.map(({ result, fingerprints }) => ({ ...result, fingerprints: Object.fromEntries(fingerprints) }));
+  const results = withOwnNames(inOrder(rows)).flatMap(({ name, graded }, row) => (graded === undefined ? [] : [{ ...graded, name, row }]));
   return { steps, results, passedOver: passedOver.sort(), twins: findTwins(steps, results, bench.solutions), ...(shard.of === 1 ? {} : { shard }) };
 }
 
@@ -46,16 +45,19 @@ export async function grade({ handed, steps = STEPS, jobs, store, shard = { inde
 interface Row extends Pick<Submission, 'name' | 'path' | 'id'> {
   /** Which of the things that were handed over it comes from. */
   readonly place: number;
-  readonly graded?: { readonly result: SubmissionResult; readonly fingerprints: ReadonlyMap<string, string> };
+  readonly graded?: SubmissionResult;
 }
 
 function* findAll(handed: readonly Handed[], listener: Listener): Generator<{ readonly found: Found; readonly place: number }> {
   for (const [place, each] of handed.entries()) for (const found of findPeople(each, handed.length > 1, listener)) yield { found, place };
 }
 
+/** One language on every machine: the parts of a class must agree. */
+const ALPHABET = new Intl.Collator('en', { numeric: true });
+
 /** As they were handed over, and by name in each of these. */
 export function inOrder<T extends { readonly place: number; readonly name: string }>(rows: readonly T[]): T[] {
-  return [...rows].sort((a, b) => a.place - b.place || (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
+  return [...rows].sort((a, b) => a.place - b.place || ALPHABET.compare(a.name, b.name) || (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
 }
 
 /** What goes wrong on our side (a process that cannot be started, say) is told in the row, and the rest goes on. */

@@ -6,7 +6,7 @@ import { ROOT } from '../course/root.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
 import { Refusal } from '../host/refusal.ts';
 import { compileAll, compileModule, type Compiled } from './compile.ts';
-import { nearlyCaughtUp, workElsewhere } from './doubts.ts';
+import { nearlyCaughtUp } from './doubts.ts';
 import { explain } from './explain.ts';
 import type { Submission } from './intake/take-in.ts';
 import { compileKit, type Kit } from './kit.ts';
@@ -16,6 +16,7 @@ import { isDoneHere, mark, pointsOf, sum, type Marked, type RunResult, type Step
 import { Cell, type CellResult } from './run-cell.ts';
 import { keyOf, type Store } from './store.ts';
 import { fingerprintsOf, normalised } from './same-files.ts';
+import { mayLieElsewhere, withWorkFound, workElsewhere } from './work-elsewhere.ts';
 
 type Modules = ReadonlyMap<string, Compiled>;
 
@@ -122,20 +123,22 @@ async function withText(bench: Bench, cell: Cell, step: Step, text: string): Pro
 }
 
 /** Grades one submission. Whatever is wrong with it ends up in the result. */
-export async function judge(bench: Bench, submission: Submission): Promise<SubmissionResult> {
+export async function judge(bench: Bench, handedIn: Submission): Promise<SubmissionResult> {
   const started = performance.now();
+  const submission = await withWorkFound(handedIn, bench.copies);
   const own = await compileAll(submission.files);
   const cell = new Cell(bench.kit, bench.titles, bench.patience);
   const steps: StepResult[] = [];
   try {
     for (const step of bench.steps) {
-      steps.push(submission.problem === undefined ? await judgeStep(bench, cell, submission, own, step, steps) : absent(bench, step, 'unread', submission));
+      const result = submission.problem === undefined ? await judgeStep(bench, cell, submission, own, step, steps) : absent(bench, step, 'unread', submission);
+      steps.push(mayLieElsewhere(result, submission) ? { ...result, inDoubt: true } : result);
     }
   } finally {
     cell.close();
   }
   const worth = steps.map(pointsOf);
-  const notes = [submission.note ?? [], nearlyCaughtUp(steps, own, bench.reference), workElsewhere(steps, own)].flat();
+  const notes = [submission.note ?? [], nearlyCaughtUp(steps, own, bench.reference), workElsewhere(steps, submission)].flat();
   return {
     name: submission.name,
     path: submission.path,
@@ -148,6 +151,7 @@ export async function judge(bench: Bench, submission: Submission): Promise<Submi
     total: submission.problem !== undefined || worth.includes(null) ? null : sum(worth as number[]),
     points: { own: sum(steps.map(({ own: { points } }) => points)), reference: sum(steps.map(({ reference: { points } }) => points)) },
     seconds: Math.round(performance.now() - started) / 1000,
+    fingerprints: Object.fromEntries(fingerprintsOf(bench.steps, submission, bench.starters)),
   };
 }
 

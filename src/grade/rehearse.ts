@@ -8,7 +8,8 @@ import type { Store } from './store.ts';
 /** What the grader will say of each step, in a line: `03  Merge               5 of 9 tests pass`. */
 export async function rehearse(submission: Submission, store: Store): Promise<string[]> {
   const bench = await setUp(STEPS, store);
-  const { steps } = await judge(bench, submission);
+  // Only what is in the archive counts.
+  const { steps } = await judge(bench, { ...submission, others: [] });
   return steps.map((result, i) => rowOf(STEPS[i]!, result));
 }
 

@@ -43,6 +43,8 @@ export interface StepResult {
    * and `unread` is there, but cannot be read.
    */
   readonly state: 'missing' | 'unread' | 'untouched' | 'caught-up' | 'graded' | 'refused';
+  /** Its points are for the instructor to say; the note of the row says why. */
+  readonly inDoubt?: true;
   /** On their own earlier steps. */
   readonly own: Marked;
   /** On the reference solutions of the earlier steps. */
@@ -96,8 +98,8 @@ function share(tests: readonly TestResult[]): Share {
 }
 
 /** What a step is worth, or null where nobody can tell. */
-export function pointsOf({ state, own, reference }: StepResult): number | null {
-  return state === 'unread' ? null : Math.max(own.points, reference.points);
+export function pointsOf({ state, inDoubt, own, reference }: StepResult): number | null {
+  return state === 'unread' || inDoubt ? null : Math.max(own.points, reference.points);
 }
 
 /** Is the step done, as the loop would say, and can that be said? */

@@ -1,11 +1,12 @@
 import { crowded, withoutCrowds } from './crowd.ts';
 import type { Entry } from './entry.ts';
-import { isArchive, withoutExtension } from './limits.ts';
+import { withoutExtension } from './limits.ts';
 import { misplacedIn } from './misplaced.ts';
 import { missedIn } from './near.ts';
 import { saysWhat } from './one-person.ts';
 import { crowdsToldIn, ownersOf } from './owners.ts';
 import { IS_LINK, IS_SPECIAL, isSeen, NO_STEPS, outermostOf, type Candidate, type Item, type Part } from './part.ts';
+import { seemsArchive } from './sniff.ts';
 
 /** Deeper than any repository goes, its packages included. What lies deeper is passed by. */
 const DEEPEST = 40;
@@ -19,13 +20,13 @@ export function divide(entries: readonly Entry[], most: number, place: Place): P
   const items = entries
     .map((entry) => ({ entry, parts: entry.name.split(/[\\/]/, DEEPEST + 1).filter((part) => part !== '' && part !== '.') }))
     .filter(({ parts }) => parts.length > 0 && parts.length <= DEEPEST);
-  const archives = items.filter(({ parts, entry }) => entry.kind !== 'folder' && isArchive(parts.at(-1)!) && isSeen(parts));
+  const archives = items.filter(({ parts, entry }) => isSeen(parts) && seemsArchive(entry));
   const missed = missedIn(items);
   const owners = ownersOf(items, missed, most);
   // What lies beside somebody's steps is theirs. Of two of one name the later counts, as with any file.
   const byPath = new Map([...archives.map(({ parts, entry }) => ({ parts, content: contentOf(entry) })), ...owners].map((each) => [each.parts.join('/'), each]));
   const people = crowdsToldIn(outermostOf([...byPath.values()]), most);
-  const misplaced = misplacedIn(items, missed, people);
+  const misplaced = misplacedIn(items, missed, people, place.isBesideOthers);
   const { kept, crowds } = withoutCrowds(partsOf(crowdsToldIn([...people, ...misplaced], most), items, place), ({ label }) => label, most);
   return [...kept, ...crowds.map(({ path, count }) => ({ label: path, inside: path.join('/'), content: { problem: crowded(count, most) } }))];
 }
@@ -39,9 +40,11 @@ function contentOf(entry: Entry): Part['content'] {
 interface Place {
   readonly isOutermost: boolean;
   readonly isFolder: boolean;
+  /** People were found there already, by the names in an export. */
+  readonly isBesideOthers: boolean;
 }
 
-function partsOf(all: readonly Candidate[], items: readonly Item[], { isOutermost, isFolder }: Place): Part[] {
+function partsOf(all: readonly Candidate[], items: readonly Item[], { isOutermost, isFolder, isBesideOthers }: Place): Part[] {
   const [only] = all;
   if (!isOutermost || all.length !== 1 || only!.parts.length === 0) return apart(all, items, 0);
   const { parts, content } = only!;
@@ -51,7 +54,7 @@ function partsOf(all: readonly Candidate[], items: readonly Item[], { isOutermos
   const among = items.filter((each) => each.parts.length > level && parts.slice(0, level).every((part, i) => each.parts[i] === part));
   const others = strays(among, new Map([[name, only]]), level);
   // An archive with one person in it is called as that person called it.
-  return [{ label: isFolder || others.length > 0 ? [withoutExtension(name)] : [], inside: parts.join('/'), content }, ...others];
+  return [{ label: isFolder || isBesideOthers || others.length > 0 ? [withoutExtension(name)] : [], inside: parts.join('/'), content }, ...others];
 }
 
 /** Parts the candidates where their paths part, and again in each group. What lies between them is told too: it may be somebody's. */

@@ -10,6 +10,10 @@ export interface Entry {
   readonly time?: () => string | undefined;
   /** Throws for more than `most` bytes, or answers with more of them, where that costs nothing. */
   readonly bytes: (most: number) => Buffer;
+  /** Its first bytes, where `bytes` would unpack all of them. */
+  readonly head?: () => Buffer;
+  /** Of a checkout's package.json on disk: what else lies there, listed only when its owner is read. */
+  readonly unlisted?: () => readonly Entry[];
 }
 
 /** A moment as people here read it. */

@@ -3,6 +3,7 @@ import type { Entry } from './entry.ts';
 import { submittersIn } from './gradescope.ts';
 import { NOBODYS } from './junk.ts';
 import { inEnglish } from './months.ts';
+import { itemOf } from './part.ts';
 import type { Who } from './who.ts';
 
 /** A name in an export, taken apart. */
@@ -127,14 +128,11 @@ export function ownedIn(
   readonly owned: readonly Owned[];
   readonly rest: readonly Entry[];
 } {
-  const split = entries.map((entry) => ({
-    entry,
-    parts: entry.name.split(/[\\/]/).filter((part) => part !== '' && part !== '.'),
-  }));
+  const split = entries.map(itemOf);
   const seen = split.filter(
     ({ parts }) => parts.length > 0 && !NOBODYS.test(parts.at(-1)!) && !parts.includes('__MACOSX'),
   );
-  const level = levelOf(seen);
+  const level = levelOf(seen.filter(({ parts }) => !isPaperwork(parts)));
   // Beside somebody's steps, `old-push.ts` is theirs.
   const isClass =
     isOutermost && !seen.some(({ parts }) => parts[level] === 'steps' || STEP_FOLDERS.has(parts[level]!));
@@ -168,11 +166,18 @@ export function ownedIn(
     known.attempts.set(own.attempt, attempt);
     if (path !== '') attempt.push({ ...entry, name: path });
   }
+  for (const [inside, people] of submitters)
+    if (!found.has(inside)) found.set(inside, { people, inside, attempts: new Map([['', []]]) });
   const owned = [...found.values()].map(({ attempts, ...each }) => ({
     ...each,
     attempts: [...attempts].sort(([a], [b]) => (a < b ? -1 : 1)).map(([name, all]) => ({ name, entries: all })),
   }));
   return { owned, rest };
+}
+
+/** The sheet or a report, beside the folder of an export. */
+function isPaperwork([name = '', ...below]: readonly string[]): boolean {
+  return below.length === 0 && /\.(csv|xlsx?|ods|html|xml|json|txt|md|pdf)$/i.test(name) && !isOfAnExport(name);
 }
 
 function latest(one: string | undefined, other: string | undefined): string | undefined {

@@ -1,10 +1,11 @@
 import { closeSync, constants, fstatSync, lstatSync, openSync, readdirSync, readSync, type Dirent } from 'node:fs';
 import { sep } from 'node:path';
 import { timeOf, type Entry } from './entry.ts';
-import { IntakeError, MOST_ON_DISK, NEVER_ENTERED } from './limits.ts';
+import { IntakeError, MOST_ON_DISK, NEVER_ENTERED, OF_THE_WORKSHOP } from './limits.ts';
 import { nameReader } from './names.ts';
 
 const DEEPEST = 8;
+const LISTED = ['package.json', 'steps'];
 
 /**
  * What lies in a folder on disk. Nothing is read yet, and links are not followed. Names on disk may be no UTF-8,
@@ -13,26 +14,24 @@ const DEEPEST = 8;
  * @param only the names that are meant, where not all in the folder are
  */
 export function folderEntries(folder: string, only?: readonly string[]): Entry[] {
-  const entries: Entry[] = [];
   const readName = nameReader();
-  const walk = (inside: Buffer, above: Buffer, depth: number): void => {
-    for (const item of listed(inside, depth === 0 ? only : undefined)) {
+  const walk = (entries: Entry[], inside: Buffer, above: Buffer, depth: number, isMeant?: (name: string) => boolean): Entry[] => {
+    const all = readdirSync(inside, { withFileTypes: true, encoding: 'buffer' });
+    const isRepository = isMeant === undefined && LISTED.every((needed) => all.some(({ name }) => name.toString() === needed));
+    const unlisted = (): Entry[] => walk([], inside, above, depth, (name) => !LISTED.includes(name) && !OF_THE_WORKSHOP.test(name));
+    for (const item of all) {
+      const own = item.name.toString();
+      if (isRepository ? !LISTED.includes(own) : isMeant?.(own) === false) continue;
       const [path, raw] = [Buffer.concat([inside, Buffer.from(sep), item.name]), Buffer.concat([above, item.name])];
       const [kind, { name, inCodePage }] = [kindOf(item), readName(raw)];
-      entries.push({ name, inCodePage, kind, time: () => timeOf(lstatSync(path).mtime), bytes: (most) => readPlain(path, name, most) });
+      const entry: Entry = { name, inCodePage, kind, time: () => timeOf(lstatSync(path).mtime), bytes: (most) => readPlain(path, name, most) };
+      entries.push(isRepository && own === 'package.json' ? { ...entry, unlisted: () => unlisted().map((each) => ({ ...each, name: each.name.slice(name.length - own.length) })) } : entry);
       if (entries.length > MOST_ON_DISK) throw new IntakeError(`it holds more than ${MOST_ON_DISK} files`);
-      if (kind === 'folder' && depth < DEEPEST && !NEVER_ENTERED.has(item.name.toString())) walk(path, Buffer.concat([raw, Buffer.from('/')]), depth + 1);
+      if (kind === 'folder' && depth < DEEPEST && !NEVER_ENTERED.has(own)) walk(entries, path, Buffer.concat([raw, Buffer.from('/')]), depth + 1);
     }
+    return entries;
   };
-  walk(Buffer.from(folder), Buffer.alloc(0), 0);
-  return entries;
-}
-
-function listed(folder: Buffer, only: readonly string[] | undefined): Dirent<Buffer>[] {
-  const all = readdirSync(folder, { withFileTypes: true, encoding: 'buffer' });
-  if (only !== undefined) return all.filter(({ name }) => only.includes(name.toString()));
-  const isRepository = ['package.json', 'steps'].every((needed) => all.some(({ name }) => name.toString() === needed));
-  return isRepository ? all.filter(({ name }) => ['package.json', 'steps'].includes(name.toString())) : all;
+  return walk([], Buffer.from(folder), Buffer.alloc(0), 0, only && ((name) => only.includes(name)));
 }
 
 function kindOf(item: Dirent<Buffer>): Entry['kind'] {

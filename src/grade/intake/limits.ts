@@ -64,15 +64,18 @@ const OF_A_REPOSITORY = new Set(['solutions', 'test']);
 /** Folders in which nobody writes their steps, though files of such names may lie there. */
 export const IGNORED = new Set([...NEVER_ENTERED, ...OF_A_REPOSITORY]);
 
+/** What the workshop and its tools put at the top of a checkout, beside `steps` and `solutions`. */
+export const OF_THE_WORKSHOP = /^(\..*|src|test|slides|take-home|dist|coverage|rumor\.js|vitest\.config\.ts|.*\.zip)$/;
+
 const ARCHIVE = /\.(zip|tar|tar\.gz|tgz)$/i;
 
 export function isArchive(name: string): boolean {
   return ARCHIVE.test(name);
 }
 
-/** `ann`, of `ann.tar.gz`, and of `ann.zip.zip`. */
+/** `ann`, of `ann.tar.gz`, `ann.zip.zip` and `ann.zip.txt`. */
 export function withoutExtension(name: string): string {
-  return name.replace(/(\.(zip|tar|tar\.gz|tgz))+$/i, '');
+  return name.replace(/(\.(zip|tar|tar\.gz|tgz|rar|7z))+(\.(txt|pdf|part|crdownload|download))?$/i, '');
 }
 
 /** Of all step files that were found those of one folder, `steps` before any other. */

@@ -6,11 +6,12 @@ import { isSeen, NO_SUBMISSION, rootOf, type Candidate, type Item } from './part
  * What somebody seems to have written, though not where it belongs: step files without the folders of their
  * steps, which are read all the same, and archives of other kinds. Were it passed by, one person of two would be lost.
  */
-export function misplacedIn(items: readonly Item[], missed: readonly Missed[], people: readonly Candidate[]): Candidate[] {
+export function misplacedIn(items: readonly Item[], missed: readonly Missed[], people: readonly Candidate[], isClass: boolean): Candidate[] {
   const known = new Set(people.map(({ parts }) => parts.join('/')));
   const around = new Set(people.flatMap(({ parts }) => parts.map((_, i) => parts.slice(0, i).join('/'))));
   if (people.length === 0 && missed.length > 0) {
     const folders = foldersOfSeveral(missed);
+    if (isClass && folders.length === 0 && missed.every(({ parts }) => parts.length > 1)) folders.push('');
     if (folders.length === 0) return [{ parts: [], content: { files: [], near: nearTo([], missed) } }];
     for (const path of folders) around.add(path);
   }

@@ -12,9 +12,16 @@ export interface Missed extends Item {
 export function missedIn(items: readonly Item[]): Missed[] {
   const writer = onlyWriterOf(items);
   return items.flatMap(({ parts, entry }) => {
-    const file = entry.kind === 'file' && isSeen(parts) ? (nearMiss(parts) ?? signed(parts, writer)) : undefined;
+    const file = entry.kind === 'file' && isSeen(parts) ? (meantBy(parts.at(-1)!) ?? signed(parts, writer)) : undefined;
     return file === undefined || anyStepFile(parts.join('/'))?.name === file ? [] : [{ parts, entry, file }];
   });
+}
+
+const VERSION = /(?:[-_. ](?:v?\d{1,2}|final|fixed|new|neu|done|latest|solution|ts)){1,3}(?=\.[jt]s(\.txt)?$)/i;
+
+/** The step file that a name nearly is, with a version behind it too: `push-2.ts`, `push_final.ts`. */
+export function meantBy(name: string): string | undefined {
+  return nearMiss([name]) ?? nearMiss([name.replace(VERSION, '')]);
 }
 
 /** The step file that `ann_push.ts` is, where Ann is the only writer, or the folder is called after her. */

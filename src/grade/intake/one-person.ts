@@ -2,7 +2,7 @@ import { STEPS } from '../../course/steps.ts';
 import { IntakeError, withoutExtension } from './limits.ts';
 import { NO_STEPS, type Part } from './part.ts';
 import type { Person } from './person.ts';
-import type { Steps } from './read-steps.ts';
+import type { OtherFile, Steps } from './read-steps.ts';
 
 /** Names that say what is in it, and not whose it is. */
 const SAYS_WHAT = new Set([
@@ -36,9 +36,13 @@ export function byPerson(parts: readonly Part[]): Part[][] {
   return [...groups.values()];
 }
 
+/** What Canvas calls every export. */
+const OF_CANVAS = 'submissions';
+
 function keyOf(label: readonly string[]): string | undefined {
   const names = label.map(plain);
   while (names.length > 1 && namesNobodyElse(names.at(-1)!, names.at(-2)!)) names.pop();
+  if (names.join('/') === OF_CANVAS) return OF_CANVAS;
   return names.length === 0 || saysWhat(names.at(-1)!) ? undefined : names.join('/');
 }
 
@@ -103,14 +107,16 @@ interface Attempt {
 /** Of several attempts, the last one that can be read counts, and the row says so. */
 export function readAttempts(attempts: readonly Attempt[]): Steps {
   let failure: Error | undefined;
+  const failed: string[] = [];
   for (const [i, { name, read }] of [...attempts.entries()].reverse()) {
     try {
       const steps = read();
       const others = attempts.filter((_, at) => at !== i && !isSame(attempts[at]!, steps));
       const said = others.length === 0 ? [] : [saidOf(name, others)];
-      return { ...steps, notes: [...said, ...(steps.notes ?? [])] };
+      return { ...steps, notes: [...said, ...failed, ...(steps.notes ?? [])] };
     } catch (error) {
       failure ??= error as Error;
+      failed.push(`${name} was not read: ${(error as Error).message}`);
     }
   }
   throw failure ?? new IntakeError(NO_STEPS);
@@ -139,6 +145,7 @@ export function readTogether(pieces: readonly Person[]): Steps {
     .sort((a, b) => (a.rank < b.rank ? -1 : 1));
   const [files, unread, notes] = [new Map<string, string>(), new Map<string, string>(), new Set<string>()];
   let failure: Error | undefined;
+  const others: OtherFile[] = [];
   let last: string | undefined;
   for (const { piece } of sorted) {
     try {
@@ -150,6 +157,7 @@ export function readTogether(pieces: readonly Person[]): Steps {
           `handed in twice: ${name} counts${last === undefined ? '' : `, and ${last} where there is nothing newer`}`,
         );
       last = name;
+      others.push(...(steps.others ?? []));
       for (const [file, text] of steps.files) files.set(file, text);
       for (const [file, why] of steps.unread) if (!files.has(file)) unread.set(file, why);
       for (const note of steps.notes ?? []) notes.add(note);
@@ -160,5 +168,5 @@ export function readTogether(pieces: readonly Person[]): Steps {
     }
   }
   if (files.size === 0 && unread.size === 0) throw failure ?? new IntakeError(NO_STEPS);
-  return { files, unread, notes: [...notes] };
+  return { files, unread, others, notes: [...notes] };
 }

@@ -47,6 +47,10 @@ export const NO_SUBMISSION = 'it is neither a folder nor an archive (.zip, .tar,
 export const IS_LINK = 'it is a link, which is not followed';
 export const IS_SPECIAL = 'it is a pipe or a device, which is not read';
 
+export function itemOf(entry: Entry): Item {
+  return { entry, parts: entry.name.split(/[\\/]/).filter((part) => part !== '' && part !== '.') };
+}
+
 /** The folder that the folders of the steps lie in, be it one of a repository's own or not. */
 export function rootOf(parts: readonly string[]): readonly string[] | undefined {
   const root = anyStepFile(parts.join('/'))?.root.split('/').filter((part) => part !== '');

@@ -7,13 +7,18 @@ import type { Entry } from './entry.ts';
 import { ownedIn, type Owned } from './exports.ts';
 import type { Handed } from './find-submissions.ts';
 import { folderEntries, readPlain } from './folder.ts';
-import { leftOver } from './left-over.ts';
-import { IntakeError, isArchive, megabytes, MOST_ARCHIVE, MOST_IN_A_CLASS, shareOf, stepFileOf, WHOLE_SHARE, type Share } from './limits.ts';
-import { byPerson, rankOf, readAttempts, readTogether, sharedFolder, shortestOf } from './one-person.ts';
-import { IS_LINK, IS_SPECIAL, NO_STEPS, NO_SUBMISSION, type Part } from './part.ts';
+import { leftOver, type LeftOver } from './left-over.ts';
+import { IntakeError, megabytes, MOST_ARCHIVE, MOST_IN_A_CLASS, shareOf, stepFileOf, WHOLE_SHARE, type Share } from './limits.ts';
+import { loneFiles } from './lone-files.ts';
+import { withLoose } from './loose.ts';
+import { byPerson, rankOf, readAttempts, readTogether, saysWhat, sharedFolder, shortestOf } from './one-person.ts';
+import { withOtherFiles } from './other-files.ts';
+import { IS_LINK, IS_SPECIAL, itemOf, NO_STEPS, NO_SUBMISSION, type Part } from './part.ts';
 import type { Person } from './person.ts';
 import { readSteps, type Steps } from './read-steps.ts';
+import { seemsArchive } from './sniff.ts';
 import { isTarFile, tarEntries } from './tar.ts';
+import { unpackedAmong } from './unpacked.ts';
 import { zipEntries } from './zip.ts';
 
 /** Told while people are looked for. */
@@ -26,7 +31,7 @@ export interface Listener {
 
 export const NOBODY_LISTENS: Listener = { expect: () => {}, passOver: () => {} };
 
-/** Reads who is in a folder or an archive. One archive, and those in it, is open at a time, and nothing but step files is read. */
+/** Reads who is in a folder or an archive. One archive, and those in it, is open at a time. */
 export function* peopleAt({ path, only }: Handed, listener: Listener): Generator<Person> {
   try {
     const item = lstatSync(path);
@@ -40,7 +45,7 @@ export function* peopleAt({ path, only }: Handed, listener: Listener): Generator
 }
 
 function fileEntries(path: string, size: number): Entry[] {
-  if (!isArchive(path)) throw new IntakeError(NO_SUBMISSION);
+  if (!seemsArchive({ name: path, kind: 'file', bytes: (most) => readPlain(path, path, most) })) throw new IntakeError(NO_SUBMISSION);
   if (size > MOST_ARCHIVE) throw new IntakeError(`it is ${megabytes(size)} large; at most ${megabytes(MOST_ARCHIVE)} are allowed. Hand in \`steps/\` alone`);
   return archiveEntries(path, readPlain(path, basename(path), MOST_ARCHIVE), WHOLE_SHARE);
 }
@@ -59,19 +64,26 @@ const MOST_NESTED = 3;
  * @param isOutermost whether this is what was handed over, which may be a class with one person in it who wrote something
  */
 function* peopleIn(entries: readonly Entry[], nested: number, share: Share, listener: Listener, isOutermost = false): Generator<Person> {
-  const { owned, rest } = ownedIn(isOutermost ? byPersonFirst(entries) : entries, isOutermost);
-  const parts = divide(rest, nested === 0 ? MOST_IN_A_CLASS : share.people, { isOutermost, isFolder: nested === 0 });
+  const unpacked = isOutermost && nested === 0 ? unpackedAmong(entries) : [];
+  const { owned, rest } = ownedIn(isOutermost ? byPersonFirst(entries.filter((entry) => !unpacked.includes(entry))) : entries, isOutermost);
+  const parts = divide(rest, nested === 0 ? MOST_IN_A_CLASS : share.people, { isOutermost, isFolder: nested === 0, isBesideOthers: owned.length > 0 });
   if (owned.length > MOST_IN_A_CLASS) throw new IntakeError(crowded(owned.length, MOST_IN_A_CLASS));
   if (parts.length === 0 && owned.length === 0) throw new IntakeError(noStepsIn(entries));
   const groups = byPerson(parts);
-  listener.expect(parts.length + owned.length - 1);
-  if (owned.length > 0 || parts.length > 1) for (const name of leftOver(rest, parts)) listener.passOver(name);
+  const { files, nobodys } = leftOver(rest, groups, owned.length > 0 || (isOutermost && parts[0]!.label.length > 0));
+  const known = [...parts.flatMap(({ label }) => label), ...owned.map(({ people }) => people[0]!.name)];
+  // A learning system has given every hand-in a name.
+  const isExport = owned.some(({ people }) => people[0]!.system !== undefined);
+  const lone = loneFiles(nobodys, known, isExport ? 0 : (nested === 0 ? MOST_IN_A_CLASS : share.people) - parts.length);
+  listener.expect(parts.length + owned.length + lone.rows.length - 1);
+  for (const name of [...unpacked.map((entry) => entry.name), ...lone.passedOver]) listener.passOver(name);
+  for (const { name, inside } of lone.rows) yield unread([name], [inside], new IntakeError(`${inside}: ${NO_SUBMISSION}`));
   // What lies on disk takes from nobody else.
   const each = nested === 0 ? share : shareOf(owned.length + parts.filter(({ content }) => 'archive' in content).length);
   for (const one of owned) yield* exported(one, nested, each);
   const isInCodePage = entries.some(({ inCodePage }) => inCodePage);
   for (const group of groups) {
-    const opened = openGroup(group, nested, each, listener);
+    const opened = withLoose(openGroup(group, files, nested, each, listener), files.get(group), listener.passOver);
     // A class that lies in one archive, or in copies of one, is called by the names in it.
     for (const person of groups.length + owned.length === 1 ? withoutOuter(opened, group[0]!) : opened) yield isInCodePage ? withNote(person, group[0]!.inside) : person;
   }
@@ -83,8 +95,13 @@ function* withoutOuter(people: Iterable<Person>, { label, content }: Part): Gene
 
 /** A row for each of those who handed in together; everything is read when it is asked for. */
 function* exported({ people, inside, attempts }: Owned, nested: number, share: Share): Generator<Person> {
-  const read = (): Steps =>
-    readAttempts(attempts.map(({ name, entries }) => ({ name, read: () => readTogether(entries.length === 0 ? [] : [...peopleIn(entries, nested, share, NOBODY_LISTENS)]) })));
+  const readAll = (entries: readonly Entry[]): Steps => {
+    // All of it is theirs, also what lies between the pieces.
+    const between = new Set<string>();
+    const pieces = entries.length === 0 ? [] : [...peopleIn(entries, nested, share, { expect: () => {}, passOver: (name) => between.add(name) })];
+    return withOtherFiles(readTogether(pieces), entries.filter(({ name }) => between.has(name)).map(itemOf));
+  };
+  const read = (): Steps => readAttempts(attempts.map(({ name, entries }) => ({ name, read: () => readAll(entries) })));
   for (const who of people) {
     const others = people.filter((each) => each !== who).map(({ name }) => name);
     const notes = [...(who.late === undefined ? [] : ['it came late']), ...(others.length === 0 ? [] : [`handed in together with ${others.join(' and ')}`])];
@@ -94,11 +111,13 @@ function* exported({ people, inside, attempts }: Owned, nested: number, share: S
 }
 
 /** What is one person's by its name, `ann.zip` and `ann (1).zip`; or a class's, and then each person in it is one. */
-function* openGroup(group: readonly Part[], nested: number, share: Share, listener: Listener): Generator<Person> {
+function* openGroup(group: readonly Part[], files: LeftOver['files'], nested: number, share: Share, listener: Listener): Generator<Person> {
   const [first, ...more] = group;
-  if (more.length === 0) return yield* openPart(first!, nested, share, listener);
-  const opened = group.map((part) => ({ part, people: [...openPart(part, nested, share, listener)] }));
+  if (more.length === 0) return yield* openPart(first!, files, nested, share, listener);
+  const opened = group.map((part) => ({ part, people: [...openPart(part, files, nested, share, listener)] }));
   if (opened.some(({ people }) => people.length > 1)) return yield* eachOnce(opened, listener);
+  // They were called like an export, and are none.
+  if (group.every(({ label }) => label.length === 1 && saysWhat(label[0]!.replace(/ ?\(\d+\)$/, '')))) return yield* opened.flatMap(({ people }) => people);
   listener.expect(1 - group.length);
   const attempts = opened.map(({ part, people: [person] }) => ({ person: person!, name: part.inside, rank: rankOf(part.inside, person!.time) })).sort((a, b) => (a.rank < b.rank ? -1 : 1));
   const last = attempts.at(-1)!.person;
@@ -148,11 +167,12 @@ function withNote(person: Person, inside: string): Person {
   return /^[\x20-\x7e]*$/.test(inside) ? person : { ...person, note: IN_CODE_PAGE };
 }
 
-function* openPart({ label, inside, content }: Part, nested: number, share: Share, listener: Listener): Generator<Person> {
+function* openPart(part: Part, files: LeftOver['files'], nested: number, share: Share, listener: Listener): Generator<Person> {
+  const { label, inside, content } = part;
   if ('problem' in content) yield unread(label, [inside], new IntakeError(content.problem));
   else if ('files' in content) {
     const times = [...content.files, ...content.near.values()].flatMap(({ entry }) => entry.time?.() ?? []).sort();
-    yield { label, inside: [inside], time: times.at(-1), read: () => readSteps(content) };
+    yield { label, inside: [inside], time: times.at(-1), read: () => withOtherFiles(readSteps(content), files.get(part)) };
   } else yield* openInner(content.archive, { label, inside }, nested, share, listener);
 }
 

@@ -12,6 +12,16 @@ export interface Steps {
   readonly unread: ReadonlyMap<string, string>;
   /** What whoever reads the row should know. */
   readonly notes?: readonly string[];
+  readonly others?: readonly OtherFile[];
+}
+
+/** A file in a hand-in that was not taken for a step, and could be their work. */
+export interface OtherFile {
+  readonly path: string;
+  /** The step file that it seems to be a version of. */
+  readonly file?: string;
+  /** Its text, if that could be run in place of the step file. */
+  readonly code?: string;
 }
 
 type Found = Extract<Part['content'], { readonly files: unknown }>;
@@ -88,6 +98,7 @@ const STEP_FILES = new Set(STEPS.map(fileOf));
 /** Nobody writes such a file: it is what a crash, a cloud folder or a broken upload leaves of one. */
 function whyNoText(name: string, text: string): string | undefined {
   if (text.includes('\0')) return 'is no text: it may be damaged, or something else that was given its name';
+  if (/^\s*(\{\\rtf|%PDF|<!doctype|<html|version https:\/\/git-lfs)/i.test(text)) return 'is no code, but a document, a web page or a pointer that was given its name';
   if (text.trim() !== '' || !STEP_FILES.has(name)) return undefined;
   return 'is empty: it may not have been saved, or not have been sent whole';
 }

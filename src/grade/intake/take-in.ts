@@ -8,7 +8,7 @@ import type { Steps } from './read-steps.ts';
 import type { System } from './who.ts';
 
 /** What somebody handed in: the text of their step files, by names such as `02-push/push.ts`. */
-export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'unread'>> {
+export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'unread' | 'others'>> {
   /** What the row is called: the person's name, or that of their folder or archive. */
   readonly name: string;
   /** Where it lies; for what lies in an archive, the path goes on inside. */

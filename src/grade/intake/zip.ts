@@ -1,4 +1,4 @@
-import { crc32, inflateRawSync } from 'node:zlib';
+import { constants, crc32, inflateRawSync } from 'node:zlib';
 import { checkName, DamagedFile, IntakeError, isTop, megabytes, MOST_ENTRIES } from './limits.ts';
 import type { Entry } from './entry.ts';
 import { nameReader, type ReadName } from './names.ts';
@@ -41,7 +41,13 @@ function entryAt(zip: Buffer, at: number, { name, inCodePage }: ReadName): Entry
   const kind = /[\\/]$/.test(name) ? 'folder' : link ? 'link' : 'file';
   const where: Packed = { name, method, encrypted, packed, local };
   const [date, time] = [zip.readUInt16LE(at + 14), zip.readUInt16LE(at + 12)];
-  return { name, inCodePage, kind, time: () => dosTime(date, time), bytes: (most) => checked(name, unpack(zip, where, most), checksum, most) };
+  return { name, inCodePage, kind, time: () => dosTime(date, time), head: () => headOf(zip, where), bytes: (most) => checked(name, unpack(zip, where, most), checksum, most) };
+}
+
+/** The first kilobyte of what is packed, unpacked as far as it goes. */
+function headOf(zip: Buffer, where: Packed): Buffer {
+  const start = unpack(zip, { ...where, method: 0 }, 0).subarray(0, 1024);
+  return where.method === 0 ? start : inflateRawSync(start, { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: 1 << 16 });
 }
 
 /** The first day that zip knows is what is written where nobody knows it. */

@@ -16,7 +16,7 @@ export function renderCsv(report: Report): string {
       result.total,
       isRead ? result.points.own : null,
       isRead ? result.points.reference : null,
-      ...result.steps.flatMap(({ state, own, reference }) => (state === 'unread' ? [null, null] : [own.points, reference.points])),
+      ...result.steps.flatMap(({ state, inDoubt, own, reference }) => (state === 'unread' || inDoubt ? [null, null] : [own.points, reference.points])),
       isRead ? furtherOf(result).passed : null,
       notesOf(result).join('; '),
       failure === undefined ? '' : [failure.step, failure.text.split('\n')[0]].filter((part) => part !== undefined).join(': '),

@@ -1,5 +1,5 @@
 import type { Step } from '../../course/steps.ts';
-import { POINTS, type Marked, type Share, type SubmissionResult } from '../result.ts';
+import { POINTS, pointsOf, type Marked, type Share, type SubmissionResult } from '../result.ts';
 import type { Twins } from '../same-files.ts';
 
 /** A part of a class: one person in so many, beginning with the `index`th. */
@@ -63,7 +63,7 @@ export function furtherOf({ steps }: SubmissionResult): Share {
 /** What whoever enters the points should know of this row first. */
 export function notesOf({ note, problem, steps }: SubmissionResult): string[] {
   const caughtUp = steps.filter(({ state }) => state === 'caught-up').map(({ folder }) => folder.slice(0, 2));
-  const unread = problem === undefined ? steps.filter(({ state }) => state === 'unread').map(({ folder }) => folder.slice(0, 2)) : [];
+  const unread = problem === undefined ? steps.filter((step) => pointsOf(step) === null).map(({ folder }) => folder.slice(0, 2)) : [];
   return [
     ...(note === undefined ? [] : [note]),
     ...(caughtUp.length === 0 ? [] : [`caught up in ${caughtUp.join(', ')}`]),

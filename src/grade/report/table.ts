@@ -32,7 +32,7 @@ const SIGNS: Readonly<Partial<Record<StepResult['state'], string>>> = { missing:
 function cellsOf(result: SubmissionResult): string[] {
   const { passed, of } = furtherOf(result);
   const flag = result.problem !== undefined ? 'not read' : result.steps.some(({ state }) => state === 'refused') ? 'refused' : notesOf(result).length > 0 ? 'see below' : '';
-  return [...result.steps.map((step) => SIGNS[step.state] ?? String(pointsOf(step))), String(result.total ?? '?'), result.problem === undefined ? `${passed}/${of}` : '', flag];
+  return [...result.steps.map((step) => SIGNS[step.inDoubt ? 'unread' : step.state] ?? String(pointsOf(step))), String(result.total ?? '?'), result.problem === undefined ? `${passed}/${of}` : '', flag];
 }
 
 function failures({ results }: Report): Line[] {

@@ -107,13 +107,13 @@ describe('the steps of several people', () => {
 
   test('are not lost among folders without steps, links and archives of other kinds: these are told', () => {
     const tree = { ...CLASS, 'class/hal/notes.txt': 'later', 'class/ida.rar': 'Rar!', 'class/README.txt': 'for all', '__MACOSX/class/._ann': 'x', 'class/.DS_Store': 'x', 'class/._fay.zip': 'x' };
-    expect(told(rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual({ ...SEVEN, hal: expect.stringContaining('no step files'), 'ida.rar': expect.stringContaining('neither a folder nor an archive') });
+    expect(told(rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual({ ...SEVEN, hal: expect.stringContaining('no step files'), ida: expect.stringContaining('neither a folder nor an archive') });
   });
 
   test('are two rows when only those of one can be read', () => {
     const cannot = { 'class/bob/one/select-peers.ts': '// bob', 'class/bob/two/select-peers.ts': '// bob', 'class/cid.7z': 'x', 'class/merge.ts': 'loose' };
     const tree = { ...stepsOf('ann', 'class/ann/steps/'), ...cannot };
-    expect(told(rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual({ ann: 'ann', bob: 'bob', 'cid.7z': expect.stringContaining('neither a folder nor an archive') });
+    expect(told(rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual({ ann: 'ann', bob: 'bob', cid: expect.stringContaining('neither a folder nor an archive') });
   });
 
   test('are two rows where two folders have the same loose file, and one where they do not', () => {

@@ -171,7 +171,7 @@ test('the same files give the same, whatever they came through', () => {
   ];
   const unread = expect.stringContaining('neither a folder nor an archive');
   for (const tree of ways) {
-    const rows = rowsIn(written(tree)).map(([name, , what]) => [name.replace('.rar', ''), what]);
+    const rows = rowsIn(written(tree)).map(([name, , what]) => [name, what]);
     expect(rows).toEqual([
       ['ann', 'ann'],
       ['bob', 'bob'],
@@ -374,4 +374,45 @@ test.each([
 ])("of Brightspace's attempts %s and %s, the later one counts", (earlier, later) => {
   const tree = { [`1-2 - Ann - ${earlier}/a.zip`]: work('earlier'), [`1-2 - Ann - ${later}/a.zip`]: work('later') };
   expectRows(tree, [['Ann', '1', 'later']]);
+});
+
+const NOT_READ = expect.stringMatching(/^not read/);
+
+test("who is in Gradescope's list and has no folder is a row", () => {
+  const list = ['Ann', 'Bob'].map((name, i) => `submission_${i}:\n  :submitters:\n  - :name: ${name}\n`).join('');
+  expectRows({ 'submission_metadata.yml': list, 'submission_0/push.ts': 'ann' }, [
+    ['Ann', undefined, 'ann'],
+    ['Bob', undefined, NOT_READ],
+  ]);
+});
+
+test('an archive is known by its content, and a lone file that may be somebody is a row', () => {
+  const read = { ann: work('ann'), 'bob.zip.txt': work('bob'), 'cid.lee': work('cid') };
+  const lone = { 'dee.pdf': 'x', 'dee_report.docx': work('x'), 'eve.7z': 'x', '.fay.zip.icloud': 'x', 'gus.ts': 'x' };
+  const nobody = { 'Report Ann.pdf': 'x', 'bob.rar': 'x', 'CS101 syllabus.pdf': 'x', 'grades.xlsx': work('x') };
+  expectRows({ ...read, ...lone, ...nobody }, [
+    ...['ann', 'bob', 'cid.lee'].map((name) => [name, undefined, name.slice(0, 3)]),
+    ...['dee', 'eve', 'fay', 'gus'].map((name) => [name, undefined, NOT_READ]),
+  ]);
+  expect(rowsIn(join(written(read), 'ann'))).toEqual([['ann', undefined, 'ann']]);
+});
+
+test.each(['push-2.ts', 'push_final.ts', 'push.v2.ts', 'push.ts.ts'])('%s is read, beside an archive too', (name) => {
+  for (const ann of ['ann', 'ann_1_assignsubmission_file_']) {
+    const tree = { [`${ann}/ann.zip`]: zipOf({ [FIRST]: '1' }), [`${ann}/${name}`]: '2', [`bob/${name}`]: 'bob' };
+    expect(rowsIn(written(tree)).map(([, , what]) => what)).toEqual(['1,2', 'bob']);
+  }
+});
+
+test('an export has each person once, beside its sheet, its archive or its second download', () => {
+  const tree = { 'ann_1_901_a.zip': work('ann'), 'bob_2_902_b.zip': work('bob') };
+  const unpacked = Object.fromEntries(Object.entries(tree).map(([name, bytes]) => [`submissions/${name}`, bytes]));
+  const packed = { 'submissions.zip': zipOf(tree) };
+  for (const each of [unpacked, { ...unpacked, ...packed }, { ...packed, 'submissions (1).zip': zipOf(tree) }])
+    expect(rowsIn(written({ ...each, 'grades.csv': 'x' })).map(String)).toEqual(['ann,1,ann', 'bob,2,bob']);
+});
+
+test('a last attempt that cannot be read is told with its reason', () => {
+  const path = written({ 'ann.zip': work('ann'), 'ann (1).zip': 'cut' });
+  expect([...findPeople({ path })][0]!.read().note).toMatch(/ann \(1\)\.zip was not read: .*damaged/);
 });

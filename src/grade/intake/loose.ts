@@ -1,0 +1,33 @@
+import { loneFiles } from './lone-files.ts';
+import { missedIn, nearTo } from './near.ts';
+import { readTogether } from './one-person.ts';
+import { withOtherFiles } from './other-files.ts';
+import type { Item } from './part.ts';
+import type { Person } from './person.ts';
+import { readSteps, type Steps } from './read-steps.ts';
+
+/** What lies beside somebody's archive or folder was handed in with it. Beside that of a class, it is nobody's. */
+export function* withLoose(
+  people: Iterable<Person>,
+  items: readonly Item[] | undefined,
+  passOver: (name: string) => void,
+): Generator<Person> {
+  if (items === undefined) return yield* people;
+  let [first, count]: [Person | undefined, number] = [undefined, 0];
+  for (const person of people) {
+    if (++count === 2) yield first!;
+    if (count === 1) first = person;
+    else yield person;
+  }
+  if (count === 1) yield { ...first!, read: () => withOtherFiles(readWithLoose(first!, items), items) };
+  else for (const name of loneFiles(items, [], 0).passedOver) passOver(name);
+}
+
+function readWithLoose(person: Person, items: readonly Item[]): Steps {
+  const missed = missedIn(items.filter(({ parts }) => parts.length === 1));
+  const loose = [...nearTo([], missed)].map(([file, near]): Person => {
+    const read = (): Steps => readSteps({ files: [], near: new Map([[file, near]]) });
+    return { label: [], inside: [near.entry.name], time: near.entry.time?.(), read };
+  });
+  return loose.length === 0 ? person.read() : readTogether([person, ...loose]);
+}

@@ -1,0 +1,45 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { starterOf } from '../../../src/course/gaps.ts';
+import { fileOf, STEPS } from '../../../src/course/steps.ts';
+import { zip } from '../../../src/course/zip-writer.ts';
+import { inOrder } from '../../../src/grade/grade.ts';
+import { takeIn } from '../../../src/grade/intake/take-in.ts';
+import { judge } from '../../../src/grade/judge.ts';
+import { temporaryFolder } from '../support/code-folder.ts';
+import { benchFor, ownOf, solutionOf } from './bench.ts';
+
+const step = STEPS[0]!;
+const FILE = fileOf(step);
+const STARTER = starterOf(solutionOf(step), 1);
+const CHECKOUT = { 'package.json': '{}', [`steps/${FILE}`]: STARTER, 'src/merge.ts': 'x', 'rumor.js': 'x' };
+const bench = await benchFor(1);
+
+test.each<[string, Record<string, string>, number | null, RegExp]>([
+  ['a document', { 'push.ts': 'x', 'select-peers.ts.rtf': '{\\rtf1' }, null, /select-peers\.ts\.rtf/],
+  ['a document with the right name', { [FILE]: '{\\rtf1' }, null, /^$/],
+  ['solutions/', { ...CHECKOUT, [`solutions/${FILE}`]: 'export const mine = 1;' }, null, /solutions\/01/],
+  ['no file of a checkout', { ...CHECKOUT, [`solutions/${FILE}`]: solutionOf(step) }, 0, /^$/],
+  ['a comment in solutions/', { ...CHECKOUT, [`solutions/${FILE}`]: ownOf(step) }, 0, /solutions\/01/],
+  ['a file of any name', { ...CHECKOUT, 'mine.ts': ownOf(step) }, 10, /read from mine\.ts/],
+  ['one of two copies', { [FILE]: STARTER, 'a.ts': ownOf(step), 'step1.ts': 'a();' }, null, /a\.ts.*step1\.ts/],
+  ['who knows what', { [FILE]: STARTER, 'answers.pdf': 'x' }, 0, /answers\.pdf/],
+])('work in %s is no quiet 0, on disk or in an archive', async (_, tree, total, note) => {
+  const top = temporaryFolder();
+  const entries = Object.entries(tree).map(([name, text]) => ({ name, bytes: Buffer.from(text) }));
+  writeFileSync(join(top, 'ann.zip'), Buffer.concat([...zip(entries)]));
+  for (const { name, bytes } of entries) {
+    mkdirSync(dirname(join(top, 'ann', name)), { recursive: true });
+    writeFileSync(join(top, 'ann', name), bytes);
+  }
+  for (const name of ['ann', 'ann.zip']) {
+    const rows = await Promise.all([...takeIn(join(top, name))].map((each) => judge(bench, each)));
+    expect(rows.map((row) => [row.total, row.note ?? ''])).toEqual([[total, expect.stringMatching(note)]]);
+  }
+});
+
+test('numbers in names are sorted as numbers, and capitals among the other letters', () => {
+  const rows = ['p10', 'Zoe', 'p2', 'p1', 'Émile'].map((name) => ({ name, place: 0 }));
+  expect(inOrder(rows).map(({ name }) => name)).toEqual(['Émile', 'p1', 'p2', 'p10', 'Zoe']);
+});
