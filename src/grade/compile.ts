@@ -1,4 +1,5 @@
 import { stop, transform, type TransformOptions, type TransformResult } from 'esbuild';
+import { CONFLICT } from '../course/unreadable.ts';
 import { megabytes, MOST_FILE, MOST_OF_A_PERSON } from './intake/limits.ts';
 
 /** A stranger's module, ready for a realm. */
@@ -16,6 +17,8 @@ export interface Compiled {
 const MOST_TOO_MUCH = 2;
 /** What all files of a person may come to when they are compiled. The solutions come to some 50 kB. */
 const MOST_TOGETHER = 4 * MOST_OF_A_PERSON;
+
+export const TOP_LEVEL_AWAIT = 'the grader cannot run `await` outside of a function';
 
 /** Compiles what one person handed in. */
 export async function compileAll(files: ReadonlyMap<string, string>): Promise<ReadonlyMap<string, Compiled>> {
@@ -58,8 +61,7 @@ export async function compileModule(name: string, source: string): Promise<Compi
       sourcesContent: false,
       logLevel: 'silent',
       tsconfigRaw: {},
-      // A step may look for a switch such as DEBUG, and finds none.
-      define: { 'process.env': '{}' },
+      define: FOR_DEBUGGING,
     });
     // Constants that are put together while compiling double with each line.
     if (code.length > MOST_COMPILED) return throwing('RangeError', `steps/${name} compiles to more than ${megabytes(MOST_COMPILED)}`);
@@ -69,9 +71,19 @@ export async function compileModule(name: string, source: string): Promise<Compi
     if (errors === undefined) return { ...throwing('SyntaxError', 'this is no TypeScript: the compiler cannot cope with it'), tooMuch: true };
     const { text, location } = errors[0] ?? { text: 'the compiler refuses it', location: null };
     const where = location === null ? '' : ` (steps/${name}:${location.line})`;
-    return { ...throwing('SyntaxError', `this is no TypeScript: ${text}${where}`), brokenLine: location?.line };
+    const what = /^<{7} /m.test(source) ? `this ${CONFLICT}` : text.startsWith('Top-level await') ? TOP_LEVEL_AWAIT : `this is no TypeScript: ${text}`;
+    return { ...throwing('SyntaxError', `${what}${where}`), brokenLine: location?.line };
   }
 }
+
+/** A step may print, and look for a switch such as DEBUG, of which it finds none. */
+const FOR_DEBUGGING = {
+  'process.env': '{}',
+  'import.meta.env': '{}',
+  'process.argv': '[]',
+  'process.stdout.write': 'console.log',
+  'process.stderr.write': 'console.log',
+};
 
 /** What esbuild says about code that it cannot read. When it has come to its own end, it lists no errors. */
 interface Complaint {

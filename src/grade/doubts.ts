@@ -1,6 +1,8 @@
 import { fileOf, STEPS } from '../course/steps.ts';
-import type { Compiled } from './compile.ts';
-import type { StepResult } from './result.ts';
+import { CONFLICT } from '../course/unreadable.ts';
+import { NOT_HERE } from './cell/node-stand-ins.ts';
+import { TOP_LEVEL_AWAIT, type Compiled } from './compile.ts';
+import { isDoneHere, type StepResult } from './result.ts';
 import { normalised } from './same-files.ts';
 
 type Modules = ReadonlyMap<string, Compiled>;
@@ -15,4 +17,26 @@ export function nearlyCaughtUp(steps: readonly StepResult[], own: Modules, refer
   if (same.length === 0) return [];
   const numbers = same.map(({ folder }) => folder.slice(0, 2)).join(', ');
   return [`${numbers}: counted, though it is the workshop's solution but for comments and layout`];
+}
+
+/** What a realm says where the loop has more: packages, files that were not handed in, Node's globals. */
+const ONLY_IN_THE_LOOP = [
+  '; a step may import ',
+  TOP_LEVEL_AWAIT,
+  NOT_HERE,
+  'Code generation from strings',
+  ...['process', 'global', 'Buffer', 'URL', 'URLSearchParams', 'atob', 'btoa', 'WeakRef', 'EventTarget'].map(
+    (name) => `ReferenceError: ${name} is not defined`,
+  ),
+  'Proxy is not a constructor',
+];
+
+/** Why the tests that failed say nothing about the work in a step, if that is so. */
+export function whyNoVerdict({ state, folder, own, reference }: StepResult): string | undefined {
+  if (state !== 'graded' || isDoneHere(own) || isDoneHere(reference)) return undefined;
+  const failures = [reference.trouble, ...reference.tests.filter(({ further }) => !further)];
+  const said = failures.map((each) => each?.message ?? '').join(' ').replaceAll(/\s+/g, ' ');
+  if (said.includes(CONFLICT)) return `${folder.slice(0, 2)} has conflict marks of git`;
+  if (!ONLY_IN_THE_LOOP.some((words) => said.includes(words))) return undefined;
+  return `${folder.slice(0, 2)} needs something that the grader does not have, and may pass in npm start`;
 }

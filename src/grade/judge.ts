@@ -6,12 +6,12 @@ import { ROOT } from '../course/root.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
 import { Refusal } from '../host/refusal.ts';
 import { compileAll, compileModule, type Compiled } from './compile.ts';
-import { nearlyCaughtUp } from './doubts.ts';
+import { nearlyCaughtUp, whyNoVerdict } from './doubts.ts';
 import { explain } from './explain.ts';
 import type { Submission } from './intake/take-in.ts';
 import { compileKit, type Kit } from './kit.ts';
 import { inLanes } from './lanes.ts';
-import { withinReach } from './reach.ts';
+import { importsSolution, withinReach } from './reach.ts';
 import { isDoneHere, mark, pointsOf, sum, type Marked, type RunResult, type StepResult, type SubmissionResult } from './result.ts';
 import { Cell, type CellResult } from './run-cell.ts';
 import { keyOf, type Store } from './store.ts';
@@ -132,13 +132,14 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
   try {
     for (const step of bench.steps) {
       const result = submission.problem === undefined ? await judgeStep(bench, cell, submission, own, step, steps) : absent(bench, step, 'unread', submission);
-      steps.push(mayLieElsewhere(result, submission) ? { ...result, inDoubt: true } : result);
+      steps.push(mayLieElsewhere(result, submission) || whyNoVerdict(result) !== undefined ? { ...result, inDoubt: true } : result);
     }
   } finally {
     cell.close();
   }
   const worth = steps.map(pointsOf);
-  const notes = [submission.note ?? [], nearlyCaughtUp(steps, own, bench.reference), workElsewhere(steps, submission)].flat();
+  const borrowed = bench.steps.map(fileOf).filter((file) => importsSolution(file, own)).map((file) => `${file} imports from solutions/, which counts as catching up`);
+  const notes = [submission.note ?? [], borrowed, steps.flatMap((step) => whyNoVerdict(step) ?? []), nearlyCaughtUp(steps, own, bench.reference), workElsewhere(steps, submission)].flat();
   return {
     name: submission.name,
     path: submission.path,
@@ -160,10 +161,12 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   const text = submission.files.get(file);
   if (text === undefined) return absent(bench, step, submission.unread?.has(file) === true ? 'unread' : 'missing', submission);
   const isCopy = bench.copies.get(file)!.some((copy) => copy.trimEnd() === text.trimEnd());
-  if (isCopy) return absent(bench, step, 'caught-up', submission);
+  if (isCopy || importsSolution(file, own)) return absent(bench, step, 'caught-up', submission);
   if (bench.starters.get(file)!.includes(normalised(text))) return absent(bench, step, 'untouched', submission);
   const free = bench.free[step.folder] ?? 0;
-  const first = mark(explain(await runUnit(bench, cell, step, own), own), free);
+  // An earlier step that imports its solution is that solution, as after catching up.
+  const theirs = new Map([...own, ...[...upTo(step, bench.reference)].filter(([name]) => importsSolution(name, own))]);
+  const first = mark(explain(await runUnit(bench, cell, step, theirs), theirs), free);
   const mixed = upTo(step, new Map([...own, ...bench.reference, [file, own.get(file)!]]));
   // A second run could add nothing to a step that passes everything on earlier steps that are done.
   const settled = step.number === 1 || (earlier.every((each) => isDoneHere(each.own)) && first.points > 0 && isDoneHere(first) && first.further.passed === first.further.of);

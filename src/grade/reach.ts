@@ -1,3 +1,4 @@
+import { fileOf, STEPS } from '../course/steps.ts';
 import { finderAmong, pathOfImport } from './cell/imports.ts';
 import type { Compiled } from './compile.ts';
 
@@ -25,6 +26,14 @@ export function withinReach(tests: string, modules: ReadonlyMap<string, Compiled
     }
   }
   return reached;
+}
+
+/** Does the file of a step import from `solutions/`, itself or by a helper? Other steps answer for themselves. */
+export function importsSolution(file: string, modules: ReadonlyMap<string, Compiled>): boolean {
+  const own = new Map([...modules].filter(([name]) => name === file || !STEPS.some((step) => fileOf(step) === name)));
+  return [...withinReach(`require("${file}")`, own)].some(([name, { code }]) =>
+    importsIn(code).some((path) => /^solutions\//i.test(pathOfImport(name, path))),
+  );
 }
 
 function importsIn(code: string): string[] {

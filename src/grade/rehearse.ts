@@ -9,15 +9,18 @@ import type { Store } from './store.ts';
 export async function rehearse(submission: Submission, store: Store): Promise<string[]> {
   const bench = await setUp(STEPS, store);
   // Only what is in the archive counts.
-  const { steps } = await judge(bench, { ...submission, others: [] });
-  return steps.map((result, i) => rowOf(STEPS[i]!, result));
+  const { steps, note } = await judge(bench, { ...submission, others: [], note: undefined });
+  const rows = steps.map((result, i) => rowOf(STEPS[i]!, result));
+  return note === undefined ? rows : [...rows, '', `Your instructor will read: ${note}.`];
 }
 
 function rowOf(step: Step, result: StepResult): string {
   return `${String(step.number).padStart(2, '0')}  ${step.title.padEnd(18)}  ${farOf(result)}`;
 }
 
-function farOf({ state, own }: StepResult): string {
+function farOf({ state, own, reference }: StepResult): string {
+  if (state === 'graded' && !isDoneHere(own) && isDoneHere(reference))
+    return "done, on the workshop's earlier steps";
   switch (state) {
     case 'missing':
       return 'missing';

@@ -10,6 +10,8 @@ export function standInFor(name: string, console: object): object | undefined {
       return Object.freeze({ ...console, default: console });
     case 'util':
       return UTIL;
+    case 'chalk':
+      return CHALK;
     case 'assert':
     case 'assert/strict':
       return assert;
@@ -89,7 +91,31 @@ function same(one: unknown, other: unknown, seen: Map<unknown, unknown>): boolea
   );
 }
 
-const UTIL = Object.freeze({
+/** Ends the sentence on what Node has and a stand-in has not. */
+export const NOT_HERE = 'is not there in the grader';
+
+/** Frozen, with names that say so when they are used: the step may well pass in the loop. */
+function lacking<T extends object>(names: string, standIn: T): T {
+  for (const name of names.split(' '))
+    Object.defineProperty(standIn, name, { get: () => fail(new Error(`${name} of Node ${NOT_HERE}`), '') });
+  return Object.freeze(standIn);
+}
+
+const COLORS = ['Black', 'Red', 'Green', 'Yellow', 'Blue', 'Magenta', 'Cyan', 'White', 'Gray', 'Grey']
+  .flatMap((color) => [color.toLowerCase(), `bg${color}`])
+  .flatMap((color) => [color, `${color}Bright`]);
+
+/** The workshop installs chalk, so editors offer it. Here it paints nothing. */
+const CHALK = (...texts: readonly unknown[]): string => texts.join(' ');
+for (const style of [...COLORS, 'reset', 'bold', 'dim', 'italic', 'underline', 'inverse', 'strikethrough'])
+  Object.assign(CHALK, { [style]: CHALK });
+for (const mix of ['hex', 'rgb', 'ansi256', 'bgHex', 'bgRgb', 'bgAnsi256'])
+  Object.assign(CHALK, { [mix]: () => CHALK });
+Object.freeze(CHALK);
+
+const UTIL = lacking('types promisify deprecate inherits parseArgs formatWithOptions TextEncoder TextDecoder', {
+  styleText: (_style: unknown, text: string) => text,
+  debuglog: () => () => {},
   inspect,
   format,
   isDeepStrictEqual,
@@ -129,8 +155,12 @@ const notStrictEqual = comparing((one, other) => !Object.is(one, other), 'is');
 const deepStrictEqual = comparing(isDeepStrictEqual, 'is not like');
 const notDeepStrictEqual = comparing((one, other) => !isDeepStrictEqual(one, other), 'is like');
 
-const assert = Object.freeze(
-  Object.assign((value: unknown, message?: unknown) => ok(value, message), {
+const strict = (value: unknown, message?: unknown): void => ok(value, message);
+
+const assert = lacking(
+  'throws doesNotThrow match doesNotMatch ifError partialDeepStrictEqual AssertionError',
+  Object.assign(strict, {
+    strict,
     ok,
     fail: (message?: unknown) => fail(message, 'failed'),
     equal: comparing(isLike, 'is not'),

@@ -84,7 +84,7 @@ function importFrom(importer: string, path: unknown): object {
   if (filesMeantBy(name).includes('src/gossip/types.ts')) return {};
   const file = findFile(name);
   if (file !== undefined) return strangersModule(file);
-  throw new Error(`steps/${importer} imports ${brief(path)}; a step may import src/gossip/types.ts, and files that are there in steps/; of Node, util, assert and console`);
+  throw new Error(`steps/${importer} imports ${brief(path)}; a step may import src/gossip/types.ts, and files that are there in steps/; chalk; of Node, util, assert and console`);
 }
 
 function requireForTests(name: string): unknown {

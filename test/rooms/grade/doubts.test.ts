@@ -43,3 +43,35 @@ test('numbers in names are sorted as numbers, and capitals among the other lette
   const rows = ['p10', 'Zoe', 'p2', 'p1', 'Émile'].map((name) => ({ name, place: 0 }));
   expect(inOrder(rows).map(({ name }) => name)).toEqual(['Émile', 'p1', 'p2', 'p10', 'Zoe']);
 });
+
+function judged(text: string, helper = ''): ReturnType<typeof judge> {
+  return judge(bench, { name: 'ann', path: 'ann', files: new Map([[FILE, text], [`${step.folder}/my.ts`, helper]]) });
+}
+
+test('a step that imports from solutions/ is not their own, through a helper either', async () => {
+  const borrowed = `export * from '../../solutions/${FILE}';`;
+  for (const { steps, total, note } of [await judged(borrowed), await judged("export * from './my.ts';", borrowed)])
+    expect([steps[0]!.state, total, note]).toEqual(['caught-up', 0, expect.stringContaining('solutions/')]);
+  expect((await judged(`import { unused } from '../../solutions/${FILE}';\n${ownOf(step)}`)).total).toBe(10);
+});
+
+test('what people debug with runs, as it does in the loop', async () => {
+  const lines = `import chalk from 'chalk'; import { strict } from 'node:assert'; import { styleText } from 'util';
+    enum Level { Low }
+    strict.equal(chalk.bold.hex('#f00')(styleText('red', 'a'), Level.Low), 'a 0');
+    if (!process.argv.includes('-q') && !import.meta.env.QUIET) process.stdout.write('a');`;
+  expect((await judged(lines + ownOf(step))).total).toBe(10);
+});
+
+test.each(["import '../../util.ts';", 'await 0;', "Buffer.from('a');", "import { types } from 'util'; types.a;"])(
+  'what only the loop can run is no 0: %s',
+  async (line) => {
+    const { total, note } = await judged(line + ownOf(step));
+    expect([total, note]).toEqual([null, expect.stringContaining('npm start')]);
+  },
+);
+
+test("git's conflict marks are called so", async () => {
+  const { steps, total } = await judged('<<<<<<< HEAD\na();\n=======\nb();\n>>>>>>> main\n');
+  expect([total, steps[0]!.own.trouble?.message]).toEqual([null, expect.stringContaining('marks that git left')]);
+});
