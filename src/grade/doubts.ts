@@ -32,8 +32,11 @@ const ONLY_IN_THE_LOOP = [
 ];
 
 /** Why the tests that failed say nothing about the work in a step, if that is so. */
-export function whyNoVerdict({ state, folder, own, reference }: StepResult): string | undefined {
+export function whyNoVerdict(result: StepResult, files: ReadonlyMap<string, string>): string | undefined {
+  const { step, state, folder, own, reference } = result;
   if (state !== 'graded' || isDoneHere(own) || isDoneHere(reference)) return undefined;
+  const headed = /\* Step (\d\d): /.exec(files.get(fileOf(STEPS[step - 1]!))!)?.[1] ?? step;
+  if (Number(headed) !== step) return `${folder.slice(0, 2)} seems to be the file of step ${headed}`;
   const failures = [reference.trouble, ...reference.tests.filter(({ further }) => !further)];
   const said = failures.map((each) => each?.message ?? '').join(' ').replaceAll(/\s+/g, ' ');
   if (said.includes(CONFLICT)) return `${folder.slice(0, 2)} has conflict marks of git`;

@@ -128,18 +128,19 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
   const submission = await withWorkFound(handedIn, bench.copies);
   const own = await compileAll(submission.files);
   const cell = new Cell(bench.kit, bench.titles, bench.patience);
-  const steps: StepResult[] = [];
+  const judged: StepResult[] = [];
   try {
     for (const step of bench.steps) {
-      const result = submission.problem === undefined ? await judgeStep(bench, cell, submission, own, step, steps) : absent(bench, step, 'unread', submission);
-      steps.push(mayLieElsewhere(result, submission) || whyNoVerdict(result) !== undefined ? { ...result, inDoubt: true } : result);
+      judged.push(submission.problem === undefined ? await judgeStep(bench, cell, submission, own, step, judged) : absent(bench, step, 'unread', submission));
     }
   } finally {
     cell.close();
   }
+  const doubts = judged.map((step) => whyNoVerdict(step, submission.files));
+  const steps = judged.map((step, i): StepResult => (doubts[i] !== undefined || mayLieElsewhere(step, judged, submission) ? { ...step, inDoubt: true } : step));
   const worth = steps.map(pointsOf);
   const borrowed = bench.steps.map(fileOf).filter((file) => importsSolution(file, own)).map((file) => `${file} imports from solutions/, which counts as catching up`);
-  const notes = [submission.note ?? [], borrowed, steps.flatMap((step) => whyNoVerdict(step) ?? []), nearlyCaughtUp(steps, own, bench.reference), workElsewhere(steps, submission)].flat();
+  const notes = [submission.note ?? [], borrowed, doubts.flatMap((why) => why ?? []), nearlyCaughtUp(steps, own, bench.reference), workElsewhere(steps, submission)].flat();
   return {
     name: submission.name,
     path: submission.path,

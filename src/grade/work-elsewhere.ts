@@ -59,9 +59,9 @@ function isNotBegun({ state }: StepResult): boolean {
   return state === 'missing' || state === 'untouched';
 }
 
-/** A step that seems not begun is no 0 while another version of its file lies there. */
-export function mayLieElsewhere(step: StepResult, { others = [] }: Submission): boolean {
-  return isNotBegun(step) && others.some(({ file }) => file?.startsWith(`${step.folder}/`));
+/** A step that seems not begun is no 0 beside another version of its file, nor beside any file if none is begun. */
+export function mayLieElsewhere(step: StepResult, all: readonly StepResult[], { others = [] }: Submission): boolean {
+  return isNotBegun(step) && others.some(({ file }) => file?.startsWith(`${step.folder}/`) ?? all.every(isNotBegun));
 }
 
 const MOST_NAMES = 5;

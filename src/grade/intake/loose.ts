@@ -27,7 +27,8 @@ function readWithLoose(person: Person, items: readonly Item[]): Steps {
   const missed = missedIn(items.filter(({ parts }) => parts.length === 1));
   const loose = [...nearTo([], missed)].map(([file, near]): Person => {
     const read = (): Steps => readSteps({ files: [], near: new Map([[file, near]]) });
-    return { label: [], inside: [near.entry.name], time: near.entry.time?.(), read };
+    // Of the same minute it counts as the later one: a file beside an archive is most often a correction.
+    return { label: [], inside: [near.entry.name], time: `${near.entry.time?.() ?? ''}+`, read };
   });
   return loose.length === 0 ? person.read() : readTogether([person, ...loose]);
 }

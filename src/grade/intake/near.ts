@@ -26,16 +26,22 @@ export function meantBy(name: string): string | undefined {
 
 /** The step file that `ann_push.ts` is, where Ann is the only writer, or the folder is called after her. */
 function signed(parts: readonly string[], writer: string | undefined): string | undefined {
-  const loose = namedLoosely(parts.at(-1)!);
-  const isTheirs = loose !== undefined && [writer, parts.at(-2)?.toLowerCase()].includes(loose.key);
+  const loose = signatureOf(parts.at(-1)!);
+  const folder = parts.at(-2)?.toLowerCase() ?? '';
+  const isTheirs = loose !== undefined && [writer, folder, ...folder.split(/[-_ ]/)].includes(loose.key);
   return isTheirs ? nearMiss([loose.rest]) : undefined;
+}
+
+/** The name in `ann_push.ts`, or in `push_ann.ts`. */
+function signatureOf(file: string): ReturnType<typeof namedLoosely> {
+  return namedLoosely(file) ?? namedLoosely(file.replace(/^(.+)[-_ ](\p{L}+)\.ts$/u, '$2_$1.ts'));
 }
 
 /** The one name that stands in front of step files, where there is nothing else to read. */
 function onlyWriterOf(items: readonly Item[]): string | undefined {
   const names = items.flatMap(({ parts, entry }) => (entry.kind === 'file' && isSeen(parts) ? parts.slice(-1) : []));
   if (names.some((name) => isArchive(name) || nearMiss([name]) !== undefined)) return undefined;
-  const [writer, another] = new Set(names.flatMap((name) => namedLoosely(name)?.key ?? []));
+  const [writer, another] = new Set(names.flatMap((name) => signatureOf(name)?.key ?? []));
   return another === undefined ? writer : undefined;
 }
 

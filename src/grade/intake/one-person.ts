@@ -13,12 +13,13 @@ const SAYS_WHAT = new Set([
   ...['main', 'master', 'backup', 'bak', 'before', 'copy', 'kopie', 'version', 'screenshots'],
 ]);
 /** `2`, `v2` or `step2`; more digits are somebody's number. */
-const COUNTED = /^(v|step|ex|task)?\d{1,3}$/;
+const COUNTED = /^(v|step|ex|hw|task)?\d{1,3}$/;
 
 const STEP_NAMES = new Set(STEPS.flatMap(({ folder, file }) => [folder, folder.slice(3), file.replace('.ts', '')]));
 
 /** What systems and people add to the name of a copy. */
 const COPY = /( ?\(\d+\)| ?-? ?\b(copy|kopie|copie|copia)( ?\(?\d+\)?)?|-before-\d+)$/i;
+const VERSION = /([-_ ](v\d\d?|final|fixed|updated|resubmission)){1,3}$/;
 const COPY_OF = /^(copy|kopie|copie|copia) (of|von|de|di) /i;
 
 /**
@@ -33,7 +34,15 @@ export function byPerson(parts: readonly Part[]): Part[][] {
     if (known === undefined) groups.set(key, [part]);
     else known.push(part);
   }
-  return [...groups.values()];
+  const inFolder = new Map<string | undefined, number>();
+  for (const { label } of parts) inFolder.set(label[0], (inFolder.get(label[0]) ?? 0) + 1);
+  return [...groups.values()].map((group) => {
+    // `ann/mine.rar` and `ann/mine.zip` are called `ann`, as one of them alone would be.
+    const { label } = group[0]!;
+    const isAlone = group.length > 1 && inFolder.get(label[0]) === group.length;
+    const areAlike = group.every((each) => each.label.join('/') === label.join('/'));
+    return isAlone && areAlike ? group.map((part) => ({ ...part, label: label.slice(0, 1) })) : group;
+  });
 }
 
 /** What Canvas calls every export. */
@@ -67,13 +76,15 @@ export function shortestOf(labels: readonly (readonly string[])[]): readonly str
 }
 
 function plain(name: string): string {
-  return withoutExtension(name).normalize('NFC').toLowerCase().replace(COPY_OF, '').replace(COPY, '').trim();
+  const small = withoutExtension(name).normalize('NFC').toLowerCase();
+  return small.replace(COPY_OF, '').replace(COPY, '').replace(VERSION, '').trim();
 }
 
 export function saysWhat(name: string): boolean {
   const isCommon = (word: string): boolean => SAYS_WHAT.has(word) || COUNTED.test(word);
   return (
     STEP_NAMES.has(name) ||
+    /^(part|teil)([-_ ][a-z]|[-_ ]?\d)$/i.test(name) ||
     name
       .toLowerCase()
       .split(/[-_. ]+/)

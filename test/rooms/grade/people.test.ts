@@ -416,3 +416,14 @@ test('a last attempt that cannot be read is told with its reason', () => {
   const path = written({ 'ann.zip': work('ann'), 'ann (1).zip': 'cut' });
   expect([...findPeople({ path })][0]!.read().note).toMatch(/ann \(1\)\.zip was not read: .*damaged/);
 });
+
+test.each<[string, Tree]>([
+  ['versions', { 'ann.zip': work('old'), 'ann_v2.zip': work('ann') }],
+  ['parts', { 'ann/part-a.zip': zipOf({ [FIRST]: 'ann' }), 'ann/part-b.zip': zipOf({ [SECOND]: 'ann' }) }],
+  ['two kinds of archive', { 'ann/mine.rar': 'x', 'ann/mine.zip': work('ann') }],
+  ['a photo', { 'ann.zip': zipOf({ [`steps/${FIRST}`]: 'ann', 'IMG_20260131_120000_1.jpg': 'x' }) }],
+  ['a correction', { 'ann/steps.zip': zipOf({ [SECOND]: 'old' }), 'ann/push.ts': 'ann' }],
+  ['her name behind that of the file', { 'ann/push_ann.ts': 'ann' }],
+])('somebody with %s is one row', (_, tree) => {
+  expect(rowsIn(written({ ...tree, 'bob.zip': work('bob') })).map(String)).toEqual(['ann,,ann', 'bob,,bob']);
+});
