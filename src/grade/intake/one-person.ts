@@ -1,4 +1,5 @@
-import { STEPS } from '../../course/steps.ts';
+import { fileOf, STEPS } from '../../course/steps.ts';
+import { printableName } from '../../terminal/printable.ts';
 import { IntakeError, withoutExtension } from './limits.ts';
 import { NO_STEPS, type Part } from './part.ts';
 import type { Person } from './person.ts';
@@ -157,6 +158,7 @@ export function readTogether(pieces: readonly Person[]): Steps {
   const [files, unread, notes] = [new Map<string, string>(), new Map<string, string>(), new Set<string>()];
   let failure: Error | undefined;
   const others: OtherFile[] = [];
+  let lost: string | undefined;
   let last: string | undefined;
   for (const { piece } of sorted) {
     try {
@@ -175,9 +177,13 @@ export function readTogether(pieces: readonly Person[]): Steps {
     } catch (error) {
       failure ??= error as Error;
       const { message } = error as Error;
-      if (!message.endsWith(NO_STEPS)) notes.add(`${nameOf(piece)} was not read: ${message}`);
+      if (message.endsWith(NO_STEPS)) continue;
+      lost = nameOf(piece);
+      notes.add(`${lost} was not read: ${message}`);
     }
   }
   if (files.size === 0 && unread.size === 0) throw failure ?? new IntakeError(NO_STEPS);
+  const missing = STEPS.map(fileOf).filter((file) => !files.has(file) && !unread.has(file));
+  if (lost !== undefined) for (const file of missing) unread.set(file, `may be in ${printableName(lost)}`);
   return { files, unread, others, notes: [...notes] };
 }

@@ -27,6 +27,8 @@ export interface Listener {
   readonly expect: (more: number) => void;
   /** This is no hand-in, and is passed over. */
   readonly passOver: (name: string) => void;
+  /** It is known that all of it is one person's. */
+  readonly isOnePerson?: true;
 }
 
 export const NOBODY_LISTENS: Listener = { expect: () => {}, passOver: () => {} };
@@ -66,14 +68,16 @@ const MOST_NESTED = 3;
 function* peopleIn(entries: readonly Entry[], nested: number, share: Share, listener: Listener, isOutermost = false): Generator<Person> {
   const unpacked = isOutermost && nested === 0 ? unpackedAmong(entries) : [];
   const { owned, rest } = ownedIn(isOutermost ? byPersonFirst(entries.filter((entry) => !unpacked.includes(entry))) : entries, isOutermost);
-  const parts = divide(rest, nested === 0 ? MOST_IN_A_CLASS : share.people, { isOutermost, isFolder: nested === 0, isBesideOthers: owned.length > 0 });
+  const all = divide(rest, nested === 0 ? MOST_IN_A_CLASS : share.people, { isOutermost, isFolder: nested === 0, isBesideOthers: owned.length > 0 });
+  // In one person's hand-in, a folder without steps is nobody else.
+  const parts = all.filter(({ content }) => !(listener.isOnePerson && 'problem' in content && content.problem === NO_STEPS));
   if (owned.length > MOST_IN_A_CLASS) throw new IntakeError(crowded(owned.length, MOST_IN_A_CLASS));
   if (parts.length === 0 && owned.length === 0) throw new IntakeError(noStepsIn(entries));
   const groups = byPerson(parts);
   const { files, nobodys } = leftOver(rest, groups, owned.length > 0 || (isOutermost && parts[0]!.label.length > 0));
   const known = [...parts.flatMap(({ label }) => label), ...owned.map(({ people }) => people[0]!.name)];
   // A learning system has given every hand-in a name.
-  const isExport = owned.some(({ people }) => people[0]!.system !== undefined);
+  const isExport = listener.isOnePerson ?? owned.some(({ people }) => people[0]!.system !== undefined);
   const lone = loneFiles(nobodys, known, isExport ? 0 : (nested === 0 ? MOST_IN_A_CLASS : share.people) - parts.length);
   listener.expect(parts.length + owned.length + lone.rows.length - 1);
   for (const name of [...unpacked.map((entry) => entry.name), ...lone.passedOver]) listener.passOver(name);
@@ -98,7 +102,7 @@ function* exported({ people, inside, attempts }: Owned, nested: number, share: S
   const readAll = (entries: readonly Entry[]): Steps => {
     // All of it is theirs, also what lies between the pieces.
     const between = new Set<string>();
-    const pieces = entries.length === 0 ? [] : [...peopleIn(entries, nested, share, { expect: () => {}, passOver: (name) => between.add(name) })];
+    const pieces = entries.length === 0 ? [] : [...peopleIn(entries, nested, share, { isOnePerson: true, expect: () => {}, passOver: (name) => between.add(name) })];
     return withOtherFiles(readTogether(pieces), entries.filter(({ name }) => between.has(name)).map(itemOf));
   };
   const read = (): Steps => readAttempts(attempts.map(({ name, entries }) => ({ name, read: () => readAll(entries) })));

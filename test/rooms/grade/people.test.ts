@@ -427,3 +427,12 @@ test.each<[string, Tree]>([
 ])('somebody with %s is one row', (_, tree) => {
   expect(rowsIn(written({ ...tree, 'bob.zip': work('bob') })).map(String)).toEqual(['ann,,ann', 'bob,,bob']);
 });
+
+test('of a hand-in in pieces, what is missing may be in a piece that was not read', () => {
+  const tree = { 'ann_1_901_a.zip': zipOf({ [FIRST]: 'ann' }), 'ann_1_902_b.zip': 'cut', 'ann_1_903_merge.pdf': 'x' };
+  const { unread, others } = [...findPeople({ path: written(tree) })][0]!.read();
+  expect([unread?.get(SECOND), others?.map(({ path }) => path)]).toEqual([
+    expect.stringContaining('b.zip'),
+    ['903/merge.pdf'],
+  ]);
+});
