@@ -14,6 +14,7 @@ import { withLoose } from './loose.ts';
 import { byPerson, rankOf, readAttempts, readTogether, saysWhat, sharedFolder, shortestOf } from './one-person.ts';
 import { withOtherFiles } from './other-files.ts';
 import { IS_LINK, IS_SPECIAL, itemOf, NO_STEPS, NO_SUBMISSION, type Part } from './part.ts';
+import { joinPieces } from './pieces.ts';
 import type { Person } from './person.ts';
 import { readSteps, type Steps } from './read-steps.ts';
 import { seemsArchive } from './sniff.ts';
@@ -187,7 +188,7 @@ function* openInner({ name, bytes, time }: Entry, { label, inside }: Pick<Part, 
     const archive = bytes(most);
     if (archive.length > most) throw new IntakeError(`it is more than ${megabytes(most)} large; hand in \`steps/\` alone`);
     const inner = peopleIn(archiveEntries(name, archive, share), nested + 1, share, listener);
-    for (const each of inner) yield { ...each, time: each.who?.time ?? time?.() ?? each.time, label: [...label, ...each.label], inside: [inside, ...each.inside] };
+    for (const each of joinPieces(inner, listener.expect)) yield { ...each, time: each.who?.time ?? time?.() ?? each.time, label: [...label, ...each.label], inside: [inside, ...each.inside] };
   } catch (error) {
     // Whoever reads the row knows the outer one, and not what is wrong in it.
     yield { ...unread(label, [inside], label.length === 0 && error instanceof IntakeError ? new IntakeError(`${inside}: ${error.message}`) : error), time: time?.() };

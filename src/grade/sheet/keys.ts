@@ -13,10 +13,10 @@ interface Keys {
 }
 
 export function keysOfPerson({ name }: SubmissionResult): Keys {
-  // Two of one name have their id behind it.
-  const bare = name.replace(/ \([^()]*\)$/, '');
+  // Two of one name have their id behind it, and people in groups have the group in front.
+  const bare = name.replace(/ \([^()]*\)$/, '').replace(/^.*\//, '');
   return {
-    name: [words(bare)].filter(Boolean),
+    name: [...new Set([words(bare), words(name)])].filter(Boolean),
     letters: [...new Set([letters(bare), plain(name)])].filter(Boolean),
     ascii: spellings(bare).flatMap((each) => [words(each), letters(each)]).filter(Boolean),
   };
