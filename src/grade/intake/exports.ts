@@ -164,6 +164,7 @@ export function ownedIn(
       known.people = [
         { ...known.people[0]!, ...toldIn(entry, own.rest), time: latest(known.people[0]!.time, own.who.time) },
       ];
+    if (own.who.late) known.people = known.people.map((who) => ({ ...who, late: true }));
     const path = [own.rest, ...parts.slice(level + 1)].filter((part) => part !== '').join('/');
     const attempt = known.attempts.get(own.attempt) ?? [];
     known.attempts.set(own.attempt, attempt);

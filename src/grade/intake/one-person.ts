@@ -63,6 +63,17 @@ function namesNobodyElse(name: string, folder: string): boolean {
   return /^[-_. ]\D/.test(rest) && saysWhat(rest.replace(/^[-_. ]+(?=[a-z])/, ''));
 }
 
+/** Beside groups, `blue/cid` may be the only one of a group, or a folder of somebody called Blue: the row asks. */
+export function perhapsInGroup(person: Person): Person {
+  const [name, ...more] = person.label;
+  if (name === undefined || more.length > 0 || person.who !== undefined) return person;
+  const path = person.inside.join('/').split('/').map(withoutExtension);
+  const below = path[path.indexOf(name) + 1];
+  if (!below || namesNobodyElse(plain(below), plain(name))) return person;
+  const doubt = `if ${name} is a group, these are the points of ${below}`;
+  return { ...person, note: person.note === undefined ? doubt : `${person.note}; ${doubt}` };
+}
+
 /** The folder that all lie in, if they lie in one. */
 export function sharedFolder(labels: readonly (readonly string[])[]): readonly string[] | undefined {
   const [first = []] = labels;

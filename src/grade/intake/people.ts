@@ -11,7 +11,7 @@ import { leftOver, type LeftOver } from './left-over.ts';
 import { IntakeError, megabytes, MOST_ARCHIVE, MOST_IN_A_CLASS, shareOf, stepFileOf, WHOLE_SHARE, type Share } from './limits.ts';
 import { loneFiles } from './lone-files.ts';
 import { withLoose } from './loose.ts';
-import { byPerson, rankOf, readAttempts, readTogether, saysWhat, sharedFolder, shortestOf } from './one-person.ts';
+import { byPerson, perhapsInGroup, rankOf, readAttempts, readTogether, saysWhat, sharedFolder, shortestOf } from './one-person.ts';
 import { withOtherFiles } from './other-files.ts';
 import { IS_LINK, IS_SPECIAL, itemOf, NO_STEPS, NO_SUBMISSION, type Part } from './part.ts';
 import { joinPieces } from './pieces.ts';
@@ -87,10 +87,14 @@ function* peopleIn(entries: readonly Entry[], nested: number, share: Share, list
   const each = nested === 0 ? share : shareOf(owned.length + parts.filter(({ content }) => 'archive' in content).length);
   for (const one of owned) yield* exported(one, nested, each);
   const isInCodePage = entries.some(({ inCodePage }) => inCodePage);
+  const hasGroups = groups.some((group) => group.length === 1 && group[0]!.label.length > 1);
   for (const group of groups) {
     const opened = withLoose(openGroup(group, files, nested, each, listener), files.get(group), listener.passOver);
     // A class that lies in one archive, or in copies of one, is called by the names in it.
-    for (const person of groups.length + owned.length === 1 ? withoutOuter(opened, group[0]!) : opened) yield isInCodePage ? withNote(person, group[0]!.inside) : person;
+    for (const person of groups.length + owned.length === 1 ? withoutOuter(opened, group[0]!) : opened) {
+      const noted = isInCodePage ? withNote(person, group[0]!.inside) : person;
+      yield hasGroups ? perhapsInGroup(noted) : noted;
+    }
   }
 }
 

@@ -105,6 +105,21 @@ describe('the steps of several people', () => {
     expect(told(rowsOf(written({ 'class.zip': zipOf(groups) }), 'class.zip'))).toEqual({ 'red/ann': 'ann', 'red/bob': 'bob', 'blue/ann': 'cid', 'blue/dee': 'dee' });
   });
 
+  test('are named in a note where they may be alone in their group', () => {
+    const alone = { ...stepsOf('cid', 'blue/cid/steps/'), ...stepsOf('dee', 'dee/rumor-main/steps/') };
+    const notesOf = (tree: Tree) =>
+      rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip').flatMap(({ note }) => note ?? []);
+    expect(notesOf(alone)).toEqual([]);
+    expect(notesOf({ ...alone, ...stepsOf('ann', 'red/ann/'), ...stepsOf('bob', 'red/bob/') })).toEqual([
+      'if blue is a group, these are the points of cid',
+    ]);
+  });
+
+  test('are late if any of their files is', () => {
+    const tree = { 'ann_101_9001_select-peers.ts': '// ann', 'ann_LATE_101_9002_push.ts': '// ann' };
+    expect(rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip')[0]!.note).toContain('it came late');
+  });
+
   test('are not lost among folders without steps, links and archives of other kinds: these are told', () => {
     const tree = { ...CLASS, 'class/hal/notes.txt': 'later', 'class/ida.rar': 'Rar!', 'class/README.txt': 'for all', '__MACOSX/class/._ann': 'x', 'class/.DS_Store': 'x', 'class/._fay.zip': 'x' };
     expect(told(rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual({ ...SEVEN, hal: expect.stringContaining('no step files'), ida: expect.stringContaining('neither a folder nor an archive') });
