@@ -420,7 +420,7 @@ test('a last attempt that cannot be read is told with its reason', () => {
 test.each<[string, Tree]>([
   ['versions', { 'ann.zip': work('old'), 'ann_v2.zip': work('ann') }],
   ['parts', { 'ann/part-a.zip': zipOf({ [FIRST]: 'ann' }), 'ann/part-b.zip': zipOf({ [SECOND]: 'ann' }) }],
-  ['a folder for each step', { 'ann.zip': zipOf({ 'one/select-peers.ts': 'ann', 'two/push.ts': 'ann' }) }],
+  ['a folder for each step', { 'ann.zip': zipOf({ [`one/${FIRST}`]: 'ann', [`two/${SECOND}`]: 'ann' }) }],
   ['two kinds of archive', { 'ann/mine.rar': 'x', 'ann/mine.zip': work('ann') }],
   ['a photo', { 'ann.zip': zipOf({ [`steps/${FIRST}`]: 'ann', 'IMG_20260131_120000_1.jpg': 'x' }) }],
   ['a correction', { 'ann/steps.zip': zipOf({ [SECOND]: 'old' }), 'ann/push.ts': 'ann' }],
