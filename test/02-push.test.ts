@@ -9,6 +9,7 @@ import { replayOf } from './support/run.ts';
 import { seed, seeded } from './support/seed.ts';
 import { listed, numbered } from './support/show.ts';
 import { ensure, test } from './support/step-test.ts';
+import { Story, tellStories, type Choice } from './support/story.ts';
 
 const RUMOR: Update = { key: 'rumor', value: 'a', version: 1, writer: 4 };
 const OTHER: Update = { key: 'other', value: 'b', version: 3, writer: 5 };
@@ -220,17 +221,6 @@ test('sends nothing while it handles a message', () => {
   }
 });
 
-test('tells in the next round what it heard', () => {
-  const one = knowing([], { members: [0, 1, 2], fanout: 2 });
-  one.tell(2, pushOf(RUMOR));
-  const sent = one.round();
-  ensure(toWhom(sent) === '1, 2' && sent.every(({ message }) => same(message.updates, [RUMOR])), () => ({
-    did: `${told(sent)}\nin the round after node 2 had told it the rumor, with fanout 2`,
-    expected: 'the rumor to 1 and to 2',
-    because: 'who has heard a rumor tells it like its writer does, to whomever selectPeers names',
-  }));
-});
-
 test('goes on telling when it hears what it knows already', () => {
   const one = knowing([RUMOR]);
   one.round();
@@ -287,10 +277,69 @@ test('lets the merge that it was given decide what to believe', () => {
     const known = one.node.read('rumor')?.value;
     ensure(known === right.value && tells[1] === right.value, () => ({
       did: `with ${name}, believed ${brief(known)} and told ${brief(tells[1])}\nafter hearing 'a' and then 'z' under one key, in version ${second.version} by ${second.writer}`,
-      expected: `'${right.value}': hand the updates to this.merge(this.known, …)`,
-      because: 'step 03 puts your own merge in its place, and must find it used',
+      expected: `to believe '${right.value}', and to tell '${right.value}'`,
+      because:
+        known === right.value
+          ? 'it knows one value and sends another. Does each round read this.known again?'
+          : 'step 03 plugs in your own merge. Does every update go through this.merge(this.known, …)?',
     }));
   }
+});
+
+/** Node 0 of three, which calls both others, and what it should know by now. */
+interface Life {
+  readonly story: Story;
+  readonly one: OneNode<Push>;
+  readonly knows: Map<string, Update>;
+}
+
+function begin(): Life {
+  const one = oneNode<Push>((setup) => createNode(setup, lastHeard), { members: [0, 1, 2], fanout: 2 });
+  return { story: new Story(), one, knows: new Map() };
+}
+
+const named = (updates: readonly Update[]): string =>
+  updates.map(({ key, version }) => `'${key}' version ${version}`).join(' and ') || 'nothing';
+
+/** The next version of a key, which the node should know from now on. */
+function next({ knows }: Life, key: string): Update {
+  const update = { ...RUMOR, key, version: (knows.get(key)?.version ?? 0) + 1 };
+  knows.set(key, update);
+  return update;
+}
+
+function getsPush(life: Life, choice: Choice): void {
+  const from = choice.of([1, 2]);
+  const updates = choice.of([['a'], ['b'], ['b', 'c']]).map((key) => next(life, key));
+  life.story.happens(() => `node ${from} pushed ${named(updates)}`);
+  life.one.tell(from, pushOf(...updates));
+  const known = updates.flatMap(({ key }) => life.one.node.read(key) ?? []);
+  life.story.ensure(same(known, updates), () => ({
+    did: `did not store ${named(updates.filter((update) => !known.some((other) => same([other], [update]))))}`,
+    expected: `to know ${named(updates)}`,
+    because: 'any message can bring news. Does every one of them reach this.merge?',
+  }));
+}
+
+function getsWrite(life: Life, choice: Choice): void {
+  const update = next(life, choice.of(['a', 'b']));
+  life.story.happens(() => `a client wrote ${named([update])}`);
+  life.one.node.write({ ...update });
+}
+
+function playsRound({ story, one, knows }: Life): void {
+  story.happens(() => 'a round began');
+  const [sent, right] = [one.round(), [...knows.values()]];
+  const isWhole = sent.every(({ message }) => same(message.updates, right));
+  story.ensure(isWhole && toWhom(sent) === (right.length === 0 ? '' : '1, 2'), () => ({
+    did: `sent ${sent.map(({ to, message }) => `${named(message.updates)} to ${to}`).join(', ') || 'nothing'}`,
+    expected: right.length === 0 ? 'no message' : `${named(right)} to both 1 and 2: the fanout is 2`,
+    because: 'in each round, every chosen peer gets everything that is in this.known right now',
+  }));
+}
+
+test('handles a random mix of messages, writes and rounds', () => {
+  tellStories({ count: 8, length: 12, begin, happenings: [getsPush, getsPush, getsWrite, playsRound, playsRound] });
 });
 
 test('follows the list of members when it changes', () => {

@@ -1,4 +1,4 @@
-import type { NodeSetup, Update } from '../src/gossip/types.ts';
+import type { NodeSetup, StoringNode, Update } from '../src/gossip/types.ts';
 import { Epidemic } from '../src/sim/epidemic.ts';
 import { defineScenario } from '../src/sim/scenario.ts';
 import { createNode, type Feedback } from '../steps/04-rumor-decay/rumor-decay.ts';
@@ -70,7 +70,9 @@ test('tells a rumor in every round, as long as nobody has called it old news', (
       ensure(pushes.length === fanout && sent.length === fanout, () => ({
         did: `${told(sent)}\nin round ${round}, with fanout ${fanout}, when no answer had come back`,
         expected: `${fanout === 1 ? 'one push' : `${fanout} pushes`} with the rumor, and nothing else`,
-        because: 'nobody has called it old news, so it is hot: an answer that gets lost says nothing',
+        because: one.node.isHot('rumor')
+          ? 'the rumor is still hot. Does spread return exactly what push returns, in every round?'
+          : 'the rumor is no longer hot, but nobody said it was old news. What took it out of this.hot?',
       }));
     }
   }
@@ -200,7 +202,9 @@ test('begins to count anew after a useful contact', () => {
     ensure(one.node.isHot('rumor') !== isLast, () => ({
       did: `with k = 3, ${hot(one)} after the answers ${soFar.join(', ')}`,
       expected: isLast ? 'cooled: three in a row' : 'still hot: a useful contact sets the counter back to 0',
-      because: 'somebody had not heard it yet, so it is still worth telling. If you stop early, more nodes miss it',
+      because: isLast
+        ? 'all six answers came from node 2 in one round. Did you count each of the last three?'
+        : 'it stopped before k answers in a row said known. What is your count after each answer?',
     }));
   }
 });
@@ -280,7 +284,9 @@ interface Life {
   readonly k: number;
   readonly fanout: number;
   readonly peers: number;
-  known?: Update;
+  known?: Update | undefined;
+  /** Has it heard of another key, too? That one never cools. */
+  hasOther?: boolean;
   fresh: boolean;
   unnecessary: number;
 }
@@ -291,7 +297,7 @@ const VERSIONS: readonly Update[] = [RUMOR, TWIN, { ...NEWER, writer: 0 }];
 const isHot = ({ known, unnecessary, k }: Life): boolean => known !== undefined && unnecessary < k;
 
 function begin(choice: Choice): Life {
-  const [k, fanout, peers] = [1 + choice.int(3), 1 + choice.int(2), choice.of([3, 1])];
+  const [k, fanout, peers] = [1 + choice.int(3), 1 + choice.int(2), choice.of([3, 1, 3, 1, 0])];
   const one = start({ k, fanout, members: numbered(peers + 1) });
   return { story: new Story(), one, k, fanout, peers, fresh: false, unnecessary: 0 };
 }
@@ -300,29 +306,51 @@ function ensureHeat(life: Life): void {
   const { story, one, k, peers, known, unnecessary } = life;
   story.ensure(one.node.isHot('rumor') === isHot(life), () => ({
     did: `with k = ${k}, in a group of ${peers + 1}, took the rumor for ${isHot(life) ? 'cold' : 'hot'}`,
-    expected: `${isHot(life) ? 'hot' : 'cold'}: ${nameOf(known!)} has had ${contacts(unnecessary)} in a row`,
+    expected: `${isHot(life) ? 'hot' : 'cold'}: ${nameOf(known ?? RUMOR)} has had ${contacts(unnecessary)} in a row`,
     because: 'only answers about this very update count, and only a newer update makes the key hot again',
   }));
 }
 
 function getsPush(life: Life, choice: Choice): void {
   const update = choice.of(VERSIONS);
-  life.story.happens(() => `node 1 pushed ${nameOf(update)}`);
+  const from = choice.of([1, 1, 9]);
+  // Not a happening of its own: it would rarely fall between two pushes of one round.
+  if (choice.int(4) === 3) getsOtherKey(life);
+  const sender = from > life.peers ? `${from} (not in setup.members)` : from;
+  life.story.happens(() => `node ${sender} pushed ${nameOf(update)}`);
   if (life.known === undefined || VERSIONS.indexOf(update) > VERSIONS.indexOf(life.known)) {
     [life.known, life.fresh, life.unnecessary] = [update, true, 0];
   }
-  const sent = life.one.tell(1, pushOf(update));
+  const sent = life.one.tell(from, pushOf(update));
   const news = update === life.known && life.fresh;
   life.story.ensure(newsOf(sent) === String(news), () => ({
     did: `as node 0, ${told(sent)}`,
     expected: `one answer, with news: ${news}`,
-    because: 'an update is news in the round in which you learn it, whoever wrote it, unless you know a newer one',
+    because:
+      sent.length === 0
+        ? 'every sender needs an answer, or its rumor never cools. Why did this one get none?'
+        : 'any update is news for the whole round in which you learn it, unless you know a newer one',
   }));
   ensureHeat(life);
 }
 
+function getsOtherKey(life: Life): void {
+  life.story.happens(() => `node 1 pushed ${nameOf(OTHER)}`);
+  life.hasOther = true;
+  life.one.tell(1, pushOf(OTHER));
+}
+
+function forgets(life: Life): void {
+  const node = life.one.node as Partial<StoringNode<Push | Feedback>>;
+  // Only what has cooled, so that no count is cut short. Given code of earlier versions may have no forget.
+  if (isHot(life) || node.forget === undefined) return;
+  life.story.happens(() => "forget('rumor') removed the key, as step 07 will do");
+  node.forget('rumor');
+  life.known = undefined;
+}
+
 function getsAnswer(life: Life, choice: Choice): void {
-  if (life.known === undefined) return;
+  if (life.known === undefined || life.peers === 0) return;
   // Nobody answers before the node has told them.
   if (life.fresh) playsRound(life);
   const about = choice.of([life.known, ...VERSIONS.slice(0, VERSIONS.indexOf(life.known))]);
@@ -336,17 +364,21 @@ function getsAnswer(life: Life, choice: Choice): void {
 function playsRound(life: Life): void {
   life.story.happens(() => 'a round began');
   life.fresh = false;
-  const calls = only('push', life.one.round()).length;
+  const calls = only('push', life.one.round()).filter(
+    ({ message }) => life.hasOther !== true || message.updates.some(({ key }) => key === 'rumor'),
+  ).length;
   const right = isHot(life) ? Math.min(life.fanout, life.peers) : 0;
   life.story.ensure(calls === right, () => ({
-    did: `with k = ${life.k} and fanout ${life.fanout}, called ${calls} of its ${life.peers} peers`,
-    expected: `${right} of them: ${isHot(life) ? 'the rumor is still hot' : 'nothing is hot'}`,
+    did: `with k = ${life.k} and fanout ${life.fanout}, sent 'rumor' to ${calls} of its ${life.peers} peers`,
+    expected: `${right} of them: ${isHot(life) ? 'the rumor is still hot' : 'the rumor is not hot'}`,
     because: 'a rumor is hot or cold. It is told with the whole fanout until it has cooled',
   }));
+  ensureHeat(life);
 }
 
-test('holds in whatever order things happen', () => {
-  tellStories({ count: 60, length: 20, begin, happenings: [getsPush, getsAnswer, getsAnswer, getsAnswer, playsRound] });
+test('handles a random mix of pushes, answers and rounds', () => {
+  const usual = [getsPush, getsAnswer, getsAnswer, getsAnswer, playsRound];
+  tellStories({ count: 60, length: 20, begin, happenings: [...usual, ...usual, getsPush, forgets] });
 });
 
 test('leaves about as many without the rumor as were counted in 1987, for as many messages', () => {

@@ -544,14 +544,16 @@ test('takes an ack until the round is over, whoever brings it', () => {
     const { target, ping } = probe(one);
     const asked = only('ping-req', one.wait(TIMEOUT));
     const from = nth === -1 ? target : asked[nth]?.to;
+    const buried = nth === 2 ? from : undefined;
+    if (buried !== undefined) hearsOfDeath(one, buried);
     if (from !== undefined) answered(one, from, ping);
     probe(one);
-    ensure(from !== undefined && deadFor(one).length === 0, {
+    ensure(from !== undefined && deadFor(one).every((peer) => peer === buried), {
       did:
         `believed node ${target} dead, though ` +
         `${nth === -1 ? 'it sent an ack' : `helper ${from ?? '(there was none)'} brought an ack`} for its ping ` +
-        'after the time-out',
-      expected: 'nobody dead: one ack with the right number is enough, whoever brings it',
+        `after the time-out${buried === undefined ? '' : `;\nit had just heard that node ${buried} is dead`}`,
+      expected: `node ${target} alive: one ack with the right number is enough, from any node`,
       because: 'the ack shows that it is alive. The time-out only says when to ask others',
     });
   }
@@ -815,7 +817,7 @@ const HAPPENINGS = {
   },
 
   ack(life: Life, choice: Choice): void {
-    getsAck(life, choice.of([waiting(life)?.target ?? 1, ...life.living.peers]));
+    getsAck(life, choice.of([waiting(life)?.target ?? 1, ...life.living.peers, ...life.dead]));
   },
 
   lateAck(life: Life, choice: Choice): void {
@@ -877,7 +879,7 @@ const HAPPENINGS = {
   },
 } as const;
 
-test('holds in whatever order things happen', () => {
+test('handles a random mix of pings, acks, timers and deaths', () => {
   const { round, timePasses, ack, lateAck, lateTimer, ping, pingReq, ackForOther, verdict, welcome } = HAPPENINGS;
   const happenings = [
     round,

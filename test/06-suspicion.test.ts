@@ -630,7 +630,7 @@ const HAPPENINGS = {
   },
 } as const;
 
-test('holds in whatever order things happen', () => {
+test('handles a random mix of statements, pings and time-outs', () => {
   const { round, ack, timePasses, statement: hears, cooling, isAskedToPing } = HAPPENINGS;
   const happenings = [round, round, round, ack, ack, timePasses, hears, hears, cooling, isAskedToPing];
   tellStories({ count: 24, length: 25, begin, happenings });

@@ -300,6 +300,15 @@ test('hears the statements that an exchange brings', () => {
     expected: 'dead: `this.node.write` sets the timer of a suspicion, too',
     because: 'without its timer, a suspicion never ends',
   });
+  // By now it believes node 3 dead.
+  for (const [i, value] of ['alive', 'suspect', 'dead'].entries()) {
+    one.tell(3, deltaOf([{ key: 'member/7', value, version: i + 1, writer: 7 }]));
+    ensure(one.node.read('member/7')?.value === value, {
+      did: `did not store ${value}(0) about node 7, which came in a delta from node 3; it believed node 3 dead`,
+      expected: 'every update in a delta is written to `this.node`, no matter who sent it',
+      because: 'after a network split, the nodes you believe dead have the news you missed',
+    });
+  }
 });
 
 // ---- delta
@@ -382,7 +391,7 @@ const versionOf = (one: Version | Update): string =>
   `“${one.key}” in version ${one.version} by ${one.writer}${'value' in one && one.value === '' ? ', a delete' : ''}`;
 const versionsOf = (list: readonly Version[]): string => list.map(versionOf).join(', ') || 'nothing';
 
-const DELETE = 'a delete is an update like any other: whoever has not heard of it keeps the old value, and passes it on';
+const LEFT_OUT = 'An update is missing: what made your code skip it?';
 
 /** What it sends is one delta to `to`, with just these updates and wishes; or nothing, if there is nothing to say. */
 function ensureDelta({ story, one }: Life, sent: readonly Sent<RepairMessage>[], to: NodeId, right: readonly Update[], wanted: readonly string[], because: string): void {
@@ -393,7 +402,7 @@ function ensureDelta({ story, one }: Life, sent: readonly Sent<RepairMessage>[],
   story.ensure(sent.length === count && sent.every((each) => each.to === to) && same && known, () => ({
     did: toldKeys(sent),
     expected: count === 0 ? 'nothing sent' : `to ${to}: a delta with ${versionsOf(right)}, that wants ${names(wanted)}`,
-    because: right.some(({ key, value }) => value === '' && !updates.some((update) => update.key === key)) ? DELETE : because,
+    because: right.some(({ key }) => !updates.some((update) => update.key === key)) ? `${because}.\n${LEFT_OUT}` : because,
   }));
   story.ensure(updates.every((update) => update !== one.node.read(update.key)), () => ({
     did: 'sent its own object in a delta',
@@ -410,15 +419,18 @@ const HAPPENINGS = {
     const { story, one, setup, knows, others } = life;
     life.rounds++;
     const number = life.rounds;
-    story.now(() => `round ${number} began`);
+    story.happens(() => `round ${number} began`);
     const sent = only('digest', round(one));
     // The first may come sooner: which rounds they are is for the node to choose.
     const rest = life.compared + setup.repairEvery - number;
     const isRight = sent.length === 0 ? rest > 0 : sent.length === 1 && others.has(sent[0]!.to) && (rest === 0 || life.compared === 0);
-    if (sent.length > 0) life.compared = number;
+    if (sent.length > 0) {
+      life.compared = number;
+      story.amend(() => `round ${number}: it sent a digest to node ${sent[0]!.to}`);
+    }
     story.ensure(isRight, () => ({
       did: toldKeys(sent),
-      expected: `one digest every ${setup.repairEvery} rounds, to one of ${[...others].join(', ')}`,
+      expected: `one digest every ${setup.repairEvery === 1 ? 'round' : `${setup.repairEvery} rounds`}, to node ${[...others].join(' or ')}`,
       because: 'a comparison is due, whatever the node knows and whatever else it has to tell',
     }));
     const versions = sent[0]?.message.versions ?? [...knows.values()];
@@ -444,7 +456,7 @@ const HAPPENINGS = {
     const there = new Map((choice.int(2) === 0 ? [...knows.values()] : []).concat(someUpdates(life, choice)).map((update) => [update.key, update]));
     const wanted = [...there.values()].filter((update) => isLater(update, knows.get(update.key)));
     const right = [...knows.values()].filter((update) => isLater(update, there.get(update.key)));
-    story.now(() => `node ${from} sent it a digest with ${versionsOf([...there.values()])}`);
+    story.happens(() => `node ${from} sent it a digest with ${versionsOf([...there.values()])}`);
     ensureDelta(life, one.tell(from, digestOf(...there.values())), from, right, wanted.map(({ key }) => key), COMPARED);
   },
 
@@ -466,12 +478,13 @@ const HAPPENINGS = {
     ensureDelta(life, sent, from, wanted.flatMap((key) => knows.get(key) ?? []), [], BY_NOW);
   },
 
-  cooling({ one, knows }: Life): void {
+  cooling({ story, one, knows }: Life): void {
+    story.happens(() => 'all its rumors cooled');
     cool(one, [...knows.values()]);
   },
 } as const;
 
-test('holds in whatever order things happen', () => {
+test('handles a random mix of digests, deltas and rounds', () => {
   const { round: begins, rumor, digest, delta: brings, cooling } = HAPPENINGS;
   tellStories({ count: 14, length: 20, begin, happenings: [begins, begins, rumor, digest, digest, brings, brings, cooling] });
 });
@@ -550,7 +563,17 @@ function gapIn(chosen: readonly Update[], known: readonly Update[]): Update | un
 
 further('budget: sends at most `budget` updates in a message, of each writer the oldest first', () => {
   const known = numbered(30).map((n) => updateOf(`key ${n}`, 1 + ((n * 7) % 30), n % 2));
-  const one = knowing(known, { budget: 8 });
+  // Statements and deletes wait for their turn like any other update.
+  known.push({ key: 'member/1', value: 'alive', version: 31, writer: 1 }, { ...GONE('list', 32), writer: 0 });
+  const one = start({ budget: 8 });
+  one.tell(6, deltaOf(known));
+  const stored = known.filter(({ key }) => one.node.read(key) !== undefined).length;
+  ensure(stored === known.length, {
+    did: `with a budget of 8, stored ${stored} of the ${known.length} updates in a delta`,
+    expected: 'all of them',
+    because: 'the budget only limits what you send. The other node may have a larger one',
+  });
+  cool(one, known);
   for (const sent of [delta(one.tell(6, digestOf())), delta(one.tell(6, deltaOf([], known.map(({ key }) => key))))]) {
     ensure(sent.updates.length === 8, {
       did: `with a budget of 8, sent ${sent.updates.length} updates in one delta`,
@@ -559,7 +582,7 @@ further('budget: sends at most `budget` updates in a message, of each writer the
     });
     const gap = gapIn(sent.updates, known);
     ensure(gap === undefined, () => ({
-      did: `left out version ${gap!.version} of writer ${gap!.writer}, and sent a greater one of the same writer`,
+      did: `left out version ${gap!.version} of writer ${gap!.writer}, but sent ${versionOf(sent.updates.find(({ writer, version }) => writer === gap!.writer && version > gap!.version)!)}`,
       expected: 'of each writer the smallest versions first, without a gap',
       because:
         'your digest names every key, so a gap would be noticed. Scuttlebutt names only the last version of each writer,\nand would never notice',

@@ -296,12 +296,13 @@ const RUMOR = { key: 'rumor', value: 'a', version: 2, writer: 3 };
 const lines = (sent: Place['sent']): string => (sent.length === 0 ? 'sent nothing' : sent.slice(0, 4).map(({ at, to, bytes }) => `after ${Math.round(at)} ms to ${brief(to)}: ${brief(valueIn(bytes), 90)}`).join('\n'));
 
 test('announces itself when it joins', () => {
-  for (const [id, seeds] of [[3, ['a']], [3, []], [0, ['a']]] as const) {
-    const { member, written } = alone({ id });
+  for (const [id, seeds, pinged] of [[3, ['a']], [3, []], [0, ['a']], [3, ['a'], true]] as const) {
+    const { member, place, written } = alone({ id });
+    if (pinged) place.hear(5, encode(MESSAGES[3]!));
     member.join(seeds);
     const own = { ...OWN, key: `member/${id}`, writer: id };
     ensure(sameValue(written, [own]), {
-      did: `wrote ${written.length === 0 ? 'nothing' : brief(written, 120)} to its node,\nwhen node ${id} joined with ${seeds.length === 0 ? 'no seeds' : 'a seed'}`,
+      did: `wrote ${written.length === 0 ? 'nothing' : brief(written, 120)} to its node,\nwhen node ${id} joined with ${seeds.length === 0 ? 'no seeds' : 'a seed'}${pinged ? ', just after a ping from node 5' : ''}`,
       expected: `${brief(own)}: statement(its own id, 0, 'alive')`,
       because: id === 0 ? ZERO : 'when the others hear this, they know that there is a new node, and call it',
     });
@@ -449,9 +450,9 @@ test('tells three others when it leaves, none of them itself, and none that is d
   }
   // One of five is never among three with probability 5 · (2/5)^30 < 1e-11.
   ensure(ever.size === 5, {
-    did: `told only ${[...ever].sort().join(', ')}, when it left thirty times`,
-    expected: 'each of the five that it does not believe dead now and then: chosen with selectPeers',
-    because: 'if it is always the same three, they may be just those that cannot hear it',
+    did: `told only ${[...ever].sort().join(', ')}, in thirty tries; it believed 11 and 12 dead, and 13 suspect`,
+    expected: 'each of 10, 13, 14, 15 and 16 now and then',
+    because: 'some nodes are never told. Can your code pick every other node in this.living()?',
   });
   const two = left({ known: [about(3, 'alive', 1), about(0, 'alive', 1), about(4, 'alive', 1)] }).sent.map(({ to }) => to);
   ensure(two.includes(0) || !two.includes(4), {
