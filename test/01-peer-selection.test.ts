@@ -21,7 +21,7 @@ function select(self: NodeId, members: readonly NodeId[], fanout: number, random
   ensure(Array.isArray(peers), () => ({
     did: did(),
     expected: 'a list of node ids',
-    because: 'whoever calls selectPeers walks through a list',
+    because: 'the caller loops over the result',
   }));
   return { peers, did };
 }
@@ -39,8 +39,8 @@ test('returns as many peers as the fanout asks for', () => {
         expected: `${fanout} of the ${size - 1} others, not ${peers.length}`,
         because:
           peers.length < fanout
-            ? 'a rumor that is told to fewer takes more rounds to reach everybody'
-            : 'the fanout is a budget: every call more is traffic that nobody asked for',
+            ? 'with fewer calls, a rumor takes more rounds to reach everybody'
+            : 'the fanout is a budget: every extra call is extra traffic',
       }));
     }
   }
@@ -60,9 +60,9 @@ test('returns members of the list, and nothing else', () => {
 
 /** Why an answer that is not made of members will not do, as far as the answer shows it. */
 function strange(peers: readonly unknown[]): string {
-  if (peers.includes(undefined)) return 'undefined is what stands before the start of a list, and past its end';
-  if (peers.every((peer) => [0, 1, 2, 3].includes(peer as number))) return 'calls go to the ids in the list, not to the places where they stand';
-  return 'a call can only go to somebody who is there, and the list says who that is';
+  if (peers.includes(undefined)) return 'you get undefined when an index is outside the list';
+  if (peers.every((peer) => [0, 1, 2, 3].includes(peer as number))) return 'these look like indexes. Return the ids at those indexes';
+  return 'you can only call nodes that are in the list';
 }
 
 test('never returns the caller itself', () => {
@@ -89,14 +89,14 @@ test('never returns anybody twice, even when the randomness repeats itself', () 
         ensure(new Set(peers).size === peers.length, () => ({
           did: did(),
           expected: `${fanout} different peers`,
-          because: 'the second message to the same peer is wasted, and somebody else goes without',
+          because: 'the second message to the same peer is wasted, and another peer gets none',
         }));
       }
     }
   }
 });
 
-test('draws only on the randomness it is given', () => {
+test('uses only the randomness it is given', () => {
   const draw = (n: number): string => listed(select(9, [6, 7, 8, 9], 1, seeded(n)).peers);
   const drawn = numbered(30).map(draw);
   for (const n of numbered(30).reverse()) {
@@ -104,13 +104,13 @@ test('draws only on the randomness it is given', () => {
     ensure(drawn[n] === again, () => ({
       did: `selectPeers(9, [6, 7, 8, 9], 1, …) returned [${drawn[n]}],\nand [${again}] for the same call with the same seed, some calls later`,
       expected: 'the same peers for the same seed, whatever was drawn in between',
-      because: 'all nodes draw with this function, and a run that cannot be repeated cannot be understood',
+      because: 'all nodes share this function, and you cannot debug a run that you cannot repeat',
     }));
   }
   // Thirty fair draws among three are all the same with probability (1/3)^29, below 2e-14.
   ensure(new Set(drawn).size > 1, () => ({
     did: `selectPeers(9, [6, 7, 8, 9], 1, …) returned [${drawn[0]}] for each of thirty seeds`,
-    expected: 'other peers for another seed',
+    expected: 'a new choice for a new seed',
     because: 'a choice that never varies leaves the rest of the group out for ever',
   }));
 });
@@ -125,7 +125,7 @@ test('leaves nobody out', () => {
       ensure(missed.length === 0, () => ({
         did: `never returned ${missed.join(' or ')} in 100 calls of selectPeers(${self}, [${members.join(', ')}], 1, …)`,
         expected: 'each of the four others, about 25 times',
-        because: missed.join() === '0' ? '0 is an id like any other: whoever is never called is never told anything' : 'whoever is never called is never told anything',
+        because: missed.join() === '0' ? '0 is an id like any other: a node you never call never hears anything' : 'a node you never call never hears anything',
       }));
     }
   }
@@ -139,8 +139,8 @@ test('leaves no part of a large group out', () => {
     // A quarter is missed by 200 fair choices with probability (3/4)^200, below 2e-25.
     ensure(called.some((peer) => peer >= from && peer < from + size / 4), () => ({
       did: `never called a node from ${from} to ${from + size / 4 - 1} in 50 calls with fanout 4, as node 0 of ${size}`,
-      expected: 'some 50 calls to each quarter of the group',
-      because: 'whoever is never called is never told anything',
+      expected: 'about 50 calls to each quarter of the group',
+      because: 'a node you never call never hears anything',
     }));
   }
 });
@@ -153,12 +153,12 @@ test('leaves the list of members as it was', () => {
     ensure(listed(members) === listed(before), () => ({
       did: `selectPeers(3, members, ${fanout}, …) turned members from [${listed(before)}] into [${listed(members)}]`,
       expected: 'no change: work on a copy, or without one',
-      because: 'it is the list of the whole node, and others are reading it',
+      because: 'the rest of the node uses the same list',
     }));
   }
 });
 
-test('remembers nothing of the calls before', () => {
+test('keeps no state between calls', () => {
   // Each group differs from the one before in one way: in the caller, in who is there, in how many they are.
   const groups = [
     { self: 70, now: [70, 71, 72, 73, 74] },
@@ -176,7 +176,7 @@ test('remembers nothing of the calls before', () => {
     ensure(called === others, () => ({
       did: `chose ${called} in 40 calls of selectPeers(${self}, [${listed(now)}], 2, …)${before === undefined ? '' : `,\nafter calls for node ${before.self} among ${listed(before.now)}`}`,
       expected: `${others}: the others who are in the list now`,
-      because: 'the group changes between two calls, and other nodes call too: only what is handed over is true',
+      because: 'the group changes between two calls, and other nodes call too: rely only on the arguments',
     }));
   }
 });
@@ -200,7 +200,7 @@ test('returns all others when the fanout is as large as the group, or larger', (
 test('returns an empty list when there is nobody else, or the fanout is 0', () => {
   const cases = [
     { self: 7, members: [7], fanout: 3, because: 'the first node of a cluster is alone' },
-    ...[5, 2].map((size) => ({ self: 0, members: numbered(size), fanout: 0, because: 'the fanout is a budget, and a node without one still listens' })),
+    ...[5, 2].map((size) => ({ self: 0, members: numbered(size), fanout: 0, because: 'with fanout 0, a node only listens' })),
   ];
   for (const { self, members, fanout, because } of cases) {
     const { peers, did } = select(self, members, fanout);
@@ -263,7 +263,7 @@ further('costs the same in a small group and in a large one', () => {
     ensure(new Set(peers).size === 3 && peers.every((id) => id !== 5 && id >= 0 && id < size), () => ({
       did: `selectPeers(5, members, 3, …) returned [${listed(peers)}] in a group of ${size}`,
       expected: 'three different others, read from the list that it was given',
-      because: 'an answer may only cost little if it is one',
+      because: 'a fast answer still has to be right',
     }));
     return members.reads;
   });

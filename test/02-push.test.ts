@@ -23,7 +23,7 @@ function pushed(updates: readonly Update[], changes: Partial<NodeSetup> = {}): S
   ensure(Array.isArray(effects) && effects.every((effect) => effect?.type === 'send'), () => ({
     did: `push(setup, ${brief(updates, 40)}) returned ${brief(effects)}`,
     expected: "a list of effects like { type: 'send', to: 7, message: … }, perhaps an empty one",
-    because: 'somebody walks through the list and sends the messages',
+    because: 'the caller loops over the list and sends the messages',
   }));
   return effects.flatMap((effect) => (effect.type === 'send' ? [effect] : []));
 }
@@ -65,8 +65,8 @@ test('sends one message to each chosen peer, with all the updates in it', () => 
       because: !whole
         ? 'a call costs the same with one update in it or with ten, so put them together'
         : sent.length < fanout
-          ? 'a rumor that is told to fewer takes more rounds to reach everybody'
-          : 'the fanout is what a round may cost: that many calls, and not one more',
+          ? 'with fewer calls, a rumor takes more rounds to reach everybody'
+          : 'the fanout limits how many calls you make in a round',
     }));
   }
 });
@@ -81,7 +81,7 @@ test('passes the updates on exactly as they are', () => {
       return {
         did: `told node ${to}: type ${brief(message.type)}, ${brief(strange ?? message.updates)}`,
         expected: `type 'push', ${brief(RUMOR)}\n        and ${brief(OTHER)}`,
-        because: 'an update belongs to whoever wrote it: the others only carry it',
+        because: 'only the writer sets the fields. You just pass them on',
       };
     });
   }
@@ -109,7 +109,7 @@ test('sends nothing when there is nothing to tell', () => {
   }
 });
 
-test('gives every message copies of its own', () => {
+test('gives every message its own copies', () => {
   for (const fanout of [1, 3]) {
     const given = [{ ...RUMOR }, { ...OTHER }];
     const messages = pushed(given, { fanout }).map(({ message }) => message);
@@ -117,8 +117,8 @@ test('gives every message copies of its own', () => {
     const updates = lists.flat();
     const repeats = (objects: readonly unknown[]): boolean => new Set(objects).size < objects.length;
     const shared = [
-      ['put the very list that it was handed into a message', lists.includes(given)],
-      ['put the very updates that it was handed into a message', updates.some((update) => given.includes(update))],
+      ['put the original list into a message', lists.includes(given)],
+      ['put the original update objects into a message', updates.some((update) => given.includes(update))],
       ['sent one message object to two peers', repeats(messages)],
       ['put one list of updates into two messages', repeats(lists)],
       ['put one update object into two messages', repeats(updates)],
@@ -133,34 +133,34 @@ test('gives every message copies of its own', () => {
   }
 });
 
-const SHARED = 'whoever changes what it received would change it for the others, without a message';
+const SHARED = 'if one node changes a shared object, it changes for the other nodes too';
 
-test('tells in a round what a client wrote', () => {
+test('pushes what a client wrote', () => {
   const sent = knowing([RUMOR]).round();
   ensure(sent.length === 1 && same(sent[0]!.message.updates, [RUMOR]), () => ({
     did: `${told(sent)}\nin the round after a client wrote ${brief(RUMOR)}`,
     expected: 'one message, with that update',
-    because: 'a rumor spreads only if the first to know tells it',
+    because: 'a rumor spreads only if the first node sends it',
   }));
 });
 
-test('gives away what a round sends, and keeps what it knows', () => {
+test('returns a new list and new copies in each round', () => {
   const { node } = knowing([RUMOR]);
   const [first, second] = [node.handle({ type: 'round' }), node.handle({ type: 'round' })];
   ensure(first !== second, {
-    did: 'returned the very list of effects of the round before',
+    did: 'returned the same array of effects as last round',
     expected: 'a new list in each round',
-    because: 'whoever carries the effects out may not be done with them when the next round comes',
+    because: 'the caller may still be using the old list when the next round starts',
   });
   const sent = first.flatMap((effect) => (effect.type === 'send' ? effect.message.updates : []));
   ensure(!sent.includes(node.read('rumor')!), {
-    did: 'put the very update that it knows into a message',
+    did: 'put its stored update object into a message',
     expected: 'a copy: let your push make the messages',
     because: SHARED,
   });
 });
 
-test('tells it again in every round, to peers chosen anew', () => {
+test('picks peers and pushes again in every round', () => {
   const play = (seed: number, rounds: number): string[] => {
     const one = knowing([RUMOR], { fanout: 3, random: seeded(seed) });
     return numbered(rounds).map((round) => {
@@ -170,8 +170,8 @@ test('tells it again in every round, to peers chosen anew', () => {
         expected: 'three messages with the rumor, as in the first round',
         because:
           sent.length > 3
-            ? 'who tells it more and more floods the group'
-            : 'who has not heard it yet still waits for a call; when to stop is the question of step 04',
+            ? 'extra messages flood the group'
+            : 'some nodes may not have heard it yet. Step 04 covers when to stop',
       }));
       return toWhom(sent);
     });
@@ -182,21 +182,21 @@ test('tells it again in every round, to peers chosen anew', () => {
   ensure(called.size === 9, () => ({
     did: `called ${[...called].sort().join(', ')}, and nobody else, in 120 rounds as node 0 of ten`,
     expected: 'each of the nine others at some time',
-    because: 'fixed friends make fixed islands: a rumor may never leave them',
+    because: 'if you always call the same peers, the rest may never hear it',
   }));
   // There are 84 ways to choose three of nine, so ten fair rounds are the same with probability 84^−10.
   ensure(rounds.slice(0, 10).join() !== play(2, 10).join(), () => ({
     did: `called ${rounds.slice(0, 3).join(', then ')} and so on, and just the same with another seed`,
-    expected: 'other peers for another seed: let your selectPeers choose them',
+    expected: 'a new choice for a new seed: let your selectPeers choose them',
     because: 'if everybody calls in a fixed order, the same nodes are the last to hear each time',
   }));
 });
 
-test('knows at once what a message brings', () => {
+test('stores incoming updates right away', () => {
   const cases = [
-    { from: 7, update: RUMOR, because: 'what a node was told it knows at once; it is the telling that waits for the next round' },
-    { from: 7, update: { ...RUMOR, writer: 0 }, because: 'a node that was started anew hears from others what it wrote itself' },
-    { from: 70, update: RUMOR, because: 'who has just joined is not on every list yet, and has news like anybody else' },
+    { from: 7, update: RUMOR, because: 'store an update right away. Only sending waits for the next round' },
+    { from: 7, update: { ...RUMOR, writer: 0 }, because: 'after a restart, a node gets its own updates back from others' },
+    { from: 70, update: RUMOR, because: 'a new node may not be on your list yet, but its news still counts' },
   ];
   for (const { from, update, because } of cases) {
     const one = knowing([]);
@@ -216,12 +216,12 @@ test('sends nothing while it handles a message', () => {
     ensure(sent.length === 0, () => ({
       did: `${told(sent)}\nwhile it handled a message from 7, with ${brief(RUMOR)}\nwhen it knew ${knew[0] ? brief(knew[0]) : 'nothing'}`,
       expected: 'no message before the next round',
-      because: 'a rumor goes one call a round; otherwise it races through the group within one round',
+      because: 'a rumor moves one hop a round; otherwise it races through the group within one round',
     }));
   }
 });
 
-test('goes on telling when it hears what it knows already', () => {
+test('keeps pushing when it hears what it already knows', () => {
   const one = knowing([RUMOR]);
   one.round();
   for (const n of numbered(50)) one.tell(1 + (n % 9), pushOf(RUMOR));
@@ -229,7 +229,7 @@ test('goes on telling when it hears what it knows already', () => {
   ensure(sent.length === 1 && same(sent[0]!.message.updates, [RUMOR]), () => ({
     did: `${told(sent)}\nafter others had told it what it knew, fifty times`,
     expected: 'one message with the rumor, as before',
-    because: 'whether all know it, a node cannot see from here; when to stop is the question of step 04',
+    because: 'you cannot tell whether everybody knows it. Step 04 covers when to stop',
   }));
 });
 
@@ -249,7 +249,7 @@ test('takes in every update of a message, and sends all it knows', () => {
   ensure(count === 200, () => ({
     did: `sent a message with ${count} updates, when it knew 200`,
     expected: 'one message with all two hundred',
-    because: 'what is never in a message is never heard of, by anybody',
+    because: 'nobody hears about the updates you leave out',
   }));
 });
 
@@ -351,12 +351,12 @@ test('follows the list of members when it changes', () => {
     ensure(toWhom(sent) === listed(group.slice(1)), () => ({
       did: `called ${toWhom(sent) || 'nobody'} when setup.members was ${listed(group)}, with fanout 10`,
       expected: group.length === 1 ? 'no call: nobody else is left' : `a call to ${listed(group.slice(1))}`,
-      because: 'the group changes between two rounds: who has left cannot be told, and who came wants to be',
+      because: 'the group changes between two rounds: read setup.members each time',
     }));
   }
 });
 
-test('leaves what it is handed as it was', () => {
+test('does not change its inputs', () => {
   const cases = [
     { what: 'the list that push was handed', handOver: (updates: Update[]) => pushed(updates) },
     { what: 'the list in a message that arrived', handOver: (updates: Update[]) => knowing([]).tell(7, { type: 'push', updates }) },
@@ -369,12 +369,12 @@ test('leaves what it is handed as it was', () => {
     ensure(after === before, () => ({
       did: `turned ${what} into\n${after}`,
       expected: `${before}, as it was`,
-      because: 'whoever handed it over still uses it: change copies of your own',
+      because: 'the caller still uses that list: change a copy instead',
     }));
   }
 });
 
-test('takes no notice of a timer', () => {
+test('ignores a timer', () => {
   const effects = knowing([RUMOR]).node.handle({ type: 'timer', id: 'anything' });
   ensure(Array.isArray(effects) && effects.length === 0, () => ({
     did: `handle({ type: 'timer', … }) returned ${brief(effects, 60)}`,
@@ -396,7 +396,7 @@ test('reaches everybody in the end, also when half of the messages get lost', ()
     ensure(left.length === 0, () => ({
       did: `left ${left.length} of ${nodes} nodes without the rumor after ${simulation.round} rounds, when half of the messages got lost`,
       expected: 'everybody knows',
-      because: 'a lost message costs a round, not the rumor: the next round tells it again',
+      because: 'a lost message only costs time: you send the rumor again next round',
       replay: () => replayOf(2, changes, { round: simulation.round, node: left[0] }),
     }));
   }

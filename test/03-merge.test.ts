@@ -40,10 +40,10 @@ function ordered(older: Update, newer: Update, because: string): void {
   }));
 }
 
-const NEVER_SETTLE = 'where each replaces the other, what arrives last wins, and that differs from node to node';
-const FIRST_STAYS = 'where neither replaces the other, every node keeps what it heard first, for ever';
+const NEVER_SETTLE = 'if each replaces the other, the last to arrive wins, and that differs from node to node';
+const FIRST_STAYS = 'if neither replaces the other, every node keeps what it heard first, for ever';
 
-test('takes any update over none', () => {
+test('prefers any update to none', () => {
   const answer = isNewer(update(1, 0), undefined);
   ensure(answer === true, {
     did: `isNewer(${named(update(1, 0))}, undefined) returned ${brief(answer)}`,
@@ -55,7 +55,7 @@ test('takes any update over none', () => {
 test('lets the greater version win, whoever wrote it', () => {
   for (const [older, newer] of [[1, 2], [2, 3], [1, 8]] as const) {
     for (const [first, second] of [[4, 4], [0, 9], [9, 0], [5000, 3], [2 ** 40, 0]] as const) {
-      const because = 'the version counts the writes: the writer matters only where versions are equal';
+      const because = 'the version counts the writes: the writer matters only if versions are equal';
       ordered(update(older, first), update(newer, second), because);
     }
   }
@@ -63,23 +63,23 @@ test('lets the greater version win, whoever wrote it', () => {
 
 test('compares versions as numbers: 10 is greater than 9', () => {
   for (const [older, newer] of [[9, 10], [2, 10], [99, 100], [9, 40_000]] as const) {
-    ordered(update(older), update(newer), 'versions are numbers of any size; as texts, "10" comes before "9"');
+    ordered(update(older), update(newer), 'versions are numbers of any size; as strings, "10" comes before "9"');
   }
 });
 
 test('breaks a tie the same way from both sides', () => {
   for (const [lesser, greater] of [[0, 1], [4, 6], [9, 10], [3, 20], [70, 5000]] as const) {
     for (const version of [1, 2, 10]) {
-      const because = 'all nodes go by one rule: of equal versions, the greater writer';
+      const because = 'if the versions are equal, the greater writer wins';
       ordered(update(version, lesser), update(version, greater), because);
     }
   }
 });
 
-test('does not take an update for newer than itself', () => {
+test('says an update is not newer than itself', () => {
   for (const known of [update(3), update(3, 0)]) {
     const cases = [
-      ['the very same object', known],
+      ['the same object', known],
       ['a copy of it', { ...known }],
       ['a copy with another value', { ...known, value: '' }],
     ] as const;
@@ -105,7 +105,7 @@ test('goes by version and writer, whatever the value', () => {
           `        ${brief(older)}) returned ${brief(there)}, the other way round ${brief(back)}`,
         ].join('\n'),
         expected: 'true, and false the other way round',
-        because: 'a value can be anything, also what it was before: it says nothing about which update is newer',
+        because: 'a value can be empty, or the same as before: it says nothing about which update is newer',
       }));
     }
   }
@@ -117,7 +117,7 @@ function merged(known: Map<string, Update>, incoming: readonly Update[]): Update
   ensure(Array.isArray(news) && news.every((one) => typeof one?.key === 'string'), () => ({
     did: `merge(known, …) returned ${brief(news)}`,
     expected: 'the list of updates that were news, an empty one if none was',
-    because: 'step 04 walks through that list, and spreads what is in it',
+    because: 'step 04 loops over that list, and spreads what is in it',
   }));
   return news as Update[];
 }
@@ -132,13 +132,13 @@ test('changes no update, and leaves the list as it came', () => {
   ensure(list.length === incoming.length && list.every((one, i) => one === incoming[i]), {
     did: `turned the list that arrived, ${all(incoming)},\ninto ${all(list)}`,
     expected: 'the list as it came',
-    because: 'the message may still be read by others: it is theirs as well',
+    because: 'other code may still read that message',
   });
   const changed = objects.findIndex((one, i) => snapshot(one) !== before[i]);
   const whose = changed < known.length ? 'it knew' : 'arrived';
   ensure(changed === -1, () => ({
     did: `wrote into an update that ${whose}, and turned it into\n${snapshot(objects[changed]!)}`,
-    expected: `${before[changed]}, as it was: what is newer takes its place in the map`,
+    expected: `${before[changed]}, as it was: replace the entry in the map instead`,
     because: 'somebody may still hold that update: a message on its way, or a rumor in step 04',
   }));
 });
@@ -155,13 +155,13 @@ test('stores what is newer, and returns it', () => {
     ensure(isSame(now, next) && same(news, [next]), () => ({
       did: `told ${named(next)} when it knew ${knew},\nthen knew ${brief(now)}, and returned ${all(news)}`,
       expected: `to know, and to return, ${brief(next)}`,
-      because: 'what is newer is taken whole, and it is news',
+      because: 'store the whole update, and return it as news',
     }));
     lists.push(incoming);
     ensure(!lists.includes(news), {
-      did: `returned the very list that it ${news === incoming ? 'was handed' : 'had returned before'}`,
-      expected: 'a new list each time, also where all of it was news',
-      because: 'whoever has the other list may still read it, or fill it again',
+      did: `returned the same array it ${news === incoming ? 'was handed' : 'had returned before'}`,
+      expected: 'a new list each time, even if all of it was news',
+      because: 'the caller may still read that list, or reuse it',
     });
     lists.push(news);
   }
@@ -173,11 +173,11 @@ test('stores what is newer, and returns it', () => {
       `when the map was empty again, returned ${all(again)}`,
     ].join('\n'),
     expected: named(update(10, 1)),
-    because: 'the map is all that a node knows: one that starts anew has an empty one, and must learn again',
+    because: 'the map is all that a node knows: after a restart it is empty, and everything is news again',
   }));
 });
 
-test('leaves what it knows when it hears something stale, or the same again', () => {
+test('ignores an update that is stale, or that it already has', () => {
   const best = update(10, 4);
   for (const next of [update(9, 4), update(9, 20), update(10, 0), { ...best }, best]) {
     const known = knownFrom(best);
@@ -191,7 +191,7 @@ test('leaves what it knows when it hears something stale, or the same again', ()
   }
 });
 
-test('returns exactly what was news, in the order in which it came', () => {
+test('returns exactly what was news, in the order it arrived', () => {
   const known = knownFrom(update(5, 4, 'a'), update(5, 4, 'c'), update(5, 4, 'e'), update(9, 4, 'f'));
   // One writer for all, so that it need not be repeated for each.
   const versions = (updates: readonly Update[]): string =>
@@ -213,7 +213,7 @@ test('returns exactly what was news, in the order in which it came', () => {
   ensure(known.size === newest.length && newest.every((one) => isSame(known.get(one.key), one)), () => ({
     did: `${told},\nthen knew ${versions([...known.values()])}`,
     expected: versions(newest),
-    because: 'every key has a count of its own, and what a message leaves out is still true',
+    because: 'each key has its own version, and keys that are not in the message stay',
   }));
 });
 
@@ -236,7 +236,7 @@ test('finds the newest of several in one list, whatever their order', () => {
     ensure(isSame(known.get('rumor'), newest) && (same(news, right) || same(news, stayed)), () => ({
       did: `told ${all(incoming)},\nthen knew ${all([...known.values()])}, and returned ${all(news)}`,
       expected: `to know ${named(newest)}, and to return ${all(right)}`,
-      because: 'each update is compared with what is known when its turn comes, not when the list came',
+      because: 'store each newer update before you compare the next one',
     }));
   }
 });
@@ -270,7 +270,7 @@ test('commutative: the order in which messages arrive does not matter', () => {
   equally(
     ['told A, then B, then C', (a, b, c) => after(a, b, c)],
     ['told C, then A, then B', (a, b, c) => after(c, a, b)],
-    'the network puts messages in any order, another one for each node',
+    'each node may get the messages in a different order',
   );
 });
 
@@ -306,7 +306,7 @@ function settles(winner: string, writes: readonly Write[]): void {
   ensure(holding(winner) === 40, () => ({
     did: `after ${simulation.round} rounds, ${holding('a')} nodes held 'a' and ${holding('b')} held 'b'`,
     expected: `'${winner}' on all 40`,
-    because: 'two writers gave the same version: the greater writer is right for everybody',
+    because: 'two writers gave the same version: the greater writer must win on every node',
     replay: () => replayOf(3, scenario, { round: simulation.round }),
   }));
 }

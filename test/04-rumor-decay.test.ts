@@ -78,7 +78,7 @@ test('tells a rumor in every round, as long as nobody has called it old news', (
   }
 });
 
-test('tells all that is hot in one message to each peer', () => {
+test('sends all hot rumors in one message to each peer', () => {
   const rumors = MANY.slice(0, 4);
   const sent = only('push', spreading(rumors, { fanout: 2 }).round());
   const peers = new Set(sent.map(({ to }) => to)).size;
@@ -88,17 +88,17 @@ test('tells all that is hot in one message to each peer', () => {
       `with four hot rumors and fanout 2, sent ${sent.length} messages to ${peers} peers,`,
       `with ${counts.join(', ')} of the rumors`,
     ].join('\n'),
-    expected: '2 messages to 2 peers, with all four in each: call push once, with all that is hot',
-    because: 'the fanout is what a round may cost, however much there is to tell',
+    expected: '2 messages to 2 peers, with all four in each: call push once, with all hot updates',
+    because: 'the fanout limits your calls, however many rumors you have',
   }));
   ensure(new Set(sent.flatMap(({ message }) => message.updates)).size === 8, {
-    did: 'sent one and the same object to two peers',
+    did: 'sent the same object to two peers',
     expected: 'a copy for each: push makes them',
-    because: 'two nodes that share an object are one node: over a real network they could not',
+    because: 'if one node changes a shared object, it changes for the other node too',
   });
 });
 
-test('answers whoever tells it something new: that was news', () => {
+test('answers news: true when an update is new', () => {
   // Node 4 has written it.
   for (const from of [7, 4]) {
     const sent = start().tell(from, pushOf(RUMOR));
@@ -107,12 +107,12 @@ test('answers whoever tells it something new: that was news', () => {
     ensure(sent.length === 1 && sent[0]!.to === from && sent[0]!.message.type === 'feedback' && right, () => ({
       did: `${told(sent)}\nwhen node ${from} pushed a rumor that was new to it`,
       expected: `to ${from}: { type: 'feedback', key: 'rumor', version: 1, writer: 4, news: true }`,
-      because: 'only who was called can tell the caller whether the call was useful',
+      because: 'only you can tell the caller whether its call was useful',
     }));
   }
 });
 
-test('answers that it was no news when it has known the rumor for a round', () => {
+test('answers news: false when it has known the rumor for a round', () => {
   // Node 0 has written it, and hears it from somebody else.
   const own = { ...RUMOR, writer: 0 };
   const sent = spreading([own]).tell(8, pushOf(own));
@@ -123,7 +123,7 @@ test('answers that it was no news when it has known the rumor for a round', () =
   }));
 });
 
-test('calls it news for everybody who brings it in the round it was learned', () => {
+test('answers news: true to every caller in the round it learns a rumor', () => {
   const one = start();
   one.tell(7, pushOf(RUMOR));
   for (const from of [8, 9]) {
@@ -131,7 +131,7 @@ test('calls it news for everybody who brings it in the round it was learned', ()
     ensure(newsOf(sent) === 'true', () => ({
       did: `${told(sent)}\nwhen node ${from} brought a rumor that node 7 had brought in the same round`,
       expected: `news: true for node ${from} too: judge by what was known when the round began`,
-      because: 'each of them called somebody who did not know, and neither could know of the other',
+      because: 'you did not know the rumor when the round began, so both calls were useful',
     }));
   }
 });
@@ -141,13 +141,13 @@ const tellStale = (one: Rumors, updates: readonly Update[], when: string): Retur
   inSituation(
     {
       when: `when ${when}`,
-      expected: `an answer with news: false: rumorAbout finds no hot rumor that is ${nameOf(updates[0]!)}`,
-      because: 'what is stale, or has cooled, is no news; the caller must hear so, or it calls for ever',
+      expected: `an answer with news: false: rumorAbout finds no hot rumor for ${nameOf(updates[0]!)}`,
+      because: 'a stale or cooled update is not news. Tell the caller, or it keeps calling',
     },
     () => one.tell(7, pushOf(...updates)),
   );
 
-test('answers for each update of a push, about the very one that it was told', () => {
+test('answers each update of a push, with the same key, version and writer', () => {
   // The newer of two versions comes first: the other way round, both are news to code that learns one at a time.
   const cases = [
     [OTHER, [OTHER, RUMOR], 'the first', RUMOR],
@@ -163,7 +163,7 @@ test('answers for each update of a push, about the very one that it was told', (
     ensure(answers.map(says).sort().join() === right.sort().join(), () => ({
       did: `answered ${answers.map(says).join(', ') || 'nothing'}\nwhen ${when}`,
       expected: right.join(', '),
-      because: 'each rumor cools by itself; a caller can only use an answer about the update that it told',
+      because: 'each rumor cools by itself; a caller can only use an answer about the update it sent',
     }));
   }
 });
@@ -192,7 +192,7 @@ test('loses interest after exactly k unnecessary contacts in a row', () => {
   }
 });
 
-test('begins to count anew after a useful contact', () => {
+test('resets the count after a useful contact', () => {
   const one = spreading([RUMOR], { k: 3 });
   const answers = [false, false, true, false, false, false];
   for (const [i, news] of answers.entries()) {
@@ -209,7 +209,7 @@ test('begins to count anew after a useful contact', () => {
   }
 });
 
-test('still knows a rumor that has cooled, and calls it no news', () => {
+test('still knows a rumor that has cooled, and calls it old news', () => {
   const one = spreading([RUMOR], { k: 2 });
   bore(one, RUMOR, 2);
   const known = one.node.read('rumor');
@@ -221,9 +221,9 @@ test('still knows a rumor that has cooled, and calls it no news', () => {
   const when = 'told a rumor that it knows, but has lost interest in';
   const sent = tellStale(one, [RUMOR], when);
   ensure(newsOf(sent) === 'false' && !one.node.isHot('rumor'), () => ({
-    did: `${told(sent)}, and ${one.node.isHot('rumor') ? 'spread it again' : 'let it rest'},\nwhen ${when}`,
+    did: `${told(sent)}, and ${one.node.isHot('rumor') ? 'spread it again' : 'kept it cold'},\nwhen ${when}`,
     expected: 'one answer to node 7, with news: false, and a rumor that stays cold',
-    because: 'known is known, hot or not; nodes that warm each other up never fall silent',
+    because: 'a cold rumor is still known. If it gets hot again, the nodes never stop',
   }));
 });
 
@@ -232,13 +232,13 @@ const tellLate = (one: Rumors, about: Update, news: boolean, when: string): Retu
   inSituation(
     {
       when,
-      expected: 'nothing done: where rumorAbout finds no rumor, there is nothing to judge',
+      expected: 'nothing done: if rumorAbout finds no rumor, there is nothing to judge',
       because: 'answers may come late, or twice: by then the rumor has cooled, or a newer one is in its place',
     },
     () => one.tell(2, answer(about, news)),
   );
 
-test('takes no notice of an answer about what it does not spread, or not any more', () => {
+test('ignores an answer about a rumor that is not hot', () => {
   for (const [now, about] of [[OTHER, RUMOR], [NEWER, RUMOR], [TWIN, RUMOR]] as const) {
     const one = spreading([now], { k: 1 });
     const when = `when an answer came that ${nameOf(about)} was known; it spreads ${nameOf(now)}`;
@@ -246,7 +246,7 @@ test('takes no notice of an answer about what it does not spread, or not any mor
     ensure(one.node.isHot(now.key), {
       did: `with k = 1, stopped spreading ${nameOf(now)}\n${when}`,
       expected: `still hot: nobody has said anything about ${nameOf(now)}`,
-      because: 'an answer takes time, and the rumor may have changed meanwhile; key, version and writer name it',
+      because: 'an answer takes time, and the rumor may have changed meanwhile; compare key, version and writer',
     });
   }
   const cooled = spreading([RUMOR], { k: 1 });
@@ -255,7 +255,7 @@ test('takes no notice of an answer about what it does not spread, or not any mor
   tellLate(cooled, RUMOR, true, when);
   ensure(!cooled.node.isHot('rumor'), {
     did: `spread the rumor again\n${when}`,
-    expected: 'it stays cold: where rumorAbout finds no rumor, there is nothing to judge',
+    expected: 'it stays cold: if rumorAbout finds no rumor, there is nothing to judge',
     because: 'an answer may come late, and says nothing about this round',
   });
 });
@@ -305,9 +305,9 @@ function begin(choice: Choice): Life {
 function ensureHeat(life: Life): void {
   const { story, one, k, peers, known, unnecessary } = life;
   story.ensure(one.node.isHot('rumor') === isHot(life), () => ({
-    did: `with k = ${k}, in a group of ${peers + 1}, took the rumor for ${isHot(life) ? 'cold' : 'hot'}`,
+    did: `with k = ${k}, in a group of ${peers + 1}, treated the rumor as ${isHot(life) ? 'cold' : 'hot'}`,
     expected: `${isHot(life) ? 'hot' : 'cold'}: ${nameOf(known ?? RUMOR)} has had ${contacts(unnecessary)} in a row`,
-    because: 'only answers about this very update count, and only a newer update makes the key hot again',
+    because: 'only answers about this exact update count, and only a newer update makes the key hot again',
   }));
 }
 
@@ -371,7 +371,7 @@ function playsRound(life: Life): void {
   life.story.ensure(calls === right, () => ({
     did: `with k = ${life.k} and fanout ${life.fanout}, sent 'rumor' to ${calls} of its ${life.peers} peers`,
     expected: `${right} of them: ${isHot(life) ? 'the rumor is still hot' : 'the rumor is not hot'}`,
-    because: 'a rumor is hot or cold. It is told with the whole fanout until it has cooled',
+    because: 'send a rumor with the full fanout until it has cooled, then stop',
   }));
   ensureHeat(life);
 }
@@ -381,7 +381,7 @@ test('handles a random mix of pushes, answers and rounds', () => {
   tellStories({ count: 60, length: 20, begin, happenings: [...usual, ...usual, getsPush, forgets] });
 });
 
-test('leaves about as many without the rumor as were counted in 1987, for as many messages', () => {
+test('matches the 1987 paper: about as many nodes missed, and as many messages sent', () => {
   const runs = seeds(RUNS).map((seed) => {
     const scenario = defineScenario({ nodes: 100, rounds: 100, k: 1, seed });
     const epidemic = new Epidemic(scenario, createNode);
@@ -391,7 +391,7 @@ test('leaves about as many without the rumor as were counted in 1987, for as man
   // Demers et al. 1987, Table 1, and the 0.1 % and the 99.9 % quantile of 30,000 runs of the solution.
   const figures = [
     ['residue', 'of the nodes never heard the rumor', 0.18, 0.05, 0.36],
-    ['traffic', 'pushes a node were sent', 1.7, 1.33, 2.03],
+    ['traffic', 'pushes were sent per node', 1.7, 1.33, 2.03],
   ] as const;
   for (const [figure, what, published, least, most] of figures) {
     const median = medianRun(runs, (each) => each[figure]);
@@ -431,13 +431,13 @@ further('feedback-coin: an unnecessary contact ends it with probability 1/k, and
 });
 
 for (const decay of ['blind-counter', 'blind-coin'] as const) {
-  further(`${decay}: sends no answers, and takes no notice of any`, () => {
+  further(`${decay}: sends no answers, and ignores any it gets`, () => {
     const one = start({ decay, k: 1 });
     const sent = one.tell(7, pushOf(RUMOR));
     ensure(sent.length === 0, () => ({
       did: `with decay '${decay}', ${told(sent)}\nwhen it was told a rumor`,
       expected: 'nothing sent: blind means that nobody answers',
-      because: 'an answer to every push doubles the messages; to save them is the point of this variant',
+      because: 'an answer to every push doubles the messages; this variant saves those answers',
     }));
     bore(one, RUMOR, 1);
     ensure(one.node.isHot('rumor'), {
@@ -448,12 +448,12 @@ for (const decay of ['blind-counter', 'blind-coin'] as const) {
   });
 }
 
-further('blind-counter: loses interest after k contacts, whatever comes of them', () => {
+further('blind-counter: loses interest after k contacts, useful or not', () => {
   const cases = [
     [{ k: 1 }, '1, 0, 0, 0, 0', 'one contact'],
     [{ k: 3 }, '1, 1, 1, 0, 0', 'three contacts, one a round'],
     [{ k: 4, fanout: 2 }, '2, 2, 0, 0, 0', 'four contacts, two a round'],
-    [{ k: 4, fanout: 2, members: [0, 1] }, '1, 1, 1, 1, 0', 'four contacts, for there is one peer to call'],
+    [{ k: 4, fanout: 2, members: [0, 1] }, '1, 1, 1, 1, 0', 'four contacts, with only one peer to call'],
   ] as const;
   for (const [changes, expected, why] of cases) {
     const one = start({ decay: 'blind-counter', ...changes });
@@ -465,8 +465,8 @@ further('blind-counter: loses interest after k contacts, whatever comes of them'
       did: `with k = ${k} and fanout ${fanout}${group}, sent ${sent} pushes in rounds 1 to 5`,
       expected: `${expected}: ${why}`,
       because: sent.startsWith('0')
-        ? 'interest is lost after a contact, not before it: a rumor must be told to be old news'
-        : 'k counts the calls that were made: not the rounds, and not those that the fanout would allow',
+        ? 'send the rumor first, and count the contact afterwards'
+        : 'k counts the calls you actually made, not rounds and not the fanout',
     });
   }
 });
@@ -478,7 +478,7 @@ further('blind-counter: lets several rumors cool in the same round', () => {
   ensure(left.length === 0, {
     did: `with k = 1, still spread ${left.length} of four rumors after it had told each of them once`,
     expected: 'all four cooled',
-    because: 'each has had its one contact; a loop skips entries of a list that shrinks under it',
+    because: 'each has had its one contact. Do you remove from a list while you loop over it?',
   });
 });
 
@@ -489,7 +489,7 @@ further('blind-coin: every contact ends it with probability 1/k', () => {
   ensure(sent === '1, 0, 0', {
     did: `with k = 1, sent ${sent} pushes in rounds 1 to 3`,
     expected: '1, 0, 0: with probability 1/1 the first contact is the last',
-    because: 'the coin is tossed after each contact: a rumor must be told to be old news',
+    because: 'send the rumor first, and toss the coin afterwards',
   });
   // A rumor survives two tosses of a coin with probability 1/4.
   toss({ decay: 'blind-coin', k: 2, fanout: 2 }, 3 / 4, 'after a round with two contacts', (one) => one.round());

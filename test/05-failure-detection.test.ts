@@ -73,8 +73,8 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
       );
       ensure(ping.origin === 3, {
         did: `sent ${brief(ping)}, as node 3`,
-        expected: 'a ping with origin: 3, who wants to know',
-        because: 'whoever helps with the ack looks at its origin to see for whom it is',
+        expected: 'a ping with origin: 3, your own id',
+        because: 'the origin says which node is waiting for the ack',
       });
     }
     const sent = start({ probeOrder, id: 3, members: [3, 0] }).round();
@@ -83,7 +83,7 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
       {
         did: `${told(sent)}\nas node 3 in a group of two, 3 and 0; in a group of 3 and 4 it pinged node 4`,
         expected: 'a ping to node 0, the only other one',
-        because: 'node 0 is a node like any other, but an `if` takes 0 for nobody',
+        because: 'node 0 is a node like any other, but an `if` treats 0 as false',
       },
     );
   });
@@ -94,7 +94,7 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
     const one = start({ probeOrder, id: 3, members: [3] });
     const when = 'when a round began and nobody else was alive: `this.alive` is [3], itself';
     const expected = 'nobody to ping: nextTarget returns undefined, and startProbe no effects';
-    const sent = inSituation({ when, expected, because: 'to look again finds nobody either' }, () => one.round());
+    const sent = inSituation({ when, expected, because: 'trying again will not find a peer' }, () => one.round());
     const set = one.timers.set.map((id) => `'${id}'`).join(', ');
     ensure(sent.length === 0 && set === '', {
       did: `${told(sent)}${set === '' ? '' : `, and set the timer ${set}`},\n${when}`,
@@ -104,7 +104,7 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
   });
 }
 
-test('gives every ping a number of its own', () => {
+test('gives every ping its own number', () => {
   const one = start();
   const numbers = numbered(40).map(() => {
     const { target, ping } = probe(one);
@@ -114,7 +114,7 @@ test('gives every ping a number of its own', () => {
   const again = numbers.findIndex((seq, i) => numbers.indexOf(seq) < i);
   ensure(again === -1, {
     did: `numbered its pings ${numbers.slice(0, 12).join(', ')} …: number ${numbers[again]} came twice`,
-    expected: 'another number for every ping',
+    expected: 'a new number for every ping',
     because: 'an ack may be late. If two pings share a number, the ack to the first seems to answer the second',
   });
 });
@@ -138,7 +138,7 @@ test('gives everybody a turn before anybody has a second', () => {
   }
 });
 
-test('shuffles anew when everybody has had a turn', () => {
+test('reshuffles when everybody has had a turn', () => {
   // Twelve orders of nine, with 96 pairs of neighbours, of 72 possible ones. That all of them are among
   // some 16 pairs has a probability below C(72, 16)·(9·(16/8)^8/9!)^12, which is below 1e-10.
   const turns = targets(start({ random: seeded(4) }), 12 * 9);
@@ -147,14 +147,14 @@ test('shuffles anew when everybody has had a turn', () => {
     did:
       `pinged in the order ${[0, 9, 18].map((from) => turns.slice(from, from + 9).join()).join(', then ')} and ` +
       'so on',
-    expected: 'another order every time: `shuffled`',
-    because: 'in a fixed order, all nodes may end up pinging the same peers at the same time, and nobody the others',
+    expected: 'a new order every time: `shuffled`',
+    because: 'in a fixed order, all nodes may end up pinging the same peers at the same time, and missing the rest',
   });
 });
 
-const OLDER = 'it was shuffled before the news came. To ping somebody who is known to be dead wastes a round';
+const OLDER = 'that node died after you shuffled. Pinging a dead node wastes a round';
 
-test('goes on with its order when somebody dies, and passes over the dead', () => {
+test('keeps its order when a node dies, and skips the dead', () => {
   for (const n of numbered(4)) {
     const one = start({ random: seeded(n) });
     const before = targets(one, 4);
@@ -167,7 +167,7 @@ test('goes on with its order when somebody dies, and passes over the dead', () =
       expected: `three of ${list(due)}: they have not had a turn, and the others have`,
       because: after.includes(dead!)
         ? OLDER
-        : 'those who have waited longest come first; only then is it time to shuffle again',
+        : 'finish the current order before you shuffle again',
     });
     hearsOfDeath(one, last!);
     const next = only('ping', one.round())[0]?.to;
@@ -178,7 +178,7 @@ test('goes on with its order when somebody dies, and passes over the dead', () =
       expected: 'a ping to the first of a new order',
       because:
         next === undefined
-          ? 'that wastes a round. First take out the dead, and then look whether anybody is left'
+          ? 'that wastes a round. First take out the dead, and then check whether anybody is left'
           : OLDER,
     });
   }
@@ -190,7 +190,7 @@ function hearsOfDeath(one: Detector, dead: NodeId): void {
   one.tell(9, { type: 'push', updates: [update] });
 }
 
-test("with probeOrder 'random', pings anybody in every round, whoever was pinged before", () => {
+test("with probeOrder 'random', can ping any peer in any round, even twice in a row", () => {
   // Passes of four, which round-robin would fill with four different peers. In 100 rounds there are 75 pairs
   // within a pass: none of them is a repeat with probability (3/4)^75, which is below 1e-9. That one of
   // the four has no turn is less likely still.
@@ -225,17 +225,17 @@ test('answers a ping with an ack of the same number and origin', () => {
   }
 });
 
-const ANYBODY = 'everybody who asks gets an answer, also if it is not on your list, and each time it asks';
+const ANYBODY = 'answer every time, even if the sender is not on your list';
 
 function whyOtherAck({ to, message }: Sent<Ack>, from: NodeId, origin: NodeId): string {
   if (to === from && message.seq === 7) {
     return (
-      `the origin says who wants to know: node ${origin}, and not the one that answers.\n` +
-      'Whoever gets the ack sees by it for whom it is'
+      `the origin is the node that started the probe: node ${origin}, not you.\n` +
+      'That is how the ack finds its way back'
     );
   }
   if (from === origin) return 'the number tells the caller which of its pings this answers';
-  return `node ${from} asks for node ${origin}, whose own way to you may be broken: answer the one that asked`;
+  return `node ${from} is helping node ${origin}, whose link to you may be broken: answer the helper`;
 }
 
 test('still gives a turn to a node that has pinged it', () => {
@@ -254,7 +254,7 @@ test('still gives a turn to a node that has pinged it', () => {
   }
 });
 
-test('pings for somebody who asks', () => {
+test('pings the target of a ping-req', () => {
   const one = start({ id: 3, members: [0, 3] });
   for (const [from, target] of [
     [4, 6],
@@ -274,7 +274,7 @@ test('pings for somebody who asks', () => {
   }
 });
 
-test('passes an ack on to the node that wants to know', () => {
+test('forwards an ack to its origin', () => {
   const one = start({ id: 3, members: [0, 3] });
   for (const from of [4, 0]) one.tell(from, { type: 'ping-req', seq: 7, target: 6 });
   for (const origin of [4, 0]) {
@@ -285,13 +285,13 @@ test('passes an ack on to the node that wants to know', () => {
       expected: `to ${origin}: { type: 'ack', seq: 7, origin: ${origin} }`,
       because:
         first?.to === origin
-          ? `node ${origin} sees by the origin that the ack is its own`
+          ? `node ${origin} recognises its ack by the origin`
           : `the origin says who waits for this ack: node ${origin}. Many may ask at once, under the same number`,
     });
   }
 });
 
-test('changes no message that it has got or sent', () => {
+test('never changes a message it got or sent', () => {
   const one = start({ id: 3, members: [3, 4] });
   const got: AnyMessage[] = [
     { type: 'ping', seq: 7, origin: 4 },
@@ -311,7 +311,7 @@ test('changes no message that it has got or sent', () => {
     const at = now.findIndex((message, i) => snapshot(message) !== before[i]);
     ensure(at === -1, () => ({
       did: `${which} ${before[at]}, and turned it into ${snapshot(now[at]!)} later`,
-      expected: 'another object for each message that it sends',
+      expected: 'a new object for each message you send',
       because: 'a message may still be on its way, or be read by others',
     }));
   }
@@ -327,7 +327,7 @@ test('asks others when the time-out is over, and not before', () => {
     ensure(early.length === 0, {
       did: `${told(early)}\nbefore ${pingTimeout} ms had passed without an ack`,
       expected: `nothing sent: pingTimeout is ${pingTimeout} ms`,
-      because: 'the ack may still be on its way. Most of them come in time, and then nobody else need be asked',
+      because: 'the ack may still be on its way. Most of them come in time, and then you need no helpers',
     });
     const sent = one.wait(1);
     const ids = one.timers.gone.map((id) => `'${id}'`).join(', ');
@@ -339,7 +339,7 @@ test('asks others when the time-out is over, and not before', () => {
         `${ids === '' ? 'and no timer had gone off' : `and its timer ${ids} went off`}`,
       expected: `ping-reqs to others, and nobody believed dead yet: pingTimeout is ${pingTimeout} ms`,
       because: ignored
-        ? 'askOthers is handed the id of the timer. Does it look for the same text that startProbe has put there?'
+        ? 'askOthers gets the id of the timer. Does it check for the same id that startProbe set?'
         : ids === ''
           ? 'a node has no clock, only timers. Does startProbe set one, with after: this.setup.pingTimeout?'
           : 'perhaps only the link between these two is broken, and somebody else gets through',
@@ -407,7 +407,7 @@ test('asks as many others as `proxies` says, or all there are', () => {
   }
 });
 
-test('takes no notice of the timer of an earlier ping', () => {
+test('ignores the timer of an earlier ping', () => {
   // Two others: so half of the earlier pings went to the same peer as the present one. Pings 1 and 10 begin alike.
   const one = start({ members: numbered(3) });
   for (let n = 1; n <= 12; n++) {
@@ -420,8 +420,8 @@ test('takes no notice of the timer of an earlier ping', () => {
         did:
           `${sent.length === 0 ? `believed ${list(deadFor(one))} dead` : `asked others to ping node ${target}`} ` +
           `when the timer '${id}' of an earlier ping went off late;\n` +
-          `its present ping has the number ${ping.seq}, and the timer '${present}'`,
-        expected: `nothing sent, and nobody believed dead: the time of ping ${ping.seq} is not over`,
+          `its current ping has the number ${ping.seq}, and the timer '${present}'`,
+        expected: `nothing sent, and nobody believed dead: ping ${ping.seq} has not timed out yet`,
         because:
           id === present
             ? 'timers can be late. Put the number of the ping into the id, so that you can tell them apart'
@@ -432,7 +432,7 @@ test('takes no notice of the timer of an earlier ping', () => {
   }
 });
 
-test('takes nobody off the list of the living who has answered', () => {
+test('keeps every node that has answered in `this.alive`', () => {
   for (const probeOrder of ['round-robin', 'random'] as const) {
     const one = start({ probeOrder, id: 3, members: numbered(5), fanout: 4 });
     for (let round = 1; round <= 9; round++) {
@@ -450,12 +450,12 @@ test('takes nobody off the list of the living who has answered', () => {
         `after nine rounds (probeOrder '${probeOrder}') in which all had answered after the time-out`,
       expected: 'the rumor told to nodes 0, 1, 2 and 4: `this.alive` as it was',
       because:
-        'rumors go to those in `this.alive`, too. Has somebody been taken off that list, or off another name for it?',
+        'rumors use `this.alive`, too. Do you remove nodes from that array, perhaps through another variable?',
     });
   }
 });
 
-test('asks others than last time', () => {
+test('picks helpers at random', () => {
   // In 27 rounds, three of eight each time. That all of these choices are among some nine of the 84 that there
   // are has a probability below C(84, 9)·(9/56)^27, which is below 1e-9.
   const one = start({ random: seeded(6) });
@@ -502,7 +502,7 @@ test('gives a peer until the next round to answer', () => {
     ensure(deadFor(one).join() === String(target), {
       did: `believed ${list(deadFor(one))} dead when the next round began${where}`,
       expected: `node ${target}, which has not answered: \`this.bury(peer)\``,
-      because: 'its time is over. You tell the others, but you have to believe it yourself as well',
+      because: 'its time is up. Besides telling the others, you have to mark it dead yourself',
     });
   }
 });
@@ -528,7 +528,7 @@ function verdictOf(id: NodeId, dead: NodeId, earlier = 0): Update {
   return { ...updates[0]! };
 }
 
-test('tells others about the death, in the words of everybody else who finds it', () => {
+test('spreads the same verdict, no matter which node finds the death', () => {
   const text = ({ key, value, version, writer }: Update): string => JSON.stringify({ key, value, version, writer });
   const [one, other] = [text(verdictOf(0, 1)), text(verdictOf(2, 1, 8))];
   ensure(one === other, {
@@ -538,7 +538,7 @@ test('tells others about the death, in the words of everybody else who finds it'
   });
 });
 
-test('takes an ack until the round is over, whoever brings it', () => {
+test('accepts an ack from any node until the round is over', () => {
   for (const nth of [-1, 0, 1, 2]) {
     const one = start({ proxies: 3 });
     const { target, ping } = probe(one);
@@ -559,7 +559,7 @@ test('takes an ack until the round is over, whoever brings it', () => {
   }
 });
 
-test('goes on with its order after a verdict of its own', () => {
+test('keeps its order after it declares a node dead', () => {
   for (const n of numbered(3)) {
     const one = start({ random: seeded(n) });
     const before = targets(one, 4);
@@ -570,19 +570,19 @@ test('goes on with its order after a verdict of its own', () => {
     ensure(due.every((peer) => after.includes(peer)), {
       did: `pinged ${list(before)}, found node ${target} dead, and pinged ${list(after)}`,
       expected: `${list(due)}: they have not had a turn, and the others have`,
-      because: 'those who have waited longest come first; only then is it time to shuffle again',
+      because: 'finish the current order before you shuffle again',
     });
   }
 });
 
-test('takes no ack of an earlier ping for the answer to this one', () => {
+test('ignores an ack for an earlier ping', () => {
   const one = start({ members: [0, 1] });
   const first = probe(one);
   answered(one, 1, first.ping);
   const second = probe(one);
   const sent = answered(one, 1, first.ping);
   ensure(sent.length === 0, {
-    did: `${told(sent)}\nwhen an ack came for which it did not wait any more`,
+    did: `${told(sent)}\nwhen it got an ack it was no longer waiting for`,
     expected: 'nothing sent',
     because: 'networks delay messages, and repeat them',
   });
@@ -590,14 +590,14 @@ test('takes no ack of an earlier ping for the answer to this one', () => {
   one.round();
   ensure(deadFor(one).join() === '1', {
     did:
-      `took ping ${second.ping.seq} to node 1 for answered when the ack to ping ${first.ping.seq} came a second ` +
+      `counted ping ${second.ping.seq} to node 1 as answered when the ack to ping ${first.ping.seq} came a second ` +
       'time',
     expected: `node 1 dead: ping ${second.ping.seq} has no ack`,
     because: 'node 1 was alive when it answered the earlier ping. It may have died since',
   });
 });
 
-test("takes no ack for somebody else's ping for the answer to its own", () => {
+test("does not count another node's ack as its own", () => {
   const one = start({ members: numbered(4) });
   const { target, ping } = probe(one);
   const [origin, from] = [1, 2, 3].filter((peer) => peer !== target) as [NodeId, NodeId];
@@ -606,7 +606,7 @@ test("takes no ack for somebody else's ping for the answer to its own", () => {
   one.wait(999);
   one.round();
   ensure(deadFor(one).includes(target), {
-    did: `took its ping ${ping.seq} for answered when it had helped node ${origin} with a ping of the same number`,
+    did: `counted its ping ${ping.seq} as answered after helping node ${origin} with a ping of the same number`,
     expected: `node ${target} dead: the only ack had origin ${origin}, and this is node 0`,
     because: 'every node counts its own pings, so the number alone does not say whose ack it is',
   });
@@ -699,8 +699,8 @@ function ensureSent({ story }: Life, sent: readonly Sent<AnyMessage>[], to: Node
     did: told(sent),
     expected: `to ${to}: ${brief(right)}`,
     because:
-      'everybody who asks gets an answer: also while you wait for an ack yourself, and also from you\n' +
-      'if you believe it dead. You may be wrong',
+      'always answer and always help, even while you wait for an ack yourself, and even\n' +
+      'if you think a node is dead. It may not be',
   }));
 }
 
@@ -709,7 +709,7 @@ function ensureSilent({ story }: Life, sent: readonly object[], because: string)
 }
 
 const ONLY_THAT =
-  'the answer to a ping is the ack with its number, and with your id as the origin. It may come by anybody,\n' +
+  'an ack counts if it has the number of your ping, and your id as the origin. Any node can deliver it,\n' +
   'until the next round begins';
 
 function getsPing(life: Life, from: NodeId, seq: number, origin = from): void {
@@ -723,7 +723,7 @@ function getsAck(life: Life, from: NodeId): void {
   if (probe === undefined) return;
   life.story.happens(() => `node ${from} brought the ack with seq ${probe.ping.seq}`);
   probe.answered = true;
-  ensureSilent(life, answered(life.one, from, probe.ping), 'an ack is an answer, and asks for none');
+  ensureSilent(life, answered(life.one, from, probe.ping), 'an ack needs no reply');
 }
 
 const HAPPENINGS = {
@@ -734,7 +734,7 @@ const HAPPENINGS = {
     const { story, one, setup, living } = life;
     const probe = waiting(life);
     const sent = one.wait(998);
-    if (probe === undefined) return ensureSilent(life, sent, 'it waits for no ack, so it needs no help');
+    if (probe === undefined) return ensureSilent(life, sent, 'no ack is missing, so you need no help');
     const {
       target,
       ping: { seq },
@@ -753,7 +753,7 @@ const HAPPENINGS = {
       expected: count === 0 ? 'nothing sent' : `ping-req ${seq} about node ${target} to ${count} of ${list(helpers)}`,
       because:
         target === 0 && sent.length === 0
-          ? 'does it work for other nodes? An `if` takes 0 for nobody'
+          ? 'does it work for other nodes? An `if` treats 0 as false'
           : 'only an ack answers a ping. Perhaps just the link between these two is broken: ask others to try',
     }));
   },
@@ -789,8 +789,8 @@ const HAPPENINGS = {
           : `one ping to one of these: ${living.peers.join(', ')}. It has a new number, and origin ${setup.id}`,
       because:
         living.peers.length === 0
-          ? 'whoever is believed dead is not pinged any more: `bury` takes them off the list'
-          : 'each round has its ping, whatever came of the last one',
+          ? 'you do not ping nodes you believe dead: `bury` takes them off the list'
+          : 'ping in every round, whatever happened in the last one',
     }));
     const pushes = only('push', sent);
     const isTold = pushes.some(({ message }) => message.updates.some(({ key }) => key === `dead/${silent?.target}`));
@@ -799,7 +799,7 @@ const HAPPENINGS = {
       () => ({
         did: told(pushes),
         expected: `${silent ? `news of the death of ${silent.target}` : 'a push'} to some of ${list(living.peers)}`,
-        because: 'all who are alive are told of each death, and nobody calls the dead',
+        because: 'spread the news of every death, but only to living nodes',
       }),
     );
     if (target === undefined) return;
@@ -809,7 +809,7 @@ const HAPPENINGS = {
     story.ensure(setup.probeOrder === 'random' || passedOver === undefined, () => ({
       did: `pinged node ${target} for the third time since node ${passedOver} had its last turn`,
       expected: 'each once, in some order, and then each once again',
-      because: 'whoever is passed over may be dead, and nobody notices',
+      because: 'a node you skip may be dead, and nobody notices',
     }));
     if (life.caller === undefined) return;
     getsAck(life, target);
@@ -862,7 +862,7 @@ const HAPPENINGS = {
     life.story.happens(() => `it heard that node ${peer} is dead`);
     dies(life, peer);
     hearsOfDeath(life.one, peer);
-    ensureBeliefs(life, 'what is said about the others is believed');
+    ensureBeliefs(life, 'you believe verdicts about other nodes');
   },
 
   /** Step 06 does this with somebody new, and with a dead node that turns out to live. */
@@ -907,7 +907,7 @@ test('a broken link between two nodes kills nobody', () => {
     ensure(false, {
       did:
         'when nothing got through between nodes 2 and 4, and everything else did,\n' +
-        `node ${event.peer} was believed dead though it lives, first by node ${event.node} in round ${event.round}`,
+        `node ${event.peer} was believed dead while alive, first by node ${event.node} in round ${event.round}`,
       expected: 'nobody believed dead',
       because: 'the helpers can reach both; the ack must come back through the helper, too',
       replay: () => replay({ round: event.round, node: event.peer }),

@@ -136,7 +136,7 @@ const MEETINGS = STATES.flatMap((held) =>
   STATES.flatMap((heard) => [0, 1, 2].map((incarnation) => [said(0, 1, held), said(0, incarnation, heard)] as const)),
 );
 
-test('lets your merge decide which of two statements holds', () => {
+test('lets your merge decide which of two statements wins', () => {
   for (const [held, heard] of MEETINGS) {
     const one = start({ id: 3 });
     hears(one, held);
@@ -155,7 +155,7 @@ test('lets your merge decide which of two statements holds', () => {
         holds === heard
           ? 'a greater incarnation wins over all that was said before; in the same one, suspect wins over alive, ' +
             'and dead over both'
-          : 'what came in was older, or known already, and changes nothing. Look at what holds after the merge',
+          : 'the second statement was not newer, so it changes nothing. Use the one stored after the merge',
     }));
   }
 });
@@ -172,8 +172,8 @@ test('gives a suspect `suspicionTimeout` to deny', () => {
       expected: `a timer of ${suspicionTimeout} ms: \`this.setup.suspicionTimeout\``,
       because:
         timers.length === 0
-          ? 'the node that first suspected it may crash, and its timer with it. So everybody who hears sets one'
-          : 'a suspect has that long to hear of it, and to deny',
+          ? 'the node that first suspected it may crash, and its timer with it. So every node sets its own'
+          : 'a suspect gets that long to find out and deny it',
     });
   }
 });
@@ -218,17 +218,17 @@ test('calls everybody but the dead', () => {
 const WHY_CALL: Readonly<Record<State, string>> = {
   alive:
     'this node is new, or has come back, or was believed dead by mistake. From now on it is called like the others',
-  suspect: 'if nobody calls a suspect, it never hears that it is one, and cannot deny',
+  suspect: 'if nobody calls a suspect, it never hears the accusation and cannot deny it',
   dead: 'messages to the dead are lost, as step 05 has shown',
 };
 
-test('denies when it is accused, in a greater incarnation', () => {
+test('denies an accusation with a greater incarnation', () => {
   const one = start({ id: 3 });
   const story = [
-    [said(3, 0, 'suspect'), 1, 'it knows better, and a greater incarnation wins over the accusation everywhere'],
+    [said(3, 0, 'suspect'), 1, 'you are alive, and a greater incarnation wins over the accusation everywhere'],
     [said(3, 1, 'dead'), 2, 'a verdict can be as wrong as a suspicion'],
     [said(3, 5, 'alive'), 5, 'nobody has accused it; a new incarnation is news that everybody has to spread'],
-    [said(3, 700, 'suspect'), 701, '700 may be from a life before a crash: a denial in a smaller incarnation loses'],
+    [said(3, 700, 'suspect'), 701, '700 may be from before a restart: a denial in a smaller incarnation loses'],
   ] as const;
   for (const [heard, incarnation, because] of story) {
     hears(one, heard);
@@ -243,7 +243,7 @@ test('denies when it is accused, in a greater incarnation', () => {
   ensure(one.node.beliefs?.has(3) !== true && timers === 0, {
     did:
       'as node 3, heard that it is suspect, and ' +
-      `${timers === 0 ? 'believed it' : 'set a timer for its own suspicion'}`,
+      `${timers === 0 ? 'believed it' : 'set a timer on itself'}`,
     expected: 'no belief about itself, and no timer',
     because: 'it knows that it is alive. The rest of `hear` is about others',
   });
@@ -255,12 +255,12 @@ test('denies when it is accused, in a greater incarnation', () => {
         `pushed ${pushed.map(words).join(', ') || 'nothing'} in the round after it had heard suspect(700) about ` +
         'itself',
       expected: 'alive(701): `this.detector.write` makes it a hot rumor',
-      because: 'the others have to hear that it denies',
+      because: 'the others have to hear your denial',
     },
   );
 });
 
-test('gives no more time to anybody who is dead', () => {
+test('does not keep timers going for a dead node', () => {
   const one = start();
   hears(one, said(3, 0, 'dead'));
   pass(one, 5 * PATIENCE);
@@ -277,7 +277,7 @@ test('gives no more time to anybody who is dead', () => {
 
 // ---- alongWith
 
-test('tells with every ping what it knows about the one that it pings', () => {
+test('adds what it knows about the target to every ping', () => {
   for (const state of ['suspect', 'dead'] as const) {
     const one = start({ id: 3, suspicionTimeout: LONG });
     const bare = one.tell(8, { type: 'ping-req', seq: 6, target: 0 });
@@ -294,13 +294,13 @@ test('tells with every ping what it knows about the one that it pings', () => {
       ensure(carried(sent).length === 1 && same(carried(sent)[0], right), {
         did: `${told(sent)}\nfor node 8, when it knew ${words(right)} about node 0${also}`,
         expected: `a ping to node 0 with updates: [${words(right)}]: what \`alongWith('ping', 0)\` returns`,
-        because: 'it can only deny what it has heard. The rumor may have missed it, and an earlier ping may be lost',
+        because: 'a node can only deny what it has heard, and both the rumor and an earlier ping may be lost',
       });
     }
   }
 });
 
-test('tells with every ack what it knows about itself', () => {
+test('adds what it knows about itself to every ack', () => {
   const one = start({ id: 3 });
   const right = said(3, 3, 'alive');
   for (const also of ['', ' once more', ', when its denial had cooled']) {
@@ -309,7 +309,7 @@ test('tells with every ack what it knows about itself', () => {
     ensure(sent.length === 1 && carried(sent).length === 1 && same(carried(sent)[0], right), {
       did: `${told(sent)}\nwhen node 4 pinged it, node 3, with ${words(said(3, 2, 'suspect'))}${also}`,
       expected: `an ack to node 4 with updates: [${words(right)}], its denial: what \`alongWith('ack', 4)\` returns`,
-      because: 'the node that suspects it learns at once that it denies, even if the rumor misses that node',
+      because: 'the node that suspects you gets your denial right away, even if it misses the rumor',
     });
   }
 });
@@ -323,12 +323,12 @@ test('suspects a silent peer, and does not bury it', () => {
     expected: 'suspect',
     because:
       beliefOf(one, silent) === 'alive'
-        ? 'you have written it, but you have to believe it yourself as well: that is what `hear` does'
+        ? 'writing a statement does not update your own beliefs. Do you call `hear`, too?'
         : 'it may only be slow. A suspect has some time to answer',
   });
 });
 
-test('tells everybody who is suspect, in the incarnation it is known in', () => {
+test('spreads a suspicion with the latest incarnation of the suspect', () => {
   const one = start({ members: [0, 4], suspicionTimeout: LONG });
   probe(one);
   for (const incarnation of [0, 4]) {
@@ -340,7 +340,7 @@ test('tells everybody who is suspect, in the incarnation it is known in', () => 
     ensure(same(one.node.read(right.key), right), {
       did:
         `knew ${words(known)} about node 4, which then was silent, and knew ${knownOf(one, 4)} after that` +
-        (nothingNew ? ':\nit wrote nothing, or something that your merge took for older' : ''),
+        (nothingNew ? ':\nit wrote nothing, or something that your merge saw as older' : ''),
       expected: inWords(right),
       because: 'that is the incarnation that was silent. Only the node itself may begin another one',
     });
@@ -348,15 +348,15 @@ test('tells everybody who is suspect, in the incarnation it is known in', () => 
     ensure(
       pushed.some((update) => same(update, right)),
       {
-        did: `pushed ${pushed.map(words).join(', ') || 'nothing'} in the round in which it came to suspect node 4`,
+        did: `pushed ${pushed.map(words).join(', ') || 'nothing'} in the round it started to suspect node 4`,
         expected: `${words(right)}: \`this.detector.write\` makes it a hot rumor`,
-        because: 'the others are told as well. One of them may know that it is alive',
+        because: 'tell the others, too. One of them may know that the node is alive',
       },
     );
   }
 });
 
-test('pings the accused once more at once, with the accusation', () => {
+test('pings the suspect again right away, with the accusation', () => {
   const { one, silent, sent: first } = accuser({ id: 3, members: [3, 0], suspicionTimeout: LONG });
   const right = said(silent, 0, 'suspect');
   for (const [sent, time] of [
@@ -367,7 +367,7 @@ test('pings the accused once more at once, with the accusation', () => {
     ensure(pings.length === 2 && pings.every((ping) => same(carried([ping])[0], right)), {
       did: `${told(pings)}\nwhen node ${silent}, the only other one, had been silent for the ${time} time`,
       expected:
-        `two pings to node ${silent}, that of the new round and \`this.pingOnce(peer)\`, both with updates: ` +
+        `two pings to node ${silent}, the regular one and \`this.pingOnce(peer)\`, both with updates: ` +
         `[${words(right)}]`,
       because:
         time === 'first'
@@ -379,14 +379,14 @@ test('pings the accused once more at once, with the accusation', () => {
 
 // ---- condemn
 
-test('declares dead who has not denied when the time is over, and not before', () => {
+test('declares a silent suspect dead when its time is up, and not before', () => {
   for (const suspicionTimeout of [PATIENCE, 700]) {
     const { one, silent } = accuser({ suspicionTimeout });
     pass(one, suspicionTimeout - 1);
     ensure(beliefOf(one, silent) === 'suspect', {
       did: `believed node ${silent} ${beliefOf(one, silent)} within ${suspicionTimeout} ms`,
       expected: `suspect: suspicionTimeout is ${suspicionTimeout} ms`,
-      because: 'a suspect has that long to hear of it, and to deny',
+      because: 'a suspect gets that long to find out and deny it',
     });
     one.wait(1);
     const right = said(silent, 0, 'dead');
@@ -399,10 +399,10 @@ test('declares dead who has not denied when the time is over, and not before', (
         `denial${timers.length === 0 ? '; it had set no timer for the suspicion' : ''}`,
       expected: `dead, and ${inWords(right)}, in the incarnation that was suspect`,
       because: written
-        ? 'you have written it, but you have to believe it yourself as well: that is what `hear` does'
+        ? 'writing a statement does not update your own beliefs. Do you call `hear`, too?'
         : timers.length === 0
-          ? '`hear` returns the timer in a list. Is that list returned by `suspect`, too?'
-          : 'a node that really is dead never denies, so the waiting must come to an end',
+          ? '`hear` returns the timer in a list. Does `suspect` return that list?'
+          : 'a node that really is dead never denies, so you cannot wait for ever',
     });
     const sent = numbered(9).flatMap(() => answeredRound(one));
     const wasted = sent.filter(({ to }) => to === silent);
@@ -412,7 +412,7 @@ test('declares dead who has not denied when the time is over, and not before', (
         `to node ${silent} in nine rounds after it had declared it dead, and pushed ` +
         `${[...new Set(carried(only('push', sent)).map(words))].join(', ') || 'nothing'}`,
       expected: `nothing to node ${silent}, and a push with ${words(right)} to others`,
-      because: 'nobody calls the dead, and everybody is told',
+      because: 'stop calling a dead node, and tell the others',
     });
   }
 });
@@ -431,12 +431,12 @@ test('does not let an old timer end a new suspicion', () => {
         `${story}, and believed it ${beliefOf(one, member)}\n` +
         'when only the timer of the first suspicion had gone off',
       expected: 'suspect: it has denied the first one, and has the full time for the second',
-      because: 'the timer names the version that it was set for. Is that still the one that holds?',
+      because: 'the timer names the version that it was set for. Is that still the latest version?',
     });
     pass(one, 500);
     const right = said(member, 1, 'dead');
     ensure(same(one.node.read(right.key), right), {
-      did: `${story}, and knew ${knownOf(one, member)}\nwhen the time of the second suspicion was over, too`,
+      did: `${story}, and knew ${knownOf(one, member)}\nwhen the second suspicion had timed out, too`,
       expected: inWords(right),
       because: 'nobody has denied the second suspicion, and its time is over',
     });
@@ -497,7 +497,7 @@ function ensureHolds({ story, one, setup, holds }: Life): void {
       because:
         member === setup.id
           ? 'this is the node itself. It denies that it is suspect or dead, in the next incarnation'
-          : 'the greatest version holds. A suspect is dead when its suspicionTimeout is over, and not before',
+          : 'the greatest version wins. A suspect is dead when its suspicionTimeout is over, and not before',
     }));
   }
 }
@@ -528,8 +528,8 @@ function ensureTold({ story, setup, holds }: Life, sent: readonly Sent<Suspicion
     story.ensure(right !== undefined && told.length === 1 && same(told[0], right), () => ({
       did: `sent node ${to} the ${message.type} with ${told.map(words).join(' and ') || 'nothing'} in its updates`,
       expected:
-        right === undefined ? 'nothing, for nobody has said anything' : `${words(right)} about node ${right.writer}`,
-      because: 'a ping tells its target what is said about it. An ack tells what is said about its sender',
+        right === undefined ? 'nothing: there is no statement yet' : `${words(right)} about node ${right.writer}`,
+      because: 'a ping carries the statement about its target. An ack carries the one about its sender',
     }));
   }
 }
@@ -578,7 +578,7 @@ const HAPPENINGS = {
     story.ensure(passedOver === undefined, () => ({
       did: `pinged node ${ping!.to} for the third time since node ${passedOver} had its last turn`,
       expected: 'a turn for everybody but the dead: `this.detector.welcome` puts a node on the list',
-      because: 'if nobody calls a suspect, it never hears that it is one, and cannot deny',
+      because: 'if nobody calls a suspect, it never hears the accusation and cannot deny it',
     }));
   },
 
@@ -636,12 +636,12 @@ test('handles a random mix of statements, pings and time-outs', () => {
   tellStories({ count: 24, length: 25, begin, happenings });
 });
 
-test('believes nothing that could not be denied, or that contradicts itself', () => {
+test('ignores statements that cannot be denied, or contradict themselves', () => {
   const wrong: [string, Update][] = [
     ['a version above 2^53', { key: 'member/3', value: 'dead', version: 2 ** 60, writer: 3 }],
-    ['another state than its version says', { key: 'member/3', value: 'dead', version: 2, writer: 3 }],
-    ['another writer than the member', { key: 'member/3', value: 'dead', version: 3, writer: 9 }],
-    ['a key that is about no member', { key: 'member/03', value: 'dead', version: 3, writer: 3 }],
+    ['the wrong state for its version', { key: 'member/3', value: 'dead', version: 2, writer: 3 }],
+    ['the wrong writer', { key: 'member/3', value: 'dead', version: 3, writer: 9 }],
+    ['a malformed member key', { key: 'member/03', value: 'dead', version: 3, writer: 3 }],
   ];
   for (const [what, update] of wrong) {
     const one = start();

@@ -50,7 +50,7 @@ function delta(sent: readonly Sent<RepairMessage>[]): Delta {
   return only('delta', sent)[0]?.message ?? { type: 'delta', updates: [], wanted: [] };
 }
 
-const ZERO = 'node 0 is a node like any other, but an `if` takes 0 for nobody';
+const ZERO = 'node 0 is a node like any other, but an `if` treats 0 as false';
 
 const keys = (list: readonly { readonly key: string }[]): string => names(list.map(({ key }) => key));
 const names = (list: readonly string[]): string => (list.length === 0 ? 'nothing' : [...list].sort().map((key) => `“${key}”`).join(', '));
@@ -85,8 +85,8 @@ function comparison(one: Node): { readonly to: NodeId; readonly message: Digest 
   const digest = nextDigest(one);
   ensure(digest !== undefined, {
     did: 'sent no digest in 20 rounds',
-    expected: 'one every `setup.repairEvery` rounds, whatever it knows, and also if that is nothing',
-    because: 'the answer brings what it has missed. If it knows nothing, that is everything',
+    expected: 'one every `setup.repairEvery` rounds, even if you know nothing yet',
+    because: 'you only get what you missed if you send a digest, even an empty one',
   });
   return digest!;
 }
@@ -99,14 +99,14 @@ test('puts each key that it knows into the digest, and no values', () => {
   const missing = known.map(({ key }) => key).filter((key) => !versions.some((entry) => entry.key === key));
   ensure(missing.length === 0, {
     did: `knew ${keys(known)},\nand sent a digest without ${names(missing)}`,
-    expected: 'an entry for each key; statements about members included, and what it wrote or said about itself',
-    because: lostInAnObject(missing) ?? 'what is not in the digest looks as if you did not know it, and is sent to you',
+    expected: 'an entry for every key, including statements about members and your own updates',
+    because: lostInAnObject(missing) ?? 'if you leave a key out, the other node thinks you need it and sends it',
   });
   const wrong = versions.find((entry) => !known.some((update) => isSame(['key', 'version', 'writer'], entry, update)));
   ensure(wrong === undefined, () => ({
     did: `sent the entry ${snapshot(wrong!)}`,
-    expected: 'the key, and the version and the writer that are known of it',
-    because: 'value' in wrong! ? 'a digest is small because values stay at home' : 'they say which of two updates is newer',
+    expected: 'just the key, version and writer of the stored update',
+    because: 'value' in wrong! ? 'a digest is small because it has no values' : 'they say which of two updates is newer',
   }));
 });
 
@@ -139,12 +139,12 @@ test('sends a digest to one other node every `repairEvery` rounds', () => {
 });
 
 function whyOtherRounds(repairEvery: number, when: readonly number[]): string {
-  if (repairEvery === 1 && when.length === 0) return 'each round number is a multiple of 1: divided by it, `this.round` always leaves 0, and never 1';
+  if (repairEvery === 1 && when.length === 0) return '`this.round % 1` is always 0, never 1. What do you compare it with?';
   if (when.length < 4 && when.every((at) => at % repairEvery === 0)) {
-    return 'it is due in each of these rounds, whatever the node knows or has sent before, and there is somebody else each time: `selectPeers` leaves out `this.id`';
+    return 'a digest was due but not sent. Do you skip it when nothing has changed, or when you happen to pick yourself?';
   }
   if (new Set(when).size < when.length) return 'a digest goes to one other node; `setup.fanout` is about rumors';
-  return 'more often costs more than it brings, and less often leaves people in the dark for longer';
+  return 'more digests waste traffic, and fewer leave nodes out of date for longer';
 }
 
 test('compares with each of the others now and then, and never with itself', () => {
@@ -170,8 +170,8 @@ test('compares with the dead, too', () => {
     const to = nextDigest(one)?.to;
     ensure(to === 3, {
       did: `believed node 3 ${state}, the only other one, and sent ${to === undefined ? 'no digest in 20 rounds' : `a digest to ${to}`}`,
-      expected: 'a digest to node 3 every `repairEvery` rounds, whatever else is to be told: `this.everybody()` has it in it',
-      because: state === 'dead' ? 'each half of a network that was cut believes the other dead; if nobody calls the dead, it never heals' : 'a suspect has most to hear: it can only deny what it knows',
+      expected: 'a digest to node 3 every `repairEvery` rounds, as usual: `this.everybody()` includes node 3',
+      because: state === 'dead' ? 'after a network split, each half thinks the other is dead. Only calling the dead can fix that' : 'a suspect has to hear the accusation before it can deny it',
     });
   }
 });
@@ -191,11 +191,11 @@ test('compares with a member that it has only heard of', () => {
   ensure(chosen.has(42) && chosen.has(3), {
     did: `knew node 3, heard of node 42, and then compared with ${[...chosen].join(', ')} only, 35 times`,
     expected: 'with both of them. `this.everybody()` has the newcomers, too, if you call it each time',
-    because: chosen.has(3) ? 'members come and go; the list that a node starts with is soon out of date' : 'those who are alive miss something now and then, too',
+    because: chosen.has(3) ? 'members come and go; the list that a node starts with is soon out of date' : 'living nodes miss something now and then, too',
   });
 });
 
-test('sends nobody a digest when nobody else is there', () => {
+test('sends no digest when it is alone', () => {
   const one = start({ members: [0], repairEvery: 1 });
   const sent = [...one.round(), ...one.round()];
   ensure(sent.length === 0, {
@@ -211,12 +211,12 @@ test('sends nobody a digest when nobody else is there', () => {
 function whyOthers(missed: readonly string[]): string {
   const lost = lostInAnObject(missed);
   if (lost !== undefined) return lost;
-  if (missed.includes('mine')) return 'the digest has no entry for “mine”, so it is newer here: what is newer here is found in what you offer, not in the digest alone';
+  if (missed.includes('mine')) return 'the digest has no entry for “mine”, so the other node needs it. Do you loop over what you offer, or only over the digest?';
   return ONLY_NEWER;
 }
 
 const ONLY_NEWER =
-  'only what is newer travels: a missing key, a greater version, or at equal versions the greater writer (step 03)';
+  'exchange only what is newer: a missing key, a greater version, or at equal versions the greater writer (step 03)';
 
 test('answers a digest with what is newer here, and asks for what is newer there', () => {
   const same = updateOf('same', 3);
@@ -247,7 +247,7 @@ test('answers a digest with what is newer here, and asks for what is newer there
   ensure(updates.every((update) => known.some((each) => isSame(['key', 'value', 'version', 'writer'], update, each))), {
     did: `sent ${brief(updates, 150)}`,
     expected: 'the updates with their values, as they are known here',
-    because: 'the other one takes them in as they come',
+    because: 'the other node stores what you send',
   });
   const newerThere = ['newer there', 'theirs', 'tie lost'];
   ensure(names(wanted) === names(newerThere), {
@@ -259,7 +259,7 @@ test('answers a digest with what is newer here, and asks for what is newer there
 
 // ---- answer
 
-test('takes in what a delta brings, and sends what it asks for', () => {
+test('stores the updates in a delta, and sends the wanted ones', () => {
   const one = knowing([updateOf('mine', 2), updateOf('old', 1), updateOf('ahead', 9), updateOf('tie', 2, 1)]);
   // It has asked somebody else for something, too; that exchange is still under way.
   one.tell(7, digestOf(updateOf('asked of 7')));
@@ -273,7 +273,7 @@ test('takes in what a delta brings, and sends what it asks for', () => {
   });
   ensure(one.node.read('tie')?.writer === 5, {
     did: `knew version 2 of “tie” by writer 1, got version 2 by writer 5, and then knew ${brief(one.node.read('tie'))}`,
-    expected: 'that by writer 5: write whatever a delta brings, and let your node of step 06 merge',
+    expected: 'writer 5 wins: write every update in a delta, and let your node of step 06 merge',
     because: 'at equal versions the greater writer wins, as in step 03',
   });
   const { updates, wanted } = delta(sent);
@@ -284,7 +284,7 @@ test('takes in what a delta brings, and sends what it asks for', () => {
   });
 });
 
-test('hears the statements that an exchange brings', () => {
+test('acts on the member statements in a delta', () => {
   const one = start({ id: 2, suspicionTimeout: 2000 });
   one.tell(6, deltaOf([{ key: 'member/3', value: 'dead', version: 3, writer: 3 }, { key: 'member/4', value: 'suspect', version: 2, writer: 4 }, { key: 'member/2', value: 'dead', version: 6, writer: 2 }]));
   const own = one.node.read('member/2');
@@ -317,8 +317,8 @@ test('says nothing when both know the same', () => {
   for (const known of [[updateOf('a', 2), updateOf('b', 1)], [], [updateOf('__proto__'), updateOf('constructor', 3)]]) {
     const sent = knowing(known).tell(6, digestOf(...known));
     ensure(sent.length === 0, {
-      did: `${toldKeys(sent)}\nwhen the digest of node 6 was like its own (${keys(known)})`,
-      expected: 'nothing: equal states exchange one digest and no more',
+      did: `${toldKeys(sent)}\nwhen the digest of node 6 matched its own (${keys(known)})`,
+      expected: 'nothing: there is nothing to send or ask for',
       because: 'most comparisons find no difference, so they should cost one message',
     });
   }
@@ -330,7 +330,7 @@ test('ends an exchange after three messages', () => {
   ensure(sent.length === 0, {
     did: `${toldKeys(sent)}\nwhen a delta came that asked for nothing`,
     expected: 'nothing',
-    because: 'it would be answered as well, and so on without end',
+    because: 'if you answer every delta, the exchange never ends',
   });
 });
 
@@ -407,12 +407,12 @@ function ensureDelta({ story, one }: Life, sent: readonly Sent<RepairMessage>[],
   story.ensure(updates.every((update) => update !== one.node.read(update.key)), () => ({
     did: 'sent its own object in a delta',
     expected: 'a copy of each update: `{ ...update }`',
-    because: 'what leaves a node must not change when the node does',
+    because: 'two nodes must not share an object',
   }));
 }
 
-const COMPARED = 'send what is newer here, and ask for what is newer there. That holds for everybody, also if one of you knows nothing';
-const BY_NOW = 'first write all that a delta brings, and then send what it wants, as you know it by now';
+const COMPARED = 'send what is newer here, and ask for what is newer there. Do that for every digest, from any node';
+const BY_NOW = 'first write every update in the delta, then look up the wanted keys and send them';
 
 const HAPPENINGS = {
   round(life: Life): void {
@@ -431,14 +431,14 @@ const HAPPENINGS = {
     story.ensure(isRight, () => ({
       did: toldKeys(sent),
       expected: `one digest every ${setup.repairEvery === 1 ? 'round' : `${setup.repairEvery} rounds`}, to node ${[...others].join(' or ')}`,
-      because: 'a comparison is due, whatever the node knows and whatever else it has to tell',
+      because: 'only the round number decides when a digest is due',
     }));
     const versions = sent[0]?.message.versions ?? [...knows.values()];
     const same = versions.length === knows.size && versions.every((entry) => !isLater(entry, knows.get(entry.key)) && !isLater(knows.get(entry.key)!, entry));
     story.ensure(same, () => ({
       did: `sent a digest with ${versionsOf(versions)}`,
       expected: versionsOf([...knows.values()]),
-      because: 'what is not in the digest looks as if you did not know it',
+      because: 'if you leave a key out, the other node thinks you need it',
     }));
   },
 
@@ -472,7 +472,7 @@ const HAPPENINGS = {
       story.ensure(isSame(['key', 'value', 'version', 'writer'], one.node.read(update.key) ?? GONE('', 0), update), () => ({
         did: `knew ${brief(one.node.read(update.key))}`,
         expected: brief(update),
-        because: 'all that a delta brings is written to your node of step 06, which merges: deletes, too',
+        because: 'your step 06 node does the merging. Do you write every update in the delta to it?',
       }));
     }
     ensureDelta(life, sent, from, wanted.flatMap((key) => knows.get(key) ?? []), [], BY_NOW);
@@ -506,8 +506,8 @@ test('heals a network that was cut in two', () => {
   const [example] = buried();
   ensure(example === undefined, () => ({
     did: `with four nodes, cut in two from round 2 to 12: in round ${LONG} somebody still believes node ${example} dead`,
-    expected: 'everybody believed alive, some ten rounds after the cut',
-    because: 'each half has buried the other; one comparison across the old border is enough to begin with',
+    expected: 'everybody believed alive, about ten rounds after the cut',
+    because: 'each half has buried the other; one comparison between the halves starts the repair',
     replay: () => replayOf(7, { ...changes, rounds: 40 }, { round: 40, node: example }),
   }));
 });
@@ -522,7 +522,7 @@ further('deletes: offers a death certificate until it is older than `graceRounds
     const inDigest = comparison(one).message.versions.some(({ key }) => key === 'list');
     const inDelta = delta(one.tell(6, digestOf())).updates.some(({ key }) => key === 'list');
     ensure(inDigest === inDelta, {
-      did: `${inDigest ? 'had' : 'had not'} the certificate in its digest in round ${at}, and ${inDelta ? 'sent' : 'did not send'} it to somebody who knows nothing`,
+      did: `${inDigest ? 'had' : 'did not have'} the certificate in its digest in round ${at}, and ${inDelta ? 'sent' : 'did not send'} it to somebody who knows nothing`,
       expected: 'both or neither: `offered` decides',
       because: 'otherwise what you leave out comes back to you',
     });
@@ -536,7 +536,7 @@ further('deletes: offers a death certificate until it is older than `graceRounds
   });
 });
 
-further('deletes: asks for nothing that it knows, also when it offers that no longer', () => {
+further('deletes: does not ask for a key it still knows but no longer offers', () => {
   const one = knowing([], { graceRounds: 6, repairEvery: 1 });
   one.node.write(GONE('list', 2));
   for (let at = 1; at <= 10; at++) round(one);
@@ -550,7 +550,7 @@ further('deletes: asks for nothing that it knows, also when it offers that no lo
     ensure(wanted.length === 0, {
       did: `knew version 2 of “list”, a death certificate of age 9 with graceRounds 6,\nand asked for ${names(wanted)} when a digest had its version ${there.version}`,
       expected: 'nothing: compare each entry with `this.node.read(key)`, not with what `offered` leaves in',
-      because: 'otherwise you ask for it in each comparison, and know it already',
+      because: 'otherwise you ask for it every time, though you already have it',
     });
   }
 });
@@ -561,7 +561,7 @@ function gapIn(chosen: readonly Update[], known: readonly Update[]): Update | un
   return known.find((left) => !chosen.some(({ key }) => key === left.key) && chosen.some((update) => isLater(update, left)));
 }
 
-further('budget: sends at most `budget` updates in a message, of each writer the oldest first', () => {
+further('budget: sends at most `budget` updates in a message, oldest first for each writer', () => {
   const known = numbered(30).map((n) => updateOf(`key ${n}`, 1 + ((n * 7) % 30), n % 2));
   // Statements and deletes wait for their turn like any other update.
   known.push({ key: 'member/1', value: 'alive', version: 31, writer: 1 }, { ...GONE('list', 32), writer: 0 });
@@ -583,7 +583,7 @@ further('budget: sends at most `budget` updates in a message, of each writer the
     const gap = gapIn(sent.updates, known);
     ensure(gap === undefined, () => ({
       did: `left out version ${gap!.version} of writer ${gap!.writer}, but sent ${versionOf(sent.updates.find(({ writer, version }) => writer === gap!.writer && version > gap!.version)!)}`,
-      expected: 'of each writer the smallest versions first, without a gap',
+      expected: 'the lowest versions of each writer first, without a gap',
       because:
         'your digest names every key, so a gap would be noticed. Scuttlebutt names only the last version of each writer,\nand would never notice',
     }));
@@ -603,7 +603,7 @@ function exchange(a: Node, b: Node): void {
   }
 }
 
-further('budget: leaves no gap behind when it asks, either', () => {
+further('budget: skips no version when it asks for updates', () => {
   // In the order in which they are known, versions go up and down.
   const known = numbered(30).map((n) => updateOf(`key ${n}`, 1 + ((n * 7) % 30), n % 2));
   const [a, b] = [0, 1].map((id) => start({ id, members: [0, 1], budget: 8 })) as [Node, Node];

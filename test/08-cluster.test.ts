@@ -57,8 +57,8 @@ function canonical(value: unknown): string {
 function whyUnread(): string {
   const [short] = MESSAGES.filter(({ type }) => type === 'feedback');
   return decode(encode(short!)) === undefined
-    ? 'none of them is read. Does the shape have a `type`? Those in SHAPES do not, and `exactly` refuses a field too many'
-    : 'others are read. What is different about this one? Its kind, its length, a character, an empty list?';
+    ? 'even a simple message fails. Did you add `type` to the shape? SHAPES leaves it out, and `exactly` rejects extras'
+    : 'others decode. What is different about this one? Its kind, its length, a character, an empty list?';
 }
 
 function survives(message: RepairMessage): void {
@@ -71,7 +71,7 @@ function survives(message: RepairMessage): void {
   }));
 }
 
-test('reads what it has written, whatever kind of message', () => {
+test('decodes every kind of message', () => {
   for (const message of MESSAGES) survives(message);
   // The digest of a large cluster. Its bytes fill more than one datagram; the sockets of this workshop see to that.
   survives({ type: 'digest', versions: numbered(200).map((n) => ({ key: `member/${n}`, version: n + 1, writer: n })) });
@@ -79,7 +79,7 @@ test('reads what it has written, whatever kind of message', () => {
   survives({ type: 'delta', updates: [], wanted: ['\uFFFD'] });
 });
 
-test('reads the bytes that it was handed, and not those around them', () => {
+test('decodes only the given bytes, not the buffer around them', () => {
   const message = MESSAGES[0]!;
   const bytes = encode(message);
   const around = new Uint8Array(bytes.length + 40).fill(0x7b);
@@ -87,24 +87,24 @@ test('reads the bytes that it was handed, and not those around them', () => {
   const answer = decoded(around.subarray(20, 20 + bytes.length), textOf(bytes));
   ensure(sameValue(answer, message), () => ({
     did: `decode returned ${brief(answer, 100)},\ngiven ${brief(textOf(bytes), 100)} in the middle of a larger buffer`,
-    expected: 'the message: `bytes` alone are its text, and `bytes.buffer` is more than they are',
-    because: 'a socket hands out parts of one large buffer; what lies around them belongs to other datagrams',
+    expected: 'the message: decode `bytes` itself, since `bytes.buffer` can be larger',
+    because: 'a socket hands out parts of one large buffer; the rest belongs to other datagrams',
   }));
 });
 
-test('takes nothing that is almost a message', () => {
-  for (const [text, why] of ALMOST) refused(bytesOf(text), text === '' ? 'no bytes at all' : text, `${why}; the node behind it relies on what a message has`);
+test('rejects messages that are almost valid', () => {
+  for (const [text, why] of ALMOST) refused(bytesOf(text), text === '' ? 'no bytes at all' : text, `${why}; your node trusts whatever decode returns`);
 });
 
-test('takes no part of a message, and no bytes that are no text', () => {
+test('rejects cut-off messages and invalid UTF-8', () => {
   for (const message of MESSAGES) {
     const whole = encode(message);
     refused(whole.slice(0, whole.length / 2), `the first half of ${brief(message)}`, 'a datagram may arrive cut off');
   }
   const bytes = bytesOf('{"type":"push","updates":[{"key":"rumor","value":"?","version":1,"writer":4}]}');
   bytes[textOf(bytes).indexOf('?')] = 0xff;
-  const because = 'replaced by “�” it would spread as a value that nobody has written: decode with { fatal: true }';
-  refused(bytes, 'a value with the byte 0xff, which UTF-8 never has', because);
+  const because = 'a bad byte turns into “�”, and that wrong value would spread: decode with { fatal: true }';
+  refused(bytes, 'a value with the byte 0xff, which is not UTF-8', because);
 });
 
 test('decode(encode(m)) is m, and decode never throws, for any m and any bytes', () => {
@@ -113,13 +113,13 @@ test('decode(encode(m)) is m, and decode never throws, for any m and any bytes',
     const message = anyMessage(random);
     survives(message);
     const text = JSON.stringify(spoiled(message, random));
-    refused(bytesOf(text), text, 'what is not exactly a message is none: SHAPES and `exactly` say what each kind has');
+    refused(bytesOf(text), text, 'one wrong field makes a message invalid: check it with SHAPES and `exactly`');
     const bytes = Uint8Array.from(numbered(random.int(20)), () => random.int(256));
     refused(bytes, `the bytes ${bytes.join(' ')}`, 'anything can arrive. Drop it unless it is a valid message');
   }
 });
 
-const ZERO = 'node 0 is a node like any other, but an `if` takes 0 for nobody';
+const ZERO = 'node 0 is a node like any other, but an `if` treats 0 as false';
 
 // ---- one member, with a node that does as the test wants
 
@@ -158,22 +158,22 @@ function roundsOf(milliseconds: number): number[] {
   return times;
 }
 
-test('plays a round after a round, again and again', () => {
+test('plays one round after another', () => {
   const times = roundsOf(100 * ROUND);
   ensure(times.length >= 90 && times.length <= 112, {
     did: `played ${times.length} ${times.length === 1 ? 'round' : 'rounds'} in 100 seconds${times.length > 0 ? `, the first after ${Math.round(times[0]!)} ms` : ''}`,
-    expected: 'about a hundred: each calls for the next one',
+    expected: 'about a hundred: each schedules the next one',
     because: times.length < 90 ? '`world.after` calls back once. For another round, call it again' : 'this node sends more than its share',
   });
 });
 
-test('lets 900 to 1,100 ms pass between two rounds, now more, now less', () => {
+test('waits a random 900 to 1,100 ms between rounds', () => {
   const times = roundsOf(200 * ROUND);
   const waits = times.map((time, i) => time - (times[i - 1] ?? 0));
   const odd = waits.find((wait) => wait < 899 || wait > 1_101);
   ensure(odd === undefined, {
     did: `let ${Math.round(odd ?? 0)} ms pass before a round`,
-    expected: 'a thousand, and at most a tenth more or less',
+    expected: 'between 900 and 1,100 ms',
     because: 'the time-outs of your steps 05 and 06 count on rounds of about a second',
   });
   // If each wait is drawn evenly, 180 of them miss one of the outer eighths with a probability below 2 · (7/8)^180 < 1e-10.
@@ -244,18 +244,18 @@ test('sends what the node wants to send, as bytes', () => {
   for (const on of ['round', 'message'] as const) ensureCarriedOut(on);
 });
 
-test('hands the node what arrives, and from whom', () => {
+test('passes each message and sender to the node', () => {
   const { place, events } = alone();
   for (const message of MESSAGES) place.hear(5, encode(message));
   const expected = MESSAGES.map((message) => ({ type: 'message', from: 5, message }));
   ensure(sameValue(events, expected), {
     did: `${events.length} messages of ${expected.length} reached the node; it heard ${heard(events)}`,
     expected: 'each message once, in the order in which they arrived',
-    because: 'your node hears of it by this.node.handle',
+    because: 'messages go in through this.node.handle',
   });
 });
 
-test('calls the node back when a timer is due, each by its own id', () => {
+test('calls the node back when a timer is due, with the right id', () => {
   const due: [string, number][] = [];
   let begun = 0;
   const { network } = alone({
@@ -271,20 +271,20 @@ test('calls the node back when a timer is due, each by its own id', () => {
   ensure(sameValue(due, expected), {
     did: `the node asked for the timers late (4,500 ms), soon (300 ms) and same (300 ms);\n${due.length === 0 ? 'none went off' : due.slice(0, 5).map(([id, after]) => `${id} went off after ${after} ms`).join(', ')}`,
     expected: 'soon and same after 300 ms, late after 4,500, each once: { type: \'timer\', id }',
-    because: sameValue(due.map(([id]) => id), expected.map(([id]) => id)) ? 'the node has said how long it waits: `effect.after`' : 'the node knows by the id which ping, or which suspicion, the timer was for',
+    because: sameValue(due.map(([id]) => id), expected.map(([id]) => id)) ? 'the node has said how long it waits: `effect.after`' : 'the id tells the node which ping, or which suspicion, the timer was for',
   });
 });
 
 test('sends what the node wants to send when a timer goes off', () => ensureCarriedOut('timer'));
 
-test('sets the timers that the node asks for, whatever has happened, and each as often as it asks', () => {
+test('sets every timer the node asks for, after any kind of event', () => {
   for (const on of HAPPENINGS) {
     const { network, due } = answering(on, [{ type: 'timer', id: 'now', after: 0 }, { type: 'timer', id: 'twice', after: 300 }, { type: 'timer', id: 'twice', after: 700 }]);
     network.pass(ROUND);
     ensure(sameValue(due, [0, 300, 700]), {
       did: `the node answered a ${on} with three timers: “now” after 0 ms, “twice” after 300 ms, and “twice” after 700 ms;\n${due.length === 0 ? 'none went off' : `timers went off after ${due.join(' and ')} ms`}`,
       expected: 'all three, each after its time',
-      because: due.length === 0 ? WHY_CARRIED_OUT[on] : 'each of them is a call of its own: 0 ms is a time, too, and two timers may have the same id',
+      because: due.length === 0 ? WHY_CARRIED_OUT[on] : 'every timer needs its own world.after, even with 0 ms or an id that is already in use',
     });
   }
 });
@@ -319,7 +319,7 @@ test('asks a seed at once, with a digest of what it knows', () => {
   ensure(right, {
     did: `${lines(place.sent)}\nwhen node 3 joined with the seeds 'a' and 'b'`,
     expected: `one digest, to 'a': ${brief(versions, 150)}`,
-    because: 'the seed answers with all that is newer there, and asks for what it does not know: this node',
+    because: 'the seed sends what you are missing, and asks for your statement. That is how you join',
   });
 });
 
@@ -343,7 +343,7 @@ test('asks one seed after the other, a round apart, until somebody answers', () 
     const apart = place.sent.map(({ at }, i) => at - (place.sent[i - 1]?.at ?? at)).slice(1);
     ensure(apart.every((wait) => wait >= 500 && wait <= 2_000), {
       did: `asked ${asked.slice(0, 7).join(', ')} …`,
-      expected: 'about a thousand milliseconds between two questions',
+      expected: 'about a thousand milliseconds between two digests',
       because: 'an answer needs time to come back',
     });
   }
@@ -356,22 +356,22 @@ test('stops asking when somebody has answered', () => {
   place.hear(5, encode({ type: 'delta', updates: [], wanted: [] }));
   network.pass(5 * ROUND);
   ensure(place.sent.length === 1, {
-    did: `went on asking although node 5 had answered within half a second: ${place.sent.length} questions in 5.5 seconds`,
-    expected: 'one question: look at this.answered before each of them, the second as well',
+    did: `went on asking although node 5 had answered within half a second: ${place.sent.length} digests in 5.5 seconds`,
+    expected: 'one digest: check this.answered right before you send each one',
     because: 'one answer is enough: from now on your step 07 compares with the others',
   });
 });
 
-test('asks with what it knows by then', () => {
+test('builds a new digest for each try', () => {
   const { network, member, node, place } = alone();
   member.join(['a']);
   node.write(RUMOR);
   network.pass(1.5 * ROUND);
   const second = place.sent[1] && (valueIn(place.sent[1].bytes) as RepairMessage | undefined);
   ensure(second?.type === 'digest' && second.versions.some(({ key }) => key === RUMOR.key), {
-    did: `was told ${brief(RUMOR, 90)} by a client after its first question,\nand asked again with ${brief(second, 90)}`,
+    did: `was told ${brief(RUMOR, 90)} by a client after its first digest,\nand asked again with ${brief(second, 90)}`,
     expected: 'a digest with that key in it: read what the node knows each time you ask',
-    because: 'what is not in the digest looks as if it were not known, and nobody asks for it',
+    because: 'the seed can only ask for keys that are in your digest',
   });
 });
 
@@ -400,38 +400,38 @@ function left(part: Partial<Part>, network?: SmallNetwork): { readonly sent: rea
   return { ...one, sent: one.place.sent.map(({ to, bytes }) => ({ to, message: valueIn(bytes) })) };
 }
 
-test('says that it is gone when it leaves, in its own incarnation', () => {
+test('declares itself dead on leaving, in its current incarnation', () => {
   const cases = [
     [1, 3, 'alive in incarnation 0'],
     [4, 6, 'alive in incarnation 1'],
     [2, 3, 'suspect in incarnation 0'],
-    [undefined, 3, 'nothing, for nobody had spoken of it'],
+    [undefined, 3, 'nothing yet'],
   ] as const;
   for (const [known, version, so] of cases) {
     const own = known === undefined ? [] : [about(3, ['alive', 'suspect', 'dead'][(known - 1) % 3]!, known)];
     const { sent, written } = inSituation(
       {
         when: 'when it left before anybody had said anything about it',
-        expected: 'goodbye all the same, in incarnation 0: `this.node.read` returns undefined for what nobody has said',
-        because: 'a node may be stopped in the moment in which it was started, before it has joined',
+        expected: 'a goodbye anyway, in incarnation 0: `this.node.read` returns undefined for an unknown key',
+        because: 'a node may be stopped right after it starts, before it has joined',
       },
       () => left({ known: [...own, ...others(7)] }),
     );
     const gone = { type: 'push', updates: [about(3, 'dead', version)] };
     ensure(sent.length > 0 && sent.every(({ message }) => sameValue(message, gone)), {
-      did: `${sent.length === 0 ? 'sent nothing' : `sent ${brief(sent[0], 120)}`}, when it left; of itself, node 3, it knew: ${so}`,
+      did: `${sent.length === 0 ? 'sent nothing' : `sent ${brief(sent[0], 120)}`}, when it left; about itself (node 3) it knew: ${so}`,
       expected: `${brief(gone, 130)}`,
       because: sent.length === 0 ? 'if it leaves without a word, the others have to find out, and that takes them many rounds' : 'in an older incarnation nobody would believe it. In a newer one it would count against the node when it comes back',
     });
     ensure(written.length === 0, {
       did: `wrote ${brief(written[0], 100)} to its own node, when it left`,
-      expected: 'nothing: send the statement, and write it nowhere',
+      expected: 'nothing: send the statement, but do not write it',
       because: 'your step 06 would deny it at once, and say that the node is alive',
     });
   }
 });
 
-test('tells three others when it leaves, none of them itself, and none that is dead', () => {
+test('tells three other living nodes when it leaves', () => {
   const network = new SmallNetwork();
   const ever = new Set<NodeId>();
   for (let i = 0; i < 30; i++) {
@@ -440,7 +440,7 @@ test('tells three others when it leaves, none of them itself, and none that is d
     ensure(told.length === 3 && new Set(told).size === 3, {
       did: `told ${told.join(', ') || 'nobody'}, when it left a group of eight`,
       expected: 'three different ones: selectPeers(…, this.living(), TOLD, …)',
-      because: 'one message may be lost, and three who know are enough for a rumor',
+      because: 'one message may be lost, and three nodes can start a rumor',
     });
     ensure(told.every((to) => to >= 10 && DEAD.get(to) !== 'dead'), {
       did: `as node 3, told ${told.join(', ')}, when it left; it believed 11 and 12 dead`,
@@ -463,14 +463,14 @@ test('tells three others when it leaves, none of them itself, and none that is d
   const accused = left({ known: [about(3, 'alive', 1), ...others(3)], beliefs: new Map([[10, 'suspect'], [11, 'suspect'], [12, 'suspect']]) }).sent;
   ensure(accused.length === 3, {
     did: `told ${accused.length}, when it left a group of three others, all of them suspect`,
-    expected: 'all three: this.living() lists whoever is not believed dead',
+    expected: 'all three: this.living() includes suspects',
     because: 'a suspect may well be alive: most of them deny in the next round',
   });
   const few = left({ known: [about(3, 'alive', 1), ...others(2)] }).sent;
-  ensure(few.length === 2, { did: `told ${few.length}, when it left a group of three`, expected: 'both of the others', because: 'fewer than three are all that there are' });
+  ensure(few.length === 2, { did: `told ${few.length}, when it left a group of three`, expected: 'both of the others', because: 'with fewer than three, tell them all' });
 });
 
-test('is silent for good once it has left, whatever timers are still set', () => {
+test('stays silent after it has left, even if timers are still set', () => {
   const answer = ({ type }: GossipEvent<RepairMessage>): Effect<RepairMessage>[] => [
     { type: 'send', to: 5, message: MESSAGES[3]! },
     ...(type === 'round' ? [{ type: 'timer', id: 'ping 1', after: 300 }, { type: 'timer', id: 'suspect 5 2', after: 4_500 }] as const : []),
@@ -489,7 +489,7 @@ test('is silent for good once it has left, whatever timers are still set', () =>
   ensure(late.length === 0, () => ({
     did: `sent ${late.length} ${late.length === 1 ? 'message' : 'messages'} after it had left:\n${lines(late)}`,
     expected: 'none, whatever happens: a round, a timer, a message, or no answer from a seed',
-    because: late.every(({ to }) => to === 'a') ? '`join` goes on asking its seed: it must look at `this.left` before each question' : 'the others would think that it is still there',
+    because: late.every(({ to }) => to === 'a') ? '`join` keeps asking its seed. Do you check `this.left` before each try?' : 'the others would think that it is still there',
   }));
   ensure(after.events === before.events, {
     did: `handed ${after.events - before.events} events to its node after it had left: ${heard(events.slice(before.events))}`,
@@ -498,8 +498,8 @@ test('is silent for good once it has left, whatever timers are still set', () =>
   });
   ensure(place.asked() === asked, {
     did: `called world.after ${place.asked() - asked} more times in the ten seconds after it had left`,
-    expected: 'no more calls: after it has left, it waits for no other round',
-    because: 'a process only ends when nothing in it waits any more',
+    expected: 'no more calls: stop scheduling rounds once you have left',
+    because: 'a process only ends when no timers are left',
   });
 });
 
@@ -561,8 +561,8 @@ function untilAllKnow(network: SmallNetwork, all: readonly Living[], when: strin
   until(network, LONG, () => doubts(all, ids, 'alive'), { when, expected: ALL, because });
 }
 
-const ALL = 'all know all, and believe them alive';
-const SPREADS = 'a seed hears of the newcomer by its digest, and tells the others; the newcomer hears of all by the answer';
+const ALL = 'every node sees all others as alive';
+const SPREADS = 'your digest tells the seed about you, and the seed tells the others. Its answer tells you about them';
 
 test('a cluster forms when nodes join one by one, and nobody in it is suspected', () => {
   const { network, all } = cluster(4, 700);
@@ -571,14 +571,14 @@ test('a cluster forms when nodes join one by one, and nobody in it is suspected'
     network.pass(ROUND);
     const wrong = doubts(all, numbered(4), 'alive');
     ensure(wrong.length === 0, () => ({
-      did: `${wrong[0]}, ${round} rounds after all knew all, and nothing was lost`,
+      did: `${wrong[0]}, ${round} rounds after all had met, and nothing was lost`,
       expected: 'everybody alive, all the time',
       because: 'nothing was lost, and all are alive. Is each ping answered at once, and does each ack reach the node?',
     }));
   }
 });
 
-test('a cluster forms when all join at once and one message in ten is lost, and knows what is written', () => {
+test('a cluster forms and spreads a write when all join at once and one message in ten is lost', () => {
   const { network, all } = cluster(4, 0, 0.1);
   all[2]!.node.write({ key: 'rumor', value: 'a', version: 1, writer: 2 });
   const unknowing = (): string[] =>
@@ -590,16 +590,16 @@ test('a cluster forms when all join at once and one message in ten is lost, and 
   });
 });
 
-test('joins although one seed is nowhere, one is itself, and one is started later', () => {
+test('joins even if one seed does not exist, one is itself, and one starts late', () => {
   const network = new SmallNetwork();
   const all = [1, 2].map((id) => start(network, id, ['nowhere', `host-${id}`, 'host-0']));
   network.pass(5 * ROUND);
   all.push(start(network, 0, []));
-  const because = 'lists of seeds are the same on all machines, which come up in any order; so ask again and again';
+  const because = 'all machines share one list of seeds and can start in any order, so keep trying';
   untilAllKnow(network, all, 'node 0 was started, the only seed of nodes 1 and 2 that can answer', because);
 });
 
-test('a node that is killed is found by all, and is alive again when it is started again', () => {
+test('all nodes see a killed node as dead, and as alive again after a restart', () => {
   const { network, all } = cluster(4);
   untilAllKnow(network, all, 'four nodes had joined');
   all[3]!.place.kill();
@@ -623,13 +623,13 @@ test('a node that leaves is not suspected first', () => {
   network.pass(30);
   const told = rest.filter((one) => believes(one, 2) === 'dead').length;
   ensure(told === 3, {
-    did: `${told} of the four others believed node 2 dead, when its words had arrived`,
+    did: `${told} of the four others believed node 2 dead, once its goodbye arrived`,
     expected: 'three: those who were told',
     because: 'they believe it at once, and tell the others; nobody has to wait for a time-out',
   });
   until(network, LONG, () => [...doubts(rest, [2], 'dead'), ...doubts(rest, [0, 1, 3, 4], 'alive')], {
     when: 'node 2 had left',
     expected: 'the four others believe it gone, and nobody else',
-    because: 'what it said when it left is a rumor like any other',
+    because: 'a goodbye spreads like any other rumor',
   });
 });

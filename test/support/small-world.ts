@@ -105,12 +105,12 @@ function checkSent(to: unknown, bytes: unknown): void {
   ensure(bytes instanceof Uint8Array, () => ({
     did: `called world.send(${brief(to)}, ${brief(bytes, 60)})`,
     expected: 'bytes: encode(message)',
-    because: 'a network carries bytes; somebody must turn the message into them',
+    because: 'a network carries bytes; you have to encode the message first',
   }));
   ensure(typeof to === 'number' || typeof to === 'string', () => ({
     did: `called world.send(${brief(to)}, …), with the bytes of ${brief(new TextDecoder().decode(bytes as Uint8Array), 60)}`,
-    expected: 'the id of a node, or an address: whom these bytes are for',
-    because: to === undefined ? 'an empty list has no first entry: without seeds, send nothing' : 'a network delivers to nobody else',
+    expected: 'the id or the address of the receiver',
+    because: to === undefined ? 'the receiver is undefined. Is the list of seeds empty?' : 'the network needs one of those',
   }));
 }
 
@@ -118,12 +118,12 @@ function checkAsked(milliseconds: unknown): void {
   ensure(typeof milliseconds === 'number' && milliseconds >= 0, () => ({
     did: `called world.after(${brief(milliseconds)}, …)`,
     expected: 'a number of milliseconds, 0 or more',
-    because: 'a clock takes anything else for “at once”',
+    because: 'anything else makes the timer fire at once',
   }));
 }
 
 const FLOOD = {
-  did: `sent ${MOST_AT_ONCE} messages at one and the same moment`,
+  did: `sent ${MOST_AT_ONCE} messages at the same moment`,
   expected: 'a few, and time between them: world.after(milliseconds, then)',
-  because: 'nobody has answered by then, for an answer takes time; a flood only drowns it',
+  because: 'an answer takes time, so wait before you send again',
 };

@@ -10,7 +10,7 @@ export function effectsOf<M extends Message>(node: GossipNode<M>, event: GossipE
   ensure(Array.isArray(effects), () => ({
     did: `${callOf(event)} returned ${brief(effects)}`,
     expected: 'a list of effects: empty when there is nothing to do',
-    because: 'somebody walks through the list and carries the effects out',
+    because: 'the caller loops over the list and carries out each effect',
   }));
   const call = (): string => callOf(event);
   for (const effect of effects as unknown[]) checkEffect(effect, call);
@@ -21,20 +21,20 @@ export function effectsOf<M extends Message>(node: GossipNode<M>, event: GossipE
 function checkEffect(effect: unknown, call: () => string): void {
   ensure(!Array.isArray(effect), () => ({
     did: `${call()} returned a list within its list of effects: ${brief(effect)}`,
-    expected: 'one list: `...list` puts what is in a list into another one, or flatMap',
-    because: 'somebody walks through the list and carries each effect out; a list is none',
+    expected: 'one flat list: use `...list` or flatMap',
+    because: 'the caller expects every entry to be an effect, not another list',
   }));
   const { type, message } = (effect ?? {}) as { readonly type?: unknown; readonly message?: Fields };
   ensure(type === 'send' || type === 'timer', () => ({
     did: `${call()} returned ${brief(effect)} in its list of effects`,
     expected: "{ type: 'send', to, message } or { type: 'timer', id, after }",
-    because: 'somebody walks through the list and carries each effect out',
+    because: 'the caller loops over the list and carries out each effect',
   }));
   if (type !== 'send') return;
   ensure(typeof message?.type === 'string', () => ({
     did: `${call()} returned a message without a type: ${brief(message)}`,
     expected: 'a message whose type says what kind it is',
-    because: 'whoever gets it looks at the type first',
+    because: 'the receiver looks at the type first',
   }));
   const flaw = flawIn(message!) ?? strayField(message!);
   ensure(flaw === undefined, () => flaw!);
@@ -48,7 +48,7 @@ const hasKey = (entry: unknown): boolean => typeof (entry as Fields | null | und
 const LISTS = {
   updates: { in: ['push', 'delta'], is: hasKey, entry: 'an update, with key, value, version and writer' },
   versions: { in: ['digest'], is: hasKey, entry: '{ key, version, writer }' },
-  wanted: { in: ['delta'], is: (entry: unknown) => typeof entry === 'string', entry: 'a key, which is a text' },
+  wanted: { in: ['delta'], is: (entry: unknown) => typeof entry === 'string', entry: 'a key, as a string' },
 } as const;
 
 /** What is wrong with the lists in a message: the node that gets it would fall over them, far from where they were made. */
@@ -60,7 +60,7 @@ function flawIn(message: Fields): Explanation | undefined {
       return {
         did: `sent a ${String(message.type)} whose ${name} are ${brief(value)}`,
         expected: `a list, empty when there are none; each entry is ${list.entry}`,
-        because: 'whoever gets the message walks through the list',
+        because: 'the receiver loops over the list',
       };
     }
     const at = value.findIndex((entry) => !list.is(entry));
@@ -78,10 +78,10 @@ function flawIn(message: Fields): Explanation | undefined {
 function whyWrong(entry: unknown): string {
   if (entry === undefined || entry === null) return WHENCE_NOTHING;
   if (brief(entry) === '{}') return 'a copy of undefined is {}, and `read` returns undefined for a key that is not known';
-  return 'whoever gets the message relies on what an entry is';
+  return 'the receiver expects every entry to have that shape';
 }
 
-const WHENCE_NOTHING = 'what is not there cannot be sent: `read` finds nothing for a key that is not known, and a function without a return gives nothing';
+const WHENCE_NOTHING = 'this entry is empty. Did `read` get an unknown key, or is a function missing its return?';
 
 /** Says so where a message goes to a text: it would be delivered to nobody. */
 function ensureIds(effects: readonly Effect[], call: () => string): void {
@@ -89,7 +89,7 @@ function ensureIds(effects: readonly Effect[], call: () => string): void {
     ensure(effect.type !== 'send' || typeof effect.to !== 'string', () => ({
       did: `${call()} returned a message to ${brief((effect as { readonly to: unknown }).to)}`,
       expected: 'a message to an id, as a number',
-      because: 'a text that looks like a number is another thing: no node has it for an id',
+      because: 'ids are numbers, so a string never matches a node',
     }));
   }
 }

@@ -105,9 +105,9 @@ let stopped = false;
 
 function stopAndExplain(seconds: number, body: () => void): void {
   ensure(!stopped, {
-    did: 'was not tried again here, since it did not come back in a test before this one',
+    did: 'was skipped here, since it did not come back in an earlier test',
     expected: 'an answer at once',
-    because: 'each loop without end costs you a wait of some seconds',
+    because: 'each endless loop makes you wait a few seconds',
   });
   situation = undefined;
   try {

@@ -148,6 +148,6 @@ function errorOf<S extends { readonly story: Story }>(
 }
 
 const THREW = {
-  expected: 'an answer, in whatever order things happen',
+  expected: 'no error, and no endless loop',
   because: 'all of this happens to some node, sooner or later',
 };

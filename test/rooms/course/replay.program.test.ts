@@ -131,7 +131,7 @@ test('step 04, a residue that is off: the run in the middle, at its end', async 
 
 test('step 05, somebody living who is believed dead: that node, in that round', async () => {
   const { message, recording, spot } = await replayOf(DETECTION, mistaken(DETECTION, 'The ack goes straight to the origin'), /a broken link/);
-  expect(message).toContain(`node ${spot.node} was believed dead though it lives, first by node`);
+  expect(message).toContain(`node ${spot.node} was believed dead while alive, first by node`);
   expect(recording.film!.frames[spot.round!]!.wronged).toBeGreaterThan(0);
   expect(recording.film!.frames[spot.round! - 1]!.wronged).toBe(0);
 });
