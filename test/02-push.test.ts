@@ -237,10 +237,10 @@ test('takes in every update of a message, and sends all it knows', () => {
   const one = knowing([OTHER]);
   // A client may write an empty text, and node 0 is a writer like any other.
   const empty = { key: 'empty', value: '', version: 2, writer: 0 };
-  one.tell(7, pushOf(RUMOR, empty));
+  one.tell(7, pushOf(OTHER, RUMOR, empty));
   const sent = one.round();
   ensure(sent.length === 1 && same(sent[0]!.message.updates, [OTHER, RUMOR, empty]), () => ({
-    did: `${keysTold(sent)}\nafter a client wrote 'other', and a message brought 'rumor' and 'empty'`,
+    did: `${keysTold(sent)}\nafter a client wrote 'other', and a message brought 'other', 'rumor' and 'empty'`,
     expected: "one message with all three: 'other', 'rumor' and 'empty'",
     because: 'what a node keeps to itself stops spreading',
   }));
@@ -310,7 +310,7 @@ function next({ knows }: Life, key: string): Update {
 
 function getsPush(life: Life, choice: Choice): void {
   const from = choice.of([1, 2]);
-  const updates = choice.of([['a'], ['b'], ['b', 'c']]).map((key) => next(life, key));
+  const updates = choice.of([['a'], ['b'], ['b', '__proto__']]).map((key) => next(life, key));
   life.story.happens(() => `node ${from} pushed ${named(updates)}`);
   life.one.tell(from, pushOf(...updates));
   const known = updates.flatMap(({ key }) => life.one.node.read(key) ?? []);

@@ -5,7 +5,7 @@ import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, isNewer, merge } from '../steps/03-merge/merge.ts';
 import { replayOf } from './support/run.ts';
 import { seed } from './support/seed.ts';
-import { snapshot } from './support/show.ts';
+import { lostInAnObject, snapshot } from './support/show.ts';
 import { ensure, test } from './support/step-test.ts';
 
 /** Key, version and writer name an update. No two have the same value, and it says nothing about their order. */
@@ -164,6 +164,14 @@ test('stores what is newer, and returns it', () => {
       because: 'the caller may still read that list, or reuse it',
     });
     lists.push(news);
+  }
+  for (const odd of [{ ...update(1, 4, 'empty'), value: '' }, update(1, 4, 'Rumor'), update(1, 4, 'constructor')]) {
+    const news = merged(known, [{ ...odd }]);
+    ensure(isSame(known.get(odd.key), odd) && same(news, [odd]), () => ({
+      did: `told ${brief(odd)}, a new key,\nthen knew ${brief(known.get(odd.key))}, and returned ${all(news)}`,
+      expected: 'to store that update, and to return it',
+      because: lostInAnObject([odd.key]) ?? 'keys and values can be any string. Do you treat this one specially?',
+    }));
   }
   known.clear();
   const again = merged(known, [update(10, 1)]);

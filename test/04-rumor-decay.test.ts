@@ -152,6 +152,7 @@ test('answers each update of a push, with the same key, version and writer', () 
   const cases = [
     [OTHER, [OTHER, RUMOR], 'the first', RUMOR],
     [NEWER, [RUMOR], nameOf(NEWER), undefined],
+    [NEWER, [NEWER, RUMOR], 'the first', undefined],
     [OTHER, [NEWER, RUMOR], 'neither', NEWER],
     [OTHER, [TWIN, RUMOR], 'neither', TWIN],
   ] as const;
@@ -275,6 +276,12 @@ test('lets each rumor cool by itself', () => {
     expected: "'a' and 'c': only 'b' has had two in a row",
     because: 'one rumor may be old news while others have just begun',
   }));
+  bore(one, a, 1);
+  ensure(!one.node.isHot('a'), {
+    did: "with k = 2, still spread 'a' after two unnecessary contacts; in between, 'b' cooled and 'c' was news",
+    expected: "'a' cooled: it has had two in a row",
+    because: 'each rumor has its own count. Does an answer about one rumor change the count of another?',
+  });
 });
 
 /** A node that hears of one key, and what it should make of that by now. */
@@ -292,7 +299,7 @@ interface Life {
 }
 
 /** From old to new. The node wrote the last one itself, before a restart made it forget. */
-const VERSIONS: readonly Update[] = [RUMOR, TWIN, { ...NEWER, writer: 0 }];
+const VERSIONS: readonly Update[] = [RUMOR, TWIN, { ...NEWER, value: '', writer: 0 }];
 
 const isHot = ({ known, unnecessary, k }: Life): boolean => known !== undefined && unnecessary < k;
 
@@ -317,7 +324,7 @@ function getsPush(life: Life, choice: Choice): void {
   // Not a happening of its own: it would rarely fall between two pushes of one round.
   if (choice.int(4) === 3) getsOtherKey(life);
   const sender = from > life.peers ? `${from} (not in setup.members)` : from;
-  life.story.happens(() => `node ${sender} pushed ${nameOf(update)}`);
+  life.story.happens(() => `node ${sender} pushed ${nameOf(update)}${update.value ? '' : " (value '')"}`);
   if (life.known === undefined || VERSIONS.indexOf(update) > VERSIONS.indexOf(life.known)) {
     [life.known, life.fresh, life.unnecessary] = [update, true, 0];
   }
