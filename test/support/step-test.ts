@@ -105,7 +105,7 @@ let stopped = false;
 
 function stopAndExplain(seconds: number, body: () => void): void {
   ensure(!stopped, {
-    did: 'was skipped here, since it did not come back in an earlier test',
+    did: 'was not tried again here, since it did not come back in an earlier test',
     expected: 'an answer at once',
     because: 'each endless loop makes you wait a few seconds',
   });

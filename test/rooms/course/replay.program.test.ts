@@ -123,7 +123,7 @@ test('step 03, values that never agree: all rounds, also those in which nothing 
 });
 
 test('step 04, a residue that is off: the run in the middle, at its end', async () => {
-  const { message, recording, spot, last } = await replayOf(DECAY, mistaken(DECAY, 'Needs one contact too many'), /^leaves about/);
+  const { message, recording, spot, last } = await replayOf(DECAY, mistaken(DECAY, 'Needs one contact too many'), /^matches the 1987/);
   const left = 100 - recording.film!.frames.at(-1)!.knowing;
   expect(message).toContain(`${left / 100} of the nodes never heard the rumor`);
   expect(spot).toEqual({ round: last });
