@@ -70,7 +70,7 @@ function probe(one: Node): {
   readonly sent: readonly Sent<SuspicionMessage>[];
 } {
   const sent = one.round();
-  const [ping] = only('ping', sent);
+  const [ping] = only('ping', sent).filter(({ message }) => message.seq !== -1);
   ensure(ping !== undefined, () => ({
     did: `${told(sent)}\nwhen a round began`,
     expected: 'a ping, as in step 05',

@@ -69,6 +69,7 @@ export async function run([name = 'start', ...rest]: readonly string[]): Promise
   // Nothing of ours begins with dashes and is no flag, so the `--` of npm's form means nothing here.
   const argv = rest.filter((word) => word !== '--').map(withPlainDashes);
   if (['help', '--help', '-h'].includes(name)) {
+    if (Object.hasOwn(COMMANDS, argv[0] ?? '')) return run([argv[0]!, '--help']);
     process.stdout.write(overview());
     return 0;
   }

@@ -7,6 +7,9 @@ import { Draws } from './draws.ts';
 import { lookAt } from './look.ts';
 import { backFrom, type Given, type Happened, type Moment, type View } from './moment.ts';
 
+const UNREPEATABLE =
+  'acts differently when the same run is played again. Do your nodes share a variable outside the class?';
+
 /** What became of an event. */
 export interface Played {
   readonly moment: Moment;
@@ -75,7 +78,7 @@ export class NodePlayer {
         // Those before it were looked at when it was new.
         const said = past === before ? JSON.stringify(answer) : past.said;
         if (said === past.said) continue;
-        return { ...before, effects: [], trouble: `answers ${past.said}, and ${said} when the same happens once more` };
+        return { ...before, effects: [], trouble: UNREPEATABLE };
       }
       const answer = live(node, event, wanted, true);
       if (event.type !== 'write' && event.type !== 'began') caller.carryOut(id, event, answer);

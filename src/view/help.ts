@@ -18,10 +18,10 @@ const MOVING: readonly Row[] = [
   ['left right', 'one round back, one on'],
   ['home end', 'the first round, the last'],
   ['+ -', 'faster, slower'],
-  ['tab down', 'the next node, the tenth'],
+  ['tab down', 'one node on, ten nodes on'],
   ['shift-tab up', 'back again'],
-  ['a number', 'the node of that number'],
-  ['escape', 'no node'],
+  ['a number', 'choose a node; esc: none'],
+  ['w', 'how does that node know?'],
   ['m', 'every message, or the raster'],
   ['o', 'the columns in another order'],
 ];
@@ -40,7 +40,7 @@ const LEAVING: readonly Row[] = [
 
 const CHANGES_WHEN = 'k, c, l and L change the world from the next round on.';
 
-const WAY = '> and * mark the way of the news to that node; w draws it.';
+const WAY = '> and * mark the path that the news took to that node.';
 
 /** A page that lists every key, and explains what the picture does not. */
 export function drawHelp({ note, canRerun, page }: HelpOptions, { columns, rows }: Size): Line[] {

@@ -79,11 +79,9 @@ export function wayTo({ changes }: Film, node: NodeId, round: number, subject: N
 
 const MOST_STOPS = 6;
 
-/** `0 > 17 > 5 in rounds 1, 4, 6`; of a long way the beginning and the end. */
+/** `in round 6, via 0 > 17 > 5`; of a long way the beginning and the end. */
 export function wayWords(way: readonly Stop[]): string {
-  const shown = way.length <= MOST_STOPS ? way : [way[0]!, ...way.slice(1 - MOST_STOPS)];
-  const left = (text: readonly string[]): string[] => (shown === way ? [...text] : [text[0]!, '...', ...text.slice(1)]);
-  const nodes = left(shown.map(({ node }) => String(node)));
-  const rounds = left(shown.map(({ round }) => String(round)));
-  return `${nodes.join(' > ')} in ${rounds.length === 1 ? 'round' : 'rounds'} ${rounds.join(', ')}`;
+  const nodes = way.map(({ node }) => String(node));
+  const shown = nodes.length <= MOST_STOPS ? nodes : [nodes[0]!, '...', ...nodes.slice(1 - MOST_STOPS)];
+  return `in round ${way.at(-1)!.round}, via ${shown.join(' > ')}`;
 }

@@ -34,7 +34,7 @@ function stray(what: string, object: Fields, allowed: readonly string[]): Explan
     return {
       did: `sent ${what} with a field \`${name}\`: ${brief(object, 100)}`,
       expected: `at most these fields: ${allowed.join(', ')}`,
-      because: `\`...\` copies all fields of an object. In a real cluster, a message with extra fields is dropped`,
+      because: 'a real cluster drops a message with extra fields. Did you add it, or did `...` copy it?',
     };
   }
   return undefined;

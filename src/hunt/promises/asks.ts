@@ -64,6 +64,8 @@ function wrongHelp(now: Moment, given: Given, timer: string): Broken | undefined
   const probe = openProbe(now.before);
   const asked = sendsOf(now).filter(({ message }) => message.type === 'ping-req');
   const isDue = probe !== undefined && timerOf(now, probe.seq, given) === timer;
+  // Once the target is believed dead, it is as right to give up as to go on.
+  if (isDue && asked.length === 0 && now.before!.view.beliefs.get(probe.target) === 'dead') return undefined;
   const helpers = isDue ? livingFor(now, given).filter((peer) => peer !== probe.target) : [];
   const count = Math.min(given.proxies, helpers.length);
   const told = asked.map(({ to }) => to);

@@ -36,10 +36,11 @@ function notPinged(now: Moment): Broken | undefined {
   const silent = now.event.type === 'round' ? openProbe(now.before)?.target : undefined;
   if (
     silent === undefined ||
+    now.view.beliefs.get(silent) === 'dead' ||
     sendsOf(now).some(({ to, message }) => to === silent && message.type === 'ping' && message.seq === TELLING)
   )
     return undefined;
-  return { did: `accuses node ${silent}, and sends it no extra ping`, right: 'a ping that tells it at once' };
+  return { did: `accuses node ${silent}, and does not send it \`pingOnce\``, right: 'that ping, to tell it at once' };
 }
 
 /** What is said about somebody travels with each ping to them, and with each ack of theirs. */
@@ -54,7 +55,7 @@ function notTold(now: Moment): Broken | undefined {
       return { did: `leaves "${factOf(said)}" out of its ${message.type} to node ${to}`, right: 'it is sent along' };
     const untrue = told.find((update) => !isSame(update, now.view.known.get(update.key)));
     if (untrue !== undefined)
-      return { did: `tells node ${to} "${factOf(untrue)}"`, right: 'it does not believe that itself' };
+      return { did: `tells node ${to} "${factOf(untrue)}"`, right: 'only statements that it has stored' };
   }
   return undefined;
 }

@@ -48,7 +48,7 @@ export function knowerWords(film: Film, frame: Frame, node: NodeId, withValue: b
   const way = wayTo(film, node, frame.round);
   const value = (cell >> VALUE_SHIFT) & VALUE_BITS;
   const holds = withValue && value > 0 ? `, holds "${ascii(film.values[value - 1]!)}"` : '';
-  const how = way.length === 0 ? 'has heard nothing' : way.length === 1 ? `was written to in round ${way[0]!.round}` : `heard by way of ${wayWords(way)}`;
+  const how = way.length === 0 ? 'has heard nothing' : way.length === 1 ? `was written to in round ${way[0]!.round}` : `heard it ${wayWords(way)}`;
   const others = toldBy(film, node, frame.round);
   return [`node ${node}: ${state}${holds}, ${how}`, others.length === 0 ? 'it has told nobody anything new' : `it was first to tell ${others.join(' ')}`];
 }

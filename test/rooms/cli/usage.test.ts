@@ -83,6 +83,7 @@ test('--help names the flags of a command, and help the commands', async () => {
   const [play, overview] = [await rumorHere(['play', '--help']), await rumorHere(['help'])];
   expect(play).toMatchObject({ code: 0, stderr: '' });
   expect(play.stdout).toContain('--kill NODE@ROUND');
+  expect(await rumorHere(['help', 'play'])).toEqual(play);
   expect(overview).toMatchObject({ code: 0, stderr: '' });
   for (const name of ['start', 'step', 'play', 'lab', 'hint', 'catch-up', 'undo']) expect(overview.stdout).toContain(`  ${name} `);
 });

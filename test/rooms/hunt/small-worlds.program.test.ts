@@ -20,5 +20,5 @@ test('a hunter finds one mistake after the other, and nothing where all is right
 test('whoever asks about all small worlds reads how far was looked', async () => {
   const lines = await tellSmallWorlds({ step: STEPS[2]!, code: solutionsWith(fileOf(step), (text) => `${text}\n`) });
   expect(textOf(lines[0]!)).toMatch(/^Nothing goes wrong in [\d,]+ states/);
-  expect(textOf(lines[1]!)).toBe('Tried: every run with at most two surprises.');
+  expect(textOf(lines[1]!)).toBe('That covers every run with at most two surprises.');
 });

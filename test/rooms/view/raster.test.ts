@@ -48,7 +48,7 @@ describe('the way of the news', () => {
     expect(wayTo(FILM, 2, 3)).toEqual([{ node: 3, round: 1 }, { node: 0, round: 1 }, { node: 5, round: 2 }, { node: 2, round: 3 }]);
     expect(wayTo(FILM, 2, 2)).toEqual([]);
     expect(wayTo(FILM, 4, 3)).toEqual([]);
-    expect(wayWords(wayTo(FILM, 2, 3))).toBe('3 > 0 > 5 > 2 in rounds 1, 1, 2, 3');
+    expect(wayWords(wayTo(FILM, 2, 3))).toBe('in round 3, via 3 > 0 > 5 > 2');
   });
 
   it('is that of the value which the node holds now', () => {
@@ -65,7 +65,7 @@ describe('the way of the news', () => {
 
   it('gives its beginning and its end when it is long', () => {
     const long = Array.from({ length: 9 }, (_, i) => ({ node: i, round: i + 1 }));
-    expect(wayWords(long)).toBe('0 > ... > 4 > 5 > 6 > 7 > 8 in rounds 1, ..., 5, 6, 7, 8, 9');
+    expect(wayWords(long)).toBe('in round 9, via 0 > ... > 4 > 5 > 6 > 7 > 8');
   });
 });
 
