@@ -1,6 +1,7 @@
 import { UsageError } from '../../terminal/usage.ts';
 import { BACKUPS, backupsIn, bytesIn, type Backup } from './backups.ts';
 import { replace, type Change } from './replace-files.ts';
+import { lookAt } from './standing.ts';
 
 /** What was brought back, and from where. */
 export type Undone = Change & { readonly from: string; readonly at?: number };
@@ -40,5 +41,12 @@ export function undoTo(root: string, named: string, now: Date): Undone {
 function bringBack(root: string, backup: Backup, now: Date, walking: boolean): Undone {
   const reason = walking ? { why: 'undo', undid: backup.name } : { why: `undo to ${backup.name}` };
   const change = replace(root, backup.steps, (step) => bytesIn(root, backup, step), now, reason);
-  return { ...change, from: `${BACKUPS}/${backup.name}`, at: backup.at };
+  return { ...change, from: `${BACKUPS}/${backup.name}`, at: backup.at ?? stepBefore(root, backup) };
+}
+
+/** Where somebody was before a catch-up that has not noted it: in the last step that they had begun. */
+function stepBefore(root: string, { name, why, steps }: Backup): number | undefined {
+  if (!why.startsWith('catch-up')) return undefined;
+  const files = lookAt(root, `${BACKUPS}/${name}`);
+  return (steps.findLast(({ number }) => files[number - 1]!.file === 'own') ?? steps[0])?.number;
 }

@@ -109,6 +109,14 @@ test('undo of a catch-up leads back to the step where it was asked for', () => {
   expect(undo(root, NOW).at).toBe(2);
 });
 
+test('undo of a catch-up that has noted no step leads back to the last one that was begun', () => {
+  const { root } = learnersRepository();
+  reset(root, STEPS.slice(2), NOW);
+  catchUp(root, STEPS[4]!, NOW);
+  expect(undo(root, NOW).at).toBe(2);
+  expect(undo(root, NOW).at).toBeUndefined();
+});
+
 test.each(['latin1', 'utf16le', 'utf8'] as const)('a file comes back byte for byte: %s', (encoding) => {
   const { root } = learnersRepository();
   const [file, mine] = [join(root, 'steps', fileOf(SECOND)), Buffer.from('\ufeff// müsste gehen\r\n', encoding)];
