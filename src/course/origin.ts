@@ -1,9 +1,22 @@
 import { fillGaps } from './gaps.ts';
 
-/** The version of the given code that this file began with: the one of which least is missing. Of equals the first. */
+/**
+ * The version of the given code that this file began with: the one of which least code is missing. Between versions
+ * with the same code their comments decide, and of equals it is the first.
+ */
 export function originOf(mine: string, versions: readonly string[]): string {
-  const missing = versions.map((version) => missingIn(mine, version));
-  return versions[missing.indexOf(Math.min(...missing))]!;
+  const there = new Set(commentsOf(mine));
+  const fits = versions.map((version) => {
+    const comments = commentsOf(version);
+    const found = comments.filter((line) => there.has(line)).length;
+    return { version, missing: missingIn(mine, version), found, all: Number(found === comments.length) };
+  });
+  return fits.toSorted((a, b) => a.missing - b.missing || b.found - a.found || b.all - a.all)[0]!.version;
+}
+
+/** The lines of the comments around the gaps. */
+function commentsOf(code: string): string[] {
+  return fillGaps(code, () => []).match(/(?:\/\/|\/?\*+) .*\S/g) ?? [];
 }
 
 /** How many words of the code that was given are no longer in somebody's file. */

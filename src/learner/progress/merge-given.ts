@@ -2,10 +2,16 @@ import { diff3Merge } from 'node-diff3';
 import { fillGaps, gapsIn, type Gap } from '../../course/gaps.ts';
 import { withPlainImports } from '../../course/origin.ts';
 
-/** A file with other given code, and what stood in gaps that it no longer has. */
+/** A file with other given code. What has lost its place stands at its end, as a comment. */
 export interface Merged {
   readonly text: string;
-  readonly left: readonly Gap[];
+  readonly left: readonly Left[];
+}
+
+/** Lines of the learner from a gap that is gone, or, without a task, from given code that has changed. */
+export interface Left {
+  readonly task?: string;
+  readonly lines: readonly string[];
 }
 
 /**
@@ -14,11 +20,15 @@ export interface Merged {
  */
 export function mergeGiven(mine: string, before: string, now: string): Merged {
   const linesOf = (text: string): string[] => withPlainImports(text).split('\n');
-  const merged = diff3Merge(linesOf(mine), linesOf(before), linesOf(now))
-    .flatMap(({ ok, conflict }) => ok ?? settle(conflict!))
-    .join('\n');
+  const regions = diff3Merge(linesOf(mine), linesOf(before), linesOf(now));
+  const merged = regions.flatMap(({ ok, conflict }) => ok ?? settle(conflict!)).join('\n');
   const refilled = fillGaps(merged, (gap, i) => (isOpen(gap) ? partnerOf(gap, i, mine)?.lines : undefined));
-  const left = gapsIn(mine).filter((gap) => !isOpen(gap) && !refilled.includes(gap.lines.join('\n')));
+  const left: Left[] = gapsIn(mine).filter((gap) => !isOpen(gap) && !refilled.includes(gap.lines.join('\n')));
+  // Gaps and named imports are put back on their own.
+  const around = new Set(linesOf(fillGaps(mine, () => [])).map((line) => line.replace(IMPORT, '')));
+  const lost = regions.flatMap(({ conflict }) => (conflict ? lostIn(conflict) : []));
+  const lines = lost.filter((line) => around.has(line));
+  if (lines.length > 0) left.push({ lines });
   return { text: withImportsOf(mine, refilled) + left.map(asComment).join(''), left };
 }
 
@@ -33,6 +43,13 @@ function settle({ a: mine, o: before, b: now }: Conflict): readonly string[] {
   const first = mine.findIndex(isOld);
   if (first === -1) return [...(before.length === 0 ? mine : []), ...now];
   return [...mine.slice(0, first), ...now, ...mine.slice(mine.findLastIndex(isOld) + 1)];
+}
+
+/** The lines of the learner that settling leaves out. What a formatter has done makes no line theirs. */
+function lostIn(conflict: Conflict): string[] {
+  const plain = (line: string): string => line.replace(/[\s'";]/g, '');
+  const known = new Set(['', ...conflict.o, ...settle(conflict)].map(plain));
+  return conflict.a.filter((line) => !known.has(plain(line)));
 }
 
 const TODO = "throw new Error('TODO ";
@@ -74,7 +91,8 @@ function nameOf(imported: string): string {
   return imported.trim().replace(/^type /, '').replace(/^.* as /, '');
 }
 
-function asComment({ task, lines }: Gap): string {
-  const comments = [`What stood in a gap that there is no more: ${task}`, ...lines];
+function asComment({ task, lines }: Left): string {
+  const place = task === undefined ? 'given code that has changed:' : `a gap that there is no more: ${task}`;
+  const comments = [`What stood in ${place}`, ...lines];
   return ['', ...comments.map((line) => `// ${line}`.trimEnd()), ''].join('\n');
 }

@@ -15,43 +15,53 @@ import { fileOf, STEPS, type Step } from '../../course/steps.ts';
 import { isUtf16 } from '../../course/unreadable.ts';
 import { isDone, required } from '../../verdict/outcome.ts';
 import { laidOutAs } from './lay-out.ts';
-import { mergeGiven, type Merged } from './merge-given.ts';
+import { mergeGiven, type Left, type Merged } from './merge-given.ts';
 import { replace, type Change } from './replace-files.ts';
+import { lookAt } from './standing.ts';
 import { testSteps } from './test-steps.ts';
 
 /** What an update did. */
 export interface Updated extends Change {
-  /** Gaps of the learner's files that this version does not have. */
-  readonly left: readonly { readonly step: Step; readonly task: string }[];
+  /** What the learner wrote in places that this version does not have. */
+  readonly left: readonly (Left & { readonly step: Step })[];
   /** Steps that would pass fewer tests with the code of this version: they are as they were. */
   readonly spared: readonly Step[];
 }
 
 /** What to say of a step that was left alone. */
 export function tellSpared({ number }: Step): string {
-  return `Step ${number} would pass fewer tests with the code of this version, so your file was not changed.`;
+  return `The new code for step ${number} would break something that works now, so your file was not changed.`;
 }
 
-/** The steps whose given code is that of an earlier version. Those before `step`, if one is named. */
+/** What to say of lines that have lost their place. */
+export function tellLeft({ step, task }: Updated['left'][number]): string {
+  const why = task === undefined ? 'has changed where you had edited the given code' : `has no gap “${task}” any more`;
+  return `Step ${step.number} ${why}: what you wrote there stands at the end of the file, as a comment.`;
+}
+
+/** The steps for which an update is worth asking for. Those before `step`, if one is named. */
 export function outdated(root: string, before: number = STEPS.length + 1): Step[] {
-  return STEPS.filter((step) => step.number < before && mergedFor(root, step) !== undefined);
+  return STEPS.filter((step) => step.number < before && mergedFor(root, step, { comments: false }) !== undefined);
 }
 
 /** Brings the given code of these steps up to date, after a backup. What passes its tests goes on passing them. */
 export async function update(root: string, steps: readonly Step[], now: Date, howFar: HowFar = passingIn): Promise<Updated> {
   const merged = new Map(steps.flatMap((step) => {
-    const one = mergedFor(root, step);
+    const one = mergedFor(root, step, { comments: true });
     return one === undefined ? [] : [[step, one] as const];
   }));
   const spared = await wouldBreak(root, merged, howFar);
   for (const step of spared) merged.delete(step);
   const change = replace(root, [...merged.keys()], (step) => merged.get(step)!.text, now, { why: 'update' });
-  const left = [...merged].flatMap(([step, one]) => one.left.map(({ task }) => ({ step, task })));
+  const left = [...merged].flatMap(([step, one]) => one.left.map((each) => ({ step, ...each })));
   return { ...change, left, spared };
 }
 
-/** Undefined for a file that is up to date, not there, or no longer the one that was given. */
-function mergedFor(root: string, step: Step): Merged | undefined {
+/**
+ * Undefined for a file that is up to date, not there, or no longer the one that was given. `comments`: is a begun
+ * step out of date when only those have changed?
+ */
+function mergedFor(root: string, step: Step, { comments }: { comments: boolean }): Merged | undefined {
   const file = join(root, 'steps', fileOf(step));
   const mine = existsSync(file) ? decode(readFileSync(file)) : '';
   if (mine === '') return undefined;
@@ -61,10 +71,11 @@ function mergedFor(root: string, step: Step): Merged | undefined {
   // A step that nobody has begun gets the new comments too: they say what its gaps are for.
   if (mine !== now && starters.includes(mine)) return { text: now, left: [] };
   const before = originOf(mine, [now, ...starters]);
+  const isOld = comments ? before !== now : missingIn(mine, before) < missingIn(mine, now);
   // Merged, a step that was caught up would be the solution of no version, and pass for their own.
-  if (before !== now && earlier.includes(mine)) return { text: solutionOf(root, step), left: [] };
-  if (before !== now && gapsIn(mine).length > 0) return mergeGiven(laidOutAs(before, mine), before, now);
-  if (before !== now) return withoutItsMarks(mine, before) ? mergeGiven(mine, withoutMarks(before), withoutMarks(now)) : undefined;
+  if (isOld && earlier.includes(mine)) return { text: solutionOf(root, step), left: [] };
+  if (isOld && gapsIn(mine).length > 0) return mergeGiven(laidOutAs(before, mine), before, now);
+  if (isOld && withoutItsMarks(mine, before)) return mergeGiven(mine, withoutMarks(before), withoutMarks(now));
   // Nothing else of ours could read it.
   return isUtf16(file) ? { text: mine, left: [] } : undefined;
 }
@@ -80,15 +91,25 @@ async function wouldBreak(root: string, merged: ReadonlyMap<Step, Merged>, howFa
   if (merged.size === 0) return worse;
   makeFolder(join(root, '.workshop'));
   const folder = mkdtempSync(join(root, '.workshop', 'update-'));
+  const isWorse = async (step: Step): Promise<boolean> => {
+    const after = await howFar(root, folder, step);
+    return after !== DONE && after < (await howFar(root, 'steps', step));
+  };
   try {
     cpSync(join(root, 'steps'), folder, { recursive: true });
     for (const [step, { text }] of merged) {
-      const before = await howFar(root, 'steps', step);
       replaceFile(join(folder, fileOf(step)), text);
-      if (before === 0 || (await howFar(root, folder, step)) >= before) continue;
+      if (!(await isWorse(step))) continue;
       worse.push(step);
       // Later steps are tried on what will be there.
       replaceFile(join(folder, fileOf(step)), readFileSync(join(root, 'steps', fileOf(step))));
+    }
+    // A step that stays as it is stands on those that change.
+    const changing = [...merged.keys()].filter((step) => !worse.includes(step));
+    const files = lookAt(root, 'steps');
+    for (const step of STEPS.slice(changing[0]?.number ?? STEPS.length)) {
+      const isBegun = ['own', 'reference'].includes(files[step.number - 1]!.file);
+      if (isBegun && !changing.includes(step) && (await isWorse(step))) return [...merged.keys()];
     }
     return worse;
   } finally {
@@ -96,12 +117,17 @@ async function wouldBreak(root: string, merged: ReadonlyMap<Step, Merged>, howFa
   }
 }
 
-/** How many required tests of a step pass, with the code of a folder. Infinity for a step that is done. */
+const DONE = Number.POSITIVE_INFINITY;
+const DOES_NOT_RUN = -1;
+
+/** How many required tests of a step pass with the code of a folder, or one of the two above. */
 type HowFar = (root: string, code: string, step: Step) => Promise<number>;
 
 async function passingIn(root: string, code: string, step: Step): Promise<number> {
   let count = 0;
-  for await (const [, outcome] of testSteps(root, code, [step]))
-    count = isDone(outcome) ? Number.POSITIVE_INFINITY : required(outcome).filter(({ passed }) => passed).length;
+  for await (const [, outcome] of testSteps(root, code, [step])) {
+    count = isDone(outcome) ? DONE : required(outcome).filter(({ passed }) => passed).length;
+    if (count === 0 && outcome.trouble !== undefined && !outcome.trouble.stopped) count = DOES_NOT_RUN;
+  }
   return count;
 }

@@ -2,6 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fillGaps, gapsIn, starterOf, withoutMarks } from '../../../../src/course/gaps.ts';
+import { readText } from '../../../../src/course/material.ts';
 import { howFar as howFarWritten } from '../../../../src/course/so-far.ts';
 import { fileOf, STEPS, type Step } from '../../../../src/course/steps.ts';
 import { lookAt } from '../../../../src/learner/progress/standing.ts';
@@ -11,6 +12,7 @@ import { ROOT } from '../../support/cli.ts';
 import { learnersRepository, numbers } from './repository.ts';
 
 const NOW = new Date('2026-01-02T03:04:05.678Z');
+const RELEASED_05 = 'test/earlier/05-failure-detection/failure-detection-640c0a9.ts.txt';
 
 /** A repository of somebody who has finished five steps in the version before. */
 function fromBefore() {
@@ -146,7 +148,9 @@ test('a file in another encoding is read, and its letters stay', async () => {
 test('a step that is done, and would not be afterwards, stays as it was', async () => {
   const { root, read } = fromBefore();
   const before = read(5);
-  const { changed, spared } = await update(root, outdated(root), NOW, async (_root, code, { number }) => (code === 'steps' || number !== 5 ? DONE : 0));
+  const howFar = async (_root: string, code: string, step: Step) =>
+    code === 'steps' || step.number !== 5 || readText(code, fileOf(step)) === before ? DONE : 0;
+  const { changed, spared } = await update(root, outdated(root), NOW, howFar);
   expect([numbers(changed), numbers(spared)]).toEqual([[4], [5]]);
   expect(read(5)).toBe(before);
 });
@@ -213,4 +217,38 @@ test('a step that nobody has begun gets the comments of today', async () => {
   write(2, starterOf(read(2), 2));
   await updateAll(root);
   expect(read(2)).toBe(starterOf(solution(2), 2));
+});
+
+test.each([
+  ['code', '      return this.onSilence(silent);\n', '      console.log(silent);\n'],
+  ['a comment', "   * `probeOrder: 'random'` it is", '   * Ask about this in the break.\n'],
+])('a line of one’s own inside %s that has changed is kept as a comment, and told of', async (_what, below, own) => {
+  const { root, read, write } = fromBefore();
+  write(5, readText(ROOT, RELEASED_05).replace(below, own + below));
+  const { left } = await updateAll(root);
+  expect(read(5)).toContain(`// ${own}`);
+  expect(left.map(({ step }) => step.number)).toEqual([5]);
+});
+
+test('a begun step gets the comments of today, once, and nobody is asked to update for them', async () => {
+  const { root, read, write, solution } = fromBefore();
+  const begun = (text: string): string => fillGaps(text, () => ['  // mine']);
+  for (const step of [1, 2, 3]) write(step, begun(read(step)));
+  expect(outdated(root, 4)).toEqual([]);
+  await updateAll(root, [...STEPS]);
+  for (const step of [1, 2, 3]) expect(read(step)).toBe(begun(solution(step)));
+  expect((await updateAll(root, [...STEPS])).changed).toEqual([]);
+});
+
+test('a step that passes no test, and would no longer load, stays as it was', async () => {
+  const { root } = fromBefore();
+  const { changed } = await update(root, outdated(root), NOW, async (_root, code) => (code === 'steps' ? 0 : -1));
+  expect(changed).toEqual([]);
+});
+
+test('nothing is changed if a later step would be the worse for it', async () => {
+  const { root } = fromBefore();
+  const howFar = async (_root: string, code: string, { number }: Step) => (code === 'steps' || number !== 6 ? DONE : 0);
+  const { changed, spared } = await update(root, outdated(root), NOW, howFar);
+  expect([changed, numbers(spared)]).toEqual([[], [4, 5]]);
 });
