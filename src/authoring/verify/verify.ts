@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { readDocument, type Document } from '../../course/markdown.ts';
 import type { Step } from '../../course/steps.ts';
 import type { Commands } from '../../terminal/usage.ts';
+import { checkEarlier, keepEarlier } from './earlier.ts';
 import type { Finding } from './finding.ts';
 import { checkHints, checkLesson } from './lessons.ts';
 import { checkLinks, countLinks } from './links.ts';
@@ -93,6 +94,7 @@ export async function* verify(options: VerifyOptions): AsyncGenerator<Report> {
 async function verifyStep(step: Step, staff: Staff, options: VerifyOptions): Promise<Report> {
   const { root, update } = options;
   const { inSteps } = staff;
+  if (update) keepEarlier(root, step);
   if (update && inSteps) updateStarter(root, step);
   const still = [...checkDerivation(root, step), ...(inSteps ? compareStarter(root, step) : []), ...findStray(root, step, { inSteps })];
   const [lesson, tests] = await Promise.all([verifyLesson(step, staff, options), verifyTests(step, staff, options)]);
@@ -150,6 +152,7 @@ async function verifyWhole({ inSteps, printer }: Staff, { root, steps, quotes, c
   const findings = await Promise.all([
     ...documents.map((document) => checkLinks(root, document, commands)),
     failing,
+    steps.flatMap((step) => checkEarlier(root, step)),
     findStrayFolders(root, steps, { inSteps }),
     checkRooms(root, { inSteps }),
     ...(quotes ? [...documents.map((document) => checkQuotes(document, printer)), checkPicture(root, update)] : []),

@@ -1,0 +1,43 @@
+/**
+ * `update` and the grader need every solution that a learner may have got. A list has git's id of each solution of
+ * today, so that no change goes unnoticed, and git can give back what was there before.
+ */
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import { solutionOf } from '../../course/material.ts';
+import { readIfThere } from '../../course/read-if-there.ts';
+import { replaceFile } from '../../course/replace-file.ts';
+import { fileOf, type Step } from '../../course/steps.ts';
+import type { Finding } from './finding.ts';
+
+const LIST = 'test/earlier/today.txt';
+
+/** Has a solution changed since the list was written? */
+export function checkEarlier(root: string, step: Step): Finding[] {
+  if (idsIn(root).get(step.folder) === idOf(root, step)) return [];
+  const problem = 'has changed: run node rumor verify --update, which keeps the version before for update and grade';
+  return [{ where: `solutions/${fileOf(step)}`, problem }];
+}
+
+/** Keeps the version before a change in `test/earlier`, unless git has never had it. */
+export function keepEarlier(root: string, step: Step): void {
+  const ids = idsIn(root);
+  const [before = '', now] = [ids.get(step.folder), idOf(root, step)];
+  if (before === now) return;
+  const { status, stdout } = spawnSync('git', ['cat-file', 'blob', before], { cwd: root });
+  const copy = fileOf(step).replace(/\.ts$/, `-${before.slice(0, 7)}.ts.txt`);
+  if (status === 0) replaceFile(join(root, 'test', 'earlier', copy), stdout);
+  replaceFile(join(root, LIST), [...ids.set(step.folder, now)].map((row) => `${row.join(' ')}\n`).join(''));
+}
+
+function idsIn(root: string): Map<string, string> {
+  const rows = (readIfThere(join(root, LIST)) ?? '').matchAll(/^(\w\S*) ([\da-f]{40})/gm);
+  return new Map([...rows].map(([, folder, id]) => [folder!, id!]));
+}
+
+/** What `git hash-object` says, also where there is no git. */
+function idOf(root: string, step: Step): string {
+  const text = solutionOf(root, step);
+  return createHash('sha1').update(`blob ${Buffer.byteLength(text)}\0${text}`).digest('hex');
+}
