@@ -7,6 +7,7 @@ import { slashed } from '../course/slashed.ts';
 import { READER_GONE, type Outcome, type Report, type RunFault } from './messages.ts';
 import { standIn } from './stand-ins.ts';
 import { supervise } from './supervise.ts';
+import { refuseIfTooLarge } from './too-large.ts';
 
 /** A run of somebody's code, recorded to its end or to the point where it failed. */
 export interface Recording extends Outcome {
@@ -18,8 +19,9 @@ export interface Recording extends Outcome {
 /** Plays a scenario through the code of a folder, in a process of its own. `onBusy`: the machine is so busy that it takes longer. */
 export async function record(request: RunRequest, onBusy?: () => void): Promise<Recording> {
   const stoodIn = standIn(request.code, STEPS[request.step - 1]!);
-  if (stoodIn === undefined) return recordCode(request, onBusy);
-  const recording = await recordCode({ ...request, code: stoodIn.folder }, onBusy);
+  const recording = await recordCode({ ...request, code: stoodIn?.folder ?? request.code }, onBusy);
+  await refuseIfTooLarge(request, recording, (other) => recordCode(other, onBusy));
+  if (stoodIn === undefined) return recording;
   const note = `The reference stands in for what is not written yet: ${stoodIn.names.join(', ')}.`;
   return { ...recording, note, fault: recording.fault && asWritten(recording.fault, stoodIn.folder, request.code) };
 }

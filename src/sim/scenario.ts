@@ -75,14 +75,9 @@ export function defineScenario(wanted: Partial<Scenario> = {}): Scenario {
   if (!Array.isArray(scenario.writes)) refuse('writes', scenario.writes, 'a list of writes');
   if (!Array.isArray(scenario.faults)) refuse('faults', scenario.faults, 'a list of faults');
   scenario.writes.forEach((write, i) => checkWrite(scenario, write, `writes[${i}]`));
-  const keys = new Set(scenario.writes.map(({ key }) => key)).size;
-  if (keys > MOST_KEYS) refuse('the number of different keys in writes', keys, `at most ${MOST_KEYS}`);
   scenario.faults.forEach((fault, i) => checkFault(scenario, fault, `faults[${i}]`));
   return scenario;
 }
-
-/** Each message carries all that is hot, and each of those is answered: beyond this a node has more to do than a round has time for. */
-const MOST_KEYS = 500;
 
 const WRITE_FIELDS = ['round', 'node', 'key', 'value', 'version'];
 

@@ -39,17 +39,14 @@ export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
   return scenario;
 }
 
-/** Beside its calls, a node has a ping, a timer or a digest to return. */
-const MOST_CALLS = TOO_MANY_EFFECTS - 10;
-/** Where each node keeps a list of all, the memory grows with the square of their number. */
-const MOST_MEMBERS = 10_000;
+const MOST_CALLS = TOO_MANY_EFFECTS - 1;
+/** Where each node keeps a list of all, the lists alone fill the memory beyond this. */
+const MOST_MEMBERS = 25_000;
 
-/** Refuses a run that is so large that right code would be stopped, and taken for wrong. */
-function checkSize({ number }: Step, scenario: Scenario): void {
-  const { nodes } = scenario;
-  for (const name of ['fanout', 'proxies'] as const) {
-    if (Math.min(scenario[name], nodes - 1) > MOST_CALLS) refuse(name, scenario[name], `at most ${MOST_CALLS}`);
-  }
+/** Refuses a run that no code can play. Whether a smaller one is too large, src/recording/too-large.ts finds out. */
+function checkSize({ number }: Step, { nodes, fanout, writes }: Scenario): void {
+  const hasCalls = number === 1 || writes.length > 0;
+  if (hasCalls && Math.min(fanout, nodes - 1) > MOST_CALLS) refuse('fanout', fanout, `at most ${MOST_CALLS}`);
   if (number >= FIRST_WITH_MEMBERS && nodes > MOST_MEMBERS) {
     refuse('nodes', nodes, `at most ${MOST_MEMBERS} from step 05 on, where each node keeps a list of all others`);
   }

@@ -34,7 +34,6 @@ const REFUSED: [unknown, string][] = [
   [{ fan: 2 }, `fan is 2; allowed: no such field; there are ${Object.keys(DEFAULTS).join(', ')}`],
   [{ toString: 2 }, `toString is 2; allowed: no such field; there are ${Object.keys(DEFAULTS).join(', ')}`],
   [{ writes: {} }, 'writes is {}; allowed: a list of writes'],
-  [{ writes: Array.from({ length: 501 }, (_, i) => ({ ...write, key: `key ${i}` })) }, 'the number of different keys in writes is 501; allowed: at most 500'],
   [{ writes: [null] }, 'writes[0] is null; allowed: an object'],
   [{ writes: [write, { ...write, node: 40 }] }, 'writes[1].node is 40; allowed: a node of this run, from 0 to 39'],
   [{ writes: [{ ...write, round: 31 }] }, 'writes[0].round is 31; allowed: a whole number from 1 to 30'],

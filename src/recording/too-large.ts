@@ -1,0 +1,39 @@
+import { join } from 'node:path';
+import { ROOT } from '../course/root.ts';
+import type { RunRequest } from '../course/run/request.ts';
+import { FIRST_WITH_MEMBERS } from '../course/steps.ts';
+import { UsageError } from '../terminal/usage.ts';
+import type { Outcome } from './messages.ts';
+
+/** The limits at which code is stopped, as a fault names them. */
+const LIMIT = /\d+ effects at once.*|did not come back.*? time|ran out of memory.*|more than \d+ messages were sent/;
+/** Up to so many keys, and so many updates a round, right code is far from every limit. */
+const FEW_KEYS = 100;
+const FEW_UPDATES = 20_000;
+
+/**
+ * Refuses a run that was stopped for its size, so that right code is not blamed. What is too large depends on all
+ * knobs together, and on the machine: the reference finds out.
+ */
+export async function refuseIfTooLarge(
+  request: RunRequest,
+  outcome: Outcome,
+  play: (request: RunRequest) => Promise<Outcome>,
+): Promise<void> {
+  if (limitIn(outcome) === undefined || isSmall(request)) return;
+  const code = join(ROOT, 'solutions');
+  const limit = limitIn(request.code === code ? outcome : await play({ ...request, code, trace: false }));
+  if (limit === undefined) return;
+  const advice = 'take fewer nodes, keys or proxies, or a smaller fanout';
+  throw new UsageError(`this run is too large even for the reference (${limit}): ${advice}`);
+}
+
+function limitIn({ fault }: Outcome): string | undefined {
+  return LIMIT.exec(fault?.sentence ?? '')?.[0];
+}
+
+function isSmall({ step, scenario: { nodes, fanout, writes } }: RunRequest): boolean {
+  // There may be a rumor about each member.
+  const keys = Math.max(1, writes.length) + (step < FIRST_WITH_MEMBERS ? 0 : nodes);
+  return keys <= FEW_KEYS && nodes * fanout * keys <= FEW_UPDATES;
+}

@@ -1,0 +1,32 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { RUN_FLAGS, wantedRun } from '../../../src/course/run/wanted-run.ts';
+import { defineScenario } from '../../../src/sim/scenario.ts';
+import { parse } from '../../../src/terminal/usage.ts';
+import { rumorHere } from '../support/cli.ts';
+import { temporaryFolder } from '../support/code-folder.ts';
+
+const writesOf = (length: number) =>
+  Array.from({ length }, (_, i) => ({ round: 1, node: 0, key: `key ${i}`, value: 'a', version: 1 }));
+
+test.each([
+  '2 --nodes 1001 --fanout 999',
+  '2 --nodes 1100 --proxies 1000',
+  '5 --nodes 1100 --fanout 1000 --rounds 2',
+  '5 --nodes 10001 --probe-order random',
+])('what right code can play is not refused: %s', (words) => {
+  expect(() => wantedRun(parse({ name: 'play', flags: RUN_FLAGS }, words.split(' ')), 'solutions')).not.toThrow();
+});
+
+test('many keys alone are no reason to refuse a run', () => {
+  expect(defineScenario({ writes: writesOf(2000) }).writes).toHaveLength(2000);
+});
+
+test('a run in which the reference is stopped is refused, with the limit', async () => {
+  const file = join(temporaryFolder(), 'keys.json');
+  writeFileSync(file, JSON.stringify({ nodes: 2, writes: writesOf(600) }));
+  const { code, stdout, stderr } = await rumorHere(['play', '4', '--code', 'solutions', '--scenario', file]);
+  expect([code, stdout]).toEqual([2, '']);
+  expect(stderr).toContain('too large even for the reference (more than 600 messages');
+});
