@@ -61,7 +61,18 @@ export function soFar(code: string, solution: string): SoFar | undefined {
     const at = gap.lines.findIndex((text) => text.includes('throw new Error('));
     open.push({ ...functionAround(lines, gap), line: gap.from + at, todo });
   }
-  return { gaps: gaps.map((gap) => functionAround(lines, gap).name), open, completed: completed.join('\n') };
+  const names = gaps.map((gap) => functionAround(lines, gap).name);
+  return { gaps: names, open, completed: withOwnTimer(completed.join('\n'), open) };
+}
+
+/** In step 05 one gap names a timer and a later one looks for it. The stand-in takes the name that the learner gave. */
+function withOwnTimer(code: string, open: readonly OpenGap[]): string {
+  const isOpen = (gap: string): boolean => open.some(({ name }) => name === gap);
+  const call = '...this.startProbe()';
+  if (isOpen('startProbe') || !isOpen('askOthers') || !code.includes(call)) return code;
+  const noted = '...(this.probeEffects = this.startProbe())';
+  const isOther = "!this.probeEffects?.some((effect) => effect.type === 'timer' && effect.id === timer)";
+  return code.replace(call, noted).replace(/timer !== (timerId\(this\.probe\.seq\)|`ping .*?`)/, isOther);
 }
 
 function onOneLine({ lines }: Gap): string {

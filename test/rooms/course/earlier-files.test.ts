@@ -3,6 +3,9 @@
  * steps 04 and 05 was made ready for later steps. Whoever has such files has not lost a step.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { starterOf } from '../../../src/course/gaps.ts';
+import { readText } from '../../../src/course/material.ts';
+import { soFar } from '../../../src/course/so-far.ts';
 import { STEPS } from '../../../src/course/steps.ts';
 import { isDone } from '../../../src/verdict/outcome.ts';
 import { TestRunner } from '../../../src/verdict/runner.ts';
@@ -26,4 +29,12 @@ test.each(STEPS.slice(0, 5).map((step) => [step.title, step] as const))('files o
   const open = outcome.tests.filter(({ passed }) => !passed);
   const stricter = STRICTER[step.number] ?? [];
   expect(open.map(({ title, further }) => [title, further])).toEqual(stricter.map((title) => [expect.stringMatching(title), true]));
+});
+
+test('the reference that stands in knows a timer by the name that the learner gave it', async () => {
+  const given = readText(ROOT, 'test/earlier/05-failure-detection/failure-detection-640c0a9.ts.txt');
+  const mine = starterOf(given, 5, 3).replace('id: `ping ', 'id: `timeout-');
+  const { tests } = await runner.run(STEPS[4]!, { patience: 60, source: soFar(mine, given)!.completed });
+  expect(tests).not.toEqual([]);
+  expect(tests.filter(({ passed }) => !passed)).toEqual([]);
 });
