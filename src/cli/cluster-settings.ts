@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { bundleInto } from '../cluster/bundle.ts';
-import { makeSecret } from '../cluster/invitation.ts';
+import { fromHex, makeSecret } from '../cluster/invitation.ts';
 import { drawFirst } from '../cluster/numbering.ts';
 import { readScript, type Deed } from '../cluster/script.ts';
 import { codeFolder } from '../course/code-folder.ts';
@@ -71,7 +71,9 @@ export async function settingsOf(args: Arguments): Promise<Settings> {
 
 /** Where the members are, and whose they are. */
 function placeOf(args: Arguments): Pick<Settings, 'open' | 'seeds' | 'secret' | 'label' | 'host' | 'port' | 'first'> {
-  const [open, seeds, secret] = [args.on('open'), args.texts('join'), args.text('secret')];
+  const [open, seeds] = [args.on('open'), args.texts('join')];
+  const read = (text?: string): string | undefined => (text !== undefined && args.on('hex') ? fromHex(text) : text);
+  const secret = read(args.text('secret'));
   const wrong = seeds.find((seed) => !isPlace(seed));
   if (wrong !== undefined) throw new UsageError(`--join ${wrong}; allowed: an address and a port, 192.168.1.5:${OPEN_PORT} or [::1]:${OPEN_PORT}`);
   if (seeds.length > 0 && secret === undefined) throw new UsageError('--join needs --secret: members that do not know it are not heard');
@@ -80,7 +82,7 @@ function placeOf(args: Arguments): Pick<Settings, 'open' | 'seeds' | 'secret' | 
     open,
     seeds,
     secret: secret ?? makeSecret(),
-    label: args.text('label'),
+    label: read(args.text('label')),
     host: args.text('host') ?? (open || seeds.length > 0 ? '0.0.0.0' : '127.0.0.1'),
     port: args.wholeNumber('port', 0, 65_535) ?? (open ? OPEN_PORT : 0),
     first: args.wholeNumber('first', 0, MOST_FIRST) ?? (seeds.length > 0 ? drawFirst() : 0),

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { UsageError } from '../terminal/usage.ts';
 
 /** Letters and digits that nobody takes for another one when they stand on a wall; 32 of them, 5 bits each. */
 const LETTERS = 'abcdefghijkmnpqrstuvwxyz23456789';
@@ -17,18 +18,28 @@ export function invitation(
   label: string | undefined,
   round?: number,
 ): string {
+  const hex = ![secret, label ?? ''].every((text) => QUOTABLE.test(text));
+  const word = (text: string): string => quoted(hex ? Buffer.from(text).toString('hex') : text);
   return [
     'node rumor cluster',
-    ...addresses.map((address) => `--join ${address}`),
-    `--secret ${quoted(secret)}`,
-    ...(label === undefined ? [] : [`--label ${quoted(label)}`]),
+    ...addresses.map((address) => `--join ${quoted(address)}`),
+    ...(hex ? ['--hex'] : []),
+    `--secret ${word(secret)}`,
+    ...(label === undefined ? [] : [`--label ${word(label)}`]),
     ...(round === undefined ? [] : [`--round ${round}`]),
   ].join(' ');
 }
 
+/** What bash, zsh, PowerShell and cmd.exe all leave alone between double quotes. For the rest they share no quotes. */
+const QUOTABLE = /^(?![-/])[\p{L}\p{N} _.,:;@/'&#?*+=()-]*$/u;
+
 /** So that a shell reads one word. */
 function quoted(text: string): string {
-  // Between double quotes, bash or PowerShell would make something else of these.
-  if (/[$`!\\"]/.test(text)) return `'${text.replaceAll("'", String.raw`'\''`)}'`;
-  return /^[\w.,:@/-]+$/.test(text) ? text : JSON.stringify(text);
+  return /^[\w.:/-]+$/.test(text) ? text : `"${text}"`;
+}
+
+/** The secret or label of an invitation with `--hex`. */
+export function fromHex(text: string): string {
+  if (/^([\da-f]{2})*$/i.test(text)) return Buffer.from(text, 'hex').toString();
+  throw new UsageError(`with --hex, ${JSON.stringify(text)} must be pairs of 0-9 and a-f, as in the invitation`);
 }

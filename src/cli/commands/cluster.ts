@@ -39,6 +39,7 @@ export const cluster: Command = {
     join: { type: 'string', multiple: true, value: 'HOST:PORT', help: 'join the cluster that has a member there; may be given several times; needs --secret' },
     secret: { type: 'string', value: 'WORDS', help: 'what members must know to be heard (default: made up anew)' },
     label: { type: 'string', value: 'NAME', help: 'two clusters with one secret do not hear each other' },
+    hex: { type: 'boolean', help: 'secret and label are given in hexadecimal, which no shell changes' },
     host: { type: 'string', value: 'ADDRESS', help: 'where members listen (default 127.0.0.1; with --open or --join 0.0.0.0, which is everywhere)' },
     port: { type: 'string', value: 'N', help: `where member 0 listens (default: any that is free; with --open ${OPEN_PORT})` },
     first: { type: 'string', value: 'ID', help: 'the id of member 0 in the cluster (default 0; with --join drawn by chance, so that machines do not get in the way of each other)' },

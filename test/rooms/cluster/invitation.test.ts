@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { invitation, makeSecret } from '../../../src/cluster/invitation.ts';
+import { fromHex, invitation, makeSecret } from '../../../src/cluster/invitation.ts';
 
 test('a secret can be read from a wall: no letter that looks like another one', () => {
   for (let i = 0; i < 200; i++) expect(makeSecret()).toMatch(/^[abcdefghijkmnpqrstuvwxyz2-9]{4}(-[abcdefghijkmnpqrstuvwxyz2-9]{4}){2}$/);
@@ -7,11 +7,15 @@ test('a secret can be read from a wall: no letter that looks like another one', 
 
 test('what others type is one line, which a shell reads as it was meant', () => {
   expect(invitation(['192.168.1.5:7946'], 'k7f3-9qmx-2wtb', undefined)).toBe('node rumor cluster --join 192.168.1.5:7946 --secret k7f3-9qmx-2wtb');
-  expect(invitation(['[::1]:7', '10.0.0.1:7'], 'two words', 'class')).toBe('node rumor cluster --join [::1]:7 --join 10.0.0.1:7 --secret "two words" --label class');
+  expect(invitation(['[::1]:7', '10.0.0.1:7'], 'two words', 'class')).toBe('node rumor cluster --join "[::1]:7" --join 10.0.0.1:7 --secret "two words" --label class');
 });
 
-test.each(['pa$$word', 'hello!you', 'a`b', 'a\\b', 'say "hi"'])('no shell makes another secret of %s', (secret) => {
-  expect(invitation([], secret, undefined)).toBe(`node rumor cluster --secret '${secret}'`);
+const ODD = ['pa$$word', 'hello!you', 'a`b', 'a\\b', 'say "hi"', '%PATH%', '-dash', '“so”'];
+
+test.each(ODD)('no shell makes another secret or label of %s', (text) => {
+  const read = (line: string) => /--hex --secret (\w+) --label (\w+)$/.exec(line)?.slice(1).map(fromHex);
+  expect(read(invitation([], text, 'class'))).toEqual([text, 'class']);
+  expect(read(invitation([], 'word', text))).toEqual(['word', text]);
 });
 
 test('who joins is told a round of another length, for it must be the same on all machines', () => {
