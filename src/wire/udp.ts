@@ -40,6 +40,9 @@ export async function openUdp({ host, port, create = createSocket }: UdpOptions)
     await new Promise<void>((done, fail) => {
       opened.once('error', ({ code = '', message }: NodeJS.ErrnoException) => fail(new SocketError(`cannot listen at ${addressOf(host, at)}: ${REASONS[code] ?? message}`)));
       opened.bind({ address: host, port: at, exclusive: true }, done);
+    }).catch((error: unknown) => {
+      opened.close();
+      throw error;
     });
     opened.removeAllListeners('error');
     opened.once('error', () => void reopen());
@@ -56,6 +59,7 @@ export async function openUdp({ host, port, create = createSocket }: UdpOptions)
     while (!closed) {
       try {
         socket = await listen(own);
+        if (closed) socket.close();
         return;
       } catch {
         await new Promise((done) => setTimeout(done, TRY_AGAIN).unref());

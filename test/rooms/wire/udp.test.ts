@@ -19,3 +19,12 @@ test('a socket that has had an error is opened anew, at the same address', async
   expect(await heard).toBe('still there?');
   expect(sockets).toHaveLength(2);
 });
+
+test('a socket that cannot get its port is closed, or each try would leave one behind', async () => {
+  const holder = await openUdp({ host: '127.0.0.1', port: 0 });
+  onTestFinished(() => holder.close());
+  const socket = createSocket('udp4');
+  const port = Number(holder.address.split(':')[1]);
+  await expect(openUdp({ host: '127.0.0.1', port, create: () => socket })).rejects.toThrow('another program');
+  expect(() => socket.close()).toThrow('Not running');
+});
