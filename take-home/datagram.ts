@@ -30,17 +30,18 @@ const MOST_BYTES = 1_400;
 /** So many bytes of a message fit into one. */
 export const ROOM = MOST_BYTES - 1 - NONCE - ENVELOPE - TAG;
 
-/** AES-256 in Galois/Counter Mode. */
+/** AES-256 in Galois/Counter Mode. Nonces count up from a random start: random ones are safe only 2^32 times. */
 export function sealWith(secret: string) {
   const key = Buffer.from(hkdfSync('sha256', secret.normalize('NFC'), 'rumor has it', `datagrams ${VERSION}`, 32));
   const about = Buffer.concat([Buffer.of(VERSION), Buffer.from('rumor has it')]);
+  const nonce = randomBytes(NONCE);
   return {
     seal({ from, to, life, number, part, parts, bytes }: Datagram): Buffer {
       const envelope = Buffer.alloc(ENVELOPE);
       [from, to, life].forEach((each, i) => envelope.writeUIntBE(each, 6 * i, 6));
-      envelope.writeUInt32BE(number, 18);
+      envelope.writeUInt32BE(number % 2 ** 32, 18);
       envelope.set([part, parts], 22);
-      const nonce = randomBytes(NONCE);
+      nonce.writeBigUInt64BE(BigInt.asUintN(64, nonce.readBigUInt64BE(4) + 1n), 4);
       const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(about);
       const sealed = [cipher.update(envelope), cipher.update(bytes), cipher.final()];
       return Buffer.concat([Buffer.of(VERSION), nonce, ...sealed, cipher.getAuthTag()]);

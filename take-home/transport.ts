@@ -107,8 +107,7 @@ export async function openWire({ id, secret, host, ports, life }: WireOptions) {
       for (let part = 0; part < parts; part++) {
         const piece = Buffer.from(bytes.subarray(part * ROOM, (part + 1) * ROOM));
         const envelope = { from: id, to: typeof to === 'string' ? ANYBODY : to, life, number, part, parts };
-        const datagram = seal({ ...envelope, bytes: piece });
-        for (const address of addresses) post(datagram, address);
+        for (const address of addresses) post(seal({ ...envelope, bytes: piece }), address);
       }
     },
     listen: (next: typeof listener): void => void (listener = next),

@@ -120,3 +120,10 @@ test('two members with one name are told, whether they meet or somebody else kno
   await vi.waitUntil(() => warn.mock.calls.length === 4, { timeout: 60_000 });
   expect(new Set(warn.mock.calls.flat())).toEqual(new Set([sentence]));
 });
+
+test('nonces are counted, so that none comes twice, and message 2^32 can be sealed', () => {
+  const { seal } = sealAtHome(SECRET);
+  const datagram = { ...HELLO, to: ANYBODY, number: 2 ** 32, bytes: Buffer.alloc(0) };
+  const [first, second] = [seal(datagram), seal(datagram)];
+  expect(BigInt.asUintN(64, second.readBigUInt64BE(5) - first.readBigUInt64BE(5))).toBe(1n);
+});
