@@ -52,7 +52,7 @@ export const GLOMERS: Experiment = {
     'Step 07 keeps those of 3e, by calling nearly everybody. It cannot keep those of 3d:',
     `a value waits for the next round, and rounds are ${LONG} ms, for a probe with helpers`,
     'takes six messages.',
-    'Across a cut nobody can hear in time, whatever the protocol. The last row counts:',
+    'The limits are not meant for a cut: nobody can hear in time. The last row counts:',
     'rumors cool while nobody is reached, and only comparisons bring them over later.',
     'Here all rounds begin together. Among real processes a hop takes a little longer.',
   ],
