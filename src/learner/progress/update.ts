@@ -12,7 +12,8 @@ import { missingIn, originOf } from '../../course/origin.ts';
 import { removeFolder } from '../../course/remove-folder.ts';
 import { replaceFile } from '../../course/replace-file.ts';
 import { fileOf, STEPS, type Step } from '../../course/steps.ts';
-import { isUtf16 } from '../../course/unreadable.ts';
+import { CONFLICT, hasConflict, isUtf16 } from '../../course/unreadable.ts';
+import { UsageError } from '../../terminal/usage.ts';
 import { isDone, required } from '../../verdict/outcome.ts';
 import { laidOutAs } from './lay-out.ts';
 import { mergeGiven, type Left, type Merged } from './merge-given.ts';
@@ -46,6 +47,8 @@ export function outdated(root: string, before: number = STEPS.length + 1): Step[
 
 /** Brings the given code of these steps up to date, after a backup. What passes its tests goes on passing them. */
 export async function update(root: string, steps: readonly Step[], now: Date, howFar: HowFar = passingIn): Promise<Updated> {
+  const torn = steps.find((step) => hasConflict(textOf(root, step)));
+  if (torn !== undefined) throw new UsageError(`steps/${fileOf(torn)} ${CONFLICT}`);
   const merged = new Map(steps.flatMap((step) => {
     const one = mergedFor(root, step, { comments: true });
     return one === undefined ? [] : [[step, one] as const];
@@ -62,8 +65,7 @@ export async function update(root: string, steps: readonly Step[], now: Date, ho
  * step out of date when only those have changed?
  */
 function mergedFor(root: string, step: Step, { comments }: { comments: boolean }): Merged | undefined {
-  const file = join(root, 'steps', fileOf(step));
-  const mine = existsSync(file) ? decode(readFileSync(file)) : '';
+  const mine = textOf(root, step);
   if (mine === '') return undefined;
   const now = starterOf(solutionOf(root, step), step.number);
   const earlier = earlierSolutionsOf(root, step);
@@ -77,7 +79,12 @@ function mergedFor(root: string, step: Step, { comments }: { comments: boolean }
   if (isOld && gapsIn(mine).length > 0) return mergeGiven(laidOutAs(before, mine), before, now);
   if (isOld && withoutItsMarks(mine, before)) return mergeGiven(mine, withoutMarks(before), withoutMarks(now));
   // Nothing else of ours could read it.
-  return isUtf16(file) ? { text: mine, left: [] } : undefined;
+  return isUtf16(join(root, 'steps', fileOf(step))) ? { text: mine, left: [] } : undefined;
+}
+
+function textOf(root: string, step: Step): string {
+  const file = join(root, 'steps', fileOf(step));
+  return existsSync(file) ? decode(readFileSync(file)) : '';
 }
 
 /** Has somebody finished the step, and deleted nothing but the marks? */

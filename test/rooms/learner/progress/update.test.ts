@@ -252,3 +252,9 @@ test('nothing is changed if a later step would be the worse for it', async () =>
   const { changed, spared } = await update(root, outdated(root), NOW, howFar);
   expect([changed, numbers(spared)]).toEqual([[], [4, 5]]);
 });
+
+test('a file in which git has left a conflict is not called up to date', async () => {
+  const { root, read, write } = fromBefore();
+  write(5, `<<<<<<< HEAD\n// mine\n=======\n// theirs\n>>>>>>> main\n${read(5)}`);
+  await expect(updateAll(root)).rejects.toThrow('failure-detection.ts has marks that git left');
+});
