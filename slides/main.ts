@@ -99,7 +99,13 @@ void deck.initialize();
 /** One section a slide. The Markdown plugin turns them into pages when the deck starts. */
 function fill(into: Element): void {
   const byName = Object.fromEntries(Object.entries(texts).map(([file, text]) => [file.replace(/^.*\/|\.md$/g, ''), text]));
-  deckOf(path, byName).forEach((slide) => into.append(sectionOf(slide)));
+  try {
+    deckOf(path, byName).forEach((slide) => into.append(sectionOf(slide)));
+  } catch (error) {
+    // Whoever has just saved a section would look at an empty page.
+    document.body.replaceChildren((error as Error).message);
+    throw error;
+  }
 }
 
 function sectionOf(slide: Slide): HTMLElement {

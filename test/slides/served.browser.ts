@@ -176,6 +176,17 @@ describe.skipIf(SKIP)('the served deck', () => {
       });
     }));
   });
+
+  test('serves a saved question of a lesson, and says on the page what is wrong with a new section', async () => {
+    await withServed(async ({ page }) => {
+      const lesson = join(folder, 'steps/02-push/README.md');
+      await writeFile(lesson, (await readFile(lesson, 'utf8')).replaceAll('b) ', 'b) just saved '));
+      await writeFile(join(folder, 'slides/content/ours.md'), '## Ours\n');
+      await expect.poll(() => page.textContent('body'), PATIENT).toContain('ours, slide 1: the first line');
+      const course = async (): Promise<string> => (await fetch(`${url}@id/__x00__virtual:course`)).text();
+      await expect.poll(course, PATIENT).toContain('just saved');
+    });
+  });
 });
 
 /** The step with an error in its first line. */

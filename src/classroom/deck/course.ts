@@ -22,6 +22,11 @@ export function course(): Plugin {
     name: 'rumor-course',
     enforce: 'pre',
     resolveId: (id) => (id === NAME ? INSIDE : undefined),
+    // Vite does not know which documents our module is made of.
+    hotUpdate({ file, modules }) {
+      const ours = this.environment.moduleGraph.getModuleById(INSIDE);
+      return ours !== undefined && file.endsWith('.md') ? [...modules, ours] : undefined;
+    },
     load(id) {
       if (id === INSIDE) return courseModule();
       // Vite would read a section as UTF-8, whatever it was saved in.
