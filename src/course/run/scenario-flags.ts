@@ -42,9 +42,15 @@ export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
 const MOST_CALLS = TOO_MANY_EFFECTS - 1;
 /** Where each node keeps a list of all, the lists alone fill the memory beyond this. */
 const MOST_MEMBERS = 25_000;
+/** Each push copies all that a node spreads. A small group can carry more keys than this, up to so many copies in all. */
+const [MOST_KEYS, MOST_COPIES] = [5_000, 300_000];
+const ROUNDS_TO_SPREAD = 10;
 
 /** Refuses a run that no code can play. Whether a smaller one is too large, src/recording/too-large.ts finds out. */
-function checkSize({ number }: Step, { nodes, fanout, writes }: Scenario): void {
+function checkSize({ number }: Step, { nodes, fanout, writes, rounds }: Scenario): void {
+  const keys = new Set(writes.filter(({ round }) => round + ROUNDS_TO_SPREAD <= rounds).map(({ key }) => key)).size;
+  const mostKeys = Math.max(MOST_KEYS, Math.floor(MOST_COPIES / nodes));
+  if (number > 1 && keys > mostKeys) refuse('the number of keys that spread', keys, `at most ${mostKeys} with ${nodes} nodes`);
   const hasCalls = number === 1 || writes.length > 0;
   if (hasCalls && Math.min(fanout, nodes - 1) > MOST_CALLS) refuse('fanout', fanout, `at most ${MOST_CALLS}`);
   if (number >= FIRST_WITH_MEMBERS && nodes > MOST_MEMBERS) {

@@ -23,6 +23,13 @@ test('many keys alone are no reason to refuse a run', () => {
   expect(defineScenario({ writes: writesOf(2000) }).writes).toHaveLength(2000);
 });
 
+test('ten thousand keys among forty nodes are refused before anything is played', () => {
+  const file = join(temporaryFolder(), 'keys.json');
+  writeFileSync(file, JSON.stringify({ writes: writesOf(10_000) }));
+  const args = parse({ name: 'play', flags: RUN_FLAGS }, ['2', '--scenario', file]);
+  expect(() => wantedRun(args, 'solutions')).toThrow('at most 7500 with 40 nodes');
+});
+
 test('a run in which the reference is stopped is refused, with the limit', async () => {
   const file = join(temporaryFolder(), 'keys.json');
   writeFileSync(file, JSON.stringify({ nodes: 2, writes: writesOf(600) }));
