@@ -10,8 +10,8 @@ import { selectPeers } from '../01-peer-selection/select-peers.ts';
 export type Push = { readonly type: 'push'; readonly updates: readonly Update[] };
 
 /**
- * Tells `updates` to `setup.fanout` peers, in one message each. Every message has its own copies of them: whoever
- * gets it may change them, and nobody else's may change with them. Without any updates, nobody is called.
+ * Sends `updates` to `setup.fanout` peers, in one message each. A receiver may change what it gets, so give each
+ * message its own copy of every update. If there are no updates, send nothing.
  */
 export function push(setup: NodeSetup, updates: readonly Update[]): Effect<Push>[] {
   // --- your code starts here: send each chosen peer its own copy of the updates ---

@@ -67,8 +67,8 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * Somebody tells you something. Learn it, and answer for each update whether it was news, so that they know
-   * whether to go on. An update stays news until the next round begins, no matter how many others bring it too.
+   * A push has come. Learn its updates, and send one `Feedback` for each. An update is news if you first learned it
+   * in this round, even if another peer brought it a moment ago. An outdated update is never news.
    *
    * Further task: with a blind `setup.decay`, nobody answers.
    */
@@ -86,11 +86,10 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * An answer has come. If it was news, the count goes back to 0. If not, `losesInterest` counts the call, and says
-   * whether it was the last one: then the rumor is not hot any more. Answers may be late, about something that you no
-   * longer tell.
+   * A peer answers your push. If it was news, reset that rumor's count. If not, ask `losesInterest` whether to stop
+   * spreading the rumor. Ignore late answers about rumors that are no longer hot.
    *
-   * Further task: with a blind `setup.decay`, an answer counts for nothing.
+   * Further task: with a blind `setup.decay`, ignore all answers.
    */
   private judge(feedback: Feedback): void {
     // --- your code starts here: count the answers, and drop what has cooled ---

@@ -9,7 +9,7 @@ import { selectPeers } from '../01-peer-selection/select-peers.ts';
 import type { Push } from '../02-push/push.ts';
 import { createNode as createRumorNode, type Feedback } from '../04-rumor-decay/rumor-decay.ts';
 
-/** `origin` is who wants to know. It travels along, so that whoever helps need not remember anything. */
+/** `seq` numbers the ping. `origin` is the node that started the probe, also when a helper sends the ping. */
 export type Ping = { readonly type: 'ping'; readonly seq: number; readonly origin: NodeId };
 export type PingReq = { readonly type: 'ping-req'; readonly seq: number; readonly target: NodeId };
 export type Ack = { readonly type: 'ack'; readonly seq: number; readonly origin: NodeId };
@@ -76,10 +76,10 @@ class DetectorNode implements Detector {
   }
 
   /**
-   * Whose turn is it? Everybody has one turn, in an order that chance decides, and then everybody another one in a new
-   * order. Whoever is believed dead has no turn. Undefined if nobody else is alive.
+   * Whose turn is it? Go through all peers in a random order, one per call. When you are through, shuffle again. Skip
+   * peers that you believe dead, and return undefined if nobody is left.
    *
-   * With `setup.probeOrder` `'random'`, there are no turns: each round picks any living peer.
+   * If `setup.probeOrder` is `'random'`, there are no turns: pick any living peer each time.
    */
   private nextTarget(): NodeId | undefined {
     // --- your code starts here: say whose turn it is ---
@@ -95,8 +95,8 @@ class DetectorNode implements Detector {
   }
 
   /**
-   * Somebody pings you, asks you to ping for them, or sends an ack. Whoever helps takes no notes: what is needed later
-   * travels with the message. An ack goes back the way the ping came.
+   * Somebody pings you, asks you to ping for them, or sends an ack. An ack goes back the way the ping came, and ends
+   * the probe that it belongs to. As a helper you store nothing: `seq` and `origin` tell you all you need.
    */
   private answer(from: NodeId, message: Ping | PingReq | Ack): Effect<DetectorMessage>[] {
     // --- your code starts here: answer pings, help others, take acks ---
@@ -114,8 +114,8 @@ class DetectorNode implements Detector {
   }
 
   /**
-   * A timer went off. Has its ping had no ack yet? Perhaps only the link between you two is bad: let `setup.proxies`
-   * others try.
+   * A timer went off. If its ping is still waiting for an ack, perhaps only your link to that peer is bad. Ask
+   * `setup.proxies` other nodes to try.
    */
   private askOthers(timer: string): Effect<DetectorMessage>[] {
     // --- your code starts here: ask others to ping a silent peer ---
@@ -204,7 +204,7 @@ function timerId(seq: number): string {
   return `ping ${seq}`;
 }
 
-/** The rumor that says so. Whoever finds out, it is the same update, so that two finders agree. */
+/** The rumor that `peer` is dead. Every node that finds out writes exactly the same update. */
 function verdictOn(peer: NodeId): Update {
   return { key: `dead/${peer}`, value: 'dead', version: 1, writer: peer };
 }

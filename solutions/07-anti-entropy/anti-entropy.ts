@@ -1,19 +1,19 @@
 /**
  * Step 07: nothing is missed for ever.
  *
- * Now and then a node compares all that it knows with one other, who need not be alive as far as it
- * knows. Both end up with what is newer. This is anti-entropy; it finds what rumors have missed.
+ * Now and then a node compares all that it knows with one peer, and both end up with the newer updates. This is
+ * anti-entropy: it finds what rumors have missed.
  */
 import type { Belief, Effect, GossipEvent, NodeId, NodeSetup, StoringNode, Update } from '../../src/gossip/types.ts';
 import { selectPeers } from '../01-peer-selection/select-peers.ts';
 import { isNewer } from '../03-merge/merge.ts';
 import { createNode as createSuspicionNode, memberIn, type SuspicionMessage } from '../06-suspicion/suspicion.ts';
 
-/** Which version of a key a node knows. The value has stayed at home. */
+/** An update without its value. */
 export type Version = Pick<Update, 'key' | 'version' | 'writer'>;
-/** "This is what I know", an entry a key. */
+/** "This is what I know": one entry for each key. */
 export type Digest = { readonly type: 'digest'; readonly versions: readonly Version[] };
-/** "This is newer here, and of these keys I want yours." */
+/** "Here are my newer `updates`. Please send me yours for the `wanted` keys." */
 export type Delta = { readonly type: 'delta'; readonly updates: readonly Update[]; readonly wanted: readonly string[] };
 export type RepairMessage = SuspicionMessage | Digest | Delta;
 
@@ -23,7 +23,7 @@ const DELETED = '';
 class RepairNode implements StoringNode<RepairMessage> {
   readonly id: NodeId;
   private readonly setup: NodeSetup;
-  /** Your node of step 06. What is written to it is merged, believed or denied, and spread if it was news. */
+  /** Your node of step 06. Its `write` merges an update, acts on it, and spreads it if it is news. */
   private readonly node: StoringNode<SuspicionMessage>;
   /** The number of the present round. */
   private round = 0;
@@ -50,10 +50,10 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * What takes part in a comparison: all that this node knows.
+   * The updates that you compare with a peer: all that this node knows.
    *
-   * Further task: an update with the value `DELETED` is a death certificate. It deletes a key, and takes part until
-   * it is older than `setup.graceRounds`.
+   * Further task: an update with the value `DELETED` marks its key as deleted, and is called a death certificate.
+   * Leave it out once its `ageOf` is more than `setup.graceRounds`.
    */
   private offered(): Update[] {
     // --- your code starts here: say what takes part in a comparison ---
@@ -62,8 +62,8 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * A round has begun. Every `setup.repairEvery` rounds, begin a comparison: send a digest of what you offer to
-   * one member. It may be any of `everybody()`. The dead should hear, too, what is said about them.
+   * A round has begun. Every `setup.repairEvery` rounds, send a digest of `offered()` to one random peer. Choose from
+   * `everybody()`, which includes the peers that you believe dead.
    */
   private repair(): Effect<RepairMessage>[] {
     // --- your code starts here: send a digest when it is time ---
@@ -75,8 +75,8 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * Somebody has sent a digest. Which updates that you offer are newer than theirs, or new to them? And of which
-   * keys do they have something newer than you know?
+   * Compares a peer's digest with what you know. `updates` are those of `offered()` where the peer is behind you.
+   * `wanted` are the keys where you are behind the peer. Not having a key at all counts as being behind.
    */
   private compare(versions: readonly Version[]): { readonly updates: Update[]; readonly wanted: string[] } {
     // --- your code starts here: find what is newer here, and what is newer there ---
@@ -88,8 +88,8 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * A digest is answered with what `compare` finds. A delta brings updates, and wants some of yours. Take its updates
-   * in first, then send the ones it wants. Ask for nothing in return, so that the exchange ends.
+   * Answer a digest with a `delta` of what `compare` finds. When you get a delta, take its updates in first, then
+   * send the ones it wants. Ask for nothing in return, so that the exchange ends.
    */
   private answer(from: NodeId, message: Digest | Delta): Effect<RepairMessage>[] {
     // --- your code starts here: answer a digest, take a delta in ---
@@ -103,10 +103,9 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * One delta to `to`, with copies of the updates. None if there is nothing to say.
+   * Sends one delta, with copies of the updates. If both lists are empty, sends nothing.
    *
-   * Further task: only `setup.budget` updates fit. The lowest versions go first, so that nobody gets a writer's
-   * later update without the earlier ones.
+   * Further task: only `setup.budget` updates fit. Send those with the lowest versions.
    */
   private delta(to: NodeId, updates: readonly Update[], wanted: readonly string[]): Effect<RepairMessage>[] {
     // --- your code starts here: send what there is to say ---
@@ -132,8 +131,8 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * A death certificate is offered up to the age of `setup.graceRounds`, and kept up to twice that. If it was
-   * forgotten while others still offer it, it would come back from them, and never quite disappear.
+   * Forgets a death certificate after twice `setup.graceRounds`. If we forgot it sooner, peers that still offer it
+   * would send it back to us.
    */
   private forgetTheOld(): void {
     for (const update of this.node.readAll()) {

@@ -17,7 +17,7 @@ export const selectPeers: SelectPeers = (self, members, fanout, random) => {
   // --- your code ends here ---
 };
 
-/** One of the others, for an index from 0 to length - 2. At the index of `self` you get the last member. */
+/** Indexes the members without `self`, and copies nothing. `index` goes from 0 to `members.length - 2`. */
 function otherAt(index: number, self: NodeId, members: readonly NodeId[]): NodeId {
   const member = members[index]!;
   return member === self ? members[members.length - 1]! : member;

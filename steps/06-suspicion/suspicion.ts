@@ -18,9 +18,9 @@ export type State = (typeof STATES)[number];
 const MOST_INCARNATIONS = 2 ** 50;
 
 /**
- * The update that says that `member` is alive, suspect or dead. In incarnation 0, these have the versions 1, 2 and 3,
- * in incarnation 1 they have 4, 5 and 6, and so on. The writer is always the member, so that all who say the same
- * write the same update.
+ * The update that says that `member` is alive, suspect or dead. In incarnation 0, these have the versions 1, 2 and 3.
+ * In incarnation 1 they have 4, 5 and 6, and so on. The writer is always `member`, so two nodes that make the same
+ * accusation write the same update.
  */
 export function statement(member: NodeId, incarnation: number, state: State): Update {
   // --- your code starts here: make a statement about a member ---
@@ -34,7 +34,7 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   private readonly setup: NodeSetup;
   /** Your node of step 05. It probes, and calls everybody but those that it was told to bury. */
   private readonly detector: Detector;
-  /** Effects of a write: they leave with those of the event, or of the next one. */
+  /** `write` cannot return effects, so they wait here until `handle` returns. */
   private readonly waiting: Effect<SuspicionMessage>[] = [];
 
   constructor(setup: NodeSetup) {
@@ -53,9 +53,9 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 
   /**
-   * Your step 05 calls this in place of its verdict: `peer` has not answered. Write a `statement` that it is suspect,
-   * in its current incarnation, with `this.detector.write`. Then call `hear`, as for any new statement.
-   * The peer should be the first to learn that it is accused, so ping it at once.
+   * `peer` has not answered a probe. Write a `statement` that it is suspect, in its current incarnation, with
+   * `this.detector.write`. After each statement that you write about a peer, call `hear` to act on it. Also ping the
+   * peer at once (`pingOnce`), so that it is the first to learn of the accusation.
    */
   private suspect(peer: NodeId): Effect<SuspicionMessage>[] {
     // --- your code starts here: suspect a silent peer, and let it know ---
@@ -64,8 +64,8 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 
   /**
-   * The time to deny is over. `version` is that of the statement that made `peer` suspect. If it still holds, the
-   * peer is dead. An old timer must not end a new suspicion.
+   * A suspect's time to deny is over. `version` is the version of the statement that made `peer` suspect. If that is
+   * still the newest statement about the peer, declare it dead.
    */
   private condemn(peer: NodeId, version: number): Effect<SuspicionMessage>[] {
     // --- your code starts here: declare dead who has not denied ---
@@ -74,11 +74,12 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 
   /**
-   * There is a new statement about `member`. If it calls you suspect or dead, deny it. If it is about somebody else,
-   * your `beliefs` follow it, and so does your `detector`: it stops calling the dead, and calls everybody else. That
-   * includes suspects, or they would never hear that they are accused.
+   * There is a new statement about `member`. If it calls you suspect or dead, deny it.
    *
-   * A suspect has `setup.suspicionTimeout` to deny. When a timer named by `timerId` goes off, `condemn` is called.
+   * If it is about a peer, update `beliefs`, which lists only suspect and dead peers. Your `detector` must stop
+   * calling a dead peer, and must call one that is alive or suspect.
+   *
+   * A suspect has `setup.suspicionTimeout` to deny. Set a timer named by `timerId`: it will call `condemn`.
    */
   private hear(member: NodeId): Effect<SuspicionMessage>[] {
     // --- your code starts here: believe what holds about a member, or deny it ---
@@ -87,8 +88,8 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 
   /**
-   * A ping or an ack is about to leave for `to`, and can take one statement along. With a ping, its target should
-   * hear what is said about it. With an ack, the others should hear what you say about yourself.
+   * You are about to send a ping or an ack to the node `to`, and can attach one statement. A ping carries the newest
+   * one about its receiver. An ack carries the newest one about you. There may be none.
    */
   private alongWith(type: 'ping' | 'ack', to: NodeId): Update | undefined {
     // --- your code starts here: say what travels with a ping, and with an ack ---
@@ -102,7 +103,7 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
     return peer === undefined ? this.detector.handle(event) : this.condemn(Number(peer), Number(version));
   }
 
-  /** What cannot be right is left out. The rest comes in by your step 04, or by `write`. */
+  /** Drops invalid statements, and merges the others. */
   private receive(from: NodeId, message: SuspicionMessage): Effect<SuspicionMessage>[] {
     if (message.updates === undefined) return this.detector.handle({ type: 'message', from, message });
     const sound = message.updates.filter(isSound);
@@ -128,7 +129,7 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
     return { type: 'send', to, message: { type: 'ping', seq: -1, origin: this.id } };
   }
 
-  /** What is said about `member`. Nobody has said anything: it is alive, in incarnation 0. */
+  /** The state of `member`. Without any statement, it is alive in incarnation 0. */
   private stateOf(member: NodeId): State {
     return (this.read(keyOf(member))?.value ?? 'alive') as State;
   }

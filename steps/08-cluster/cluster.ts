@@ -11,7 +11,7 @@ import { createNode as createRepairNode, type RepairMessage } from '../07-anti-e
 
 /** A node that is told what happens, and tells the world what it wants. */
 export interface Member {
-  /** Makes this node known: it announces itself, and asks one of the `seeds`, which are addresses, after the other, until somebody answers. */
+  /** Joins a cluster. `seeds` are addresses of its members. */
   join(seeds: readonly string[]): void;
   /** Tells some others that this node goes, and falls silent for good. */
   leave(): void;
@@ -19,7 +19,7 @@ export interface Member {
 
 /** A round, in milliseconds. */
 const ROUND = 1_000;
-/** So many others are told when a node leaves. */
+/** How many peers a node tells when it leaves. */
 const TOLD = 3;
 
 /** A message as bytes: JSON, in UTF-8. */
@@ -28,8 +28,9 @@ export function encode(message: RepairMessage): Uint8Array {
 }
 
 /**
- * The message in these bytes, or undefined if they are not exactly one. They come from strangers, so expect
- * anything, even invalid UTF-8, and never throw. `SHAPES` says what each kind of message has beside its `type`.
+ * Turns bytes back into a message, or returns undefined if they are not a valid one. Expect anything, even invalid
+ * UTF-8, and never throw. A valid message has a `type`, plus exactly the fields that `SHAPES` lists for that type.
+ * `exactly` can check that for you.
  */
 export function decode(bytes: Uint8Array): RepairMessage | undefined {
   // --- your code starts here: read a message, and take nothing else ---
@@ -52,8 +53,8 @@ class ClusterMember implements Member {
   }
 
   /**
-   * When a round's time is over, play a round, and wait for the next one. That time is `ROUND`, each time up to a
-   * tenth more or less, so that nodes do not all speak at once. Whoever has left waits no more.
+   * Waits, lets a round `happen`, and then waits again. Each wait is a random time between 0.9 and 1.1 times `ROUND`,
+   * so that nodes do not all speak at once. Stop once you have `left`.
    */
   private waitForRound(): void {
     // --- your code starts here: play a round when it is time, and wait for the next one ---
@@ -62,8 +63,8 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Something happens to your node. Tell it, and carry out in the world what it wants. When a timer goes off, that
-   * happens to your node, too. Once it has left, nothing happens to it any more.
+   * Hands an event to your node, and carries out its effects with `this.world`. A timer that goes off is another
+   * event. Once you have `left`, do nothing.
    */
   private happen(event: GossipEvent<RepairMessage>): void {
     // --- your code starts here: hand the node what happens, and carry out its effects ---
@@ -79,9 +80,9 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Make yourself known. You are alive, in incarnation 0: that is a `statement` for your own node. Then begin a
-   * comparison with the first seed. If nobody has `answered` after a round, try the next seed, and after the last
-   * one the first again. There may be no seeds.
+   * Write a `statement` to your node that it is alive, in incarnation 0. Then send a digest, as in step 07, to the
+   * first seed. If nobody has `answered` after a round, try the next seed, and start over after the last one. There
+   * may be no seeds.
    */
   join(seeds: readonly string[]): void {
     // --- your code starts here: announce yourself, and ask one seed after the other until somebody answers ---
@@ -90,8 +91,8 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Say goodbye, so that nobody has to suspect you: tell `TOLD` peers from `living()` that you are dead, in your
-   * present `incarnation()`. Then be silent.
+   * Say goodbye, so that nobody has to suspect you. Push a `statement` that you are dead, in your current
+   * `incarnation()`, to `TOLD` random peers from `living()`. Then be silent.
    */
   leave(): void {
     // --- your code starts here: tell some others that you are gone, and stop ---

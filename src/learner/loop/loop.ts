@@ -23,7 +23,7 @@ import { runLab } from '../lab/measure.ts';
 import { catchUp, reset, type Change } from '../progress/replace-files.ts';
 import { lookAt } from '../progress/standing.ts';
 import { choosingEditor, loadProgress, saveProgress, STATE_FILE } from '../progress/store.ts';
-import { outdated, tellSpared, update, type Updated } from '../progress/update.ts';
+import { outdated, tellLeft, tellSpared, update, type Updated } from '../progress/update.ts';
 import { Answers } from './answers.ts';
 import { Recordings } from './recordings.ts';
 import { firstState, reduce } from './reduce.ts';
@@ -128,7 +128,7 @@ class Loop {
       case 'catch up':
         return void this.#change(() => catchUp(ROOT, STEPS[todo.step - 1]!, new Date()), 'Caught up', todo.step);
       case 'update':
-        return void this.#change(() => update(ROOT, outdated(ROOT), new Date()), 'Up to date around your gaps');
+        return void this.#change(() => update(ROOT, STEPS, new Date()), 'Up to date around your gaps');
       case 'quit':
         return this.#quit(0);
     }
@@ -218,11 +218,11 @@ class Loop {
   async #change(make: () => Change | Promise<Change>, done: string, goTo = this.#state.progress.current): Promise<void> {
     this.#searching = false;
     try {
-      const { changed, backup, spared = [] }: Change & Partial<Updated> = await make();
+      const { changed, backup, spared = [], left = [] }: Change & Partial<Updated> = await make();
       const names = changed.map(({ number }) => number).join(', ');
       const kept = backup === undefined ? '' : ` Your files are in ${backup}; node rumor undo brings them back.`;
       const told = changed.length === 0 ? [] : [`${done}: step ${names}.${kept}`];
-      const text = [...told, ...spared.map(tellSpared)].join(' ') || 'Nothing had to change.';
+      const text = [...told, ...spared.map(tellSpared), ...left.map(tellLeft)].join(' ') || 'Nothing had to change.';
       this.#enter(STEPS[goTo - 1]!);
       this.#dispatch({ type: 'notice', text });
     } catch (error) {
