@@ -357,18 +357,23 @@ test('asks as many others as `proxies` says, or all there are', () => {
     [4, 3, 1],
     [3, 1, 1],
     [2, 3, 1],
+    [5, 3, 1],
   ] as const) {
     for (const n of numbered(groups)) {
       const probeOrder = n % 2 === 0 ? 'round-robin' : 'random';
       const one = start({ members: numbered(size), proxies, probeOrder, random: seeded(n) });
       const { target, ping } = probe(one);
+      const isBuried = size === 5;
+      if (isBuried) hearsOfDeath(one, target);
       const sent = one.wait(999);
+      // It is fine to give up on a peer that others have found dead.
+      if (isBuried && sent.length === 0) continue;
       const asked = only('ping-req', sent).map(({ to }) => to);
       const others = numbered(size).filter((peer) => peer !== 0 && peer !== target);
       const right = Math.min(proxies, others.length);
       const about =
         `with proxies = ${proxies}${probeOrder === 'random' ? ' and random targets' : ''}, as node 0 of 0 to ` +
-        `${size - 1},`;
+        `${size - 1},${isBuried ? ` and after it had heard that node ${target} is dead,` : ''}`;
       ensure(
         asked.every((peer) => others.includes(peer)),
         {

@@ -20,7 +20,7 @@ const MOVING: readonly Row[] = [
   ['+ -', 'faster, slower'],
   ['tab down', 'one node on, ten nodes on'],
   ['shift-tab up', 'back again'],
-  ['a number', 'choose a node; esc: none'],
+  ['a number', 'choose a node; escape drops it'],
   ['w', 'how does that node know?'],
   ['m', 'every message, or the raster'],
   ['o', 'the columns in another order'],
