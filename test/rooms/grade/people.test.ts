@@ -437,3 +437,14 @@ test('of a hand-in in pieces, what is missing may be in a piece that was not rea
     ['903/merge.pdf'],
   ]);
 });
+
+test.each([
+  ['backup', 'rumor', ['ann,,second']],
+  ['rumor_old', 'rumor', ['ann,,second']],
+  ['rumor', 'rumor - Copy', ['ann,,second']],
+  ['homework', 'rumor', ['ann/homework,,first', 'ann/rumor,,second']],
+  ['cid old', 'rumor', ['ann/cid old,,first', 'ann/rumor,,second']],
+])('in one archive, only a project and its copies are one row: %s and %s', (one, other, rows) => {
+  const both = zipOf({ [`${one}/steps/${FIRST}`]: 'first', [`${other}/steps/${FIRST}`]: 'second' });
+  expect(rowsIn(written({ 'ann.zip': both, 'bob.zip': work('bob') })).map(String)).toEqual([...rows, 'bob,,bob']);
+});
