@@ -117,6 +117,7 @@ export function rankOf(name: string, time: string | undefined): string {
     String(before === undefined ? 5000 + Number(download ?? 0) : Number(before)).padStart(6, '0'),
     time ?? '',
     isCopy ? 1 : 0,
+    /final|latest|fixed/i.test(bare) ? 1 : 0,
     bare.replaceAll(/\d+/g, (digits) => digits.padStart(12, '0')),
     name,
   ].join(' ');

@@ -28,7 +28,11 @@ const COPY = /copy|kopie/i;
 function joinCopies(pieces: readonly Person[], expect: (more: number) => void): readonly Person[] {
   const all = pieces.map((piece) => ({ ...piece, name: piece.label.join('/') }));
   const originals = all.filter(({ name }) => !BACKUP.test(name) && !COPY.test(name));
-  if (originals.length !== 1 || !all.every(({ label }) => label.every(saysWhat))) return pieces;
+  if (originals.length !== 1 || !all.every(({ label }) => label.every(saysWhat))) {
+    if (!all.some(({ label }) => label.every(saysWhat))) return pieces;
+    const note = `${all.map(({ name }) => name).join(' and ')} came in one archive, and may be the same person's`;
+    return pieces.map((piece) => ({ ...piece, note: piece.note ?? note }));
+  }
   expect(1 - pieces.length);
   const attempts = all
     .map(({ name, time, read }) => ({ name, read, rank: BACKUP.test(name) ? '' : rankOf(name, time) }))

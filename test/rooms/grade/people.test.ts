@@ -448,3 +448,11 @@ test.each([
   const both = zipOf({ [`${one}/steps/${FIRST}`]: 'first', [`${other}/steps/${FIRST}`]: 'second' });
   expect(rowsIn(written({ 'ann.zip': both, 'bob.zip': work('bob') })).map(String)).toEqual([...rows, 'bob,,bob']);
 });
+
+test('two projects in one archive say that they may be one person, and `final` wins a tie', () => {
+  const both = zipOf({ [`homework/steps/${FIRST}`]: 'first', [`rumor/steps/${FIRST}`]: 'second' });
+  const [first] = findPeople({ path: written({ 'ann.zip': both, 'bob.zip': work('bob') }) });
+  expect(first!.read().note).toContain("may be the same person's");
+  const tied = zipOf({ 'ann/final.zip': work('ann'), 'ann/v1.zip': work('old'), 'bob.zip': work('bob') });
+  expect(rowsIn(written({ 'class.zip': tied })).map(String)).toEqual(['ann,,ann', 'bob,,bob']);
+});

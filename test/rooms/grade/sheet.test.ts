@@ -165,7 +165,8 @@ test('a second hand-in does not go to a namesake whose row is still free', () =>
 
 test('a name may be hidden, changed, or spelled without its accents', () => {
   const withId = ['Participant 13', 'Jürgen Married', 'mllerjrgen'].map((name) => from('moodle', name, '13'));
-  for (const who of [...withId, person('monday/Jürgen Müller', 1), person('jurgen-muller', 1), person('Mueller_Juergen', 1)])
+  const byName = ['monday/Jürgen Müller', 'jurgen-muller', 'Mueller_Juergen'].map((name) => person(name, 1));
+  for (const who of [...withId, ...byName])
     expect(filledIn(MOODLE, 'Grade', who)).toEqual(['Participant 13']);
 });
 
