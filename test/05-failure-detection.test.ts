@@ -347,6 +347,29 @@ test('asks others when the time-out is over, and not before', () => {
   }
 });
 
+test('keeps every node that has answered in `this.alive`', () => {
+  for (const probeOrder of ['round-robin', 'random'] as const) {
+    const one = start({ probeOrder, id: 3, members: numbered(5), fanout: 4 });
+    for (let round = 1; round <= 9; round++) {
+      const pings = only('ping', one.round());
+      one.wait(TIMEOUT);
+      for (const { to, message } of pings) answered(one, to, message);
+    }
+    one.node.write({ key: 'rumor', value: 'a', version: 1, writer: 3 });
+    const called = only('push', one.round())
+      .map(({ to }) => to)
+      .sort((a, b) => a - b);
+    ensure(called.join() === '0,1,2,4', {
+      did:
+        `told a new rumor to ${list(called)}, with fanout 4, as node 3 of 0 to 4,\n` +
+        `after nine rounds (probeOrder '${probeOrder}') in which all had answered after the time-out`,
+      expected: 'the rumor told to nodes 0, 1, 2 and 4: `this.alive` as it was',
+      because:
+        'rumors use `this.alive`, too. Do you remove nodes from that array, perhaps through another variable?',
+    });
+  }
+});
+
 test('asks as many others as `proxies` says, or all there are', () => {
   // Eight of nine: whoever asks the silent peer as well, or leaves it out too late, is caught in one of the ten
   // groups of that size, except with probability (1/9)^10.
@@ -434,29 +457,6 @@ test('ignores the timer of an earlier ping', () => {
       }));
     }
     answered(one, target, ping);
-  }
-});
-
-test('keeps every node that has answered in `this.alive`', () => {
-  for (const probeOrder of ['round-robin', 'random'] as const) {
-    const one = start({ probeOrder, id: 3, members: numbered(5), fanout: 4 });
-    for (let round = 1; round <= 9; round++) {
-      const pings = only('ping', one.round());
-      one.wait(TIMEOUT);
-      for (const { to, message } of pings) answered(one, to, message);
-    }
-    one.node.write({ key: 'rumor', value: 'a', version: 1, writer: 3 });
-    const called = only('push', one.round())
-      .map(({ to }) => to)
-      .sort((a, b) => a - b);
-    ensure(called.join() === '0,1,2,4', {
-      did:
-        `told a new rumor to ${list(called)}, with fanout 4, as node 3 of 0 to 4,\n` +
-        `after nine rounds (probeOrder '${probeOrder}') in which all had answered after the time-out`,
-      expected: 'the rumor told to nodes 0, 1, 2 and 4: `this.alive` as it was',
-      because:
-        'rumors use `this.alive`, too. Do you remove nodes from that array, perhaps through another variable?',
-    });
   }
 });
 

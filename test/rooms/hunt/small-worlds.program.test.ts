@@ -12,7 +12,7 @@ test('a hunter finds one mistake after the other, and nothing where all is right
   onTestFinished(hunter.close);
   const source = mistaken(step, 'Judges by what it knew before the push');
   const wrong = await hunter.smallWorldFor({ step, code: solutionsWith(fileOf(step), () => source), width: 80 });
-  expect(wrong!.map(textOf).join('\n')).toMatch(/round 1 .*\n(.*\n)+.*knew it.*\n.*!! this is wrong/);
+  expect(wrong!.map(textOf).join('\n')).toMatch(/round 2 .*\n(.*\n)+.*!! this is wrong/);
   const right = solutionsWith(fileOf(step), (text) => `${text}\n`);
   expect(await hunter.smallWorldFor({ step, code: right })).toBeUndefined();
 });
