@@ -181,7 +181,7 @@ test('loses interest after exactly k unnecessary contacts in a row', () => {
       ensure(one.node.isHot('rumor') === times < k, () => ({
         did: `with k = ${k}, ${hot(one)} after ${contacts(times)}${times === 1 ? '' : ', one a round'}`,
         expected: times < k ? `still hot: that was ${times} of ${k}` : `cooled: that was ${times} of ${k}`,
-        because: 'off by one matters: with one contact less, three to five times as many nodes miss the rumor',
+        because: 'off by one matters: each extra call costs messages, and each missing one leaves more nodes out',
       }));
     }
     const sent = one.round();

@@ -41,10 +41,9 @@ const hears = (one: Node, ...updates: Update[]): Sent<SuspicionMessage>[] => one
 
 const beliefOf = ({ node }: Node, peer: NodeId): Belief | 'alive' => node.beliefs?.get(peer) ?? 'alive';
 
-/** As the lesson writes it: `suspect(0)`. */
-const words = ({ value, version }: Update): string => `${value}(${Math.floor((version - 1) / 3)})`;
+const words = ({ value, version }: Update): string => `${value} in incarnation ${Math.floor((version - 1) / 3)}`;
 
-const inWords = (update: Update): string => `${words(update)}: ${update.value}, version ${update.version}`;
+const inWords = (update: Update): string => `${words(update)} (version ${update.version})`;
 
 function knownOf({ node }: Node, member: NodeId): string {
   const update = node.read(`member/${member}`);
@@ -122,7 +121,7 @@ test('makes statements whose versions grow with incarnation and state', () => {
         expected: brief(right, 100),
         because:
           made?.writer === right.writer
-            ? 'alive(0), suspect(0), dead(0), alive(1), suspect(1), dead(1) … are the versions 1, 2, 3, 4, 5, 6 …'
+            ? 'alive, suspect and dead are versions 1, 2, 3 in incarnation 0, and 4, 5, 6 in incarnation 1'
             : 'the writer is the member that it is about. Then two nodes that say the same write the same update',
       }));
     }
@@ -167,7 +166,7 @@ test('gives a suspect `suspicionTimeout` to deny', () => {
     const timers = effects.filter((effect) => effect.type === 'timer');
     ensure(timers.length > 0 && timers.every(({ after }) => after === suspicionTimeout), {
       did:
-        'heard suspect(0) about node 42, and set ' +
+        'heard that node 42 is suspect, and set ' +
         `${timers.map(({ after }) => `a timer of ${String(after)} ms`).join(' and ') || 'no timer'}`,
       expected: `a timer of ${suspicionTimeout} ms: \`this.setup.suspicionTimeout\``,
       because:
@@ -252,9 +251,9 @@ test('denies an accusation with a greater incarnation', () => {
     pushed.some((update) => same(update, said(3, 701, 'alive'))),
     {
       did:
-        `pushed ${pushed.map(words).join(', ') || 'nothing'} in the round after it had heard suspect(700) about ` +
+        `pushed ${pushed.map(words).join(', ') || 'nothing'} in the round after it had heard a suspicion (incarnation 700) of ` +
         'itself',
-      expected: 'alive(701): `this.detector.write` makes it a hot rumor',
+      expected: 'alive in incarnation 701: `this.detector.write` makes it a hot rumor',
       because: 'the others have to hear your denial',
     },
   );
@@ -268,7 +267,7 @@ test('does not keep timers going for a dead node', () => {
   // One that goes off and changes nothing harms nobody. One that sets the next never ends.
   ensure(gone.length <= 1, {
     did:
-      `heard dead(0) about node 3, and ${gone.length} timers for it went off in the next ${5 * PATIENCE} ms, one ` +
+      `heard that node 3 is dead, and ${gone.length} timers for it went off in the next ${5 * PATIENCE} ms, one ` +
       'after the other',
     expected: 'none: only a suspect is given time to deny',
     because: 'when such a timer goes off, it sets the next one, and that never ends',
@@ -421,7 +420,7 @@ test('does not let an old timer end a new suspicion', () => {
   // One of them is 0, and one is not among the members that the node began with.
   for (const member of [0, 42]) {
     const one = start({ id: 3 });
-    const story = `heard suspect(0) about node ${member}, and suspect(1) 1,000 ms later`;
+    const story = `heard of two suspicions of node ${member}, 1,000 ms apart (incarnations 0 and 1)`;
     hears(one, said(member, 0, 'suspect'));
     pass(one, 1000);
     hears(one, said(member, 1, 'suspect'));
@@ -649,7 +648,7 @@ test('ignores statements that cannot be denied, or contradict themselves', () =>
     ensure(beliefOf(one, 3) === 'alive' && beliefOf(one, 5) === 'suspect', {
       did:
         `heard ${brief(update, 90)}, which has ${what},\n` +
-        `and suspect(0) about node 5; believed node 3 ${beliefOf(one, 3)}, and node 5 ${beliefOf(one, 5)}`,
+        `and a valid suspicion of node 5; believed node 3 ${beliefOf(one, 3)}, and node 5 ${beliefOf(one, 5)}`,
       expected: 'node 3 alive, and node 5 suspect',
       because: 'nobody could ever deny that. `isSound` keeps it out, and lets the others in',
     });

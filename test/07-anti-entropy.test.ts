@@ -240,7 +240,7 @@ test('answers a digest with what is newer here, and asks for what is newer there
   });
   const newerHere = ['constructor', 'mine', 'newer here', 'tie won'];
   ensure(keys(updates) === names(newerHere), () => ({
-    did: `sent the keys ${keys(updates)} as newer here`,
+    did: `answered a digest with updates for these keys of the test: ${keys(updates)}`,
     expected: names(newerHere),
     because: whyOthers(newerHere.filter((key) => !updates.some((update) => update.key === key))),
   }));
@@ -290,13 +290,13 @@ test('acts on the member statements in a delta', () => {
   const own = one.node.read('member/2');
   const beliefs = [...(one.node.beliefs ?? [])].map(([peer, belief]) => `${peer} ${belief}`).sort().join(', ');
   ensure(beliefs === '3 dead, 4 suspect' && own?.value === 'alive' && own.version === 7, {
-    did: `got dead(0) about node 3, suspect(0) about 4 and dead(1) about itself; believed ${beliefs || 'nothing'}, and knew ${brief(own)} about itself`,
-    expected: '3 dead, 4 suspect, and alive(2) about itself',
+    did: `was told that 3 is dead, 4 is suspect, and that it is dead itself; believed ${beliefs || 'nothing'}, and knew ${brief(own)} about itself`,
+    expected: '3 dead, 4 suspect, and itself alive in incarnation 2',
     because: 'your step 06 hears every statement that is written with `this.node.write`',
   });
   for (let i = 0; i < 4; i++) round(one);
   ensure(one.node.beliefs?.get(4) === 'dead', {
-    did: `believed node 4 ${one.node.beliefs?.get(4) ?? 'alive'} four rounds after an exchange had brought suspect(0), with a suspicionTimeout of 2,000 ms`,
+    did: `believed node 4 ${one.node.beliefs?.get(4) ?? 'alive'} four rounds after an exchange had called it suspect, with a suspicionTimeout of 2,000 ms`,
     expected: 'dead: `this.node.write` sets the timer of a suspicion, too',
     because: 'without its timer, a suspicion never ends',
   });

@@ -54,9 +54,10 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 
   /**
-   * `peer` has not answered a probe. Write a `statement` that it is suspect, in its current incarnation, with
-   * `this.detector.write`. After each statement that you write about a peer, call `hear` to act on it. Also ping the
-   * peer at once (`pingOnce`), so that it is the first to learn of the accusation.
+   * `peer` has not answered a probe, so it is now suspect in its current incarnation. Everybody should learn that,
+   * and the peer first of all: that is what `pingOnce` is for.
+   *
+   * `this.detector.write` stores and spreads a statement. Your own node acts on it only when you call `hear`.
    */
   private suspect(peer: NodeId): Effect<SuspicionMessage>[] {
     // --- your code starts here: suspect a silent peer, and let it know ---
@@ -66,8 +67,8 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 
   /**
-   * A suspect's time to deny is over. `version` is the version of the statement that made `peer` suspect. If that is
-   * still the newest statement about the peer, declare it dead.
+   * A suspect's time to deny is over. `version` is the version of the statement that made `peer` suspect. The peer is
+   * now dead, unless that suspicion is out of date.
    */
   private condemn(peer: NodeId, version: number): Effect<SuspicionMessage>[] {
     // --- your code starts here: declare dead who has not denied ---

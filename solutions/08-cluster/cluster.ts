@@ -29,8 +29,7 @@ export function encode(message: RepairMessage): Uint8Array {
 
 /**
  * Turns bytes back into a message, or returns undefined if they are not a valid one. Expect anything, even invalid
- * UTF-8, and never throw. A valid message has a `type`, plus exactly the fields that `SHAPES` lists for that type.
- * `exactly` can check that for you.
+ * UTF-8, and never throw. A valid message has a `type`, plus `exactly` the fields that `SHAPES` lists for it.
  */
 export function decode(bytes: Uint8Array): RepairMessage | undefined {
   // --- your code starts here: read a message, and take nothing else ---
@@ -94,9 +93,9 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Write a `statement` to your node that it is alive, in incarnation 0. Then send a digest, as in step 07, to the
-   * first seed. If nobody has `answered` after a round, try the next seed, and start over after the last one. There
-   * may be no seeds.
+   * Make yourself known. Your node needs a `statement` that it is alive, in incarnation 0, and a comparison with a
+   * seed, as in step 07. Try one seed per round, in order, and keep cycling until somebody has `answered`. There may
+   * be no seeds.
    */
   join(seeds: readonly string[]): void {
     // --- your code starts here: announce yourself, and ask one seed after the other until somebody answers ---
@@ -112,8 +111,8 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Say goodbye, so that nobody has to suspect you. Push a `statement` that you are dead, in your current
-   * `incarnation()`, to `TOLD` random peers from `living()`. Then be silent.
+   * Say goodbye, so that nobody has to suspect you. Tell a few of the `living()` (`TOLD` says how many) that you are
+   * dead, in your current `incarnation()`. Then be silent.
    */
   leave(): void {
     // --- your code starts here: tell some others that you are gone, and stop ---

@@ -14,7 +14,7 @@ const GROUPS: readonly Group[] = [
       ['start', 'your step and its tests, again at every save'],
       ['step 3', 'the tests of step 3, once'],
       ['play 4', 'watch a run: --nodes 200 --loss 0.1 --seed 7 --kill 17@5'],
-      ['lab', 'your steps beside the tables of 1987, and others'],
+      ['lab', 'compare your results with published ones'],
       ['list', 'which steps are done, and how far the others are'],
       ['hint 3', 'the next hint of step 3'],
       ['catch-up 4', 'go to step 4; solutions replace 1 to 3, yours are saved'],
@@ -27,7 +27,7 @@ const GROUPS: readonly Group[] = [
     wishes: [
       ['doctor', 'is this machine ready, or is something wrong with it?'],
       ['update', 'bring the code around your gaps up to date'],
-      ['hunt 4, liar 4', 'where does your step 4 fail? And where does another?'],
+      ['hunt 4, liar 4', 'search your step 4 for a bug, or find one that we hid'],
       ['cluster', 'your step 08 as processes that talk over UDP'],
       ['take-home ../mine', 'a repository of your own: your steps, as a library'],
       ['hand-in ann', 'test your steps once, and write what you hand in: ann.zip'],

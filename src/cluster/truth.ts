@@ -21,10 +21,10 @@ export function errorsOf(id: NodeId, { known, beliefs }: Mind, { living, gone, w
   for (const other of living) {
     if (other === id) continue;
     if (!heardOf.has(`member/${other}`)) errors.push(`has not heard of ${other}`);
-    else if (believed.has(other)) errors.push(`believes ${other} ${believed.get(other)}, and it lives`);
+    else if (believed.has(other)) errors.push(`believes ${other} ${believed.get(other)}, but it is alive`);
   }
   for (const other of gone) {
-    if (heardOf.has(`member/${other}`) && believed.get(other) !== 'dead') errors.push(`believes ${other} ${believed.get(other) ?? 'alive'}, and it is gone`);
+    if (heardOf.has(`member/${other}`) && believed.get(other) !== 'dead') errors.push(`believes ${other} ${believed.get(other) ?? 'alive'}, but it is gone`);
   }
   for (const [key, update] of written) {
     const here = heardOf.get(key);

@@ -23,17 +23,17 @@ export function failureLines({ story, node, did, right, promise }: SmallFailure,
 export function coverage(step: Step, { states, surprises }: HuntReport): Line[] {
   const worlds = SMALL_WORLDS[step.number]!;
   const nodes = worlds.map((small) => small.nodes);
-  const size = `${worlds.length} small worlds of ${Math.min(...nodes)} to ${Math.max(...nodes)} nodes`;
-  const part = [
-    'That covers only some of the plain runs. --states looks further.',
-    'That covers every plain run, and some runs with one surprise.',
-    'That covers every run with at most one surprise, and some with two.',
-    'That covers every run with at most two surprises.',
+  const size = `${Math.min(...nodes)} to ${Math.max(...nodes)} nodes`;
+  const depth = [
+    'It stopped before it had played every scenario once: --states looks further.',
+    'It played each once, and then began to vary random choices and message order.',
+    'It also tried every way to change one random choice or swap two messages.',
+    'It also tried every way to change up to two random choices or message orders.',
   ][surprises + 1]!;
   return [
-    line(`Nothing goes wrong in ${states.toLocaleString('en')} states of ${size}.`, 'good'),
-    line(part),
-    line('A surprise is a different random choice, or two messages that swap places.', 'dim'),
-    line('You can read the rules that were checked in src/hunt/promises.', 'dim'),
+    line(`No bug found in ${states.toLocaleString('en')} states.`, 'good'),
+    line(`The search has ${worlds.length} small scenarios for this step, with ${size}.`),
+    line(depth),
+    line('After every event, it checked the rules in src/hunt/promises.', 'dim'),
   ];
 }

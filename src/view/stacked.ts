@@ -9,6 +9,7 @@ const LEGEND = 25;
 const LEAST_RASTER = 3;
 /** So many rows are worth more to it than the numbers of the nodes are to the grid. */
 const WANTED_RASTER = 8;
+const ROWS_FOR_BOTH = 16;
 /** A chart is worth so many columns beside the raster. */
 const LEAST_CHART = 26;
 const MOST_CHART = 60;
@@ -20,7 +21,9 @@ export function drawStacked(scene: Scene, parts: Parts, budget: number): Line[] 
   const least = Math.max(1, Math.min(Math.ceil(film.scenario.nodes / Math.max(1, columns - 1)), Math.floor(budget / 2)));
   const mostNews = options.brief === true ? 0 : scene.topic.news(film, frame).told === undefined ? 1 : 2;
   const rest = rowsWithin(parts, budget - least, budget >= 9 ? LEAST_RASTER : 0, mostNews);
-  const grid = gridAndLegend(scene, budget - rest.used, budget - rest.used >= 6 ? Math.min(film.frames.length + 1, WANTED_RASTER) : rest.raster);
+  // The last row of the raster says what the grid does, so an overview that is short of rows does without the grid.
+  const isGridless = options.overview === true && columns >= 60 && rest.raster > 0 && budget < ROWS_FOR_BOTH && scene.topic.trace === undefined;
+  const grid = isGridless ? [legendRow(scene.glyphs.legend, columns)] : gridAndLegend(scene, budget - rest.used, budget - rest.used >= 6 ? Math.min(film.frames.length + 1, WANTED_RASTER) : rest.raster);
   let left = budget - rest.used - grid.length + rest.raster;
   const natural = film.frames.length + 1;
   // Air between the parts, where that takes nothing from them.

@@ -14,5 +14,5 @@ export const ENDINGS: Readonly<Record<Ending, { readonly sentence: string; reado
   agreed: { sentence: 'all who are up know the same', short: 'all know' },
   silent: { sentence: 'nobody says anything any more', short: 'silence' },
   quiet: { sentence: 'nobody has anything left to do', short: 'silence' },
-  rounds: { sentence: 'those were all its rounds; --rounds plays more', short: 'last round' },
+  rounds: { sentence: 'that was the last round; --rounds plays more', short: 'last round' },
 };

@@ -30,7 +30,7 @@ export const hint: Command = {
     const why = whyOf(ROOT, step);
     const standing = standingsOf(lookAt(ROOT, 'steps'), progress.tested)[step.number - 1]!;
     if (why !== undefined && !args.on('again') && ['done', 'caught up'].includes(standing)) {
-      process.stdout.write(`This step is done. Why the reference does it so, and what would have looked as good:\n\n${wrapped(why)}\n\nThe hints: node rumor hint ${step.number} --again\n`);
+      process.stdout.write(`This step is done. Why our solution is written this way:\n\n${wrapped(why)}\n\nThe hints: node rumor hint ${step.number} --again\n`);
       return 0;
     }
     const seen = progress.hints[step.number] ?? 0;

@@ -105,7 +105,7 @@ function runsOf(args: Arguments, usual: number): { readonly trials: number; read
 }
 
 function measuredLine(code: string, nodes: number, trials: number, seed: number): string {
-  return `Measured: ${nameOf(code)}, ${nodes} nodes, the mean of ${trials} ${trials === 1 ? 'run' : 'runs'} a row, seeds from ${seed}.`;
+  return `Measured: ${nameOf(code)}, ${nodes} nodes, the mean of ${trials} ${trials === 1 ? 'run' : 'runs'} per row, seeds from ${seed}.`;
 }
 
 function isPlain(args: Arguments): boolean {

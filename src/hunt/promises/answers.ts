@@ -12,7 +12,7 @@ interface Sent {
 }
 
 export const answers: Promised = {
-  sentence: 'A node answers each message once and truthfully, if that message needs an answer.',
+  sentence: 'A node answers the messages that need an answer, and no others.',
   since: 2,
   isAboutTalk: true,
   broken(now, _given, step) {
@@ -23,8 +23,9 @@ export const answers: Promised = {
     if (sameData(sent, right)) return undefined;
     const among = [...now.before!.view.known.values(), ...heardIn(now)];
     const quote = ({ to, message }: Sent): string => wordsOf(message, now.node, to, among);
+    const isAllBack = [...sent, ...right].every(({ to }) => to === event.from);
     const words = (all: readonly Sent[]): string =>
-      listOf(all.map((each) => `"${quote(each)}"${each.to === event.from ? '' : ` to node ${each.to}`}`));
+      listOf(all.map((each) => `"${quote(each)}"${isAllBack ? '' : ` to node ${each.to}`}`));
     // Where the difference is in a field that words leave out, show the fields.
     const tell =
       words(sent) === words(right)
@@ -32,10 +33,20 @@ export const answers: Promised = {
         : words;
     const asked = `"${wordsOf(event.message, event.from, now.node)}" from node ${event.from}`;
     return {
-      did: sent.length === 0 ? `does not answer ${asked}` : `answers ${asked} with ${tell(sent)}`,
+      did: sent.length === 0 ? `does not answer ${asked}` : `gets ${asked}, and sends ${tell(sent)}`,
       right: right.length === 0 ? 'no answer' : tell(right),
+      rule: step < 4 ? undefined : RULES[event.message.type],
     };
   },
+};
+
+const RULES: Readonly<Record<string, string>> = {
+  push: 'Each update gets one answer. It is news if the node first learned it in this round, and has nothing newer.',
+  ping: 'An ack goes back to the node that sent the ping, with the same `seq` and `origin`.',
+  'ping-req': 'A helper pings the target, with the `seq` of the request and the asking node as `origin`.',
+  ack: 'A helper forwards an ack to its `origin`. The origin itself does not answer.',
+  digest: 'A node answers a digest with its newer updates, and asks for those that it lacks.',
+  delta: 'A node answers a delta with the updates that were asked for, and nothing else.',
 };
 
 /** What a message must be answered with. */

@@ -15,4 +15,6 @@ export interface Promised {
 export interface Broken {
   readonly did: string;
   readonly right: string;
+  /** The part of the promise that applies here, where that says more than its sentence. */
+  readonly rule?: string | undefined;
 }

@@ -20,7 +20,7 @@ export function brokenIn(
 ): (Broken & Pick<Promised, 'sentence' | 'isAboutTalk'>) | undefined {
   for (const { sentence, isAboutTalk, since, broken } of PROMISES) {
     const found = since > step ? undefined : broken(now, given, step);
-    if (found !== undefined) return { ...found, sentence, isAboutTalk };
+    if (found !== undefined) return { ...found, sentence: found.rule ?? sentence, isAboutTalk };
   }
   return undefined;
 }

@@ -11,7 +11,7 @@ export function plainTable(table: LabTable): string[] {
   return [
     `${headingOf(number, title)}.`,
     ...figures.flatMap((figure) => [`${figure}, ${FIGURES[figure]}:`, ...rows.map(({ k, figures: of }) => figureSentence(figure, k, of[figure]!))]),
-    'The exponent, minus ln s / m, which is 1 for any push, as s = e to the minus m:',
+    'Theory says that s is e to the minus m. If so, the exponent, minus ln s / m, is close to 1:',
     ...rows.map(exponentSentence),
   ];
 }

@@ -26,7 +26,7 @@ function measuredTable(table: LabTable): string[] {
     headingOf(table.number, table.title),
     ...figures.flatMap((figure) => ['', ` ${figure}, ${FIGURES[figure]}`, cells(COLUMNS), ...table.rows.map((row) => figureLine(row.k, row.figures[figure]!))]),
     '',
-    ' −ln s / m: 1 for any push, as s = e^(−m)',
+    ' Theory says s = e^(−m). If that is true, −ln(s) / m is close to 1:',
     cells(['k', 'paper', 'measured']),
     ...table.rows.map(exponentLine),
   ];

@@ -10,7 +10,7 @@ const KEYS = [
   ['n', 'next step; opens it in your editor', 'l', 'list of the steps, to jump'],
   ['r', 'run the tests again', 'c', 'catch up: solutions before a step'],
   ['x', 'put this step back to its start', 'p', 'the question before you write'],
-  ['w', 'does it hold in every small world?', 'q', 'back; quit, as Ctrl-C does'],
+  ['w', 'search small groups for a bug', 'q', 'back; quit, as Ctrl-C does'],
 ] as const;
 
 /** Without a screen there is nothing to step through; and a page is read once, not closed. */

@@ -285,6 +285,7 @@ class Loop {
   async #runCluster(): Promise<void> {
     if (this.#surface.lent !== undefined) return;
     await this.#surface.lend('viewer', async () => {
+      this.#io.writeNow('All tests pass. Starting your cluster …\n');
       const child = spawn(process.execPath, [join(ROOT, 'rumor.js'), 'cluster', '--code', resolve(ROOT, this.#options.code)], {
         stdio: 'inherit',
         env: { ...process.env, RUMOR_IN_LOOP: '1' },

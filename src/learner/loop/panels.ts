@@ -112,7 +112,7 @@ function hintLines(state: LoopState, columns: number): Line[] {
 
 function whyLines({ why = '' }: LoopState, columns: number): Line[] {
   return [
-    line('  Why the reference does it so, and what would have looked as good', 'bold'),
+    line('  Why our solution is written this way', 'bold'),
     [],
     ...paragraphs(why)
       .flatMap((text) => wrap(`  ${text}`, columns))

@@ -93,16 +93,16 @@ function figures(film: Film, position: number, about: NodeId | undefined): Figur
   if (about === undefined) return [{ words: ['nobody is down, and nobody is believed dead'] }, ...written];
   const wrong =
     frame.wrongPairs > 0
-      ? `${plural(frame.wrongPairs, 'wrong belief')} that a living node is dead`
+      ? `whole group: ${plural(frame.wrongPairs, 'wrong belief')} that a living node is dead`
       : frame.wronged > 0
         ? `wrongly believed dead: ${plural(frame.wronged, 'node')} earlier, none now`
         : 'nobody wrongly believed dead';
   // Who will be accused later has no row yet, but the room for it is kept.
   const concerned = subjects.filter((other) => other === about || isConcerned(film, position, other));
   const shown = [about, ...concerned.filter((other) => other !== about)].slice(0, MOST_SUBJECT_ROWS);
-  const kept = Array.from<Figure>({ length: Math.min(subjects.length, MOST_SUBJECT_ROWS) - shown.length }).fill({ words: [] });
+  const kept = Array.from<Figure>({ length: Math.min(subjects.length, MOST_SUBJECT_ROWS) - shown.length }).fill({ words: [], isDetail: true });
   return [
-    ...shown.map((other) => truthOf(film, frame, other)),
+    ...shown.map((other) => ({ ...truthOf(film, frame, other), isDetail: other !== about })),
     {
       words: [
         wrong,

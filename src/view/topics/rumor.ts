@@ -13,7 +13,7 @@ import type { Curves, Figure, Topic } from './topic.ts';
 export const RUMOR: Topic = {
   name: 'rumor',
   messages: 'watched',
-  note: 'theory is the mean-field curve: how many would know if all who know called in every round, chance evened out, and nobody lost interest (no decay).',
+  note: 'theory is the mean-field curve: how many nodes would know on average if nobody lost interest (no decay).',
   signs: SPREAD_SIGNS,
   order: 'heard',
   glyphs: rumorGlyphs,

@@ -20,6 +20,8 @@ export interface MessageSigns {
 
 /** Some words about a run, the most important first. */
 export interface Figure {
+  /** A brief picture leaves it out. */
+  readonly isDetail?: boolean;
   readonly words: readonly string[];
   readonly style?: Style;
 }

@@ -57,7 +57,7 @@ function valueGlyphs(film: Film, frame: Frame): Glyphs {
       ...film.values.map((value, i) => ({
         ...valueShape(i),
         meaning: `holds "${ascii(value)}"`,
-        short: ascii(value).slice(0, 6),
+        short: `holds "${ascii(value).slice(0, 6)}"`,
         count: frame.holders[i] ?? 0,
       })),
       { ...STATES[SUSCEPTIBLE]!, meaning: 'holds nothing', short: 'none', count: cells.length - frame.knowing },
@@ -73,7 +73,7 @@ function figures(film: Film, position: number): Figure[] {
   const { nodes } = film.scenario;
   const most = Math.max(0, ...frame.holders);
   const agreed = most === nodes ? 'all agree' : most === 0 ? 'nobody holds anything' : `${most} of ${nodes} hold ${valueShape(frame.holders.indexOf(most)).text}`;
-  return [{ words: [agreed, ...(most < nodes && frame.knowing === nodes ? ['all know, they differ'] : [percent(most / nodes)])] }, { words: trafficWords(film, frame) }];
+  return [{ words: [agreed, ...(most < nodes && frame.knowing === nodes ? ['they do not agree'] : [percent(most / nodes)])] }, { words: trafficWords(film, frame) }];
 }
 
 /** How many hold each value, one on top of the other. */

@@ -87,6 +87,6 @@ test('a variant that is not written is said, beside the picture and in its title
 
 test('a run that is over before all know the same says why', async () => {
   const plain = async (...args: string[]): Promise<string> => (await rumorHere(['play', ...args, '--code', 'solutions'])).stdout;
-  expect(await plain('2', '--rounds', '3')).toMatch(/^over after round 3: those were all its rounds; --rounds plays more\.$/m);
+  expect(await plain('2', '--rounds', '3')).toMatch(/^over after round 3: that was the last round; --rounds plays more\.$/m);
   expect(await plain('4', '--kill', '0@2')).toMatch(/^over after round \d+: nobody has anything left to do\.$/m);
 });

@@ -20,9 +20,9 @@ test('asks nobody to know of who went before it came', () => {
 });
 
 test('says who is unknown, and about whom somebody is wrong', () => {
-  expect(errorsOf(0, mind([about(2), RUMOR], []), TRUTH)).toEqual(['has not heard of 1', 'believes 2 alive, and it is gone']);
-  expect(errorsOf(0, mind([about(1), about(2), RUMOR], [[1, 'dead'], [2, 'suspect']]), TRUTH)).toEqual(['believes 1 dead, and it lives', 'believes 2 suspect, and it is gone']);
-  expect(errorsOf(0, mind([about(1), RUMOR], [[1, 'suspect']]), TRUTH)).toEqual(['believes 1 suspect, and it lives']);
+  expect(errorsOf(0, mind([about(2), RUMOR], []), TRUTH)).toEqual(['has not heard of 1', 'believes 2 alive, but it is gone']);
+  expect(errorsOf(0, mind([about(1), about(2), RUMOR], [[1, 'dead'], [2, 'suspect']]), TRUTH)).toEqual(['believes 1 dead, but it is alive', 'believes 2 suspect, but it is gone']);
+  expect(errorsOf(0, mind([about(1), RUMOR], [[1, 'suspect']]), TRUTH)).toEqual(['believes 1 suspect, but it is alive']);
 });
 
 test('says what is known in place of what was written', () => {

@@ -20,5 +20,5 @@ test('code that never comes back is stopped, and drawn up to there', async () =>
 test('where nothing breaks, it says how far it has looked', async () => {
   const { code, stdout } = await rumorHere(['hunt', '3', '--code', 'solutions', '--states', '500']);
   expect(code).toBe(0);
-  expect(stdout).toContain('Nothing goes wrong in 500 states of 6 small worlds of 2 to 3 nodes.');
+  expect(stdout).toContain('No bug found in 500 states.\nThe search has 6 small scenarios for this step, with 2 to 3');
 });
