@@ -251,8 +251,8 @@ test('denies an accusation with a greater incarnation', () => {
     pushed.some((update) => same(update, said(3, 701, 'alive'))),
     {
       did:
-        `pushed ${pushed.map(words).join(', ') || 'nothing'} in the round after it had heard a suspicion (incarnation 700) of ` +
-        'itself',
+        `pushed ${pushed.map(words).join(', ') || 'nothing'} in the round after it had heard ` +
+        'that it is suspect in incarnation 700',
       expected: 'alive in incarnation 701: `this.detector.write` makes it a hot rumor',
       because: 'the others have to hear your denial',
     },

@@ -9,7 +9,7 @@ import { nameOf } from '../course/file-trouble.ts';
 import { makeFolder } from '../course/make-folder.ts';
 import { ROOT } from '../course/root.ts';
 import { fileOf, STEPS } from '../course/steps.ts';
-import { whyUnreadable } from '../course/unreadable.ts';
+import { misnamedIn, whyUnreadable } from '../course/unreadable.ts';
 import type { NodeId } from '../gossip/types.ts';
 import { UsageError, type Arguments } from '../terminal/usage.ts';
 
@@ -116,6 +116,8 @@ async function codesOf(args: Arguments, folder: string, nodes: number): Promise<
 
 /** What a look at the files says better than whoever tried to run them. */
 function unreadableIn(folder: string): UsageError | undefined {
+  const misnamed = STEPS.map((step) => misnamedIn(folder, step)).find(Boolean);
+  if (misnamed !== undefined) return new UsageError(misnamed);
   const files = STEPS.map((step) => join(folder, fileOf(step))).filter((file) => existsSync(file));
   const file = files.find((each) => whyUnreadable(each) !== undefined);
   return file === undefined ? undefined : new UsageError(`${nameOf(file)} ${whyUnreadable(file)}`);

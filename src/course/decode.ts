@@ -24,5 +24,19 @@ export function encodingOf(bytes: Uint8Array): Encoding {
  * repository.
  */
 export function decode(bytes: Uint8Array): string {
-  return new TextDecoder(encodingOf(bytes)).decode(bytes).replace(/\r\n?/g, '\n');
+  const decoder = new TextDecoder(encodingOf(bytes));
+  // Unless it streams, Node 20 reads windows-1252 as Latin-1, which has no curly quotes.
+  return (decoder.decode(bytes, { stream: true }) + decoder.decode()).replace(/\r\n?/g, '\n');
+}
+
+/**
+ * What to write in place of a file whose text was changed. Nobody can tell one Windows code page from another, so
+ * such a file gets its own bytes back. Any other becomes UTF-8.
+ */
+export function encodeLike(before: Uint8Array, text: string): string | Buffer {
+  if (encodingOf(before) !== 'windows-1252') return text;
+  const all = Uint8Array.from({ length: 256 }, (_, byte) => byte);
+  const letters = new TextDecoder('windows-1252').decode(all, { stream: true });
+  const bytes = text.split('').map((letter) => letters.indexOf(letter));
+  return bytes.includes(-1) ? text : Buffer.from(bytes);
 }

@@ -4,13 +4,16 @@ import type { CreateNode, SelectPeers } from '../gossip/types.ts';
 import { brief } from '../host/brief.ts';
 import { fileOf, type Step } from './steps.ts';
 import { callerNode } from '../host/caller-node.ts';
-import { whyUnreadable } from './unreadable.ts';
+import { firstUnreadable, whyUnreadable } from './unreadable.ts';
 
 /** The nodes of a step, made by the code in `folder`. Throws what the code throws while it loads. */
 export async function loadCode(folder: string, step: Step): Promise<CreateNode> {
   const why = whyUnreadable(join(folder, fileOf(step)));
   if (why !== undefined) throw new TypeError(`${fileOf(step)} ${why}`);
-  const module = (await import(pathToFileURL(join(folder, fileOf(step))).href)) as Record<string, unknown>;
+  const module = (await import(pathToFileURL(join(folder, fileOf(step))).href).catch((error: unknown) => {
+    const earlier = firstUnreadable(folder, step);
+    throw earlier === undefined ? error : new TypeError(earlier);
+  })) as Record<string, unknown>;
   const name = step.number === 1 ? 'selectPeers' : 'createNode';
   const exported = module[name];
   if (typeof exported !== 'function') {

@@ -1,10 +1,10 @@
-import { readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { transformSync, type TransformFailure } from 'esbuild';
 import { decode, encodingOf } from './decode.ts';
 import { filesIn } from './material.ts';
 import { nearMiss, plainName } from './near-miss.ts';
-import { fileOf, type Step } from './steps.ts';
+import { fileOf, STEPS, type Step } from './steps.ts';
 
 /** Windows PowerShell and some editors save text in UTF-16. Node and Vite do not read that. */
 export function isUtf16(file: string): boolean {
@@ -51,4 +51,21 @@ export function insteadOf(folder: string, step: Step): string | undefined {
     .flatMap((name) => filesIn(folder, name).map((file) => [name, file]))
     .find((parts) => nearMiss(parts) === fileOf(step))
     ?.join('/');
+}
+
+/** Says so if the file of a step is missing, and one with nearly its name is there. */
+export function misnamedIn(folder: string, step: Step): string | undefined {
+  const instead = existsSync(join(folder, fileOf(step))) ? undefined : insteadOf(folder, step);
+  return instead && `${fileOf(step)} is not there, but ${instead} is: rename it`;
+}
+
+/** The first file up to a step that cannot be run, and why. */
+export function firstUnreadable(folder: string, { number }: Step): string | undefined {
+  const reasons = STEPS.slice(0, number).map((step) => {
+    const file = join(folder, fileOf(step));
+    if (!existsSync(file)) return misnamedIn(folder, step);
+    const why = whyUnreadable(file);
+    return why && `${fileOf(step)} ${why}`;
+  });
+  return reasons.find(Boolean);
 }

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { decode } from '../course/decode.ts';
 import { STEPS } from '../course/steps.ts';
 import { UsageError } from '../terminal/usage.ts';
 import type { Report, Shard } from './report/report.ts';
@@ -55,7 +56,7 @@ function partIn(file: string): Part {
 
 function parsed(file: string): Part | undefined {
   try {
-    return JSON.parse(readFileSync(file, 'utf8').replace(/^\ufeff/, '')) as Part;
+    return JSON.parse(decode(readFileSync(file))) as Part;
   } catch (error) {
     if (error instanceof SyntaxError) return undefined;
     throw new UsageError(`${file}: there is no such file, or it cannot be read`);

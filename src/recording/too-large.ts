@@ -1,13 +1,14 @@
 import { join } from 'node:path';
 import { ROOT } from '../course/root.ts';
 import type { RunRequest } from '../course/run/request.ts';
-import { FIRST_WITH_MEMBERS } from '../course/steps.ts';
+import { FIRST_WITH_MEMBERS, standardScenario, STEPS } from '../course/steps.ts';
 import { UsageError } from '../terminal/usage.ts';
 import type { Outcome } from './messages.ts';
 
 /** The limits at which code is stopped, as a fault names them. */
 const LIMIT = /\d+ effects at once.*|did not come back.*? time|ran out of memory.*|more than \d+ messages were sent/;
-/** Up to so many keys, and so many updates a round, right code is far from every limit. */
+/** Up to so many nodes, keys, and updates a round, right code is far from every limit. */
+const FEW_NODES = 1_000;
 const FEW_KEYS = 100;
 const FEW_UPDATES = 20_000;
 
@@ -23,9 +24,24 @@ export async function refuseIfTooLarge(
   if (limitIn(outcome) === undefined || isSmall(request)) return;
   const code = join(ROOT, 'solutions');
   const limit = limitIn(request.code === code ? outcome : await play({ ...request, code, trace: false }));
-  if (limit === undefined) return;
+  if (limit === undefined) return refuseIfSlow(request, limitIn(outcome)!, play);
   const advice = 'take fewer nodes, keys or proxies, or a smaller fanout';
   throw new UsageError(`this run is too large even for the reference (${limit}): ${advice}`);
+}
+
+/** Right code may be much slower than the reference. It is no endless loop if it plays the step's own run. */
+async function refuseIfSlow(
+  request: RunRequest,
+  limit: string,
+  play: (request: RunRequest) => Promise<Outcome>,
+): Promise<void> {
+  if (!limit.startsWith('did not come back')) return;
+  const scenario = standardScenario(STEPS[request.step - 1]!);
+  if ((await play({ ...request, scenario, trace: false })).fault !== undefined) return;
+  throw new UsageError(
+    `your code plays the standard run, but seems too slow for this run (a round ${limit}): ` +
+      'take fewer nodes or keys, or make selectPeers fast, which is the further task of step 01',
+  );
 }
 
 function limitIn({ fault }: Outcome): string | undefined {
@@ -35,5 +51,5 @@ function limitIn({ fault }: Outcome): string | undefined {
 function isSmall({ step, scenario: { nodes, fanout, writes } }: RunRequest): boolean {
   // There may be a rumor about each member.
   const keys = Math.max(1, writes.length) + (step < FIRST_WITH_MEMBERS ? 0 : nodes);
-  return keys <= FEW_KEYS && nodes * fanout * keys <= FEW_UPDATES;
+  return nodes <= FEW_NODES && keys <= FEW_KEYS && nodes * fanout * keys <= FEW_UPDATES;
 }

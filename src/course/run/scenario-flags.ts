@@ -50,7 +50,7 @@ const ROUNDS_TO_SPREAD = 10;
 function checkSize({ number }: Step, { nodes, fanout, writes, rounds }: Scenario): void {
   const keys = new Set(writes.filter(({ round }) => round + ROUNDS_TO_SPREAD <= rounds).map(({ key }) => key)).size;
   const mostKeys = Math.max(MOST_KEYS, Math.floor(MOST_COPIES / nodes));
-  if (number > 1 && keys > mostKeys) refuse('the number of keys that spread', keys, `at most ${mostKeys} with ${nodes} nodes`);
+  if (number > 1 && keys > mostKeys) refuse('the number of keys that spread', keys, `at most ${mostKeys} with ${nodes} nodes${number < 4 ? '' : ', and only a few hundred at the same time'}`);
   const hasCalls = number === 1 || writes.length > 0;
   if (hasCalls && Math.min(fanout, nodes - 1) > MOST_CALLS) refuse('fanout', fanout, `at most ${MOST_CALLS}`);
   if (number >= FIRST_WITH_MEMBERS && nodes > MOST_MEMBERS) {

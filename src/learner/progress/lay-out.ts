@@ -30,14 +30,29 @@ function inLayoutOf(given: string, mine: string): string {
   const [own, theirs] = [piecesOf(around), piecesOf(given)];
   let [at, there] = [0, 0];
   let text = '';
+  const isLayout = layoutSpotter();
   for (const { common, buffer1, buffer2 } of diffComm(own.map(plain), theirs.map(plain)) as Stretch[]) {
-    const isOwn = common === undefined;
-    const pieces = isOwn ? own.slice(at, at + buffer1!.length) : theirs.slice(there, there + common.length);
+    const isOwn = common === undefined && !isLayout([...buffer1!, ...buffer2!].join(''));
+    const end = there + (common ?? buffer2!).length;
+    const pieces = isOwn ? own.slice(at, at + buffer1!.length) : theirs.slice(there, end);
+    // The given statement may end where the learner's goes on.
+    if (isOwn && /^\s*[).]/.test(pieces[0] ?? '') && !own[at - 1]?.endsWith(';')) text = text.replace(/;$/, '');
     text = pieces.reduce(joined, text);
     at += (common ?? buffer1!).length;
-    there += (common ?? buffer2!).length;
+    there = end;
   }
   return fillGaps(`${text}\n`, (_, i) => written[i]?.lines);
+}
+
+/** Is a difference only a formatter's? Those add and drop pairs of parentheses, and the `|` before a union. */
+function layoutSpotter(): (difference: string) => boolean {
+  let open = 0;
+  return (difference) => {
+    if (difference === '(') open++;
+    else if (difference === ')' && open > 0) open--;
+    else return difference === '' || difference === '|';
+    return true;
+  };
 }
 
 /** Pieces that two files have in common, or what each has in their place. */

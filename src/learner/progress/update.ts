@@ -4,7 +4,7 @@
  */
 import { cpSync, existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { decode } from '../../course/decode.ts';
+import { decode, encodeLike } from '../../course/decode.ts';
 import { gapsIn, starterOf, withoutMarks } from '../../course/gaps.ts';
 import { makeFolder } from '../../course/make-folder.ts';
 import { earlierSolutionsOf, solutionOf } from '../../course/material.ts';
@@ -12,7 +12,7 @@ import { missingIn, originOf } from '../../course/origin.ts';
 import { removeFolder } from '../../course/remove-folder.ts';
 import { replaceFile } from '../../course/replace-file.ts';
 import { fileOf, STEPS, type Step } from '../../course/steps.ts';
-import { CONFLICT, hasConflict, isUtf16 } from '../../course/unreadable.ts';
+import { CONFLICT, hasConflict, isUtf16, misnamedIn } from '../../course/unreadable.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { isDone, required } from '../../verdict/outcome.ts';
 import { laidOutAs } from './lay-out.ts';
@@ -49,13 +49,15 @@ export function outdated(root: string, before: number = STEPS.length + 1): Step[
 export async function update(root: string, steps: readonly Step[], now: Date, howFar: HowFar = passingIn): Promise<Updated> {
   const torn = steps.find((step) => hasConflict(textOf(root, step)));
   if (torn !== undefined) throw new UsageError(`steps/${fileOf(torn)} ${CONFLICT}`);
+  const misnamed = steps.map((step) => misnamedIn(join(root, 'steps'), step)).find(Boolean);
+  if (misnamed !== undefined) throw new UsageError(`steps/${misnamed}`);
   const merged = new Map(steps.flatMap((step) => {
     const one = mergedFor(root, step, { comments: true });
     return one === undefined ? [] : [[step, one] as const];
   }));
   const spared = await wouldBreak(root, merged, howFar);
   for (const step of spared) merged.delete(step);
-  const change = replace(root, [...merged.keys()], (step) => merged.get(step)!.text, now, { why: 'update' });
+  const change = replace(root, [...merged.keys()], (step) => encodedFor(root, step, merged.get(step)!.text), now, { why: 'update' });
   const left = [...merged].flatMap(([step, one]) => one.left.map((each) => ({ step, ...each })));
   return { ...change, left, spared };
 }
@@ -80,6 +82,10 @@ function mergedFor(root: string, step: Step, { comments }: { comments: boolean }
   if (isOld && withoutItsMarks(mine, before)) return mergeGiven(mine, withoutMarks(before), withoutMarks(now));
   // Nothing else of ours could read it.
   return isUtf16(join(root, 'steps', fileOf(step))) ? { text: mine, left: [] } : undefined;
+}
+
+function encodedFor(root: string, step: Step, text: string): string | Buffer {
+  return encodeLike(readFileSync(join(root, 'steps', fileOf(step))), text);
 }
 
 function textOf(root: string, step: Step): string {

@@ -43,3 +43,13 @@ test('an export that is missing is named', async () => {
   writeFileSync(join(folder, '02-push', 'push.ts'), 'export const push = () => [];');
   await expect(loadCode(folder, STEPS[1]!)).rejects.toThrow('02-push/push.ts must export a function createNode; it exports undefined');
 });
+
+test('a run names the file of an earlier step that cannot be read, or lies there under another name', async () => {
+  const FILE = '01-peer-selection/select-peers.ts';
+  const torn = solutionsWith(FILE, (code) => `<<<<<<< mine\n${code}=======\n>>>>>>> theirs\n`);
+  await expect(loadCode(torn, STEPS[1]!)).rejects.toThrow(`${FILE} has marks that git left`);
+  const renamed = solutionsWith(FILE, (code) => `${code}\n`);
+  rmSync(join(renamed, FILE));
+  writeFileSync(join(renamed, `${FILE}.txt`), '');
+  await expect(loadCode(renamed, STEPS[1]!)).rejects.toThrow(`${FILE} is not there, but ${FILE}.txt is`);
+});

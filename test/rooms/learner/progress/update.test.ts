@@ -139,10 +139,12 @@ test('a first try that was kept, marks and all, is not put in place of what came
 
 test('a file in another encoding is read, and its letters stay', async () => {
   const { root, read, write } = fromBefore();
-  writeFileSync(join(root, 'steps', fileOf(STEPS[3]!)), Buffer.from(`// müsste gehen\n${read(4)}`, 'latin1'));
+  writeFileSync(join(root, 'steps', fileOf(STEPS[3]!)), Buffer.from(`// müsste \x84gehen\x93 \xcf\xf0\n${read(4)}`, 'latin1'));
   write(5, read(5));
   await updateAll(root);
-  expect(read(4)).toMatch(/^\/\/ müsste gehen\n/);
+  // Nobody can tell which code page it is, so the bytes stay.
+  expect(readFileSync(join(root, 'steps', fileOf(STEPS[3]!)), 'latin1')).toMatch(/^\/\/ müsste \x84gehen\x93 \xcf\xf0\n/);
+  expect(outdated(root)).toEqual([]);
 });
 
 test('a step that is done, and would not be afterwards, stays as it was', async () => {

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import type { RunRequest } from '../../../src/course/run/request.ts';
+import { refuseIfTooLarge } from '../../../src/recording/too-large.ts';
+import { defineScenario } from '../../../src/sim/scenario.ts';
+
+const STOPPED = { fault: { sentence: 'handle did not come back within 3 s of processor time', round: 1 } };
+const LARGE = { step: 4, code: 'mine', scenario: defineScenario({ nodes: 20_000 }), trace: false };
+
+test('code that runs out of time only in a large group is called slow, and not endless', async () => {
+  await expect(refuseIfTooLarge(LARGE, STOPPED, async () => ({}))).rejects.toThrow('too slow for this run');
+  const endless = async ({ code }: RunRequest) => (code === 'mine' ? STOPPED : {});
+  await expect(refuseIfTooLarge(LARGE, STOPPED, endless)).resolves.toBeUndefined();
+});
