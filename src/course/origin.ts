@@ -37,3 +37,9 @@ function wordsOf(code: string): Map<string, number> {
 export function withPlainImports(code: string): string {
   return code.replace(/^import\s[^;'"]*\sfrom\s/gm, (head) => head.replace(/\s+/g, ' ').replace(', }', ' }'));
 }
+
+/** Is this one of the solutions, word for word with its comments, even if an editor has formatted it on saving? */
+export function isCopyOf(text: string, solutions: readonly string[]): boolean {
+  const bare = (code: string): string => code.replace(/[\s'";,()|]/g, '');
+  return solutions.map(bare).includes(bare(text));
+}

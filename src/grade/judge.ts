@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { starterOf } from '../course/gaps.ts';
 import { earlierSolutionsOf } from '../course/material.ts';
+import { isCopyOf } from '../course/origin.ts';
 import { ROOT } from '../course/root.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
 import { Refusal } from '../host/refusal.ts';
@@ -161,7 +162,7 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   const file = fileOf(step);
   const text = submission.files.get(file);
   if (text === undefined) return absent(bench, step, submission.unread?.has(file) === true ? 'unread' : 'missing', submission);
-  const isCopy = bench.copies.get(file)!.some((copy) => copy.trimEnd() === text.trimEnd());
+  const isCopy = isCopyOf(text, bench.copies.get(file)!);
   if (isCopy || importsSolution(file, own)) return absent(bench, step, 'caught-up', submission);
   if (bench.starters.get(file)!.includes(normalised(text))) return absent(bench, step, 'untouched', submission);
   const free = bench.free[step.folder] ?? 0;

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { starterOf } from '../../course/gaps.ts';
 import { earlierSolutionsOf } from '../../course/material.ts';
+import { isCopyOf } from '../../course/origin.ts';
 import { readIfThere } from '../../course/read-if-there.ts';
 import { fileOf, STEPS, type Step } from '../../course/steps.ts';
 
@@ -46,8 +47,9 @@ export function lookAt(root: string, code: string): Written[] {
   return STEPS.map((step) => {
     const text = read(resolve(root, code, fileOf(step)));
     const reference = read(resolve(root, 'solutions', fileOf(step)));
-    const file = kindOf(step, text, [reference ?? [], earlierSolutionsOf(root, step)].flat());
-    allReference &&= file === 'reference';
+    const references = [reference ?? [], earlierSolutionsOf(root, step)].flat();
+    const file = kindOf(step, text, references);
+    allReference &&= references.includes(text ?? '');
     hash.update(`${text ?? ''}\0`);
     const tests = read(resolve(root, 'test', `${step.folder}.test.ts`)) ?? '';
     return { fingerprint: hash.copy().update(tests).digest('hex').slice(0, 16), file, allReference };
@@ -56,7 +58,7 @@ export function lookAt(root: string, code: string): Written[] {
 
 function kindOf(step: Step, text: string | undefined, references: readonly string[]): Written['file'] {
   if (text === undefined) return 'missing';
-  if (references.includes(text)) return 'reference';
+  if (isCopyOf(text, references)) return 'reference';
   return references.some((reference) => text === starterOf(reference, step.number)) ? 'starter' : 'own';
 }
 

@@ -14,6 +14,8 @@ test.each(STEPS)("$folder as an earlier version gave it is nobody's own work", a
     const solution = readText(ROOT, `test/earlier/${step.folder}/${name}`);
     const notBegun = handIn(starterOf(solution, step.number));
     expect(await judge(bench, handIn(solution))).toMatchObject({ total: 0, steps: [{ state: 'caught-up' }] });
+    const formatted = handIn(solution.replaceAll('  ', '\t').replace(/;$/gm, ''));
+    expect(await judge(bench, formatted)).toMatchObject({ total: 0, steps: [{ state: 'caught-up' }] });
     expect(await judge(bench, notBegun)).toMatchObject({ total: 0, steps: [{ state: 'untouched' }] });
     expect(fingerprintsOf([step], notBegun, bench.starters).size).toBe(0);
   }

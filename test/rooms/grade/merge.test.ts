@@ -34,7 +34,9 @@ test('a class in three parts gives the same reports as in one', async () => {
   const parts: string[] = [];
   for (const index of [3, 1, 2]) {
     const file = join(top, `part-${index}.json`);
-    writeFileSync(file, renderJson(await grade({ ...options, shard: { index, of: 3 } })));
+    const json = renderJson(await grade({ ...options, shard: { index, of: 3 } }));
+    // Windows PowerShell writes UTF-16.
+    writeFileSync(file, index === 2 ? Buffer.from(`\ufeff${json}`, 'utf16le') : json);
     parts.push(file);
   }
   const merged = merge(parts);
