@@ -1,5 +1,5 @@
 // For who has installed the workshop as a package. Plain JavaScript, with imports from Node alone.
-import { copyFileSync, cpSync, existsSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync, readdirSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 
 const NAME = 'rumor-has-it';
@@ -23,8 +23,7 @@ export function moveOut(root, cwd) {
   const isOurs = (path) => relative(root, path) !== 'rumor.js' && !relative(root, path).split(sep).some(isMade);
   try {
     cpSync(root, folder, { recursive: true, filter: isOurs });
-    // npm leaves ours out of a package.
-    writeFileSync(join(folder, '.gitignore'), 'node_modules/\n.workshop/\ndist/\n');
+    putBackLeftOut(folder);
     // It comes last: where it is, all is, and a copy that was broken off is made again.
     copyFileSync(join(root, 'rumor.js'), door);
   } catch (error) {
@@ -34,4 +33,12 @@ export function moveOut(root, cwd) {
   }
   process.stderr.write(`The workshop is in ${folder}. Next time, start it there: cd ${NAME}, and npm start\n`);
   return folder;
+}
+
+/** npm packs no lock file, .npmrc or .gitignore, so copies of ours travel under other names. @param {string} folder */
+function putBackLeftOut(folder) {
+  const copies = join(folder, 'src', 'cli', 'left-out');
+  for (const name of readdirSync(copies, { recursive: true })) {
+    if (name.endsWith('.txt')) cpSync(join(copies, name), join(folder, name.replace(/\.txt$/, '')));
+  }
 }

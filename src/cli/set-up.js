@@ -46,7 +46,7 @@ async function tryToInstall(root) {
     return `${error.code}: this folder cannot be written to`;
   }
   const beats = setInterval(() => beat(root), BEAT);
-  // npm leaves the lock file out of packages.
+  // Somebody may have deleted the lock file.
   const how = [existsSync(join(root, 'package-lock.json')) ? 'ci' : 'install', ...FLAGS];
   let reason = await install(root, [...how, ...PATIENCE]);
   if (NETWORK.test(reason ?? '') && (await install(root, [...how, '--offline'])) === undefined) reason = undefined;

@@ -34,6 +34,16 @@ test('who installs the workshop as a package gets it in a folder of its own, onc
   expect(readFileSync(file, 'utf8')).toBe('// mine');
 });
 
+test('what npm leaves out of a package is in that folder too, as it is here', () => {
+  const home = installed();
+  start(home);
+  const settings = ['.', 'test/coverage', 'test/lint', 'test/slides'].map((folder) => join(folder, '.npmrc'));
+  for (const name of ['package-lock.json', '.gitignore', ...settings]) {
+    const [there, here] = [join(home, 'rumor-has-it'), ROOT].map((folder) => readFileSync(join(folder, name), 'utf8'));
+    expect(there, `copy ${name} to src/cli/left-out/${name}.txt`).toBe(here);
+  }
+});
+
 test('a copy that was broken off is made again', () => {
   const home = installed();
   // A folder that cannot be copied to breaks it off, as a full disk or a closed window does.
