@@ -2,8 +2,9 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { build } from 'vite';
 import { replaceFile } from '../../course/replace-file.ts';
+import { checkSections } from './check-sections.ts';
 import { course } from './course.ts';
-import { OUT, viteConfig } from './vite-config.ts';
+import { OUT, ROOT, viteConfig } from './vite-config.ts';
 
 /**
  * Writes the whole deck into one HTML file that opens by double-click, with no network.
@@ -12,6 +13,7 @@ import { OUT, viteConfig } from './vite-config.ts';
  * Answers the path of the file.
  */
 export async function buildDeck(): Promise<string> {
+  await checkSections(ROOT);
   const config = viteConfig();
   const result = await build({
     ...config,

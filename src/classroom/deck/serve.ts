@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { createServer, type ViteDevServer } from 'vite';
+import { checkSections } from './check-sections.ts';
 import { course } from './course.ts';
 import { ROOT, viteConfig } from './vite-config.ts';
 
@@ -16,6 +17,7 @@ const QUIET = 50;
  * A port that is taken is skipped for the next free one; read the real one off the answer.
  */
 export async function serve(port: number): Promise<{ url: string; server: ViteDevServer }> {
+  await checkSections(ROOT);
   const server = await createServer({
     ...viteConfig(),
     plugins: [course()],

@@ -1,0 +1,63 @@
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { transform, type TransformFailure } from 'esbuild';
+import { filesIn, readText } from '../../course/material.ts';
+import { CONFLICT, hasConflict, isUtf16 } from '../../course/unreadable.ts';
+import { Refusal } from '../../host/refusal.ts';
+
+/** What editors make of the ending of a section. */
+const ENDINGS = /(\.(md|markdown|txt))+$/i;
+
+class DeckError extends Refusal {
+  override readonly name = 'DeckError';
+}
+
+/** The deck is put together in the browser. This refuses beforehand what would be wrong or missing there. */
+export async function checkSections(root: string): Promise<void> {
+  for (const name of namesIn(root, 'slides')) {
+    if (/\.(ts|css|html)$/.test(name)) await checkSource(root, `slides/${name}`);
+  }
+  const texts = sectionsIn(root);
+  // Only now is it known that they can be loaded.
+  const { deckOf } = await import('../../../slides/sections.ts');
+  const { slidesOf } = await import('../../../slides/slides.ts');
+  try {
+    for (const [name, text] of Object.entries(texts)) slidesOf(`slides/content/${name}.md`, text);
+    deckOf('all', texts);
+  } catch (error) {
+    throw new DeckError((error as Error).message);
+  }
+}
+
+/** The files in a folder, without the hidden ones, which Vite passes over too. */
+function namesIn(root: string, folder: string): string[] {
+  return filesIn(root, folder).filter((name) => !name.startsWith('.') && statSync(join(root, folder, name)).isFile());
+}
+
+async function checkSource(root: string, file: string): Promise<void> {
+  const text = readText(root, file);
+  if (hasConflict(text)) throw new DeckError(`${file} ${CONFLICT}`);
+  if (isUtf16(join(root, file))) throw new DeckError(`${file} is saved in UTF-16: save it in UTF-8`);
+  try {
+    if (file.endsWith('.ts')) await transform(text, { loader: 'ts' });
+  } catch (error) {
+    const first = (error as Partial<TransformFailure>).errors?.[0];
+    throw first?.location ? new DeckError(`${file}, line ${first.location.line}: ${first.text}`) : error;
+  }
+}
+
+function sectionsIn(root: string): Record<string, string> {
+  const names = namesIn(root, 'slides/content').filter((name) => ENDINGS.test(name));
+  const texts: Record<string, string> = {};
+  for (const name of names) {
+    const [file, meant] = [`slides/content/${name}`, name.replace(ENDINGS, '.md')];
+    const text = readText(root, file);
+    if (name.endsWith('.md')) {
+      if (hasConflict(text)) throw new DeckError(`${file} ${CONFLICT}`);
+      texts[name.replace(/\.md$/, '')] = text;
+    } else if (!names.includes(meant) && (/\.(md|markdown)\b/i.test(name) || text.includes('<!-- minutes='))) {
+      throw new DeckError(`${file} would be left out, for the name of a section ends in .md: rename it to ${meant}`);
+    }
+  }
+  return texts;
+}

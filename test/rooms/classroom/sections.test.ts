@@ -1,0 +1,40 @@
+import { cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { checkSections } from '../../../src/classroom/deck/check-sections.ts';
+import { Refusal } from '../../../src/host/refusal.ts';
+import { ROOT } from '../support/cli.ts';
+import { temporaryFolder } from '../support/code-folder.ts';
+
+const SLIDE = '<!-- minutes=4 -->\r\n## Ours\r\n';
+const MARKS = '<<<<<<< HEAD\na\n=======\nb\n>>>>>>> theirs\n';
+const inUtf16 = (text: string): Buffer => Buffer.from(`\uFEFF${text}`, 'utf16le');
+
+function checkWith(files: Record<string, string | Buffer>): Promise<void> {
+  const root = temporaryFolder();
+  cpSync(join(ROOT, 'slides'), join(root, 'slides'), { recursive: true });
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(root, 'slides', name), text);
+  return checkSections(root);
+}
+
+test.each([
+  ['content/own.md.txt', 'rename it to own.md', SLIDE],
+  ['content/own.MD', 'rename it to own.md', SLIDE],
+  ['content/own.txt', 'rename it to own.md', SLIDE],
+  ['content/push.md', 'has marks that git left', inUtf16(SLIDE + MARKS)],
+  ['sections.ts', 'has marks that git left', MARKS],
+  ['theme.css', 'has marks that git left', MARKS],
+  ['sections.ts', 'save it in UTF-8', inUtf16('export {};')],
+  ['sections.ts', 'line 2', 'const rows = [{}\n{}];'],
+  ['content/own.md', 'slide 2: the first line must be', `${SLIDE}---\n## More\n`],
+])('slides/%s is refused in one sentence: %s', async (name, words, text) => {
+  const checked = checkWith({ [name]: text });
+  await expect(checked).rejects.toThrow(Refusal);
+  await expect(checked).rejects.toThrow(new RegExp(`^slides/${name}.*${words}.*$`));
+});
+
+test('sections in UTF-16 or with a byte order mark pass, and so do notes and what editors leave', async () => {
+  const sections = { 'content/a.md': inUtf16(SLIDE), 'content/b.md': `\uFEFF${SLIDE}` };
+  const others = { 'content/._a.md': '?', 'content/a.md.orig': MARKS, 'content/notes.txt': 'Bring chalk.' };
+  await expect(checkWith({ ...sections, ...others })).resolves.toBeUndefined();
+});
