@@ -3,13 +3,14 @@
 import { spawnSync } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
 import { freemem, networkInterfaces } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { refusePath } from './odd-path.js';
 import { INSTALL_NODE, neededInsteadOf } from './node-version.js';
-import { missingPackages, readPackage, tellWhatIsBlocked } from './packages.js';
+import { IF_AGAIN, missingPackages, readPackage, tellWhatIsBlocked } from './packages.js';
 
 const SCREEN = { columns: 80, rows: 24 };
 const OLDEST_CLOCK = Date.UTC(2025, 0, 1);
@@ -49,13 +50,14 @@ function packages({ root }) {
 }
 
 /** Some packages come in a version for each system; a folder copied from another machine has the wrong one. */
-async function tools({ loadTools }) {
+async function tools({ root, loadTools }) {
   try {
-    await loadTools();
-    return good('tools', `esbuild and rolldown run on ${process.platform} ${process.arch}`);
+    await loadTools(root);
+    return good('tools', `esbuild, rolldown, lightningcss, tsx and tsc run on ${process.platform} ${process.arch}`);
   } catch (error) {
     const reason = String(error?.message ?? error).trim().split('\n')[0];
-    const remedy = tellWhatIsBlocked(error) ?? 'run: npm ci --include=optional   (do not copy node_modules from another machine)';
+    const install = 'run: npm ci --include=optional   (do not copy node_modules from another machine)';
+    const remedy = tellWhatIsBlocked(error) ?? `${install}; ${IF_AGAIN}`;
     return bad('tools', reason.slice(0, 100), remedy);
   }
 }
@@ -199,10 +201,18 @@ export const FACTS = {
   now: Date.now(),
   sendDatagram,
   askNpm: () => spawnSync('npm --version', { shell: true, encoding: 'utf8' }),
-  loadTools: async () => {
+  loadTools: async (root) => {
     const { transform } = await import('esbuild');
     await transform('let a: number', { loader: 'ts' });
     await import('vite');
+    const require = createRequire(join(root, 'package.json'));
+    require('tsx/esm/api');
+    // It is a package of Vite's, which loads it only when it builds the slides.
+    createRequire(require.resolve('vite'))('lightningcss');
+    const tsc = join(dirname(require.resolve('typescript/package.json')), 'bin', 'tsc');
+    const { stdout, stderr } = spawnSync(process.execPath, [tsc, '--version'], { encoding: 'utf8' });
+    // An emptied program may end well, and says nothing.
+    if (!/\d\.\d/.test(stdout ?? '')) throw new Error(`tsc does not run\n${stderr}`);
   },
 };
 

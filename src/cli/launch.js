@@ -48,7 +48,11 @@ function tell(sentence, code = 1) {
 async function runOurs(command, argv) {
   // Vitest listens for these too, and ends the process where nobody reads what it says.
   process.on('unhandledRejection', (error) => {
-    throw error;
+    const sentence = tellWhatIsMissing(error);
+    if (sentence === undefined) throw error;
+    // Last of all, when the screen has been given back.
+    process.once('exit', () => tell(sentence));
+    process.exit(1);
   });
   if (RUN_TESTS.includes(command)) await import('vitest/node');
   const { register } = await import('tsx/esm/api');

@@ -47,9 +47,14 @@ export function tellWhatIsMissing(error) {
   if (blocked !== undefined) return blocked;
   const half = /^The service (was stopped|is no longer running)/.test(text) ? 'esbuild' : HALF_THERE.map((form) => form.exec(text)?.[1]).find((name) => name !== undefined);
   if (half !== undefined) return `A part of the package ${half.replace('\\', '/')} is missing or damaged: run npm ci, and then this again.`;
-  if (!/another platform|native binding|could not be found, and is needed by esbuild/.test(text)) return undefined;
-  return 'The packages here are those of another system, or a part of them is missing or damaged: run npm ci --include=optional, and then this again.';
+  if (!NO_PROGRAM.test(text)) return undefined;
+  const what = 'The packages here are those of another system, or a part of them is missing or damaged';
+  return `${what}: run npm ci --include=optional, and then this again; ${IF_AGAIN}.`;
 }
+
+const NO_PROGRAM = /another platform|native binding|not be found, and is needed by esbuild|find module '[^']*\.node'/;
+/** A program that was taken away or emptied looks like one that never came. */
+export const IF_AGAIN = 'if that does not help, security software may be the cause: allow node_modules there';
 
 /** What is said of a package whose files are not all there, or end in their middle: an install was broken off, or the disk was full. */
 const HALF_THERE = [

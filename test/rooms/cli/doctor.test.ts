@@ -10,6 +10,7 @@ import { ROOT } from '../support/cli.ts';
 const DOCTOR = join(ROOT, 'src', 'cli', 'doctor.js');
 
 interface Doctor {
+  readonly FACTS: { readonly loadTools: unknown };
   examine(facts: object, flags: readonly string[], write: (text: string) => void): Promise<number>;
 }
 
@@ -82,6 +83,21 @@ test.each([
   ['NO  Node', ['21.7.3', '22.2.0', '22.11.0', '23.11.1']],
 ])('what the packages run on is %s', async (word, versions) => {
   for (const node of versions) expect((await told({ node })).text, node).toContain(word);
+});
+
+test.each([
+  ['lightningcss/index.js', 'require("./lightningcss.node")', /NO {2}tools .*lightningcss.*\n.*security software/],
+  ['tsx/esm/api.js', 'require("../dist/tsx.js")', /NO {2}tools .*tsx.*\n +run: npm ci/],
+  ['typescript/bin/tsc', '', /NO {2}tools +tsc does not run\n +run: npm ci/],
+  ['typescript/bin/tsc', 'throw new Error("spawnSync tsc EACCES")', /tsc does not run\n +Something on this machine/],
+])('a tool that does not run is found: %s, %s', async (file, text, line) => {
+  const { root } = withRoot({ root: 'EMPTY' }) as { root: string };
+  const sound = { 'vite/index.js': '', 'lightningcss/index.js': '', 'tsx/esm/api.js': '' };
+  for (const [name, content] of Object.entries({ ...sound, 'typescript/package.json': '{}', [file]: text })) {
+    mkdirSync(join(root, 'node_modules', name, '..'), { recursive: true });
+    writeFileSync(join(root, 'node_modules', name), content);
+  }
+  expect((await told({ root, loadTools: doctor.FACTS.loadTools })).text).toMatch(line);
 });
 
 test('a port that is taken only matters for the slides', async () => {

@@ -171,3 +171,17 @@ test('what nobody expected is shown, also while Vitest listens for it', () => {
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect([status, stderr]).toEqual([1, expect.stringContaining('Error: nobody expected this')]);
 });
+
+test('a missing program is one sentence also where nobody waits for it, as in a build of the slides', async () => {
+  const root = temporaryFolder();
+  for (const part of ['rumor.js', 'src/cli', 'src/course']) {
+    cpSync(join(ROOT, part), join(root, part), { recursive: true });
+  }
+  writeFileSync(join(root, 'package.json'), '{ "type": "module", "dependencies": {} }');
+  const tsx = join(root, 'node_modules', 'tsx');
+  mkdirSync(tsx, { recursive: true });
+  writeFileSync(join(tsx, 'package.json'), '{ "exports": { "./esm/api": "./api.mjs" } }');
+  writeFileSync(join(tsx, 'api.mjs'), `Promise.reject(Error("Cannot find module 'a.node'")); await { then() {} };`);
+  const { stderr } = await rumor(['slides', 'build'], {}, root);
+  expect(stderr).toMatch(/^The packages here .*security software.*\n$/);
+});

@@ -42,3 +42,10 @@ test.each([
 ])('what no install can mend is not laid on the packages: %s', (message) => {
   expect(tellWhatIsMissing(new Error(message))).toBeUndefined();
 });
+
+test.each([
+  "[lightningcss minify] Cannot find module '../lightningcss.linux-x64-gnu.node'",
+  'Cannot find native binding. npm has a bug related to optional dependencies',
+])('a program that is gone or emptied may be the work of security software: %s', (message) => {
+  expect(tellWhatIsMissing(new Error(message))).toMatch(/run npm ci --include=optional.*security software/);
+});
