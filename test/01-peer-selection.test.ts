@@ -233,7 +233,7 @@ test('favours nobody: every peer is equally likely, and every pair of peers', ()
   const singles = others.map((id) => ({ who: `${id}`, times: together[11 * id]! }));
   const pairs = others.flatMap((a) => others.filter((b) => b > a).map((b) => ({ who: `${a} and ${b}`, times: together[10 * a + b]! })));
   // Peers that are chosen without repeats differ less than chi-square allows, so its bound errs on the learner's side.
-  ensureEven('peers', singles, chiSquareBound(8), 'a rumor reaches a neglected node late, and a favourite gets everybody’s calls');
+  ensureEven('peers', singles, chiSquareBound(8), 'a neglected node hears rumors late. Is your draw as fair as picking names from a hat?');
   // Pairs that share a peer come up together. That makes the statistic larger, but by 12/7 at most: this is the greatest
   // eigenvalue of their covariance, for three out of nine, where chi-square has 1.
   ensureEven('pairs', pairs, (12 / 7) * chiSquareBound(35), 'peers that go together get the same calls, and the rumor runs in circles');

@@ -34,8 +34,8 @@ const knownFrom = (...updates: Update[]): Map<string, Update> => new Map(updates
 function ordered(older: Update, newer: Update, because: string): void {
   const [there, back] = [isNewer({ ...newer }, { ...older }), isNewer({ ...older }, { ...newer })];
   ensure(there === true && back === false, () => ({
-    did: `isNewer(${named(newer)}, ${named(older)}) returned ${brief(there)},\nthe other way round ${brief(back)}`,
-    expected: 'true, and false the other way round',
+    did: `isNewer(${named(newer)}, ${named(older)}) returned ${brief(there)};\nwith the arguments swapped, it returned ${brief(back)}`,
+    expected: 'true for the first call, and false for the swapped one',
     because: there === back ? (there ? NEVER_SETTLE : FIRST_STAYS) : because,
   }));
 }
@@ -102,9 +102,9 @@ test('goes by version and writer, whatever the value', () => {
       ensure(there === true && back === false, () => ({
         did: [
           `isNewer(${brief(newer)},`,
-          `        ${brief(older)}) returned ${brief(there)}, the other way round ${brief(back)}`,
+          `        ${brief(older)}) returned ${brief(there)}; swapped, it returned ${brief(back)}`,
         ].join('\n'),
-        expected: 'true, and false the other way round',
+        expected: 'true for the first call, and false for the swapped one',
         because: 'a value can be empty, or the same as before: it says nothing about which update is newer',
       }));
     }

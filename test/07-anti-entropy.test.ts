@@ -220,11 +220,11 @@ const ONLY_NEWER =
 
 test('answers a digest with what is newer here, and asks for what is newer there', () => {
   const same = updateOf('same', 3);
-  const newer = [updateOf('mine'), updateOf('constructor'), updateOf('newer here', 5), updateOf('tie won', 2, 9)];
-  const known = [same, ...newer, updateOf('newer there', 2), updateOf('tie lost', 2, 1)];
+  const newer = [updateOf('mine'), updateOf('constructor'), updateOf('newer-here', 5), updateOf('tie-won', 2, 9)];
+  const known = [same, ...newer, updateOf('newer-there', 2), updateOf('tie-lost', 2, 1)];
   const one = knowing(known);
-  const older = [updateOf('newer here', 4), updateOf('tie won', 2, 5)];
-  const digest = digestOf(same, ...older, updateOf('theirs'), updateOf('newer there', 4), updateOf('tie lost', 2, 5));
+  const older = [updateOf('newer-here', 4), updateOf('tie-won', 2, 5)];
+  const digest = digestOf(same, ...older, updateOf('theirs'), updateOf('newer-there', 4), updateOf('tie-lost', 2, 5));
   const sent = one.tell(6, digest);
   const { updates, wanted } = delta(sent);
   ensure(sent.length === 1 && sent[0]!.to === 6, {
@@ -238,10 +238,10 @@ test('answers a digest with what is newer here, and asks for what is newer there
     expected: 'one message, a delta to node 0, as to node 6',
     because: ZERO,
   });
-  const newerHere = ['constructor', 'mine', 'newer here', 'tie won'];
+  const newerHere = ['constructor', 'mine', 'newer-here', 'tie-won'];
   ensure(keys(updates) === names(newerHere), () => ({
-    did: `answered a digest with updates for these keys of the test: ${keys(updates)}`,
-    expected: names(newerHere),
+    did: `answered a digest with the keys ${keys(updates)}`,
+    expected: `the keys ${names(newerHere)}`,
     because: whyOthers(newerHere.filter((key) => !updates.some((update) => update.key === key))),
   }));
   ensure(updates.every((update) => known.some((each) => isSame(['key', 'value', 'version', 'writer'], update, each))), {
@@ -249,7 +249,7 @@ test('answers a digest with what is newer here, and asks for what is newer there
     expected: 'the updates with their values, as they are known here',
     because: 'the other node stores what you send',
   });
-  const newerThere = ['newer there', 'theirs', 'tie lost'];
+  const newerThere = ['newer-there', 'theirs', 'tie-lost'];
   ensure(names(wanted) === names(newerThere), {
     did: `asked for the keys ${names(wanted)}`,
     expected: names(newerThere),

@@ -57,7 +57,8 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
    * `peer` has not answered a probe, so it is now suspect in its current incarnation. Everybody should learn that,
    * and the peer first of all: that is what `pingOnce` is for.
    *
-   * `this.detector.write` stores and spreads a statement. Your own node acts on it only when you call `hear`.
+   * `this.detector.write` stores and spreads a statement, and `hear` acts on it. You may also use `this.write`, which
+   * does both.
    */
   private suspect(peer: NodeId): Effect<SuspicionMessage>[] {
     // --- your code starts here: suspect a silent peer, and let it know ---
@@ -81,8 +82,8 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   /**
    * There is a new statement about `member`. If it calls you suspect or dead, deny it.
    *
-   * If it is about a peer, update `beliefs`, which lists only suspect and dead peers. Your `detector` must stop
-   * calling a dead peer, and must call one that is alive or suspect.
+   * If it is about a peer, update `beliefs`, which lists only suspect and dead peers. Your `detector` must keep
+   * calling everybody but the dead: see its `bury` and `welcome`.
    *
    * A suspect has `setup.suspicionTimeout` to deny. Set a timer named by `timerId`: it will call `condemn`.
    */

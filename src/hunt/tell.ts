@@ -27,8 +27,8 @@ export function coverage(step: Step, { states, surprises }: HuntReport): Line[] 
   const depth = [
     'It stopped before it had played every scenario once: --states looks further.',
     'It played each once, and then began to vary random choices and message order.',
-    'It also tried every way to change one random choice or swap two messages.',
-    'It also tried every way to change up to two random choices or message orders.',
+    'It replayed each with other random choices and message orders, one at a time.',
+    'It replayed each with other random choices and message orders, two at a time.',
   ][surprises + 1]!;
   return [
     line(`No bug found in ${states.toLocaleString('en')} states.`, 'good'),

@@ -70,6 +70,8 @@ export const SMALL_WORLDS: Readonly<Record<number, readonly SmallWorld[]>> = {
     { nodes: 3, rounds: 5, writes: [], faults: { slow: 1 }, given: { proxies: 0, suspicionTimeout: 1000 } },
   ],
   7: [
+    // Nothing is pushed, so only comparisons bring news, and no probe gets in the way of the story.
+    { nodes: 2, rounds: 2, writes: [GREEN, BLUE, LAMP], given: { fanout: 0 } },
     { nodes: 2, rounds: 4, writes: [GREEN] },
     { nodes: 2, rounds: 2, writes: [GREEN, BLUE, LAMP], faults: { lost: 1 }, given: { k: 1 } },
     { nodes: 2, rounds: 6, writes: [GREEN], faults: { crash: 1 }, given: { suspicionTimeout: 1000 } },

@@ -63,8 +63,9 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * A push has come. Learn its updates, and send one `Feedback` for each. An update is news if you first learned it
-   * in this round, even if another peer brought it a moment ago. An outdated update is never news.
+   * A push has come. Learn its updates, and send one `Feedback` for each. An update counts as news for the whole
+   * round in which you learned it, so a second caller in that round is told "news" too. An outdated update is never
+   * news.
    *
    * Further task: with a blind `setup.decay`, nobody answers.
    */

@@ -65,6 +65,7 @@ async function besideEachOther(args: Arguments, step: Step, number: number, aske
   const request = { ...wanted.request, whole: true };
   const [right, wrong] = await Promise.all([record(request, tellBusy), record({ ...request, code }, tellBusy)]);
   const flags = flagsIn(args);
+  const example = step.number === 4 ? '--nodes 1000 --k 1' : '--nodes 100 --loss 0.1';
   return [
     line(
       `Step ${step.number}, liar ${number} of ${liarsOf(step).length}. Which of these is true of its nodes?`,
@@ -76,7 +77,7 @@ async function besideEachOther(args: Arguments, step: Step, number: number, aske
     ...stopped('The right nodes', right.fault),
     ...stopped('The liar', wrong.fault),
     [],
-    line(`Other flags may show more:  node rumor liar ${step.number} ${number} --nodes 100 --loss 0.1`),
+    line(`Other flags may show more:  node rumor liar ${step.number} ${number} ${example}`),
     line(`Watch it round by round:    node rumor play ${step.number} --code ${slashed(relative(ROOT, code))}${flags}`),
     line(`Say which it is:            node rumor liar ${step.number} ${number} --say LETTER`),
   ];

@@ -34,11 +34,13 @@ export const answers: Promised = {
     const asked = `"${wordsOf(event.message, event.from, now.node)}" from node ${event.from}`;
     return {
       did: sent.length === 0 ? `does not answer ${asked}` : `gets ${asked}, and sends ${tell(sent)}`,
-      right: right.length === 0 ? 'no answer' : tell(right),
+      right: right.length === 0 ? 'no answer' : `${tell(right)}${event.message.type === 'digest' ? DIFFERS : ''}`,
       rule: step < 4 ? undefined : RULES[event.message.type],
     };
   },
 };
+
+const DIFFERS = ': all that differs between them';
 
 const RULES: Readonly<Record<string, string>> = {
   push: 'Each update gets one answer. It is news if the node first learned it in this round, and has nothing newer.',

@@ -23,7 +23,7 @@ function wrongPing(now: Moment, given: Given): Broken | undefined {
   if (probes.length !== count || !targets.every((target) => living.includes(target))) {
     return {
       did: `pings ${nodes(targets)}`,
-      right: count === 0 ? 'nobody is left to ping' : `one of those it believes alive: ${nodes(living)}`,
+      right: count === 0 ? 'nobody is left to ping' : `a ping to a peer that it believes alive: ${nodes(living)}`,
     };
   }
   const [probe] = probes;

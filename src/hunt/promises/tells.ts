@@ -35,8 +35,8 @@ function wrongPeers(now: Moment, given: Given, hot: readonly Update[], told: rea
     return undefined;
   const among = count === living.length ? nodes(living) : `${count} of these: ${nodes(living)}`;
   return {
-    did: `tells ${nodes(told)}`,
-    right: hot.length === 0 ? 'nobody, since nothing is hot' : count === 0 ? 'nobody' : among,
+    did: `pushes to ${nodes(told)}`,
+    right: hot.length === 0 ? 'no push, since nothing is hot' : count === 0 ? 'no push' : `a push to ${among}`,
   };
 }
 

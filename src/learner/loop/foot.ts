@@ -51,7 +51,7 @@ function menu(state: LoopState, columns: number): Line {
     hint,
     'v view',
     't tests',
-    ...(green && isHuntable(stepOf(state)) ? ['w hunt for bugs'] : []),
+    ...((green || state.smallWorld !== undefined) && isHuntable(stepOf(state)) ? ['w hunt for bugs'] : []),
     ...(begun ? ['d compare', 'l list', 'x reset', 'c catch up'] : ['p guess', 'l list', ...(questionAsked(state) === undefined ? ['c catch up'] : []), 'd compare']),
     'r run again',
   ];

@@ -1,5 +1,5 @@
 import type { Progress } from '../progress/store.ts';
-import { isDone, type StepOutcome } from '../../verdict/outcome.ts';
+import { holds, isDone, type StepOutcome } from '../../verdict/outcome.ts';
 import { firstAsked } from './guess.ts';
 import { answered, NOT_YET, pressed, WAIT, waited } from './press.ts';
 import { gapAtHand, isGreen, isLast, type LoopEvent, type LoopState, type Look, type Next } from './state.ts';
@@ -94,7 +94,9 @@ function tested(state: LoopState, outcome: StepOutcome, more: true | undefined):
   const { current } = state.progress;
   const isOver = (state.notice === WAIT && more === undefined) || (state.notice === NOT_YET && isDone(outcome));
   const notice = isOver ? undefined : state.notice;
-  const next = { ...ofOtherCode(state), early: undefined, busy: undefined, notice, testing: false, outcome, more };
+  // The list of tests was open to read a failure. Once that is mended, it would hide what comes next.
+  const isMended = state.panel === 'tests' && state.outcome !== undefined && !holds(state.outcome) && holds(outcome);
+  const next = { ...ofOtherCode(isMended ? { ...state, panel: 'verdict', scroll: 0 } : state), early: undefined, busy: undefined, notice, testing: false, outcome, more };
   const passed = outcome.tests.filter((test) => test.passed).length;
   const told = remembering(next, current, state.files[current - 1]?.fingerprint, isDone(outcome), passed);
   // Each gap has hints of its own.

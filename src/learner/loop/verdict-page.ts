@@ -20,6 +20,8 @@ const LEAST_EXPLAINED = 5;
 const LEAST_FAILURE = 3;
 /** If less than this would be left of an explanation, what is told besides it goes first. */
 const LEAST_WITH_REST = 8;
+/** Fewer rows of a small world than this explain nothing. */
+const LEAST_ARROWS = 3;
 /** What a program prints gets so many lines while there is a picture. */
 const MOST_PRINTED = 3;
 
@@ -61,8 +63,10 @@ function withoutPicture({ explained, advice, rest }: Words, room: number, state:
 }
 
 function pictureOf({ film, position, early, busy, smallWorld, outcome }: LoopState, size: Size, unicode: boolean): Line[] {
-  if (smallWorld !== undefined && outcome !== undefined && !isDone(outcome)) return smallWorldLines(smallWorld, size.rows - 1);
-  if (film !== undefined) return drawFrame(film, position, size, { unicode, brief: true, overview: true, status: outcome?.step === STEPS.length ? 'SIMULATED' : '' });
+  const small = smallWorld !== undefined && outcome !== undefined && !isDone(outcome) ? smallWorldLines(smallWorld, size.rows - 1) : [];
+  if (small.length > 1 || (small.length === 1 && film === undefined)) return small;
+  const options = { unicode, brief: true, overview: true, status: outcome?.step === STEPS.length ? 'SIMULATED' : '' };
+  if (film !== undefined) return [...small, ...drawFrame(film, position, { ...size, rows: size.rows - small.length }, options)];
   return [
     line(
       early === undefined
@@ -73,12 +77,16 @@ function pictureOf({ film, position, early, busy, smallWorld, outcome }: LoopSta
   ];
 }
 
-/** What is told below the arrows goes first where there is little room, and then the first arrows: the last ones are where it breaks. */
+/** Where there is little room, the reason goes first, and then the first arrows: the last ones are where it breaks. */
 function smallWorldLines(lines: readonly Line[], room: number): Line[] {
-  if (lines.length <= room) return [...lines];
-  const [heading, ...arrows] = lines.slice(0, lines.findIndex((each) => each.length === 0));
-  const rest = line('  w shows the rest', 'dim');
-  return room < 3 ? [rest] : [heading!, ...arrows.slice(-(room - 2)), rest].slice(0, room);
+  if (lines.length < room) return [line('  Your code also fails in this small run:', 'dim'), ...lines];
+  const title = line('  Your code also fails in a small run. w shows all of it.', 'dim');
+  const blank = lines.findIndex((each) => each.length === 0);
+  const [heading, ...arrows] = lines.slice(0, blank);
+  const below = lines.slice(blank + 1);
+  const caption = below.slice(0, below.findIndex((each) => each.length === 0 || textOf(each).startsWith('    because ')));
+  const shown = room - 2 - caption.length;
+  return shown < LEAST_ARROWS ? [title] : [title, heading!, ...arrows.slice(-shown), ...caption];
 }
 
 interface Words {

@@ -26,15 +26,17 @@ export function wordsOf(message: Talk, from: NodeId, to: NodeId, among: readonly
     case 'feedback':
       return feedbackWords(message, among);
     case 'ping':
+      // Step 06 sends the accused a ping that belongs to no probe.
+      if (message.seq === -1) return withFacts('extra ping', told);
       return withFacts(origin === from ? 'ping' : `ping for ${origin}`, told);
     case 'ack':
       return withFacts(origin === to ? 'ack' : `ack for ${origin}`, told);
     case 'ping-req':
       return `ping-req ${message.target}`;
     case 'digest':
-      return `I know ${(message.versions ?? []).map(({ key, version }) => `${key} v${version}`).join(', ')}`;
+      return `digest: ${(message.versions ?? []).map(({ key, version }) => `${key} v${version}`).join(', ') || 'empty'}`;
     case 'delta':
-      return [...told, ...(message.wanted ?? []).map((key) => `${key}?`)].join(', ') || 'nothing';
+      return [...told, ...(message.wanted ?? []).map((key) => `send me ${key}`)].join(', ') || 'nothing';
     default:
       return message.type;
   }

@@ -154,7 +154,11 @@ function truthOf(film: Film, frame: Frame, subject: NodeId): Figure {
   const alive = film.scenario.nodes - frame.crashed - suspect - dead;
   const wrong = !down && dead > 0;
   const others = [...(hasSuspects(film) ? [`${suspect} suspect it`] : []), `${alive} believe it alive`];
-  return { words: [`node ${subject} is ${down ? 'DOWN' : isSlow(film, frame, subject) ? 'up, but slow' : upOrPaused(film, subject)}`, `${dead} ${wrong ? 'wrongly ' : ''}believe it dead`, ...others], ...(wrong ? { style: 'dead' } : {}) };
+  return { words: [`node ${subject} is ${down ? 'DOWN' : isSlow(film, frame, subject) ? 'up, but slow' : wasDown(film, frame, subject) ? 'back after a crash' : upOrPaused(film, subject)}`, `${dead} ${wrong ? 'wrongly ' : ''}believe it dead`, ...others], ...(wrong ? { style: 'dead' } : {}) };
+}
+
+function wasDown({ scenario }: Film, { round }: Frame, node: NodeId): boolean {
+  return scenario.faults.some((fault) => fault.type === 'crash' && fault.node === node && fault.at <= round);
 }
 
 /** Does the network hold back what this one sends, and not what all send? */

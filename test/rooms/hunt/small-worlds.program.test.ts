@@ -20,5 +20,5 @@ test('a hunter finds one mistake after the other, and nothing where all is right
 test('whoever asks about all small worlds reads how far was looked', async () => {
   const lines = await tellSmallWorlds({ step: STEPS[2]!, code: solutionsWith(fileOf(step), (text) => `${text}\n`) });
   expect(textOf(lines[0]!)).toMatch(/^No bug found in [\d,]+ states/);
-  expect(textOf(lines[2]!)).toBe('It also tried every way to change up to two random choices or message orders.');
+  expect(textOf(lines[2]!)).toBe('It replayed each with other random choices and message orders, two at a time.');
 });

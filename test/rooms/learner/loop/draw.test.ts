@@ -3,7 +3,8 @@ import { defineScenario } from '../../../../src/sim/scenario.ts';
 import { Simulation } from '../../../../src/sim/simulate.ts';
 import { FilmMaker } from '../../../../src/view/film/film-maker.ts';
 import { topicNamed } from '../../../../src/view/topics/topics.ts';
-import { textOf, widthOf } from '../../../../src/terminal/line.ts';
+import { firstState } from '../../../../src/learner/loop/reduce.ts';
+import { line, textOf, widthOf } from '../../../../src/terminal/line.ts';
 import { drawLoop, reachOf } from '../../../../src/learner/loop/draw.ts';
 import type { LoopState, Panel } from '../../../../src/learner/loop/state.ts';
 import type { Written } from '../../../../src/learner/progress/standing.ts';
@@ -312,4 +313,12 @@ describe('the screen', () => {
     expect(screen).toContain('SyntaxError: Unexpected token');
     expect(screen).toContain('at steps/x.ts:3');
   });
+});
+
+test('a small world that does not fit keeps its last arrows, and what was expected', () => {
+  const arrows = Array.from({ length: 30 }, (_, i) => `arrow ${i}`);
+  const smallWorld = ['node 0', ...arrows, '', '    your code  this', '    expected   that', '    because    why'].map((text) => line(text));
+  const state = { ...firstState(AT_THE_START, 'steps'), files: FILES, testing: false, outcome: FAILED, smallWorld };
+  const screen = drawLoop(state, { columns: 80, rows: 30 }, true).map(textOf).join('\n');
+  expect(screen).toMatch(/w shows all of it\.\nnode 0\n(arrow \d+\n)+arrow 29\n +your code +this\n +expected +that\n---/);
 });

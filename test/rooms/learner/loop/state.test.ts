@@ -386,6 +386,10 @@ describe('a step that turns green', () => {
     }
   });
 
+  test('closes the list of tests that was open for its failure', () => {
+    expect([red!, green!].map((now) => after(START, red!, 't', SAVED, now).state.panel)).toEqual(['tests', 'verdict']);
+  });
+
   test('is doubted if a small world fails, until the next verdict', () => {
     const found: LoopEvent = { type: 'small world', lines: [], open: false };
     const told = (...events: LoopEvent[]): string => doubtLines(after(START, ...events).state).map(textOf).join();
