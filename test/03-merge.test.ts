@@ -34,7 +34,9 @@ const knownFrom = (...updates: Update[]): Map<string, Update> => new Map(updates
 function ordered(older: Update, newer: Update, because: string): void {
   const [there, back] = [isNewer({ ...newer }, { ...older }), isNewer({ ...older }, { ...newer })];
   ensure(there === true && back === false, () => ({
-    did: `isNewer(${named(newer)}, ${named(older)}) returned ${brief(there)};\nwith the arguments swapped, it returned ${brief(back)}`,
+    did:
+      `isNewer(${named(newer)}, ${named(older)}) returned ${brief(there)};\n` +
+      `with the arguments swapped, it returned ${brief(back)}`,
     expected: 'true for the first call, and false for the swapped one',
     because: there === back ? (there ? NEVER_SETTLE : FIRST_STAYS) : because,
   }));

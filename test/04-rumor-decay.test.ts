@@ -201,7 +201,7 @@ test('resets the count after a useful contact', () => {
     const isLast = i === answers.length - 1;
     const soFar = answers.slice(0, i + 1).map((each) => (each ? 'news' : 'known'));
     ensure(one.node.isHot('rumor') !== isLast, () => ({
-      did: `with k = 3, ${hot(one)} after the answers ${soFar.join(', ')}`,
+      did: `with k = 3, ${hot(one)} after these answers: ${soFar.join(', ').replaceAll('known', 'no news')}`,
       expected: isLast ? 'cooled: three in a row' : 'still hot: a useful contact sets the counter back to 0',
       because: isLast
         ? 'all six answers came from node 2 in one round. Did you count each of the last three?'

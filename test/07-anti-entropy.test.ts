@@ -216,7 +216,7 @@ function whyOthers(missed: readonly string[]): string {
 }
 
 const ONLY_NEWER =
-  'exchange only what is newer: a missing key, a greater version, or at equal versions the greater writer (step 03)';
+  'only the newer side sends. As in step 03, the greater version wins, then the greater writer, and anything beats a missing key';
 
 test('answers a digest with what is newer here, and asks for what is newer there', () => {
   const same = updateOf('same', 3);
@@ -239,21 +239,29 @@ test('answers a digest with what is newer here, and asks for what is newer there
     because: ZERO,
   });
   const newerHere = ['constructor', 'mine', 'newer-here', 'tie-won'];
-  ensure(keys(updates) === names(newerHere), () => ({
-    did: `answered a digest with the keys ${keys(updates)}`,
-    expected: `the keys ${names(newerHere)}`,
-    because: whyOthers(newerHere.filter((key) => !updates.some((update) => update.key === key))),
-  }));
+  /** The first key on which the answer is wrong, with what each side has of it. */
+  const firstWrong = (got: readonly string[], right: readonly string[]) => {
+    const key = [...right.toReversed(), ...got].find((each) => got.filter((other) => other === each).length !== Number(right.includes(each)))!;
+    const [here, there] = [known, digest.versions].map((side) => {
+      const entry = side.find((each) => each.key === key);
+      return entry === undefined ? 'no such key' : `version ${entry.version} by writer ${entry.writer}`;
+    });
+    const how = !got.includes(key) ? 'lacks' : right.includes(key) ? 'repeats' : 'has';
+    return { key, sides: `${how} the key “${key}”.\nYou have ${here}, and the digest has ${there}`, times: right.includes(key) ? 'once' : 'not' };
+  };
+  ensure(keys(updates) === names(newerHere), () => {
+    const { key, sides, times } = firstWrong(updates.map((update) => update.key), newerHere);
+    return { did: `sent a delta whose \`updates\` ${sides}`, expected: `“${key}” ${times} in \`updates\``, because: whyOthers([key]) };
+  });
   ensure(updates.every((update) => known.some((each) => isSame(['key', 'value', 'version', 'writer'], update, each))), {
     did: `sent ${brief(updates, 150)}`,
     expected: 'the updates with their values, as they are known here',
     because: 'the other node stores what you send',
   });
   const newerThere = ['newer-there', 'theirs', 'tie-lost'];
-  ensure(names(wanted) === names(newerThere), {
-    did: `asked for the keys ${names(wanted)}`,
-    expected: names(newerThere),
-    because: wanted.some((key) => !newerThere.includes(key)) ? ONLY_NEWER : 'you get only what you ask for: what is newer there, or missing here',
+  ensure(names(wanted) === names(newerThere), () => {
+    const { key, sides, times } = firstWrong(wanted, newerThere);
+    return { did: `sent a delta whose \`wanted\` ${sides}`, expected: `“${key}” ${times} in \`wanted\``, because: ONLY_NEWER };
   });
 });
 

@@ -488,7 +488,7 @@ test('stays silent after it has left, even if timers are still set', () => {
   const late = place.sent.slice(before.sent);
   ensure(late.length === 0, () => ({
     did: `sent ${late.length} ${late.length === 1 ? 'message' : 'messages'} after it had left:\n${lines(late)}`,
-    expected: 'none, whatever happens: a round, a timer, a message, or no answer from a seed',
+    expected: 'nothing sent after leave(), not even another try at a seed',
     because: late.every(({ to }) => to === 'a') ? '`join` keeps asking its seed. Do you check `this.left` before each try?' : 'the others would think that it is still there',
   }));
   ensure(after.events === before.events, {

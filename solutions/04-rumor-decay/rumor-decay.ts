@@ -67,9 +67,8 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * A push has come. Learn its updates, and send one `Feedback` for each. An update counts as news for the whole
-   * round in which you learned it, so a second caller in that round is told "news" too. An outdated update is never
-   * news.
+   * A push has come. Learn its updates, and send one `Feedback` for each. An update is news as long as your rumor
+   * about it is `fresh`, so two callers in one round can both be told "news".
    *
    * Further task: with a blind `setup.decay`, nobody answers.
    */

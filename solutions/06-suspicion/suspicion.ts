@@ -57,8 +57,7 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
    * `peer` has not answered a probe, so it is now suspect in its current incarnation. Everybody should learn that,
    * and the peer first of all: that is what `pingOnce` is for.
    *
-   * `this.detector.write` stores and spreads a statement, and `hear` acts on it. You may also use `this.write`, which
-   * does both.
+   * `this.write` stores a statement, spreads it, and calls `hear` for you.
    */
   private suspect(peer: NodeId): Effect<SuspicionMessage>[] {
     // --- your code starts here: suspect a silent peer, and let it know ---

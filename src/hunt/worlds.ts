@@ -65,6 +65,7 @@ export const SMALL_WORLDS: Readonly<Record<number, readonly SmallWorld[]>> = {
     { nodes: 2, rounds: 4, writes: [], faults: { crash: 1 } },
     { nodes: 2, rounds: 6, writes: [], faults: { slow: 1 } },
     { nodes: 2, rounds: 6, writes: [], faults: { slow: 1 }, given: { suspicionTimeout: 1000 } },
+    { nodes: 2, rounds: 4, writes: [], faults: { slow: 1 }, given: { suspicionTimeout: 2500 } },
     { nodes: 2, rounds: 4, writes: [], faults: { late: 1 } },
     { nodes: 3, rounds: 5, writes: [], faults: { crash: 1 }, given: { proxies: 0 } },
     { nodes: 3, rounds: 5, writes: [], faults: { slow: 1 }, given: { proxies: 0, suspicionTimeout: 1000 } },

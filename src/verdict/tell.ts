@@ -63,7 +63,7 @@ function nextGapLines({ gaps }: StepOutcome, { width = Infinity }: Telling): Lin
       : `${listed(written)} ${written.length === 1 ? 'passes' : 'pass'}. Next: ${next.name}, in line ${next.line}.`;
   return [
     ...wrap(`  ${told}`, width).map((text) => line(text, written.length === 0 ? 'bold' : 'good')),
-    ...(width === Infinity ? next.about : next.about.replace(/\n(?!\n)/g, ' ')).split('\n').flatMap((text) => wrap(`    ${text}`, width)).map((text) => line(text)),
+    ...(width === Infinity ? next.about : next.about.replace(/\n(?!\n)/g, ' ')).split('\n').flatMap((text) => wrap(`    ${text.trimStart()}`, width)).map((text) => line(text)),
     ...(written.length === 0 ? [BLANK] : wrap(`  ${STANDS_IN}`, width).map((text) => line(text, 'dim'))),
   ];
 }

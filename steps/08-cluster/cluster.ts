@@ -79,9 +79,9 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Make yourself known. Your node must first store a `statement` that it is alive, in incarnation 0. A seed finds
-   * out about it from a digest, as in step 07. Try one seed per round, in order, and keep cycling until somebody has
-   * `answered`. There may be no seeds.
+   * Make yourself known. Store a `statement` that you are alive, in incarnation 0, and send a digest to one of the
+   * addresses in `seeds`. Try one per round, in order, and keep cycling until somebody has `answered` or you have
+   * `left`. The list may be empty.
    */
   join(seeds: readonly string[]): void {
     // --- your code starts here: announce yourself, and ask one seed after the other until somebody answers ---

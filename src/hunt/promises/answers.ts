@@ -47,7 +47,7 @@ const RULES: Readonly<Record<string, string>> = {
   ping: 'An ack goes back to the node that sent the ping, with the same `seq` and `origin`.',
   'ping-req': 'A helper pings the target, with the `seq` of the request and the asking node as `origin`.',
   ack: 'A helper forwards an ack to its `origin`. The origin itself does not answer.',
-  digest: 'A node answers a digest with its newer updates, and asks for those that it lacks.',
+  digest: 'A node sends the keys where it is ahead, and asks where it is behind. The greater writer wins a tie.',
   delta: 'A node answers a delta with the updates that were asked for, and nothing else.',
 };
 

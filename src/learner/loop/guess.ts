@@ -44,7 +44,7 @@ export function questionLines(state: LoopState, columns = Infinity): Line[] {
     ...(recalled === undefined || last === undefined ? [] : [...rightLines(recalled, last, columns), []]),
     ...wrap(`  ${asked === 'last' ? 'From last time' : 'Guess first'}: ${question.text}`, columns).map((text) => line(text, 'bold')),
     ...question.answers.flatMap((answer, i) => wrap(`    ${LETTERS[i]}  ${answer}`, columns, 3)).map((text) => line(text)),
-    line('  a, b or c answers; esc skips it.', 'dim'),
+    line('  a, b or c answers; enter or esc skips it.', 'dim'),
   ];
 }
 

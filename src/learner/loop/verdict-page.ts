@@ -27,7 +27,9 @@ const MOST_PRINTED = 3;
 
 /** The verdict, and below it the rumor spreading, or the question that comes before it. */
 export function verdictBody(state: LoopState, size: Size, room: number, unicode: boolean): Line[] {
-  const question = questionLines(state, size.columns);
+  const whole = questionLines(state, size.columns);
+  // In a low window, the answers to choose from matter more than the answer to the last question.
+  const question = whole.length <= room ? whole : questionLines({ ...state, recalled: undefined }, size.columns);
   const known = state.early !== undefined || state.outcome !== undefined;
   if (!known) return question.slice(0, room);
   const { explained, advice, rest } = wordsOf(state, size.columns);

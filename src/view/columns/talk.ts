@@ -34,7 +34,7 @@ export function wordsOf(message: Talk, from: NodeId, to: NodeId, among: readonly
     case 'ping-req':
       return `ping-req ${message.target}`;
     case 'digest':
-      return `digest: ${(message.versions ?? []).map(({ key, version }) => `${key} v${version}`).join(', ') || 'empty'}`;
+      return `digest: ${message.versions?.map(({ key, version }) => `${key} v${version}`).join(', ') || 'empty'}`;
     case 'delta':
       return [...told, ...(message.wanted ?? []).map((key) => `send me ${key}`)].join(', ') || 'nothing';
     default:

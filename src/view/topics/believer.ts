@@ -37,7 +37,7 @@ export function believerWords(film: Film, frame: Frame, node: NodeId): [string, 
   const denied = denials.length === 0 ? '' : `, in incarnation ${denials.at(-1)!.incarnation}`;
   const accusers = hasSuspects(film) ? accusersOf(film, frame, node) : [];
   const told = [...new Set(film.subjects.flatMap((subject) => toldBy(film, node, frame.round, subject)))];
-  const heard = told.length === 0 ? 'it has told nobody anything new' : `it passed news on to ${told.join(' ')}`;
+  const heard = told.length === 0 ? 'it has told nobody anything new' : `it passed news on to ${told.join(', ')}`;
   return [
     isDown(frame, node) ? `node ${node}: DOWN` : `node ${node}: ${upOrPaused(film, node)}${denied}, ${views.length === 0 ? 'believes everybody alive' : `believes ${views.slice(0, MOST_VIEWS).join(', ')}${more}`}`,
     accusers.length === 0 ? heard : `accused by ${accusers.join(', ')}${told.length === 0 ? '' : `; ${heard}`}`,

@@ -16,7 +16,7 @@ export const CALLS: Topic = {
   order: 'number',
   glyphs: callGlyphs,
   trace,
-  traceHeading: 'calls in each round',
+  traceHeading: 'calls per round',
   traceKey: '. not called in this round, otherwise how often',
   layout,
   orderWords: (order) => (order === 'heard' ? 'most called first' : undefined),
