@@ -43,16 +43,18 @@ export function tellWhatIsMissing(error) {
   if (missing !== undefined) return `The package ${missing} is missing: run npm ci, and then this again.`;
   const unread = /^Error parsing: (.*package\.json)$/.exec(text)?.[1];
   if (unread !== undefined) return `${unread} cannot be read: save it as JSON, in UTF-8 without a byte order mark (BOM).`;
+  const [, torn, line] = /^(.+):(\d+):\d+: ERROR: .*"<<"/m.exec(text) ?? [];
+  if (torn !== undefined) return `${torn} has marks that git left in line ${line} (<<<<<<<): keep the lines that you want, and delete the others and the marks.`;
   const blocked = tellWhatIsBlocked(error);
   if (blocked !== undefined) return blocked;
   const half = /^The service (was stopped|is no longer running)/.test(text) ? 'esbuild' : HALF_THERE.map((form) => form.exec(text)?.[1]).find((name) => name !== undefined);
   if (half !== undefined) return `A part of the package ${half.replace('\\', '/')} is missing or damaged: run npm ci, and then this again.`;
   if (!NO_PROGRAM.test(text)) return undefined;
-  const what = 'The packages here are those of another system, or a part of them is missing or damaged';
+  const what = /another platform/.test(text) ? 'The packages here are those of another system' : 'A program in the packages is missing or damaged';
   return `${what}: run npm ci --include=optional, and then this again; ${IF_AGAIN}.`;
 }
 
-const NO_PROGRAM = /another platform|native binding|not be found, and is needed by esbuild|find module '[^']*\.node'/;
+const NO_PROGRAM = /another platform|Executable not found|Unable to resolve @typescript|native binding|not be found, and is needed by esbuild|find module '[^']*\.node'/;
 /** A program that was taken away or emptied looks like one that never came. */
 export const IF_AGAIN = 'if that does not help, security software may be the cause: allow node_modules there';
 

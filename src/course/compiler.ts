@@ -15,12 +15,14 @@ const OURS = dirname(module.createRequire(import.meta.url).resolve('typescript/p
  * The compiler itself. The script that TypeScript installs as `tsc` starts it as a child, and whoever ends
  * the script leaves the child running.
  */
-export async function findCompiler(folder = OURS): Promise<Compiler> {
+export async function findCompiler(folder = OURS, { isNeeded = false } = {}): Promise<Compiler> {
   try {
     const { default: exePath } = (await import(pathToFileURL(join(folder, 'lib', 'getExePath.js')).href)) as { default: (node: object) => string };
     // From 7.1 on, TypeScript wants these handed in.
     return { command: exePath({ fs, module, path, url }), args: [] };
-  } catch {
+  } catch (error) {
+    // Its own script would only say the same, with a stack trace.
+    if (isNeeded && /Executable not found|Unable to resolve/.test(String(error))) throw error;
     // Another version of TypeScript may keep it elsewhere.
     return { command: process.execPath, args: [join(folder, 'bin', 'tsc')] };
   }

@@ -71,7 +71,11 @@ export class NodeCaller<M extends Message> {
   /** Has the world carry out what node `id` answered to `event`, one effect after the other, until one is nonsense. */
   carryOut(id: NodeId, event: GossipEvent<M>, effects: readonly Effect<M>[]): void {
     if (!Array.isArray(effects)) this.#reject(id, event, `${brief(effects)}; it must return a list of effects, an empty one when there is nothing to do`);
-    if (effects.length >= TOO_MANY_EFFECTS) this.#reject(id, event, `${effects.length} effects at once; fewer than ${TOO_MANY_EFFECTS} are allowed`);
+    if (effects.length >= TOO_MANY_EFFECTS) {
+      // Each update that came in may need an answer and a timer on top of that.
+      const limit = TOO_MANY_EFFECTS + 2 * (event.type === 'message' ? (event.message.updates?.length ?? 0) : 0);
+      if (effects.length >= limit) this.#reject(id, event, `${effects.length} effects at once; fewer than ${limit} are allowed`);
+    }
     for (let i = 0; i < effects.length; i++) this.#perform(id, event, effects[i]!);
     if (this.#world.haveMembersChanged(id)) this.#refuse(id, `${callOf(event)} ${CHANGED_MEMBERS}`);
   }

@@ -3,6 +3,8 @@ import { brief } from './brief.ts';
 import { NodeFault } from './node-fault.ts';
 import type { Happening, TraceEvent, TraceListener } from './trace.ts';
 
+const FEW_KEYS = 50;
+
 /**
  * Notices what changed inside a node while it handled an event, by looking before and after.
  *
@@ -38,8 +40,10 @@ export class Observer {
 
   /** What `node` knows now, under the keys of `updates`, that it did not know `before`: one for a key. */
   news(node: GossipNode, updates: readonly Update[], before: readonly (Update | undefined)[]): Update[] {
+    const seen = new Set<string>();
     return updates.flatMap(({ key }, i) => {
-      if (updates.findIndex((update) => update.key === key) < i) return [];
+      if (seen.has(key)) return [];
+      seen.add(key);
       const now = this.#read(node, key);
       return now === undefined || same(now, before[i]) ? [] : [now];
     });
@@ -61,10 +65,11 @@ export class Observer {
   }
 
   /** Tells what `node` stopped spreading, and whom it thinks of differently. */
-  settled(node: GossipNode): void {
+  settled(node: GossipNode, after?: Message & { readonly key?: string }): void {
     const hot = this.#hot[node.id - this.#first]!;
-    for (const key of hot) {
-      if (this.#isHot(node, key)) continue;
+    // An answer is about one key. Looking at all of them after each answer costs the cube of their number.
+    for (const key of hot.size > FEW_KEYS && after?.key !== undefined ? [after.key] : hot) {
+      if (!hot.has(key) || this.#isHot(node, key)) continue;
       hot.delete(key);
       this.tell({ type: 'cooled', node: node.id, key });
     }

@@ -95,7 +95,7 @@ function playThrough({ step, scenario, code, whole = false }: RunRequest, create
     const { decay } = scenario;
     const written = !asksForVariant(STEPS[step - 1]!, decay) || guarded(scenario, () => isWritten(createNode, decay));
     if (!written) note = { note: unwrittenNote(decay) };
-    const size = { nodes: scenario.nodes, step };
+    const size = { nodes: scenario.nodes, step, keys: scenario.writes.length };
     const playing = guarded(size, () => new Simulation(scenario, createNode, watch));
     simulation = playing;
     for (;;) {

@@ -15,8 +15,10 @@ export class Flood {
   #round = 0;
   #sent = 0;
 
-  constructor({ nodes, fanout, proxies }: Scenario) {
-    this.#most = MOST_PER_PEER * nodes * Math.min(fanout + proxies, nodes - 1);
+  constructor({ nodes, fanout, proxies, writes }: Scenario) {
+    // A push is answered once for each key in it.
+    const answers = Math.max(0, writes.length - 1);
+    this.#most = (MOST_PER_PEER + answers) * nodes * Math.min(fanout + proxies, nodes - 1);
   }
 
   readonly listen = ({ type, round }: TraceEvent): void => {

@@ -20,9 +20,16 @@ function patienceFor(nodes: number, step = 1): number {
   return 2000 + nodes / 20 + pairs / 2000;
 }
 
+const FEW_KEYS = 10;
+const MOST_FOR_KEYS = 30_000;
+
 /** One piece of a run, in a world without clocks. */
-export function guarded<T>({ nodes, step }: Pick<Scenario, 'nodes'> & { step?: number }, body: () => T): T {
-  return stopIfEndless(patienceFor(nodes, step), () => withoutWorld(body));
+export function guarded<T>({ nodes, step, keys = 1 }: Pick<Scenario, 'nodes'> & { step?: number; keys?: number }, body: () => T): T {
+  // Each push copies every key, and from step 04 on each of them is looked up in a list of all that are hot.
+  const forKeys = Math.min(MOST_FOR_KEYS, Math.floor(nodes * (keys - 1) * (1 / 100 + keys / 5000)));
+  const patience = patienceFor(nodes, step) + (keys > FEW_KEYS ? forKeys : 0);
+  if (keys > FEW_KEYS) theyRun(patience);
+  return stopIfEndless(patience, () => withoutWorld(body));
 }
 
 /** The code of a step while it loads, and after it has: what it leaves behind is watched from outside, too. */

@@ -219,7 +219,7 @@ export class Simulation<M extends Message> {
     const node = this.#nodes[id]!;
     if (this.#caller.isIdle(id, node)) this.#awake.delete(id);
     else this.#awake.add(id);
-    this.#observer?.settled(node);
+    this.#observer?.settled(node, event.type === 'message' ? event.message : undefined);
   }
 }
 

@@ -41,7 +41,8 @@ export function course(): Plugin {
 
 function courseModule(): string {
   const questions = STEPS.map((step) => [step.number, questionsOf(ROOT, step).guess]);
-  const slides = filesIn(ROOT, 'slides/content').map((name) => readText(ROOT, `slides/content/${name}`)).join('\n');
+  const sections = filesIn(ROOT, 'slides/content').filter((name) => /^[^.].*\.md$/.test(name));
+  const slides = sections.map((name) => readText(ROOT, `slides/content/${name}`)).join('\n');
   const named = new Set([...slides.matchAll(/ mistake="([^"]+)"/g)].map(([, title]) => title));
   const mistakes = STEPS.flatMap((step) => mistakesOf(ROOT, step).flatMap(({ title, source }, place) => {
     if (source === undefined || !named.has(title)) return [];

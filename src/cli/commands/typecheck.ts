@@ -13,7 +13,7 @@ export const typecheck: Command = {
   usage: '',
   flags: {},
   async run() {
-    const { command, args } = await findCompiler();
+    const { command, args } = await findCompiler(undefined, { isNeeded: true });
     for (const project of PROJECTS) {
       const code = await exitCode(command, [...args, '--noEmit', '--project', join(ROOT, project)]);
       if (code !== 0) return 1;

@@ -45,12 +45,23 @@ const MOST_MEMBERS = 25_000;
 /** Each push copies all that a node spreads. A small group can carry more keys than this, up to so many copies in all. */
 const [MOST_KEYS, MOST_COPIES] = [5_000, 300_000];
 const ROUNDS_TO_SPREAD = 10;
+/** Where each update is answered, the work grows with the square of the keys that are hot together. */
+const [FIRST_WITH_ANSWERS, MOST_AT_ONCE] = [4, 1_500];
+
+function mostKeysInOneRound(writes: Scenario['writes']): number {
+  const byRound = new Map<number, Set<string>>();
+  for (const { round, key } of writes) byRound.set(round, (byRound.get(round) ?? new Set<string>()).add(key));
+  return [...byRound.values()].reduce((most, { size }) => Math.max(most, size), 0);
+}
 
 /** Refuses a run that no code can play. Whether a smaller one is too large, src/recording/too-large.ts finds out. */
 function checkSize({ number }: Step, { nodes, fanout, writes, rounds }: Scenario): void {
-  const keys = new Set(writes.filter(({ round }) => round + ROUNDS_TO_SPREAD <= rounds).map(({ key }) => key)).size;
+  const spreading = writes.filter(({ round }) => round + ROUNDS_TO_SPREAD <= rounds);
+  const atOnce = number < FIRST_WITH_ANSWERS ? 0 : mostKeysInOneRound(spreading);
+  if (atOnce > MOST_AT_ONCE) refuse('the number of keys written in one round', atOnce, `at most ${MOST_AT_ONCE} from step 04 on`);
+  const keys = new Set(spreading.map(({ key }) => key)).size;
   const mostKeys = Math.max(MOST_KEYS, Math.floor(MOST_COPIES / nodes));
-  if (number > 1 && keys > mostKeys) refuse('the number of keys that spread', keys, `at most ${mostKeys} with ${nodes} nodes${number < 4 ? '' : ', and only a few hundred at the same time'}`);
+  if (number > 1 && keys > mostKeys) refuse('the number of keys that spread', keys, `at most ${mostKeys} with ${nodes} nodes`);
   const hasCalls = number === 1 || writes.length > 0;
   if (hasCalls && Math.min(fanout, nodes - 1) > MOST_CALLS) refuse('fanout', fanout, `at most ${MOST_CALLS}`);
   if (number >= FIRST_WITH_MEMBERS && nodes > MOST_MEMBERS) {

@@ -49,3 +49,10 @@ test.each([
 ])('a program that is gone or emptied may be the work of security software: %s', (message) => {
   expect(tellWhatIsMissing(new Error(message))).toMatch(/run npm ci --include=optional.*security software/);
 });
+
+test.each([
+  ['Transform failed with 1 error:\nsrc/a.ts:7:0: ERROR: Unexpected "<<"', 'src/a.ts has marks that git left in line 7'],
+  ['Executable not found: tsc', 'security software'],
+])('%j gets a sentence', (message, sentence) => {
+  expect(tellWhatIsMissing(new Error(message))).toContain(sentence);
+});

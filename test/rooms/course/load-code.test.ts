@@ -53,3 +53,9 @@ test('a run names the file of an earlier step that cannot be read, or lies there
   writeFileSync(join(renamed, `${FILE}.txt`), '');
   await expect(loadCode(renamed, STEPS[1]!)).rejects.toThrow(`${FILE} is not there, but ${FILE}.txt is`);
 });
+
+test('a helper file with other capitals is named', () => {
+  const folder = solutionsWith('01-peer-selection/select-peers.ts', (code) => `import { x } from './my-helper.ts';\n${code}`);
+  writeFileSync(join(folder, '01-peer-selection', 'MyHelper.ts'), '');
+  expect(cannotBeRead(folder, '.', STEPS[0]!)?.message).toContain('imports my-helper.ts, but the file is called MyHelper.ts');
+});

@@ -28,12 +28,12 @@ test('ten thousand keys among forty nodes are refused before anything is played'
   writeFileSync(file, JSON.stringify({ writes: writesOf(10_000) }));
   const args = parse({ name: 'play', flags: RUN_FLAGS }, ['2', '--scenario', file]);
   expect(() => wantedRun(args, 'solutions')).toThrow('at most 7500 with 40 nodes');
+  expect(() => wantedRun({ ...args, positionals: ['4'] }, 'solutions')).toThrow('at most 1500 from step 04 on');
 });
 
-test('a run in which the reference is stopped is refused, with the limit', async () => {
+test('right code may answer each of a thousand keys', async () => {
   const file = join(temporaryFolder(), 'keys.json');
-  writeFileSync(file, JSON.stringify({ nodes: 2, writes: writesOf(600) }));
-  const { code, stdout, stderr } = await rumorHere(['play', '4', '--code', 'solutions', '--scenario', file]);
-  expect([code, stdout]).toEqual([2, '']);
-  expect(stderr).toContain('too large even for the reference (more than 600 messages');
+  writeFileSync(file, JSON.stringify({ nodes: 2, writes: writesOf(1100) }));
+  const played = await rumorHere(['play', '4', '--code', 'solutions', '--scenario', file]);
+  expect(played).toMatchObject({ code: 0, stderr: '' });
 });

@@ -11,3 +11,8 @@ test('code that runs out of time only in a large group is called slow, and not e
   const endless = async ({ code }: RunRequest) => (code === 'mine' ? STOPPED : {});
   await expect(refuseIfTooLarge(LARGE, STOPPED, endless)).resolves.toBeUndefined();
 });
+
+test('a run in which the reference is stopped too is refused, with the limit', async () => {
+  const refusal = refuseIfTooLarge(LARGE, STOPPED, async () => STOPPED);
+  await expect(refusal).rejects.toThrow('too large even for the reference (did not come back within 3 s');
+});
