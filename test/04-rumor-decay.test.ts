@@ -205,7 +205,7 @@ test('resets the count after a useful contact', () => {
       expected: isLast ? 'cooled: three in a row' : 'still hot: a useful contact sets the counter back to 0',
       because: isLast
         ? 'all six answers came from node 2 in one round. Did you count each of the last three?'
-        : 'it stopped before k answers in a row said known. What is your count after each answer?',
+        : 'it stopped before k answers in a row said "no news". What is your count after each answer?',
     }));
   }
 });

@@ -81,7 +81,7 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
     ensure(
       only('ping', sent).some(({ to }) => to === 0),
       {
-        did: `${told(sent)}\nas node 3 in a group of two, 3 and 0; in a group of 3 and 4 it pinged node 4`,
+        did: `${told(sent)}\nwhen its only peer was node 0. When that was node 4, it sent a ping`,
         expected: 'a ping to node 0, the only other one',
         because: 'node 0 is a node like any other, but an `if` treats 0 as false',
       },
@@ -370,7 +370,7 @@ test('keeps every node that has answered in `this.alive`', () => {
   }
 });
 
-test('asks as many others as `proxies` says, or all there are', () => {
+test('asks up to `proxies` helpers, never the silent node', () => {
   // Eight of nine: whoever asks the silent peer as well, or leaves it out too late, is caught in one of the ten
   // groups of that size, except with probability (1/9)^10.
   for (const [size, proxies, groups] of [

@@ -116,7 +116,7 @@ test('sends a digest to one other node every `repairEvery` rounds', () => {
   const [four, zero] = [4, 0].map((peer) => round(start({ id: 2, members: [2, peer], repairEvery: 1 })));
   const toFour = only('digest', four!).some(({ to }) => to === 4);
   ensure(!toFour || only('digest', zero!).some(({ to }) => to === 0), {
-    did: `as node 2 in a group of two, 2 and 0, sent ${only('digest', zero!).length === 0 ? 'no digest' : toldKeys(only('digest', zero!))};\nin a group of 2 and 4 it sent one to node 4`,
+    did: `with node 0 as its only peer, sent ${only('digest', zero!).length === 0 ? 'no digest' : toldKeys(only('digest', zero!))};\nwith node 4 instead, it sent one to node 4`,
     expected: 'a digest to node 0, the only other one',
     because: ZERO,
   });

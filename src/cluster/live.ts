@@ -51,7 +51,7 @@ export async function showLive(options: LiveOptions): Promise<void> {
   const draw = (): void => {
     const paused = cluster.members.filter(({ state }) => state === 'stopped').map(({ id }) => id);
     const film = { ...maker.soFar(cluster.members.length), paused };
-    if (film.frames.length > 0) screen.draw(drawFrame(film, film.frames.length - 1, screen.size(), { unicode, brief: true, ...hand.told() }));
+    if (film.frames.length > 0) screen.draw(drawFrame(film, film.frames.length - 1, screen.size(), { unicode, brief: true, order: 'number', ...hand.told() }));
   };
   const screen = openScreen({ output: io.stdout, paint: painter(colourLevel(io.env, io.stdout)), host: io.host, writeNow: io.writeNow, onResize: draw });
   const timer = setInterval(() => {

@@ -13,7 +13,7 @@ export class Lent {
   /** What has changed all the same, in a sentence that begins with the node. */
   get trouble(): string | undefined {
     const changed = this.#things.find(({ value, text }) => JSON.stringify(value) !== text);
-    return changed && `changes what is not its own: ${changed.text} becomes ${JSON.stringify(changed.value)}`;
+    return changed && `changes an object that others hold too: ${changed.text} becomes ${JSON.stringify(changed.value)}`;
   }
 }
 
@@ -48,7 +48,7 @@ export function leaking(effects: readonly Effect<Talk>[], look: () => View): str
   }
   Reflect.set(effects, 'length', 0);
   if (textOf(look()) === before) return undefined;
-  return 'sends what it keeps, and no copy: whoever changes the message changes the node';
+  return 'sends its stored update instead of a copy, so the receiver could change it';
 }
 
 function textOf({ known, hot }: View): string {

@@ -9,7 +9,7 @@ import { wrap } from '../terminal/wrap.ts';
 
 const BLANK: Line = [];
 /** Without this, a run that works before the code is written is a riddle. */
-const STANDS_IN = 'Until you have written the other gaps, the reference stands in for them.';
+const STANDS_IN = 'Until you have written the other gaps, our solution fills them in.';
 
 /** How something is told. */
 export interface Telling {
@@ -138,7 +138,7 @@ function counts(outcome: StepOutcome, failure: TestOutcome | undefined, { keys =
 
 function standInLines({ gaps, open }: NonNullable<StepOutcome['gaps']>, width: number): Line[] {
   const rest = open.map(({ name }) => name);
-  return wrap(`  ${gaps.length - open.length} of ${gaps.length} written. The reference stands in for ${listed(rest)}.`, width).map((text) => line(text));
+  return wrap(`  ${gaps.length - open.length} of ${gaps.length} written. For now, our solution fills in ${listed(rest)}.`, width).map((text) => line(text));
 }
 
 /** Where no key shows them: the further tasks, and the first open one explained. */

@@ -40,7 +40,7 @@ export const answers: Promised = {
   },
 };
 
-const DIFFERS = ': all that differs between them';
+const DIFFERS = ' (each key where they differ)';
 
 const RULES: Readonly<Record<string, string>> = {
   push: 'Each update gets one answer. It is news if the node first learned it in this round, and has nothing newer.',

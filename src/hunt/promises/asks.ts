@@ -30,7 +30,7 @@ function wrongPing(now: Moment, given: Given): Broken | undefined {
   if (probe === undefined) return undefined;
   const { seq } = probe;
   if ([...backFrom(now.before)].some((past) => probesIn(past).some((other) => other.seq === seq))) {
-    return { did: `gives a second ping the number ${seq}`, right: 'a new number for each ping' };
+    return { did: `uses seq ${seq} for two different pings`, right: 'a new number for each ping' };
   }
   const ping = sendsOf(now).find(({ message }) => message.type === 'ping' && message.seq === seq)!;
   if (ping.message.origin !== now.node)
@@ -72,9 +72,7 @@ function wrongHelp(now: Moment, given: Given, timer: string): Broken | undefined
   if (told.length !== count || new Set(told).size !== count || !told.every((peer) => helpers.includes(peer))) {
     return {
       did: `asks ${nodes(told)} for help`,
-      right: isDue
-        ? `node ${probe.target} is silent, and can be pinged through ${amongText(count, helpers)}`
-        : 'nobody: that ping is answered, or is an old one',
+      right: isDue ? helpWanted(count, helpers) : 'no ping-req: that ping was answered, or is an old one',
     };
   }
   const wrong = asked.find(({ message }) => message.seq !== probe!.seq || message.target !== probe!.target)?.message;
@@ -86,8 +84,10 @@ function wrongHelp(now: Moment, given: Given, timer: string): Broken | undefined
   );
 }
 
-function amongText(count: number, helpers: readonly NodeId[]): string {
-  return count === helpers.length ? nodes(helpers) : `${count} of these: ${nodes(helpers)}`;
+function helpWanted(count: number, helpers: readonly NodeId[]): string {
+  if (helpers.length === 0) return 'no ping-req: the silent node cannot help, and nobody else is left';
+  if (count === 0) return 'no ping-req: proxies is 0';
+  return `a ping-req to ${count === helpers.length ? '' : `${count} of these: `}${nodes(helpers)}`;
 }
 
 /** The timer that was set together with a ping. */

@@ -20,7 +20,7 @@ export const compares: Promised = {
       const since = last === -1 ? 'and has sent none yet' : `${plural(last + 1, 'round')} after its last`;
       return {
         did: `sends ${plural(digests.length, 'digest')}, ${since}`,
-        right: `${count}: repairEvery is ${repairEvery}`,
+        right: `${plural(count, 'digest')}, because repairEvery is ${repairEvery}`,
       };
     }
     const known = [...now.view.known.values()].map(({ key, version, writer }) => ({ key, version, writer }));

@@ -52,7 +52,7 @@ function notTold(now: Moment): Broken | undefined {
     const told = message.updates ?? [];
     const needed = said !== undefined && (said.value !== 'alive' || about === now.node);
     if (needed && !told.some((update) => isSame(update, said)))
-      return { did: `leaves "${factOf(said)}" out of its ${message.type} to node ${to}`, right: 'it is sent along' };
+      return { did: `leaves "${factOf(said)}" out of its ${message.type} to node ${to}`, right: 'that statement too' };
     const untrue = told.find((update) => !isSame(update, now.view.known.get(update.key)));
     if (untrue !== undefined)
       return { did: `tells node ${to} "${factOf(untrue)}"`, right: 'only statements that it has stored' };

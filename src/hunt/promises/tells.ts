@@ -1,4 +1,5 @@
 import type { Update } from '../../gossip/types.ts';
+import { brief } from '../../host/brief.ts';
 import { factOf } from '../../view/columns/talk.ts';
 import { sendsOf, type Given, type Moment } from '../moment.ts';
 import { sameData } from './same-data.ts';
@@ -42,7 +43,8 @@ function wrongPeers(now: Moment, given: Given, hot: readonly Update[], told: rea
 
 function wrongNews(hot: readonly Update[], told: readonly (readonly Update[])[]): Broken | undefined {
   const wrong = told.find((updates) => !sameData(updates, hot));
-  return (
-    wrong && { did: `sends ${listOf(wrong.map(factOf))}`, right: listOf(hot.map(factOf)) }
-  );
+  if (wrong === undefined) return undefined;
+  const [did, right] = [listOf(wrong.map(factOf)), listOf(hot.map(factOf))];
+  // Where the difference is in a field that words leave out, show the fields.
+  return did === right ? { did: `sends ${brief(wrong)}`, right: brief(hot) } : { did: `sends ${did}`, right };
 }

@@ -28,8 +28,10 @@ const MOST_PRINTED = 3;
 /** The verdict, and below it the rumor spreading, or the question that comes before it. */
 export function verdictBody(state: LoopState, size: Size, room: number, unicode: boolean): Line[] {
   const whole = questionLines(state, size.columns);
-  // In a low window, the answers to choose from matter more than the answer to the last question.
-  const question = whole.length <= room ? whole : questionLines({ ...state, recalled: undefined }, size.columns);
+  // In a low window, the answers to choose from matter more than why the last answer was right.
+  const bare = questionLines({ ...state, recalled: undefined }, size.columns);
+  const recap = state.recalled === undefined || bare.length > room ? [] : [line(`  The right answer was ${state.questions?.last?.right}.`)];
+  const question = whole.length <= room ? whole : [...recap, ...bare];
   const known = state.early !== undefined || state.outcome !== undefined;
   if (!known) return question.slice(0, room);
   const { explained, advice, rest } = wordsOf(state, size.columns);

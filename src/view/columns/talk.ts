@@ -63,7 +63,7 @@ const MEMBER = /^(?:member|dead)\/(\d+)$/;
 export function factOf({ key, value, version }: Update): string {
   const member = memberIn(key);
   if (member === undefined) return `${key}=${value === '' ? '(empty)' : value}`;
-  return `${member} is ${value}${value === 'alive' ? ` (${incarnationOf(version)})` : ''}`;
+  return value === 'alive' ? `${member} alive, inc. ${incarnationOf(version)}` : `${member} is ${value}`;
 }
 
 /** Whom a key of steps 05 and 06 is about. */

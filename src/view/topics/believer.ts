@@ -30,7 +30,7 @@ export function believerWords(film: Film, frame: Frame, node: NodeId): [string, 
     const belief = beliefsAbout(film, subject, frame.round)[node];
     if (belief === 0 || subject === node) return [];
     const told = lastTold(film, node, frame.round, subject)!;
-    return [`${subject} ${belief === 2 ? 'dead' : 'suspect'} (${told.from === undefined ? 'found out itself' : `told by ${told.from}`}, round ${told.round})`];
+    return [`node ${subject} ${belief === 2 ? 'dead' : 'suspect'} (${told.from === undefined ? 'on its own' : `told by ${told.from}`}, round ${told.round})`];
   });
   const more = views.length > MOST_VIEWS ? `, and ${views.length - MOST_VIEWS} more` : '';
   const denials = denialsOf(film, frame, node);
@@ -40,6 +40,6 @@ export function believerWords(film: Film, frame: Frame, node: NodeId): [string, 
   const heard = told.length === 0 ? 'it has told nobody anything new' : `it passed news on to ${told.join(', ')}`;
   return [
     isDown(frame, node) ? `node ${node}: DOWN` : `node ${node}: ${upOrPaused(film, node)}${denied}, ${views.length === 0 ? 'believes everybody alive' : `believes ${views.slice(0, MOST_VIEWS).join(', ')}${more}`}`,
-    accusers.length === 0 ? heard : `accused by ${accusers.join(', ')}${told.length === 0 ? '' : `; ${heard}`}`,
+    accusers.length === 0 ? heard : `has been accused by ${accusers.join(', ')}${told.length === 0 ? '' : `; ${heard}`}`,
   ];
 }

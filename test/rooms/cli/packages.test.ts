@@ -51,7 +51,7 @@ test.each([
 });
 
 test.each([
-  ['Transform failed with 1 error:\nsrc/a.ts:7:0: ERROR: Unexpected "<<"', 'src/a.ts has marks that git left in line 7'],
+  ['Transform failed:\nsrc/a.ts:7:0: ERROR: Unexpected "<<"', 'src/a.ts has marks that git left in line 7'],
   ['Executable not found: tsc', 'security software'],
 ])('%j gets a sentence', (message, sentence) => {
   expect(tellWhatIsMissing(new Error(message))).toContain(sentence);

@@ -39,5 +39,5 @@ test('code that throws, or has changed what others were told, is told as that', 
   });
   expect(throwing!.promise).toBeUndefined();
   const sharing = await failureOf(step, mistaken(step, 'Copies the list, and not the updates in it'));
-  expect(sharing!.did).toContain('sends what it keeps, and no copy');
+  expect(sharing!.did).toContain('sends its stored update instead of a copy');
 });

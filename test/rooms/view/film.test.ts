@@ -138,7 +138,7 @@ describe('a film', () => {
     expect(film.denials).toEqual([{ round: 2, node: 2, incarnation: 1 }]);
     expect(topicNamed('beliefs').nodeWords(film, film.frames[2]!, 2)).toEqual([
       'node 2: up, in incarnation 1, believes everybody alive',
-      'accused by 0',
+      'has been accused by 0',
     ]);
     expect(topicNamed('beliefs').story(film, film.frames[2]!)).toContain('denied by 2');
     expect(topicNamed('beliefs').figures(film, 2, 2).at(1)!.words).toContain('denied 1');

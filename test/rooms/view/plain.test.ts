@@ -74,7 +74,7 @@ describe('plain text', () => {
 
   it('points to a round and a node', () => {
     expect(plainSpot(filmOf('push'), 3, 17)).toEqual(['look at round 3: node 17: infective, heard it in round 2, via 0 > 27 > 17; it was first to tell 5 21.']);
-    expect(plainSpot(filmOf('detection'), 8, 9)).toEqual(['look at round 8: node 9: up, believes 17 dead (found out itself, round 4); it passed news on to 5, 2.']);
+    expect(plainSpot(filmOf('detection'), 8, 9)).toEqual(['look at round 8: node 9: up, believes node 17 dead (on its own, round 4); it passed news on to 5, 2.']);
     expect(plainSpot(filmOf('detection'), 8, 8)).toEqual(['look at round 8: node 8: up, believes everybody alive; it has told nobody anything new.']);
     expect(plainSpot(filmOf('push'), 99, undefined)).toEqual(['look at round 10 above.']);
     expect(plainSpot(filmOf('push'), undefined, undefined)).toEqual([]);
