@@ -9,9 +9,9 @@ export function originOf(mine: string, versions: readonly string[]): string {
   const fits = versions.map((version) => {
     const comments = commentsOf(version);
     const found = comments.filter((line) => there.has(line)).length;
-    return { version, missing: missingIn(mine, version), found, all: Number(found === comments.length) };
+    return { version, missing: missingIn(mine, version), found, absent: comments.length - found };
   });
-  return fits.toSorted((a, b) => a.missing - b.missing || b.found - a.found || b.all - a.all)[0]!.version;
+  return fits.toSorted((a, b) => a.missing - b.missing || b.found - a.found || a.absent - b.absent)[0]!.version;
 }
 
 /** The lines of the comments around the gaps. */

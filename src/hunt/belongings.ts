@@ -13,7 +13,7 @@ export class Lent {
   /** What has changed all the same, in a sentence that begins with the node. */
   get trouble(): string | undefined {
     const changed = this.#things.find(({ value, text }) => JSON.stringify(value) !== text);
-    return changed && `changes an object that others hold too: ${changed.text} becomes ${JSON.stringify(changed.value)}`;
+    return changed && `changes a shared object: ${changed.text} becomes ${JSON.stringify(changed.value)}`;
   }
 }
 

@@ -8,6 +8,8 @@ const BLOCK = 512;
 const LONGEST_NAME = 1 << 16;
 const KINDS: Readonly<Record<string, Entry['kind']>> = { 0: 'file', 1: 'link', 2: 'link', 3: 'special', 4: 'special', 5: 'folder', 6: 'special' };
 
+const CUT_SHORT = 'it is no tar file that can be read: it is cut short, or damaged';
+
 const GZIP = '\x1f\x8b';
 
 /** Compressed or not, whatever its name is. */
@@ -40,7 +42,8 @@ function entriesOf(tar: Buffer): Entry[] {
   const entries: Entry[] = [];
   const readName = nameReader();
   let longName: Buffer | undefined;
-  for (let at = 0, seen = 0; at + BLOCK <= tar.length && tar[at] !== 0; seen++) {
+  for (let at = 0, seen = 0; at < tar.length && tar[at] !== 0; seen++) {
+    if (at + BLOCK > tar.length) throw new IntakeError(CUT_SHORT);
     if (seen > MOST_ENTRIES) throw new IntakeError(`it holds more than ${MOST_ENTRIES} files`);
     const header = tar.subarray(at, at + BLOCK);
     const size = Number.parseInt(field(header, 124, 12) || '0', 8);
@@ -48,6 +51,7 @@ function entriesOf(tar: Buffer): Entry[] {
     const data = tar.subarray(at + BLOCK, at + BLOCK + size);
     const type = field(header, 156, 1) || '0';
     if ('Lx'.includes(type) && size > LONGEST_NAME) throw new IntakeError(`it holds a name of ${megabytes(size)}; no name is that long`);
+    if (data.length < size) throw new IntakeError(CUT_SHORT);
     if (type === 'L') longName = untilZero(data);
     else if (type === 'x') longName = paxPath(data) ?? longName;
     else if (type !== 'g') {

@@ -42,7 +42,7 @@ export function wrongBelief(
     if (!about(member)) continue;
     const [belief, right] = [beliefIn(view, member), member === node ? 'alive' : stateIn(view, member)];
     if (belief !== right)
-      return { did: `believes node ${member} ${belief}`, right: `${right}, as its newest statement about that node says` };
+      return { did: `believes node ${member} ${belief}`, right: `${right}, as its newest statement says` };
   }
   return undefined;
 }

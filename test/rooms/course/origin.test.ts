@@ -1,0 +1,7 @@
+import { expect, test } from 'vitest';
+import { originOf } from '../../../src/course/origin.ts';
+
+test('a note in a given comment does not make an old file look new', () => {
+  const [old, now] = ['// old\nf();\n', '// new\n// and more\nf();\n'];
+  expect(originOf('// old, my note\nf();\n', [now, old])).toBe(old);
+});
