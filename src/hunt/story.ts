@@ -54,6 +54,7 @@ function misfortune({ node, fate }: Turn): Note[] {
 function cause(i: number, scenes: readonly Scene[], matters: boolean): (Arrow | Note)[] {
   const { turn, moment } = scenes[i]!;
   const { node, event } = turn;
+  const silent = openProbe(moment!.before)?.target;
   const [among, arrives] = [updatesIn(scenes), arrival(i, scenes)];
   switch (event.type) {
     case 'message':
@@ -74,7 +75,7 @@ function cause(i: number, scenes: readonly Scene[], matters: boolean): (Arrow | 
       return matters ? [{ node, text: `* ${timerWords(event.id, moment!)}` }] : [];
     default:
       return matters
-        ? [{ node, text: openProbe(moment!.before) === undefined ? '* its round begins' : '* no ack has come' }]
+        ? [{ node, text: silent === undefined ? '* its round begins' : `* no ack from ${silent}` }]
         : [];
   }
 }
@@ -126,7 +127,15 @@ function arrival(i: number, scenes: readonly Scene[]): Arrival {
   const before = scenes.slice(0, i).filter((scene) => scene.turn.node === turn.node && scene.turn.name === turn.name);
   const isSecond =
     before.some((scene) => scene.turn.fate === 'twice') && before.some(({ moment }) => moment !== undefined);
-  return { fate: isDelayed(i, scenes) ? 'comes' : 'arrives', again: isSecond ? 'again: ' : '' };
+  const old = isOldAck(scenes[i]!) ? 'old ' : '';
+  return { fate: isDelayed(i, scenes) ? 'comes' : 'arrives', again: isSecond ? 'again: ' : old };
+}
+
+/** Is it an ack for another ping than the one that the node is waiting for? */
+function isOldAck({ turn: { event, node }, moment }: Scene): boolean {
+  if (event.type !== 'message' || event.message.type !== 'ack' || event.message.origin !== node) return false;
+  const open = openProbe(moment?.before);
+  return open !== undefined && ![open.seq, TELLING].includes(event.message.seq!);
 }
 
 /** In which scene was the message of this one sent? */

@@ -27,8 +27,8 @@ function wrongVerdict(now: Moment): Broken | undefined {
     if (told.has(member)) continue;
     const [did, before] = [beliefIn(now.view, member), beliefIn(now.before!.view, member)];
     const right = member === silent ? 'dead' : before;
-    if (did !== right)
-      return { did: `believes node ${member} ${did}`, right: member === silent ? 'dead: no ack has come' : right };
+    const why = member === silent ? ': no ack came with the seq of the last ping' : '';
+    if (did !== right) return { did: `believes node ${member} ${did}`, right: `${right}${why}` };
   }
   if (silent === undefined || now.view.known.has(`dead/${silent}`)) return undefined;
   return { did: `believes node ${silent} dead, and writes no rumor that says so`, right: 'everybody is told' };

@@ -20,8 +20,8 @@ const LEAST_EXPLAINED = 5;
 const LEAST_FAILURE = 3;
 /** If less than this would be left of an explanation, what is told besides it goes first. */
 const LEAST_WITH_REST = 8;
-/** Fewer rows of a small world than this explain nothing. */
-const LEAST_ARROWS = 3;
+/** With a smaller share of its rows, a small world confuses more than it explains. */
+const LEAST_OF_A_WORLD = 2 / 3;
 /** What a program prints gets so many lines while there is a picture. */
 const MOST_PRINTED = 3;
 
@@ -90,7 +90,7 @@ function smallWorldLines(lines: readonly Line[], room: number): Line[] {
   const below = lines.slice(blank + 1);
   const caption = below.slice(0, below.findIndex((each) => each.length === 0 || textOf(each).startsWith('    because ')));
   const shown = room - 2 - caption.length;
-  return shown < LEAST_ARROWS ? [title] : [title, heading!, ...arrows.slice(-shown), ...caption];
+  return shown < LEAST_OF_A_WORLD * arrows.length ? [title] : [title, heading!, ...arrows.slice(-shown), ...caption];
 }
 
 interface Words {

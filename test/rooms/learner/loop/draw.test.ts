@@ -316,9 +316,9 @@ describe('the screen', () => {
 });
 
 test('a small world that does not fit keeps its last arrows, and what was expected', () => {
-  const arrows = Array.from({ length: 30 }, (_, i) => `arrow ${i}`);
+  const arrows = Array.from({ length: 10 }, (_, i) => `arrow ${i}`);
   const smallWorld = ['node 0', ...arrows, '', '    your code  this', '    expected   that', '    because    why'].map((text) => line(text));
   const state = { ...firstState(AT_THE_START, 'steps'), files: FILES, testing: false, outcome: FAILED, smallWorld };
   const screen = drawLoop(state, { columns: 80, rows: 30 }, true).map(textOf).join('\n');
-  expect(screen).toMatch(/w shows all of it\.\nnode 0\n(arrow \d+\n)+arrow 29\n +your code +this\n +expected +that\n---/);
+  expect(screen).toMatch(/w shows all of it\.\nnode 0\n(arrow \d+\n)+arrow 9\n +your code +this\n +expected +that\n---/);
 });
