@@ -156,7 +156,8 @@ function tarOf(name: string, text: string): Buffer {
   const header = Buffer.alloc(512);
   header.write(name);
   header.write(text.length.toString(8).padStart(11, '0'), 124);
-  header.write('0ustar', 156);
+  header.write('0', 156);
+  header.write('ustar', 257);
   const data = Buffer.alloc(Math.ceil(text.length / 512) * 512);
   data.write(text);
   return Buffer.concat([header, data]);

@@ -30,7 +30,8 @@ export function verdictBody(state: LoopState, size: Size, room: number, unicode:
   const whole = questionLines(state, size.columns);
   // In a low window, the answers to choose from matter more than why the last answer was right.
   const bare = questionLines({ ...state, recalled: undefined }, size.columns);
-  const recap = state.recalled === undefined || bare.length > room ? [] : [line(`  The right answer was ${state.questions?.last?.right}.`)];
+  const right = state.questions?.last?.right;
+  const recap = state.recalled === undefined || bare.length > room ? [] : [line(state.recalled === right ? `  ${right} is right.` : `  It is ${right}.`)];
   const question = whole.length <= room ? whole : [...recap, ...bare];
   const known = state.early !== undefined || state.outcome !== undefined;
   if (!known) return question.slice(0, room);

@@ -11,7 +11,7 @@ test('hand-in tests what was begun, packs the steps into the folder where it is 
   const root = workshopCopy();
   const first = fileOf(STEPS[0]!);
   const solution = readFileSync(join(root, 'solutions', first), 'utf8');
-  writeFileSync(join(root, 'steps', first), solution.replace('export', '\nexport'));
+  writeFileSync(join(root, 'steps', first), solution.replaceAll('chosen', 'picked'));
   const cwd = join(root, 'else where');
   mkdirSync(cwd);
 

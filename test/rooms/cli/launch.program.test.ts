@@ -183,5 +183,5 @@ test('a missing program is one sentence also where nobody waits for it, as in a 
   writeFileSync(join(tsx, 'package.json'), '{ "exports": { "./esm/api": "./api.mjs" } }');
   writeFileSync(join(tsx, 'api.mjs'), `Promise.reject(Error("Cannot find module 'a.node'")); await { then() {} };`);
   const { stderr } = await rumor(['slides', 'build'], {}, root);
-  expect(stderr).toMatch(/^The packages here .*security software.*\n$/);
+  expect(stderr).toMatch(/^A program in the packages .*security software.*\n$/);
 });

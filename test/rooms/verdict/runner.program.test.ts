@@ -201,7 +201,7 @@ describe('a step that is written in part', () => {
     const { outcome, failures } = await withFirstGap((code) => code);
     expect([holds(outcome), isDone(outcome), failures]).toEqual([true, false, []]);
     expect(outcome.gaps?.open.map(({ name }) => name)).toEqual(['merge']);
-    expect(verdictLines(outcome).map(textOf).join('\n')).toMatch(/isNewer passes\. Next: merge[^]*reference stands in/);
+    expect(verdictLines(outcome).map(textOf).join('\n')).toMatch(/isNewer passes\. Next: merge[^]*our solution fills them in/);
   });
 
   test('fails for what is written, and never for what is open', async () => {
