@@ -1,6 +1,7 @@
 /** The notes in a node's column: what happens inside it. */
 import { factOf, incarnationOf, memberIn } from '../view/columns/talk.ts';
 import { backFrom, heardIn, isSame, roundOf, sendsOf, timersOf, type Moment } from './moment.ts';
+import { SUSPICION } from './promises/accuses.ts';
 import { probesIn } from './promises/probe.ts';
 
 /** What a node believes otherwise than before. */
@@ -43,7 +44,7 @@ export function omissions(moment: Moment, showsSent: boolean): string[] {
 
 /** The timer of a suspicion names the suspect. Any other is known by the ping that left with it. */
 export function timerWords(timer: string, moment: Moment): string {
-  const [, member, version] = /^suspect (\d+) (\d+)$/.exec(timer) ?? [];
+  const [, member, version] = SUSPICION.exec(timer) ?? [];
   if (member !== undefined) {
     const isOld = moment.before!.view.known.get(`member/${member}`)?.version !== Number(version);
     return isOld ? `old timer for ${member}` : `time is up for ${member}`;

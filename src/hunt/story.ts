@@ -6,6 +6,7 @@ import type { Found } from './hunt.ts';
 import type { SmallFailure } from './messages.ts';
 import { heardIn, isSame, type Moment } from './moment.ts';
 import { changesIn, omissions, timerWords } from './notes.ts';
+import { SUSPICION } from './promises/accuses.ts';
 import { openProbe, TELLING } from './promises/probe.ts';
 import type { Scene } from './retell.ts';
 import type { Breach } from './search.ts';
@@ -112,7 +113,7 @@ const ENDS: ReadonlySet<Turn['fate']> = new Set(['happened', 'lost', 'down']);
 function actsAgain(i: number, scenes: readonly Scene[]): boolean {
   const own = scenes.slice(i + 1).filter(({ moment }) => moment?.node === scenes[i]!.turn.node);
   return own.some(({ turn: { event } }) =>
-    event.type === 'timer' ? !event.id.startsWith('suspect ') : event.type === 'round',
+    event.type === 'timer' ? !SUSPICION.test(event.id) : event.type === 'round',
   );
 }
 

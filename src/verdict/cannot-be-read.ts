@@ -3,7 +3,7 @@ import { dirname, resolve } from 'node:path';
 import { plainName } from '../course/near-miss.ts';
 import { slashed } from '../course/slashed.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
-import { CONFLICT, insteadOf, whyUnreadable } from '../course/unreadable.ts';
+import { CONFLICT, misnamedIn, whyUnreadable } from '../course/unreadable.ts';
 import type { Trouble } from './outcome.ts';
 
 /**
@@ -28,8 +28,8 @@ export function cannotBeRead(
       if (helper !== undefined) return { message: `${name} imports ${helper}.` };
       continue;
     }
-    const instead = insteadOf(resolve(root, code), each);
-    if (instead !== undefined) return { message: `${name} is not there, but ${instead} is: rename it.` };
+    const misnamed = misnamedIn(resolve(root, code), each);
+    if (misnamed !== undefined) return { message: `${slashed(code)}/${misnamed}.` };
     const gone = `${name} is not there.`;
     if (each !== step) return { message: `${gone} node rumor reset ${each.number} brings it back.` };
     return { message: `${gone} Was it deleted, renamed or moved?`, reset: true };

@@ -54,7 +54,7 @@ function mostKeysInOneRound(writes: Scenario['writes']): number {
   return [...byRound.values()].reduce((most, { size }) => Math.max(most, size), 0);
 }
 
-/** Refuses a run that no code can play. Whether a smaller one is too large, src/recording/too-large.ts finds out. */
+/** Refuses a run that is past the stated limits. Whether a smaller one is too large, src/recording/too-large.ts finds out. */
 function checkSize({ number }: Step, { nodes, fanout, writes, rounds }: Scenario): void {
   const spreading = writes.filter(({ round }) => round + ROUNDS_TO_SPREAD <= rounds);
   const atOnce = number < FIRST_WITH_ANSWERS ? 0 : mostKeysInOneRound(spreading);

@@ -62,7 +62,7 @@ function listed(name: string): string {
 function twins({ twins }: Report): Line[] {
   return [
     ...group('The same as each other, but for comments and white space (a hint to ask, not a verdict):', twins.filter(({ solution }) => solution !== true)),
-    ...group("The workshop's own solution (node rumor catch-up puts it there; whether it counts is yours to say):", twins.filter(({ solution }) => solution === true)),
+    ...group("The workshop's own solution (node rumor catch-up puts it there):", twins.filter(({ solution }) => solution === true)),
   ];
 }
 

@@ -65,7 +65,7 @@ function stateText(version: number): string {
   return `${STATES[(version - 1) % 3]} in incarnation ${incarnationOf(version)}`;
 }
 
-const SUSPICION = /^suspect (\d+) (\d+)$/;
+export const SUSPICION = /^suspect (\d+) (\d+)$/;
 
 /** Whose time is up, and by which statement they were suspect. */
 function suspicionOf({ event }: Moment): { member: number; version: number } | undefined {

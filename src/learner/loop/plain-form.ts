@@ -26,7 +26,7 @@ export function sayLoop(before: LoopState | undefined, now: LoopState, columns =
     ...(now.fault === undefined || now.fault === before?.fault ? [] : faultLines(now, columns)),
     ...(now.film === undefined || now.film === before?.film ? [] : plainStory(now.film).map((text) => line(text))),
     ...(now.compared === before?.compared ? [] : comparedLines(now, columns)),
-    ...(before?.doubted === true ? [] : doubtLines(now, columns)),
+    ...(before?.failingWorld === now.failingWorld ? [] : doubtLines(now, columns)),
     ...page(before, now, columns),
     ...(now.asked === undefined || now.asked === before?.asked || now.testing ? [] : questionLines(now, columns)),
     ...(now.question === undefined || now.question === before?.question ? [] : [line(questionOf(now))]),

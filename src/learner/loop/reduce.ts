@@ -2,7 +2,7 @@ import type { Progress } from '../progress/store.ts';
 import { holds, isDone, type StepOutcome } from '../../verdict/outcome.ts';
 import { firstAsked } from './guess.ts';
 import { answered, NOT_YET, pressed, WAIT, waited } from './press.ts';
-import { gapAtHand, isGreen, isLast, type LoopEvent, type LoopState, type Look, type Next } from './state.ts';
+import { gapAtHand, isLast, type LoopEvent, type LoopState, type Look, type Next } from './state.ts';
 
 /** Before anything has happened. The learner enters a step next. */
 export function firstState(progress: Progress, code: string, notice?: string): LoopState {
@@ -47,7 +47,7 @@ export function reduce(state: LoopState, event: LoopEvent): Next {
     case 'ended':
       return stay({ ...state, panel: 'end', scroll: 0, written: event.written });
     case 'small world':
-      return stay(event.open ? withNotice({ ...state, smallWorld: event.lines, panel: 'worlds', scroll: 0 }, '') : { ...state, smallWorld: event.lines, doubted: isGreen(state) });
+      return stay(event.open ? withNotice({ ...state, smallWorld: event.lines, panel: 'worlds', scroll: 0 }, '') : { ...state, smallWorld: event.lines, failingWorld: event.lines });
     case 'measured':
       return stay(withNotice({ ...state, panel: 'figures', scroll: 0, figures: event.figures }, ''));
     case 'compare':
@@ -73,7 +73,7 @@ function testing(before: LoopState, saved: boolean, { files, gap }: Look): LoopS
 /** A new verdict has come: the picture, its fault and the type errors are of the code before it. */
 function ofOtherCode(state: LoopState): LoopState {
   const panel = state.panel === 'worlds' ? 'verdict' : state.panel;
-  return { ...state, panel, film: undefined, compared: undefined, smallWorld: undefined, doubted: undefined, fault: undefined, types: undefined, recording: true };
+  return { ...state, panel, film: undefined, compared: undefined, smallWorld: undefined, failingWorld: undefined, fault: undefined, types: undefined, recording: true };
 }
 
 /** An empty text takes the notice away. */

@@ -70,8 +70,8 @@ export interface LoopState {
   readonly recalled?: string;
   /** A few arrows between two or three nodes: the smallest world in which this code fails, or how far was looked. */
   readonly smallWorld?: readonly Line[];
-  /** All tests pass, but the search has found a small world in which the code fails. */
-  readonly doubted?: boolean;
+  /** The small world that the search after a save has found. Unlike the answer to w, it is always a failure. */
+  readonly failingWorld?: readonly Line[];
   /** The last step has passed since it was entered, so its cluster does not start by itself again. */
   readonly finished?: boolean;
   /** What step 04 does, in the figures of 1987. */

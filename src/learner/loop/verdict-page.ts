@@ -8,7 +8,7 @@ import { failureLines, verdictParts } from '../../verdict/tell.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { BUSY } from '../../terminal/busy.ts';
 import { guessLines, questionLines } from './guess.ts';
-import { replayOf, shownFailure, stepOf, type LoopState } from './state.ts';
+import { isGreen, replayOf, shownFailure, stepOf, type LoopState } from './state.ts';
 
 /** A picture of less than this is not worth its place. */
 export const LEAST_PICTURE = 3;
@@ -40,7 +40,7 @@ export function verdictBody(state: LoopState, size: Size, room: number, unicode:
     const words = [...explained, ...advice, ...rest, line('-'.repeat(size.columns), 'dim')];
     return [...(words.length + question.length <= room ? words : []), ...question].slice(0, room);
   }
-  const pictured = state.film !== undefined || state.recording || state.smallWorld !== undefined;
+  const pictured = state.film !== undefined || state.recording || state.failingWorld !== undefined;
   const free = room - 1 - explained.length - advice.length - rest.length;
   const needed = Math.min(untilExpected(explained), explained.length + free - LEAST_PICTURE);
   const most = Math.max(LEAST_EXPLAINED, needed, explained.length - Math.max(0, GOOD_PICTURE - free));
@@ -67,8 +67,8 @@ function withoutPicture({ explained, advice, rest }: Words, room: number, state:
   return [...shortened(explained, shown, state), ...advice, ...rest].slice(0, room);
 }
 
-function pictureOf({ film, position, early, busy, smallWorld, outcome }: LoopState, size: Size, unicode: boolean): Line[] {
-  const small = smallWorld !== undefined && outcome !== undefined && !isDone(outcome) ? smallWorldLines(smallWorld, size.rows - 1) : [];
+function pictureOf({ film, position, early, busy, failingWorld, outcome }: LoopState, size: Size, unicode: boolean): Line[] {
+  const small = failingWorld !== undefined && outcome !== undefined && !isDone(outcome) ? smallWorldLines(failingWorld, size.rows - 1) : [];
   if (small.length > 1 || (small.length === 1 && film === undefined)) return small;
   const options = { unicode, brief: true, overview: true, status: outcome?.step === STEPS.length ? 'SIMULATED' : '' };
   if (film !== undefined) return [...small, ...drawFrame(film, position, { ...size, rows: size.rows - small.length }, options)];
@@ -115,8 +115,8 @@ function wordsOf(state: LoopState, columns: number): Words {
 }
 
 /** The search sees some mistakes that no test does. */
-export function doubtLines({ doubted }: LoopState, columns = Infinity): Line[] {
-  if (doubted !== true) return [];
+export function doubtLines(state: LoopState, columns = Infinity): Line[] {
+  if (state.failingWorld === undefined || !isGreen(state)) return [];
   return wrap('  But your code goes wrong in a case that the tests miss: w shows it.', columns).map((text) => line(text, 'suspect'));
 }
 

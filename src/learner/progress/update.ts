@@ -37,7 +37,7 @@ export function tellSpared({ number }: Step): string {
 /** What to say of lines that have lost their place. */
 export function tellLeft({ step, task }: Updated['left'][number]): string {
   const why = task === undefined ? 'has changed where you had edited the given code' : `has no gap “${task}” any more`;
-  return `Step ${step.number} ${why}: what you wrote there stands at the end of the file, as a comment.`;
+  return `Step ${step.number} ${why}: what you wrote there is now at the end of the file, as a comment.`;
 }
 
 /** The steps for which an update is worth asking for. Those before `step`, if one is named. */

@@ -3,7 +3,7 @@ import { defineScenario } from '../../../../src/sim/scenario.ts';
 import { Simulation } from '../../../../src/sim/simulate.ts';
 import { FilmMaker } from '../../../../src/view/film/film-maker.ts';
 import { topicNamed } from '../../../../src/view/topics/topics.ts';
-import { firstState } from '../../../../src/learner/loop/reduce.ts';
+import { firstState, reduce } from '../../../../src/learner/loop/reduce.ts';
 import { line, textOf, widthOf } from '../../../../src/terminal/line.ts';
 import { drawLoop, reachOf } from '../../../../src/learner/loop/draw.ts';
 import type { LoopState, Panel } from '../../../../src/learner/loop/state.ts';
@@ -318,7 +318,14 @@ describe('the screen', () => {
 test('a small world that does not fit keeps its last arrows, and what was expected', () => {
   const arrows = Array.from({ length: 10 }, (_, i) => `arrow ${i}`);
   const smallWorld = ['node 0', ...arrows, '', '    your code  this', '    expected   that', '    because    why'].map((text) => line(text));
-  const state = { ...firstState(AT_THE_START, 'steps'), files: FILES, testing: false, outcome: FAILED, smallWorld };
+  const state = { ...firstState(AT_THE_START, 'steps'), files: FILES, testing: false, outcome: FAILED, failingWorld: smallWorld };
   const screen = drawLoop(state, { columns: 80, rows: 30 }, true).map(textOf).join('\n');
   expect(screen).toMatch(/w shows all of it\.\nnode 0\n(arrow \d+\n)+arrow 9\n +your code +this\n +expected +that\n---/);
+});
+
+test('a search that found nothing is not shown as a run that fails', () => {
+  const red = { ...firstState(AT_THE_START, 'steps'), files: FILES, testing: false, outcome: FAILED };
+  const { state } = reduce(red, { type: 'small world', lines: [line('No bug found')], open: true });
+  const screen = drawLoop({ ...state, panel: 'verdict' }, { columns: 80, rows: 30 }, true).map(textOf).join('\n');
+  expect(screen).not.toContain('also fails');
 });
