@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, resolve, sep } from 'node:path';
 import { decode } from './decode.ts';
+import { filesMeantBy } from './files-meant-by.ts';
 import { fileOf, STEPS, type Step } from './steps.ts';
 
 /** Files in `steps/` that the workshop or the system has put there. */
@@ -22,10 +23,10 @@ export function helpersOf(folder: string, step: Step, within = folder): string[]
   return [...files].slice(1);
 }
 
-/** Editors write imports without an ending, or with `.js`. */
+/** The file that an import leads to, or the likeliest if none is there. */
 export function fileMeantBy(path: string): string {
-  const usual = `${path.replace(/\.[jt]s$/, '')}.ts`;
-  return [usual, path, resolve(path, 'index.ts')].find(isFile) ?? usual;
+  const files = filesMeantBy(path);
+  return resolve(files.find(isFile) ?? files[0]);
 }
 
 export function isFile(path: string): boolean {

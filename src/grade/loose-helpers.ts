@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
-import { filesMeantBy, finderAmong, pathOfImport } from './cell/imports.ts';
+import { filesMeantBy } from '../course/files-meant-by.ts';
+import { finderAmong, pathOfImport } from './cell/imports.ts';
 import { MOST_FILES } from './intake/limits.ts';
 import { importsIn } from './intake/read-steps.ts';
 import type { Submission } from './intake/take-in.ts';

@@ -3,6 +3,7 @@ import { isBuiltin } from 'node:module';
 import { join, posix } from 'node:path';
 import { transformSync } from 'esbuild';
 import { decode } from '../course/decode.ts';
+import { filesMeantBy } from '../course/files-meant-by.ts';
 import { isFile } from '../course/helpers.ts';
 import { filesIn } from '../course/material.ts';
 import { fileOf, STEPS } from '../course/steps.ts';
@@ -34,7 +35,7 @@ export function stepFiles(root: string, own: ReadonlySet<number>): Contents {
     const bytes = files.get(name) ?? readFileSync(join(root, name));
     refusePackages(name, decode(bytes));
     const text = bytes.toString('latin1').replace(IMPORTED, (path) => {
-      const endings = path.startsWith('.') ? [`${path.replace(/\.[jt]s$/, '')}.ts`, `${path}/index.ts`] : [];
+      const endings = path.startsWith('.') ? filesMeantBy(path) : [];
       const found = endings.find((each) => isFile(join(root, name, '..', each)));
       const target = found && posix.join(name, '..', found);
       if (target?.startsWith('steps/')) used.add(target);

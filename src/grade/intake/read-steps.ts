@@ -1,7 +1,8 @@
 import { fileOf, STEPS } from '../../course/steps.ts';
 import type { Entry } from './entry.ts';
 import { DamagedFile, IntakeError, megabytes, MOST_FILE, MOST_FILES, MOST_OF_A_PERSON, ofOneRoot, textOf } from './limits.ts';
-import { filesMeantBy, pathOfImport } from '../cell/imports.ts';
+import { filesMeantBy } from '../../course/files-meant-by.ts';
+import { pathOfImport } from '../cell/imports.ts';
 import type { Part, StepFile } from './part.ts';
 
 /** What one person wrote. */

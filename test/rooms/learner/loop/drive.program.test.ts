@@ -38,6 +38,12 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     save(STEP_1, WRITTEN_BY_A_LEARNER.replace('members.filter((member) => member !== self)', '[...members]'));
     expect(await loop.shows('x never returns the caller itself')).toMatch(/because +a call to yourself/);
 
+    save('steps/helper.ts', "throw new Error('as it was');");
+    save(STEP_1, `import '../helper.ts';${WRITTEN_BY_A_LEARNER}`);
+    await loop.shows('as it was');
+    save('steps/helper.ts', "throw new Error('saved again');");
+    await loop.shows('saved again');
+
     save(STEP_1, 'while (true);');
     await loop.shows('A loop in it never ends');
 
