@@ -89,13 +89,15 @@ async function playPlain(running: Cluster, settings: Settings, args: Arguments, 
   if (invited !== undefined) (args.on('json') ? process.stderr : process.stdout).write(`others join with: ${invited}\n`);
   const reporter = new Reporter(running);
   let last: RoundReport | undefined;
+  let hasJoined = settings.seeds.length === 0;
   await playScript(running, deeds, rounds, round, async (played) => {
     // Slow is not wrong: only at the end does it matter, and then all are waited for.
     last = await reporter.look(played, played.round === rounds ? LONGEST_ANSWER : 2 * round);
     process.stdout.write(`${args.on('json') ? JSON.stringify(last) : tellRound(last)}\n`);
+    hasJoined ||= last.others.known > 0;
     missOthers(last.others, running, settings, told);
   });
-  const { errors = [] } = last ?? {};
+  const errors = [...(last?.errors ?? []), ...(hasJoined ? [] : [`nobody at ${settings.seeds.join(', ')} answered`])];
   if (!args.on('json')) process.stdout.write(tellEnd(errors));
   return end(running, settings, errors.length === 0 ? 0 : 1);
 }

@@ -111,6 +111,7 @@ test('who knows another secret is told of once, and who joins nobody is told so'
   const stranger = start('--nodes', '2', '--join', at, '--secret', 'wrong');
   expect(await stranger.said('has answered')).toContain(`nobody at ${at} has answered yet. Is the address right, and the secret?`);
   expect((await first.said('drops')).match(/drops what comes from 127/g)).toHaveLength(1);
+  expect(await start('--nodes', '1', '--join', at, '--secret', 'wrong', '--rounds', '1').ended).toBe(1);
   for (const { parent } of [first, stranger]) parent.kill('SIGTERM');
   await Promise.all([first.ended, stranger.ended]);
 });
