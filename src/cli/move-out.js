@@ -3,6 +3,7 @@ import { copyFileSync, cpSync, existsSync, readdirSync, writeFileSync } from 'no
 import { join, relative, sep } from 'node:path';
 
 const NAME = 'rumor-has-it';
+const OF_THE_INSTALL = /^(\..*|node_modules|package(-lock)?\.json|.*\.tgz)$/;
 
 /** Is this the copy that a package manager has put away? @param {string} root */
 export function isPutAway(root) {
@@ -24,7 +25,7 @@ export function moveOut(root, cwd) {
   try {
     cpSync(root, folder, { recursive: true, filter: isOurs });
     putBackLeftOut(folder);
-    if (readdirSync(cwd).every((name) => name === NAME || name.startsWith('.'))) pointThere(cwd);
+    if (readdirSync(cwd).every((name) => name === NAME || OF_THE_INSTALL.test(name))) pointThere(cwd);
     // It comes last: where it is, all is, and a copy that was broken off is made again.
     copyFileSync(join(root, 'rumor.js'), door);
   } catch (error) {
@@ -36,9 +37,15 @@ export function moveOut(root, cwd) {
   return folder;
 }
 
-/** Without this, `npx rumor` in the folder above asks for a stranger's package of that name. @param {string} cwd */
+/**
+ * Lets people type our commands in the folder above, too. Without the package.json, `npx rumor` there asks for a
+ * stranger's package of that name.
+ * @param {string} cwd
+ */
 function pointThere(cwd) {
   const door = `${NAME}/rumor.js`;
+  writeFileSync(join(cwd, 'rumor.js'), `import('./${door}');\n`);
+  if (existsSync(join(cwd, 'package.json'))) return;
   const pointer = { name: 'workshop', private: true, bin: { rumor: door }, scripts: { start: `node ${door} start` } };
   writeFileSync(join(cwd, 'package.json'), `${JSON.stringify(pointer, null, 2)}\n`);
 }

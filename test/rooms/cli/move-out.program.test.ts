@@ -79,3 +79,10 @@ test('an empty folder gets a package.json by which npx finds the workshop, and n
   start(home);
   expect(readFileSync(join(home, 'package.json'), 'utf8')).toBe('{}');
 });
+
+test('node rumor works in the folder where the package was installed', () => {
+  const home = installed();
+  start(home);
+  const { stdout } = spawnSync(process.execPath, ['rumor', 'doctor', '--help'], { cwd: home, encoding: 'utf8' });
+  expect(stdout).toMatch(/^Is this machine ready/);
+});
