@@ -5,6 +5,7 @@ import { helpOf, parse, UsageError, type Commands } from '../terminal/usage.ts';
 import { refuseLostFlags } from './lost-dashes.ts';
 import { overview } from './overview.ts';
 import { withPlainDashes } from './plain-dashes.ts';
+import { withoutStrayQuote } from './stray-quote.ts';
 
 /** The commands, loaded when they are asked for: a help page should not wait for a test runner. */
 export const COMMANDS: Commands = {
@@ -67,7 +68,7 @@ function meant(name: string): string {
 /** Answers with the exit code. Throws a {@link Refusal} at what makes no sense. */
 export async function run([name = 'start', ...rest]: readonly string[]): Promise<number> {
   // Nothing of ours begins with dashes and is no flag, so the `--` of npm's form means nothing here.
-  const argv = rest.filter((word) => word !== '--').map(withPlainDashes);
+  const argv = rest.flatMap(withoutStrayQuote).filter((word) => word !== '--').map(withPlainDashes);
   if (['help', '--help', '-h'].includes(name)) {
     if (Object.hasOwn(COMMANDS, argv[0] ?? '')) return run([argv[0]!, '--help']);
     process.stdout.write(overview());

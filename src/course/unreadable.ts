@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { transformSync, type TransformFailure } from 'esbuild';
+import { transformSync, type Location, type TransformFailure } from 'esbuild';
 import { decode, encodingOf } from './decode.ts';
 import { helpersOf } from './helpers.ts';
 import { filesIn } from './material.ts';
@@ -20,6 +20,9 @@ export const CONFLICT =
   'has marks that git left (<<<<<<<, =======, >>>>>>>) where two versions did not fit together: ' +
   'keep the lines that you want, and delete the others and the marks';
 
+/** One of git's marks. People often delete only some of them. */
+export const MARK = /^([<=>|])\1{6}( |$)/m;
+
 /** Why the file cannot be run, as far as a look at it tells. */
 export function whyUnreadable(file: string): string | undefined {
   if (!statSync(file).isFile()) return 'is no file, but something else of that name';
@@ -28,21 +31,20 @@ export function whyUnreadable(file: string): string | undefined {
   if (isDamaged(text)) return DAMAGED;
   const mixed = text.split('\n').findIndex((line) => line.includes('\0')) + 1;
   if (mixed > 0) return `has UTF-16 in line ${mixed}, probably from >> in PowerShell: delete it and type it again`;
-  if (hasConflict(text)) return CONFLICT;
-  const line = lineOfHidden(text);
-  return line && `has a character in line ${line} that nobody sees, as chats have them: type the line anew`;
+  // In comments and strings, marks and characters without a shape do no harm.
+  const stop = MARK.test(text) || /\p{Cf}/u.test(text) ? syntaxErrorIn(text) : undefined;
+  if (stop === undefined) return undefined;
+  if (hasConflict(text) || MARK.test(stop.lineText)) return CONFLICT;
+  if (!/^\p{Cf}/u.test(Buffer.from(stop.lineText).subarray(stop.column).toString())) return undefined;
+  return `has a character in line ${stop.line} that nobody sees, as chats have them: type the line anew`;
 }
 
-/** Where a character without a shape stands in the code itself. In comments and strings it does no harm. */
-function lineOfHidden(text: string): string | undefined {
-  if (!/\p{Cf}/u.test(text)) return undefined;
+function syntaxErrorIn(text: string): Location | undefined {
   try {
     transformSync(text, { loader: 'ts', logLevel: 'silent', tsconfigRaw: {} });
     return undefined;
   } catch (error) {
-    const location = (error as TransformFailure).errors?.[0]?.location;
-    const rest = Buffer.from(location?.lineText ?? '').subarray(location?.column).toString();
-    return /^\p{Cf}/u.test(rest) ? String(location!.line) : undefined;
+    return (error as TransformFailure).errors?.[0]?.location ?? undefined;
   }
 }
 
@@ -51,7 +53,7 @@ export function isDamaged(text: string): boolean {
 }
 
 export function hasConflict(text: string): boolean {
-  return /^<{7} .*\n[\s\S]*^={7}$[\s\S]*^>{7} /m.test(text);
+  return /^(<{7}|>{7}) /m.test(text);
 }
 
 /** What lies where the file of a step should, under nearly its name: `push.ts.txt`, `Push.ts`. */

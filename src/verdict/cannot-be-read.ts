@@ -2,8 +2,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { slashed } from '../course/slashed.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
-import { CONFLICT, misnamedIn, unreadableHelper, whyUnreadable } from '../course/unreadable.ts';
+import { CONFLICT, MARK, misnamedIn, unreadableHelper, whyUnreadable } from '../course/unreadable.ts';
 import type { Trouble } from './outcome.ts';
+
+const DECORATOR = /^[\w\s{]*(?<!\w)@\w/;
 
 /**
  * A file that a step needs, its own or that of an earlier one, and that is not there or cannot be run. Those in
@@ -21,10 +23,12 @@ export function cannotBeRead(
     const name = `${slashed(code)}/${fileOf(each)}`;
     if (existsSync(path)) {
       const why = whyUnreadable(path);
-      if (why === CONFLICT) return { message: `${name} ${why}.`, place: { file: name, line: lineOfConflict(path) } };
+      if (why === CONFLICT) return { message: `${name} ${why}.`, place: { file: name, line: lineOf(MARK, path) } };
       if (why !== undefined) return { message: `${name} ${why}.` };
       const helper = unreadableHelper(resolve(root, code), each);
       if (helper !== undefined) return { message: `${name} ${helper}.` };
+      const line = lineOf(DECORATOR, path);
+      if (line > 0) return { message: `${name} has a decorator in line ${line}, and Node cannot run those.` };
       continue;
     }
     const misnamed = misnamedIn(resolve(root, code), each);
@@ -36,6 +40,6 @@ export function cannotBeRead(
   return undefined;
 }
 
-function lineOfConflict(path: string): number {
-  return readFileSync(path, 'utf8').split('\n').findIndex((text) => text.startsWith('<<<<<<<')) + 1;
+function lineOf(pattern: RegExp, path: string): number {
+  return readFileSync(path, 'utf8').split('\n').findIndex((text) => pattern.test(text)) + 1;
 }

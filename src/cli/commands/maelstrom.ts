@@ -1,3 +1,4 @@
+import { register } from 'tsx/cjs/api';
 import { codeFlag, codeFolder } from '../../course/code-folder.ts';
 import { loadCode } from '../../course/load-code.ts';
 import { pickStep } from '../../course/pick-step.ts';
@@ -26,7 +27,12 @@ export const maelstrom: Command = {
     if (step.number < FIRST_STEP) throw new UsageError(`--step ${args.text('step')}; allowed: a step from ${FIRST_STEP} on, which has a node`);
     // Standard output belongs to the bench.
     console.log = console.error;
-    const createNode = await loadCode(codeFolder(args.text('code') ?? 'steps', step), step);
+    // Outside the workshop there may be no package.json, and then the files count as CommonJS.
+    register();
+    const folder = codeFolder(args.text('code') ?? 'steps', step);
+    const createNode = await loadCode(folder, step).catch((error: unknown) => {
+      throw new UsageError(error instanceof Error ? error.message : String(error));
+    });
     const knobs = nodeKnobs({ ...KNOB_DEFAULTS, fanout: args.wholeNumber('fanout', 1, 100) ?? 2, k: args.wholeNumber('k', 1, 100) ?? 3 });
     serveMaelstrom({
       createNode,

@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { codeFlag, codeFolder } from '../../course/code-folder.ts';
 import { onlyStep } from '../../course/pick-step.ts';
 import { ROOT } from '../../course/root.ts';
@@ -37,14 +38,16 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   // The recording starts while the tests still run: each takes a process of its own.
   const request = { step: step.number, code: folder, scenario: standardScenario(step), trace: false };
   const recording = record(request, tellBusy);
-  const runner = await TestRunner.open({ root: ROOT, code: folder, secondOpinion: graderOf(folder) });
+  const name = resolve(ROOT, code) === folder ? code : folder;
+  const runner = await TestRunner.open({ root: ROOT, code: name, secondOpinion: graderOf(name) });
   const outcome = await runner.run(step, { onBusy: tellBusy });
   await runner.close();
   const done = isDone(outcome);
   displayOf(options).print([...renderVerdict(step, outcome, code), ...(done || code !== 'steps' ? [] : typeLines({ types: await typeErrors(step) }))]);
   const recorded = await recording;
-  // Where nothing is written yet, that has been said.
-  if (!isWaitingForAll(outcome)) await showRun(recorded, request, options);
+  const doesNotLoad = outcome.trouble !== undefined && recorded.fault?.round === 0;
+  // In both cases the verdict has said all there is.
+  if (!isWaitingForAll(outcome) && !doesNotLoad) await showRun(recorded, request, options);
   return done;
 }
 

@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { ROOT } from '../../course/root.ts';
 import { STEPS } from '../../course/steps.ts';
 import { bringOver } from '../../learner/progress/bring-over.ts';
@@ -13,11 +15,11 @@ export const update: Command = {
   examples: ['node rumor update --from ../old-folder'],
   async run(args) {
     // A path can mean nothing else, so --from may be left out.
-    const from = args.text('from') ?? args.positionals.find((word) => /[\\/]/.test(word));
+    const from = args.text('from') ?? args.positionals.find((word) => /[\\/]/.test(word) || existsSync(join(word, 'steps')));
     if (from !== undefined) {
       const backup = bringOver(ROOT, from, new Date());
       const kept = backup === undefined ? '' : ` The steps that were here are in ${backup}; older backups stay in ${from}.`;
-      process.stdout.write(`Your steps and your progress are copied from ${from}.${kept}\n`);
+      process.stdout.write(`Your steps and your progress are copied from ${from}. If you have slides or notes there, copy them by hand.${kept}\n`);
     }
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, STEPS, new Date());
     for (const file of converted) process.stdout.write(`${file} is saved in UTF-8 now.\n`);

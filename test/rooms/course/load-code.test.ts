@@ -73,3 +73,17 @@ test('an esbuild that does not start is not blamed on the code', async () => {
   writeFileSync(join(folder, '01-peer-selection', 'select-peers.ts'), "throw Error('The service was stopped');");
   await expect(loadCode(folder, STEPS[0]!)).rejects.toThrow('esbuild does not start: run npm ci');
 });
+
+test.each([
+  ['=======', 'has marks that git left'],
+  ['>>>>>>> theirs', 'has marks that git left'],
+  ['class A { @logged run() {} }', 'has a decorator in line 1'],
+])('%s in a step is named', (line, sentence) => {
+  const folder = solutionsWith('01-peer-selection/select-peers.ts', (code) => `${line}\n${code}`);
+  expect(cannotBeRead(folder, '.', STEPS[0]!)?.message).toContain(sentence);
+});
+
+test('a conflict inside a comment stops no run, as it stops no test', () => {
+  const folder = solutionsWith('02-push/push.ts', (code) => `/*\n<<<<<<< a\n=======\n>>>>>>> b\n*/\n${code}`);
+  expect(cannotBeRead(folder, '.', STEPS[1]!)).toBeUndefined();
+});
