@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { decode } from './decode.ts';
-import { fileOf, type Step } from './steps.ts';
+import { fileOf, STEPS, type Step } from './steps.ts';
 
 /** Reads a file below `root`, with the line ends of this repository. */
 export function readText(root: string, where: string): string {
@@ -10,6 +10,16 @@ export function readText(root: string, where: string): string {
 
 export function solutionOf(root: string, step: Step): string {
   return readText(root, `solutions/${fileOf(step)}`);
+}
+
+/** An instructor may hold solutions back. Writing, testing and handing in must work without them. */
+export function solutionIfGiven(root: string, step: Step): string | undefined {
+  return existsSync(join(root, 'solutions', fileOf(step))) ? solutionOf(root, step) : undefined;
+}
+
+/** Are the solutions there, up to this step? */
+export function hasSolutions(root: string, upTo: number = STEPS.length): boolean {
+  return STEPS.slice(0, upTo).every((step) => existsSync(join(root, 'solutions', fileOf(step))));
 }
 
 /** The solutions of earlier versions, letter for letter. Some end in `.txt`, so that nobody lays them out anew. */

@@ -1,5 +1,9 @@
-import { cpSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { copyFolder } from '../course/copy-folder.ts';
+import { decode } from '../course/decode.ts';
+import { solutionOf } from '../course/material.ts';
+import { replaceFile } from '../course/replace-file.ts';
 import { ROOT } from '../course/root.ts';
 import { howFar, isBegun } from '../course/so-far.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
@@ -17,16 +21,12 @@ export interface MixedCode {
  */
 export function mixCode(from: string, into: string, without: ReadonlySet<number>): MixedCode {
   const [own, begun]: [number[], number[]] = [[], []];
+  // Somebody may have put a part of a step into another file.
+  copyFolder(from, into, (name) => /\.[cm]?[jt]s$/.test(name));
   for (const step of STEPS) {
     const written = without.has(step.number) ? undefined : writtenIn(from, step);
-    const folder = dirname(fileOf(step));
-    // Somebody may have put a part of a step into a file beside it.
-    cpSync(written === undefined ? join(ROOT, 'solutions', folder) : join(from, folder), join(into, folder), {
-      recursive: true,
-      filter: isCode,
-    });
+    replaceFile(join(into, fileOf(step)), written?.text ?? solutionOf(ROOT, step));
     if (written === undefined) continue;
-    writeFileSync(join(into, fileOf(step)), written.text);
     (written.isWhole ? own : begun).push(step.number);
   }
   return { own, begun };
@@ -42,15 +42,11 @@ export function savedIn(from: string): readonly number[] {
   return STEPS.map((step) => statSync(join(from, fileOf(step)), { throwIfNoEntry: false })?.mtimeMs ?? 0);
 }
 
-function isCode(path: string): boolean {
-  return !/\.(md|json)$/.test(path);
-}
-
 /** Undefined where nothing is written yet. */
 function writtenIn(from: string, step: Step): { readonly text: string; readonly isWhole: boolean } | undefined {
   const file = join(from, fileOf(step));
   if (!existsSync(file)) return undefined;
   const far = howFar(ROOT, from, step);
-  if (far === undefined) return { text: readFileSync(file, 'utf8'), isWhole: true };
+  if (far === undefined) return { text: decode(readFileSync(file)), isWhole: true };
   return isBegun(far) ? { text: far.completed, isWhole: false } : undefined;
 }

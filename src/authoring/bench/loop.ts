@@ -1,6 +1,7 @@
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { copyFolder } from '../../course/copy-folder.ts';
 import { starterOf } from '../../course/gaps.ts';
 import { removeFolder } from '../../course/remove-folder.ts';
 import { ROOT } from '../../course/root.ts';
@@ -66,7 +67,7 @@ export async function measureLoop(code: string, step: Step, saves = SAVES): Prom
 
 function copyOf(code: string, folder: string): string {
   mkdirSync(folder, { recursive: true });
-  cpSync(code, folder, { recursive: true });
+  copyFolder(code, folder);
   return folder;
 }
 

@@ -2,8 +2,9 @@
  * A newer version lies in a folder of its own, and the learner's work is copied there. That is the same for a clone, a
  * zip and a package, and the old folder goes on working whatever happens.
  */
-import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
+import { copyFolder, filesBelow } from '../../course/copy-folder.ts';
 import { helpersOf, isFile, NOT_THEIRS } from '../../course/helpers.ts';
 import { replaceFile } from '../../course/replace-file.ts';
 import { slashed } from '../../course/slashed.ts';
@@ -16,8 +17,11 @@ import { replace } from './replace-files.ts';
 import { lookAt } from './standing.ts';
 import { STATE_FILE } from './store.ts';
 
-/** Copies the steps, the learner's files beside them and the progress. Returns the backup of the steps it replaced. */
-export function bringOver(root: string, from: string, now: Date): string | undefined {
+/**
+ * Copies the steps, the learner's files beside them and the progress. Returns the backup of the steps it replaced.
+ * @param kept the steps up to this one stay as they are, and then so does the progress
+ */
+export function bringOver(root: string, from: string, now: Date, kept = 0): string | undefined {
   const refuse = (why: string): never => {
     throw new UsageError(`--from ${from}: ${why}`);
   };
@@ -41,21 +45,20 @@ export function bringOver(root: string, from: string, now: Date): string | undef
 
   const isFresh = backupsIn(root).length === 0 && lookAt(root, 'steps').every(({ file }) => file === 'starter');
   const written = lookAt(resolve(from), 'steps');
-  const begun = steps.filter(({ number }) => written[number - 1]!.file !== 'starter');
+  const begun = steps.filter(({ number }) => number > kept && written[number - 1]!.file !== 'starter');
   for (const name of others) replaceFile(join(target, name), read(name));
   const { backup } = replace(root, begun, (step) => read(fileOf(step)), now, { why: 'update' });
-  if (isFile(resolve(from, STATE_FILE))) replaceFile(join(root, STATE_FILE), read(STATE_FILE, from));
+  if (kept === 0 && isFile(resolve(from, STATE_FILE))) replaceFile(join(root, STATE_FILE), read(STATE_FILE, from));
   if (!isFresh) return backup;
 
   // Nothing of theirs was here, so undo can go on where it was in the old folder.
   if (backup !== undefined) dropBackup(root, backup);
-  if (existsSync(resolve(from, BACKUPS))) cpSync(resolve(from, BACKUPS), join(root, BACKUPS), { recursive: true });
+  if (existsSync(resolve(from, BACKUPS))) copyFolder(resolve(from, BACKUPS), join(root, BACKUPS));
   return undefined;
 }
 
 function otherFilesIn(steps: string): string[] {
-  return readdirSync(steps, { recursive: true, encoding: 'utf8' })
-    .map((name) => slashed(name))
-    .filter((name) => isFile(join(steps, name)) && !NOT_THEIRS.test(basename(name)))
+  return filesBelow(steps)
+    .filter((name) => !NOT_THEIRS.test(basename(name)))
     .filter((name) => !STEPS.some((step) => fileOf(step) === name));
 }

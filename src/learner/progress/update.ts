@@ -2,13 +2,14 @@
  * The learner's files, brought up to date. A newer version of the workshop may bring other code around
  * the gaps, which later steps need.
  */
-import { cpSync, existsSync, mkdtempSync, readFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { copyFolder } from '../../course/copy-folder.ts';
 import { decode, encodeLike } from '../../course/decode.ts';
 import { gapsIn, starterOf, withoutMarks } from '../../course/gaps.ts';
 import { helpersOf, isFile } from '../../course/helpers.ts';
 import { makeFolder } from '../../course/make-folder.ts';
-import { earlierSolutionsOf, readText, solutionOf } from '../../course/material.ts';
+import { earlierSolutionsOf, readText, solutionIfGiven } from '../../course/material.ts';
 import { missingIn, originOf } from '../../course/origin.ts';
 import { removeFolder } from '../../course/remove-folder.ts';
 import { replaceFile } from '../../course/replace-file.ts';
@@ -81,7 +82,11 @@ export async function update(root: string, steps: readonly Step[], now: Date, ho
 function mergedFor(root: string, step: Step, { comments }: { comments: boolean }): Merged | undefined {
   const mine = textOf(root, step);
   if (mine === '') return undefined;
-  const now = starterOf(solutionOf(root, step), step.number);
+  // Nothing else of ours could read it.
+  const inUtf8 = isUtf16(join(root, 'steps', fileOf(step))) ? { text: mine, left: [] } : undefined;
+  const today = solutionIfGiven(root, step);
+  if (today === undefined) return inUtf8;
+  const now = starterOf(today, step.number);
   const earlier = earlierSolutionsOf(root, step);
   const starters = earlier.map((solution) => starterOf(solution, step.number));
   // A step that nobody has begun gets the new comments too: they say what its gaps are for.
@@ -89,11 +94,10 @@ function mergedFor(root: string, step: Step, { comments }: { comments: boolean }
   const before = originOf(mine, [now, ...starters]);
   const isOld = comments ? before !== now : missingIn(mine, before) < missingIn(mine, now);
   // Merged, a step that was caught up would be the solution of no version, and pass for their own.
-  if (isOld && earlier.includes(mine)) return { text: solutionOf(root, step), left: [] };
+  if (isOld && earlier.includes(mine)) return { text: today, left: [] };
   if (isOld && gapsIn(mine).length > 0) return mergeGiven(laidOutAs(before, mine), before, now);
   if (isOld && withoutItsMarks(mine, before)) return mergeGiven(mine, withoutMarks(before), withoutMarks(now));
-  // Nothing else of ours could read it.
-  return isUtf16(join(root, 'steps', fileOf(step))) ? { text: mine, left: [] } : undefined;
+  return inUtf8;
 }
 
 function encodedFor(root: string, step: Step, text: string): string | Buffer {
@@ -121,7 +125,7 @@ async function wouldBreak(root: string, merged: ReadonlyMap<Step, Merged>, howFa
     return after !== DONE && after < (await howFar(root, 'steps', step));
   };
   try {
-    cpSync(join(root, 'steps'), folder, { recursive: true });
+    copyFolder(join(root, 'steps'), folder);
     for (const [step, { text }] of merged) {
       replaceFile(join(folder, fileOf(step)), text);
       if (!(await isWorse(step))) continue;

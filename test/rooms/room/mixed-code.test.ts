@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { tmpdir } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
@@ -19,6 +19,8 @@ test('code runs as far as it goes, with the reference for the rest', async () =>
     // Of step 04 one gap is open, of the others all are.
     writeFileSync(join(from, fileOf(step)), starterOf(solution, step.number, step.number === 4 ? 0 : undefined));
   }
+  writeFileSync(join(from, 'shared.ts'), 'export {};');
+  appendFileSync(join(from, fileOf(STEPS[0]!)), "import '../shared.ts';");
   expect(mixCode(from, into, new Set([2]))).toEqual({ own: [1], begun: [4] });
   expect(readFileSync(join(into, fileOf(STEPS[3]!)), 'utf8')).not.toContain('TODO');
   expect(await loadClusterCode(join(into, fileOf(STEPS[7]!)))).toHaveProperty('run');

@@ -1,4 +1,4 @@
-import { cpSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { starterOf } from '../../../../src/course/gaps.ts';
@@ -25,6 +25,9 @@ test('a half-finished step that would no longer run stays as it was, and keeps n
   // The given code of today has a helper of this name too.
   const mine = `${given.replace('    this.bury(peer);\n', '')}const timerId = String;\n`;
   write(5, mine);
+  // Some people keep their work elsewhere and link to it. The trial must not write through the link.
+  renameSync(join(root, 'steps', STEPS[4]!.folder), join(root, 'steps', 'mine'));
+  symlinkSync(join(root, 'steps', 'mine'), join(root, 'steps', STEPS[4]!.folder), 'junction');
   write(8, readText(ROOT, 'test/earlier/08-cluster/cluster-640c0a9.ts.txt'));
   const { changed, spared } = await update(root, outdated(root), new Date());
   expect([numbers(changed), numbers(spared)]).toEqual([[8], [5]]);

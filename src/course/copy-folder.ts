@@ -1,0 +1,17 @@
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { replaceFile } from './replace-file.ts';
+
+/** Copies what links lead to. `cpSync` keeps the links, so writing to its copy would change the original. */
+export function copyFolder(from: string, to: string, isWanted = (_name: string) => true): void {
+  for (const name of filesBelow(from).filter(isWanted)) replaceFile(join(to, name), readFileSync(join(from, name)));
+}
+
+/** All files in a folder and below it, also behind links, as relative paths with slashes. */
+export function filesBelow(folder: string): string[] {
+  return readdirSync(folder).flatMap((name) => {
+    const entry = statSync(join(folder, name), { throwIfNoEntry: false });
+    if (entry?.isDirectory()) return filesBelow(join(folder, name)).map((file) => `${name}/${file}`);
+    return entry?.isFile() ? [name] : [];
+  });
+}
