@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { transform, type TransformFailure } from 'esbuild';
 import { filesIn, readText } from '../../course/material.ts';
@@ -39,6 +39,9 @@ async function checkSource(root: string, file: string): Promise<void> {
   const text = readText(root, file);
   if (hasConflict(text)) throw new DeckError(`${file} ${CONFLICT}`);
   if (isUtf16(join(root, file))) throw new DeckError(`${file} is saved in UTF-16: save it in UTF-8`);
+  const lines = readFileSync(join(root, file), 'utf8').split('\n');
+  const odd = lines.findIndex((line) => line.includes('\0') || (file.endsWith('.ts') && line.includes('\uFFFD')));
+  if (odd >= 0) throw new DeckError(`${file}, line ${odd + 1}: this is not UTF-8; type it again, and save in UTF-8`);
   try {
     if (file.endsWith('.ts')) await transform(text, { loader: 'ts' });
   } catch (error) {

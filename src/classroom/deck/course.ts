@@ -32,7 +32,10 @@ export function course(): Plugin {
       if (id === INSIDE) return courseModule();
       // Vite would read a section as UTF-8, whatever it was saved in.
       const section = SECTION.exec(id)?.[0];
-      if (section !== undefined) return `export default ${JSON.stringify(withImages(ROOT, readText(ROOT, section)))};`;
+      if (section !== undefined) {
+        const warn = (sentence: string): void => void process.stderr.write(`${section}: ${sentence}\n`);
+        return `export default ${JSON.stringify(withImages(ROOT, readText(ROOT, section), warn))};`;
+      }
       const [, file, place] = MISTAKE.exec(id) ?? [];
       const step = STEPS.find((each) => file?.replaceAll('\\', '/').endsWith(fileOf(each)));
       return step && mistakesOf(ROOT, step)[Number(place)]?.source;

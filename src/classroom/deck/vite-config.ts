@@ -13,6 +13,8 @@ export function viteConfig(): InlineConfig {
     root: fileURLToPath(new URL('../../../slides/', import.meta.url)),
     base: './',
     cacheDir: fileURLToPath(new URL('../../../node_modules/.vite-slides/', import.meta.url)),
+    // Otherwise Vite takes the PostCSS settings of any project in a folder above.
+    css: { postcss: {} },
     publicDir: false,
     clearScreen: false,
     logLevel: 'warn',

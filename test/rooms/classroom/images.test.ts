@@ -1,13 +1,23 @@
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { withImages } from '../../../src/classroom/deck/images.ts';
 import { replaceFile } from '../../../src/course/replace-file.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
 
 test('the images of a section go into the deck', () => {
   const root = temporaryFolder();
+  const warn = vi.fn();
   for (const name of ['slides/a.svg', 'slides/content/b c.JPG']) replaceFile(join(root, name), 'abc');
-  expect(withImages(root, '![](a.svg) <img src="b%20c.JPG"> ![](gone.png) a.svg ')).toBe(
+  expect(withImages(root, '![](a.svg) <img src="b%20c.JPG"> ![](gone.png) a.svg ', warn)).toBe(
     '![](data:image/svg+xml;base64,YWJj) <img src="data:image/jpeg;base64,YWJj"> ![](gone.png) a.svg ',
   );
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('gone.png is left out')]]);
+});
+
+test.each(['![](<@>)', '[a](b) ![](@ "title")', '[logo]: @', '<img src="@">'])('so does a screenshot in %s', (form) => {
+  const root = temporaryFolder();
+  replaceFile(join(root, "slides/content/img/Jörg's (3).png"), 'abc');
+  for (const path of ["img\\Jörg's (3).png", 'img/J%C3%B6rg%27s%20(3).png']) {
+    expect(withImages(root, form.replace('@', path), vi.fn())).toBe(form.replace('@', 'data:image/png;base64,YWJj'));
+  }
 });
