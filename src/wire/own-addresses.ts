@@ -13,6 +13,14 @@ export function addressOf(host: string, port: number): Address {
 
 /** Networks that exist inside of one machine, or of one company, by the names that systems give them. */
 const VIRTUAL = /^(veth|vethernet|docker|br-|virbr|vmnet|vmware|virtualbox|vbox|hyper-v|wsl|utun|tun|tap|wg|tailscale|zt|zerotier|bridge|ham|ppp|llw|awdl|lxc|lxd|incus|mpqemu|flannel|podman|cni)/i;
+/** Wi-Fi and cables. VPNs have too many names to list, so a name that we do not know comes after these. */
+const PHYSICAL = /^(wl|wi-?fi|en|eth)/i;
+/** On Windows, the card of VirtualBox is called "Ethernet 2". A tunnel has no hardware address at all. */
+const VIRTUAL_MAC = /^(0a:00:27|00:00:00)/i;
+
+function doubtAbout(name: string, [card]: NetworkInterfaceInfo[] = []): number {
+  return Number(VIRTUAL.test(name)) + Number(!PHYSICAL.test(name)) + Number(VIRTUAL_MAC.test(card?.mac ?? ''));
+}
 
 /**
  * Where others may reach what listens at `host`: there, or at each address of this machine, the likeliest
@@ -22,7 +30,7 @@ const VIRTUAL = /^(veth|vethernet|docker|br-|virbr|vmnet|vmware|virtualbox|vbox|
 export function addressesOf(host: string, port: number, interfaces: Interfaces = networkInterfaces()): readonly Address[] {
   if (!ALL.includes(host)) return [addressOf(host, port)];
   const family = isIPv6(host) ? 'IPv6' : 'IPv4';
-  const likeliest = Object.entries(interfaces).sort(([a], [b]) => Number(VIRTUAL.test(a)) - Number(VIRTUAL.test(b)));
+  const likeliest = Object.entries(interfaces).sort((a, b) => doubtAbout(...a) - doubtAbout(...b));
   const all = likeliest.flatMap(([, list]) => list ?? []).filter((each) => each.family === family);
   const outward = all.filter(({ internal, address }) => !internal && !/^(fe80:|169\.254\.)/i.test(address));
   const usable = all.filter(({ address }) => !/^fe80:/i.test(address));

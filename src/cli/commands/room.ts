@@ -49,6 +49,7 @@ export const room: Command = {
 async function openForAll(args: Arguments): Promise<number> {
   const alone = args.wholeNumber('alone', 1, MOST_ALONE) ?? 0;
   const given = args.text('host');
+  if (given?.includes(':')) throw new UsageError(`--host ${given}; allowed: an IPv4 address, without a port`);
   const opened = await orRefuse(
     openRoom({
       host: given ?? (alone > 0 ? '127.0.0.1' : '0.0.0.0'),

@@ -33,3 +33,8 @@ test.each(['lxdbr0', 'incusbr0', 'mpqemubr0', 'flannel.1'])('%s comes after the 
 test('a link-local address of IPv6 is never named: without the name of a card nobody can use it', () => {
   expect(addressesOf('::', 7, { ...LOOPBACK, wifi: [each('fe80::1', 'IPv6')] })).toEqual(['[::1]:7']);
 });
+
+test('so does a VPN whose name we do not know, and a virtual card with an ordinary name', () => {
+  const odd = { cscotun0: [each('10.8.0.2')], 'Ethernet 2': [{ ...each('192.168.56.1'), mac: '0a:00:27:00:00:05' }] };
+  expect(addressesOf('0.0.0.0', 7, { ...odd, ...LAPTOP })[0]).toBe('192.168.1.5:7');
+});
