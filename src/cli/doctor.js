@@ -10,7 +10,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { refusePath } from './odd-path.js';
 import { INSTALL_NODE, neededInsteadOf } from './node-version.js';
-import { IF_AGAIN, missingPackages, readPackage, tellWhatIsBlocked } from './packages.js';
+import { IF_AGAIN, isCutOff, missingPackages, readPackage, tellWhatIsBlocked } from './packages.js';
 
 const SCREEN = { columns: 80, rows: 24 };
 const OLDEST_CLOCK = Date.UTC(2025, 0, 1);
@@ -52,6 +52,8 @@ function packages({ root }) {
 /** Some packages come in a version for each system; a folder copied from another machine has the wrong one. */
 async function tools({ root, loadTools }) {
   try {
+    // Half a binary would crash this process.
+    if (isCutOff(root)) throw new Error('the install did not finish');
     await loadTools(root);
     return good('tools', `esbuild, rolldown, lightningcss, tsx and tsc run on ${process.platform} ${process.arch}`);
   } catch (error) {
@@ -205,6 +207,7 @@ export const FACTS = {
     const { transform } = await import('esbuild');
     await transform('let a: number', { loader: 'ts' });
     await import('vite');
+    await import('vitest/node');
     const require = createRequire(join(root, 'package.json'));
     require('tsx/esm/api');
     // It is a package of Vite's, which loads it only when it builds the slides.

@@ -2,6 +2,7 @@
 // we support needs to read our files. Plain JavaScript, with imports from Node alone.
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { tellBuildFailure } from './build-failure.js';
 import { tellWhatIsMissing } from './packages.js';
 import { refusePath } from './odd-path.js';
 import { isSetUp, setUp } from './set-up.js';
@@ -35,8 +36,10 @@ export async function launch(argv) {
     else await runOurs(command, argv);
   } catch (error) {
     const sentence = tellWhatIsMissing(error);
-    if (sentence === undefined) throw error;
-    tell(sentence);
+    if (sentence !== undefined) return tell(sentence);
+    const failure = tellBuildFailure(error);
+    if (failure === undefined) throw error;
+    tell(failure, 2);
   }
 }
 
@@ -64,6 +67,8 @@ async function runOurs(command, argv) {
 /** In this process, so that keys, signals and the exit code are Vitest's own. It looks for our settings where it is started. */
 async function runVitest(args) {
   process.chdir(ROOT);
+  // If its files are damaged, we say so here. Vitest would print a stack trace.
+  await import('vitest/node');
   const program = join(dirname(fileURLToPath(import.meta.resolve('vitest/package.json'))), 'vitest.mjs');
   process.argv = [process.execPath, program, ...args];
   await import(pathToFileURL(program).href);

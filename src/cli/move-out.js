@@ -1,6 +1,6 @@
 // For who has installed the workshop as a package. Plain JavaScript, with imports from Node alone.
 import { copyFileSync, cpSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
-import { join, relative, sep } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 
 const NAME = 'rumor-has-it';
 const OF_THE_INSTALL = /^(\..*|node_modules|package(-lock)?\.json|.*\.tgz)$/;
@@ -17,7 +17,7 @@ export function isPutAway(root) {
  * @param {string} root @param {string} cwd
  */
 export function moveOut(root, cwd) {
-  const folder = join(cwd, NAME);
+  const folder = workshopAround(cwd) ?? join(cwd, NAME);
   const door = join(folder, 'rumor.js');
   if (existsSync(door)) return folder;
   const isMade = (part) => part === 'node_modules' || part === '.workshop';
@@ -35,6 +35,13 @@ export function moveOut(root, cwd) {
   }
   process.stderr.write(`The workshop is in ${folder}. Next time, start it there: cd ${NAME}, and npm start\n`);
   return folder;
+}
+
+/** People type the command of the package again once they are in the workshop. @param {string} folder */
+function workshopAround(folder) {
+  if (isPutAway(folder) || dirname(folder) === folder) return undefined;
+  const isWorkshop = ['rumor.js', 'steps', 'src/cli/launch.js'].every((name) => existsSync(join(folder, name)));
+  return isWorkshop ? folder : workshopAround(dirname(folder));
 }
 
 /**

@@ -1,5 +1,5 @@
 // Which packages are there. Plain JavaScript, with imports from Node alone.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
@@ -8,18 +8,40 @@ export function readPackage(root) {
   return JSON.parse(readFileSync(join(root, 'package.json'), 'utf8').replace(/^\uFEFF/, ''));
 }
 
-/** What the workshop imports and Node does not find. @param {string} root */
+/** What the workshop imports, directly or through other packages, and Node does not find. @param {string} root */
 export function missingPackages(root) {
-  const { dependencies } = readPackage(root);
-  // Where a package is, Node knows: with workspaces it is not in our folder.
-  const folders = createRequire(join(root, 'package.json')).resolve.paths('x') ?? [];
-  return Object.keys(dependencies).filter((name) => !folders.some((folder) => existsSync(join(folder, name, 'package.json'))));
+  const [missing, found] = [new Set(), new Set([root])];
+  for (const user of found) {
+    const { dependencies = {}, optionalDependencies = {} } = readPackage(user);
+    // Where a package is, Node knows: with workspaces it is not in our folder.
+    const folders = createRequire(join(user, 'package.json')).resolve.paths('x') ?? [];
+    for (const name of Object.keys(dependencies).filter((each) => !(each in optionalDependencies))) {
+      const there = folders.map((folder) => join(folder, name)).find(isPackage);
+      if (there === undefined) missing.add(name);
+      else found.add(realpathSync(there));
+    }
+  }
+  return [...missing];
+}
+
+/** Was an install cut off, so that files may end in their middle? npm and the others write these last. @param {string} root */
+export function isCutOff(root) {
+  const has = (name) => existsSync(join(root, 'node_modules', name));
+  return has('vitest') && !['.bin', '.package-lock.json', '.modules.yaml', '.yarn-integrity'].some(has);
+}
+
+function isPackage(folder) {
+  try {
+    return existsSync(folder) && Boolean(readPackage(folder));
+  } catch {
+    return false;
+  }
 }
 
 /** The folders that an install makes on this machine, from the root. @param {string} root */
 export function packageFolders(root) {
   const lock = join(root, 'package-lock.json');
-  const { packages } = existsSync(lock) ? JSON.parse(readFileSync(lock, 'utf8')) : { packages: {} };
+  const { packages } = existsSync(lock) ? JSON.parse(readFileSync(lock, 'utf8').trim()) : { packages: {} };
   const fits = (allowed, ours) => allowed === undefined || allowed.includes(ours);
   return Object.entries(packages)
     .filter(([path, { os, cpu }]) => path !== '' && fits(os, process.platform) && fits(cpu, process.arch))
@@ -49,6 +71,10 @@ export function tellWhatIsMissing(error) {
   if (blocked !== undefined) return blocked;
   const half = /^The service (was stopped|is no longer running)/.test(text) ? 'esbuild' : HALF_THERE.map((form) => form.exec(text)?.[1]).find((name) => name !== undefined);
   if (half !== undefined) return `A part of the package ${half.replace('\\', '/')} is missing or damaged: run npm ci, and then this again.`;
+  // Node names no file when one ends in its middle. Ours go through esbuild, which fails in another way.
+  if (error instanceof SyntaxError && /at (compileSourceTextModule|wrapSafe) /.test(error.stack)) {
+    return 'A file in node_modules is damaged: run npm ci, and then this again.';
+  }
   if (!NO_PROGRAM.test(text)) return undefined;
   const what = /another platform/.test(text) ? 'The packages here are those of another system' : 'A program in the packages is missing or damaged';
   return `${what}: run npm ci --include=optional, and then this again; ${IF_AGAIN}.`;

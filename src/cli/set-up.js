@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } 
 import { dirname, join } from 'node:path';
 import { clearLine, cursorTo } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
-import { missingPackages, packageFolders } from './packages.js';
+import { isCutOff, missingPackages, packageFolders } from './packages.js';
 
 const REPAINT = 200;
 const BEAT = 1_000;
@@ -26,7 +26,7 @@ const TAKES_LONG = '\nStill installing. If the network has stalled, press Ctrl-C
 /** Is everything there, and no install half done? @param {string} root */
 export function isSetUp(root) {
   // Under Yarn's Plug'n'Play, what npm has installed is not used.
-  return !process.versions.pnp && !isHalfDone(root) && missingPackages(root).length === 0;
+  return !process.versions.pnp && !isHalfDone(root) && !isCutOff(root) && missingPackages(root).length === 0;
 }
 
 /** npm writes its own list of the packages last. One that is newer than our mark is from a later install by hand. */

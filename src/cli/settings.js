@@ -7,14 +7,28 @@ const SETTINGS = ['tsconfig.json', 'vitest.config.ts', 'package-lock.json', 'ste
 /** These are copied or shown as text, so no parser would stop at the marks. */
 const GIVEN = /^solutions\/[^/]+\/[\w-]+\.ts$|\/(tsconfig\.json|README\.md|hints\.md)$/;
 
-/** One sentence if git has left conflicts in the settings, the lessons or the solutions. @param {string} root */
+/** One sentence if the settings are broken, or git has left conflicts in what is given. @param {string} root */
 export function refuseSettings(root) {
   const inSteps = ['steps', 'solutions'].flatMap((top) => below(root, top)).flatMap((step) => below(root, step));
   const textOf = (name) => (existsSync(join(root, name)) ? readFileSync(join(root, name), 'utf8') : '');
   const names = [...SETTINGS, ...inSteps.filter((name) => GIVEN.test(name))];
   const torn = names.filter((name) => /^<{7} /m.test(textOf(name)));
-  if (torn.length === 0) return undefined;
+  if (torn.length === 0) {
+    const broken = names.find((name) => name.endsWith('.json') && !isJson(textOf(name)));
+    return broken && `${broken} cannot be read: undo your last change to it, and save it as JSON in UTF-8.`;
+  }
   return `git has left a conflict in ${torn.join(', ')}: keep one side of each <<<<<<< there, and delete the marks.`;
+}
+
+/** As TypeScript reads it: comments, a trailing comma and an empty file are fine. */
+function isJson(text) {
+  const bare = text.replace(/("(?:\\.|[^"\\])*")|\/\/.*|\/\*[^]*?\*\//g, '$1').replace(/,(?=\s*[\]}])/g, '');
+  try {
+    JSON.parse(bare.trim() || '{}');
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function below(root, folder) {

@@ -16,6 +16,7 @@ export const typecheck: Command = {
     const { command, args } = await findCompiler(undefined, { isNeeded: true });
     for (const project of PROJECTS) {
       const code = await exitCode(command, [...args, '--noEmit', '--project', join(ROOT, project)]);
+      if (code === null) process.stderr.write('The compiler crashed. It may be damaged: run npm ci, and then this again.\n');
       if (code !== 0) return 1;
     }
     return 0;

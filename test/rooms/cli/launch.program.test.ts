@@ -24,7 +24,8 @@ function npmThat(root: string, program: string): NodeJS.ProcessEnv {
 
 const calls = (root: string): string[] => readFileSync(join(root, 'calls.txt'), 'utf8').trim().split('\n');
 
-const INSTALLS = `for (const name of ${JSON.stringify(Object.keys((JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { dependencies: object }).dependencies))}) {
+const INSTALLS = `mkdirSync('node_modules/.bin', { recursive: true });
+for (const name of ${JSON.stringify(Object.keys((JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { dependencies: object }).dependencies))}) {
   mkdirSync('node_modules/' + name, { recursive: true });
   writeFileSync('node_modules/' + name + '/package.json', '{}');
 }`;
@@ -219,4 +220,33 @@ test('an install by hand counts, after ours has failed at a login page', async (
   spawnSync(process.execPath, ['npm-cli.js', 'by hand'], { cwd: root });
   await rumor(['list'], env, root);
   expect(calls(root).at(-1)).toBe('by hand');
+});
+
+test.each([
+  [Buffer.from('{}', 'utf16le'), 'tsconfig.json cannot be read'],
+  ['{ oops', 'tsconfig.json cannot be read'],
+  ['\uFEFF{ "include": ["a/*/*.ts"], // mine\n}', 'Setting up'],
+])('settings that no tool could read are named, and comments in them are fine: %#', async (text, said) => {
+  const root = freshClone();
+  writeFileSync(join(root, 'tsconfig.json'), text);
+  expect((await rumor(['list'], npmThat(root, ''), root)).stderr).toContain(said);
+});
+
+test.each([
+  ['{ "dependencies": { "chai": "1" } }', '', 'chai is not there'],
+  ['{ "exports": { "./node": "./a.mjs" } }', 'export function cutShort() {', 'A file in node_modules is damaged'],
+  ['{ "exports": { "./node": "./a.mjs" } }', 'throw Error("Build failed with 1 error:\\na.ts")', 'a mistake: a.ts'],
+])('a package that is half there, or a build that fails, gets a sentence: %#', async (manifest, code, said) => {
+  const root = freshClone();
+  const writes = Object.entries({ 'package.json': manifest, 'a.mjs': code }).map(([name, text]) => `writeFileSync('node_modules/vitest/${name}', ${JSON.stringify(text)});`);
+  expect((await rumor(['list'], npmThat(root, INSTALLS + writes.join('')), root)).stderr).toContain(said);
+});
+
+test('an install by hand that was cut off is done again', async () => {
+  const root = freshClone();
+  const env = npmThat(root, INSTALLS);
+  spawnSync(process.execPath, ['npm-cli.js', 'by hand'], { cwd: root });
+  rmSync(join(root, 'node_modules', '.bin'), { recursive: true });
+  await rumor(['list'], env, root);
+  expect(calls(root).at(-1)).toMatch(/^ci /);
 });

@@ -86,3 +86,10 @@ test('node rumor works in the folder where the package was installed', () => {
   const { stdout } = spawnSync(process.execPath, ['rumor', 'doctor', '--help'], { cwd: home, encoding: 'utf8' });
   expect(stdout).toMatch(/^Is this machine ready/);
 });
+
+test('inside the workshop, the package makes no second one', () => {
+  const home = installed();
+  start(home);
+  const inside = { cwd: join(home, 'rumor-has-it', 'steps'), encoding: 'utf8' } as const;
+  expect(spawnSync(process.execPath, [join(home, PUT_AWAY, 'rumor.js'), 'doctor', '--help'], inside).stderr).toBe('');
+});

@@ -1,0 +1,9 @@
+import { stripVTControlCharacters } from 'node:util';
+
+/** One sentence if esbuild or Vite stopped at a file. Their own stack tells you nothing about it. */
+export function tellBuildFailure(error) {
+  const [heading, ...lines] = stripVTControlCharacters(String(error?.message)).split('\n');
+  if (!/^(Build|Transform) failed with/.test(heading)) return undefined;
+  const said = lines.filter((line) => /\w/.test(line) && !/^\s+at /.test(line)).slice(0, 2);
+  return `A file of the workshop is missing or has a mistake: ${said.map((line) => line.trim()).join(' ')}`;
+}
