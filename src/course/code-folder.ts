@@ -10,6 +10,7 @@ import { UsageError, type Flag } from '../terminal/usage.ts';
 export function codeFolder(named: string, step: Step): string {
   const folder = isAbsolute(named) ? named : [resolve(named), join(ROOT, named)].find((path) => existsSync(path));
   if (folder === undefined || !existsSync(folder) || !statSync(folder).isDirectory()) {
+    if (named === 'steps') throw new UsageError('the folder steps is not there: if you renamed it, call it steps again, in small letters');
     throw new UsageError(`--code ${named}: there is no such folder; allowed: steps, solutions, or a folder of that shape`);
   }
   if (!existsSync(join(folder, fileOf(step)))) {

@@ -1,4 +1,4 @@
-import { solutionOf } from './material.ts';
+import { solutionIfGiven } from './material.ts';
 import { ROOT } from './root.ts';
 import { fileOf, STEPS } from './steps.ts';
 
@@ -10,6 +10,6 @@ export function lostImport(message: string, file: string | undefined): string[] 
   const name = /ReferenceError: (\w+) is not defined/.exec(message)?.[1];
   const step = STEPS.find((each) => file?.endsWith(fileOf(each)));
   if (name === undefined || step === undefined) return [];
-  const line = solutionOf(ROOT, step).split('\n').find((each) => each.startsWith('import ') && new RegExp(`\\b${name}\\b`).test(each));
+  const line = solutionIfGiven(ROOT, step)?.split('\n').find((each) => each.startsWith('import ') && new RegExp(`\\b${name}\\b`).test(each));
   return line === undefined ? [] : [`The file began with its import, which an editor may have taken away on saving: ${line}`];
 }

@@ -3,7 +3,7 @@
  * that would get no points, it asks the grader. That adds to the wait, so it asks about unusual code only.
  */
 import { resolve } from 'node:path';
-import { solutionOf } from '../course/material.ts';
+import { hasSolutions, solutionOf } from '../course/material.ts';
 import { readIfThere } from '../course/read-if-there.ts';
 import { ROOT } from '../course/root.ts';
 import { slashed } from '../course/slashed.ts';
@@ -19,7 +19,7 @@ export function graderOf(code: string): SecondOpinion {
   const sourceOf = (step: Step): string => readIfThere(resolve(ROOT, code, fileOf(step))) ?? '';
   const signsIn = (step: Step): string[] => unusualIn(sourceOf(step), solutionOf(ROOT, step));
   return {
-    isNeeded: (step) => canSealRealm() && signsIn(step).length > 0,
+    isNeeded: (step) => canSealRealm() && hasSolutions(ROOT, step.number) && signsIn(step).length > 0,
     objection: async (step) => {
       const result = await gradeStep(resolve(ROOT, code), step);
       return result && objectionTo(result, code, signsIn(step));

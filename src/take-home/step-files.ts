@@ -35,11 +35,11 @@ export function stepFiles(root: string, own: ReadonlySet<number>): Contents {
     const bytes = files.get(name) ?? readFileSync(join(root, name));
     refusePackages(name, decode(bytes));
     const text = bytes.toString('latin1').replace(IMPORTED, (path) => {
-      const endings = path.startsWith('.') ? filesMeantBy(path) : [];
+      const endings = path.startsWith('.') ? filesMeantBy(Buffer.from(path, 'latin1').toString()) : [];
       const found = endings.find((each) => isFile(join(root, name, '..', each)));
       const target = found && posix.join(name, '..', found);
       if (target?.startsWith('steps/')) used.add(target);
-      return found ?? path;
+      return found === undefined ? path : Buffer.from(found).toString('latin1');
     });
     files.set(name, Buffer.from(text, 'latin1'));
   }

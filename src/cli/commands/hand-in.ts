@@ -1,10 +1,13 @@
 import { userInfo } from 'node:os';
 import { join, resolve } from 'node:path';
+import { hasSolutions } from '../../course/material.ts';
 import { ROOT } from '../../course/root.ts';
 import { archiveFor, packSteps, type HandIn } from '../../grade/hand-in.ts';
 import { rehearse } from '../../grade/rehearse.ts';
 import { writeKeeping } from '../../grade/write-keeping.ts';
 import { openStore } from '../../grade/store.ts';
+import { lookAt } from '../../learner/progress/standing.ts';
+import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 
@@ -19,14 +22,25 @@ export const handIn: Command = {
     if (more.length > 0) throw new UsageError(`hand-in takes one name; put it in quotes: node rumor hand-in "${args.positionals.join(' ')}"`);
     const file = archiveFor(name ?? nameHere());
     const packed = packSteps(ROOT);
-    const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: false });
-    for (const line of await rehearse(packed.submission, store)) process.stdout.write(`${line}\n`);
+    await tellHowFar(packed);
     const earlier = writeKeeping(resolve(file), packed.bytes);
     const lines = [...told(packed), '', `Hand in this file: ${resolve(file)}`, ...(earlier === undefined ? [] : [`What was called so before is ${earlier} now.`]), ...(name === undefined ? ['It has your name on this machine; node rumor hand-in <your name> gives it another.'] : [])];
     process.stdout.write(`${lines.join('\n')}\n`);
     return 0;
   },
 };
+
+/** The grader needs the solutions. Without them, the tests run as in the loop. */
+async function tellHowFar({ submission }: HandIn): Promise<void> {
+  if (hasSolutions(ROOT)) {
+    const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: false });
+    for (const line of await rehearse(submission, store)) process.stdout.write(`${line}\n`);
+    return;
+  }
+  for await (const { step, far } of lookThrough(ROOT, 'steps', lookAt(ROOT, 'steps'))) {
+    process.stdout.write(`${rowOf(step, far)}\n`);
+  }
+}
 
 /** Who is logged in; on a machine that does not say, whoever hands in must. */
 function nameHere(): string {

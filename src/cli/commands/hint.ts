@@ -4,7 +4,7 @@ import { STATE_FILE } from '../../learner/progress/store.ts';
 import { hintsOf, whyOf } from '../../course/hints.ts';
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
 import { lookAt, standingsOf } from '../../learner/progress/standing.ts';
-import { solutionOf } from '../../course/material.ts';
+import { solutionIfGiven } from '../../course/material.ts';
 import { ROOT } from '../../course/root.ts';
 import { lastHint, shuffledGaps } from '../../course/shuffled.ts';
 import { howFar } from '../../course/so-far.ts';
@@ -21,7 +21,7 @@ export const hint: Command = {
   flags: { again: { type: 'boolean', help: 'show the hints seen so far, and no new one' } },
   async run(args) {
     const step = onlyStep(args.positionals);
-    const shuffled = shuffledGaps(solutionOf(ROOT, step));
+    const shuffled = shuffledGaps(solutionIfGiven(ROOT, step) ?? '');
     const gap = howFar(ROOT, 'steps', step)?.open[0]?.name ?? Object.keys(shuffled).at(-1);
     const hints = [...hintsOf(ROOT, step), ...lastHint(gap, shuffled)];
     if (hints.length === 0) throw new UsageError(`step ${step.number} has no hints`);

@@ -1,5 +1,8 @@
 import { relative, resolve } from 'node:path';
+import { hasSolutions } from '../../course/material.ts';
 import { ROOT } from '../../course/root.ts';
+import { STEPS } from '../../course/steps.ts';
+import { graderOf } from '../../grade/second-opinion.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import { installFromHere } from '../../take-home/compiler.ts';
@@ -24,11 +27,14 @@ export const takeHome: Command = {
     const folder = resolve(named);
     refusePlace(ROOT, folder);
     const own = new Set<number>();
-    for await (const { step, far } of lookThrough(ROOT, resolve(ROOT, 'steps'), lookAt(ROOT, 'steps'))) {
+    for await (const { step, far } of lookThrough(ROOT, 'steps', lookAt(ROOT, 'steps'), graderOf('steps'))) {
       if (far === 'done') own.add(step.number);
       process.stdout.write(`${rowOf(step, far)}${far === 'done' ? '' : ': the reference is taken'}\n`);
     }
     if (own.size === 0) throw new UsageError('there is nothing of yours to take home yet: npm start shows your step');
+    if (own.size < STEPS.length && !hasSolutions(ROOT)) {
+      throw new UsageError('your unfinished steps need the solutions, and this copy of the workshop lacks them');
+    }
     process.stdout.write('\nPlaying your run, and measuring your figures …\n');
     await writeRepository({ root: ROOT, folder, own, trials: TRIALS, onBusy: tellBusy });
     const committed = commitAll(folder);

@@ -3,9 +3,12 @@ import { join } from 'node:path';
 import { ROOT } from '../../course/root.ts';
 import { STEPS } from '../../course/steps.ts';
 import { bringOver } from '../../learner/progress/bring-over.ts';
+import { lookAt } from '../../learner/progress/standing.ts';
+import { lookThrough, type Far } from '../../learner/progress/test-steps.ts';
 import { tellLeft, tellSpared, update as putGivenCode } from '../../learner/progress/update.ts';
 import { tellChange } from '../tell-change.ts';
 import type { Command } from '../../terminal/usage.ts';
+import { isDone } from '../../verdict/outcome.ts';
 
 export const update: Command = {
   name: 'update',
@@ -16,15 +19,39 @@ export const update: Command = {
   async run(args) {
     // A path can mean nothing else, so --from may be left out.
     const from = args.text('from') ?? args.positionals.find((word) => /[\\/]/.test(word) || existsSync(join(word, 'steps')));
-    if (from !== undefined) {
-      const backup = bringOver(ROOT, from, new Date());
-      const kept = backup === undefined ? '' : ` The steps that were here are in ${backup}; older backups stay in ${from}.`;
-      process.stdout.write(`Your steps and your progress are copied from ${from}. If you have slides or notes there, copy them by hand.${kept}\n`);
-    }
+    if (from !== undefined) await copyFrom(from);
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, STEPS, new Date());
     for (const file of converted) process.stdout.write(`${file} is saved in UTF-8 now.\n`);
     if (change.changed.length > 0 || (from === undefined && spared.length + converted.length === 0)) tellChange(change, 'up to date around your gaps');
     for (const sentence of [...spared.map(tellSpared), ...left.map(tellLeft)]) process.stdout.write(`${sentence}\n`);
+    if (from !== undefined) await tellFailing(from);
     return 0;
   },
 };
+
+async function copyFrom(from: string): Promise<void> {
+  // A finished step needs those before it, too.
+  const kept = (await testAll()).findLast(({ far }) => far === 'done')?.step.number ?? 0;
+  const backup = bringOver(ROOT, from, new Date(), kept);
+  const what = kept === 0 ? 'Your steps and your progress' : `Step ${kept} is done here, so only later steps`;
+  process.stdout.write(`${what} are copied from ${from}. If you have slides or notes there, copy them by hand.\n`);
+  if (backup === undefined) return;
+  process.stdout.write(`The steps that were here are in ${backup}; older backups stay in ${from}.\n`);
+}
+
+/** Names the first step that is fully written and does not pass. */
+async function tellFailing(from: string): Promise<void> {
+  const failing = (await testAll()).find(({ outcome }) => outcome && !outcome.gaps?.open.length && !isDone(outcome));
+  if (failing === undefined) return;
+  const { number } = failing.step;
+  process.stdout.write(
+    `Step ${number} does not pass here, and node rumor step ${number} says why. ` +
+      `If it passes in ${from}, it may need a package or code that you added outside steps/.\n`,
+  );
+}
+
+async function testAll(): Promise<Far[]> {
+  const rows: Far[] = [];
+  for await (const row of lookThrough(ROOT, 'steps', lookAt(ROOT, 'steps'))) rows.push(row);
+  return rows;
+}

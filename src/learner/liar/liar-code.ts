@@ -6,13 +6,15 @@ import type { Step } from '../../course/steps.ts';
 import { mistakesOf, type Mistake } from '../../course/variants.ts';
 import { writeSteps } from '../../course/write-steps.ts';
 import { join as joined, line, type Line } from '../../terminal/line.ts';
+import { UsageError } from '../../terminal/usage.ts';
 import type { Liar } from './liars.ts';
 
 /** The mistake that a liar makes, with its whole file. */
 export function mistakeOf(root: string, step: Step, liar: Liar): Mistake & { readonly source: string } {
   const found = mistakesOf(root, step).filter(({ title }) => title.startsWith(liar.mistake));
   const [mistake] = found;
-  if (found.length !== 1 || mistake?.source === undefined) {
+  if (mistake === undefined) throw new UsageError(`the hidden bugs of step ${step.number} are not in test/mistakes`);
+  if (found.length !== 1 || mistake.source === undefined) {
     throw new Error(`${found.length} mistakes of step ${step.number} begin with ${JSON.stringify(liar.mistake)}`);
   }
   return { ...mistake, source: mistake.source };

@@ -8,7 +8,7 @@ import { helpersOf } from '../../course/helpers.ts';
 import { hintsOf, whyOf } from '../../course/hints.ts';
 import { questionsOf } from '../../course/questions.ts';
 import { readIfThere } from '../../course/read-if-there.ts';
-import { solutionOf } from '../../course/material.ts';
+import { solutionIfGiven } from '../../course/material.ts';
 import { ROOT } from '../../course/root.ts';
 import { shuffledGaps } from '../../course/shuffled.ts';
 import { fileOf, STEPS, type Step } from '../../course/steps.ts';
@@ -182,7 +182,7 @@ class Loop {
       type: 'entered',
       step: step.number,
       hints: hintsOf(ROOT, step),
-      shuffled: shuffledGaps(solutionOf(ROOT, step)),
+      shuffled: shuffledGaps(solutionIfGiven(ROOT, step) ?? ''),
       why: whyOf(ROOT, step),
       questions: questionsOf(ROOT, step),
       look: this.#look(step),
@@ -227,7 +227,7 @@ class Loop {
   }
 
   #compare(step: Step): void {
-    this.#dispatch({ type: 'compare', mine: readIfThere(this.#path(step)) ?? '', solution: solutionOf(ROOT, step) });
+    this.#dispatch({ type: 'compare', mine: readIfThere(this.#path(step)) ?? '', solution: solutionIfGiven(ROOT, step) ?? '// This copy of the workshop has no solution for this step.' });
   }
 
   async #change(make: () => Change | Promise<Change>, done: string, goTo = this.#state.progress.current): Promise<void> {

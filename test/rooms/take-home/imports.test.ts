@@ -7,14 +7,14 @@ import { temporaryFolder } from '../support/code-folder.ts';
 function takenWith(source: string): Record<string, string> {
   const root = temporaryFolder();
   replaceFile(join(root, 'steps/02-push/push.ts'), source);
-  replaceFile(join(root, 'steps/lib/index.ts'), '// ä');
+  replaceFile(join(root, 'steps/lïb/index.ts'), '// ä');
   return Object.fromEntries([...stepFiles(root, new Set([2]))].map(([name, bytes]) => [name, String(bytes)]));
 }
 
-test.each(['../lib', '../lib/index', '../lib/index.js'])('an import of %s comes along, as Node needs it', (path) => {
+test.each(['../lïb', '../lïb/index', '../lïb/index.js'])('an import of %s comes along, as Node needs it', (path) => {
   expect(takenWith(`import {\n  a,\n} from "${path}";`)).toEqual({
-    'steps/02-push/push.ts': 'import {\n  a,\n} from "../lib/index.ts";',
-    'steps/lib/index.ts': '// ä',
+    'steps/02-push/push.ts': 'import {\n  a,\n} from "../lïb/index.ts";',
+    'steps/lïb/index.ts': '// ä',
   });
 });
 
