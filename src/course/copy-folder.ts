@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { replaceFile } from './replace-file.ts';
 
 /** Copies what links lead to. `cpSync` keeps the links, so writing to its copy would change the original. */
-export function copyFolder(from: string, to: string, isWanted = (_name: string) => true): void {
+export function copyFolder(from: string, to: string, isWanted: (name: string) => boolean = () => true): void {
   for (const name of filesBelow(from).filter(isWanted)) replaceFile(join(to, name), readFileSync(join(from, name)));
 }
 
