@@ -1,16 +1,14 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { TOO_MANY_EFFECTS } from '../../host/answer.ts';
-import { refuse } from '../../sim/checks.ts';
 import { UNLIMITED, type Kind } from '../../sim/kinds.ts';
 import { checkKnobs, KNOB_NAMES, knobRow } from '../../sim/knobs.ts';
-import { firstRoundOver, workOf } from '../../sim/member-rumors.ts';
 import { defineScenario, numberVersions, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
 import { plainName } from '../near-miss.ts';
 import { jsonIn } from '../read-json.ts';
 import { ROOT } from '../root.ts';
 import { existing, FAULT_FLAGS } from './fault-flags.ts';
-import { FIRST_WITH_MEMBERS, standardScenario, type Step } from '../steps.ts';
+import { checkSize } from './size-limits.ts';
+import { standardScenario, type Step } from '../steps.ts';
 import { UsageError, type Arguments, type Flags } from '../../terminal/usage.ts';
 
 /** The flags that change a run. `replay.ts` writes them, this file reads them. */
@@ -37,53 +35,7 @@ export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
   if (faults.length > 0) changes.faults = faults;
   const scenario = defineScenario({ ...base, ...(changes as Partial<Scenario>) });
   checkSize(step, scenario);
-  if (step.number >= FIRST_WITH_MEMBERS) checkMemberRumors(scenario);
   return scenario;
-}
-
-const MOST_CALLS = TOO_MANY_EFFECTS - 1;
-/** Where each node keeps a list of all, the lists alone fill the memory beyond this. */
-const MOST_MEMBERS = 25_000;
-/** Each push copies all that a node spreads. A small group can carry more keys than this, up to so many copies in all. */
-const [MOST_KEYS, MOST_COPIES] = [5_000, 300_000];
-const ROUNDS_TO_SPREAD = 10;
-/** Where each update is answered, the work grows with the square of the keys that are hot together. */
-const [FIRST_WITH_ANSWERS, MOST_AT_ONCE] = [4, 1_500];
-
-function mostKeysInOneRound(writes: Scenario['writes']): number {
-  const byRound = new Map<number, Set<string>>();
-  for (const { round, key } of writes) byRound.set(round, (byRound.get(round) ?? new Set<string>()).add(key));
-  return [...byRound.values()].reduce((most, { size }) => Math.max(most, size), 0);
-}
-
-/** Refuses a run that is past the stated limits. Whether a smaller one is too large, src/recording/too-large.ts finds out. */
-function checkSize({ number }: Step, { nodes, fanout, writes, rounds }: Scenario): void {
-  const spreading = writes.filter(({ round }) => round + ROUNDS_TO_SPREAD <= rounds);
-  const atOnce = number < FIRST_WITH_ANSWERS ? 0 : mostKeysInOneRound(spreading);
-  if (atOnce > MOST_AT_ONCE) refuse('the number of keys written in one round', atOnce, `at most ${MOST_AT_ONCE} from step 04 on`);
-  const keys = new Set(spreading.map(({ key }) => key)).size;
-  const mostKeys = Math.max(MOST_KEYS, Math.floor(MOST_COPIES / nodes));
-  if (number > 1 && keys > mostKeys) refuse('the number of keys that spread', keys, `at most ${mostKeys} with ${nodes} nodes`);
-  const hasCalls = number === 1 || writes.length > 0;
-  if (hasCalls && Math.min(fanout, nodes - 1) > MOST_CALLS) refuse('fanout', fanout, `at most ${MOST_CALLS}`);
-  if (number >= FIRST_WITH_MEMBERS && nodes > MOST_MEMBERS) {
-    refuse('nodes', nodes, `at most ${MOST_MEMBERS} from step 05 on, where each node keeps a list of all others`);
-  }
-}
-
-/** About what 400 nodes do in a round when there is a rumor about each of them. */
-const MOST_WORK = 150_000_000;
-
-function checkMemberRumors(scenario: Scenario): void {
-  const round = firstRoundOver(MOST_WORK, scenario);
-  if (round === undefined) return;
-  const { nodes, fanout } = scenario;
-  let most = 2;
-  while (workOf((most + 1) * Math.min(fanout, most), most + 1) <= MOST_WORK) most++;
-  throw new UsageError(
-    `this run is too large: by round ${round}, its ${nodes} nodes would spread too many rumors about who is dead; ` +
-      `take fewer faults, or at most ${most} nodes`,
-  );
 }
 
 function knobIn(flag: string, text: string, { read }: Kind<unknown>): unknown {

@@ -1,0 +1,62 @@
+import { TOO_MANY_EFFECTS } from '../../host/answer.ts';
+import { refuse } from '../../sim/checks.ts';
+import { firstRoundOver, workOf } from '../../sim/member-rumors.ts';
+import type { Scenario } from '../../sim/scenario.ts';
+import { UsageError } from '../../terminal/usage.ts';
+import { FIRST_WITH_MEMBERS, type Step } from '../steps.ts';
+
+const MOST_CALLS = TOO_MANY_EFFECTS - 1;
+/**
+ * Each node keeps a list of all, at 8 bytes an entry, and for round-robin a second one that is copied each round.
+ * Beyond this, the lists fill the 4 GB of a recording.
+ */
+const MOST_MEMBERS = { 'round-robin': 13_000, random: 22_000 };
+/** Each push copies all that a node spreads. A small group can carry more keys, up to so many copies in all. */
+const [MOST_KEYS, MOST_COPIES] = [5_000, 300_000];
+const ROUNDS_TO_SPREAD = 10;
+/** Where each update is answered, the work grows with the square of the keys that are hot together. */
+const [FIRST_WITH_ANSWERS, MOST_AT_ONCE] = [4, 1_500];
+
+function mostKeysInOneRound(writes: Scenario['writes']): number {
+  const byRound = new Map<number, Set<string>>();
+  for (const { round, key } of writes) byRound.set(round, (byRound.get(round) ?? new Set<string>()).add(key));
+  return [...byRound.values()].reduce((most, { size }) => Math.max(most, size), 0);
+}
+
+/** Refuses a run past the stated limits. Whether a smaller one is too large, recording/too-large.ts finds out. */
+export function checkSize({ number }: Step, scenario: Scenario): void {
+  const { nodes, fanout, writes, rounds, probeOrder } = scenario;
+  const spreading = writes.filter(({ round }) => round + ROUNDS_TO_SPREAD <= rounds);
+  const atOnce = number < FIRST_WITH_ANSWERS ? 0 : mostKeysInOneRound(spreading);
+  if (atOnce > MOST_AT_ONCE) {
+    refuse('the number of keys written in one round', atOnce, `at most ${MOST_AT_ONCE} from step 04 on`);
+  }
+  const keys = new Set(spreading.map(({ key }) => key)).size;
+  const mostKeys = Math.max(MOST_KEYS, Math.floor(MOST_COPIES / nodes));
+  if (number > 1 && keys > mostKeys) {
+    refuse('the number of keys that spread', keys, `at most ${mostKeys} with ${nodes} nodes`);
+  }
+  const hasCalls = number === 1 || writes.length > 0;
+  if (hasCalls && Math.min(fanout, nodes - 1) > MOST_CALLS) refuse('fanout', fanout, `at most ${MOST_CALLS}`);
+  if (number < FIRST_WITH_MEMBERS) return;
+  const mostNodes = MOST_MEMBERS[probeOrder];
+  if (nodes > mostNodes) {
+    refuse('nodes', nodes, `at most ${mostNodes} from step 05 on, where each node keeps a list of all others`);
+  }
+  checkMemberRumors(scenario);
+}
+
+/** About what 400 nodes do in a round when there is a rumor about each of them. */
+const MOST_WORK = 150_000_000;
+
+function checkMemberRumors(scenario: Scenario): void {
+  const round = firstRoundOver(MOST_WORK, scenario);
+  if (round === undefined) return;
+  const { nodes, fanout } = scenario;
+  let most = 2;
+  while (workOf((most + 1) * Math.min(fanout, most), most + 1) <= MOST_WORK) most++;
+  throw new UsageError(
+    `this run is too large: by round ${round}, its ${nodes} nodes would spread too many rumors about who is dead; ` +
+      `take fewer faults, or at most ${most} nodes`,
+  );
+}
