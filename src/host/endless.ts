@@ -36,11 +36,11 @@ const BY_THE_CLOCK = 30;
  * Nothing in `body` can catch it, and what it had done so far stands.
  */
 export function stopIfEndless<T>(milliseconds: number, body: () => T): T {
-  const limit = Math.ceil(milliseconds);
+  let limit = Math.ceil(milliseconds);
   const before = printedSoFar();
   let came: { back: () => T } | undefined;
   const play = (): void => void (came = attempt(body));
-  if (canWatch) guarded(limit, play);
+  if (canWatch) limit = guarded(limit, play);
   else stopAfter(BY_THE_CLOCK * limit, play);
   if (came === undefined) throw new EndlessError(limit, printedSoFar() - before);
   return (came as { back: () => T }).back();
@@ -71,8 +71,9 @@ let current = { id: 0, limit: 0 };
 /**
  * Runs `play` until it comes back, or the second thread ends it. What that thread ends stops at the
  * inspector's call, which is there for that alone: nothing else in Node catches such an end.
+ * Answers the limit that counted, which may be that of one call.
  */
-function guarded(limit: number, play: () => void): void {
+function guarded(limit: number, play: () => void): number {
   const outer = current;
   if (outer.id !== 0) leave();
   enter(limit);
@@ -85,15 +86,18 @@ function guarded(limit: number, play: () => void): void {
     session.connect();
   }
   session.post('Runtime.evaluate', CALL_BODY);
+  const counted = Atomics.load(watch(), WORD.limit);
   // What is around this piece has its whole time again for the next stretch.
   if (outer.id === 0) current = outer;
   else enter(outer.limit);
+  return counted;
 }
 
 function enter(limit: number): void {
   const words = watch();
   current = { id: ++last, limit };
   Atomics.store(words, WORD.limit, limit);
+  Atomics.store(words, WORD.calls, 0);
   Atomics.store(words, WORD.guard, current.id);
   Atomics.add(words, WORD.life, 1);
 }

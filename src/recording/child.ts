@@ -6,7 +6,7 @@ import { writeSync } from 'node:fs';
 import type { CreateNode, Message } from '../gossip/types.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { Simulation } from '../sim/simulate.ts';
-import { watch, weRun } from '../host/watch/watch.ts';
+import { countCall, watch, weRun } from '../host/watch/watch.ts';
 import type { TraceEvent, TraceListener } from '../host/trace.ts';
 import { FilmMaker } from '../view/film/film-maker.ts';
 import type { Ending, Film } from '../view/film/film.ts';
@@ -93,10 +93,10 @@ function playThrough({ step, scenario, code, whole = false }: RunRequest, create
   let note: Outcome = {};
   try {
     const { decay } = scenario;
-    const written = !asksForVariant(STEPS[step - 1]!, decay) || guarded(scenario, () => isWritten(createNode, decay));
+    const written = !asksForVariant(STEPS[step - 1]!, decay) || guarded({ nodes: 2 }, () => isWritten(createNode, decay));
     if (!written) note = { note: unwrittenNote(decay) };
     const size = { nodes: scenario.nodes, step, fanout: scenario.fanout, keys: scenario.writes.length };
-    const playing = guarded(size, () => new Simulation(scenario, createNode, watch));
+    const playing = guarded(size, () => new Simulation(scenario, createNode, watch, countCall));
     simulation = playing;
     for (;;) {
       const ending = endingOf(playing, scenario, whole ? undefined : end.now);

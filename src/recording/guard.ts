@@ -52,9 +52,11 @@ export function guarded<T>({ nodes, step, fanout = 1, keys = 1, accused = 0 }: S
   return stopIfEndless(patience, () => withoutWorld(body));
 }
 
+const MOST_FOR_LOADING = 10_000;
+
 /** The code of a step while it loads, and after it has: what it leaves behind is watched from outside, too. */
 export async function loadGuarded(folder: string, step: Step, nodes: number): Promise<CreateNode> {
-  theyRun(patienceFor(nodes, step.number));
+  theyRun(Math.min(MOST_FOR_LOADING, patienceFor(nodes)));
   // A process with nothing left to do ends. A file that waits for what never comes is to be told as that.
   const awake = setInterval(() => undefined, 1000);
   try {

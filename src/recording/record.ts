@@ -19,8 +19,9 @@ export interface Recording extends Outcome {
 /** Plays a scenario through the code of a folder, in a process of its own. `onBusy`: the machine is so busy that it takes longer. */
 export async function record(request: RunRequest, onBusy?: () => void): Promise<Recording> {
   const stoodIn = standIn(request.code, STEPS[request.step - 1]!);
-  const recording = await recordCode({ ...request, code: stoodIn?.folder ?? request.code }, onBusy);
-  await refuseIfTooLarge(request, recording, (other) => recordCode(other, onBusy));
+  const played = { ...request, code: stoodIn?.folder ?? request.code };
+  const recording = await recordCode(played, onBusy);
+  await refuseIfTooLarge(played, recording, (other) => recordCode(other, onBusy));
   if (stoodIn === undefined) return recording;
   const note = `The reference stands in for what is not written yet: ${stoodIn.names.join(', ')}.`;
   return { ...recording, note, fault: recording.fault && asWritten(recording.fault, stoodIn.folder, request.code) };

@@ -21,27 +21,28 @@ export async function refuseIfTooLarge(
   outcome: Outcome,
   play: (request: RunRequest) => Promise<Outcome>,
 ): Promise<void> {
-  if (limitIn(outcome) === undefined || isSmall(request)) return;
+  const limit = limitIn(outcome);
+  if (limit === undefined || isSmall(request)) return;
   const code = join(ROOT, 'solutions');
-  const limit = limitIn(request.code === code ? outcome : await play({ ...request, code, trace: false }));
-  if (limit === undefined) return refuseIfSlow(request, limitIn(outcome)!, play);
-  const advice = 'take fewer nodes, keys or proxies, or a smaller fanout';
-  throw new UsageError(`this run is too large even for the reference (${limit}): ${advice}`);
-}
-
-/** Right code may be much slower than the reference. It is no endless loop if it plays the step's own run. */
-async function refuseIfSlow(
-  request: RunRequest,
-  limit: string,
-  play: (request: RunRequest) => Promise<Outcome>,
-): Promise<void> {
-  if (!limit.startsWith('did not come back')) return;
-  const scenario = standardScenario(STEPS[request.step - 1]!);
-  if ((await play({ ...request, scenario, trace: false })).fault !== undefined) return;
+  if (request.code === code) throw tooLarge(limit);
+  // The step's own run comes first: it takes seconds, and code that is stopped there was not stopped for the size.
+  const standard = await play({ ...request, scenario: standardScenario(STEPS[request.step - 1]!), trace: false });
+  if (limitIn(standard) !== undefined) return;
+  const isSlow = limit.startsWith('did not come back');
+  const rounds = isSlow ? Math.max(1, outcome.fault!.round) : request.scenario.rounds;
+  const itsLimit = limitIn(await play({ ...request, code, scenario: { ...request.scenario, rounds }, trace: false }));
+  if (itsLimit !== undefined) throw tooLarge(itsLimit);
+  // Right code may be much slower than the reference.
+  if (!isSlow || standard.fault !== undefined) return;
   throw new UsageError(
     `your code plays the standard run, but seems too slow for this run (a round ${limit}): ` +
       'take fewer nodes or keys, or make selectPeers fast, which is the further task of step 01',
   );
+}
+
+function tooLarge(limit: string): UsageError {
+  const advice = 'take fewer nodes, keys or proxies, or a smaller fanout';
+  return new UsageError(`this run is too large even for the reference (${limit}): ${advice}`);
 }
 
 function limitIn({ fault }: Outcome): string | undefined {

@@ -41,6 +41,7 @@ export class Simulation<M extends Message> {
   readonly #nodes: GossipNode<M>[];
   readonly #caller: NodeCaller<M>;
   readonly #observer: Observer | undefined;
+  readonly #onCall: (() => void) | undefined;
   readonly #awake: NodeSet;
   readonly #crashed: NodeSet;
   /** How often a node has begun anew. */
@@ -49,7 +50,9 @@ export class Simulation<M extends Message> {
   /** Means nothing: see {@link fetchAhead}. */
   #fetched = 0;
 
-  constructor(scenario: Scenario, createNode: CreateNode<M>, listener?: TraceListener) {
+  /** `onCall` is called before a node is made, or handed something. */
+  constructor(scenario: Scenario, createNode: CreateNode<M>, listener?: TraceListener, onCall?: () => void) {
+    this.#onCall = onCall;
     this.#scenario = scenario;
     this.#createNode = createNode;
     this.#knobs = nodeKnobs(scenario);
@@ -116,8 +119,13 @@ export class Simulation<M extends Message> {
     while (world.queue.nextInstant < (world.round + 1) * ROUND) world.queue.drain(this.#play);
   }
 
-  #create(id: NodeId): GossipNode<M> {
+  #turnTo(id: NodeId): void {
     this.current = id;
+    this.#onCall?.();
+  }
+
+  #create(id: NodeId): GossipNode<M> {
+    this.#turnTo(id);
     const { seed, nodes } = this.#scenario;
     // A node that begins anew draws from another stream than any node before it.
     const stream = FIRST_NODE_STREAM + id + nodes * (this.#births.get(id) ?? 0);
@@ -157,7 +165,7 @@ export class Simulation<M extends Message> {
       if (round !== this.round || this.#crashed.has(id)) continue;
       const node = this.#nodes[id]!;
       const update = { key, value, version, writer: id };
-      this.current = id;
+      this.#turnTo(id);
       this.#observer?.tell({ type: 'wrote', node: id, update });
       const before = this.#observer?.remember(node, [update]);
       this.#caller.write(id, node, update);
@@ -210,7 +218,7 @@ export class Simulation<M extends Message> {
   }
 
   #handle(id: NodeId, event: GossipEvent<M>): Effect<M>[] {
-    this.current = id;
+    this.#turnTo(id);
     return this.#caller.handle(id, this.#nodes[id]!, event);
   }
 

@@ -16,11 +16,14 @@ const MOST_LOOKS = 200;
 /** In milliseconds, a hundredth of what those looks last: more than they cost, less than a busy machine gives to who wants it. */
 const NEXT_TO_NOTHING = 100;
 const LOOKS_A_REPORT = 10;
+/** What one call may take, in milliseconds. The garbage of the whole run may be collected in the middle of it. */
+const [FOR_A_CALL, FOR_A_GIGABYTE] = [3000, 8000];
 
 const session = new Session();
 session.connectToMainThread();
 
 let guard = { id: 0, cpu: 0 };
+let call = { number: 0, cpu: 0 };
 let life;
 /** Since when the process may want next to nothing. */
 let calm;
@@ -40,8 +43,21 @@ function look() {
 /** Whoever changes the number first has it: the first thread, which has come back, or this one, which ends it. */
 function endGuarded(cpu) {
   const id = read('guard');
+  const number = read('calls');
+  if (id !== guard.id || number !== call.number) call = { number, cpu };
   if (id !== guard.id) guard = { id, cpu };
-  else if (id > 0 && cpu - guard.cpu > read('limit') && Atomics.compareExchange(words, WORD.guard, id, -id) === id) session.post('Runtime.terminateExecution');
+  const limit = id > 0 ? limitPassed(cpu) : undefined;
+  if (limit === undefined || Atomics.compareExchange(words, WORD.guard, id, -id) !== id) return;
+  Atomics.store(words, WORD.limit, limit);
+  session.post('Runtime.terminateExecution');
+}
+
+/** The limit that the guarded piece is past, if any: its own, or that of one call. */
+function limitPassed(cpu) {
+  if (cpu - guard.cpu > read('limit')) return read('limit');
+  if (call.number === 0 || cpu - call.cpu <= FOR_A_CALL) return undefined;
+  const limit = FOR_A_CALL + FOR_A_GIGABYTE * Math.round(process.memoryUsage.rss() / 2 ** 30);
+  return cpu - call.cpu > limit ? limit : undefined;
 }
 
 /** What cannot be ended from here is told to the parent, once for each stretch without a sign of life. */

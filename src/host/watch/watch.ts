@@ -23,6 +23,8 @@ export const WORD = {
   turns: 5,
   /** How much has been printed, in bytes or so. */
   printed: 6,
+  /** How many calls the guarded piece has begun; 0 in a piece that does not count them. */
+  calls: 7,
 } as const;
 
 /** The environment variable with the number of the file that a child reports to: `hear-child.ts` reads there. */
@@ -52,6 +54,11 @@ export function theyRun(patience: number): void {
 /** From now on files of ours run, or are loaded: that never counts. */
 export function weRun(patience = OURS): void {
   mark(patience, 0);
+}
+
+/** The guarded piece makes its next call. However long the piece may take, one call gets only seconds. */
+export function countCall(): void {
+  Atomics.add(watch(), WORD.calls, 1);
 }
 
 function mark(patience: number, theirs: 0 | 1): void {

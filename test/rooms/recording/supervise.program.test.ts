@@ -26,6 +26,15 @@ describe('a run that does not come back', () => {
     expect(fault?.sentence).toMatch(/while .+push\.ts was loading the code did not come back within 2\.5 s of processor time, and was stopped: a loop in it prints and prints, [\d.]+ MB by then/);
   });
 
+  test('is stopped after the time for one call, where a round has half a minute', async () => {
+    const request = requestWith('PushNode.prototype.handle = () => { for (;;); };');
+    // Writes that are still to come give the rounds more time, and cost nothing.
+    const [first] = request.scenario.writes;
+    const writes = [first!, ...Array.from({ length: 5000 }, (_, i) => ({ ...first!, key: `${i}`, round: 30 }))];
+    const { fault } = await record({ ...request, scenario: { ...request.scenario, writes } });
+    expect(fault?.sentence).toContain('node 0, round 1: handle did not come back within 3 s of processor time');
+  });
+
   // That a promise alone is waited for as long is tested with the runner, which has the same watch.
   test('is not told to loop where it waits for a timer without end', async () => {
     const { fault } = await record(requestWith('await new Promise(() => setInterval(() => undefined, 10));'));
@@ -36,7 +45,7 @@ describe('a run that does not come back', () => {
     const folder = temporaryFolder();
     const [begun, program] = [join(folder, 'begun'), join(folder, 'program.mts')];
     const request = requestWith(`(await import('node:fs')).writeFileSync(${JSON.stringify(begun)}, '');\nwhile (true);`);
-    // It would take minutes of the processor before it is ended by a verdict. Its output is that of the program.
+    // It would take ten seconds of the processor before it is ended by a verdict. Its output is that of the program.
     const patient = { ...request, trace: true, scenario: { ...request.scenario, nodes: 10_000_000 } };
     writeFileSync(program, `const { record } = await import(${JSON.stringify(pathToFileURL(join(ROOT, 'src/recording/record.ts')).href)});\nawait record(${JSON.stringify(patient)});\n`);
     const parent = spawn(process.execPath, ['--import', import.meta.resolve('tsx'), program], { cwd: ROOT, stdio: ['ignore', 'pipe', 'ignore'] });

@@ -14,8 +14,21 @@ test('code that runs out of time only in a large group is called slow, and not e
 });
 
 test('a run in which the reference is stopped too is refused, with the limit', async () => {
-  const refusal = refuseIfTooLarge(LARGE, STOPPED, async () => STOPPED);
+  const refusal = refuseIfTooLarge(LARGE, STOPPED, async ({ scenario }) => (scenario.nodes > 40 ? STOPPED : {}));
   await expect(refusal).rejects.toThrow('too large even for the reference (did not come back within 3 s');
+});
+
+test('nobody waits for the reference to play a whole large run after code was stopped', async () => {
+  const runsAfter = async (outcome: Partial<typeof STOPPED>): Promise<string[]> => {
+    const runs: string[] = [];
+    await refuseIfTooLarge(LARGE, STOPPED, async ({ scenario }) => {
+      runs.push(`${scenario.nodes} nodes to round ${scenario.rounds}`);
+      return outcome;
+    }).catch(() => undefined);
+    return runs;
+  };
+  expect(await runsAfter(STOPPED)).toEqual(['40 nodes to round 100']);
+  expect(await runsAfter({})).toEqual(['40 nodes to round 100', '20000 nodes to round 1']);
 });
 
 test('rumors about many members give a round more time, and a loop among forty is stopped as soon as ever', () => {
