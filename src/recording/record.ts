@@ -17,11 +17,11 @@ export interface Recording extends Outcome {
 }
 
 /** Plays a scenario through the code of a folder, in a process of its own. `onBusy`: the machine is so busy that it takes longer. */
-export async function record(request: RunRequest, onBusy?: () => void): Promise<Recording> {
+export async function record(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<Recording> {
   const stoodIn = standIn(request.code, STEPS[request.step - 1]!);
   const played = { ...request, code: stoodIn?.folder ?? request.code };
-  const recording = await recordCode(played, onBusy);
-  await refuseIfTooLarge(played, recording, (other) => recordCode(other, onBusy));
+  const recording = await recordCode(played, onBusy, signal);
+  await refuseIfTooLarge(played, recording, (other) => recordCode(other, onBusy, signal));
   if (stoodIn === undefined) return recording;
   const note = `The reference stands in for what is not written yet: ${stoodIn.names.join(', ')}.`;
   return { ...recording, note, fault: recording.fault && asWritten(recording.fault, stoodIn.folder, request.code) };
@@ -34,13 +34,15 @@ function asWritten(fault: RunFault, from: string, to: string): RunFault {
   return { ...fault, sentence: told(fault.sentence), ...(fault.place === undefined ? {} : { place: told(fault.place) }) };
 }
 
-async function recordCode(request: RunRequest, onBusy?: () => void): Promise<Recording> {
+async function recordCode(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<Recording> {
   const { last, printed, exitCode, epitaph } = await supervise<Report>(join(import.meta.dirname, 'child.ts'), request, {
     step: STEPS[request.step - 1]!,
     code: request.code,
     stdout: request.trace ? 'inherit' : 'pipe',
     onBusy,
+    signal,
   });
+  signal?.throwIfAborted();
   if (last?.type === 'done') {
     const { type: _, ...recorded } = last;
     return { printed, ...recorded };

@@ -5,6 +5,8 @@ import { line, textOf, type Line } from '../terminal/line.ts';
 import { playFilm, type Played, type Rerun } from '../view/player.ts';
 import { hangUpWithParents } from '../terminal/orphan.ts';
 import type { RunRequest } from '../course/run/request.ts';
+import { checkSize } from '../course/run/size-limits.ts';
+import { STEPS } from '../course/steps.ts';
 import { record, type Recording } from './record.ts';
 import { lostImport } from '../course/lost-import.ts';
 import { tellPrinted } from '../terminal/printed.ts';
@@ -26,9 +28,11 @@ export interface ShowOptions {
 export async function showRun(recording: Recording, request: RunRequest, options: ShowOptions): Promise<Played | undefined> {
   const film = filmWorthShowing(recording);
   const { plain, keys = false, within = false, round, node } = options;
-  const rerunIn: Rerun = (scenario) => rerun({ ...request, scenario });
+  const viewing = new AbortController();
+  const rerunIn: Rerun = (scenario) => rerun({ ...request, scenario }, viewing.signal);
   if (keys && !within) void hangUpWithParents();
   const played = film && (await playFilm(film, processIo(), { plain, keys, within, round, mark: node, rerun: rerunIn }));
+  viewing.abort();
   tellAbout(recording, film !== undefined);
   return played;
 }
@@ -49,8 +53,10 @@ export function tellAbout({ fault, note, printed }: Recording, shown: boolean): 
   if (lines.length > 0) process.stderr.write(`${lines.map(textOf).join('\n')}\n`);
 }
 
-async function rerun(request: RunRequest): Promise<Film> {
-  const { film, fault } = await record(request);
+/** The run that a key of the viewer asks for. It has the same limits as one from the command line. */
+export async function rerun(request: RunRequest, signal: AbortSignal): Promise<Film> {
+  checkSize(STEPS[request.step - 1]!, request.scenario);
+  const { film, fault } = await record(request, undefined, signal);
   if (film === undefined) throw new Error(fault?.sentence ?? 'the run left nothing to show');
   return film;
 }

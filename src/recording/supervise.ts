@@ -33,6 +33,8 @@ export interface Supervision<Report> {
   readonly onReport?: (report: Report) => void;
   /** The machine is so busy that this takes longer. */
   readonly onBusy?: (() => void) | undefined;
+  /** Ends the child when nobody waits for it any more. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 const MOST_PRINTED = 20_000;
@@ -51,14 +53,17 @@ export function startChild(file: string, stdout: 'pipe' | 'inherit' = 'pipe'): C
 /** Sends `request` to a process, `file` if it has yet to be started, and stops it when its second thread says that it does not come back. */
 export function supervise<Report extends Progress>(file: string | ChildProcess, request: object, options: Supervision<Report>): Promise<Ended<Report>> {
   const child = typeof file === 'string' ? startChild(file, options.stdout) : file;
-  child.send(request);
+  // A child that ends before it has read the request is dealt with where it closes.
+  child.send(request, () => undefined);
+  const kill = (): void => void child.kill('SIGKILL');
+  options.signal?.addEventListener('abort', kill);
   return new Promise((resolve) => {
     let printed = '';
     let last: Report | undefined;
     let stopped: Judgement | undefined;
     const onJudgement = (judgement: Judgement): void => {
       stopped = judgement;
-      child.kill('SIGKILL');
+      kill();
     };
     const stopHearing = hearChild(child, { onJudgement, onBusy: options.onBusy });
     for (const stream of [child.stdout, child.stderr]) {
@@ -72,6 +77,7 @@ export function supervise<Report extends Progress>(file: string | ChildProcess, 
     });
     child.on('close', (exitCode, signal) => {
       stopHearing();
+      options.signal?.removeEventListener('abort', kill);
       resolve({ last, printed, exitCode, epitaph: epitaph(options, last, stopped, signal ?? `exit code ${exitCode}`) });
     });
   });

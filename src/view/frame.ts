@@ -39,7 +39,7 @@ function captionRows({ caption }: FrameOptions, columns: number): Line[] {
 
 /** What the keys do, as many as fit in a row. The first ones and the last are the most important. */
 function keyRow({ keys = [], notice }: FrameOptions, columns: number): Line[] {
-  if (notice !== undefined) return [line(` ${notice}`, 'bold')];
+  if (notice !== undefined) return wrap(` ${notice}`, columns).map((text) => line(text, 'bold'));
   let kept = [...keys];
   while (kept.length > 1 && kept.join('  ').length + 1 > columns) kept = [...kept.slice(0, -2), kept.at(-1)!];
   return kept.length === 0 ? [] : [line(` ${kept.join('  ')}`, 'dim')];

@@ -41,6 +41,16 @@ describe('a run that does not come back', () => {
     expect(fault?.sentence).toMatch(/while .+push\.ts was loading the code was stopped: it waits for something that does not come/);
   });
 
+  test('is ended when nobody waits for it any more', async () => {
+    const viewing = new AbortController();
+    const begun = join(temporaryFolder(), 'begun');
+    const request = requestWith(`(await import('node:fs')).writeFileSync(${JSON.stringify(begun)}, '');`);
+    const recording = record(request, undefined, viewing.signal);
+    viewing.abort();
+    await expect(recording).rejects.toThrow('aborted');
+    expect(existsSync(begun)).toBe(false);
+  });
+
   test('does not outlive whoever started it', async () => {
     const folder = temporaryFolder();
     const [begun, program] = [join(folder, 'begun'), join(folder, 'program.mts')];

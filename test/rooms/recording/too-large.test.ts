@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import type { RunRequest } from '../../../src/course/run/request.ts';
 import { patienceForAccused } from '../../../src/recording/guard.ts';
+import { rerun } from '../../../src/recording/show-run.ts';
 import { refuseIfTooLarge } from '../../../src/recording/too-large.ts';
+import { toggleCut } from '../../../src/sim/changes.ts';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 
 const STOPPED = { fault: { sentence: 'handle did not come back within 3 s of processor time', round: 1 } };
@@ -29,6 +31,12 @@ test('nobody waits for the reference to play a whole large run after code was st
   };
   expect(await runsAfter(STOPPED)).toEqual(['40 nodes to round 100']);
   expect(await runsAfter({})).toEqual(['40 nodes to round 100', '20000 nodes to round 1']);
+});
+
+test('a key of the viewer cannot start a run that the command line would refuse', async () => {
+  const { scenario } = toggleCut(defineScenario({ nodes: 2000 }), 4);
+  const film = rerun({ ...LARGE, step: 5, scenario }, new AbortController().signal);
+  await expect(film).rejects.toThrow(/too many rumors .* at most \d+ nodes/);
 });
 
 test('rumors about many members give a round more time, and a loop among forty is stopped as soon as ever', () => {

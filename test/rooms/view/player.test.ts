@@ -136,6 +136,14 @@ describe('with keys', () => {
     await drive(world, 'q');
   });
 
+  it('shows a long refusal to its end, where the limit stands', async () => {
+    const world = new FakeWorld();
+    const refusal = new Error(`${'this run is too large; '.repeat(5)}take at most 405 nodes`);
+    void playFilm(film, world.io, { keys: true, round: 3, rerun: () => Promise.reject(refusal) });
+    expect((await drive(world, 'c')).join('\n')).toContain('at most 405 nodes');
+    await drive(world, 'q');
+  });
+
   it.each([['q'], ['\x03']])('%j leaves the terminal as it was found', async (key) => {
     const world = new FakeWorld();
     const playing = playFilm(film, world.io, { keys: true });
