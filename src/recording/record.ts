@@ -5,6 +5,7 @@ import type { RunRequest } from '../course/run/request.ts';
 import { ROOT } from '../course/root.ts';
 import { slashed } from '../course/slashed.ts';
 import { READER_GONE, type Outcome, type Report, type RunFault } from './messages.ts';
+import { progressTeller } from './progress.ts';
 import { standIn } from './stand-ins.ts';
 import { supervise } from './supervise.ts';
 import { refuseIfTooLarge } from './too-large.ts';
@@ -41,6 +42,8 @@ async function recordCode(request: RunRequest, onBusy?: () => void, signal?: Abo
     stdout: request.trace ? 'inherit' : 'pipe',
     onBusy,
     signal,
+    // Only for callers that want to hear of a wait. The viewer does not: it has the screen.
+    ...(onBusy && { onReport: progressTeller(request.scenario) }),
   });
   signal?.throwIfAborted();
   if (last?.type === 'done') {

@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { RunRequest } from '../../../src/course/run/request.ts';
 import { patienceForAccused } from '../../../src/recording/guard.ts';
+import { progressTeller } from '../../../src/recording/progress.ts';
 import { rerun } from '../../../src/recording/show-run.ts';
 import { refuseIfTooLarge } from '../../../src/recording/too-large.ts';
 import { toggleCut } from '../../../src/sim/changes.ts';
@@ -37,6 +38,18 @@ test('a key of the viewer cannot start a run that the command line would refuse'
   const { scenario } = toggleCut(defineScenario({ nodes: 2000 }), 4);
   const film = rerun({ ...LARGE, step: 5, scenario }, new AbortController().signal);
   await expect(film).rejects.toThrow(/too many rumors .* at most \d+ nodes/);
+});
+
+test('a long run of a large group says now and then how far it is', () => {
+  onTestFinished(() => void vi.restoreAllMocks());
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const tellers = [LARGE.scenario, defineScenario({})].map(progressTeller);
+  for (const round of [1, 2, 3]) {
+    now.mockReturnValue(round * 10_000);
+    for (const tell of tellers) tell({ type: 'playing', round });
+  }
+  expect(write.mock.calls).toEqual([['20000 nodes take a while: round 2 of at most 30. Ctrl-C ends it.\n']]);
 });
 
 test('rumors about many members give a round more time, and a loop among forty is stopped as soon as ever', () => {

@@ -1,0 +1,16 @@
+import type { Scenario } from '../sim/scenario.ts';
+import type { Report } from './messages.ts';
+import { FEW_NODES } from './too-large.ts';
+
+/** Milliseconds between two lines. */
+const EVERY = 15_000;
+
+/** Tells now and then how far the run of a large group is: minutes of silence look like a hang. */
+export function progressTeller({ nodes, rounds }: Scenario): (report: Report) => void {
+  let told = performance.now();
+  return (report) => {
+    if (nodes <= FEW_NODES || report.type !== 'playing' || performance.now() - told < EVERY) return;
+    told = performance.now();
+    process.stderr.write(`${nodes} nodes take a while: round ${report.round} of at most ${rounds}. Ctrl-C ends it.\n`);
+  };
+}
