@@ -6,6 +6,7 @@ import { writeSync } from 'node:fs';
 import type { CreateNode, Message } from '../gossip/types.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { Simulation } from '../sim/simulate.ts';
+import { stopIfEndless } from '../host/endless.ts';
 import { countCall, watch, weRun } from '../host/watch/watch.ts';
 import type { TraceEvent, TraceListener } from '../host/trace.ts';
 import { FilmMaker } from '../view/film/film-maker.ts';
@@ -123,6 +124,7 @@ function report(message: Report): void {
 /** Writes to standard output at once. A reader that has gone away (`| head`) ends the process quietly. */
 function printLine(line: string): void {
   let rest = Buffer.from(`${line}\n`);
+  let tries = 0;
   while (rest.length > 0) {
     try {
       rest = rest.subarray(writeSync(1, rest));
@@ -130,6 +132,18 @@ function printLine(line: string): void {
       const { code } = error as NodeJS.ErrnoException;
       if (code === 'EPIPE') process.exit(READER_GONE);
       if (code !== 'EAGAIN') throw error;
+      waitForReader(Math.min(LONGEST_PAUSE, 2 ** tries++));
     }
   }
+}
+
+/** In milliseconds. */
+const LONGEST_PAUSE = 100;
+const NEVER_WOKEN = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+
+/** A reader that takes its time (`| less`) must not use up the time of the code. */
+function waitForReader(pause: number): void {
+  Atomics.wait(NEVER_WOKEN, 0, 0, pause);
+  // After a guarded piece, the round around it has its whole time again.
+  if (pause === LONGEST_PAUSE) stopIfEndless(1000, () => undefined);
 }
