@@ -67,9 +67,9 @@ async function runOurs(command, argv) {
 /** In this process, so that keys, signals and the exit code are Vitest's own. It looks for our settings where it is started. */
 async function runVitest(args) {
   process.chdir(ROOT);
-  // If its files are damaged, we say so here. Vitest would print a stack trace.
-  await import('vitest/node');
   const program = join(dirname(fileURLToPath(import.meta.resolve('vitest/package.json'))), 'vitest.mjs');
   process.argv = [process.execPath, program, ...args];
+  // If its files are damaged, we say so here. Vitest would print a stack trace. It keeps process.argv as it is now.
+  await import('vitest/node');
   await import(pathToFileURL(program).href);
 }

@@ -7,6 +7,7 @@ import { transform } from 'esbuild';
 import { expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../support/code-folder.ts';
 import { rumor, ROOT, withoutBusy } from '../support/cli.ts';
+import { workshopCopy } from '../support/terminal.ts';
 
 /** A clone in which nothing is installed. */
 function freshClone(): string {
@@ -249,4 +250,9 @@ test('an install by hand that was cut off is done again', async () => {
   rmSync(join(root, 'node_modules', '.bin'), { recursive: true });
   await rumor(['list'], env, root);
   expect(calls(root).at(-1)).toMatch(/^ci /);
+});
+
+test('npm test runs its own two projects, and hands further words to Vitest', async () => {
+  const { stdout, stderr } = await rumor(['test', 'no-such-file', '--passWithNoTests'], { NO_COLOR: '1' }, workshopCopy());
+  expect(stdout + stderr).toContain('filter: no-such-file\nprojects: rooms, solutions');
 });
