@@ -35,7 +35,9 @@ export interface Slide {
  * 90-minute path, and `day` says where a full day takes another time. Throws an error that names the section and the slide when that line is missing.
  */
 export function slidesOf(section: string, text: string): Slide[] {
-  return text.replaceAll('\r\n', '\n').split(/^---$/m).map((part, index) => {
+  // Nobody sees a space at the end of a line.
+  const plain = text.replaceAll('\r\n', '\n').replace(/^(---|Note:|<!-- minutes=.*-->|\{question \d+\})[ \t]+$/gm, '$1');
+  return plain.split(/^---$/m).map((part, index) => {
     const head = /^\s*<!-- minutes=(\d+)(?: short=(\d+))?(?: day=(\d+))?(?: class="([\w -]+)")? -->\n/.exec(part);
     if (head === null) throw new Error(`${section}, slide ${index + 1}: the first line must be like <!-- minutes=4 short=2 day=5 class="step" -->`);
     const [line, minutes, short, day = minutes, classes = ''] = head;

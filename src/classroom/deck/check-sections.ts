@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { transform, type TransformFailure } from 'esbuild';
+import { filesBelow } from '../../course/copy-folder.ts';
 import { filesIn, readText } from '../../course/material.ts';
 import { CONFLICT, hasConflict, isUtf16 } from '../../course/unreadable.ts';
 import { Refusal } from '../../host/refusal.ts';
@@ -52,12 +53,15 @@ async function checkSource(root: string, file: string): Promise<void> {
 
 function sectionsIn(root: string): Record<string, string> {
   const names = namesIn(root, 'slides/content').filter((name) => ENDINGS.test(name));
+  const below = filesBelow(join(root, 'slides/content')).filter((name) => /\/[^./][^/]*\.md$/.test(name));
+  for (const name of below) process.stderr.write(`slides/content/${name} is left out, because it is in a subfolder\n`);
   const texts: Record<string, string> = {};
   for (const name of names) {
     const [file, meant] = [`slides/content/${name}`, name.replace(ENDINGS, '.md')];
     const text = readText(root, file);
     if (name.endsWith('.md')) {
       if (hasConflict(text)) throw new DeckError(`${file} ${CONFLICT}`);
+      if (/[#?]/.test(name)) throw new DeckError(`${file} cannot be loaded with # or ? in its name: rename it`);
       texts[name.replace(/\.md$/, '')] = text;
     } else if (!names.includes(meant) && (/\.(md|markdown)\b/i.test(name) || text.includes('<!-- minutes='))) {
       throw new DeckError(`${file} would be left out, for the name of a section ends in .md: rename it to ${meant}`);

@@ -3,18 +3,24 @@ import { extname, join } from 'node:path';
 import { unescape } from 'node:querystring';
 import { isFile } from '../../course/helpers.ts';
 
+const TYPES: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(['png', 'gif', 'webp', 'avif', 'bmp'].map((ending) => [ending, `image/${ending}`])),
+  ...Object.fromEntries(['jpg', 'jpeg', 'jfif'].map((ending) => [ending, 'image/jpeg'])),
+  svg: 'image/svg+xml',
+};
+
 /** The path of an image: in Markdown, inline or as a reference, and in HTML, with or without quotes. */
 const IMAGE = new RegExp(
   [
-    /(?<=\]\(<?|^\[.+\]: +<?)(?![< ])(?:[^\n"<>()]|\([^\n()]*\))+?/,
+    /(?<=!\[[^\]\n]*\]\(<?|^\[.+\]: +<?)(?![< ])(?:[^\n"<>()]|\([^\n()]*\))+?/,
     /(?<=src=")[^\n"]+?/,
     /(?<=src=')[^\n']+?/,
     /(?<=src=)[^\s"'>]+?/,
-  ].map(({ source }) => String.raw`${source}\.(?:png|jpe?g|gif|webp|avif|bmp|svg)(?=[ "')>]|$)`).join('|'),
+  ].map(({ source }) => String.raw`${source}\.[a-z]\w{2,3}(?=[ "')>]|$)`).join('|'),
   'gim',
 );
 
-const ON_THE_WEB = /^(https?:)?\/\//i;
+const ON_THE_WEB = /^(\w{2,}:|\/\/)/;
 
 /** Puts the images of a section into its text, since the built deck is one file. They lie beside it, or in `slides`. */
 export function withImages(root: string, section: string, warn: (sentence: string) => void): string {
@@ -22,11 +28,10 @@ export function withImages(root: string, section: string, warn: (sentence: strin
     if (ON_THE_WEB.test(path)) return path;
     const name = unescape(path).replaceAll('\\', '/');
     const file = ['slides', 'slides/content'].map((folder) => join(root, folder, name)).find(isFile);
-    if (file === undefined) {
-      warn(`the image ${path} is left out: slides/content has no file of that name (capitals count)`);
-      return path;
-    }
-    const type = extname(file).slice(1).toLowerCase().replace('jpg', 'jpeg').replace('svg', 'svg+xml');
-    return `data:image/${type};base64,${readFileSync(file, 'base64')}`;
+    const type = TYPES[extname(name).slice(1).toLowerCase()];
+    if (file !== undefined && type !== undefined) return `data:${type};base64,${readFileSync(file, 'base64')}`;
+    const why = file === undefined ? 'slides/content has no file of exactly that name' : 'only images go into it';
+    warn(`${path} is left out of the built deck: ${why}`);
+    return path;
   });
 }

@@ -28,6 +28,8 @@ test.each([
   ['sections.ts', 'save it in UTF-8', inUtf16('export {};')],
   ['sections.ts', 'line 1: this is not UTF-8', Buffer.from('// Grüße', 'latin1')],
   ['theme.css', 'line 2: this is not UTF-8', 'a {}\nb\0{\0}\0'],
+  ['content/C#.md', 'rename it', SLIDE],
+  ['content/spaces.md', 'slide 2: the first line', '<!-- minutes=4 --> \n--- \n## More'],
   ['sections.ts', 'line 2', 'const rows = [{}\n{}];'],
   ['content/own.md', 'slide 2: the first line must be', `${SLIDE}---\n## More\n`],
 ])('slides/%s is refused in one sentence: %s', async (name, words, text) => {
