@@ -26,7 +26,14 @@ export function encodingOf(bytes: Uint8Array): Encoding {
 export function decode(bytes: Uint8Array): string {
   const decoder = new TextDecoder(encodingOf(bytes));
   // Unless it streams, Node 20 reads windows-1252 as Latin-1, which has no curly quotes.
-  return (decoder.decode(bytes, { stream: true }) + decoder.decode()).replace(/\r\n?/g, '\n');
+  return (decoder.decode(bytes, { stream: true }) + decoder.decode()).replace(/^ï»¿/, '').replace(/\r\n?/g, '\n');
+}
+
+/** The same for a file that two editors may have written to: a line in a code page does not spoil those in UTF-8. */
+export function decodeByLine(bytes: Uint8Array): string {
+  if (encodingOf(bytes) !== 'windows-1252') return decode(bytes);
+  const lines = Buffer.from(bytes).toString('latin1').split(/\r\n?|\n/);
+  return lines.map((line) => (/[\x80-\xff]/.test(line) ? decode(Buffer.from(line, 'latin1')) : line)).join('\n');
 }
 
 /**

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { transformSync, type Location, type TransformFailure } from 'esbuild';
-import { decode, encodingOf } from './decode.ts';
+import { encodingOf } from './decode.ts';
 import { helpersOf } from './helpers.ts';
 import { filesIn } from './material.ts';
 import { nearMiss, plainName } from './near-miss.ts';
@@ -27,15 +27,18 @@ export const MARK = /^([<=>|])\1{6}( |$)/m;
 export function whyUnreadable(file: string): string | undefined {
   if (!statSync(file).isFile()) return 'is no file, but something else of that name';
   if (isUtf16(file)) return UTF16;
-  const text = decode(readFileSync(file));
+  // As Node reads it: what is not UTF-8 becomes U+FFFD.
+  const text = readFileSync(file, 'utf8');
   if (isDamaged(text)) return DAMAGED;
   const mixed = text.split('\n').findIndex((line) => line.includes('\0')) + 1;
   if (mixed > 0) return `has UTF-16 in line ${mixed}, probably from >> in PowerShell: delete it and type it again`;
-  // In comments and strings, marks and characters without a shape do no harm.
-  const stop = MARK.test(text) || /\p{Cf}/u.test(text) ? syntaxErrorIn(text) : undefined;
+  // In comments and strings, marks and odd characters do no harm.
+  const stop = MARK.test(text) || /(?!^\uFEFF)[\p{Cf}\uFFFD]/u.test(text) ? syntaxErrorIn(text) : undefined;
   if (stop === undefined) return undefined;
   if (hasConflict(text) || MARK.test(stop.lineText)) return CONFLICT;
-  if (!/^\p{Cf}/u.test(Buffer.from(stop.lineText).subarray(stop.column).toString())) return undefined;
+  const rest = Buffer.from(stop.lineText).subarray(stop.column).toString();
+  if (/^\w*\uFFFD/.test(rest)) return `has a character in line ${stop.line} that is not UTF-8: save the file in UTF-8`;
+  if (!/^\p{Cf}/u.test(rest)) return undefined;
   return `has a character in line ${stop.line} that nobody sees, as chats have them: type the line anew`;
 }
 

@@ -1,6 +1,7 @@
 import type { CreateNode, Message } from '../gossip/types.ts';
 import { brief } from '../host/brief.ts';
 import { NodeFault } from '../host/node-fault.ts';
+import { Refusal } from '../host/refusal.ts';
 import { workOf } from '../sim/member-rumors.ts';
 import type { Simulation } from '../sim/simulate.ts';
 import { EndlessError, stopIfEndless } from '../host/endless.ts';
@@ -88,6 +89,7 @@ export function faultOf(error: unknown, simulation: Simulation<Message> | undefi
 
 /** The fault of a file that throws while it is loaded, or of code that throws where no node is at work. */
 export function faultOutside(error: unknown, code: string): RunFault {
+  if (error instanceof Refusal) return { sentence: error.message, round: 0 };
   const sentence = error instanceof Error ? `${error.name}: ${error.message}` : `it threw ${brief(error)}`;
   return { sentence, round: 0, ...placeOf(error, code) };
 }

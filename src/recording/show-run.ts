@@ -44,10 +44,11 @@ export function filmWorthShowing({ film, fault }: Recording): Film | undefined {
 }
 
 /** What a picture does not say. On standard error: standard output may hold a trace. */
-export function tellAbout({ fault, note, printed }: Recording, shown: boolean): void {
+export function tellAbout({ film, fault, note, printed }: Recording, shown: boolean): void {
   const lines: Line[] = tellPrinted(printed);
   if (note !== undefined) lines.push(line(note));
   if (fault !== undefined && !shown) lines.push(line(`Nothing to show: ${fault.sentence}`));
+  if (fault === undefined && film?.frames.length === 1) lines.push(line('Nothing to show: nothing happens in this run. Does it have a write?'));
   if (fault?.place !== undefined) lines.push(line(`  at ${fault.place}`));
   if (fault !== undefined) lines.push(...lostImport(fault.sentence, fault.place?.replace(/:\d+$/, '')).map((each) => line(`  ${each}`)));
   if (lines.length > 0) process.stderr.write(`${lines.map(textOf).join('\n')}\n`);

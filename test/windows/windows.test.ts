@@ -56,6 +56,15 @@ describe.skipIf(reason !== undefined)(`on Windows, with Node ${reason === undefi
     expect(printed).toContain(`  ${STEP_1}\n`);
     expect(printed).toContain('Hand in this file: C:\\ws\\ann.zip\n');
     expect(code).toBe(0);
+    expect((await windows(RUMOR, 'grade', '.\\an*.zip', '--steps', '1', '--json')).printed).toContain('"untouched"');
+  });
+
+  test('work comes over from a folder as PowerShell 5 names it', async () => {
+    const file = JSON.stringify(`Übung 1/${STEP_1}`);
+    await windows('-e', `fs.mkdirSync(path.dirname(${file}), { recursive: true }); fs.writeFileSync(${file}, '// mine')`);
+    expect((await windows(RUMOR, 'update', '--from', '.\\Übung 1"')).code).toBe(0);
+    expect(readThere(STEP_1)).toBe('// mine');
+    await windows(RUMOR, 'reset', '1');
   });
 
   test('processes find each other, and out who is gone', async () => {

@@ -22,6 +22,7 @@ import { writeKeeping } from '../../grade/write-keeping.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { progressBar } from '../../terminal/progress-bar.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
+import { expandStars } from '../wildcards.ts';
 
 export const grade: Command = {
   name: 'grade',
@@ -61,7 +62,7 @@ export const grade: Command = {
 
 function mergeParts(args: Arguments): Report {
   if (args.positionals.length === 0) throw new UsageError('what shall be put together? Give the files: node rumor grade --merge part-*.json');
-  return merge(args.positionals);
+  return merge(args.positionals.flatMap(expandStars));
 }
 
 /** Ctrl-C loses nothing: what is known is written down at once. */
@@ -69,7 +70,7 @@ async function gradePeople(args: Arguments): Promise<Report> {
   if (args.positionals.length === 0) throw new UsageError('what shall be graded? Give folders or archives, or one folder that holds them: node rumor grade submissions');
   checkWalls();
   const [steps, shard] = [stepsFrom(args.text('steps') ?? `1-${STEPS.length}`), shardOf(args)];
-  const handed = findSubmissions(args.positionals);
+  const handed = findSubmissions(args.positionals.flatMap(expandStars));
   const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: args.on('fresh') });
   const progress = progressBar(process.stderr);
   const stop = (): void => {

@@ -1,4 +1,4 @@
-import { decode } from '../../course/decode.ts';
+import { decodeByLine } from '../../course/decode.ts';
 import { STEPS } from '../../course/steps.ts';
 import { Refusal } from '../../host/refusal.ts';
 
@@ -91,7 +91,7 @@ function rank(root: string): number {
 /** The text of a file that was handed in. */
 export function textOf(name: string, bytes: Uint8Array): string {
   if (bytes.length > MOST_FILE) throw new IntakeError(`${name} is too large; a step file may have ${MOST_FILE / KILOBYTE} kB`);
-  return decode(bytes);
+  return decodeByLine(bytes);
 }
 
 /** What an archive may cost. Those that lie in one other share what that one may: so none takes from another. */

@@ -87,3 +87,9 @@ test('a conflict inside a comment stops no run, as it stops no test', () => {
   const folder = solutionsWith('02-push/push.ts', (code) => `/*\n<<<<<<< a\n=======\n>>>>>>> b\n*/\n${code}`);
   expect(cannotBeRead(folder, '.', STEPS[1]!)).toBeUndefined();
 });
+
+test.each(['const zähler = 1;', '\u00a0let a;'])('%s in a Windows code page is told to be saved in UTF-8', (line) => {
+  const folder = solutionsWith('02-push/push.ts', () => '');
+  writeFileSync(join(folder, '02-push/push.ts'), `// ü\n${line}`, 'latin1');
+  expect(cannotBeRead(folder, '.', STEPS[1]!)?.message).toContain('line 2 that is not UTF-8');
+});
