@@ -23,7 +23,8 @@ export function mergeGiven(mine: string, before: string, now: string): Merged {
   const regions = diff3Merge(linesOf(mine), linesOf(before), linesOf(now));
   const merged = regions.flatMap(({ ok, conflict }) => ok ?? settle(conflict!)).join('\n');
   const refilled = fillGaps(merged, (gap, i) => (isOpen(gap) ? partnerOf(gap, i, mine)?.lines : undefined));
-  const left: Left[] = gapsIn(mine).filter((gap) => !isOpen(gap) && !refilled.includes(gap.lines.join('\n')));
+  const isKept = (gap: Gap): boolean => refilled.includes(gap.lines.join('\n'));
+  const left: Left[] = gapsIn(mine).filter((gap) => gap.closed && !isOpen(gap) && !isKept(gap));
   // Gaps and named imports are put back on their own.
   const around = new Set(linesOf(fillGaps(mine, () => [])).map((line) => line.replace(IMPORT, '')));
   const lost = regions.flatMap(({ conflict }) => (conflict ? lostIn(conflict) : []));
@@ -42,7 +43,15 @@ function settle({ a: mine, o: before, b: now }: Conflict): readonly string[] {
   const isOld = (line: string): boolean => before.includes(line);
   const first = mine.findIndex(isOld);
   if (first === -1) return [...(before.length === 0 ? mine : []), ...now];
-  return [...mine.slice(0, first), ...now, ...mine.slice(mine.findLastIndex(isOld) + 1)];
+  const last = mine.findLastIndex(isOld);
+  // Lines that stand in place of given code are edits of it. If we kept them, that code would be there twice.
+  const above = before.slice(0, before.indexOf(mine[first]!)).some(isCode) ? [] : mine.slice(0, first);
+  const below = before.slice(before.lastIndexOf(mine[last]!) + 1).some(isCode) ? [] : mine.slice(last + 1);
+  return [...above, ...now, ...below];
+}
+
+function isCode(line: string): boolean {
+  return !/^\s*($|\/[/*]|\*|import )/.test(line);
 }
 
 /** The lines of the learner that settling leaves out. What a formatter has done makes no line theirs. */
@@ -61,7 +70,7 @@ function isOpen({ lines }: Gap): boolean {
 /** The gap of the same task that somebody has filled; where its words have changed, the one in the same place. */
 function partnerOf({ task }: Gap, index: number, mine: string): Gap | undefined {
   const gaps = gapsIn(mine);
-  const filled = gaps.filter((gap) => !isOpen(gap));
+  const filled = gaps.filter((gap) => gap.closed && !isOpen(gap));
   return filled.find((gap) => gap.task === task) ?? filled.find((gap) => gap === gaps[index]);
 }
 

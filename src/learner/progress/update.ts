@@ -36,7 +36,7 @@ export interface Updated extends Change {
 
 /** What to say of a step that was left alone. */
 export function tellSpared({ number }: Step): string {
-  return `The new code for step ${number} would break something that works now, so your file was not changed.`;
+  return `Your step ${number} was not changed, because with the new code it would not run, or fewer tests would pass.`;
 }
 
 /** What to say of lines that have lost their place. */
@@ -101,7 +101,8 @@ function mergedFor(root: string, step: Step, { comments }: { comments: boolean }
 }
 
 function encodedFor(root: string, step: Step, text: string): string | Buffer {
-  return encodeLike(readFileSync(join(root, 'steps', fileOf(step))), text);
+  const before = readFileSync(join(root, 'steps', fileOf(step)));
+  return encodeLike(before, before.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text);
 }
 
 function textOf(root: string, step: Step): string {
@@ -120,22 +121,25 @@ async function wouldBreak(root: string, merged: ReadonlyMap<Step, Merged>, howFa
   if (merged.size === 0) return worse;
   makeFolder(join(root, '.workshop'));
   const folder = mkdtempSync(join(root, '.workshop', 'update-'));
-  const isWorse = async (step: Step): Promise<boolean> => {
+  const files = lookAt(root, 'steps');
+  const isWorse = async (step: Step, isMerged = false): Promise<boolean> => {
     const after = await howFar(root, folder, step);
+    // If it ran neither before nor after, we cannot tell whether the merge broke it.
+    if (isMerged && after === DOES_NOT_RUN) return true;
     return after !== DONE && after < (await howFar(root, 'steps', step));
   };
   try {
     copyFolder(join(root, 'steps'), folder);
     for (const [step, { text }] of merged) {
       replaceFile(join(folder, fileOf(step)), text);
-      if (!(await isWorse(step))) continue;
+      const isMerged = files[step.number - 1]!.file === 'own' && !isUtf16(join(root, 'steps', fileOf(step)));
+      if (!(await isWorse(step, isMerged))) continue;
       worse.push(step);
       // Later steps are tried on what will be there.
       replaceFile(join(folder, fileOf(step)), readFileSync(join(root, 'steps', fileOf(step))));
     }
     // A step that stays as it is stands on those that change.
     const changing = [...merged.keys()].filter((step) => !worse.includes(step));
-    const files = lookAt(root, 'steps');
     for (const step of STEPS.slice(changing[0]?.number ?? STEPS.length)) {
       const isBegun = ['own', 'reference'].includes(files[step.number - 1]!.file);
       if (isBegun && !changing.includes(step) && (await isWorse(step))) return [...merged.keys()];

@@ -271,3 +271,11 @@ test('a helper file in UTF-16 is saved in UTF-8', async () => {
   const { converted } = await updateAll(root, [...STEPS]);
   expect([converted, readFileSync(join(root, helper), 'utf8')]).toEqual([[helper], '// größer']);
 });
+
+test('a step of their own waits for its update until it runs, and then keeps its line ends', async () => {
+  const { root, read, write } = fromBefore();
+  write(5, `${read(5)}const mine = 1;\n`.replaceAll('\n', '\r\n'));
+  expect(numbers((await update(root, [STEPS[4]!], NOW, async () => -1)).spared)).toEqual([5]);
+  expect(numbers((await updateAll(root, [STEPS[4]!])).changed)).toEqual([5]);
+  expect(readFileSync(join(root, 'steps', fileOf(STEPS[4]!)), 'utf8')).not.toMatch(/(?<!\r)\n/);
+});
