@@ -53,7 +53,8 @@ function pointThere(cwd) {
   const door = `${NAME}/rumor.js`;
   writeFileSync(join(cwd, 'rumor.js'), `import('./${door}');\n`);
   if (existsSync(join(cwd, 'package.json'))) return;
-  const pointer = { name: 'workshop', private: true, bin: { rumor: door }, scripts: { start: `node ${door} start` } };
+  const scripts = { start: `node ${door} start`, test: `node ${door} test` };
+  const pointer = { name: 'workshop', private: true, bin: { rumor: door }, scripts };
   writeFileSync(join(cwd, 'package.json'), `${JSON.stringify(pointer, null, 2)}\n`);
 }
 

@@ -76,7 +76,9 @@ export function tellWhatIsMissing(error) {
     return 'A file in node_modules is damaged: run npm ci, and then this again.';
   }
   if (!NO_PROGRAM.test(text)) return undefined;
-  const what = /another platform/.test(text) ? 'The packages here are those of another system' : 'A program in the packages is missing or damaged';
+  // If only its program was taken away, esbuild says that the package it needs is the wrong one.
+  const isForeign = /another platform/.test(text) && !/("[^"]+") package is present[^"]*\1/.test(text);
+  const what = isForeign ? 'The packages here are those of another system' : 'A program in the packages is missing or damaged';
   return `${what}: run npm ci --include=optional, and then this again; ${IF_AGAIN}.`;
 }
 

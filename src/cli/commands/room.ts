@@ -1,4 +1,5 @@
 import { makeSecret } from '../../cluster/invitation.ts';
+import { BLOCKED_PORTS } from '../browser-ports.ts';
 import { joinRoom } from '../join-room.ts';
 import { showRoom } from '../show-room.ts';
 import { PORT } from '../../room/invitation.ts';
@@ -50,10 +51,14 @@ async function openForAll(args: Arguments): Promise<number> {
   const alone = args.wholeNumber('alone', 1, MOST_ALONE) ?? 0;
   const given = args.text('host');
   if (given?.includes(':')) throw new UsageError(`--host ${given}; allowed: an IPv4 address, without a port`);
+  const port = args.wholeNumber('port', 1, 65_534) ?? PORT;
+  if (BLOCKED_PORTS.includes(port + 1)) {
+    throw new UsageError(`--port ${port}: the wall would be on port ${port + 1}, which browsers block; take another`);
+  }
   const opened = await orRefuse(
     openRoom({
       host: given ?? (alone > 0 ? '127.0.0.1' : '0.0.0.0'),
-      port: args.wholeNumber('port', 1, 65_534) ?? PORT,
+      port,
       secret: args.text('secret') ?? makeSecret(),
       alone,
       open: given !== undefined || alone === 0,

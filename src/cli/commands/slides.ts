@@ -1,6 +1,7 @@
 import { relative } from 'node:path';
 import { ROOT } from '../../course/root.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
+import { BLOCKED_PORTS } from '../browser-ports.ts';
 
 const COMMANDS = ['serve', 'build', 'pdf'];
 const PATHS = ['90', 'half', 'day', 'all'];
@@ -36,6 +37,7 @@ async function run({ positionals, text, wholeNumber }: Arguments): Promise<numbe
 }
 
 async function serveUntilStopped(port: number): Promise<number> {
+  if (BLOCKED_PORTS.includes(port)) throw new UsageError(`--port ${port}: browsers block this port; take another`);
   // The browser asks for files by their addresses, and Vite writes a "%" into those as it stands.
   if (ROOT.includes('%')) throw new UsageError(`the path of this folder holds a "%", and the slides cannot be served from there: ${ROOT}; move the folder, or use: node rumor slides build`);
   const { serve } = await import('../../classroom/deck/serve.ts');

@@ -19,7 +19,7 @@ export const update: Command = {
   async run(args) {
     // A path can mean nothing else, so --from may be left out.
     const from = args.text('from') ?? args.positionals.find((word) => /[\\/]/.test(word) || existsSync(join(word, 'steps')));
-    if (from !== undefined) await copyFrom(from);
+    if (from !== undefined) await copyFrom(workshopIn(from));
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, STEPS, new Date());
     for (const file of converted) process.stdout.write(`${file} is saved in UTF-8 now.\n`);
     if (change.changed.length > 0 || (from === undefined && spared.length + converted.length === 0)) tellChange(change, 'up to date around your gaps');
@@ -28,6 +28,11 @@ export const update: Command = {
     return 0;
   },
 };
+
+/** A package sets the workshop up one folder down. */
+function workshopIn(folder: string): string {
+  return [folder, join(folder, 'rumor-has-it')].find((each) => existsSync(join(each, 'steps'))) ?? folder;
+}
 
 async function copyFrom(from: string): Promise<void> {
   // A finished step needs those before it, too.

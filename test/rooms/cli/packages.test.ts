@@ -51,6 +51,7 @@ test.each([
 });
 
 test.each([
+  ['another platform: the "a" package is present but this platform\nneeds the "a" package', 'missing or damaged'],
   ['Transform failed:\nsrc/a.ts:7:0: ERROR: Unexpected "<<"', 'src/a.ts has marks that git left in line 7'],
   ['Executable not found: tsc', 'security software'],
 ])('%j gets a sentence', (message, sentence) => {
