@@ -34,5 +34,5 @@ function whyNotCompiled(error: unknown, folder: string): string | undefined {
   const message = error instanceof Error ? error.message : '';
   if (/^The service (was stopped|is no)/.test(message)) return NO_ESBUILD;
   const [, file, line, what] = /^(.+):(\d+):\d+: ERROR: (.+)/m.exec(message) ?? [];
-  return file && `${slashed(relative(folder, file))} does not parse in line ${line}: ${what}`;
+  return file && `${slashed(relative(folder, file))}:${line} does not parse: ${what}`;
 }
