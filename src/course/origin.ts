@@ -2,18 +2,21 @@ import { fillGaps } from './gaps.ts';
 
 /** Code is compared in runs of so many words. Single words are in the learner's own helpers too. */
 const RUN = 3;
+/** If a file has all comments of an old version, each line that we have since changed counts as so many runs. */
+const COMMENT_WEIGHT = 10;
 
 /**
- * The version of the given code that this file began with: the one whose code differs least. Between versions with
- * the same code their comments decide, and of equals it is the first.
+ * The version of the given code that this file began with: the one whose code and comments fit best. Of equals it is
+ * the first, which is today's.
  */
 export function originOf(mine: string, versions: readonly string[]): string {
   const there = commentsOf(mine);
   const fits = versions.map((version) => {
     const comments = commentsOf(version);
     const found = comments.filter((line) => there.some((own) => own.startsWith(line))).length;
+    const dated = found < comments.length ? 0 : comments.filter((line) => !versions[0]!.includes(line)).length;
     // People delete our code more often than they happen to write that of another version.
-    const distance = missingIn(mine, version, RUN) + 2 * missingIn(version, mine, RUN);
+    const distance = missingIn(mine, version, RUN) + 2 * missingIn(version, mine, RUN) - COMMENT_WEIGHT * dated;
     return { version, distance, found, lacks: Number(found < comments.length) };
   });
   return fits.toSorted((a, b) => a.distance - b.distance || b.found - a.found || a.lacks - b.lacks)[0]!.version;

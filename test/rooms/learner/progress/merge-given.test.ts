@@ -2,6 +2,7 @@ import { parseSync } from 'vite';
 import { expect, test } from 'vitest';
 import { starterOf } from '../../../../src/course/gaps.ts';
 import { earlierSolutionsOf, solutionOf } from '../../../../src/course/material.ts';
+import { originOf } from '../../../../src/course/origin.ts';
 import { STEPS } from '../../../../src/course/steps.ts';
 import { mergeGiven } from '../../../../src/learner/progress/merge-given.ts';
 import { ROOT } from '../../support/cli.ts';
@@ -25,4 +26,12 @@ test.each(versions)('step $number still parses, and keeps a note on any line wit
 test('a gap without its end mark is not said to be gone', () => {
   const { old, before, now } = versions[1]!;
   expect(mergeGiven(old.replace(/.*your code ends.*\n/g, ''), before, now).left.filter(({ task }) => task)).toEqual([]);
+});
+
+test('a helper of their own that looks like a newer one of ours does not hide which version they began with', () => {
+  const { old, before, now } = versions[7]!;
+  const helper = '  private incarnation(version: number): number {\n    return Math.floor((version - 1) / 3);\n  }\n';
+  const mine = old.replace(/^ {2}leave\(.*\{\n[\s\S]*?^ {2}\}\n/m, `$&${helper}`);
+  expect(mine).toContain(helper);
+  expect(originOf(mine, [now, ...earlierSolutionsOf(ROOT, STEPS[7]!).map((each) => starterOf(each, 8))])).toBe(before);
 });
