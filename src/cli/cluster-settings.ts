@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { bundleInto } from '../cluster/bundle.ts';
-import { fromHex, makeSecret } from '../cluster/invitation.ts';
+import { fromHex, makeSecret, usualHost } from '../cluster/invitation.ts';
 import { drawFirst } from '../cluster/numbering.ts';
 import { readScript, type Deed } from '../cluster/script.ts';
 import { codeFolder } from '../course/code-folder.ts';
@@ -82,7 +82,7 @@ function placeOf(args: Arguments): Pick<Settings, 'open' | 'seeds' | 'secret' | 
     seeds,
     secret: secret ?? makeSecret(),
     label: read(args.text('label')),
-    host: args.text('host') ?? (open || seeds.length > 0 ? '0.0.0.0' : '127.0.0.1'),
+    host: args.text('host') ?? usualHost(open, seeds),
     port: args.wholeNumber('port', 0, 65_535) ?? (open ? OPEN_PORT : 0),
     first: args.wholeNumber('first', 0, MOST_FIRST) ?? (seeds.length > 0 ? drawFirst() : 0),
   };

@@ -48,3 +48,9 @@ export function fromHex(text: string): string {
 export function isHere(address: string): boolean {
   return /^(127\.|\[::1\]|localhost:)/i.test(address);
 }
+
+/** Where members listen without `--host`. A socket for IPv4 cannot follow an invitation to IPv6. */
+export function usualHost(isOpen: boolean, seeds: readonly string[]): string {
+  if (seeds.length === 0) return isOpen ? '0.0.0.0' : '127.0.0.1';
+  return seeds.every((seed) => seed.startsWith('[')) ? '::' : '0.0.0.0';
+}

@@ -24,15 +24,16 @@ function doubtAbout(name: string, [card]: NetworkInterfaceInfo[] = []): number {
 
 /**
  * Where others may reach what listens at `host`: there, or at each address of this machine, the likeliest
- * first. Others cannot use those that hold for one cable only (link-local), nor those that never leave it,
- * unless there are no others.
+ * first. Link-local ones count only if no real card has a better one, and loopback only if there is nothing else.
  */
 export function addressesOf(host: string, port: number, interfaces: Interfaces = networkInterfaces()): readonly Address[] {
   if (!ALL.includes(host)) return [addressOf(host, port)];
   const family = isIPv6(host) ? 'IPv6' : 'IPv4';
   const likeliest = Object.entries(interfaces).sort((a, b) => doubtAbout(...a) - doubtAbout(...b));
-  const all = likeliest.flatMap(([, list]) => list ?? []).filter((each) => each.family === family);
-  const outward = all.filter(({ internal, address }) => !internal && !/^(fe80:|169\.254\.)/i.test(address));
-  const usable = all.filter(({ address }) => !/^fe80:/i.test(address));
-  return (outward.length > 0 ? outward : usable).map(({ address }) => addressOf(address, port));
+  const all = likeliest.flatMap(([name, list = []]) => list.map((each) => ({ ...each, name })));
+  const usable = all.filter((each) => each.family === family && !/^fe80:/i.test(each.address));
+  const outward = usable.filter(({ internal }) => !internal);
+  const routed = outward.filter(({ address }) => !address.startsWith('169.254.'));
+  const named = routed.some(({ name }) => !VIRTUAL.test(name)) ? routed : outward;
+  return (named.length > 0 ? named : usable).map(({ address }) => addressOf(address, port));
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fromHex, invitation, makeSecret } from '../../../src/cluster/invitation.ts';
+import { fromHex, invitation, makeSecret, usualHost } from '../../../src/cluster/invitation.ts';
 
 test('a secret can be read from a wall: no letter that looks like another one', () => {
   for (let i = 0; i < 200; i++) expect(makeSecret()).toMatch(/^[abcdefghijkmnpqrstuvwxyz2-9]{4}(-[abcdefghijkmnpqrstuvwxyz2-9]{4}){2}$/);
@@ -20,4 +20,8 @@ test.each(ODD)('no shell makes another secret or label of %s', (text) => {
 
 test('who joins is told a round of another length, for it must be the same on all machines', () => {
   expect(invitation([], 'word', undefined, 200)).toBe('node rumor cluster --secret word --round 200');
+});
+
+test('you listen on the kind of address that you were invited to', () => {
+  expect([[], ['127.0.0.1:7'], ['[::1]:7']].map((seeds) => usualHost(false, seeds))).toEqual(['127.0.0.1', '0.0.0.0', '::']);
 });

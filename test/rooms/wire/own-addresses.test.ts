@@ -38,3 +38,8 @@ test('so does a VPN whose name we do not know, and a virtual card with an ordina
   const odd = { cscotun0: [each('10.8.0.2')], 'Ethernet 2': [{ ...each('192.168.56.1'), mac: '0a:00:27:00:00:05' }] };
   expect(addressesOf('0.0.0.0', 7, { ...odd, ...LAPTOP })[0]).toBe('192.168.1.5:7');
 });
+
+test('a cable without a router is named before a virtual card', () => {
+  const cards = { docker0: [each('172.17.0.1')], eth0: [each('169.254.3.4')] };
+  expect(addressesOf('0.0.0.0', 7, cards)).toEqual(['169.254.3.4:7', '172.17.0.1:7']);
+});
