@@ -10,7 +10,8 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { refusePath } from './odd-path.js';
 import { INSTALL_NODE, neededInsteadOf } from './node-version.js';
-import { IF_AGAIN, isCutOff, missingPackages, readPackage, tellWhatIsBlocked } from './packages.js';
+import { isCutOff } from './binaries.js';
+import { IF_AGAIN, missingPackages, readPackage, tellWhatIsBlocked } from './packages.js';
 
 const SCREEN = { columns: 80, rows: 24 };
 const OLDEST_CLOCK = Date.UTC(2025, 0, 1);

@@ -1,5 +1,6 @@
 // What has to be right before TypeScript can be loaded: the packages, and tsx, which the oldest Node
 // we support needs to read our files. Plain JavaScript, with imports from Node alone.
+import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { tellBuildFailure } from './build-failure.js';
@@ -35,12 +36,17 @@ export async function launch(argv) {
     if (Object.hasOwn(VITEST, command)) await runVitest([...VITEST[command], ...rest]);
     else await runOurs(command, argv);
   } catch (error) {
-    const sentence = tellWhatIsMissing(error);
+    const sentence = explain(error);
     if (sentence !== undefined) return tell(sentence);
     const failure = tellBuildFailure(error);
     if (failure === undefined) throw error;
     tell(failure, 2);
   }
+}
+
+function explain(error) {
+  const isGone = !existsSync(join(ROOT, 'package.json'));
+  return isGone ? `${ROOT} was moved or renamed: start again in the new folder.` : tellWhatIsMissing(error);
 }
 
 function tell(sentence, code = 1) {
@@ -51,7 +57,7 @@ function tell(sentence, code = 1) {
 async function runOurs(command, argv) {
   // Vitest listens for these too, and ends the process where nobody reads what it says.
   process.on('unhandledRejection', (error) => {
-    const sentence = tellWhatIsMissing(error);
+    const sentence = explain(error);
     if (sentence === undefined) throw error;
     // Last of all, when the screen has been given back.
     process.once('exit', () => tell(sentence));

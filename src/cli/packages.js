@@ -24,12 +24,6 @@ export function missingPackages(root) {
   return [...missing];
 }
 
-/** Was an install cut off, so that files may end in their middle? npm and the others write these last. @param {string} root */
-export function isCutOff(root) {
-  const has = (name) => existsSync(join(root, 'node_modules', name));
-  return has('vitest') && !['.bin', '.package-lock.json', '.modules.yaml', '.yarn-integrity'].some(has);
-}
-
 function isPackage(folder) {
   try {
     return existsSync(folder) && Boolean(readPackage(folder));
@@ -41,7 +35,7 @@ function isPackage(folder) {
 /** The folders that an install makes on this machine, from the root. @param {string} root */
 export function packageFolders(root) {
   const lock = join(root, 'package-lock.json');
-  const { packages } = existsSync(lock) ? JSON.parse(readFileSync(lock, 'utf8').trim()) : { packages: {} };
+  const { packages = {} } = JSON.parse((existsSync(lock) && readFileSync(lock, 'utf8').trim()) || '{}');
   const fits = (allowed, ours) => allowed === undefined || allowed.includes(ours);
   return Object.entries(packages)
     .filter(([path, { os, cpu }]) => path !== '' && fits(os, process.platform) && fits(cpu, process.arch))

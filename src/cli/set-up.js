@@ -4,7 +4,8 @@ import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } 
 import { dirname, join } from 'node:path';
 import { clearLine, cursorTo } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
-import { isCutOff, missingPackages, packageFolders } from './packages.js';
+import { isCutOff, missingBinaries } from './binaries.js';
+import { missingPackages, packageFolders } from './packages.js';
 
 const REPAINT = 200;
 const BEAT = 1_000;
@@ -75,6 +76,8 @@ async function tryToInstall(root) {
   // Behind some proxies npm ends well and has brought nothing.
   const missing = reason === undefined ? missingPackages(root) : [];
   if (missing.length > 0) return `it ended well, but ${missing.join(', ')} ${missing.length === 1 ? 'is' : 'are'} not there`;
+  const [binary] = reason === undefined ? missingBinaries(root) : [];
+  if (binary !== undefined) return `${binary} did not arrive; the network may have dropped`;
   if (reason === undefined) rmSync(markOf(root), { force: true });
   return reason;
 }

@@ -14,17 +14,17 @@ export function refuseSettings(root) {
   const names = [...SETTINGS, ...inSteps.filter((name) => GIVEN.test(name))];
   const torn = names.filter((name) => /^<{7} /m.test(textOf(name)));
   if (torn.length === 0) {
-    const broken = names.find((name) => name.endsWith('.json') && !isJson(textOf(name)));
+    const broken = names.find((name) => name.endsWith('.json') && !isJson(textOf(name), name.includes('tsconfig')));
     return broken && `${broken} cannot be read: undo your last change to it, and save it as JSON in UTF-8.`;
   }
   return `git has left a conflict in ${torn.join(', ')}: keep one side of each <<<<<<< there, and delete the marks.`;
 }
 
-/** As TypeScript reads it: comments, a trailing comma and an empty file are fine. */
-function isJson(text) {
+/** TypeScript allows comments and trailing commas in its settings, and npm does not. */
+function isJson(text, isLoose) {
   const bare = text.replace(/("(?:\\.|[^"\\])*")|\/\/.*|\/\*[^]*?\*\//g, '$1').replace(/,(?=\s*[\]}])/g, '');
   try {
-    JSON.parse(bare.trim() || '{}');
+    JSON.parse((isLoose ? bare : text).trim() || '{}');
     return true;
   } catch {
     return false;

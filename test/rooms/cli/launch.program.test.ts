@@ -25,7 +25,8 @@ function npmThat(root: string, program: string): NodeJS.ProcessEnv {
 
 const calls = (root: string): string[] => readFileSync(join(root, 'calls.txt'), 'utf8').trim().split('\n');
 
-const INSTALLS = `mkdirSync('node_modules/.bin', { recursive: true });
+const INSTALLS = `for (const folder of (await import('./src/cli/packages.js')).packageFolders('.')) if (folder.includes(process.arch)) mkdirSync(folder, { recursive: true });
+mkdirSync('node_modules/.bin', { recursive: true });
 for (const name of ${JSON.stringify(Object.keys((JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { dependencies: object }).dependencies))}) {
   mkdirSync('node_modules/' + name, { recursive: true });
   writeFileSync('node_modules/' + name + '/package.json', '{}');
@@ -255,4 +256,21 @@ test('an install by hand that was cut off is done again', async () => {
 test('npm test runs its own two projects, and hands further words to Vitest', async () => {
   const { stdout, stderr } = await rumor(['test', 'no-such-file', '--passWithNoTests'], { NO_COLOR: '1' }, workshopCopy());
   expect(stdout + stderr).toContain('filter: no-such-file\nprojects: rooms, solutions');
+});
+
+test('an install in which a program did not arrive is no success, and is tried again', async () => {
+  const root = freshClone();
+  const env = npmThat(root, `${INSTALLS}\n(await import('node:fs')).rmSync('node_modules/@esbuild', { recursive: true });`);
+  expect((await rumor(['list'], env, root)).stderr).toContain('did not arrive');
+  await rumor(['list'], env, root);
+  expect(calls(root)).toHaveLength(2);
+});
+
+test.runIf(process.platform === 'linux')('half a library is installed again, and not loaded', async () => {
+  const root = freshClone();
+  const env = npmThat(root, INSTALLS);
+  await rumor(['list'], env, root);
+  writeFileSync(join(root, `node_modules/@esbuild/linux-${process.arch}/half.node`), '\x7fELF\x02'.padEnd(64, '\x01'));
+  await rumor(['list'], env, root);
+  expect(calls(root)).toHaveLength(2);
 });
