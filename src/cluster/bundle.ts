@@ -43,8 +43,9 @@ async function bundled(entry: string): Promise<string> {
     return (await build(options)).outputFiles[0]!.text;
   } catch (error) {
     const [first] = (error as Partial<BuildFailure>).errors ?? [];
-    const where = first?.location === null || first?.location === undefined ? entry : `${first.location.file}:${first.location.line}`;
-    throw new CodeError(`${where}: ${first?.text ?? String(error)}`);
+    if (first === undefined) throw error;
+    const where = first.location === null ? entry : `${first.location.file}:${first.location.line}`;
+    throw new CodeError(`${where}: ${first.text}`);
   }
 }
 

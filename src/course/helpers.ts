@@ -3,6 +3,7 @@ import { dirname, resolve, sep } from 'node:path';
 import { decode } from './decode.ts';
 import { filesMeantBy } from './files-meant-by.ts';
 import { fileOf, STEPS, type Step } from './steps.ts';
+import { withoutComments } from './without-comments.ts';
 
 /** Files in `steps/` that the workshop or the system has put there. */
 export const NOT_THEIRS = /^((README|hints)\.md|tsconfig\.json|console\.d\.ts|\.DS_Store|Thumbs\.db|desktop\.ini)$/;
@@ -15,7 +16,7 @@ export function helpersOf(folder: string, step: Step, within = folder): string[]
   const files = new Set([resolve(folder, fileOf(step))]);
   for (const file of files) {
     if (!isFile(file)) continue;
-    for (const [, name = ''] of decode(readFileSync(file)).matchAll(IMPORT)) {
+    for (const [, name = ''] of withoutComments(decode(readFileSync(file))).matchAll(IMPORT)) {
       const path = fileMeantBy(resolve(dirname(file), name));
       if (path.startsWith(resolve(within) + sep) && !given.includes(path)) files.add(path);
     }

@@ -32,7 +32,7 @@ export async function loadCode(folder: string, step: Step): Promise<CreateNode> 
 
 function whyNotCompiled(error: unknown, folder: string): string | undefined {
   const message = error instanceof Error ? error.message : '';
-  if (/^The service (was stopped|is no)/.test(message)) return NO_ESBUILD;
+  if (/^The service (was stopped|is no)|You installed esbuild|needed by esbuild|^spawn/.test(message)) return NO_ESBUILD;
   const [, file, line, what] = /^(.+):(\d+):\d+: ERROR: (.+)/m.exec(message) ?? [];
   return file && `${slashed(relative(folder, file))}:${line} does not parse: ${what}`;
 }

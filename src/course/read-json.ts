@@ -23,15 +23,17 @@ function whatIsWrong(text: string): string {
   try {
     transformSync(text, { loader: 'json', logLevel: 'silent' });
     // Web pages have spaces at which no line ends, and esbuild takes them for others.
-    const line = text.split('\n').findIndex((each) => /[\u00a0\u2007\u202f]/.test(each)) + 1;
+    const line = text.split('\n').findIndex((each) => /[^\S \t]/.test(each)) + 1;
     if (line === 0) return ': the file is not JSON';
     return `, line ${line}: there is a space of another kind, as web pages have it; type it anew`;
   } catch (error) {
-    const [first] = (error as TransformFailure).errors;
-    const line = first?.location?.line ?? 1;
+    const [first] = (error as Partial<TransformFailure>).errors ?? [];
+    // Then esbuild itself did not start.
+    if (first === undefined) return ': the file is not JSON';
+    const line = first.location?.line ?? 1;
     const isCurly = /[“”„‘’]/.test(text.split('\n')[line - 1] ?? '');
     if (isCurly) return `, line ${line}: JSON wants straight quotes ("), and these are curly`;
-    const isPlain = first !== undefined && !/^(Unexpected|Syntax error)/.test(first.text);
+    const isPlain = !/^(Unexpected|Syntax error)/.test(first.text);
     return isPlain ? `, line ${line}: ${first.text}` : `: the file is not JSON, from line ${line} on`;
   }
 }

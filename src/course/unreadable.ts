@@ -1,10 +1,12 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { transformSync, type Location, type TransformFailure } from 'esbuild';
+import { filesBelow } from './copy-folder.ts';
 import { encodingOf } from './decode.ts';
 import { helpersOf } from './helpers.ts';
 import { filesIn } from './material.ts';
 import { nearMiss, plainName } from './near-miss.ts';
+import { slashed } from './slashed.ts';
 import { fileOf, STEPS, type Step } from './steps.ts';
 
 /** Windows PowerShell and some editors save text in UTF-16. Node and Vite do not read that. */
@@ -82,8 +84,12 @@ export function unreadableHelper(folder: string, step: Step): string | undefined
       const why = whyUnreadable(file);
       return why && `imports ${name}, which ${why}`;
     }
-    const instead = filesIn(dirname(file), '.').find((each) => plainName(each) === plainName(name));
-    return instead && `imports ${name}, but the file is called ${instead}`;
+    const plain = (path: string): string => path.split('/').map(plainName).join('/');
+    const meant = slashed(relative(folder, file));
+    const instead = filesBelow(folder).find((each) => plain(each) === plain(meant));
+    if (instead === undefined) return undefined;
+    const [typed, there] = dirname(instead) === dirname(meant) ? [name, basename(instead)] : [meant, instead];
+    return `imports ${typed}, but the file is called ${there}`;
   });
   return reasons.find(Boolean);
 }

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { slashed } from '../course/slashed.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
 import { CONFLICT, MARK, misnamedIn, unreadableHelper, whyUnreadable } from '../course/unreadable.ts';
+import { withoutComments } from '../course/without-comments.ts';
 import type { Trouble } from './outcome.ts';
 
 const DECORATOR = /^[\w\s{]*(?<!\w)@\w/;
@@ -22,12 +23,13 @@ export function cannotBeRead(
     const path = resolve(root, code, fileOf(each));
     const name = `${slashed(code)}/${fileOf(each)}`;
     if (existsSync(path)) {
+      const read = (): string => readFileSync(path, 'utf8');
       const why = whyUnreadable(path);
-      if (why === CONFLICT) return { message: `${name} ${why}.`, place: { file: name, line: lineOf(MARK, path) } };
+      if (why === CONFLICT) return { message: `${name} ${why}.`, place: { file: name, line: lineOf(MARK, read()) } };
       if (why !== undefined) return { message: `${name} ${why}.` };
       const helper = unreadableHelper(resolve(root, code), each);
       if (helper !== undefined) return { message: `${name} ${helper}.` };
-      const line = lineOf(DECORATOR, path);
+      const line = lineOf(DECORATOR, withoutComments(read()));
       if (line > 0) return { message: `${name} has a decorator in line ${line}, and Node cannot run those.` };
       continue;
     }
@@ -40,6 +42,6 @@ export function cannotBeRead(
   return undefined;
 }
 
-function lineOf(pattern: RegExp, path: string): number {
-  return readFileSync(path, 'utf8').split('\n').findIndex((text) => pattern.test(text)) + 1;
+function lineOf(pattern: RegExp, code: string): number {
+  return code.split('\n').findIndex((text) => pattern.test(text)) + 1;
 }

@@ -67,14 +67,15 @@ test('a run names it too, also where another helper imports it', async () => {
   await expect(loadCode(folder, STEPS[0]!)).rejects.toThrow('imports my-helper.ts, but the file is called MyHelper.ts');
 });
 
-test('an esbuild that does not start is not blamed on the code', async () => {
+test.each(['The service was stopped', 'You installed esbuild for another platform'])('"%s" is not blamed on the code', async (said) => {
   const folder = temporaryFolder();
   mkdirSync(join(folder, '01-peer-selection'));
-  writeFileSync(join(folder, '01-peer-selection', 'select-peers.ts'), "throw Error('The service was stopped');");
+  writeFileSync(join(folder, '01-peer-selection', 'select-peers.ts'), `throw Error('${said}');`);
   await expect(loadCode(folder, STEPS[0]!)).rejects.toThrow('esbuild does not start: run npm ci');
 });
 
 test.each([
+  ["import '../02_push/push.ts';", 'the file is called 02-push/push.ts'],
   ['=======', 'has marks that git left'],
   ['>>>>>>> theirs', 'has marks that git left'],
   ['class A { @logged run() {} }', 'has a decorator in line 1'],
@@ -83,8 +84,8 @@ test.each([
   expect(cannotBeRead(folder, '.', STEPS[0]!)?.message).toContain(sentence);
 });
 
-test('a conflict inside a comment stops no run, as it stops no test', () => {
-  const folder = solutionsWith('02-push/push.ts', (code) => `/*\n<<<<<<< a\n=======\n>>>>>>> b\n*/\n${code}`);
+test('nothing inside a comment is blamed', () => {
+  const folder = solutionsWith('02-push/push.ts', (code) => `/*\n<<<<<<< a\n=======\n>>>>>>> b\n@todo\nimport './Push.ts.bak';\n*/\n${code}`);
   expect(cannotBeRead(folder, '.', STEPS[1]!)).toBeUndefined();
 });
 

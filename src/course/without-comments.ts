@@ -1,0 +1,6 @@
+const STRING_OR_COMMENT = /((['"`])(?:\\.|(?!\2)[^\\\n])*\2)|\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g;
+
+/** Code with its comments taken out. Every line keeps its number. */
+export function withoutComments(code: string): string {
+  return code.replace(STRING_OR_COMMENT, (text, string: string | undefined) => string ?? text.replace(/.+/g, ''));
+}
