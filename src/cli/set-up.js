@@ -71,6 +71,8 @@ async function tryToInstall(root) {
   let reason = await install(root, [...how, ...PATIENCE]);
   if (NETWORK.test(reason ?? '') && (await install(root, [...how, '--offline'])) === undefined) reason = undefined;
   clearInterval(beats);
+  // The mark must be newer than what npm wrote, or the next start takes this for an install by hand.
+  beat(root);
   clearTimeout(reminder);
   if (ofYarn !== undefined) writeFileSync(yarnLock, ofYarn);
   // Behind some proxies npm ends well and has brought nothing.

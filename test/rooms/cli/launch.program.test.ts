@@ -260,7 +260,7 @@ test('npm test runs its own two projects, and hands further words to Vitest', as
 
 test('an install in which a program did not arrive is no success, and is tried again', async () => {
   const root = freshClone();
-  const env = npmThat(root, `${INSTALLS}\n(await import('node:fs')).rmSync('node_modules/@esbuild', { recursive: true });`);
+  const env = npmThat(root, `${INSTALLS}\n(await import('node:fs')).rmSync('node_modules/@esbuild', { recursive: true });\nwriteFileSync('node_modules/.package-lock.json', '{}');`);
   expect((await rumor(['list'], env, root)).stderr).toContain('did not arrive');
   await rumor(['list'], env, root);
   expect(calls(root)).toHaveLength(2);
