@@ -2,6 +2,8 @@ import type { NodeId, Random } from '../gossip/types.ts';
 
 /** So many draws of one event are varied; the rest go as usual. */
 const MOST_VARIED = 6;
+/** So many values of one draw are tried. That covers every choice of a peer, and ends for `int(1e9)` too. */
+const MOST_VALUES = 8;
 /** Nothing here needs as many for one event: whoever draws on and on waits for what never comes. */
 const MOST = 3000;
 /** `next()` is one of so many fractions. */
@@ -52,7 +54,7 @@ export class Draws implements Random {
   others(): number[][] {
     const others: number[][] = [];
     for (let at = this.#wanted.length; at < Math.min(this.#drawn.length, MOST_VARIED); at++) {
-      for (let drawn = 0; drawn < this.#of[at]!; drawn++) {
+      for (let drawn = 0; drawn < Math.min(this.#of[at]!, MOST_VALUES); drawn++) {
         if (drawn !== this.#drawn[at]) others.push([...this.#drawn.slice(0, at), drawn]);
       }
     }
