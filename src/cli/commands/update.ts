@@ -51,7 +51,7 @@ async function tellFailing(from: string): Promise<void> {
   const { number } = failing.step;
   process.stdout.write(
     `Step ${number} does not pass here, and node rumor step ${number} says why. ` +
-      `If it passes in ${from}, it may need a package or code that you added outside steps/.\n`,
+      `If it passes in ${from}, it may need a package or a helper that was not copied.\n`,
   );
 }
 

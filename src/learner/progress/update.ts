@@ -64,11 +64,16 @@ export async function update(root: string, steps: readonly Step[], now: Date, ho
   // Their text stays the same, so they need no backup.
   const converted = named(helpers).filter((file) => isUtf16(join(root, file)));
   for (const file of converted) replaceFile(join(root, file), readText(root, file));
+  const texts = new Map(steps.map((step) => [step, textOf(root, step)]));
   const merged = new Map(steps.flatMap((step) => {
     const one = mergedFor(root, step, { comments: true });
     return one === undefined ? [] : [[step, one] as const];
   }));
   const spared = await wouldBreak(root, merged, howFar);
+  const saved = steps.find((step) => textOf(root, step) !== texts.get(step));
+  if (saved !== undefined) {
+    throw new UsageError(`you saved step ${saved.number} during the update, so it stopped: run node rumor update`);
+  }
   for (const step of spared) merged.delete(step);
   const change = replace(root, [...merged.keys()], (step) => encodedFor(root, step, merged.get(step)!.text), now, { why: 'update' });
   const left = [...merged].flatMap(([step, one]) => one.left.map((each) => ({ step, ...each })));

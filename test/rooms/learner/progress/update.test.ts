@@ -279,3 +279,13 @@ test('a step of their own waits for its update until it runs, and then keeps its
   expect(numbers((await updateAll(root, [STEPS[4]!])).changed)).toEqual([5]);
   expect(readFileSync(join(root, 'steps', fileOf(STEPS[4]!)), 'utf8')).not.toMatch(/(?<!\r)\n/);
 });
+
+test('what you save while the update runs its tests is not overwritten', async () => {
+  const { root, read, write } = fromBefore();
+  const savesMeanwhile = async () => {
+    write(5, '// saved meanwhile');
+    return DONE;
+  };
+  await expect(update(root, [STEPS[4]!], NOW, savesMeanwhile)).rejects.toThrow('you saved step 5');
+  expect(read(5)).toBe('// saved meanwhile');
+});
