@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 import { FileTrouble } from '../../course/file-trouble.ts';
+import { isFile } from '../../course/helpers.ts';
 import { replaceFile } from '../../course/replace-file.ts';
 import { ROOT } from '../../course/root.ts';
 import { STEPS } from '../../course/steps.ts';
@@ -124,7 +125,11 @@ function writeReport(args: Arguments, flag: string, text: () => string): void {
   if (file === undefined) return;
   writing(`--${flag}`, () => {
     if (!existsSync(dirname(file))) throw new FileTrouble(`${file} cannot be written: there is no folder ${dirname(file)}`);
-    replaceFile(file, text());
+    // --csv is an easy slip for --into, and then the file is somebody's gradebook.
+    const isSheet = flag === 'csv' && isFile(file) && !/^\uFEFF?("?submission"?,|$)/.test(readFileSync(file, 'utf8'));
+    if (!isSheet) return replaceFile(file, text());
+    const earlier = writeKeeping(file, Buffer.from(text()));
+    process.stderr.write(`${file} held another table, which is now ${earlier}. To fill in a sheet, use --into.\n`);
   });
 }
 

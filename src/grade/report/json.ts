@@ -18,5 +18,7 @@ export function renderJson(report: Report): string {
     passedOver,
     shard,
   };
-  return `${JSON.stringify(shape, null, 2)}\n`;
+  // In PowerShell 5, `> part.json` garbles every letter that is not ASCII.
+  const escaped = (letter: string): string => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return `${JSON.stringify(shape, null, 2).replace(/[\u0080-\uffff]/g, escaped)}\n`;
 }
