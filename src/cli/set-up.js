@@ -19,7 +19,7 @@ const FLAGS = ['--include=optional', '--no-workspaces', '--ignore-scripts', '--n
 const PATIENCE = ['--fetch-retry-mintimeout=1000', '--fetch-retry-maxtimeout=4000'];
 const NETWORK = /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENETUNREACH|EHOSTUNREACH|ERR_SOCKET|ENOTCACHED|E\w+TIMEOUT|network timeout/;
 /** What npm says when it gets a web page in place of a package. */
-const LOGIN_PAGE = /invalid json response body|E511|EINTEGRITY|TAR_BAD_ARCHIVE|ERR_TLS_CERT_ALTNAME/;
+const LOGIN_PAGE = /invalid json response body|E511|EMAXREDIRECT|EINTEGRITY|TAR_BAD_ARCHIVE|ERR_TLS_CERT_ALTNAME/;
 /** npm gives a silent network five minutes a try. It is not stopped sooner, for a slow one gets there in the end. */
 const LONG = 60_000;
 const TAKES_LONG = '\nStill installing. If the network has stalled, press Ctrl-C and try another one, or the offline kit.';

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** With a broken package.json, Node 20 stops before any of our code runs. Node 24 may get this far. */
+/** With a broken package.json, Node usually stops before any of our code runs. */
 const SETTINGS = ['package.json', 'tsconfig.json', 'vitest.config.ts', 'package-lock.json', 'steps/tsconfig.json'];
 /** These are copied or shown as text, so no parser would stop at the marks. */
 const GIVEN = /^solutions\/[^/]+\/[\w-]+\.ts$|\/(tsconfig\.json|README\.md|hints\.md)$/;

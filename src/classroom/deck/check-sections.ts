@@ -7,7 +7,7 @@ import { CONFLICT, hasConflict, isUtf16 } from '../../course/unreadable.ts';
 import { Refusal } from '../../host/refusal.ts';
 
 /** What editors make of the ending of a section. */
-const ENDINGS = /(\.(md|markdown|txt))+$/i;
+const ENDINGS = /(\.(md|markdown|txt))+$|(?<=^[^.]+)$/i;
 
 class DeckError extends Refusal {
   override readonly name = 'DeckError';

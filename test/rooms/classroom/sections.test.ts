@@ -19,6 +19,7 @@ function checkWith(files: Record<string, string | Buffer>): Promise<void> {
 
 test.each([
   ['content/own.md.txt', 'rename it to own.md', SLIDE],
+  ['content/own', 'rename it to own.md', SLIDE],
   ['content/own.MD', 'rename it to own.md', SLIDE],
   ['content/own.txt', 'rename it to own.md', SLIDE],
   ['content/push.md', 'has marks that git left', inUtf16(SLIDE + MARKS)],

@@ -75,7 +75,7 @@ test.each(['The service was stopped', 'You installed esbuild for another platfor
 });
 
 test.each([
-  ["import '../02_push/push.ts';", 'the file is called 02-push/push.ts'],
+  ["  import '../02_push/push.ts';", 'the file is called 02-push/push.ts'],
   ['=======', 'has marks that git left'],
   ['>>>>>>> theirs', 'has marks that git left'],
   ['class A { @logged run() {} }', 'has a decorator in line 1'],
