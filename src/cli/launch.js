@@ -26,11 +26,11 @@ const RUN_TESTS = ['start', 'step', 'list', 'hand-in', 'check', 'verify'];
 /** @param {readonly string[]} argv */
 export async function launch(argv) {
   const [command = 'start', ...rest] = argv;
-  const spoiled = refuseSettings(ROOT);
-  if (spoiled !== undefined) return tell(spoiled, 2);
   if (command === 'doctor') return (await import('./doctor.js')).main(rest);
   const refusal = refusePath(ROOT);
   if (refusal !== undefined) return tell(refusal);
+  const spoiled = refuseSettings(ROOT);
+  if (spoiled !== undefined) return tell(spoiled, 2);
   if (!isSetUp(ROOT) && !(await setUp(ROOT))) return void (process.exitCode = 1);
   try {
     if (Object.hasOwn(VITEST, command)) await runVitest([...VITEST[command], ...rest]);

@@ -2,13 +2,11 @@ import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CreateNode, SelectPeers } from '../gossip/types.ts';
 import { brief } from '../host/brief.ts';
-import { Refusal } from '../host/refusal.ts';
+import { UsageError } from '../terminal/usage.ts';
 import { slashed } from './slashed.ts';
 import { fileOf, type Step } from './steps.ts';
 import { callerNode } from '../host/caller-node.ts';
 import { firstUnreadable, whyUnreadable } from './unreadable.ts';
-
-class CodeError extends Refusal {}
 
 /** tsx keeps what it has translated, so the learner's file may be the first that needs esbuild. */
 const NO_ESBUILD =
@@ -17,15 +15,15 @@ const NO_ESBUILD =
 /** The nodes of a step, made by the code in `folder`. Throws what the code throws while it loads. */
 export async function loadCode(folder: string, step: Step): Promise<CreateNode> {
   const why = whyUnreadable(join(folder, fileOf(step)));
-  if (why !== undefined) throw new CodeError(`${fileOf(step)} ${why}`);
+  if (why !== undefined) throw new UsageError(`${fileOf(step)} ${why}`);
   const module = (await import(pathToFileURL(join(folder, fileOf(step))).href).catch((error: unknown) => {
     const reason = firstUnreadable(folder, step) ?? whyNotCompiled(error, folder);
-    throw reason === undefined ? error : new CodeError(reason);
+    throw reason === undefined ? error : new UsageError(reason);
   })) as Record<string, unknown>;
   const name = step.number === 1 ? 'selectPeers' : 'createNode';
   const exported = module[name];
   if (typeof exported !== 'function') {
-    throw new CodeError(`${fileOf(step)} must export a function ${name}; it exports ${brief(exported)}`);
+    throw new UsageError(`${fileOf(step)} must export a function ${name}; it exports ${brief(exported)}`);
   }
   return step.number === 1 ? callerNode(exported as SelectPeers) : (exported as CreateNode);
 }

@@ -1,4 +1,5 @@
 import { fillGaps } from './gaps.ts';
+import { withoutComments } from './without-comments.ts';
 
 /** Code is compared in runs of so many words. Single words are in the learner's own helpers too. */
 const RUN = 3;
@@ -35,7 +36,7 @@ export function missingIn(mine: string, given: string, run = 1): number {
 
 /** How often each run of words stands in the code that was given. Layout, comments and imports are everybody's own. */
 function wordsOf(code: string, run: number): Map<string, number> {
-  const given = fillGaps(withPlainImports(code), () => []).replace(/^import .*$|\/\*[\s\S]*?\*\/|\/\/.*$/gm, '');
+  const given = withoutComments(fillGaps(withPlainImports(code), () => [])).replace(/^import .*$/gm, '');
   const words = new Map<string, number>();
   const all = given.match(/[\p{L}\p{N}_$]+/gu) ?? [];
   for (const key of all.map((_, i) => all.slice(i, i + run).join(' '))) words.set(key, (words.get(key) ?? 0) + 1);

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { copyFolder } from '../../course/copy-folder.ts';
@@ -66,7 +66,6 @@ export async function measureLoop(code: string, step: Step, saves = SAVES): Prom
 }
 
 function copyOf(code: string, folder: string): string {
-  mkdirSync(folder, { recursive: true });
   copyFolder(code, folder);
   return folder;
 }

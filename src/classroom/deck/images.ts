@@ -30,7 +30,7 @@ export function withImages(root: string, section: string, warn: (sentence: strin
     const file = ['slides', 'slides/content'].map((folder) => join(root, folder, name)).find(isFile);
     const type = TYPES[extname(name).slice(1).toLowerCase()];
     if (file !== undefined && type !== undefined) return `data:${type};base64,${readFileSync(file, 'base64')}`;
-    const why = file === undefined ? 'slides/content has no file of exactly that name' : 'only images go into it';
+    const why = file === undefined ? 'slides/content has no file of exactly that name' : 'it is not an image';
     warn(`${path} is left out of the built deck: ${why}`);
     return path;
   });

@@ -33,7 +33,7 @@ export const takeHome: Command = {
     }
     if (own.size === 0) throw new UsageError('there is nothing of yours to take home yet: npm start shows your step');
     if (own.size < STEPS.length && !hasSolutions(ROOT)) {
-      throw new UsageError('your unfinished steps need the solutions, and this copy of the workshop lacks them');
+      throw new UsageError('finish all steps first: this copy of the workshop has no solutions to fill in the rest');
     }
     process.stdout.write('\nPlaying your run, and measuring your figures …\n');
     await writeRepository({ root: ROOT, folder, own, trials: TRIALS, onBusy: tellBusy });

@@ -47,6 +47,7 @@ test('a conflict that git has left in the settings is named in one sentence', as
   cpSync(join(root, 'tsconfig.json'), join(root, 'solutions', '02-push', 'push.ts'));
   const { stderr } = await rumor(['list'], npmThat(root, ''), root);
   expect(stderr).toMatch(/^git has left a conflict in tsconfig.json, solutions.02-push.push.ts.*\n$/);
+  expect((await rumor(['doctor', '--help'], {}, root)).stdout).toMatch(/^Is this machine ready/);
 });
 
 test('a Node that is too old is told which one is needed, before anything is imported', () => {
