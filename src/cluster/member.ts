@@ -14,10 +14,13 @@ import { openUdp, SocketError } from '../wire/udp.ts';
 import type { WiredWorld } from '../wire/world.ts';
 import { assemble, sayGoodbye, statedAddresses } from './assemble.ts';
 import { loadClusterCode, type ClusterCode } from './code.ts';
+import { lookOn } from './endless.ts';
 import type { Birth, Dropping, Order, Said } from './words.ts';
 
 /** How often the parent hears what happened, in milliseconds. */
 const REPORT_EVERY = 100;
+/** How much of the processor one call may take, in milliseconds. */
+const PATIENCE = 5_000;
 /** Those of the node and its world follow. */
 const NETWORK_STREAM = 0;
 
@@ -38,6 +41,7 @@ function say(said: Said, then: () => void = () => {}): void {
 
 async function live(birth: Birth): Promise<void> {
   const { id, seed } = birth;
+  if (birth.watchdog !== undefined) lookOn(birth.watchdog, PATIENCE);
   const code = await loadClusterCode(birth.code);
   const network = withFaults(await openUdp(birth), machineClock, new SeededRandom(seed, NETWORK_STREAM));
   const told = new Set<string>();

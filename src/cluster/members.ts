@@ -1,11 +1,15 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { join } from 'node:path';
 import type { NodeId } from '../gossip/types.ts';
+import { NEVER_ENDS, WATCHDOG, whenEndless } from './endless.ts';
 import type { Birth, Mind, Order, Said } from './words.ts';
 
 /** A member needs a few megabytes. Without a limit, a loop that sends or sets timers fills the machine's memory. */
 const NODE_FLAGS = ['--enable-source-maps', '--max-old-space-size=256'];
 const OUT_OF_MEMORY = 'it ran out of memory, most likely in a loop that never ends; node rumor step 8 looks for it';
+const STEP_LINE = /\d\d-[\w-]+[\\/][\w-]+\.[jt]s:\d+/;
+/** A watchdog costs some 10 MB, so only the first members of a large cluster get one. */
+const MOST_WATCHED = 16;
 /** So many questions in a row may go unanswered before we say so. */
 const MOST_UNANSWERED = 3;
 
@@ -54,7 +58,7 @@ export class Nursery {
   }
 
   bear(id: NodeId, birth: Birth): Member {
-    const child = fork(this.#program, { stdio: ['ignore', 'pipe', 'pipe', 'ipc'], serialization: 'advanced', execArgv: NODE_FLAGS });
+    const child = fork(this.#program, { stdio: ['ignore', 'pipe', 'pipe', 'ipc', 'pipe'], serialization: 'advanced', execArgv: NODE_FLAGS });
     this.#children.add(child);
     if (child.pid !== undefined) this.#reaper.send({ born: child.pid });
     let expected = false;
@@ -63,6 +67,11 @@ export class Nursery {
     for (const stream of [child.stdout!, child.stderr!]) stream.on('data', (data: Buffer) => (printed = (printed + data.toString()).slice(-2_000)));
     child.stderr!.on('data', (data: Buffer) => {
       if (data.includes('heap out of memory')) sentence = OUT_OF_MEMORY;
+    });
+    whenEndless(child, (stack) => {
+      const [place] = STEP_LINE.exec(stack) ?? [];
+      sentence = place === undefined ? NEVER_ENDS : `${NEVER_ENDS} (${place})`;
+      child.kill('SIGKILL');
     });
     const asked: ((mind: Mind | undefined) => void)[] = [];
     const end = (): void => {
@@ -117,7 +126,8 @@ export class Nursery {
       }
       this.#events.said(member, said);
     });
-    member.order({ do: 'live', birth });
+    const watchdog = this.#children.size <= MOST_WATCHED ? WATCHDOG : undefined;
+    member.order({ do: 'live', birth: { ...birth, watchdog } });
     return member;
   }
 

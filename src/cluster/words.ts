@@ -9,6 +9,8 @@ export interface Birth {
   readonly id: NodeId;
   /** The absolute path of the module that holds `createNode`, `run` and `encode`. */
   readonly code: string;
+  /** The program that looks for endless loops, if this member gets one. */
+  readonly watchdog?: string;
   readonly host: string;
   /** With 0, any port that is free. */
   readonly port: number;

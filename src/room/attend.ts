@@ -1,6 +1,7 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { NEVER_ENDS, whenEndless } from '../cluster/endless.ts';
 import { drawFirst } from '../cluster/numbering.ts';
 import { removeFolder } from '../course/remove-folder.ts';
 import { ROOT } from '../course/root.ts';
@@ -8,7 +9,6 @@ import { slashed } from '../course/slashed.ts';
 import { fileOf, STEPS } from '../course/steps.ts';
 import type { Badge } from './badge.ts';
 import { blame, type Fault } from './blame.ts';
-import { STREAMS, whenEndless } from './endless.ts';
 import { isWhole, mixCode, savedIn, type MixedCode } from './mixed-code.ts';
 import type { Notice } from './notice.ts';
 import type { Beliefs, Birth, Order, Said } from './seat-words.ts';
@@ -64,12 +64,12 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
   const start = (birth: Birth): ChildProcess => {
     const born = fork(join(import.meta.dirname, 'seat.ts'), [], {
       execArgv: ['--import', import.meta.resolve('tsx')],
-      stdio: [...STREAMS],
+      stdio: ['ignore', 'ignore', 'ignore', 'ipc', 'pipe'],
       serialization: 'advanced',
     });
     let fault: Fault | undefined;
-    whenEndless(born, (endless) => {
-      fault = endless;
+    whenEndless(born, (stack) => {
+      fault = { sentence: NEVER_ENDS, stack };
       born.kill('SIGKILL');
     });
     born.on('message', (said: Said) => {

@@ -1,18 +1,17 @@
 /** The process in which somebody's node is a member of the room. Whatever their code does, it does it here. */
 import { loadClusterCode } from '../cluster/code.ts';
+import { lookOn, WATCHDOG } from '../cluster/endless.ts';
 import type { StoringNode, World } from '../gossip/types.ts';
 import { brief } from '../host/brief.ts';
 import { SocketError } from '../wire/udp.ts';
 import { fieldsIn } from './badge.ts';
 import type { Fault } from './blame.ts';
-import { lookOn } from './endless.ts';
 import { openGuest, type OpenGuest } from './open-guest.ts';
 import type { Birth, Order, Said } from './seat-words.ts';
 import { openWays, WALL_BY_RELAY } from './ways.ts';
 
 /** How much of the processor the code may take before it comes back, in milliseconds; and while it is loaded. */
 const [PATIENCE, WHILE_LOADING] = [2_000, 15_000];
-const SIGN_OF_LIFE = 200;
 const REPORT_EVERY = 1_000;
 /** In a room of 60 a member sends three messages a second, and some dozens while others join. */
 const MOST_A_SECOND = 200;
@@ -21,7 +20,7 @@ const FEEDBACK = 0.1;
 /** So often, and for so many seconds, the wall is called over UDP before the relay is tried. */
 const CALLS = 3;
 
-const live = lookOn();
+const setPatience = lookOn(WATCHDOG, WHILE_LOADING);
 let guest: OpenGuest | undefined;
 let over = false;
 
@@ -30,9 +29,8 @@ function say(said: Said, then: () => void = () => {}): void {
 }
 
 async function begin({ id, code: file, host, wall, secret, badge }: Birth): Promise<void> {
-  live(WHILE_LOADING);
   const code = await loadClusterCode(file);
-  setInterval(() => live(PATIENCE), SIGN_OF_LIFE);
+  setPatience(PATIENCE);
   const ways = await openWays({ host, port: 0 }, wall, `${id}-${Date.now()}`);
   const run = (node: StoringNode, world: World): ReturnType<typeof code.run> => code.run(node, guarded(world));
   const seeds = [...Array.from({ length: CALLS }, () => `${wall.host}:${wall.port}`), WALL_BY_RELAY];

@@ -94,7 +94,7 @@ export const run = () => ({ join() { for (;;); }, leave() {} });
 
 test.skipIf(process.platform === 'win32')('no process outlives its parent, whatever ends that: neither one that stands still nor one in a loop', async () => {
   mkdirSync(join(folder, 'loops', '08-cluster'), { recursive: true });
-  writeFileSync(join(folder, 'loops', '08-cluster', 'cluster.ts'), LOOPS);
+  writeFileSync(join(folder, 'loops', '08-cluster', 'cluster.ts'), LOOPS.replace('for (;;);', WAITS));
   const cluster = start('--nodes', '3', '--with', `${join(folder, 'loops')}:1`, '--script', 'stop 1@2');
   const seen = await cluster.until(({ stopped, errors }) => stopped === 1 && errors.includes('member 2 does not answer'));
   const pids = pidsIn(seen);
@@ -105,14 +105,17 @@ test.skipIf(process.platform === 'win32')('no process outlives its parent, whate
   await gone(pids);
 });
 
+const WAITS = 'for (;;) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);';
+
 test.each([
-  ['spins', 'for (;;);', 'member 0 does not answer: the machine is too busy, or a loop never ends'],
+  ['spins', 'for (;;);', `member 0: a loop in it never ends (${join('08-cluster', 'cluster.ts')}:4)`],
+  ['waits', WAITS, 'member 0 does not answer: the machine is too busy, or a loop never ends'],
   ['grows', 'for (const all = []; ; ) all.push(Array(1e4).fill(0));', 'member 0: it ran out of memory, most likely in'],
 ])('a member that %s in a loop is named', async (name, loop, sentence) => {
   mkdirSync(join(folder, name, '08-cluster'), { recursive: true });
   writeFileSync(join(folder, name, '08-cluster', 'cluster.ts'), LOOPS.replace('for (;;);', loop));
   const cluster = start('--nodes', '1', '--with', `${join(folder, name)}:1`);
-  expect(await cluster.said(sentence)).toContain('node rumor step 8');
+  expect(await cluster.said(sentence)).toContain(name === 'spins' ? sentence : 'node rumor step 8');
   cluster.parent.kill('SIGKILL');
   await cluster.ended;
 });
