@@ -1,13 +1,17 @@
 import { TOO_MANY_EFFECTS } from '../../host/answer.ts';
+import { ROUND } from '../../host/round.ts';
 import { refuse } from '../../sim/checks.ts';
 import { firstRoundOver, workOf } from '../../sim/member-rumors.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import { pushCurve } from '../../sim/theory.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { FIRST_WITH_MEMBERS, type Step } from '../steps.ts';
 
 const MOST_CALLS = TOO_MANY_EFFECTS - 1;
 /** In step 01 every node calls from the first round on. Even the largest group may try a small fanout. */
 const [MOST_CALLS_A_ROUND, ALWAYS_ALLOWED] = [5_000_000, 20];
+/** A rumor often reaches everybody before all nodes call at once, so later steps allow more. */
+const ALWAYS_FOR_RUMORS = 50;
 /**
  * Each node keeps a list of all, at 8 bytes an entry, and for round-robin a second one that is copied each round.
  * Beyond this, the lists fill the 4 GB of a recording.
@@ -23,6 +27,19 @@ function mostKeysInOneRound(writes: Scenario['writes']): number {
   const byRound = new Map<number, Set<string>>();
   for (const { round, key } of writes) byRound.set(round, (byRound.get(round) ?? new Set<string>()).add(key));
   return [...byRound.values()].reduce((most, { size }) => Math.max(most, size), 0);
+}
+
+/** At least so many calls are made in one round before everybody knows. 0 where theory cannot tell. */
+function busiestRound({ nodes, fanout, loss, latency, rounds, writes: [write], faults }: Scenario): number {
+  if (write === undefined || faults.length > 0 || Math.max(...[latency].flat()) >= ROUND) return 0;
+  const knowing = pushCurve(nodes, fanout, loss, rounds - write.round).filter((count) => count < nodes - 1);
+  // However rumors cool, whoever has just heard one makes their calls.
+  return knowing.reduce((most, count, i) => Math.max(most, (count - (knowing[i - 1] ?? 0)) * fanout), 0);
+}
+
+/** Is some ping sure to go unanswered, so that all proxies are asked? */
+function losesPings({ nodes, loss, rounds, faults }: Scenario): boolean {
+  return nodes * loss * rounds > 10 || faults.some(({ type, at }) => type === 'crash' && at + 5 < rounds);
 }
 
 /** Refuses a run past the stated limits. Whether a smaller one is too large, recording/too-large.ts finds out. */
@@ -44,7 +61,13 @@ export function checkSize({ number }: Step, scenario: Scenario): void {
   if (number === 1 && fanout > mostFanout && nodes > mostFanout) {
     refuse('fanout', fanout, `at most ${mostFanout} with ${nodes} nodes in step 01`);
   }
+  if (number > 1 && fanout > Math.max(mostFanout, ALWAYS_FOR_RUMORS) && busiestRound(scenario) > MOST_CALLS_A_ROUND) {
+    refuse('fanout', fanout, `at most ${Math.max(mostFanout, ALWAYS_FOR_RUMORS)} with ${nodes} nodes`);
+  }
   if (number < FIRST_WITH_MEMBERS) return;
+  if (Math.min(scenario.proxies, nodes - 2) > MOST_CALLS && losesPings(scenario)) {
+    refuse('proxies', scenario.proxies, `at most ${MOST_CALLS}`);
+  }
   const mostNodes = MOST_MEMBERS[probeOrder];
   if (nodes > mostNodes) {
     refuse('nodes', nodes, `at most ${mostNodes} from step 05 on, where each node keeps a list of all others`);

@@ -13,6 +13,8 @@ const writesOf = (length: number) =>
 test.each([
   '2 --nodes 1001 --fanout 999',
   '2 --nodes 1100 --proxies 1000',
+  '4 --nodes 100000 --fanout 100 --rounds 3',
+  '2 --nodes 10000 --fanout 999',
   '5 --nodes 1100 --fanout 1000 --rounds 2',
   '5 --nodes 10001 --probe-order random',
   '7 --nodes 380 --cut 190@1-20',
@@ -33,6 +35,13 @@ test.each([
 ])('a large group with %s is refused before anything is played', (_, words) => {
   const args = parse({ name: 'play', flags: RUN_FLAGS }, words.split(' '));
   expect(() => wantedRun(args, 'solutions')).toThrow('at most 405 nodes');
+});
+
+test.each([
+  ['4 --nodes 100000 --fanout 100', 'at most 50 with 100000 nodes'],
+  ['5 --nodes 1500 --proxies 1400 --loss 0.01', 'at most 999'],
+])('%s is refused before anything is played', (words, limit) => {
+  expect(() => wantedRun(parse({ name: 'play', flags: RUN_FLAGS }, words.split(' ')), 'solutions')).toThrow(limit);
 });
 
 test('many keys alone are no reason to refuse a run', () => {
