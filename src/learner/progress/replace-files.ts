@@ -12,7 +12,7 @@ import { fileOf, type Step, STEPS } from '../../course/steps.ts';
 import { misnamedIn } from '../../course/unreadable.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { backUp, dropBackup, type Reason } from './backups.ts';
-import { loadProgress, STATE_FILE } from './store.ts';
+import { loadProgress, moveTo, STATE_FILE } from './store.ts';
 
 /** What was done: which step files changed, and where the old ones are. */
 export interface Change {
@@ -29,9 +29,14 @@ export function catchUp(root: string, step: Step, now: Date): Change {
   return replace(root, STEPS.slice(0, step.number - 1), (earlier) => solutionOf(root, earlier), now, reason);
 }
 
-/** Puts steps back to where they started. */
+/** Puts steps back to where they started. After all of them, the learner is at the first one again. */
 export function reset(root: string, steps: readonly Step[], now: Date): Change {
-  return replace(root, steps, (step) => starterOf(solutionOf(root, step), step.number), now, { why: 'reset' });
+  const loaded = steps.length === STEPS.length ? loadProgress(join(root, STATE_FILE)) : undefined;
+  const at = loaded?.found === true ? loaded.progress.current : undefined;
+  const starter = (step: Step): string => starterOf(solutionOf(root, step), step.number);
+  const change = replace(root, steps, starter, now, { why: 'reset', at });
+  if (at !== undefined) moveTo(join(root, STATE_FILE), 1);
+  return change;
 }
 
 /** Puts other files in place, after a backup of those that differ: all of them, or none and a FileTrouble. */

@@ -6,6 +6,8 @@ import { starterOf } from '../../../../src/course/gaps.ts';
 import { draftOf } from '../../../../src/course/replace-file.ts';
 import { backupsIn } from '../../../../src/learner/progress/backups.ts';
 import { catchUp, reset } from '../../../../src/learner/progress/replace-files.ts';
+import { loadProgress, moveTo, STATE_FILE } from '../../../../src/learner/progress/store.ts';
+import { undo } from '../../../../src/learner/progress/undo.ts';
 import { fileOf, STEPS } from '../../../../src/course/steps.ts';
 import { learnersRepository, numbers } from './repository.ts';
 
@@ -40,6 +42,14 @@ describe('reset', () => {
     reset(root, [STEPS[1]!], NOW);
     expect(read(2)).toBe(starterOf(solution(2), 2));
     expect(read(1)).toBe('mine 1');
+  });
+
+  test('of all steps leads to step 1, and undo leads back', () => {
+    const { root } = learnersRepository();
+    moveTo(join(root, STATE_FILE), 6);
+    reset(root, STEPS, NOW);
+    expect(loadProgress(join(root, STATE_FILE)).progress.current).toBe(1);
+    expect(undo(root, NOW).at).toBe(6);
   });
 
   test('brings back a file that was deleted', () => {
