@@ -5,7 +5,7 @@
 import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { copyFolder } from '../../course/copy-folder.ts';
-import { decode, encodeLike } from '../../course/decode.ts';
+import { decode, encodeLike, encodingOf } from '../../course/decode.ts';
 import { gapsIn, starterOf, withoutMarks } from '../../course/gaps.ts';
 import { helpersOf, isFile } from '../../course/helpers.ts';
 import { makeFolder } from '../../course/make-folder.ts';
@@ -116,7 +116,10 @@ function mergedFor(root: string, step: Step, { comments }: { comments: boolean }
 
 function encodedFor(root: string, step: Step, text: string): string | Buffer {
   const before = readFileSync(join(root, 'steps', fileOf(step)));
-  return encodeLike(before, before.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text);
+  const ends = before.toString('latin1').match(/\r?\n/g) ?? [];
+  const isCrlf = 2 * ends.filter((end) => end === '\r\n').length > ends.length;
+  const mark = before.toString().startsWith('\uFEFF') && encodingOf(before) === 'utf-8' ? '\uFEFF' : '';
+  return encodeLike(before, mark + (isCrlf ? text.replaceAll('\n', '\r\n') : text));
 }
 
 function textOf(root: string, step: Step): string {

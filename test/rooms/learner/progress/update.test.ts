@@ -299,3 +299,11 @@ test('a method of your own with the name of a new one is named, and not written 
   expect(spared.map(tellSpared)).toEqual([expect.stringContaining('has its own incarnation. Rename yours')]);
   expect(read(8)).toBe(mine);
 });
+
+test('a byte order mark stays, and one pasted line does not decide the line ends', async () => {
+  const { root, read, write } = fromBefore();
+  write(5, `\ufeff${read(5)}const mine = 1;\r\n`);
+  await updateAll(root, [STEPS[4]!]);
+  expect(readFileSync(join(root, 'steps', fileOf(STEPS[4]!)), 'utf8')).toMatch(/^\ufeff[^\r]+$/);
+  expect(outdated(root)).not.toContain(STEPS[4]);
+});
