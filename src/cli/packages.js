@@ -46,11 +46,13 @@ export function packageFolders(root) {
 }
 
 /** How Windows, macOS and Linux say it. For some of what security software does, Windows knows no word but UNKNOWN. */
-const BLOCKED = /\b(EPERM|EACCES)\b|spawn\w* (\S+ )?UNKNOWN|access is denied|has been blocked|has blocked this file|operation not permitted|permission denied/i;
+const BLOCKED = /\b(EPERM|EACCES)\b|spawn\w* (\S+ )?UNKNOWN|access is denied|has been blocked|has blocked this file|operation not permitted|permission denied|failed to map segment/i;
 
 /** One sentence about an error that means: a program in a package may not run. */
 export function tellWhatIsBlocked(error) {
-  const text = `${error?.message ?? error} ${error?.cause?.message ?? ''}`;
+  let text = `${error?.message ?? error}`;
+  // rolldown chains one cause for each place where it has looked.
+  for (let cause = error?.cause; cause instanceof Error; cause = cause.cause) text += ` ${cause.message}`;
   if (!/spawn|binding|dlopen|\.node\b/.test(text) || !BLOCKED.test(text)) return undefined;
   return 'Something on this machine keeps a program in node_modules from running, most often security software: allow it there, or ask whoever looks after the machine.';
 }

@@ -31,6 +31,8 @@ export async function loadCode(folder: string, step: Step): Promise<CreateNode> 
 function whyNotCompiled(error: unknown, folder: string): string | undefined {
   const message = error instanceof Error ? error.message : '';
   if (/^The service (was stopped|is no)|You installed esbuild|needed by esbuild|^spawn/.test(message)) return NO_ESBUILD;
+  const [, from, name] = /module '(\..+)' does not provide an export named '(.+)'/.exec(message) ?? [];
+  if (name !== undefined) return `${from} has no ${name} when it runs: if that is a type, write "type ${name}"`;
   const [, file, line, what] = /^(.+):(\d+):\d+: ERROR: (.+)/m.exec(message) ?? [];
   return file && `${slashed(relative(folder, file))}:${line} does not parse: ${what}`;
 }

@@ -3,7 +3,7 @@ import { decode } from '../course/decode.ts';
 import { STEPS } from '../course/steps.ts';
 import { UsageError } from '../terminal/usage.ts';
 import type { Report, Shard } from './report/report.ts';
-import type { SubmissionResult } from './result.ts';
+import type { Marked, SubmissionResult } from './result.ts';
 import { findTwins, fingerprintsOfSolutions } from './same-files.ts';
 
 /** What `--json` writes, as far as it is read again. */
@@ -47,11 +47,24 @@ export function merge(files: readonly string[]): Report {
 
 function partIn(file: string): Part {
   const part = parsed(file);
-  if (part?.schema !== 'rumor-has-it/grade' || !Array.isArray(part.submissions) || !Array.isArray(part.steps))
+  if (part?.schema !== 'rumor-has-it/grade' || !isWhole(part))
     throw new UsageError(
-      `${file} is no report of the grader; --merge takes what \`node rumor grade … --shard 1/3 --json\` printed`,
+      `${file} is no report of this grader; --merge takes what \`node rumor grade … --shard 1/3 --json\` printed`,
     );
   return part;
+}
+
+/** An older grader wrote no totals, and a script may have left out anything. */
+function isWhole({ steps, submissions }: Part): boolean {
+  const all = <T>(list: readonly T[] | undefined, fits: (each: Partial<T>) => boolean): boolean =>
+    Array.isArray(list) && list.every((each) => fits(Object(each) as Partial<T>));
+  const isRun = (run?: Marked): boolean => all(run?.tests, ({ title }) => typeof title === 'string');
+  const isRow = (row: Partial<SubmissionResult>): boolean =>
+    typeof row.name === 'string' &&
+    row.total !== undefined &&
+    typeof row.points?.own === 'number' &&
+    all(row.steps, ({ own, reference }) => isRun(own) && isRun(reference));
+  return all(steps, ({ number }) => typeof number === 'number') && all(submissions, isRow);
 }
 
 function parsed(file: string): Part | undefined {

@@ -88,7 +88,10 @@ function tellBeliefs(node: StoringNode): void {
 function dieOf(error: unknown): void {
   const stacks: string[] = [];
   for (let each = error; each instanceof Error; each = each.cause) stacks.unshift(`${each.message}\n${each.stack}`);
-  const sentence = error instanceof Error ? error.message : `it threw ${brief(error, 300)}`;
+  const message = error instanceof Error ? error.message : `it threw ${brief(error, 300)}`;
+  // esbuild names the room's copy of the file. The stack leads to the learner's own.
+  const [, what] = /^Transform failed.*\n.*: ERROR: (.+)/.exec(message) ?? [];
+  const sentence = what === undefined ? message : `it does not parse: ${what}`;
   die(error instanceof SocketError ? { sentence } : { sentence, stack: stacks.join('\n') });
 }
 

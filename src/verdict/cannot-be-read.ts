@@ -1,5 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
+import { helpersOf, isFile } from '../course/helpers.ts';
+import { jsonIn } from '../course/read-json.ts';
 import { slashed } from '../course/slashed.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
 import { CONFLICT, MARK, misnamedIn, unreadableHelper, whyUnreadable } from '../course/unreadable.ts';
@@ -27,7 +29,7 @@ export function cannotBeRead(
       const why = whyUnreadable(path);
       if (why === CONFLICT) return { message: `${name} ${why}.`, place: { file: name, line: lineOf(MARK, read()) } };
       if (why !== undefined) return { message: `${name} ${why}.` };
-      const helper = unreadableHelper(resolve(root, code), each);
+      const helper = unreadableHelper(resolve(root, code), each) ?? brokenJson(resolve(root, code), each);
       if (helper !== undefined) return { message: `${name} ${helper}.` };
       const line = lineOf(DECORATOR, withoutComments(read()));
       if (line > 0) return { message: `${name} has a decorator in line ${line}, and Node cannot run those.` };
@@ -40,6 +42,17 @@ export function cannotBeRead(
     return { message: `${gone} Was it deleted, renamed or moved?`, reset: true };
   }
   return undefined;
+}
+
+/** Vite would not say which file it is. */
+function brokenJson(folder: string, step: Step): string | undefined {
+  const files = helpersOf(folder, step).filter((file) => file.endsWith('.json') && isFile(file));
+  try {
+    for (const file of files) jsonIn(readFileSync(file), basename(file));
+    return undefined;
+  } catch (error) {
+    return `imports ${(error as Error).message}`;
+  }
 }
 
 function lineOf(pattern: RegExp, code: string): number {

@@ -57,3 +57,9 @@ test.each([
 ])('%j gets a sentence', (message, sentence) => {
   expect(tellWhatIsMissing(new Error(message))).toContain(sentence);
 });
+
+test('a library on a disk that runs no programs is blocked, however deep the cause lies', () => {
+  const deepest = new Error('/ws/node_modules/x.node: failed to map segment from shared object');
+  const error = new Error('Cannot find native binding', { cause: new Error('Cannot find module', { cause: deepest }) });
+  expect(tellWhatIsMissing(error)).toMatch(/^Something on this machine keeps a program/);
+});

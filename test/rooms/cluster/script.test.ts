@@ -28,6 +28,7 @@ test('lets a new member be started, and named from then on', () => {
 
 test.each([
   ['kill 3', 'is no deed'],
+  ['kill 3@5, start 3@9', 'put a semicolon between them'],
   ['kill three@5', '"three" is no whole number'],
   ['kill 3@0', 'happens in round 0; allowed: 1 to 10'],
   ['kill 3@11', 'happens in round 11; allowed: 1 to 10'],

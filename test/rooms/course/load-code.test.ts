@@ -94,3 +94,17 @@ test.each(['const zähler = 1;', '\u00a0let a;'])('%s in a Windows code page is 
   writeFileSync(join(folder, '02-push/push.ts'), `// ü\n${line}`, 'latin1');
   expect(cannotBeRead(folder, '.', STEPS[1]!)?.message).toContain('line 2 that is not UTF-8');
 });
+
+test('a helper in JSON that cannot be read is named with its line', () => {
+  const folder = solutionsWith('01-peer-selection/select-peers.ts', (code) => `import k from '../k.json';\n${code}`);
+  writeFileSync(join(folder, 'k.json'), '{\n"k": 4,\n}');
+  expect(cannotBeRead(folder, '.', STEPS[0]!)?.message).toContain('imports k.json, line 2: ');
+});
+
+test('a type that is exported like a value gets advice', async () => {
+  const said = "The requested module './a.ts' does not provide an export named 'Peer'";
+  const folder = temporaryFolder();
+  mkdirSync(join(folder, '01-peer-selection'));
+  writeFileSync(join(folder, '01-peer-selection', 'select-peers.ts'), `throw new SyntaxError("${said}");`);
+  await expect(loadCode(folder, STEPS[0]!)).rejects.toThrow('if that is a type, write "type Peer"');
+});

@@ -44,7 +44,12 @@ test('a class in three parts gives the same reports as in one', async () => {
   expect(renderTable(merged).map(textOf)).toEqual(renderTable(whole).map(textOf));
   expect(merged.twins.map(({ names }) => names)).toContainEqual(['<b>dee<b>', 'bob']);
   expect(() => merge(parts.slice(1))).toThrow(/^part 3 of 3 is missing/);
-  expect(() => merge([join(top, 'class', 'notes.txt')])).toThrow(/is no report of the grader/);
+  expect(() => merge([join(top, 'class', 'notes.txt')])).toThrow(/is no report of this grader/);
+  const { submissions, ...head } = JSON.parse(renderJson(whole));
+  for (const row of [null, { ...submissions[0], total: undefined }, { ...submissions[0], steps: [{}] }]) {
+    write('edited.json', JSON.stringify({ ...head, submissions: [row] }));
+    expect(() => merge([join(top, 'edited.json')])).toThrow(/is no report of this grader/);
+  }
 
   const page = renderHtml(whole);
   expect(page).not.toMatch(/<script|<b>/);

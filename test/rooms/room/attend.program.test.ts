@@ -24,6 +24,7 @@ function codeWith(line: string): string {
 
 test.each([
   ['throws', `if (event.type === 'round') throw new TypeError('no such peer');`, 'no such peer'],
+  ['has a typo', 'const = 1;', 'your step 04: it does not parse: Expected identifier but found "=" (line '],
   ['never comes back', `if (event.type === 'round') for (;;);`, 'a loop in it never ends'],
 ])('where step 04 %s, its owner is told, and goes on with the reference', async (_what, line, why) => {
   const relay = await openRelay({ host: '127.0.0.1', port: 0 });
