@@ -1,5 +1,5 @@
 // For who has installed the workshop as a package. Plain JavaScript, with imports from Node alone.
-import { copyFileSync, cpSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 
 const NAME = 'rumor-has-it';
@@ -23,7 +23,7 @@ export function moveOut(root, cwd) {
   const isMade = (part) => part === 'node_modules' || part === '.workshop';
   const isOurs = (path) => relative(root, path) !== 'rumor.js' && !relative(root, path).split(sep).some(isMade);
   try {
-    cpSync(root, folder, { recursive: true, filter: isOurs });
+    cpSync(root, folder, { recursive: true, filter: (from, to) => isOurs(from) && isFree(from, to) });
     putBackLeftOut(folder);
     if (readdirSync(cwd).every((name) => name === NAME || OF_THE_INSTALL.test(name))) pointThere(cwd);
     // It comes last: where it is, all is, and a copy that was broken off is made again.
@@ -35,6 +35,13 @@ export function moveOut(root, cwd) {
   }
   process.stderr.write(`The workshop is in ${folder}. Next time, start it there: cd ${NAME}, and npm start\n`);
   return folder;
+}
+
+/** A file that is there already may be somebody's work. Only one whose copy was broken off is written again. */
+function isFree(from, to) {
+  if (!existsSync(to) || statSync(from).isDirectory()) return true;
+  const there = readFileSync(to);
+  return readFileSync(from).subarray(0, there.length).equals(there);
 }
 
 /** People type the command of the package again once they are in the workshop. @param {string} folder */
@@ -62,6 +69,6 @@ function pointThere(cwd) {
 function putBackLeftOut(folder) {
   const copies = join(folder, 'src', 'cli', 'left-out');
   for (const name of readdirSync(copies, { recursive: true })) {
-    if (name.endsWith('.txt')) cpSync(join(copies, name), join(folder, name.replace(/\.txt$/, '')));
+    if (name.endsWith('.txt')) cpSync(join(copies, name), join(folder, name.replace(/\.txt$/, '')), { filter: isFree });
   }
 }

@@ -34,6 +34,18 @@ test('who installs the workshop as a package gets it in a folder of its own, onc
   expect(readFileSync(file, 'utf8')).toBe('// mine');
 });
 
+test('your steps stay when the workshop is made again around them, and half a file is made whole', () => {
+  const home = installed();
+  start(home);
+  const [mine, half] = ['steps/02-push/push.ts', 'src/cli/launch.js'].map((name) => join(home, 'rumor-has-it', name));
+  const whole = readFileSync(half!, 'utf8');
+  writeFileSync(mine!, '// mine');
+  writeFileSync(half!, whole.slice(0, 100));
+  rmSync(join(home, 'rumor-has-it', 'rumor.js'));
+  expect(start(home).code).toBe(0);
+  expect([mine, half].map((file) => readFileSync(file!, 'utf8'))).toEqual(['// mine', whole]);
+});
+
 test('what npm leaves out of a package is in that folder too, as it is here', () => {
   const home = installed();
   start(home);
