@@ -194,6 +194,11 @@ test('keeps its order when a node dies, and skips the dead', () => {
 function hearsOfDeath(one: Detector, dead: NodeId): void {
   const update = { key: `dead/${dead}`, value: 'dead', version: 1, writer: dead };
   one.tell(9, { type: 'push', updates: [update] });
+  ensure(dead === one.node.id || deadFor(one).includes(dead), {
+    did: `heard ${brief(update)}, and did not believe node ${dead} dead`,
+    expected: 'that it believes this verdict. If you have changed `verdictOn`, put its key back',
+    because: 'all nodes must use the same key for a verdict, also those that others have written',
+  });
 }
 
 test("with probeOrder 'random', can ping any peer in any round, even twice in a row", () => {

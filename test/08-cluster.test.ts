@@ -421,7 +421,7 @@ test('declares itself dead on leaving, in its current incarnation', () => {
     ensure(sent.length > 0 && sent.every(({ message }) => sameValue(message, gone)), {
       did: `${sent.length === 0 ? 'sent nothing' : `sent ${brief(sent[0], 120)}`}, when it left; about itself (node 3) it knew: ${so}`,
       expected: `${brief(gone, 130)}`,
-      because: sent.length === 0 ? 'if it leaves without a word, the others have to find out, and that takes them many rounds' : 'in an older incarnation nobody would believe it. In a newer one it would count against the node when it comes back',
+      because: sent.length === 0 ? 'if it leaves without a word, the others have to find out, and that takes them many rounds' : (sent[0]!.message as RepairMessage | undefined)?.type !== 'push' ? 'a goodbye is a rumor, and a rumor travels in a push' : 'in an older incarnation nobody would believe it. In a newer one it would count against the node when it comes back',
     });
     ensure(written.length === 0, {
       did: `wrote ${brief(written[0], 100)} to its own node, when it left`,

@@ -7,7 +7,8 @@ import type { NodeId, SelectPeers } from '../../src/gossip/types.ts';
 
 /**
  * Chooses `fanout` members, or all others if there are not that many. Never `self`, nobody twice, and each choice is
- * equally likely. The whole node uses the list of `members`, so leave it as it is. Chance comes from `random` alone.
+ * equally likely, in any order. `members` includes `self`. The whole node uses that list, so leave it as it is.
+ * Chance comes from `random` alone.
  *
  * Further task: be as quick in a group of 4,000 as in one of 40.
  */

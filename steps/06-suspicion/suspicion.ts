@@ -54,7 +54,7 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
 
   /**
    * `peer` has not answered a probe, so it is now suspect in its current incarnation. Everybody should learn that,
-   * and the peer first of all: that is what `pingOnce` is for.
+   * and the peer first of all: that is what `pingOnce` is for, even if the peer was suspect before.
    *
    * `this.write` stores a statement, spreads it, and calls `hear` for you.
    */

@@ -80,8 +80,8 @@ class ClusterMember implements Member {
 
   /**
    * Make yourself known. Store a `statement` that you are alive, in incarnation 0, and send a digest to one of the
-   * addresses in `seeds`. Try one per round, in order, and keep cycling until somebody has `answered` or you have
-   * `left`. The list may be empty.
+   * addresses in `seeds`. Try one per round, in order, each with a new digest, and keep cycling until somebody has
+   * `answered` or you have `left`. The list may be empty.
    */
   join(seeds: readonly string[]): void {
     // --- your code starts here: announce yourself, and ask one seed after the other until somebody answers ---
@@ -90,8 +90,8 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Say goodbye, so that nobody has to suspect you. Tell `TOLD` of the `living()`, picked at random, that you are
-   * dead, in your current `incarnation()`. Then be silent.
+   * Say goodbye, so that nobody has to suspect you. Tell `TOLD` of the `living()`, picked at random, in a push that
+   * you are dead, in your current `incarnation()`. Then be silent.
    */
   leave(): void {
     // --- your code starts here: tell some others that you are gone, and stop ---

@@ -12,7 +12,7 @@ import { solutionsWith, temporaryFolder } from '../support/code-folder.ts';
 import { expectLineInSimulatedNode } from './simulated-node.ts';
 
 const FILE = '01-peer-selection/select-peers.ts';
-const BODY = 'const others = members.length - 1;';
+const BODY = 'const others = members.length - (hasSelf ? 1 : 0);';
 const STEP = STEPS[0]!;
 /** Where the tests below put their mistakes. */
 const LINE = readFileSync(join(ROOT, 'solutions', FILE), 'utf8').split('\n').findIndex((line) => line.includes(BODY)) + 1;
