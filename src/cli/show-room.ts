@@ -2,6 +2,7 @@ import type { ActName } from '../room/acts/acts.ts';
 import type { Room } from '../room/open-room.ts';
 import type { View } from '../room/view.ts';
 import { printableName } from '../terminal/printable.ts';
+import { tellLostHost } from '../wire/own-addresses.ts';
 import { untilQuit } from './until-quit.ts';
 
 const ACTS: Readonly<Record<string, ActName | undefined>> = {
@@ -15,7 +16,7 @@ const STEPS: Readonly<Record<string, 1 | -1>> = { right: 1, down: 1, left: -1, u
 const EVERY = 1_000;
 
 /** Tells in lines what the wall shows, each when it changes, and takes the same keys. Ends when somebody quits. */
-export async function showRoom({ wall, page, advice }: Room): Promise<void> {
+export async function showRoom({ wall, page, advice }: Room, host = ''): Promise<void> {
   let { join } = wall.view();
   say(`Open this on the projector: ${page}`);
   if (join !== undefined) say(`Others type: ${join}`);
@@ -25,7 +26,7 @@ export async function showRoom({ wall, page, advice }: Room): Promise<void> {
   const tell = (): void => {
     const view = wall.view();
     if (view.join !== join) say(`This machine has another address. Others now type: ${(join = view.join)}`);
-    const now = linesOf(view);
+    const now = [...linesOf(view), tellLostHost(host) ?? []].flat();
     for (const line of now) if (!told.has(line)) say(line);
     told = new Set(now);
   };

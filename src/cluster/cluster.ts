@@ -1,6 +1,8 @@
+import { networkInterfaces } from 'node:os';
 import type { NodeId, Update } from '../gossip/types.ts';
 import type { Happening, TraceEvent, TraceListener } from '../host/trace.ts';
 import type { NodeKnobs } from '../sim/knobs.ts';
+import { addressesOf } from '../wire/own-addresses.ts';
 import { Nursery, type Member } from './members.ts';
 import { lookAt, type Look } from './look.ts';
 import { Numbering } from './numbering.ts';
@@ -103,6 +105,21 @@ export class Cluster {
   nextRound(): void {
     this.#round++;
     this.#tell({ type: 'round' });
+    this.#followNetwork();
+  }
+
+  /** When the machine gets another address, as in a move to a hotspot, its members would lose each other. */
+  #followNetwork(): void {
+    const cards = networkInterfaces();
+    const moved = this.members.filter((member) => {
+      if (member.state === 'gone' || member.addresses[0] === undefined) return false;
+      const now = addressesOf(this.#options.host, Number(member.addresses[0].split(':').at(-1)), cards);
+      if (now.length === 0 || now.join() === member.addresses.join()) return false;
+      member.addresses = now;
+      return true;
+    });
+    for (const member of moved) member.order({ do: 'move', addresses: member.addresses });
+    if (moved.length > 0) this.#suffer();
   }
 
   /** Answers with a sentence when it cannot be done. */

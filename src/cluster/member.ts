@@ -6,7 +6,7 @@ import { SeededRandom } from '../host/random.ts';
 import { ROUND } from '../host/round.ts';
 import type { TraceEvent } from '../host/trace.ts';
 import { withFaults, NO_FAULTS, type FaultyTransport } from '../wire/faults.ts';
-import { writeAddresses } from '../wire/address-book.ts';
+import { hostOf, writeAddresses } from '../wire/address-book.ts';
 import { sealWith } from '../wire/seal.ts';
 import { addressesOf } from '../wire/own-addresses.ts';
 import { machineClock } from '../wire/transport.ts';
@@ -29,6 +29,7 @@ interface Life {
   readonly world: WiredWorld;
   readonly network: FaultyTransport;
   readonly member: ReturnType<ClusterCode['run']>;
+  move(addresses: readonly string[]): void;
   leave(): void;
 }
 
@@ -61,13 +62,19 @@ async function live(birth: Birth): Promise<void> {
   });
   const member = code.run(node, inProtocolTime(world, birth.round));
   const port = Number(network.address.slice(network.address.lastIndexOf(':') + 1));
-  const addresses = addressesOf(birth.host, port);
-  node.write(statedAddresses(id, writeAddresses(addresses), birth.life));
+  let addresses = addressesOf(birth.host, port);
+  let version = birth.life;
+  node.write(statedAddresses(id, writeAddresses(addresses), version));
+  const move = (now: readonly string[]): void => {
+    world.addresses.moved(addresses.map(hostOf), hostOf(now[0]!));
+    [addresses, version] = [now, Math.max(Date.now(), version + 1)];
+    node.write(statedAddresses(id, writeAddresses(addresses), version));
+  };
   const leave = (): void => {
-    sayGoodbye(node, world, code.encode, birth.life);
+    sayGoodbye(node, world, code.encode, version);
     member.leave();
   };
-  life = { node, world, network, member, leave };
+  life = { node, world, network, member, move, leave };
   setInterval(report, REPORT_EVERY);
   say({ type: 'open', addresses });
 }
@@ -91,7 +98,7 @@ function report(): void {
 function obey(order: Order): void {
   if (order.do === 'live') return void live(order.birth).catch(die);
   if (life === undefined) return;
-  const { node, world, network, member, leave } = life;
+  const { node, world, network, member, move, leave } = life;
   switch (order.do) {
     case 'join':
       return member.join(order.seeds);
@@ -100,6 +107,8 @@ function obey(order: Order): void {
     case 'suffer':
       network.faults = { ...NO_FAULTS, loss: order.faults.loss, cut: new Set(order.faults.cut) };
       return;
+    case 'move':
+      return move(order.addresses);
     case 'leave':
       leave();
       report();

@@ -44,6 +44,8 @@ export type Order =
   | { readonly do: 'join'; readonly seeds: readonly string[] }
   | { readonly do: 'write'; readonly update: Update }
   | { readonly do: 'suffer'; readonly faults: MemberFaults }
+  /** The machine is in another network now. */
+  | { readonly do: 'move'; readonly addresses: readonly string[] }
   | { readonly do: 'leave' }
   | { readonly do: 'tell' };
 

@@ -46,6 +46,14 @@ export class AddressBook {
     entry.isNews = entry.youngest === undefined || entry.youngest.life < life;
   }
 
+  /** This machine has moved from the hosts `before` to `host`, and so have the nodes that were heard from there. */
+  moved(before: readonly string[], host: string): void {
+    for (const entry of this.#entries.values()) {
+      if (entry.heard === undefined || !before.includes(hostOf(entry.heard))) continue;
+      entry.heard = host + entry.heard.slice(hostOf(entry.heard).length);
+    }
+  }
+
   /** All addresses to try; none where nobody has told. */
   find(id: NodeId): readonly Address[] {
     const { heard, stated = '', isNews = false } = this.#entries.get(id) ?? {};
@@ -61,6 +69,11 @@ export class AddressBook {
     this.#entries.set(id, entry);
     return entry;
   }
+}
+
+/** An address without its port. */
+export function hostOf(address: Address): string {
+  return address.replace(/:\d+$/, '');
 }
 
 /** Addresses as a node states them, in one text. */

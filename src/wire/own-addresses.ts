@@ -1,5 +1,5 @@
 import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
-import { isIPv6 } from 'node:net';
+import { isIPv4, isIPv6 } from 'node:net';
 import type { Address } from './transport.ts';
 
 type Interfaces = NodeJS.Dict<NetworkInterfaceInfo[]>;
@@ -36,4 +36,11 @@ export function addressesOf(host: string, port: number, interfaces: Interfaces =
   const routed = outward.filter(({ address }) => !address.startsWith('169.254.'));
   const named = routed.some(({ name }) => !VIRTUAL.test(name)) ? routed : outward;
   return (named.length > 0 ? named : usable).map(({ address }) => addressOf(address, port));
+}
+
+/** What to say once the address that was chosen with `--host` has gone, as after a change of network. */
+export function tellLostHost(host: string, interfaces: Interfaces = networkInterfaces()): string | undefined {
+  if (!isIPv4(host) || ALL.includes(host) || host.startsWith('127.')) return undefined;
+  if (Object.values(interfaces).some((cards) => cards?.some(({ address }) => address === host))) return undefined;
+  return `This machine no longer has the address ${host}, so nobody can join: start again with another --host.`;
 }

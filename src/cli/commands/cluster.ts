@@ -16,7 +16,7 @@ import { ENDINGS, exitCodeOf } from '../../terminal/signal-self.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { FilmMaker } from '../../view/film/film-maker.ts';
 import { topicNamed } from '../../view/topics/topics.ts';
-import { addressesOf } from '../../wire/own-addresses.ts';
+import { addressesOf, tellLostHost } from '../../wire/own-addresses.ts';
 import { NODES, OPEN_PORT, ROUND, ROUNDS, settingsOf, type Settings } from '../cluster-settings.ts';
 
 /** Who has not answered after so many milliseconds is in a loop. */
@@ -124,8 +124,10 @@ async function end(running: Cluster, { open, seeds }: Settings, code: number): P
   return code;
 }
 
-/** Says so where members of other machines should have been heard by now. */
-function missOthers({ known }: Others, { round }: Cluster, { seeds }: Settings, told: Told): void {
+/** Says so where members of other machines should have been heard by now, or no longer can be. */
+function missOthers({ known }: Others, { round }: Cluster, { seeds, host }: Settings, told: Told): void {
+  const lost = tellLostHost(host);
+  if (lost !== undefined) told.sayOnce('host', lost);
   if (seeds.length === 0 || known > 0 || round < LONGEST_JOIN) return;
   told.sayOnce('nobody', `nobody at ${seeds.join(', ')} has answered yet. Is the address right, and the secret? node rumor doctor looks whether this machine lets datagrams through.`);
 }

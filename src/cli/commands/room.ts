@@ -66,7 +66,7 @@ async function openForAll(args: Arguments): Promise<number> {
       open: given !== undefined || alone === 0,
     }),
   );
-  await showRoom(opened);
+  await showRoom(opened, given);
   await opened.close();
   return 0;
 }

@@ -7,17 +7,48 @@ const OWN_NETWORK = ['--map-root-user', '--net'];
 const CARD = 'ip link add wlan0 type veth peer name other && ip link set other up && ip link set wlan0 up';
 const HAS_NETWORKS = spawnSync('unshare', [...OWN_NETWORK, 'sh', '-c', CARD]).status === 0;
 
-test.runIf(HAS_NETWORKS)('the invitation follows the instructor to a hotspot', async () => {
+/** Starts a command in a network of its own. `move` takes that machine to a hotspot. */
+function onWifi(command: string) {
   const before = `ip link set lo up && ${CARD} && ip address add 192.168.1.5/24 dev wlan0`;
-  const script = `${before} && exec "$0" rumor.js room --secret abc`;
-  const room = spawn('unshare', [...OWN_NETWORK, 'sh', '-c', script, process.execPath], { cwd: ROOT });
-  onTestFinished(() => void room.kill('SIGKILL'));
-  const move = 'ip address flush dev wlan0 && ip address add 172.20.10.2/28 dev wlan0';
+  const script = `${before} && exec "$0" rumor.js ${command}`;
+  const child = spawn('unshare', [...OWN_NETWORK, 'sh', '-c', script, process.execPath], { cwd: ROOT });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const change = 'ip address flush dev wlan0 && ip address add 172.20.10.2/28 dev wlan0';
+  const inside = ['--target', String(child.pid), '--user', '--net', '--preserve-credentials'];
+  const move = () => spawnSync('nsenter', [...inside, 'sh', '-c', change]);
+  return { lines: createInterface({ input: child.stdout }), move };
+}
+
+test.runIf(HAS_NETWORKS)('the invitation follows the instructor to a hotspot', async () => {
+  const { lines, move } = onWifi('room --secret abc');
   const invitations: string[] = [];
-  for await (const line of createInterface({ input: room.stdout })) {
+  for await (const line of lines) {
     if (!line.includes('type: ')) continue;
     if (invitations.push(line.replace(/.*type: /, '')) === 2) break;
-    spawnSync('nsenter', ['--target', String(room.pid), '--user', '--net', '--preserve-credentials', 'sh', '-c', move]);
+    move();
   }
   expect(invitations).toEqual(['node rumor room 192.168.1.5 abc', 'node rumor room 172.20.10.2 abc']);
+});
+
+test.runIf(HAS_NETWORKS)('the members of an open cluster go on hearing each other there', async () => {
+  const flags = '--open --nodes 3 --code solutions --round 200 --rounds 150 --json';
+  const { lines, move } = onWifi(`cluster ${flags} --script "write 0=a@20"`);
+  let isWhole = false;
+  for await (const line of lines) {
+    const { round, errors } = JSON.parse(line);
+    if (round === 5) move();
+    isWhole = round > 20 && errors.length === 0;
+    if (isWhole) break;
+  }
+  expect(isWhole).toBe(true);
+});
+
+test.runIf(HAS_NETWORKS)('a room that is tied to one address says when that is gone', async () => {
+  const { lines, move } = onWifi('room --host 192.168.1.5');
+  let last = '';
+  for await (last of lines) {
+    if (last.includes('type: ')) move();
+    if (last.includes('no longer')) break;
+  }
+  expect(last).toContain('no longer has the address 192.168.1.5');
 });
