@@ -1,7 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { hasSolutions } from '../../course/material.ts';
+import { readIfThere } from '../../course/read-if-there.ts';
 import { ROOT } from '../../course/root.ts';
-import { STEPS } from '../../course/steps.ts';
+import { fileOf, STEPS, type Step } from '../../course/steps.ts';
 import { graderOf } from '../../grade/second-opinion.ts';
 import { bringOver } from '../../learner/progress/bring-over.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
@@ -19,12 +21,15 @@ export const update: Command = {
   flags: { from: { type: 'string', value: 'FOLDER', help: 'first copy your work from the folder of an older version' } },
   examples: ['node rumor update --from ../old-folder'],
   async run(args) {
-    // A path can mean nothing else, so --from may be left out.
-    const from = args.text('from') ?? args.positionals.find((word) => /[\\/]/.test(word) || existsSync(join(word, 'steps')));
+    // A word that is no step can only be a folder, so --from may be left out.
+    const isFolder = (word: string): boolean => existsSync(join(word, 'steps')) || !/^(\d\d?(-[a-z-]+)?|all)$/.test(word);
+    const from = args.text('from') ?? args.positionals.find(isFolder);
     if (from !== undefined) await copyFrom(workshopIn(from));
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, STEPS, new Date());
     for (const file of converted) process.stdout.write(`${file} is saved in UTF-8 now.\n`);
-    if (change.changed.length > 0 || (from === undefined && spared.length + converted.length === 0)) tellChange(change, 'up to date around your gaps');
+    const isQuiet = from === undefined && spared.length + converted.length === 0 && hasSolutions(ROOT);
+    if (change.changed.length > 0 || isQuiet) tellChange(change, 'up to date around your gaps');
+    if (!hasSolutions(ROOT)) process.stdout.write('A step is only updated when its file in solutions/ is there.\n');
     for (const sentence of [...spared.map(tellSpared), ...left.map(tellLeft)]) process.stdout.write(`${sentence}\n`);
     if (from !== undefined) await tellFailing(from);
     return 0;
@@ -39,21 +44,26 @@ function workshopIn(folder: string): string {
 async function copyFrom(from: string): Promise<void> {
   const kept = await stepsToKeep(ROOT, from);
   const backup = bringOver(ROOT, from, new Date(), kept);
-  const what = kept === 0 ? 'Your steps and your progress' : `What is here up to step ${kept} stays; only later steps`;
+  const what = kept === 0 ? 'Your steps and your progress' : `What you have here up to step ${kept} stays; the other steps`;
   process.stdout.write(`${what} are copied from ${from}. If you have slides or notes there, copy them by hand.\n`);
+  if (kept > 0) process.stdout.write('To take all steps from there instead, run node rumor reset all first.\n');
   if (backup === undefined) return;
   process.stdout.write(`The steps that were here are in ${backup}; older backups stay in ${from}.\n`);
 }
 
 /** Names the first step that is fully written and does not pass. */
 async function tellFailing(from: string): Promise<void> {
-  const failing = (await testAll()).find(({ outcome }) => outcome && !outcome.gaps?.open.length && !isDone(outcome));
+  const failing = (await testAll()).find(({ step, outcome }) => outcome && isWritten(step) && !isDone(outcome));
   if (failing === undefined) return;
   const { number } = failing.step;
   process.stdout.write(
     `Step ${number} does not pass here, and node rumor step ${number} says why. ` +
-      `If it passes in ${from}, it may need a package or a helper that was not copied.\n`,
+      `If it passes in ${from}, the tests may ask for more now, or a package or helper was not copied.\n`,
   );
+}
+
+function isWritten(step: Step): boolean {
+  return !(readIfThere(join(ROOT, 'steps', fileOf(step))) ?? '').includes("throw new Error('TODO ");
 }
 
 async function testAll(): Promise<Far[]> {

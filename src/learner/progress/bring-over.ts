@@ -3,7 +3,7 @@
  * zip and a package, and the old folder goes on working whatever happens.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, join, relative, resolve } from 'node:path';
+import { basename, join, posix, relative, resolve } from 'node:path';
 import { copyFolder, filesBelow } from '../../course/copy-folder.ts';
 import { decode } from '../../course/decode.ts';
 import { helpersOf, isFile, NOT_THEIRS } from '../../course/helpers.ts';
@@ -20,7 +20,7 @@ import { STATE_FILE } from './store.ts';
 
 /**
  * Copies the steps, the learner's files beside them and the progress. Returns the backup of the steps it replaced.
- * @param kept the steps up to this one stay as they are, and then so does the progress
+ * @param kept the steps up to this one that are begun here stay as they are, and then so does the progress
  */
 export function bringOver(root: string, from: string, now: Date, kept = 0): string | undefined {
   const refuse = (why: string): never => {
@@ -44,14 +44,17 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
   const isSame = (name: string): boolean => {
     const [old, here] = [read(name), read(name, target)];
     // An earlier update may have saved it in UTF-8.
-    return old.equals(here) || (isUtf16(join(source, name)) && decode(old) === here.toString());
+    return old.equals(here) || (isUtf16(join(source, name)) && decode(old) === decode(here));
   };
   const clash = others.find((name) => isFile(join(target, name)) && !isSame(name));
   if (clash !== undefined) refuse(`the two folders have different files called steps/${clash}; remove one`);
 
-  const isFresh = backupsIn(root).length === 0 && lookAt(root, 'steps').every(({ file }) => file === 'starter');
+  const here = lookAt(root, 'steps');
+  const isFresh = backupsIn(root).length === 0 && here.every(({ file }) => file === 'starter');
   const written = lookAt(resolve(from), 'steps');
-  const begun = steps.filter(({ number }) => number > kept && written[number - 1]!.file !== 'starter');
+  const begun = steps
+    .filter(({ number }) => number > kept || here[number - 1]!.file === 'starter')
+    .filter(({ number }) => written[number - 1]!.file !== 'starter');
   for (const name of others) replaceFile(join(target, name), read(name));
   const { backup } = replace(root, begun, (step) => read(fileOf(step)), now, { why: 'update' });
   if (kept === 0 && isFile(resolve(from, STATE_FILE))) replaceFile(join(root, STATE_FILE), read(STATE_FILE, from));
@@ -63,8 +66,15 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
   return undefined;
 }
 
+function isInOwnFolder(name: string): boolean {
+  const folder = posix.dirname(name);
+  return name.endsWith('.md') && folder !== '.' && !STEPS.some((step) => step.folder === folder);
+}
+
+/** All but the step files, what the workshop has put there, and Vim's swap files. */
 function otherFilesIn(steps: string): string[] {
   return filesBelow(steps)
-    .filter((name) => !NOT_THEIRS.test(basename(name)))
+    .filter((name) => !NOT_THEIRS.test(basename(name)) || isInOwnFolder(name))
+    .filter((name) => !/\.sw[a-p]$/.test(name))
     .filter((name) => !STEPS.some((step) => fileOf(step) === name));
 }

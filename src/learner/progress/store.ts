@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { decode } from '../../course/decode.ts';
 import { FileTrouble, nameOf } from '../../course/file-trouble.ts';
 import { moveFile, replaceFile } from '../../course/replace-file.ts';
 import { STEPS } from '../../course/steps.ts';
@@ -49,7 +50,7 @@ export interface Loaded {
 export function loadProgress(file: string): Loaded {
   let text: string;
   try {
-    text = readFileSync(file, 'utf8');
+    text = decode(readFileSync(file));
   } catch (error) {
     const fresh = { progress: AT_THE_START, found: false, writable: true };
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return fresh;

@@ -67,7 +67,10 @@ export async function update(root: string, steps: readonly Step[], now: Date, ho
   if (misnamed !== undefined) throw new UsageError(`steps/${misnamed}`);
   // Their text stays the same, so they need no backup.
   const converted = named(helpers).filter((file) => isUtf16(join(root, file)));
-  for (const file of converted) replaceFile(join(root, file), readText(root, file));
+  for (const file of converted) {
+    const bytes = readFileSync(join(root, file));
+    replaceFile(join(root, file), new TextDecoder(encodingOf(bytes)).decode(bytes));
+  }
   const texts = new Map(steps.map((step) => [step, textOf(root, step)]));
   const merged = new Map(steps.flatMap((step) => {
     const one = mergedFor(root, step, { comments: true });

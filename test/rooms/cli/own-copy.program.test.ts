@@ -65,3 +65,22 @@ test('update --from does not mix two folders so that a finished step fails', asy
   writeFileSync(join(fresh, 'steps', push), `${solution(push)}export const mine = 1;\n`);
   expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('up to step 2 stays');
 });
+
+test('update --from brings a step that is not begun here, although a later one is', async () => {
+  const [old, fresh] = [workshopWith(OWN), workshopWith('', 3)];
+  await rumor(['reset', 'all'], {}, fresh);
+  const merge = readFileSync(join(ROOT, 'solutions/03-merge/merge.ts'), 'utf8');
+  writeFileSync(join(fresh, 'steps/03-merge/merge.ts'), `${merge}export const mine = 1;\n`);
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('up to step 3 stays');
+  expect(readFileSync(join(fresh, 'steps', FILE), 'utf8')).toBe(OWN);
+});
+
+test('update says when it finds no folder, or no solutions, and blames no step that is not begun', async () => {
+  const [old, fresh] = [workshopWith(OWN), workshopWith('')];
+  expect((await rumor(['update', 'old-folder'], {}, fresh)).stderr).toContain('there is no workshop there');
+  await rumor(['reset', 'all'], {}, fresh);
+  rmSync(join(fresh, 'solutions'), { recursive: true });
+  const { stdout } = await rumor(['update', '--from', old], {}, fresh);
+  expect(stdout).toContain('only updated when its file in solutions/ is there');
+  expect(stdout).not.toContain('does not pass');
+});

@@ -267,9 +267,9 @@ test('a helper file in UTF-16 is saved in UTF-8', async () => {
   const { root, write } = learnersRepository();
   const helper = 'steps/02-push/help.ts';
   write(2, "import './help.ts';");
-  writeFileSync(join(root, helper), '\ufeff// größer', 'utf16le');
+  writeFileSync(join(root, helper), '\ufeff// größer\r\n', 'utf16le');
   const { converted } = await updateAll(root, [...STEPS]);
-  expect([converted, readFileSync(join(root, helper), 'utf8')]).toEqual([[helper], '// größer']);
+  expect([converted, readFileSync(join(root, helper), 'utf8')]).toEqual([[helper], '// größer\r\n']);
 });
 
 test('a step of their own waits for its update until it runs, and then keeps its line ends', async () => {
