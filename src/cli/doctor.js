@@ -187,10 +187,13 @@ function sendDatagram(host) {
 
 /** The first address of the local network that this machine is in: often that of the router. */
 function neighbour() {
-  const own = Object.values(networkInterfaces()).flat().find(({ family, internal }) => family === 'IPv4' && !internal);
-  if (own === undefined) return undefined;
-  const [address, mask] = [own.address, own.netmask].map((text) => text.split('.').map(Number));
-  return address.map((part, i) => (part & mask[i]) | (i === 3 ? 1 : 0)).join('.');
+  const cards = Object.values(networkInterfaces()).flat().filter(({ family, internal }) => family === 'IPv4' && !internal);
+  const firsts = cards.map((own) => {
+    const [address, mask] = [own.address, own.netmask].map((text) => text.split('.').map(Number));
+    return address.map((part, i) => (part & mask[i]) | (i === 3 ? 1 : 0)).join('.');
+  });
+  // In the networks of Docker and of virtual machines, the first address is our own.
+  return firsts.find((first) => cards.every(({ address }) => address !== first));
 }
 
 /** What there is to know about this machine. Tests put other facts in its place. */

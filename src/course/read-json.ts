@@ -31,7 +31,7 @@ function whatIsWrong(text: string): string {
     // Then esbuild itself did not start.
     if (first === undefined) return ': the file is not JSON';
     const line = first.location?.line ?? 1;
-    const isCurly = /[“”„‘’]/.test(text.split('\n')[line - 1] ?? '');
+    const isCurly = /[“”„‘’]/.test((text.split('\n')[line - 1] ?? '').replace(/"(\\.|[^"\\])*"/g, ''));
     if (isCurly) return `, line ${line}: JSON wants straight quotes ("), and these are curly`;
     const isPlain = !/^(Unexpected|Syntax error)/.test(first.text);
     return isPlain ? `, line ${line}: ${first.text}` : `: the file is not JSON, from line ${line} on`;

@@ -37,7 +37,7 @@ export function readEnvelopes(input: Readable, take: (envelope: Envelope) => voi
 
 function envelopeIn(line: string): Envelope | undefined {
   try {
-    const { src, dest, body } = JSON.parse(line) as Partial<Envelope>;
+    const { src, dest, body } = JSON.parse(line.replace(/^\uFEFF/, '')) as Partial<Envelope>;
     return typeof src === 'string' && typeof dest === 'string' && typeof body?.type === 'string' ? { src, dest, body } : undefined;
   } catch {
     return undefined;

@@ -1,4 +1,5 @@
 import { decode, encodingOf } from '../../course/decode.ts';
+import { UsageError } from '../../terminal/usage.ts';
 
 /** A cell of a table in a file, and the place of what stands there, quotes included. */
 export interface Cell {
@@ -84,7 +85,8 @@ function endOfQuoted(raw: string, from: number, separator: string): number {
     if (raw[at + 1] !== '"') return endOfPlain(raw, at + 1, separator);
     at++;
   }
-  return raw.length;
+  const line = raw.slice(0, from).split(/\r\n?|\n/).length;
+  throw new UsageError(`line ${line} of the sheet opens a quote (") that is never closed: mend it, or export it again`);
 }
 
 function endOfPlain(raw: string, from: number, separator: string): number {

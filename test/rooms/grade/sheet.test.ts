@@ -186,3 +186,7 @@ test('a sheet in UTF-16 keeps its byte order', () => {
   const sheet = (points: string): Buffer => bigEndian(`\ufeffID\tName\tGrade\r\n11\tJürgen M\t${points}\r\n`);
   expect(fill(sheet(''), [person('Jürgen', 7, '11')], 50).bytes).toEqual(sheet('7'));
 });
+
+test('a quote that is never closed is named with its line', () => {
+  expect(() => tableIn(Buffer.from('Name,Grade\r\n"Bob,\r\nann,\r\n'))).toThrow('line 2 of the sheet opens a quote');
+});
