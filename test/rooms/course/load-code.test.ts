@@ -22,7 +22,7 @@ test('a character that nobody sees is told with its line, and may stand in a com
   const withHidden = (before: string) => (code: string) => code.replace(before, `\u200b${before}`);
   const [FILE, STEP] = ['01-peer-selection/select-peers.ts', STEPS[0]!];
   const folder = solutionsWith(FILE, withHidden('const others'));
-  const sentence = /select-peers\.ts has a character in line 16 that nobody sees/;
+  const sentence = /select-peers\.ts has a character in line 19 that nobody sees/;
   expect(cannotBeRead(folder, '.', STEP)?.message).toMatch(sentence);
   await expect(loadCode(folder, STEP)).rejects.toThrow(sentence);
   expect(cannotBeRead(solutionsWith(FILE, withHidden('Step 01')), '.', STEP)).toBeUndefined();
