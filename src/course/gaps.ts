@@ -8,6 +8,8 @@
  * What the learner starts from is the solution with a TODO in each gap. It is derived, so the two
  * cannot drift apart, and a step can be reset without git.
  */
+import { withoutComments } from './without-comments.ts';
+
 const START = /^(\s*)\/\/ --- your code starts here(?:: ?)?(.*?) *-*\s*$/;
 const END = /^\s*\/\/ --- your code ends here/;
 
@@ -81,6 +83,11 @@ export function todoIn({ lines }: Gap): string | undefined {
   const code = lines.map((text) => text.replace(/\/\/.*/, '').trim()).join(' ').trim();
   const [thrown, , sentence] = THROWN.exec(code) ?? [];
   return thrown === code ? sentence : undefined;
+}
+
+/** Does the code throw a TODO anywhere, with or without marks around it? */
+export function hasTodo(code: string): boolean {
+  return THROWN.test(withoutComments(code));
 }
 
 /** The line of the first TODO that is still there. */

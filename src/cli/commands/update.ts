@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { hasTodo } from '../../course/gaps.ts';
 import { hasSolutions } from '../../course/material.ts';
 import { readIfThere } from '../../course/read-if-there.ts';
 import { ROOT } from '../../course/root.ts';
@@ -63,7 +64,7 @@ async function tellFailing(from: string): Promise<void> {
 }
 
 function isWritten(step: Step): boolean {
-  return !(readIfThere(join(ROOT, 'steps', fileOf(step))) ?? '').includes("throw new Error('TODO ");
+  return !hasTodo(readIfThere(join(ROOT, 'steps', fileOf(step))) ?? '');
 }
 
 async function testAll(): Promise<Far[]> {

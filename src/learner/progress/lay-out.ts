@@ -1,13 +1,16 @@
+import { transformSync } from 'esbuild';
 import { diffComm } from 'node-diff3';
 import { fillGaps, gapsIn } from '../../course/gaps.ts';
 
 const COMMENT = String.raw`\/\/[^\n]*|\/\*[\s\S]*?\*\/`;
 const STRING = ["'", '"', '`'].map((quote) => String.raw`${quote}(?:[^${quote}\\\n]|\\.)*${quote}`).join('|');
+/** One piece, so that its parentheses are not taken for those of the code that stands in its place. */
+const TODO = String.raw`throw new Error\('TODO [^']*'\)`;
 const WORD_OR_SIGN = String.raw`[\p{L}\p{N}_$]+|\S`;
 /** What formatters add and take away. */
 const LOOSE = String.raw`(?:;|,(?=\s*[)\]}]))*`;
 /** Each with the white space before it. */
-const PIECE = new RegExp(String.raw`\s*(?:${COMMENT}|${STRING}|${WORD_OR_SIGN})${LOOSE}`, 'gu');
+const PIECE = new RegExp(String.raw`\s*(?:${COMMENT}|${TODO}|${STRING}|${WORD_OR_SIGN})${LOOSE}`, 'gu');
 
 /**
  * Somebody's file in the layout in which it was given, so that its lines can be compared again after a formatter
@@ -20,7 +23,16 @@ export function laidOutAs(given: string, mine: string): string {
   const after = new Set(laidOut.split('\n'));
   // Imports are compared in a layout of their own.
   const isBack = (line: string): boolean => after.has(line) && !before.has(line) && !line.startsWith('import ');
-  return given.split('\n').some(isBack) ? laidOut : mine;
+  return given.split('\n').some(isBack) && programOf(laidOut) === programOf(mine) ? laidOut : mine;
+}
+
+/** What the code does, without layout or comments. Undefined if it does not parse. */
+function programOf(code: string): string | undefined {
+  try {
+    return transformSync(code, { loader: 'ts', minifyWhitespace: true, logLevel: 'silent', tsconfigRaw: {} }).code;
+  } catch {
+    return undefined;
+  }
 }
 
 function inLayoutOf(given: string, mine: string): string {

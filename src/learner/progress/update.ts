@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { copyFolder } from '../../course/copy-folder.ts';
 import { decode, encodeLike, encodingOf } from '../../course/decode.ts';
-import { gapsIn, starterOf, withoutMarks } from '../../course/gaps.ts';
+import { gapsIn, hasTodo, starterOf, withoutMarks } from '../../course/gaps.ts';
 import { helpersOf, isFile } from '../../course/helpers.ts';
 import { makeFolder } from '../../course/make-folder.ts';
 import { earlierSolutionsOf, readText, solutionIfGiven } from '../../course/material.ts';
@@ -132,7 +132,7 @@ function textOf(root: string, step: Step): string {
 
 /** Has somebody finished the step, and deleted nothing but the marks? */
 function withoutItsMarks(mine: string, given: string): boolean {
-  return missingIn(mine, given) === 0 && !mine.includes("throw new Error('TODO ");
+  return missingIn(mine, given) === 0 && !hasTodo(mine);
 }
 
 /** The steps that would be worse with these texts. Nothing in `steps/` is touched to find out. */

@@ -11,3 +11,10 @@ test('a call that the learner has put around given code stays whole', () => {
   const mine = 'function f() {\n\tconst g = (x) => x;\n\treturn log(a && b);\n}\n';
   expect(laidOutAs(GIVEN, mine)).toMatch(/return log\( ?a && b\);/);
 });
+
+test('code that was pasted over a gap and its marks does the same afterwards', () => {
+  const gap = ['// --- your code starts here: f', "throw new Error('TODO step 01: f');", '// --- your code ends here'];
+  const given = `const a = 'a';\nfunction f() {\n${gap.join('\n')}\n}\n`;
+  const mine = 'const a = "a";\nfunction f() {\n\tif (k <= 1) return true;\n}\n';
+  expect(laidOutAs(given, mine)).toMatch(/^const a = 'a';[^]*if \(k <= 1\) return true;/);
+});

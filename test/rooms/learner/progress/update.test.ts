@@ -94,7 +94,7 @@ test('functions of one’s own stay, above, between and below what was given', a
 });
 
 /** As a formatter with other rules leaves it. */
-const formatted = (code: string): string => code.replace(/'([^'\n`"]*)'/g, '"$1"').replace(/^ +/gm, (indent) => indent.repeat(2)).replaceAll('(setup: NodeSetup)', '(\n  setup: NodeSetup,\n)').replace(/;$/gm, '');
+const formatted = (code: string): string => code.replace(/'([^'\n`"]*)'/g, '"$1"').replace(/^ +/gm, (indent) => indent.repeat(2)).replaceAll('(setup: NodeSetup)', '(\n  setup: NodeSetup,\n)').replace(/;$(?!\s*\[)/gm, '');
 
 test('another layout is no older version', () => {
   const { root, write, solution } = fromBefore();
