@@ -112,6 +112,10 @@ function placeWithin({ file, line }: Place, columns: number): string {
   return whole.length <= columns ? whole : whole.slice(whole.lastIndexOf('/') + 1);
 }
 
+export function tellBrokenEarlier(step: number): string {
+  return `Step ${step} does not pass, and this step uses it: look there first.`;
+}
+
 /** A TODO, or an error, in the file of an earlier step: the reader looks for it in this one. */
 function fromEarlier(message: string, place: Place | undefined, step: number): string[] {
   const open = Number(/TODO step (\d\d)/.exec(message)?.[1] ?? step);

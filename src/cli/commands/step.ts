@@ -1,12 +1,14 @@
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { codeFlag, codeFolder } from '../../course/code-folder.ts';
 import { onlyStep } from '../../course/pick-step.ts';
 import { ROOT } from '../../course/root.ts';
 import { isBegun } from '../../course/so-far.ts';
-import { standardScenario, type Step } from '../../course/steps.ts';
+import { standardScenario, STEPS, type Step } from '../../course/steps.ts';
 import { graderOf } from '../../grade/second-opinion.ts';
 import { checkTypes, type TypeErrors } from '../../learner/loop/type-check.ts';
 import { typeLines } from '../../learner/loop/verdict-page.ts';
+import { lookAt, standingOf } from '../../learner/progress/standing.ts';
+import { loadProgress, STATE_FILE } from '../../learner/progress/store.ts';
 import { record } from '../../recording/record.ts';
 import { showRun } from '../../recording/show-run.ts';
 import { displayOf } from '../../terminal/display.ts';
@@ -14,7 +16,7 @@ import type { Command } from '../../terminal/usage.ts';
 import { isDone, type StepOutcome } from '../../verdict/outcome.ts';
 import { TestRunner } from '../../verdict/runner.ts';
 import { tellBusy } from '../../terminal/busy.ts';
-import { renderVerdict } from '../../verdict/tell.ts';
+import { renderVerdict, tellBrokenEarlier } from '../../verdict/tell.ts';
 
 export const step: Command = {
   name: 'step',
@@ -41,14 +43,35 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   const name = resolve(ROOT, code) === folder ? code : folder;
   const runner = await TestRunner.open({ root: ROOT, code: name, secondOpinion: graderOf(name) });
   const outcome = await runner.run(step, { onBusy: tellBusy });
-  await runner.close();
   const done = isDone(outcome);
   displayOf(options).print([...renderVerdict(step, outcome, code), ...(done || code !== 'steps' ? [] : typeLines({ types: await typeErrors(step) }))]);
+  const broken = done || outcome.trouble !== undefined ? undefined : await firstBroken(runner, folder, step, outcome);
+  await runner.close();
+  if (broken !== undefined) process.stdout.write(`  ${tellBrokenEarlier(broken.number)}\n`);
   const recorded = await recording;
   const doesNotLoad = outcome.trouble !== undefined && recorded.fault?.round === 0;
   // In both cases the verdict has said all there is.
   if (!isWaitingForAll(outcome) && !doesNotLoad) await showRun(recorded, request, options);
   return done;
+}
+
+/** The first earlier step that is written and fails. A TODO in one is named by the verdict itself. */
+async function firstBroken(
+  runner: TestRunner,
+  folder: string,
+  step: Step,
+  { tests }: StepOutcome,
+): Promise<Step | undefined> {
+  const failure = tests.find(({ passed }) => !passed);
+  if (failure === undefined || failure.message?.includes('TODO step')) return undefined;
+  const files = lookAt(ROOT, folder);
+  const { tested } = loadProgress(join(ROOT, STATE_FILE)).progress;
+  for (const earlier of STEPS.slice(0, step.number - 1)) {
+    const written = files[earlier.number - 1]!;
+    if (written.file !== 'own' || standingOf(written, tested[earlier.number]) === 'done') continue;
+    if (!isDone(await runner.run(earlier, { onBusy: tellBusy }))) return earlier;
+  }
+  return undefined;
 }
 
 function isWaitingForAll({ gaps }: StepOutcome): boolean {

@@ -4,7 +4,7 @@ import { STEPS } from '../../course/steps.ts';
 import { standingsOf } from '../progress/standing.ts';
 import { isDone } from '../../verdict/outcome.ts';
 import { tellPrinted } from '../../terminal/printed.ts';
-import { failureLines, verdictParts } from '../../verdict/tell.ts';
+import { failureLines, verdictParts, tellBrokenEarlier } from '../../verdict/tell.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { BUSY } from '../../terminal/busy.ts';
 import { guessLines, questionLines } from './guess.ts';
@@ -138,7 +138,7 @@ export function earlierLines(state: LoopState, columns = Infinity): Line[] {
   const told = shownFailure(state)?.message ?? outcome.trouble?.message ?? '';
   const broken = standingsOf(files, progress.tested).indexOf('open') + 1;
   if (broken === 0 || broken >= progress.current || told.includes('TODO step')) return [];
-  return wrap(`  Step ${broken} does not pass, and this step uses it: look there first.`, columns).map((text) => line(text));
+  return wrap(`  ${tellBrokenEarlier(broken)}`, columns).map((text) => line(text));
 }
 
 /** The first lines: what the code did, and what was expected. Why it matters comes last, and can wait. */

@@ -7,6 +7,7 @@ import { workshopCopy } from '../support/terminal.ts';
 
 const FILE = '01-peer-selection/select-peers.ts';
 const OWN = readFileSync(join(ROOT, 'solutions', FILE), 'utf8').replaceAll('chosen', 'mine');
+const OLD_TODO = "// throw new Error('TODO step 01: choose the peers to call');\n";
 
 function workshopWith(code: string, steps = 1): string {
   const root = workshopCopy();
@@ -24,7 +25,7 @@ test('you can test, get hints and hand in where the instructor holds the solutio
 });
 
 test('update --from names a step that fails here, and does not replace it once it is done', async () => {
-  const [old, fresh] = [workshopWith(`import 'only-installed-there';\n${OWN}`), workshopWith('')];
+  const [old, fresh] = [workshopWith(`import 'only-installed-there';\n${OWN}${OLD_TODO}`), workshopWith('')];
   expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Step 1 does not pass here');
   writeFileSync(join(fresh, 'steps', FILE), OWN);
   expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('up to step 1 stays');
@@ -83,4 +84,13 @@ test('update says when it finds no folder, or no solutions, and blames no step t
   const { stdout } = await rumor(['update', '--from', old], {}, fresh);
   expect(stdout).toContain('only updated when its file in solutions/ is there');
   expect(stdout).not.toContain('does not pass');
+});
+
+test('step names an earlier step that is wrong, so that right code is not blamed', async () => {
+  const alwaysTheSame = 'return members.filter((member) => member !== self).slice(0, fanout);';
+  const root = workshopWith(OWN.replace('return mine;', alwaysTheSame), 3);
+  for (const file of ['02-push/push.ts', '03-merge/merge.ts']) {
+    writeFileSync(join(root, 'steps', file), readFileSync(join(ROOT, 'solutions', file)));
+  }
+  expect((await rumor(['step', '3'], {}, root)).stdout).toContain('Step 1 does not pass, and this step uses it');
 });
