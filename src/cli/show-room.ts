@@ -20,13 +20,13 @@ export async function showRoom({ wall, page, advice }: Room, host = ''): Promise
   let { join } = wall.view();
   say(`Open this on the projector: ${page}`);
   if (join !== undefined) say(`Others type: ${join}`);
-  advice.forEach(say);
+  let told = new Set(advice());
+  told.forEach(say);
   say('r rumor   l lid   c cut   x loss: once to ask, again to begin   esc over   arrows choose   h hide   q quit');
-  let told = new Set<string>();
   const tell = (): void => {
     const view = wall.view();
     if (view.join !== join) say(`This machine has another address. Others now type: ${(join = view.join)}`);
-    const now = [...linesOf(view), tellLostHost(host) ?? []].flat();
+    const now = [...linesOf(view), advice(), tellLostHost(host) ?? []].flat();
     for (const line of now) if (!told.has(line)) say(line);
     told = new Set(now);
   };

@@ -50,7 +50,9 @@ export const room: Command = {
 async function openForAll(args: Arguments): Promise<number> {
   const alone = args.wholeNumber('alone', 1, MOST_ALONE) ?? 0;
   const given = args.text('host');
-  if (given?.includes(':')) throw new UsageError(`--host ${given}; allowed: an IPv4 address, without a port`);
+  if (given !== undefined && /:|^\d*$/.test(given)) {
+    throw new UsageError(`--host ${given || '""'}; allowed: an IPv4 address, without a port`);
+  }
   const port = args.wholeNumber('port', 1, 65_534) ?? PORT;
   if (BLOCKED_PORTS.includes(port + 1)) {
     throw new UsageError(`--port ${port}: the wall would be on port ${port + 1}, which browsers block; take another`);

@@ -5,6 +5,7 @@ import { ROOT } from '../support/cli.ts';
 
 const OWN_NETWORK = ['--map-root-user', '--net'];
 const CARD = 'ip link add wlan0 type veth peer name other && ip link set other up && ip link set wlan0 up';
+const HOTSPOT = 'ip address add 172.20.10.2/28 dev wlan0';
 const HAS_NETWORKS = spawnSync('unshare', [...OWN_NETWORK, 'sh', '-c', CARD]).status === 0;
 
 /** Starts a command in a network of its own. `move` takes that machine to a hotspot. */
@@ -13,9 +14,9 @@ function onWifi(command: string) {
   const script = `${before} && exec "$0" rumor.js ${command}`;
   const child = spawn('unshare', [...OWN_NETWORK, 'sh', '-c', script, process.execPath], { cwd: ROOT });
   onTestFinished(() => void child.kill('SIGKILL'));
-  const change = 'ip address flush dev wlan0 && ip address add 172.20.10.2/28 dev wlan0';
   const inside = ['--target', String(child.pid), '--user', '--net', '--preserve-credentials'];
-  const move = () => spawnSync('nsenter', [...inside, 'sh', '-c', change]);
+  const move = (change = `ip address flush dev wlan0 && ${HOTSPOT}`) =>
+    spawnSync('nsenter', [...inside, 'sh', '-c', change]);
   return { lines: createInterface({ input: child.stdout }), move };
 }
 
@@ -51,4 +52,14 @@ test.runIf(HAS_NETWORKS)('a room that is tied to one address says when that is g
     if (last.includes('no longer')) break;
   }
   expect(last).toContain('no longer has the address 192.168.1.5');
+});
+
+test.runIf(HAS_NETWORKS)('a second address that comes later is named too', async () => {
+  const { lines, move } = onWifi('room');
+  let last = '';
+  for await (last of lines) {
+    if (last.includes('type: ')) move(HOTSPOT);
+    if (last.includes('--host')) break;
+  }
+  expect(last).toContain('--host 172.20.10.2');
 });
