@@ -1,9 +1,10 @@
 import type { Scenario } from '../sim/scenario.ts';
 import type { Report } from './messages.ts';
-import { FEW_NODES } from './too-large.ts';
 
 /** Milliseconds between two lines. */
 const EVERY = 15_000;
+/** A group of up to so many is only slow on a busy machine, which has its own notice. */
+const FEW_NODES = 100;
 
 /** Tells now and then how far the run of a large group is: minutes of silence look like a hang. */
 export function progressTeller({ nodes, rounds }: Scenario): (report: Report) => void {

@@ -8,7 +8,7 @@ import type { Outcome } from './messages.ts';
 /** The limits at which code is stopped, as a fault names them. */
 const LIMIT = /\d+ effects at once.*|did not come back.*? time|ran out of memory.*|more than \d+ messages were sent/;
 /** Up to so many nodes, keys, and updates a round, right code is far from every limit. */
-export const FEW_NODES = 1_000;
+const FEW_NODES = 1_000;
 const FEW_KEYS = 100;
 const FEW_UPDATES = 20_000;
 
