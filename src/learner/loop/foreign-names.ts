@@ -1,7 +1,7 @@
 /** What TypeScript says about a name that only Node or a browser knows, and what it advises then. */
 const ADVICE = /^Cannot find name '(.+?)'\. Do you need to (?:install type definitions|change your target library)/;
 /** Names of that kind for which it has no advice. */
-const BARE = /^Cannot find name '(setTimeout|setInterval|setImmediate|queueMicrotask|structuredClone|performance|crypto|fetch|global)'\.$/;
+const BARE = /^Cannot find name '(setTimeout|setInterval|setImmediate|queueMicrotask|performance|crypto|fetch|global)'\.$/;
 
 /**
  * A type error as a learner should read it. Protocol code runs in a simulator, in a browser and over
