@@ -15,20 +15,25 @@ export function refuseSettings(root) {
   const names = [...SETTINGS, ...inSteps.filter((name) => GIVEN.test(name))];
   const torn = names.filter((name) => /^<{7} /m.test(textOf(name)));
   if (torn.length === 0) {
-    const broken = names.find((name) => name.endsWith('.json') && !isJson(textOf(name), name.includes('tsconfig')));
-    return broken && `${broken} cannot be read: undo your last change to it, and save it as JSON in UTF-8.`;
+    const all = names.filter((name) => name.endsWith('.json')).map((name) => whyNotJson(name, textOf(name)));
+    return all.find(Boolean);
   }
   return `git has left a conflict in ${torn.join(', ')}: keep one side of each <<<<<<< there, and delete the marks.`;
 }
 
 /** TypeScript allows comments and trailing commas in its settings, and npm does not. */
-function isJson(text, isLoose) {
-  const bare = text.replace(/("(?:\\.|[^"\\])*")|\/\/.*|\/\*[^]*?\*\//g, '$1').replace(/,(?=\s*[\]}])/g, '');
+function whyNotJson(name, saved) {
+  const blank = (all, string) => string ?? all.replace(/./g, ' ');
+  const bare = saved.replace(/("(?:\\.|[^"\\])*")|\/\/.*|\/\*[^]*?\*\//g, blank).replace(/,(?=\s*[\]}])/g, ' ');
+  const text = (name.includes('tsconfig') ? bare : saved).replace(/^\uFEFF/, '');
   try {
-    JSON.parse((isLoose ? bare : text).trim() || '{}');
-    return true;
-  } catch {
-    return false;
+    JSON.parse(text.trimEnd() || '{}');
+    return undefined;
+  } catch (error) {
+    // Node does not always say where.
+    const at = Number(/position (\d+)/.exec(error.message)?.[1] ?? text.search(/[“”]/));
+    const where = at < 0 ? '' : ` from line ${text.slice(0, at).split('\n').length} on`;
+    return `${name} cannot be read${where}: undo your last change to it, and save it as JSON in UTF-8.`;
   }
 }
 

@@ -24,9 +24,18 @@ export function encodingOf(bytes: Uint8Array): Encoding {
  * repository.
  */
 export function decode(bytes: Uint8Array): string {
-  const decoder = new TextDecoder(encodingOf(bytes));
+  return decodeAsSaved(bytes).replace(/\r\n?/g, '\n');
+}
+
+/** The same with its own line ends. */
+export function decodeAsSaved(bytes: Uint8Array): string {
+  const encoding = encodingOf(bytes);
+  // PowerShell made the file, and `>>` in another shell added lines with one byte a letter.
+  const end = encoding === 'utf-16le' && bytes.at(-1) === 0x0a ? bytes.lastIndexOf(0) + 1 : 0;
+  if (end > 0) return decodeAsSaved(bytes.subarray(0, end)) + decodeAsSaved(bytes.subarray(end));
+  const decoder = new TextDecoder(encoding);
   // Unless it streams, Node 20 reads windows-1252 as Latin-1, which has no curly quotes.
-  return (decoder.decode(bytes, { stream: true }) + decoder.decode()).replace(/^ï»¿/, '').replace(/\r\n?/g, '\n');
+  return (decoder.decode(bytes, { stream: true }) + decoder.decode()).replace(/^ï»¿/, '');
 }
 
 /** The same for a file that two editors may have written to: a line in a code page does not spoil those in UTF-8. */

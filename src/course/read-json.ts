@@ -1,7 +1,7 @@
 import { transformSync, type TransformFailure } from 'esbuild';
 import { UsageError } from '../terminal/usage.ts';
 import { decode } from './decode.ts';
-import { CONFLICT, hasConflict } from './unreadable.ts';
+import { conflictIn, hasConflict } from './unreadable.ts';
 
 /**
  * What a JSON file of somebody's holds, whatever it was saved in. Throws a {@link UsageError} that says what is
@@ -12,7 +12,7 @@ export function jsonIn(bytes: Uint8Array, name: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    if (hasConflict(text)) throw new UsageError(`${name} ${CONFLICT}`);
+    if (hasConflict(text)) throw new UsageError(`${name} ${conflictIn(text)}`);
     throw new UsageError(`${name}${whatIsWrong(text)}`);
   }
 }

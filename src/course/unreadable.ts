@@ -26,6 +26,11 @@ export const CONFLICT =
 /** One of git's marks. People often delete only some of them. */
 export const MARK = /^([<=>|])\1{6}( |$)/m;
 
+/** The same sentence, with the line of the first mark. */
+export function conflictIn(text: string): string {
+  return `${CONFLICT}, from line ${text.split('\n').findIndex((line) => MARK.test(line)) + 1} on`;
+}
+
 /** Why the file cannot be run, as far as a look at it tells. */
 export function whyUnreadable(file: string): string | undefined {
   if (!statSync(file).isFile()) return 'is no file, but something else of that name';
@@ -38,7 +43,7 @@ export function whyUnreadable(file: string): string | undefined {
   // In comments and strings, marks and odd characters do no harm.
   const stop = MARK.test(text) || /(?!^\uFEFF)[\p{Cf}\uFFFD]/u.test(text) ? syntaxErrorIn(text) : undefined;
   if (stop === undefined) return undefined;
-  if (hasConflict(text) || MARK.test(stop.lineText)) return CONFLICT;
+  if (hasConflict(text) || MARK.test(stop.lineText)) return conflictIn(text);
   const rest = Buffer.from(stop.lineText).subarray(stop.column).toString();
   if (/^\w*\uFFFD/.test(rest)) return `has a character in line ${stop.line} that is not UTF-8: save the file in UTF-8`;
   if (!/^\p{Cf}/u.test(rest)) return undefined;

@@ -27,7 +27,9 @@ export function cannotBeRead(
     if (existsSync(path)) {
       const read = (): string => readFileSync(path, 'utf8');
       const why = whyUnreadable(path);
-      if (why === CONFLICT) return { message: `${name} ${why}.`, place: { file: name, line: lineOf(MARK, read()) } };
+      if (why?.startsWith(CONFLICT)) {
+        return { message: `${name} ${CONFLICT}.`, place: { file: name, line: lineOf(MARK, read()) } };
+      }
       if (why !== undefined) return { message: `${name} ${why}.` };
       const helper = unreadableHelper(resolve(root, code), each) ?? brokenJson(resolve(root, code), each);
       if (helper !== undefined) return { message: `${name} ${helper}.` };

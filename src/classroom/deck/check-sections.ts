@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { transform, type TransformFailure } from 'esbuild';
 import { filesBelow } from '../../course/copy-folder.ts';
 import { filesIn, readText } from '../../course/material.ts';
-import { CONFLICT, hasConflict, isUtf16 } from '../../course/unreadable.ts';
+import { conflictIn, hasConflict, isUtf16 } from '../../course/unreadable.ts';
 import { Refusal } from '../../host/refusal.ts';
 
 /** What editors make of the ending of a section. */
@@ -43,7 +43,7 @@ function namesIn(root: string, folder: string): string[] {
 
 async function checkSource(root: string, file: string): Promise<void> {
   const text = readText(root, file);
-  if (hasConflict(text)) throw new DeckError(`${file} ${CONFLICT}`);
+  if (hasConflict(text)) throw new DeckError(`${file} ${conflictIn(text)}`);
   if (isUtf16(join(root, file))) throw new DeckError(`${file} is saved in UTF-16: save it in UTF-8`);
   const lines = readFileSync(join(root, file), 'utf8').split('\n');
   const odd = lines.findIndex((line) => line.includes('\0') || (file.endsWith('.ts') && line.includes('\uFFFD')));
@@ -65,7 +65,7 @@ function sectionsIn(root: string): Record<string, string> {
     const [file, meant] = [`slides/content/${name}`, name.replace(ENDINGS, '.md')];
     const text = readText(root, file);
     if (name.endsWith('.md')) {
-      if (hasConflict(text)) throw new DeckError(`${file} ${CONFLICT}`);
+      if (hasConflict(text)) throw new DeckError(`${file} ${conflictIn(text)}`);
       if (/[#?]/.test(name)) throw new DeckError(`${file} cannot be loaded with # or ? in its name: rename it`);
       texts[name.replace(/\.md$/, '')] = text;
     } else if (!names.includes(meant) && (/\.(md|markdown)\b/i.test(name) || text.includes('<!-- minutes='))) {

@@ -10,7 +10,7 @@ import { bringOver } from '../../learner/progress/bring-over.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
 import { stepsToKeep } from '../../learner/progress/steps-to-keep.ts';
 import { lookThrough, type Far } from '../../learner/progress/test-steps.ts';
-import { tellLeft, tellSpared, update as putGivenCode } from '../../learner/progress/update.ts';
+import { BEFORE_UTF8, tellLeft, tellSpared, update as putGivenCode } from '../../learner/progress/update.ts';
 import { tellChange } from '../tell-change.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { isDone } from '../../verdict/outcome.ts';
@@ -27,7 +27,7 @@ export const update: Command = {
     const from = args.text('from') ?? args.positionals.find(isFolder);
     if (from !== undefined) await copyFrom(workshopIn(from));
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, STEPS, new Date());
-    for (const file of converted) process.stdout.write(`${file} is saved in UTF-8 now.\n`);
+    for (const file of converted) process.stdout.write(`${file} is saved in UTF-8 now; the old file is in ${BEFORE_UTF8}.\n`);
     const isQuiet = from === undefined && spared.length + converted.length === 0 && hasSolutions(ROOT);
     if (change.changed.length > 0 || isQuiet) tellChange(change, 'up to date around your gaps');
     if (!hasSolutions(ROOT)) process.stdout.write('A step is only updated when its file in solutions/ is there.\n');

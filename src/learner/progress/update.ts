@@ -5,7 +5,7 @@
 import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { copyFolder } from '../../course/copy-folder.ts';
-import { decode, encodeLike, encodingOf } from '../../course/decode.ts';
+import { decode, decodeAsSaved, encodeLike, encodingOf } from '../../course/decode.ts';
 import { gapsIn, hasTodo, starterOf, withoutMarks } from '../../course/gaps.ts';
 import { helpersOf, isFile } from '../../course/helpers.ts';
 import { makeFolder } from '../../course/make-folder.ts';
@@ -15,7 +15,7 @@ import { removeFolder } from '../../course/remove-folder.ts';
 import { replaceFile } from '../../course/replace-file.ts';
 import { slashed } from '../../course/slashed.ts';
 import { fileOf, STEPS, type Step } from '../../course/steps.ts';
-import { CONFLICT, DAMAGED, hasConflictInCode, isDamaged, isUtf16, misnamedIn } from '../../course/unreadable.ts';
+import { CONFLICT, conflictIn, DAMAGED, hasConflictInCode, isDamaged, isUtf16, misnamedIn } from '../../course/unreadable.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { laidOutAs } from './lay-out.ts';
 import { mergeGiven, type Left, type Merged } from './merge-given.ts';
@@ -24,6 +24,9 @@ import { replace, type Change } from './replace-files.ts';
 import { DOES_NOT_RUN, PERFECT, scoreOf } from './score.ts';
 import { lookAt } from './standing.ts';
 import { testSteps } from './test-steps.ts';
+
+/** Where the helper files stay as they were in UTF-16. Backups hold only the files of steps. */
+export const BEFORE_UTF8 = '.workshop/utf-16';
 
 /** What an update did. */
 export interface Updated extends Change {
@@ -60,16 +63,17 @@ export async function update(root: string, steps: readonly Step[], now: Date, ho
   const named = (files: string[]): string[] => files.filter(isFile).map((file) => slashed(relative(root, file)));
   const files = named([...steps.map((step) => join(root, 'steps', fileOf(step))), ...helpers]);
   const torn = files.filter((file) => hasConflictInCode(readText(root, file)));
-  if (torn.length > 0) throw new UsageError(`${torn.length > 1 ? 'each of ' : ''}${torn.join(', ')} ${CONFLICT}`);
+  if (torn.length > 1) throw new UsageError(`each of ${torn.join(', ')} ${CONFLICT}`);
+  if (torn[0] !== undefined) throw new UsageError(`${torn[0]} ${conflictIn(readText(root, torn[0]))}`);
   const damaged = files.find((file) => isDamaged(readText(root, file)));
   if (damaged !== undefined) throw new UsageError(`${damaged} ${DAMAGED}`);
   const misnamed = steps.map((step) => misnamedIn(join(root, 'steps'), step)).find(Boolean);
   if (misnamed !== undefined) throw new UsageError(`steps/${misnamed}`);
-  // Their text stays the same, so they need no backup.
   const converted = named(helpers).filter((file) => isUtf16(join(root, file)));
   for (const file of converted) {
     const bytes = readFileSync(join(root, file));
-    replaceFile(join(root, file), new TextDecoder(encodingOf(bytes)).decode(bytes));
+    replaceFile(join(root, BEFORE_UTF8, file), bytes);
+    replaceFile(join(root, file), decodeAsSaved(bytes));
   }
   const texts = new Map(steps.map((step) => [step, textOf(root, step)]));
   const merged = new Map(steps.flatMap((step) => {

@@ -23,6 +23,7 @@ test.each([
   ['nothing', '\ufeff\n', 'x.json: the file is empty'],
   ['an error below the line ends of an old Mac', '{\r"a": 1,\r}', 'x.json, line 2: JSON does not support'],
   ['what is no JSON', 'nodes: 5', 'x.json: the file is not JSON, from line 1 on'],
+  ['a mark further down', '{\n<<<<<<< HEAD\n}', 'the marks, from line 2 on'],
   ['marks of git', '<<<<<<< HEAD\n{}\n=======\n[]\n>>>>>>> mine\n', 'x.json has marks that git left'],
 ])('%s is named, with its line', (_what, text, sentence) => {
   expect(() => jsonIn(Buffer.from(text), 'x.json')).toThrow(sentence);

@@ -307,3 +307,20 @@ test('a byte order mark stays, and one pasted line does not decide the line ends
   expect(readFileSync(join(root, 'steps', fileOf(STEPS[4]!)), 'utf8')).toMatch(/^\ufeff[^\r]+$/);
   expect(outdated(root)).not.toContain(STEPS[4]);
 });
+
+test('a function of theirs is not replaced by new given code of the same name', async () => {
+  const { root, read, write } = fromBefore();
+  write(5, `import { mine as timerId } from './names.ts';\n${read(5)}`);
+  expect((await updateAll(root, [STEPS[4]!])).spared).toMatchObject([{ number: 5, clash: 'timerId' }]);
+});
+
+test('a line that another shell added to a helper in UTF-16 is read, and the old bytes are kept', async () => {
+  const { root, write } = fromBefore();
+  const helper = 'steps/02-push/help.ts';
+  const bytes = Buffer.concat([Buffer.from('\ufeff// one\r\n', 'utf16le'), Buffer.from('// two\n')]);
+  write(2, "import './help.ts';");
+  writeFileSync(join(root, helper), bytes);
+  await updateAll(root, [...STEPS]);
+  expect(readFileSync(join(root, helper), 'utf8')).toBe('// one\r\n// two\n');
+  expect(readFileSync(join(root, '.workshop/utf-16', helper))).toEqual(bytes);
+});
