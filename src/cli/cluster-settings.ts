@@ -75,9 +75,9 @@ function placeOf(args: Arguments): Pick<Settings, 'open' | 'seeds' | 'secret' | 
   const secret = read(args.text('secret'));
   const wrong = seeds.find((seed) => !isPlace(seed));
   if (wrong !== undefined) throw new UsageError(`--join ${wrong}; allowed: an address and a port, 192.168.1.5:${OPEN_PORT} or [::1]:${OPEN_PORT}`);
-  const host = args.text('host') ?? usualHost(open, seeds);
-  if (PLACE.test(host)) {
-    throw new UsageError(`--host ${host}; allowed: an address of this machine, and the port goes after --port`);
+  const host = args.text('host')?.replace(/^\[(.+)\]$/, '$1') ?? usualHost(open, seeds);
+  if (PLACE.test(host) || /^\d*$/.test(host)) {
+    throw new UsageError(`--host ${host || '""'}; allowed: an address of this machine, and the port goes after --port`);
   }
   if (seeds.length > 0 && secret === undefined) throw new UsageError('--join needs --secret: members that do not know it are not heard');
   if (secret === '') throw new UsageError('--secret is empty; allowed: what the others were started with');

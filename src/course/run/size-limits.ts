@@ -29,12 +29,18 @@ function mostKeysInOneRound(writes: Scenario['writes']): number {
   return [...byRound.values()].reduce((most, { size }) => Math.max(most, size), 0);
 }
 
-/** At least so many calls are made in one round before everybody knows. 0 where theory cannot tell. */
+/** At least so many calls are made in one round before everybody knows. */
 function busiestRound({ nodes, fanout, loss, latency, rounds, writes: [write], faults }: Scenario): number {
-  if (write === undefined || faults.length > 0 || Math.max(...[latency].flat()) >= ROUND) return 0;
-  const knowing = pushCurve(nodes, fanout, loss, rounds - write.round).filter((count) => count < nodes - 1);
+  if (write === undefined) return 0;
+  // A few crashes hardly slow a rumor down. After any other fault, it may never get far.
+  const areFew = faults.length <= nodes / 100;
+  const matter = faults.filter((each) => !areFew || each.type === 'link' || each.node === write.node);
+  const last = matter.reduce((first, { at }) => Math.min(first, at - 1), rounds);
+  const roundsAHop = 1 + Math.floor(Math.max(...[latency].flat()) / ROUND);
+  const hops = Math.floor((last - write.round) / roundsAHop);
+  const knowing = pushCurve(nodes, fanout, loss, hops).filter((count) => count < nodes - 1);
   // However rumors cool, whoever has just heard one makes their calls.
-  return knowing.reduce((most, count, i) => Math.max(most, (count - (knowing[i - 1] ?? 0)) * fanout), 0);
+  return knowing.reduce((most, count, i) => Math.max(most, ((count - (knowing[i - 1] ?? 0)) * fanout) / roundsAHop), 0);
 }
 
 /** Is some ping sure to go unanswered, so that all proxies are asked? */
