@@ -21,7 +21,7 @@ const ROOMS: Readonly<Record<string, readonly string[]>> = {
   grade: ['gossip', 'host', 'terminal', 'course', 'verdict'],
   learner: ['gossip', 'host', 'sim', 'terminal', 'view', 'course', 'verdict', 'recording', 'hunt', 'grade'],
   classroom: ['host', 'terminal', 'course', 'verdict', 'recording'],
-  'take-home': ['host', 'view', 'course', 'recording', 'learner', 'classroom'],
+  'take-home': ['host', 'view', 'course', 'verdict', 'recording', 'learner', 'classroom'],
   authoring: ['gossip', 'host', 'sim', 'wire', 'terminal', 'view', 'cluster', 'course', 'verdict', 'recording', 'hunt', 'grade', 'learner'],
   cli: ['gossip', 'host', 'sim', 'wire', 'terminal', 'view', 'cluster', 'course', 'verdict', 'recording', 'hunt', 'grade', 'learner', 'room', 'classroom', 'take-home', 'authoring'],
 };

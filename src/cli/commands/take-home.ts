@@ -7,6 +7,7 @@ import { lookAt } from '../../learner/progress/standing.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import { installFromHere } from '../../take-home/compiler.ts';
 import { commitAll } from '../../take-home/first-commit.ts';
+import { passesOnReference } from '../../take-home/on-reference.ts';
 import { refusePlace, writeRepository } from '../../take-home/repository.ts';
 import { tellBusy } from '../../terminal/busy.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signal-self.ts';
@@ -28,9 +29,12 @@ export const takeHome: Command = {
     const folder = resolve(named);
     refusePlace(ROOT, folder);
     const own = new Set<number>();
-    for await (const { step, far } of lookThrough(ROOT, 'steps', lookAt(ROOT, 'steps'), graderOf('steps'))) {
-      if (far === 'done') own.add(step.number);
-      process.stdout.write(`${rowOf(step, far)}${far === 'done' ? '' : ': the reference is taken'}\n`);
+    const files = lookAt(ROOT, 'steps');
+    for await (const { step, far } of lookThrough(ROOT, 'steps', files, graderOf('steps'))) {
+      const isOwn = files[step.number - 1]!.file === 'own';
+      const isDone = far === 'done' || (isOwn && (await passesOnReference(ROOT, step, own, graderOf)));
+      if (isDone) own.add(step.number);
+      process.stdout.write(`${rowOf(step, isDone ? 'done' : `${far}: the reference is taken`)}\n`);
     }
     if (own.size === 0) throw new UsageError('none of your own steps passes yet: npm start shows what to do next');
     if (own.size < STEPS.length && !hasSolutions(ROOT)) {

@@ -30,7 +30,7 @@ export async function* lookThrough(root: string, code: string, files: readonly W
     for (const [i, step] of STEPS.entries()) {
       if (isBegun(step, i)) {
         const [, outcome] = (await tested.next()).value as readonly [Step, StepOutcome];
-        yield { step, far: howFar(files[i]!, outcome), outcome };
+        yield { step, far: howFar(step, files[i]!, outcome), outcome };
       } else yield { step, far: files[i]!.file === 'missing' ? 'missing' : 'not begun' };
     }
   } finally {
@@ -39,7 +39,7 @@ export async function* lookThrough(root: string, code: string, files: readonly W
 }
 
 /** What was seen is true, whatever was remembered of those files. */
-function howFar(written: Written, outcome: StepOutcome): string {
+function howFar(step: Step, written: Written, outcome: StepOutcome): string {
   const { gaps, trouble } = outcome;
   if (trouble?.message.includes(CONFLICT)) return 'git conflict';
   if (trouble !== undefined && outcome.tests.length === 0) return 'does not run';
@@ -47,6 +47,8 @@ function howFar(written: Written, outcome: StepOutcome): string {
   const needed = required(outcome);
   const passed = needed.filter((test) => test.passed).length;
   if (isDone(outcome)) return standingOf(written, { of: written.fingerprint, passed: true });
+  const [, open = step.number] = /TODO step (\d\d)/.exec(needed.find((test) => !test.passed)?.message ?? '') ?? [];
+  if (Number(open) < step.number) return `waits for step ${open}`;
   return outcome.trouble === undefined ? `${passed} of ${needed.length} tests pass` : 'does not run';
 }
 

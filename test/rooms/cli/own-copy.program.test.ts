@@ -1,6 +1,8 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { STEPS } from '../../../src/course/steps.ts';
+import { passesOnReference } from '../../../src/take-home/on-reference.ts';
 import { ROOT, rumor } from '../support/cli.ts';
 import { keepSteps } from '../support/code-folder.ts';
 import { workshopCopy } from '../support/terminal.ts';
@@ -93,4 +95,15 @@ test('step names an earlier step that is wrong, so that right code is not blamed
     writeFileSync(join(root, 'steps', file), readFileSync(join(ROOT, 'solutions', file)));
   }
   expect((await rumor(['step', '3'], {}, root)).stdout).toContain('Step 1 does not pass, and this step uses it');
+});
+
+test('a right step after one that is not begun waits for it, and is taken home', async () => {
+  const root = workshopWith(OWN, 2);
+  await rumor(['reset', '1'], {}, root);
+  const push = readFileSync(join(ROOT, 'solutions/02-push/push.ts'), 'utf8');
+  writeFileSync(join(root, 'steps/02-push/push.ts'), `${push}export const mine = 1;\n`);
+  expect((await rumor(['list'], {}, root)).stdout).toMatch(/Push +waits for step 01/);
+  expect(await passesOnReference(root, STEPS[1]!, new Set(), () => undefined)).toBe(true);
+  writeFileSync(join(root, 'steps/02-push/push.ts'), push.replaceAll('setup.fanout', '0'));
+  expect(await passesOnReference(root, STEPS[1]!, new Set(), () => undefined)).toBe(false);
 });
