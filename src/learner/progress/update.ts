@@ -9,7 +9,7 @@ import { decode, decodeAsSaved, encodeLike, encodingOf } from '../../course/deco
 import { gapsIn, hasTodo, starterOf, withoutMarks } from '../../course/gaps.ts';
 import { helpersOf, isFile } from '../../course/helpers.ts';
 import { makeFolder } from '../../course/make-folder.ts';
-import { earlierSolutionsOf, readText, solutionIfGiven } from '../../course/material.ts';
+import { earlierSolutionsOf, hasSolutions, readText, solutionIfGiven, solutionOf } from '../../course/material.ts';
 import { missingIn, originOf } from '../../course/origin.ts';
 import { removeFolder } from '../../course/remove-folder.ts';
 import { replaceFile } from '../../course/replace-file.ts';
@@ -25,7 +25,7 @@ import { DOES_NOT_RUN, PERFECT, scoreOf } from './score.ts';
 import { lookAt } from './standing.ts';
 import { testSteps } from './test-steps.ts';
 
-/** Where the helper files stay as they were in UTF-16. Backups hold only the files of steps. */
+/** Where files that were only saved anew stay as they were in UTF-16. */
 export const BEFORE_UTF8 = '.workshop/utf-16';
 
 /** What an update did. */
@@ -34,7 +34,7 @@ export interface Updated extends Change {
   readonly left: readonly (Left & { readonly step: Step })[];
   /** Steps that would pass fewer tests with the code of this version: they are as they were. */
   readonly spared: readonly (Step & { readonly clash?: string })[];
-  /** Helper files that were in UTF-16, and are in UTF-8 now. */
+  /** Helpers and spared steps that were in UTF-16, and are in UTF-8 now. */
   readonly converted: readonly string[];
 }
 
@@ -69,12 +69,7 @@ export async function update(root: string, steps: readonly Step[], now: Date, ho
   if (damaged !== undefined) throw new UsageError(`${damaged} ${DAMAGED}`);
   const misnamed = steps.map((step) => misnamedIn(join(root, 'steps'), step)).find(Boolean);
   if (misnamed !== undefined) throw new UsageError(`steps/${misnamed}`);
-  const converted = named(helpers).filter((file) => isUtf16(join(root, file)));
-  for (const file of converted) {
-    const bytes = readFileSync(join(root, file));
-    replaceFile(join(root, BEFORE_UTF8, file), bytes);
-    replaceFile(join(root, file), decodeAsSaved(bytes));
-  }
+  const converted = saveInUtf8(root, named(helpers));
   const texts = new Map(steps.map((step) => [step, textOf(root, step)]));
   const merged = new Map(steps.flatMap((step) => {
     const one = mergedFor(root, step, { comments: true });
@@ -91,9 +86,22 @@ export async function update(root: string, steps: readonly Step[], now: Date, ho
     throw new UsageError(`you saved step ${saved.number} during the update, so it stopped: run node rumor update`);
   }
   for (const step of spared) merged.delete(step);
+  // A step that keeps its code must still be saved so that it can be read.
+  converted.push(...saveInUtf8(root, spared.map((step) => `steps/${fileOf(step)}`)));
   const change = replace(root, [...merged.keys()], (step) => encodedFor(root, step, merged.get(step)!.text), now, { why: 'update' });
   const left = [...merged].flatMap(([step, one]) => one.left.map((each) => ({ step, ...each })));
   return { ...change, left, spared, converted };
+}
+
+/** Saves those of the files that are in UTF-16 anew, and returns them. */
+function saveInUtf8(root: string, files: readonly string[]): string[] {
+  const inUtf16 = files.filter((file) => isUtf16(join(root, file)));
+  for (const file of inUtf16) {
+    const bytes = readFileSync(join(root, file));
+    replaceFile(join(root, BEFORE_UTF8, file), bytes);
+    replaceFile(join(root, file), decodeAsSaved(bytes));
+  }
+  return inUtf16;
 }
 
 /**
@@ -146,18 +154,28 @@ async function wouldBreak(root: string, merged: ReadonlyMap<Step, Merged>, howFa
   makeFolder(join(root, '.workshop'));
   const folder = mkdtempSync(join(root, '.workshop', 'update-'));
   const files = lookAt(root, 'steps');
+  const scores = new Map<Step, number>();
   const isWorse = async (step: Step, isMerged = false): Promise<boolean> => {
     const after = await howFar(root, folder, step);
+    scores.set(step, after);
     // If it ran neither before nor after, we cannot tell whether the merge broke it.
     if (isMerged && after === DOES_NOT_RUN) return true;
     return after !== PERFECT && after < (await howFar(root, 'steps', step));
+  };
+  // An earlier step that is open or cannot be read keeps both scores low, and would hide the harm.
+  const isWorseAlone = async (step: Step, text: string): Promise<boolean> => {
+    if (scores.get(step) === PERFECT || !hasSolutions(root, step.number - 1)) return false;
+    const after = await onReference(root, step, text, howFar);
+    return after !== PERFECT && after < (await onReference(root, step, textOf(root, step), howFar));
   };
   try {
     copyFolder(join(root, 'steps'), folder);
     for (const [step, { text }] of merged) {
       replaceFile(join(folder, fileOf(step)), text);
       const isMerged = files[step.number - 1]!.file === 'own' && !isUtf16(join(root, 'steps', fileOf(step)));
-      if (!(await isWorse(step, isMerged))) continue;
+      const isOwn = files[step.number - 1]!.file === 'own';
+      const isHarmed = (await isWorse(step, isMerged)) || (isOwn && (await isWorseAlone(step, text)));
+      if (!isHarmed) continue;
       worse.push(step);
       // Later steps are tried on what will be there.
       replaceFile(join(folder, fileOf(step)), readFileSync(join(root, 'steps', fileOf(step))));
@@ -169,6 +187,19 @@ async function wouldBreak(root: string, merged: ReadonlyMap<Step, Merged>, howFa
       if (isBegun && !changing.includes(step) && (await isWorse(step))) return [...merged.keys()];
     }
     return worse;
+  } finally {
+    removeFolder(folder);
+  }
+}
+
+/** The score of a step with this text, where all steps before it are the reference. */
+async function onReference(root: string, step: Step, text: string, howFar: HowFar): Promise<number> {
+  const folder = mkdtempSync(join(root, '.workshop', 'update-'));
+  try {
+    copyFolder(join(root, 'steps'), folder);
+    for (const each of STEPS.slice(0, step.number - 1)) replaceFile(join(folder, fileOf(each)), solutionOf(root, each));
+    replaceFile(join(folder, fileOf(step)), text);
+    return await howFar(root, folder, step);
   } finally {
     removeFolder(folder);
   }

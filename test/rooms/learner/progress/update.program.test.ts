@@ -54,3 +54,11 @@ test('a conflict in the tests of a step is listed as one, although gaps are open
   await rows.return(undefined);
   expect(first.value).toMatchObject({ far: 'git conflict' });
 });
+
+test('an earlier step that is open does not hide what the new code would break', async () => {
+  const { root, write, solution } = runnable();
+  const given = readText(ROOT, 'test/earlier/05-failure-detection/failure-detection-640c0a9.ts.txt');
+  write(4, starterOf(solution(4), 4));
+  write(5, given.replace('    this.bury(peer);\n', '    this.bury(this.probe!.target);\n'));
+  expect(numbers((await update(root, [STEPS[4]!], new Date())).spared)).toEqual([5]);
+});
