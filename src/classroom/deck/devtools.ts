@@ -4,6 +4,12 @@ import type { Readable, Writable } from 'node:stream';
 /** Asks one thing of the browser, and waits for its answer. */
 export type Ask = (method: string, params?: object, session?: string) => Promise<Record<string, unknown>>;
 
+/** The browser cannot be used, and the message says what to do. */
+export class BrowserTrouble extends Error {}
+
+/** In milliseconds. A managed browser may be forbidden to answer at all. */
+const FIRST_ANSWER = 60_000;
+
 interface Waiting {
   resolve(result: Record<string, unknown>): void;
   reject(error: Error): void;
@@ -15,15 +21,23 @@ interface Waiting {
  * The talk goes through two pipes, not through a port: nobody else can join, and no package is
  * needed. The browser is stopped when `use` is done or has failed.
  */
-export async function withBrowser<T>(program: string, flags: readonly string[], use: (ask: Ask) => Promise<T>): Promise<T> {
+export async function withBrowser<T>(program: string, flags: readonly string[], use: (ask: Ask) => Promise<T>, patience = FIRST_ANSWER): Promise<T> {
   const child = spawn(program, ['--headless', '--remote-debugging-pipe', ...flags], { stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'] });
+  let silence: NodeJS.Timeout | undefined;
   const ended = new Promise<never>((_, reject) => {
-    child.once('error', reject);
-    child.once('exit', (code) => reject(new Error(`The browser ended by itself, with code ${code}.`)));
+    const giveUp = (why: string): void =>
+      reject(new BrowserTrouble(`${program} ${why}: set RUMOR_BROWSER to the path of another Chromium, Chrome or Edge.`));
+    child.once('error', ({ code }: NodeJS.ErrnoException) => giveUp(`does not start (${code})`));
+    child.once('exit', (code, signal) => giveUp(`ended by itself (${signal ?? `exit code ${code}`})`));
+    silence = setTimeout(() => giveUp('does not answer, and a policy may forbid it to'), patience);
   });
   try {
-    return await Promise.race([use(talkTo(child)), ended]);
+    const ask = talkTo(child);
+    await Promise.race([ask('Browser.getVersion'), ended]);
+    clearTimeout(silence);
+    return await Promise.race([use(ask), ended]);
   } finally {
+    clearTimeout(silence);
     ended.catch(() => {});
     await stop(child);
   }
@@ -35,6 +49,7 @@ function talkTo(child: ChildProcess): Ask {
   let lastId = 0;
   let rest = '';
   input.on('error', () => {});
+  output.on('error', () => {});
   output.setEncoding('utf8');
   output.on('data', (text: string) => {
     const messages = (rest + text).split('\0');

@@ -6,14 +6,14 @@ import { filesIn, readText } from '../../course/material.ts';
 import { replaceFile } from '../../course/replace-file.ts';
 import { browserFlags, findBrowser, onlyHostsIn } from './browser.ts';
 import { buildDeck } from './build.ts';
-import { withBrowser, type Ask } from './devtools.ts';
+import { BrowserTrouble, withBrowser, type Ask } from './devtools.ts';
 import { OUT, ROOT } from './vite-config.ts';
 
 const GIVE_UP_MS = 60_000;
 const LOOK_AGAIN_MS = 100;
 
 /** No browser to print with. */
-export class NoBrowser extends Error {
+class NoBrowser extends BrowserTrouble {
   constructor() {
     super('No Chromium, Chrome or Edge was found. Install one, or set RUMOR_BROWSER to its path.');
   }
@@ -61,5 +61,5 @@ async function untilPrintable(ask: Ask, session: string): Promise<void> {
     if (result.value === true) return;
     await new Promise((wait) => setTimeout(wait, LOOK_AGAIN_MS));
   }
-  throw new Error(`The deck was not ready to print within ${GIVE_UP_MS / 1000} seconds.`);
+  throw new BrowserTrouble(`The deck was not ready to print within ${GIVE_UP_MS / 1000} seconds.`);
 }

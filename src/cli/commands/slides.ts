@@ -62,12 +62,13 @@ async function build(): Promise<number> {
 }
 
 async function print(path: string): Promise<number> {
-  const { printDeck, NoBrowser } = await import('../../classroom/deck/pdf.ts');
+  const { printDeck } = await import('../../classroom/deck/pdf.ts');
+  const { BrowserTrouble } = await import('../../classroom/deck/devtools.ts');
   try {
     say(`Wrote ${here(await printDeck(path))}: every slide, each followed by its notes.`);
     return 0;
   } catch (error) {
-    if (!(error instanceof NoBrowser)) throw error;
+    if (!(error instanceof BrowserTrouble)) throw error;
     process.stderr.write(`${error.message}\n`);
     return 1;
   }
