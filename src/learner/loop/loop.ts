@@ -57,7 +57,9 @@ export async function runLoop(options: LoopOptions): Promise<never> {
   const runner = await TestRunner.open({ root: ROOT, code: options.code, ahead: 'between runs', secondOpinion: graderOf(options.code) });
   void hangUpWithParents();
   neverTellBusy();
-  new Loop(options, file, loaded, runner);
+  // A look at the solutions must not move the learner's own place.
+  const writable = loaded.writable && resolve(ROOT, options.code) !== join(ROOT, 'solutions');
+  new Loop(options, file, { ...loaded, writable }, runner);
   return new Promise(() => undefined);
 }
 
