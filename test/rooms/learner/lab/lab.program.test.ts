@@ -8,11 +8,14 @@ import { ROOT, rumorHere } from '../../support/cli.ts';
 import { solutionsWith } from '../../support/code-folder.ts';
 import { otherwise } from '../../support/variants.ts';
 
+/** On a busy machine the lab says how long it takes. */
+const SLOW = /^This takes about .*\n/;
+
 const FILE = '04-rumor-decay/rumor-decay.ts';
 
 test('the solutions agree with both tables', async () => {
   const { code, stdout, stderr } = await rumorHere(['lab', '--code', 'solutions', '--trials', '3', '--json']);
-  expect([code, stderr]).toEqual([0, '']);
+  expect([code, stderr.replace(SLOW, '')]).toEqual([0, '']);
   const { tables, trials } = JSON.parse(stdout) as { tables: LabTable[]; trials: number };
   expect(trials).toBe(3);
   expect(tables.map(({ number, rows }) => [number, rows.length])).toEqual([[1, 5], [2, 5]]);
@@ -36,7 +39,7 @@ test('a variant that the code does not do is told, and not measured', async () =
   const noVariants = otherwise(STEPS[3]!, 'Nothing but the task');
   const folder = solutionsWith(FILE, () => noVariants);
   const { code, stdout, stderr } = await rumorHere(['lab', '--code', folder, '--trials', '1', '--json']);
-  expect([code, stderr]).toEqual([0, '']);
+  expect([code, stderr.replace(SLOW, '')]).toEqual([0, '']);
   expect((JSON.parse(stdout) as { tables: LabTable[] }).tables.map(({ written, rows }) => [written, rows.length])).toEqual([[true, 5], [false, 0]]);
 });
 

@@ -8,6 +8,9 @@ import { successBounds } from '../../../../support/chernoff.ts';
 import { ROOT, rumorHere } from '../../../support/cli.ts';
 import { solutionsWith } from '../../../support/code-folder.ts';
 
+/** On a busy machine the lab says how long it takes. */
+const SLOW = /^This takes about .*\n/;
+
 interface Row {
   readonly row: string;
   readonly expected?: number;
@@ -16,7 +19,7 @@ interface Row {
 
 async function rowsOf(...args: string[]): Promise<Row[][]> {
   const { code, stdout, stderr } = await rumorHere(['lab', ...args, '--json']);
-  expect([code, stderr]).toEqual([0, '']);
+  expect([code, stderr.replace(SLOW, '')]).toEqual([0, '']);
   return (JSON.parse(stdout) as { blocks: { rows: Row[] }[] }).blocks.map(({ rows }) => rows);
 }
 
@@ -51,7 +54,7 @@ test('comparisons find what was missed as fast as the recurrences say', async ()
 
 test('wrong pairs of 05, 06 and 07 stand side by side; a step that is not written is told, and passed by', async () => {
   const { code, stdout, stderr } = await rumorHere(['lab', 'wrong-pairs', '--code', without(7), '--trials', '1']);
-  expect([code, stderr]).toEqual([0, '']);
+  expect([code, stderr.replace(SLOW, '')]).toEqual([0, '']);
   expect(stdout).toMatch(/^ +40 +\d{3} +\d+(\.\d+)? not written$/m);
   expect(stdout).toContain('step 07, node 0, round 1: TODO step 07: ');
 });
