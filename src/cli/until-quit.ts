@@ -1,5 +1,6 @@
 import { displayOf } from '../terminal/display.ts';
 import { listenToKeys } from '../terminal/keys.ts';
+import { ENDINGS } from '../terminal/signal-self.ts';
 
 const QUIT = ['q', 'ctrl-c'];
 
@@ -7,8 +8,7 @@ const QUIT = ['q', 'ctrl-c'];
 export async function untilQuit(onKey: (key: string) => void): Promise<void> {
   let stopListening = (): void => {};
   await new Promise<void>((quit) => {
-    process.once('SIGINT', quit);
-    process.once('SIGTERM', quit);
+    for (const signal of ENDINGS) process.once(signal, quit);
     if (!displayOf({ plain: false }).keys) return;
     stopListening = listenToKeys(process.stdin, (key) => (QUIT.includes(key) ? quit() : onKey(key)));
   });
