@@ -1,12 +1,7 @@
-import { mkdtempSync } from 'node:fs';
-import { join } from 'node:path';
-import { copyFolder } from '../course/copy-folder.ts';
-import { makeFolder } from '../course/make-folder.ts';
-import { hasSolutions, solutionOf } from '../course/material.ts';
-import { removeFolder } from '../course/remove-folder.ts';
-import { replaceFile } from '../course/replace-file.ts';
-import { fileOf, STEPS, type Step } from '../course/steps.ts';
+import { hasSolutions } from '../course/material.ts';
+import { STEPS, type Step } from '../course/steps.ts';
 import { testSteps } from '../learner/progress/test-steps.ts';
+import { inCopyOfSteps } from '../learner/progress/trial.ts';
 import { isDone } from '../verdict/outcome.ts';
 import type { SecondOpinion } from '../verdict/runner.ts';
 
@@ -19,15 +14,9 @@ export async function passesOnReference(
 ): Promise<boolean> {
   const taken = STEPS.filter(({ number }) => number < step.number && !own.has(number));
   if (taken.length === 0 || !hasSolutions(root, step.number - 1)) return false;
-  makeFolder(join(root, '.workshop'));
-  const folder = mkdtempSync(join(root, '.workshop', 'take-home-'));
-  try {
-    copyFolder(join(root, 'steps'), folder);
-    for (const each of taken) replaceFile(join(folder, fileOf(each)), solutionOf(root, each));
+  return inCopyOfSteps(root, taken, async (folder) => {
     let passes = false;
     for await (const [, outcome] of testSteps(root, folder, [step], graderOf(folder))) passes = isDone(outcome);
     return passes;
-  } finally {
-    removeFolder(folder);
-  }
+  });
 }

@@ -39,8 +39,8 @@ export function addressesOf(host: string, port: number, interfaces: Interfaces =
 }
 
 /** What to say once the address that was chosen with `--host` has gone, as after a change of network. */
-export function tellLostHost(host: string, interfaces: Interfaces = networkInterfaces()): string | undefined {
+export function tellLostHost(host: string): string | undefined {
   if (!isIPv4(host) || ALL.includes(host) || host.startsWith('127.')) return undefined;
-  if (Object.values(interfaces).some((cards) => cards?.some(({ address }) => address === host))) return undefined;
+  if (Object.values(networkInterfaces()).flat().some((card) => card?.address === host)) return undefined;
   return `This machine no longer has the address ${host}, so nobody can join: start again with another --host.`;
 }

@@ -11,13 +11,7 @@ import { OUT, ROOT } from './vite-config.ts';
 
 const GIVE_UP_MS = 60_000;
 const LOOK_AGAIN_MS = 100;
-
-/** No browser to print with. */
-class NoBrowser extends BrowserTrouble {
-  constructor() {
-    super('No Chromium, Chrome or Edge was found. Install one, or set RUMOR_BROWSER to its path.');
-  }
-}
+const NO_BROWSER = 'No Chromium, Chrome or Edge was found. Install one, or set RUMOR_BROWSER to its path.';
 
 /**
  * Prints the deck as it is on one path: a page a slide, each followed by a page with its notes. Builds
@@ -25,7 +19,7 @@ class NoBrowser extends BrowserTrouble {
  */
 export async function printDeck(path: string, built?: string): Promise<string> {
   const browser = findBrowser();
-  if (browser === undefined) throw new NoBrowser();
+  if (browser === undefined) throw new BrowserTrouble(NO_BROWSER);
   const url = `${pathToFileURL(built ?? (await buildDeck())).href}?view=print&showNotes=separate-page&path=${path}`;
   const file = join(OUT, 'rumor-has-it.pdf');
   const profile = await mkdtemp(join(tmpdir(), 'rumor-pdf-'));

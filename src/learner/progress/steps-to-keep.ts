@@ -1,13 +1,12 @@
-import { existsSync, mkdtempSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { copyFolder } from '../../course/copy-folder.ts';
-import { makeFolder } from '../../course/make-folder.ts';
-import { removeFolder } from '../../course/remove-folder.ts';
 import { fileOf, STEPS, type Step } from '../../course/steps.ts';
 import { graderOf } from '../../grade/second-opinion.ts';
 import { DONE, scoreOf } from './score.ts';
 import { lookAt } from './standing.ts';
 import { lookThrough } from './test-steps.ts';
+import { inScratchFolder } from './trial.ts';
 
 /** A step that was caught up is better than one that fails, and worse than one that you have finished yourself. */
 const CAUGHT_UP = DONE - 1;
@@ -38,16 +37,12 @@ export async function stepsToKeep(root: string, from: string): Promise<number> {
 }
 
 /** How the steps of `from` do here, with this folder's packages, and with this folder's files for `staying`. */
-async function scoresWith(root: string, from: string, staying: readonly Step[]): Promise<(number | undefined)[]> {
-  makeFolder(join(root, '.workshop'));
-  const copy = mkdtempSync(join(root, '.workshop', 'update-'));
-  try {
+function scoresWith(root: string, from: string, staying: readonly Step[]): Promise<(number | undefined)[]> {
+  return inScratchFolder(root, (copy) => {
     if (staying.length > 0) copyFolder(join(root, 'steps'), copy);
     copyFolder(join(from, 'steps'), copy, (name) => !staying.some((step) => fileOf(step) === name));
-    return await scoresIn(root, copy);
-  } finally {
-    removeFolder(copy);
-  }
+    return scoresIn(root, copy);
+  });
 }
 
 /** The score of each step; undefined where it is not begun. */

@@ -2,16 +2,13 @@
  * The learner's files, brought up to date. A newer version of the workshop may bring other code around
  * the gaps, which later steps need.
  */
-import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { copyFolder } from '../../course/copy-folder.ts';
 import { decode, decodeAsSaved, encodeLike, encodingOf } from '../../course/decode.ts';
 import { gapsIn, hasTodo, starterOf, withoutMarks } from '../../course/gaps.ts';
 import { helpersOf, isFile } from '../../course/helpers.ts';
-import { makeFolder } from '../../course/make-folder.ts';
-import { earlierSolutionsOf, hasSolutions, readText, solutionIfGiven, solutionOf } from '../../course/material.ts';
+import { earlierSolutionsOf, hasSolutions, readText, solutionIfGiven } from '../../course/material.ts';
 import { missingIn, originOf } from '../../course/origin.ts';
-import { removeFolder } from '../../course/remove-folder.ts';
 import { replaceFile } from '../../course/replace-file.ts';
 import { slashed } from '../../course/slashed.ts';
 import { fileOf, STEPS, type Step } from '../../course/steps.ts';
@@ -24,6 +21,7 @@ import { replace, type Change } from './replace-files.ts';
 import { DOES_NOT_RUN, PERFECT, scoreOf } from './score.ts';
 import { lookAt } from './standing.ts';
 import { testSteps } from './test-steps.ts';
+import { inCopyOfSteps } from './trial.ts';
 
 /** Where files that were only saved anew stay as they were in UTF-16. */
 export const BEFORE_UTF8 = '.workshop/utf-16';
@@ -149,33 +147,22 @@ function withoutItsMarks(mine: string, given: string): boolean {
 
 /** The steps that would be worse with these texts. Nothing in `steps/` is touched to find out. */
 async function wouldBreak(root: string, merged: ReadonlyMap<Step, Merged>, howFar: HowFar): Promise<Step[]> {
-  const worse: Step[] = [];
-  if (merged.size === 0) return worse;
-  makeFolder(join(root, '.workshop'));
-  const folder = mkdtempSync(join(root, '.workshop', 'update-'));
+  if (merged.size === 0) return [];
   const files = lookAt(root, 'steps');
-  const scores = new Map<Step, number>();
-  const isWorse = async (step: Step, isMerged = false): Promise<boolean> => {
-    const after = await howFar(root, folder, step);
-    scores.set(step, after);
+  const isWorse = async (step: Step, after: number): Promise<boolean> =>
+    after !== PERFECT && after < (await howFar(root, 'steps', step));
+  const isHarmed = async (step: Step, text: string, after: number): Promise<boolean> => {
+    if (after === PERFECT) return false;
+    if (files[step.number - 1]!.file !== 'own') return isWorse(step, after);
     // If it ran neither before nor after, we cannot tell whether the merge broke it.
-    if (isMerged && after === DOES_NOT_RUN) return true;
-    return after !== PERFECT && after < (await howFar(root, 'steps', step));
+    if (after === DOES_NOT_RUN && !isUtf16(join(root, 'steps', fileOf(step)))) return true;
+    return (await isWorse(step, after)) || isWorseOnReference(root, step, text, howFar);
   };
-  // An earlier step that is open or cannot be read keeps both scores low, and would hide the harm.
-  const isWorseAlone = async (step: Step, text: string): Promise<boolean> => {
-    if (scores.get(step) === PERFECT || !hasSolutions(root, step.number - 1)) return false;
-    const after = await onReference(root, step, text, howFar);
-    return after !== PERFECT && after < (await onReference(root, step, textOf(root, step), howFar));
-  };
-  try {
-    copyFolder(join(root, 'steps'), folder);
+  return inCopyOfSteps(root, [], async (folder) => {
+    const worse: Step[] = [];
     for (const [step, { text }] of merged) {
       replaceFile(join(folder, fileOf(step)), text);
-      const isMerged = files[step.number - 1]!.file === 'own' && !isUtf16(join(root, 'steps', fileOf(step)));
-      const isOwn = files[step.number - 1]!.file === 'own';
-      const isHarmed = (await isWorse(step, isMerged)) || (isOwn && (await isWorseAlone(step, text)));
-      if (!isHarmed) continue;
+      if (!(await isHarmed(step, text, await howFar(root, folder, step)))) continue;
       worse.push(step);
       // Later steps are tried on what will be there.
       replaceFile(join(folder, fileOf(step)), readFileSync(join(root, 'steps', fileOf(step))));
@@ -184,25 +171,23 @@ async function wouldBreak(root: string, merged: ReadonlyMap<Step, Merged>, howFa
     const changing = [...merged.keys()].filter((step) => !worse.includes(step));
     for (const step of STEPS.slice(changing[0]?.number ?? STEPS.length)) {
       const isBegun = ['own', 'reference'].includes(files[step.number - 1]!.file);
-      if (isBegun && !changing.includes(step) && (await isWorse(step))) return [...merged.keys()];
+      if (!isBegun || changing.includes(step)) continue;
+      if (await isWorse(step, await howFar(root, folder, step))) return [...merged.keys()];
     }
     return worse;
-  } finally {
-    removeFolder(folder);
-  }
+  });
 }
 
-/** The score of a step with this text, where all steps before it are the reference. */
-async function onReference(root: string, step: Step, text: string, howFar: HowFar): Promise<number> {
-  const folder = mkdtempSync(join(root, '.workshop', 'update-'));
-  try {
-    copyFolder(join(root, 'steps'), folder);
-    for (const each of STEPS.slice(0, step.number - 1)) replaceFile(join(folder, fileOf(each)), solutionOf(root, each));
-    replaceFile(join(folder, fileOf(step)), text);
-    return await howFar(root, folder, step);
-  } finally {
-    removeFolder(folder);
-  }
+/** An earlier step that is open or cannot be read keeps both scores low. On the reference, the harm shows. */
+async function isWorseOnReference(root: string, step: Step, merged: string, howFar: HowFar): Promise<boolean> {
+  if (!hasSolutions(root, step.number - 1)) return false;
+  const scoreWith = (text: string): Promise<number> =>
+    inCopyOfSteps(root, STEPS.slice(0, step.number - 1), (folder) => {
+      replaceFile(join(folder, fileOf(step)), text);
+      return howFar(root, folder, step);
+    });
+  const after = await scoreWith(merged);
+  return after !== PERFECT && after < (await scoreWith(textOf(root, step)));
 }
 
 /** The score of a step with the code of a folder. */

@@ -1,0 +1,31 @@
+/** Code is tried in a scratch folder, so that nothing in `steps/` is touched. */
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import { copyFolder } from '../../course/copy-folder.ts';
+import { makeFolder } from '../../course/make-folder.ts';
+import { solutionOf } from '../../course/material.ts';
+import { removeFolder } from '../../course/remove-folder.ts';
+import { replaceFile } from '../../course/replace-file.ts';
+import { fileOf, type Step } from '../../course/steps.ts';
+
+type Trial<T> = (folder: string) => Promise<T>;
+
+/** Runs a trial in an empty folder, which is removed afterwards. */
+export async function inScratchFolder<T>(root: string, trial: Trial<T>): Promise<T> {
+  makeFolder(join(root, '.workshop'));
+  const folder = mkdtempSync(join(root, '.workshop', 'trial-'));
+  try {
+    return await trial(folder);
+  } finally {
+    removeFolder(folder);
+  }
+}
+
+/** Runs a trial in a copy of `steps/`, where the reference stands in for these steps. */
+export function inCopyOfSteps<T>(root: string, standIns: readonly Step[], trial: Trial<T>): Promise<T> {
+  return inScratchFolder(root, (folder) => {
+    copyFolder(join(root, 'steps'), folder);
+    for (const step of standIns) replaceFile(join(folder, fileOf(step)), solutionOf(root, step));
+    return trial(folder);
+  });
+}
