@@ -90,8 +90,8 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Say goodbye, so that nobody has to suspect you. Tell `TOLD` of the `living()`, picked at random, in a push that
-   * you are dead, in your current `incarnation()`. Then be silent.
+   * Say goodbye, so that nobody has to suspect you. Send a push to `TOLD` of the `living()`, picked at random. It
+   * says that you are dead, in your current `incarnation()`. Then be silent.
    */
   leave(): void {
     // --- your code starts here: tell some others that you are gone, and stop ---

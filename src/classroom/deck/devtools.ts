@@ -29,7 +29,7 @@ export async function withBrowser<T>(program: string, flags: readonly string[], 
       reject(new BrowserTrouble(`${program} ${why}: set RUMOR_BROWSER to the path of another Chromium, Chrome or Edge.`));
     child.once('error', ({ code }: NodeJS.ErrnoException) => giveUp(`does not start (${code})`));
     child.once('exit', (code, signal) => giveUp(`ended by itself (${signal ?? `exit code ${code}`})`));
-    silence = setTimeout(() => giveUp('does not answer, and a policy may forbid it to'), patience);
+    silence = setTimeout(() => giveUp('does not answer, perhaps because your administrator has turned remote debugging off'), patience);
   });
   try {
     const ask = talkTo(child);

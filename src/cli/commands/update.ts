@@ -28,9 +28,9 @@ export const update: Command = {
     if (from !== undefined) await copyFrom(workshopIn(from));
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, STEPS, new Date());
     for (const file of converted) process.stdout.write(`${file} is saved in UTF-8 now; the old file is in ${BEFORE_UTF8}.\n`);
-    const isQuiet = from === undefined && spared.length + converted.length === 0 && hasSolutions(ROOT);
-    if (change.changed.length > 0 || isQuiet) tellChange(change, 'up to date around your gaps');
-    if (!hasSolutions(ROOT)) process.stdout.write('A step is only updated when its file in solutions/ is there.\n');
+    const wasUpToDate = from === undefined && spared.length + converted.length === 0 && hasSolutions(ROOT);
+    if (change.changed.length > 0 || wasUpToDate) tellChange(change, 'up to date around your gaps');
+    if (!hasSolutions(ROOT)) process.stdout.write('This copy lacks some solutions, so those steps cannot be updated: ask your instructor for them.\n');
     for (const sentence of [...spared.map(tellSpared), ...left.map(tellLeft)]) process.stdout.write(`${sentence}\n`);
     if (from !== undefined) await tellFailing(from);
     return 0;

@@ -84,7 +84,7 @@ test('update says when it finds no folder, or no solutions, and blames no step t
   await rumor(['reset', 'all'], {}, fresh);
   rmSync(join(fresh, 'solutions'), { recursive: true });
   const { stdout } = await rumor(['update', '--from', old], {}, fresh);
-  expect(stdout).toContain('only updated when its file in solutions/ is there');
+  expect(stdout).toContain('This copy lacks some solutions, so those steps cannot be updated');
   expect(stdout).not.toContain('does not pass');
 });
 
