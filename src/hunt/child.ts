@@ -3,6 +3,7 @@ import type { CreateNode } from '../gossip/types.ts';
 import { watch, weRun } from '../host/watch/watch.ts';
 import { STEPS } from '../course/steps.ts';
 import { faultOutside, guarded, loadGuarded } from '../recording/guard.ts';
+import { hangUp } from '../recording/hang-up.ts';
 import type { Talk } from '../view/columns/talk.ts';
 import { hunt } from './hunt.ts';
 import type { HuntReport, HuntRequest, Report } from './messages.ts';
@@ -18,7 +19,7 @@ async function search(request: HuntRequest): Promise<void> {
   report({ type: 'loading' });
   const done = await reportOn(request).catch((error: unknown) => ({ fault: faultOutside(error, request.code) }));
   weRun();
-  process.send!({ type: 'done', ...done } satisfies Report, () => process.disconnect());
+  process.send!({ type: 'done', ...done } satisfies Report, hangUp);
 }
 
 async function reportOn({ step, code, states }: HuntRequest): Promise<HuntReport> {

@@ -14,6 +14,7 @@ import type { Ending, Film } from '../view/film/film.ts';
 import { topicNamed, type TopicName } from '../view/topics/topics.ts';
 import { STEPS, type Step } from '../course/steps.ts';
 import { faultOf, faultOutside, guarded, loadGuarded } from './guard.ts';
+import { hangUp } from './hang-up.ts';
 import { Flood } from './flood.ts';
 import type { RunRequest } from '../course/run/request.ts';
 import { isWritten } from '../course/run/unwritten.ts';
@@ -41,7 +42,7 @@ async function play(request: RunRequest): Promise<void> {
   const { ending: _, ...outcome } = run;
   const done: Report = { type: 'done', ...output.finish(run), ...outcome };
   // A long film is many megabytes: whoever hangs up before all of it is sent loses it.
-  process.send!(done, () => process.disconnect());
+  process.send!(done, hangUp);
 }
 
 /** How a run went, and why it is over. */
