@@ -44,6 +44,8 @@ export const maelstrom: Command = {
       output: process.stdout,
     });
     await new Promise((over) => process.stdin.once('end', over));
+    // End once all output is written, even if the code has left a timer running.
+    process.stdout.write('', () => process.exit(0));
     return 0;
   },
 };

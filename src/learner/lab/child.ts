@@ -1,6 +1,7 @@
 /** The process in which the lab runs somebody's step 04: it plays row after row, reports each, and is gone. */
 import type { CreateNode, Decay, Message } from '../../gossip/types.ts';
 import { faultOf, faultOutside, guarded, loadGuarded } from '../../recording/guard.ts';
+import { hangUp } from '../../recording/hang-up.ts';
 import type { RunFault } from '../../recording/messages.ts';
 import { STEPS } from '../../course/steps.ts';
 import type { Outcome, Report, Request } from './messages.ts';
@@ -31,7 +32,7 @@ async function play(request: Request): Promise<void> {
     fault = faultOutside(error, request.code);
   }
   const done: Report = fault === undefined ? { type: 'done' } : { type: 'done', fault: { ...fault, sentence: `step 04, ${fault.sentence}` } };
-  process.send!(done, () => process.disconnect());
+  process.send!(done, hangUp);
 }
 
 function playRows(request: Request, createNode: CreateNode): RunFault | undefined {

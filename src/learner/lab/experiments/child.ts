@@ -4,6 +4,7 @@ import { watch } from '../../../host/watch/watch.ts';
 import { isWritten } from '../../../course/run/unwritten.ts';
 import { STEPS } from '../../../course/steps.ts';
 import { faultOf, faultOutside, guarded, loadGuarded } from '../../../recording/guard.ts';
+import { hangUp } from '../../../recording/hang-up.ts';
 import type { RunFault } from '../../../recording/messages.ts';
 import type { Simulation } from '../../../sim/simulate.ts';
 import { reporting } from '../reporting.ts';
@@ -20,7 +21,7 @@ async function answer(request: Request): Promise<void> {
   report({ type: 'loading' });
   const fault = await playAll(request, EXPERIMENTS.find(({ name }) => name === request.experiment)!);
   const done: Report = fault === undefined ? { type: 'done' } : { type: 'done', fault };
-  process.send!(done, () => process.disconnect());
+  process.send!(done, hangUp);
 }
 
 /** Plays column after column. A later step that is not written yet is passed by, once something was measured without it. */
