@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { stop, transform, type TransformOptions, type TransformResult } from 'esbuild';
 import { CONFLICT } from '../course/unreadable.ts';
 import { megabytes, MOST_FILE, MOST_OF_A_PERSON } from './intake/limits.ts';
@@ -61,7 +62,7 @@ export async function compileModule(name: string, source: string): Promise<Compi
       sourcesContent: false,
       logLevel: 'silent',
       tsconfigRaw: {},
-      define: FOR_DEBUGGING,
+      define: { ...FOR_DEBUGGING, ...placeOf(name) },
     });
     // Constants that are put together while compiling double with each line.
     if (code.length > MOST_COMPILED) return throwing('RangeError', `steps/${name} compiles to more than ${megabytes(MOST_COMPILED)}`);
@@ -84,6 +85,16 @@ const FOR_DEBUGGING = {
   'process.stdout.write': 'console.log',
   'process.stderr.write': 'console.log',
 };
+
+/** A step may also ask where it is, usually to find out whether it was started by hand. */
+function placeOf(name: string): Record<string, string> {
+  const file = `/steps/${name}`;
+  return {
+    'import.meta.url': JSON.stringify(`file://${file}`),
+    'import.meta.filename': JSON.stringify(file),
+    'import.meta.dirname': JSON.stringify(posix.dirname(file)),
+  };
+}
 
 /** What esbuild says about code that it cannot read. When it has come to its own end, it lists no errors. */
 interface Complaint {

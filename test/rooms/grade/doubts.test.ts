@@ -60,6 +60,7 @@ test('what people debug with runs, as it does in the loop', async () => {
   const lines = `import chalk from 'chalk'; import { strict } from 'node:assert'; import { styleText } from 'util';
     enum Level { Low }
     strict.equal(chalk.bold.hex('#f00')(styleText('red', 'a'), Level.Low), 'a 0');
+    if (import.meta.main || import.meta.url.endsWith('main.ts')) console.log(import.meta.dirname.length);
     if (!process.argv.includes('-q') && !import.meta.env.QUIET) process.stdout.write('a');`;
   expect((await judged(lines + ownOf(step))).total).toBe(10);
 });
