@@ -8,7 +8,11 @@ import { CONFLICT, MARK, misnamedIn, unreadableHelper, whyUnreadable } from '../
 import { withoutComments } from '../course/without-comments.ts';
 import type { Trouble } from './outcome.ts';
 
-const DECORATOR = /^[\w\s{]*(?<!\w)@\w/;
+/** TypeScript allows these, but Node does not. */
+const NOT_IN_NODE = {
+  'a decorator': /^[\w\s{]*(?<!\w)@\w/,
+  'an accessor field': /^[\w\s{]*\baccessor #?\w+\s*[=:;!]/,
+};
 
 /**
  * A file that a step needs, its own or that of an earlier one, and that is not there or cannot be run. Those in
@@ -33,8 +37,10 @@ export function cannotBeRead(
       if (why !== undefined) return { message: `${name} ${why}.` };
       const helper = unreadableHelper(resolve(root, code), each) ?? brokenJson(resolve(root, code), each);
       if (helper !== undefined) return { message: `${name} ${helper}.` };
-      const line = lineOf(DECORATOR, withoutComments(read()));
-      if (line > 0) return { message: `${name} has a decorator in line ${line}, and Node cannot run those.` };
+      for (const [what, pattern] of Object.entries(NOT_IN_NODE)) {
+        const line = lineOf(pattern, withoutComments(read()));
+        if (line > 0) return { message: `${name} has ${what} in line ${line}, and Node cannot run those.` };
+      }
       continue;
     }
     const misnamed = misnamedIn(resolve(root, code), each);

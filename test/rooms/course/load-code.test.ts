@@ -6,7 +6,7 @@ import { STEPS } from '../../../src/course/steps.ts';
 import { cannotBeRead } from '../../../src/verdict/cannot-be-read.ts';
 import { solutionsWith, temporaryFolder } from '../support/code-folder.ts';
 
-const SENTENCE = 'is saved in UTF-16, and cannot be run: node rumor update saves it in UTF-8';
+const SENTENCE = 'is saved in UTF-16, and cannot be run: save it in UTF-8 (in steps/, node rumor update does that)';
 
 test.each([
   ['little', [0xff, 0xfe, 0x61, 0]],
@@ -79,6 +79,7 @@ test.each([
   ['=======', 'has marks that git left'],
   ['>>>>>>> theirs', 'has marks that git left'],
   ['class A { @logged run() {} }', 'has a decorator in line 1'],
+  ['class A { static accessor count = 0 }', 'has an accessor field in line 1'],
 ])('%s in a step is named', (line, sentence) => {
   const folder = solutionsWith('01-peer-selection/select-peers.ts', (code) => `${line}\n${code}`);
   expect(cannotBeRead(folder, '.', STEPS[0]!)?.message).toContain(sentence);
