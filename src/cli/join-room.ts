@@ -9,7 +9,7 @@ import type { Beliefs } from '../room/seat-words.ts';
 import { displayOf } from '../terminal/display.ts';
 import { printableName } from '../terminal/printable.ts';
 import { UsageError, type Arguments } from '../terminal/usage.ts';
-import { untilQuit } from './until-quit.ts';
+import { keysLine, untilQuit } from './until-quit.ts';
 import { userName } from './user-name.ts';
 
 const PLACE = /^([\w.-]{1,253})(?::(\d{1,5}))?$/;
@@ -93,7 +93,7 @@ class Teller {
     this.say(
       'The wall shows your name, which steps are yours, your guesses, and whether you need help. Nothing else is told.',
     );
-    this.say('a b c: guess   h: I need help   q: leave');
+    this.say(keysLine('a b c: guess   h: I need help   q: leave'));
   }
 
   tellBeliefs({ others, suspect, dead }: Beliefs): void {

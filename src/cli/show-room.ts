@@ -3,7 +3,7 @@ import type { Room } from '../room/open-room.ts';
 import type { View } from '../room/view.ts';
 import { printableName } from '../terminal/printable.ts';
 import { tellLostHost } from '../wire/own-addresses.ts';
-import { untilQuit } from './until-quit.ts';
+import { keysLine, untilQuit } from './until-quit.ts';
 
 const ACTS: Readonly<Record<string, ActName | undefined>> = {
   r: 'rumor',
@@ -13,6 +13,7 @@ const ACTS: Readonly<Record<string, ActName | undefined>> = {
   escape: undefined,
 };
 const STEPS: Readonly<Record<string, 1 | -1>> = { right: 1, down: 1, left: -1, up: -1 };
+const KEYS = 'r rumor   l lid   c cut   x loss: once to ask, again to begin   esc over   arrows choose   h hide   q quit';
 const EVERY = 1_000;
 
 /** Tells in lines what the wall shows, each when it changes, and takes the same keys. Ends when somebody quits. */
@@ -22,7 +23,7 @@ export async function showRoom({ wall, page, advice }: Room, host = ''): Promise
   if (join !== undefined) say(`Others type: ${join}`);
   let told = new Set(advice());
   told.forEach(say);
-  say('r rumor   l lid   c cut   x loss: once to ask, again to begin   esc over   arrows choose   h hide   q quit');
+  say(keysLine(KEYS));
   const tell = (): void => {
     const view = wall.view();
     if (view.join !== join) say(`This machine has another address. Others now type: ${(join = view.join)}`);
