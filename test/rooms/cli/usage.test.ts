@@ -30,6 +30,7 @@ describe('what makes no sense gets one sentence that says what is allowed', () =
     [['play', '5', '--kill', '99@3'], '--kill 99@3: there is no node 99; allowed: 0 to 39'],
     [['play', '5', '--kill', '17'], '--kill 17: write it as NODE@ROUND, for example --kill 17@5'],
     [['play', '5', '--kill', '17@500'], '--kill 17@500: this run has rounds 1 to 20'],
+    [['cluster', '--host', ''], '--host ""; allowed: an address of this machine, and the port goes after --port'],
     [['cluster', '--host', '127.0.0.1:7946'], '--host 127.0.0.1:7946; allowed: an address of this machine, and the port goes after --port'],
     [['play', '2', '--cut', '0@1-2'], '--cut 0@1-2: allowed is a node from 1 to 39'],
     [['play', '3', '--write', 'a'], '--write a: write it as NODE=VALUE@ROUND'],

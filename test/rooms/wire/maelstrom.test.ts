@@ -84,3 +84,10 @@ test('a message that is broadcast twice is read once, whatever it is', async () 
   for (const message of [7, 7, '7', { a: 1 }, '__proto__']) await ask('n0', { type: 'broadcast', message });
   expect(await ask('n0', { type: 'read' })).toMatchObject({ messages: [7, '7', { a: 1 }, '__proto__'] });
 });
+
+test('a byte order mark before the first message is skipped', async () => {
+  const { write, answers } = await bench(4, ['n0']);
+  const body = { type: 'init', msg_id: 1, node_id: 'n0', node_ids: ['n0'] };
+  await write('n0', `\uFEFF${JSON.stringify({ src: 'c1', dest: 'n0', body })}\n`);
+  expect(answers).toMatchObject([{ body: { type: 'init_ok' } }]);
+});

@@ -1,4 +1,4 @@
-import { readFileSync, renameSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { replaceFile } from '../../../../src/course/replace-file.ts';
@@ -25,6 +25,13 @@ test('steps, helpers and progress come over byte for byte, and the lessons stay 
   expect(bringOver(fresh, old, NOW)).toBeUndefined();
   expect(read(fresh, all)).toEqual(['älter', 'älter', 'älter', 'new']);
   expect(read(old, all)).toEqual(all.map(() => 'älter'));
+});
+
+test("notes in a folder of one's own come over, and an editor's swap files do not", () => {
+  const files = ['steps/notes/README.md', 'steps/02-push/.push.ts.swp'];
+  const [old, fresh] = [workshop('old', [STEP, ...files]), workshop('new', [STEP])];
+  bringOver(fresh, old, NOW);
+  expect(files.map((file) => existsSync(join(fresh, file)))).toEqual([true, false]);
 });
 
 test('what would lose work is refused before anything is copied', () => {

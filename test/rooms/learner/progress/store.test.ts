@@ -14,6 +14,13 @@ test('what is saved is there again, and nothing else is left behind', () => {
   expect(readdirSync(join(folder, '.workshop'))).toEqual(['state.json']);
 });
 
+test('a file that an editor has saved with a byte order mark is read', () => {
+  const file = join(temporaryFolder(), 'state.json');
+  saveProgress(file, SOMEWHERE);
+  writeFileSync(file, `\uFEFF${readFileSync(file, 'utf8')}`);
+  expect(loadProgress(file).progress).toEqual(SOMEWHERE);
+});
+
 test('a first start has nothing to remember, and says nothing', () => {
   expect(loadProgress(join(temporaryFolder(), 'state.json'))).toEqual({ progress: AT_THE_START, found: false, writable: true });
 });
