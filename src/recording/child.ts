@@ -13,11 +13,10 @@ import { FilmMaker } from '../view/film/film-maker.ts';
 import type { Ending, Film } from '../view/film/film.ts';
 import { topicNamed, type TopicName } from '../view/topics/topics.ts';
 import { STEPS, type Step } from '../course/steps.ts';
-import { faultOf, faultOutside, guarded, loadGuarded } from './guard.ts';
+import { faultOf, faultOutside, guarded, hasDecay, loadGuarded } from './guard.ts';
 import { hangUp } from './hang-up.ts';
 import { Flood } from './flood.ts';
 import type { RunRequest } from '../course/run/request.ts';
-import { isWritten } from '../course/run/unwritten.ts';
 import { asksForVariant, runTitle, unwrittenNote } from '../course/run/variant.ts';
 import { READER_GONE, type Outcome, type Report } from './messages.ts';
 import { EndOfRun } from './end-of-run.ts';
@@ -95,7 +94,7 @@ function playThrough({ step, scenario, code, whole = false }: RunRequest, create
   let note: Outcome = {};
   try {
     const { decay } = scenario;
-    const written = !asksForVariant(STEPS[step - 1]!, decay) || guarded({ nodes: 2 }, () => isWritten(createNode, decay));
+    const written = !asksForVariant(STEPS[step - 1]!, decay) || hasDecay(createNode, decay);
     if (!written) note = { note: unwrittenNote(decay) };
     const size = { nodes: scenario.nodes, step, fanout: scenario.fanout, keys: scenario.writes.length };
     const playing = guarded(size, () => new Simulation(scenario, createNode, watch, countCall));

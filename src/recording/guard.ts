@@ -1,4 +1,4 @@
-import type { CreateNode, Message } from '../gossip/types.ts';
+import type { CreateNode, Decay, Message } from '../gossip/types.ts';
 import { brief } from '../host/brief.ts';
 import { NodeFault } from '../host/node-fault.ts';
 import { Refusal } from '../host/refusal.ts';
@@ -9,8 +9,9 @@ import { theyRun } from '../host/watch/watch.ts';
 import { loadCode } from '../course/load-code.ts';
 import { placeIn } from '../course/place.ts';
 import { ROOT } from '../course/root.ts';
+import { isWritten } from '../course/run/unwritten.ts';
 import { FIRST_WITH_MEMBERS, type Step } from '../course/steps.ts';
-import { withoutWorld } from '../host/without-world.ts';
+import { forbidWorld } from '../host/without-world.ts';
 import { FloodError } from './flood.ts';
 import type { RunFault } from './messages.ts';
 
@@ -56,7 +57,26 @@ export function guarded<T>({ nodes, step, fanout = 1, keys = 1, accused = 0 }: S
   const forCalls = Math.min(MOST_FOR_CALLS, 1000 * Math.floor(Math.max(0, moreCalls) / CALLS_A_SECOND));
   const patience = patienceFor(nodes, step) + (keys > FEW_KEYS ? forKeys : 0) + forAccused + forCalls;
   if (keys > FEW_KEYS || forAccused + forCalls > 0) theyRun(patience);
-  return stopIfEndless(patience, () => withoutWorld(body));
+  // Code that is stopped skips its `finally`, so the clocks are given back out here.
+  let restore: (() => void) | undefined;
+  try {
+    return stopIfEndless(patience, () => {
+      restore = forbidWorld();
+      return body();
+    });
+  } finally {
+    restore?.();
+  }
+}
+
+/** Does the code have this decay? If it never comes back we say yes, so that the run itself shows where it hangs. */
+export function hasDecay(createNode: CreateNode<Message>, decay: Decay): boolean {
+  try {
+    return guarded({ nodes: 2 }, () => isWritten(createNode, decay));
+  } catch (error) {
+    if (error instanceof EndlessError) return true;
+    throw error;
+  }
 }
 
 const MOST_FOR_LOADING = 10_000;

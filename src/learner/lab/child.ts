@@ -1,6 +1,6 @@
 /** The process in which the lab runs somebody's step 04: it plays row after row, reports each, and is gone. */
 import type { CreateNode, Decay, Message } from '../../gossip/types.ts';
-import { faultOf, faultOutside, guarded, loadGuarded } from '../../recording/guard.ts';
+import { faultOf, faultOutside, guarded, hasDecay, loadGuarded } from '../../recording/guard.ts';
 import { hangUp } from '../../recording/hang-up.ts';
 import type { RunFault } from '../../recording/messages.ts';
 import { STEPS } from '../../course/steps.ts';
@@ -9,7 +9,6 @@ import { MOST_K, POPULATION } from './tables.ts';
 import { watch } from '../../host/watch/watch.ts';
 import { Epidemic } from '../../sim/epidemic.ts';
 import { defineScenario } from '../../sim/scenario.ts';
-import { isWritten } from '../../course/run/unwritten.ts';
 import { reporting } from './reporting.ts';
 
 const { report, reportRound, advance } = reporting<Report>();
@@ -36,7 +35,7 @@ async function play(request: Request): Promise<void> {
 }
 
 function playRows(request: Request, createNode: CreateNode): RunFault | undefined {
-  const written = request.decays.filter((decay) => isWritten(createNode, decay));
+  const written = request.decays.filter((decay) => hasDecay(createNode, decay));
   // The traffic of a run, and so its time, grows about as k does.
   const work = (written.length * request.trials * MOST_K * (MOST_K + 1)) / 2;
   for (const decay of request.decays) {

@@ -11,3 +11,11 @@ test('so does maelstrom, when its input ends', async () => {
   const folder = solutionsWith('03-merge/merge.ts', (code) => `${code}setInterval(() => {}, 1000);\n`);
   expect((await rumor(['maelstrom', '--code', folder])).code).toBe(0);
 });
+
+test.each(['play 4', 'lab'])('%s tells only of the loop that never ends', async (line) => {
+  const endless = (code: string): string => code.replace(/.*your code starts/, 'for (;;);$&');
+  const folder = solutionsWith('01-peer-selection/select-peers.ts', endless);
+  const { stdout, stderr } = await rumor([...line.split(' '), '--decay', 'blind-coin', '--code', folder]);
+  expect(stdout + stderr).toContain('handle did not come back');
+  expect(stdout + stderr).not.toContain('setTimeout');
+});

@@ -1,9 +1,8 @@
 /** The process in which the lab plays an experiment through somebody's steps: it reports column after column, and is gone. */
 import type { CreateNode, Message } from '../../../gossip/types.ts';
 import { watch } from '../../../host/watch/watch.ts';
-import { isWritten } from '../../../course/run/unwritten.ts';
 import { STEPS } from '../../../course/steps.ts';
-import { faultOf, faultOutside, guarded, loadGuarded } from '../../../recording/guard.ts';
+import { faultOf, faultOutside, guarded, hasDecay, loadGuarded } from '../../../recording/guard.ts';
 import { hangUp } from '../../../recording/hang-up.ts';
 import type { RunFault } from '../../../recording/messages.ts';
 import type { Simulation } from '../../../sim/simulate.ts';
@@ -49,7 +48,7 @@ async function playColumn({ code: folder, trials, seed }: Request, { nodes, bloc
   try {
     const createNode = code.get(column.step) ?? (await loadGuarded(folder, STEPS[column.step - 1]!, nodes));
     code.set(column.step, createNode);
-    if (column.decay !== undefined && !isWritten(createNode, column.decay)) return { why: `step 0${column.step} does not do the decay ${column.decay}: it is a further task of step 04, and not written yet` };
+    if (column.decay !== undefined && !hasDecay(createNode, column.decay)) return { why: `step 0${column.step} does not do the decay ${column.decay}: it is a further task of step 04, and not written yet` };
     const outcomes: (readonly number[])[] = [];
     for (let trial = 0; trial < trials; trial++) {
       const result = playTrial(folder, nodes, column, createNode, seed + trial);
