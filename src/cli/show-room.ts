@@ -13,7 +13,8 @@ const ACTS: Readonly<Record<string, ActName | undefined>> = {
   escape: undefined,
 };
 const STEPS: Readonly<Record<string, 1 | -1>> = { right: 1, down: 1, left: -1, up: -1 };
-const KEYS = 'r rumor   l lid   c cut   x loss: once to ask, again to begin   esc over   arrows choose   h hide   q quit';
+const KEYS =
+  'r rumor   l lid   c cut   x loss: once to ask, again to begin   esc over   arrows choose   h hide   q quit';
 const EVERY = 1_000;
 
 /** Tells in lines what the wall shows, each when it changes, and takes the same keys. Ends when somebody quits. */

@@ -18,23 +18,32 @@ const PHYSICAL = /^(wl|wi-?fi|en|eth)/i;
 /** On Windows, the card of VirtualBox is called "Ethernet 2". A tunnel has no hardware address at all. */
 const VIRTUAL_MAC = /^(0a:00:27|00:00:00)/i;
 
-function doubtAbout(name: string, [card]: NetworkInterfaceInfo[] = []): number {
-  return Number(VIRTUAL.test(name)) + Number(!PHYSICAL.test(name)) + Number(VIRTUAL_MAC.test(card?.mac ?? ''));
+type Card = NetworkInterfaceInfo & { readonly name: string };
+
+/** A card takes such an address when no router gives it one, as with a cable between two laptops. */
+function isLinkLocal({ address }: Card): boolean {
+  return address.startsWith('169.254.');
+}
+
+/** A link-local address comes after a card whose name we do not know, and before a virtual one. */
+function doubtAbout(card: Card): number {
+  const signs = [VIRTUAL.test(card.name), !PHYSICAL.test(card.name), VIRTUAL_MAC.test(card.mac)];
+  return signs.filter(Boolean).length + (isLinkLocal(card) ? 1.5 : 0);
 }
 
 /**
  * Where others may reach what listens at `host`: there, or at each address of this machine, the likeliest
- * first. Link-local ones count only if no real card has a better one, and loopback only if there is nothing else.
+ * first. Loopback counts only if there is nothing else.
  */
 export function addressesOf(host: string, port: number, interfaces: Interfaces = networkInterfaces()): readonly Address[] {
   if (!ALL.includes(host)) return [addressOf(host, port)];
   const family = isIPv6(host) ? 'IPv6' : 'IPv4';
-  const likeliest = Object.entries(interfaces).sort((a, b) => doubtAbout(...a) - doubtAbout(...b));
-  const all = likeliest.flatMap(([name, list = []]) => list.map((each) => ({ ...each, name })));
-  const usable = all.filter((each) => each.family === family && !/^fe80:/i.test(each.address));
+  const all = Object.entries(interfaces).flatMap(([name, list = []]) => list.map((each) => ({ ...each, name })));
+  const likeliest = all.toSorted((a, b) => doubtAbout(a) - doubtAbout(b));
+  const usable = likeliest.filter((each) => each.family === family && !/^fe80:/i.test(each.address));
   const outward = usable.filter(({ internal }) => !internal);
-  const routed = outward.filter(({ address }) => !address.startsWith('169.254.'));
-  const named = routed.some(({ name }) => !VIRTUAL.test(name)) ? routed : outward;
+  const hasRouter = outward.some((card) => !isLinkLocal(card) && !VIRTUAL.test(card.name));
+  const named = outward.filter((card) => !hasRouter || !isLinkLocal(card) || PHYSICAL.test(card.name));
   return (named.length > 0 ? named : usable).map(({ address }) => addressOf(address, port));
 }
 

@@ -43,3 +43,8 @@ test('a cable without a router is named before a virtual card', () => {
   const cards = { docker0: [each('172.17.0.1')], eth0: [each('169.254.3.4')] };
   expect(addressesOf('0.0.0.0', 7, cards)).toEqual(['169.254.3.4:7', '172.17.0.1:7']);
 });
+
+test.each(['nordlynx', 'wlan0'])('a cable without a router is named beside %s, too', (name) => {
+  const cards = { eth0: [each('169.254.3.4')], [name]: [each('10.5.0.2')] };
+  expect(addressesOf('0.0.0.0', 7, cards)).toEqual(['10.5.0.2:7', '169.254.3.4:7']);
+});
