@@ -25,14 +25,14 @@ export const update: Command = {
     // A word that is no step can only be a folder, so --from may be left out.
     const isFolder = (word: string): boolean => existsSync(join(word, 'steps')) || !/^(\d\d?(-[a-z-]+)?|all)$/.test(word);
     const from = args.text('from') ?? args.positionals.find(isFolder);
-    if (from !== undefined) await copyFrom(workshopIn(from));
+    const kept = from === undefined ? 0 : await copyFrom(workshopIn(from));
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, STEPS, new Date());
     for (const file of converted) process.stdout.write(`${file} is saved in UTF-8 now; the old file is in ${BEFORE_UTF8}.\n`);
     const wasUpToDate = from === undefined && spared.length + converted.length === 0 && hasSolutions(ROOT);
     if (change.changed.length > 0 || wasUpToDate) tellChange(change, 'up to date around your gaps');
     if (!hasSolutions(ROOT)) process.stdout.write('This copy lacks some solutions, so those steps cannot be updated: ask your instructor for them.\n');
     for (const sentence of [...spared.map(tellSpared), ...left.map(tellLeft)]) process.stdout.write(`${sentence}\n`);
-    if (from !== undefined) await tellFailing(from);
+    if (from !== undefined) await tellFailing(from, kept);
     return 0;
   },
 };
@@ -42,24 +42,30 @@ function workshopIn(folder: string): string {
   return [folder, join(folder, 'rumor-has-it')].find((each) => existsSync(join(each, 'steps'))) ?? folder;
 }
 
-async function copyFrom(from: string): Promise<void> {
+/** Returns how many steps stay as they are here. */
+async function copyFrom(from: string): Promise<number> {
   const kept = await stepsToKeep(ROOT, from);
   const backup = bringOver(ROOT, from, new Date(), kept);
   const what = kept === 0 ? 'Your steps and your progress' : `What you have here up to step ${kept} stays; the other steps`;
   process.stdout.write(`${what} are copied from ${from}. If you have slides or notes there, copy them by hand.\n`);
   if (kept > 0) process.stdout.write('To take all steps from there instead, run node rumor reset all first.\n');
-  if (backup === undefined) return;
-  process.stdout.write(`The steps that were here are in ${backup}; older backups stay in ${from}.\n`);
+  if (backup !== undefined) {
+    process.stdout.write(`The steps that were here are in ${backup}; older backups stay in ${from}.\n`);
+  }
+  return kept;
 }
 
 /** Names the first step that is fully written and does not pass. */
-async function tellFailing(from: string): Promise<void> {
+async function tellFailing(from: string, kept: number): Promise<void> {
   const failing = (await testAll()).find(({ step, outcome }) => outcome && isWritten(step) && !isDone(outcome));
   if (failing === undefined) return;
   const { number } = failing.step;
+  const cause =
+    kept > 0 && number > kept
+      ? 'it probably needs the earlier steps from there: run node rumor reset all, and then this again'
+      : 'the tests may ask for more now, or a package or helper was not copied';
   process.stdout.write(
-    `Step ${number} does not pass here, and node rumor step ${number} says why. ` +
-      `If it passes in ${from}, the tests may ask for more now, or a package or helper was not copied.\n`,
+    `Step ${number} does not pass here, and node rumor step ${number} says why. If it passes in ${from}, ${cause}.\n`,
   );
 }
 

@@ -69,6 +69,14 @@ test('update --from does not mix two folders so that a finished step fails', asy
   expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('up to step 2 stays');
 });
 
+test('update --from says so when a step from there needs the earlier step from there', async () => {
+  const slow = OWN.replace('const others', 'members = members.map((each) => each);\n  const others');
+  const [old, fresh] = [workshopWith(`${slow}export const help = () => 0;\n`), workshopWith(OWN, 2)];
+  const push = readFileSync(join(ROOT, 'solutions/02-push/push.ts'), 'utf8');
+  writeFileSync(join(old, 'steps/02-push/push.ts'), `import { help } from '../${FILE}';\n${push}help();\n`);
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('needs the earlier steps from there');
+});
+
 test('update --from brings a step that is not begun here, although a later one is', async () => {
   const [old, fresh] = [workshopWith(OWN), workshopWith('', 3)];
   await rumor(['reset', 'all'], {}, fresh);
