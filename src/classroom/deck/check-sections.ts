@@ -4,6 +4,7 @@ import { transform, type TransformFailure } from 'esbuild';
 import { filesBelow } from '../../course/copy-folder.ts';
 import { filesIn, readText } from '../../course/material.ts';
 import { conflictIn, hasConflict, isUtf16 } from '../../course/unreadable.ts';
+import { withoutFences } from '../../course/without-fences.js';
 import { Refusal } from '../../host/refusal.ts';
 
 /** What editors make of the ending of a section. */
@@ -27,13 +28,20 @@ export async function checkSections(root: string): Promise<void> {
   try {
     for (const [name, text] of Object.entries(texts)) {
       const file = `slides/content/${name}.md`;
-      if (SECTIONS.some((row) => row.name === name) || /<!--\s*minutes/.test(text)) slidesOf(file, text);
-      else process.stderr.write(`${file} is left out: a slide begins with a line like <!-- minutes=4 -->\n`);
+      if (SECTIONS.some((row) => row.name === name) || /<!--\s*minutes=\d/.test(text)) slidesOf(file, text);
+      else tell(`${file} is left out: a slide begins with a line like <!-- minutes=4 -->`);
     }
-    deckOf('all', texts);
+    const shown = new Set(deckOf('all', texts).map(({ section }) => section));
+    for (const name of [...shown].filter((each) => !SECTIONS.some((row) => row.name === each))) {
+      tell(`slides/content/${name}.md is added to the deck; if you do not want that, move it out of that folder`);
+    }
   } catch (error) {
     throw new DeckError((error as Error).message);
   }
+}
+
+function tell(sentence: string): void {
+  process.stderr.write(`${sentence}\n`);
 }
 
 /** The files in a folder, without the hidden ones, which Vite passes over too. */
@@ -59,17 +67,19 @@ async function checkSource(root: string, file: string): Promise<void> {
 function sectionsIn(root: string): Record<string, string> {
   const names = namesIn(root, 'slides/content').filter((name) => ENDINGS.test(name));
   const below = filesBelow(join(root, 'slides/content')).filter((name) => /\/[^./][^/]*\.md$/.test(name));
-  for (const name of below) process.stderr.write(`slides/content/${name} is left out, because it is in a subfolder\n`);
+  for (const name of below) tell(`slides/content/${name} is left out, because it is in a subfolder`);
   const texts: Record<string, string> = {};
   for (const name of names) {
     const [file, meant] = [`slides/content/${name}`, name.replace(ENDINGS, '.md')];
     const text = readText(root, file);
     if (name.endsWith('.md')) {
-      if (hasConflict(text)) throw new DeckError(`${file} ${conflictIn(text)}`);
+      // A slide may show a conflict as an example.
+      const prose = withoutFences(text);
+      if (hasConflict(prose)) throw new DeckError(`${file} ${conflictIn(prose)}`);
       if (/[#?]/.test(name)) throw new DeckError(`${file} cannot be loaded with # or ? in its name: rename it`);
       texts[name.replace(/\.md$/, '')] = text;
     } else if (!names.includes(meant) && (/\.(md|markdown)\b/i.test(name) || text.includes('<!-- minutes='))) {
-      throw new DeckError(`${file} would be left out, for the name of a section ends in .md: rename it to ${meant}`);
+      tell(`${file} is left out: if it is a section, rename it to ${meant}`);
     }
   }
   return texts;

@@ -1,6 +1,6 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { checkSections } from '../../../src/classroom/deck/check-sections.ts';
 import { Refusal } from '../../../src/host/refusal.ts';
 import { ROOT } from '../support/cli.ts';
@@ -18,10 +18,6 @@ function checkWith(files: Record<string, string | Buffer>): Promise<void> {
 }
 
 test.each([
-  ['content/own.md.txt', 'rename it to own.md', SLIDE],
-  ['content/own', 'rename it to own.md', SLIDE],
-  ['content/own.MD', 'rename it to own.md', SLIDE],
-  ['content/own.txt', 'rename it to own.md', SLIDE],
   ['content/push.md', 'has marks that git left', inUtf16(SLIDE + MARKS)],
   ['sections.ts', 'has marks that git left', MARKS],
   ['model/address.ts', 'has marks that git left', MARKS],
@@ -37,6 +33,21 @@ test.each([
   const checked = checkWith({ [name]: text });
   await expect(checked).rejects.toThrow(Refusal);
   await expect(checked).rejects.toThrow(new RegExp(`^slides/${name}.*${words}.*$`));
+});
+
+test.each([
+  ['own.md.txt', 'rename it to own.md', SLIDE],
+  ['own', 'rename it to own.md', SLIDE],
+  ['own.MD', 'rename it to own.md', SLIDE],
+  ['own.txt', 'rename it to own.md', SLIDE],
+  ['draft.md', 'is left out', '<!-- minutes=? -->\n## Draft\n'],
+  ['merge copy.md', 'is added to the deck', SLIDE],
+  ['example.md', 'is added to the deck', `${SLIDE}\`\`\`text\n${MARKS}\`\`\`\n`],
+])('slides/content/%s is named, and the deck is built: %s', async (name, words, text) => {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  await checkWith({ [`content/${name}`]: text });
+  expect(write.mock.calls).toEqual([[expect.stringMatching(`^slides/content/${name} .*${words}`)]]);
 });
 
 test('sections in UTF-16 or with a byte order mark pass, and so do notes and what editors leave', async () => {

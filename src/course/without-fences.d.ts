@@ -1,0 +1,1 @@
+export function withoutFences(markdown: string): string;
