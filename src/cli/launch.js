@@ -77,5 +77,9 @@ async function runVitest(args) {
   process.argv = [process.execPath, program, ...args];
   // If its files are damaged, we say so here. Vitest would print a stack trace. It keeps process.argv as it is now.
   await import('vitest/node');
+  // Vitest starts without esbuild, and the tests that need it would fail without saying why.
+  const esbuild = await import('esbuild');
+  await esbuild.transform('');
+  await esbuild.stop();
   await import(pathToFileURL(program).href);
 }

@@ -1,6 +1,7 @@
 // Plain JavaScript, with imports from Node alone: the tools that read these files have not been loaded yet.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { withoutFences } from '../course/without-fences.js';
 
 /** With a broken package.json, Node usually stops before any of our code runs. */
 const SETTINGS = ['package.json', 'tsconfig.json', 'vitest.config.ts', 'package-lock.json', 'steps/tsconfig.json'];
@@ -10,10 +11,14 @@ const GIVEN = /^solutions\/[^/]+\/[\w-]+\.ts$|\/(tsconfig\.json|README\.md|hints
 /** One sentence if the settings are broken, or git has left conflicts in what is given. @param {string} root */
 export function refuseSettings(root) {
   if (!existsSync(join(root, 'tsconfig.json'))) return 'tsconfig.json is missing: copy it back from a fresh download.';
+  const renamed = existsSync(join(root, 'steps')) ? undefined : readdirSync(root).find((name) => /^steps$/i.test(name));
+  if (renamed !== undefined) return `The folder ${renamed} must be called steps, in small letters: rename it.`;
   const inSteps = ['steps', 'solutions'].flatMap((top) => below(root, top)).flatMap((step) => below(root, step));
   const textOf = (name) => (existsSync(join(root, name)) ? readFileSync(join(root, name), 'utf8') : '');
   const names = [...SETTINGS, ...inSteps.filter((name) => GIVEN.test(name))];
-  const torn = names.filter((name) => /^<{7} /m.test(textOf(name)));
+  // A lesson may show a conflict as an example.
+  const withoutExamples = (name) => (name.endsWith('.md') ? withoutFences(textOf(name)) : textOf(name));
+  const torn = names.filter((name) => /^<{7} /m.test(withoutExamples(name)));
   if (torn.length === 0) {
     const all = names.filter((name) => name.endsWith('.json')).map((name) => whyNotJson(name, textOf(name)));
     return all.find(Boolean);

@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { transform } from 'esbuild';
@@ -41,6 +41,17 @@ test('the first file that runs is old JavaScript, and imports nothing by itself'
   const [old, asIs] = [await transform(text, options), await transform(text, { ...options, target: 'esnext' })];
   expect(old.code).toBe(asIs.code);
   expect(text).not.toMatch(/^\s*(import\s|export\s)|[^.]\brequire\(|=>|\bconst\b|\blet\b|`.*\$\{|\bawait\b/m);
+});
+
+test('a lesson may show a conflict as an example, and a folder called Steps is named', async () => {
+  const root = freshClone();
+  const refusal = async (): Promise<string> => (await rumor(['list'], npmThat(root, ''), root)).stderr;
+  mkdirSync(join(root, 'steps', '03-merge'), { recursive: true });
+  writeFileSync(join(root, 'steps', '03-merge', 'README.md'), '```\n<<<<<<< a\n=======\n>>>>>>> b\n```\n');
+  expect(await refusal()).toMatch(/^Setting up/);
+  renameSync(join(root, 'steps'), join(root, 'Steps'));
+  // Where letter case does not count, the folder is found.
+  if (!existsSync(join(root, 'steps'))) expect(await refusal()).toContain('Steps must be called steps');
 });
 
 test('a conflict that git has left in the settings is named in one sentence', async () => {
@@ -284,4 +295,11 @@ test('packages that only NODE_PATH leads to, as under pnpm, do not count as inst
   const root = freshClone();
   const { stderr } = await rumor(['list'], { ...npmThat(root, INSTALLS), NODE_PATH: join(ROOT, 'node_modules') }, root);
   expect(stderr).toContain('The packages are installed.');
+});
+
+test.skipIf(process.platform === 'win32')('npm test names an esbuild that may not run', async () => {
+  const blocked = join(temporaryFolder(), 'esbuild');
+  writeFileSync(blocked, '', { mode: 0o644 });
+  const { stderr } = await rumor(['test', 'no-such-test'], { ESBUILD_BINARY_PATH: blocked });
+  expect(stderr).toMatch(/^Something on this machine keeps a program/);
 });
