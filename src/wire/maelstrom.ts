@@ -24,6 +24,8 @@ export interface MaelstromOptions {
   readonly clock: Clock;
   readonly input: Readable;
   readonly output: Writable;
+  /** Runs each piece of work that calls the node, and deals with what it throws. */
+  readonly guard?: (piece: () => void) => void;
 }
 
 /** What the bench has told at its first word: who we are, and who the others are. */
@@ -33,9 +35,10 @@ interface Life {
   readonly name: string;
 }
 
-/** Answers a bench on two streams until the input ends. Throws a NodeFault out of a stream's event where the node's code fails. */
+/** Answers a bench on two streams until the input ends. Where the node's code fails, `guard` gets a NodeFault. */
 export function serveMaelstrom(options: MaelstromOptions): void {
-  const { createNode, knobs, seed, round, clock, input, output } = options;
+  const { createNode, knobs, seed, round, clock, input, output, guard = (piece) => piece() } = options;
+  const after = (milliseconds: number, then: () => void): void => void clock.after(milliseconds, () => guard(then));
   const heard: unknown[] = [];
   const known = new Set<string>();
   let life: Life | undefined;
@@ -47,14 +50,14 @@ export function serveMaelstrom(options: MaelstromOptions): void {
     peersOf: () => `another node, from 0 to ${life!.names.length - 1}`,
     haveMembersChanged: () => false,
     send: (_from, to, message) => send(life!.name, life!.names[to]!, { type: 'gossip', message }),
-    startTimer: (_id, name, after) => void clock.after((after * round) / ROUND, () => happen({ type: 'timer', id: name })),
+    startTimer: (_id, name, delay) => after((delay * round) / ROUND, () => happen({ type: 'timer', id: name })),
   });
   const happen = (event: GossipEvent): void => {
     const { node } = life!;
     caller.carryOut(node.id, event, caller.handle(node.id, node, event));
   };
   const playRounds = (): void =>
-    void clock.after(round, () => {
+    after(round, () => {
       happen({ type: 'round' });
       playRounds();
     });
@@ -90,7 +93,7 @@ export function serveMaelstrom(options: MaelstromOptions): void {
     read: () => ({ type: 'read_ok', messages: heard }),
   };
 
-  readEnvelopes(input, (envelope) => {
+  const hear = (envelope: Envelope): void => {
     const { src, dest, body } = envelope;
     if (body.type === 'gossip' && life !== undefined) {
       const from = life.names.indexOf(src);
@@ -106,7 +109,8 @@ export function serveMaelstrom(options: MaelstromOptions): void {
         ? refusal(TEMPORARILY_UNAVAILABLE, 'nobody has sent init yet')
         : requests[body.type]!(envelope);
     if (body['msg_id'] !== undefined) send(life?.name ?? dest, src, { ...answer, in_reply_to: body['msg_id'] });
-  });
+  };
+  readEnvelopes(input, (envelope) => guard(() => hear(envelope)));
 }
 
 function refusal(code: number, text: string): Envelope['body'] {

@@ -2,12 +2,17 @@ import { register } from 'tsx/cjs/api';
 import { codeFlag, codeFolder } from '../../course/code-folder.ts';
 import { loadCode } from '../../course/load-code.ts';
 import { pickStep } from '../../course/pick-step.ts';
+import { EndlessError, stopIfEndless } from '../../host/endless.ts';
+import { NodeFault } from '../../host/node-fault.ts';
+import { endSoon } from '../../recording/hang-up.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../../sim/knobs.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { machineClock } from '../../wire/transport.ts';
-import { serveMaelstrom } from '../../wire/maelstrom.ts';
+import { serveMaelstrom, type MaelstromOptions } from '../../wire/maelstrom.ts';
 
 const FIRST_STEP = 2;
+/** In milliseconds of the processor, for one message or round. */
+const PATIENCE = 5_000;
 
 export const maelstrom: Command = {
   name: 'maelstrom',
@@ -34,18 +39,36 @@ export const maelstrom: Command = {
       throw new UsageError(error instanceof Error ? error.message : String(error));
     });
     const knobs = nodeKnobs({ ...KNOB_DEFAULTS, fanout: args.wholeNumber('fanout', 1, 100) ?? 2, k: args.wholeNumber('k', 1, 100) ?? 3 });
-    serveMaelstrom({
-      createNode,
-      knobs,
-      seed: args.wholeNumber('seed', 0, 1e9) ?? 1,
-      round: args.wholeNumber('round', 1, 60_000) ?? 200,
-      clock: machineClock,
-      input: process.stdin,
-      output: process.stdout,
-    });
-    await new Promise((over) => process.stdin.once('end', over));
-    // End once all output is written, even if the code has left a timer running.
-    process.stdout.write('', () => process.exit(0));
-    return 0;
+    const seed = args.wholeNumber('seed', 0, 1e9) ?? 1;
+    const round = args.wholeNumber('round', 1, 60_000) ?? 200;
+    const fault = await serve({ createNode, knobs, seed, round });
+    if (fault !== undefined) console.error(fault);
+    process.stdin.destroy();
+    process.stdout.write('', endSoon);
+    return fault === undefined ? 0 : 1;
   },
 };
+
+/** Serves until the input ends or the node's code fails. Answers with a sentence if it has failed. */
+function serve(node: Pick<MaelstromOptions, 'createNode' | 'knobs' | 'seed' | 'round'>): Promise<string | undefined> {
+  return new Promise((end) => {
+    let fault: string | undefined;
+    const guard = (piece: () => void): void => {
+      fault ??= faultIn(piece);
+      if (fault !== undefined) end(fault);
+    };
+    serveMaelstrom({ ...node, clock: machineClock, input: process.stdin, output: process.stdout, guard });
+    process.stdin.once('end', () => end(undefined));
+  });
+}
+
+function faultIn(piece: () => void): string | undefined {
+  try {
+    stopIfEndless(PATIENCE, piece);
+    return undefined;
+  } catch (error) {
+    if (error instanceof EndlessError) return `the node ${error.message}: ${error.because}`;
+    if (error instanceof NodeFault) return error.message;
+    throw error;
+  }
+}

@@ -1,8 +1,9 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readEnvelopes, writeEnvelope, type Envelope } from '../../../src/wire/streams.ts';
 import { ROOT } from '../support/cli.ts';
+import { solutionsWith } from '../support/code-folder.ts';
 
 const NAMES = ['n0', 'n1', 'n2'];
 
@@ -43,4 +44,18 @@ test('three processes on standard streams: what one client broadcasts, every nod
     }
     expect(read.toSorted()).toEqual([1, 2, 3]);
   }
+});
+
+test.each([
+  ["throw new Error('oops');", 'threw Error: oops'],
+  ['for (;;);', 'a loop in it never ends'],
+])('a step with %s ends the node with one sentence', (line, words) => {
+  const code = solutionsWith('03-merge/merge.ts', (text) => text.replace(/.*your code starts/, `${line}$&`));
+  const input = [{ type: 'init', node_id: 'n0', node_ids: NAMES }, { type: 'broadcast', message: 1 }]
+    .map((body) => `${JSON.stringify({ src: 'c1', dest: 'n0', body })}\n`)
+    .join('');
+  const args = [join(ROOT, 'rumor.js'), 'maelstrom', '--code', code];
+  const { status, stderr } = spawnSync(process.execPath, args, { input, encoding: 'utf8', timeout: 100_000 });
+  // On a busy machine, Node adds a line about the thread that watches for loops.
+  expect([status, stderr]).toEqual([1, expect.stringMatching(`^.*${words}\n(Waiting for the debugger.*\n)?$`)]);
 });
