@@ -36,8 +36,8 @@ export function pathIn(address: URLSearchParams): Path {
 /** The slides of a path, from the texts of the sections by name. Throws an error when a section has no text. */
 export function deckOf(path: Path, texts: Readonly<Record<string, string>>): Slide[] {
   const known = [...GIVEN, ...SECTIONS.map(({ name }) => name)];
-  // A file without a slide is taken for notes or a draft.
-  const own = Object.keys(texts).filter((name) => !known.includes(name) && /<!--\s*minutes=\d/.test(texts[name]!));
+  // A file without a slide is taken for notes.
+  const own = Object.keys(texts).filter((name) => !known.includes(name) && /<!--\s*minutes/.test(texts[name]!));
   const all = [...SECTIONS.slice(0, -1), ...own.sort().map((name): Section => ({ name })), ...SECTIONS.slice(-1)];
   const shown = all.filter(({ dayOnly }) => dayOnly !== true || path === 'day' || path === 'all');
   const slides = shown.flatMap(({ name }) => {

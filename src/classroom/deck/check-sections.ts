@@ -28,7 +28,7 @@ export async function checkSections(root: string): Promise<void> {
   try {
     for (const [name, text] of Object.entries(texts)) {
       const file = `slides/content/${name}.md`;
-      if (SECTIONS.some((row) => row.name === name) || /<!--\s*minutes=\d/.test(text)) slidesOf(file, text);
+      if (SECTIONS.some((row) => row.name === name) || /<!--\s*minutes/.test(text)) slidesOf(file, text);
       else tell(`${file} is left out: a slide begins with a line like <!-- minutes=4 -->`);
     }
     const shown = new Set(deckOf('all', texts).map(({ section }) => section));

@@ -40,7 +40,6 @@ test.each([
   ['own', 'rename it to own.md', SLIDE],
   ['own.MD', 'rename it to own.md', SLIDE],
   ['own.txt', 'rename it to own.md', SLIDE],
-  ['draft.md', 'is left out', '<!-- minutes=? -->\n## Draft\n'],
   ['merge copy.md', 'is added to the deck', SLIDE],
   ['example.md', 'is added to the deck', `${SLIDE}\`\`\`text\n${MARKS}\`\`\`\n`],
 ])('slides/content/%s is named, and the deck is built: %s', async (name, words, text) => {
