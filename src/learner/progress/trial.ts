@@ -14,10 +14,14 @@ type Trial<T> = (folder: string) => Promise<T>;
 export async function inScratchFolder<T>(root: string, trial: Trial<T>): Promise<T> {
   makeFolder(join(root, '.workshop'));
   const folder = mkdtempSync(join(root, '.workshop', 'trial-'));
+  const remove = (): void => removeFolder(folder);
+  // Ctrl-C ends the process without running `finally`.
+  process.once('exit', remove);
   try {
     return await trial(folder);
   } finally {
-    removeFolder(folder);
+    process.off('exit', remove);
+    remove();
   }
 }
 
