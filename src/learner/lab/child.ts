@@ -35,6 +35,8 @@ async function play(request: Request): Promise<void> {
 }
 
 function playRows(request: Request, createNode: CreateNode): RunFault | undefined {
+  // Loading is over: asking for a decay plays a round.
+  reportRound(1);
   const written = request.decays.filter((decay) => hasDecay(createNode, decay));
   // The traffic of a run, and so its time, grows about as k does.
   const work = (written.length * request.trials * MOST_K * (MOST_K + 1)) / 2;

@@ -19,3 +19,9 @@ test.each(['play 4', 'lab'])('%s tells only of the loop that never ends', async 
   expect(stdout + stderr).toContain('handle did not come back');
   expect(stdout + stderr).not.toContain('setTimeout');
 });
+
+test('lab does not blame the loading of code that ends the process later', async () => {
+  const exiting = (code: string): string => code.replace(/.*your code starts/, 'process.exit(0);$&');
+  const { stderr } = await rumor(['lab', '--code', solutionsWith('03-merge/merge.ts', exiting)]);
+  expect(stderr).toContain('in round 1 the code ended the process');
+});
