@@ -42,6 +42,7 @@ function objectionTo({ own, reference }: StepResult, code: string, signs: readon
   const failure = own.trouble ?? required(own).find(({ passed }) => !passed);
   const [, file, line] = /^(.+):(\d+)$/.exec(failure?.place ?? '') ?? [];
   return {
+    inGrader: true,
     message: [
       'Your code passes in Node, but not in the sandbox where steps are graded.',
       // What a test advises is about a mistake that they have not made.

@@ -24,6 +24,8 @@ export interface Trouble {
   readonly reset?: true;
   /** The tests were under way, and had to be stopped. */
   readonly stopped?: true;
+  /** The tests pass in Node, but not in the grader's sandbox. */
+  readonly inGrader?: true;
 }
 
 /** What became of the tests of one step. */

@@ -60,13 +60,16 @@ async function tellFailing(from: string, kept: number): Promise<void> {
   const failing = (await testAll()).find(({ step, outcome }) => outcome && isWritten(step) && !isDone(outcome));
   if (failing === undefined) return;
   const { number } = failing.step;
-  const cause =
-    kept > 0 && number > kept
-      ? 'it probably needs the earlier steps from there: run node rumor reset all, and then this again'
-      : 'the tests may ask for more now, or a package or helper was not copied';
+  const cause = likelyCause(failing, kept);
   process.stdout.write(
     `Step ${number} does not pass here, and node rumor step ${number} says why. If it passes in ${from}, ${cause}.\n`,
   );
+}
+
+function likelyCause({ step, outcome }: Far, kept: number): string {
+  if (outcome?.trouble?.inGrader) return 'that is because this version also checks that a step can be graded';
+  if (kept === 0 || step.number <= kept) return 'the tests may ask for more now, or a package or helper was not copied';
+  return 'it probably needs the earlier steps from there: run node rumor reset all, and then this again';
 }
 
 function isWritten(step: Step): boolean {

@@ -53,7 +53,8 @@ test('update --from replaces a step that was caught up only with one that passes
 
 test('update --from judges a step as list does, which asks the grader', async () => {
   const [old, fresh] = [workshopWith(`import { tmpdir } from 'node:os';\n${OWN}tmpdir();\n`), workshopWith('')];
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Step 1 does not pass here');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toMatch(/Step 1 does not pass here.*be graded/);
+  expect((await rumor(['list'], {}, fresh)).stdout).toContain('fails in the grader');
   writeFileSync(join(fresh, 'steps', FILE), OWN);
   expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('up to step 1 stays');
 });
