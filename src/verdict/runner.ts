@@ -15,6 +15,7 @@ import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyFailure, type EarlyPas
 import { Nursery } from './nursery.ts';
 import { printable } from '../terminal/printable.ts';
 import { FURTHER, holds, isDone, isWaiting, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
+import { promiseIn } from './promises.ts';
 import { withStandIns } from './stand-ins.ts';
 import { stepTests } from './step-tests.ts';
 
@@ -174,15 +175,15 @@ export class TestRunner {
     this.#standIn(step, options.source);
     this.#forgetChanged(step);
     this.#happened.onBusy = options.onBusy ?? (() => undefined);
-    const missing = this.#missingExport(step, options.source);
+    const cause = this.#missingExport(step, options.source) ?? this.#promiseIn(step);
     let told: readonly string[] = [];
     this.#happened.onEarly = (sign) => {
       if (sign.rumorHasIt === 'pass') {
         told = sign.tests;
         options.onPass?.(passed(step, sign));
       }
-      // That something is missing is told with the verdict, and better.
-      else if (missing === undefined) options.onFailure?.(early(sign));
+      // A cause that we already know is told with the verdict, and better.
+      else if (cause === undefined) options.onFailure?.(early(sign));
     };
     const { config } = this.#vitest.getRootProject();
     config.env = { [HEARTBEAT_VARIABLE]: '1', ...(options.patience === undefined ? {} : { [PATIENCE_VARIABLE]: String(options.patience) }), ...options.env };
@@ -206,7 +207,7 @@ export class TestRunner {
     const ending = this.#happened.endings[0];
     if (ending !== undefined && isOfFurther(ending, tests)) return { step: step.number, tests: withEnding(tests, ending), printed };
     const failed = tests.some((test) => !test.passed && !test.further);
-    const trouble = this.#troubleOf(step, module, result.unhandledErrors) ?? (failed ? missing : undefined);
+    const trouble = this.#troubleOf(step, module, result.unhandledErrors) ?? (failed ? cause : undefined);
     return { step: step.number, tests, printed, trouble };
   }
 
@@ -278,6 +279,10 @@ export class TestRunner {
     const test = resolve(this.#root, 'test', `${step.folder}.test.ts`);
     const name = missingExportIn(test, fileOf(step), resolve(this.#root, this.#code, fileOf(step)), source);
     return name === undefined ? undefined : { message: `${this.#nameOf(step)} must export a function ${name}, and it does not. The tests call it.`, reset: true };
+  }
+
+  #promiseIn(step: Step): Trouble | undefined {
+    return promiseIn(readIfThere(resolve(this.#root, this.#code, fileOf(step))) ?? '', this.#nameOf(step));
   }
 
   #troubleOf(step: Step, module: TestModule | undefined, unhandled: readonly unknown[]): Trouble | undefined {
