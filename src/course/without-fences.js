@@ -2,7 +2,7 @@
 
 const FENCED = /^ *(`{3,}|~{3,}).*$[^]*?^ *\1\s*?$/gm;
 
-/** Markdown with its code blocks emptied. Every line keeps its number. @param {string} markdown */
+/** Markdown with spaces in place of its code blocks, so that all else stays where it is. @param {string} markdown */
 export function withoutFences(markdown) {
-  return markdown.replace(FENCED, (block) => block.replace(/.+/g, ''));
+  return markdown.replace(FENCED, (block) => block.replace(/./g, ' '));
 }

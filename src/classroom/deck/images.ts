@@ -3,6 +3,7 @@ import { basename, extname, join } from 'node:path';
 import { unescape } from 'node:querystring';
 import { filesBelow } from '../../course/copy-folder.ts';
 import { isFile } from '../../course/helpers.ts';
+import { withoutFences } from '../../course/without-fences.js';
 
 const TYPES: Readonly<Record<string, string>> = {
   ...Object.fromEntries(['png', 'gif', 'webp', 'avif', 'bmp'].map((ending) => [ending, `image/${ending}`])),
@@ -25,8 +26,10 @@ const ON_THE_WEB = /^(\w{2,}:|\/\/)/;
 
 /** Puts the images of a section into its text, since the built deck is one file. They lie beside it, or in `slides`. */
 export function withImages(root: string, section: string, warn: (sentence: string) => void): string {
-  return section.replace(IMAGE, (path) => {
-    if (ON_THE_WEB.test(path)) return path;
+  const prose = withoutFences(section);
+  return section.replace(IMAGE, (path: string, at: number) => {
+    const isExample = !prose.startsWith(path, at);
+    if (isExample || ON_THE_WEB.test(path)) return path;
     const name = unescape(path).replaceAll('\\', '/');
     const file = ['slides', 'slides/content'].map((folder) => join(root, folder, name)).find(isFile);
     const type = TYPES[extname(name).slice(1).toLowerCase()];

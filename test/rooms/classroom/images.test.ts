@@ -25,3 +25,11 @@ test.each(['![](<@>)', '[a](b) ![](@ "title")', '[logo]: @', '<img src="@">'])('
     expect(withImages(root, form.replace('@', path), vi.fn())).toBe(form.replace('@', 'data:image/png;base64,YWJj'));
   }
 });
+
+test('an image in a block of code stays text', () => {
+  const [root, warn] = [temporaryFolder(), vi.fn()];
+  replaceFile(join(root, 'slides/a.svg'), 'abc');
+  const example = '```html\n<img src="a.svg"> <img src="gone.png">\n```\n';
+  expect(withImages(root, `${example}![](a.svg)`, warn)).toBe(`${example}![](data:image/svg+xml;base64,YWJj)`);
+  expect(warn).not.toHaveBeenCalled();
+});
