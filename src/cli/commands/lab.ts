@@ -98,7 +98,7 @@ async function askTheCode(args: Arguments, experiment: Experiment): Promise<numb
 }
 
 function tellSlow(time: string): void {
-  const advice = 'Fewer --trials make it quicker, and so does the further task of step 01, if you have not done it.';
+  const advice = 'To make it quicker, take fewer --trials, remove any console.log, or do the further task of step 01.';
   process.stderr.write(`This takes ${time} more; Ctrl-C ends it. ${advice}\n`);
 }
 
