@@ -22,11 +22,12 @@ const IMAGE = new RegExp(
   'gim',
 );
 
+const INLINE_CODE = /(`+)[^`\n].*?\1/g;
 const ON_THE_WEB = /^(\w{2,}:|\/\/)/;
 
 /** Puts the images of a section into its text, since the built deck is one file. They lie beside it, or in `slides`. */
 export function withImages(root: string, section: string, warn: (sentence: string) => void): string {
-  const prose = withoutFences(section);
+  const prose = withoutFences(section).replace(INLINE_CODE, (code) => ' '.repeat(code.length));
   return section.replace(IMAGE, (path: string, at: number) => {
     const isExample = !prose.startsWith(path, at);
     if (isExample || ON_THE_WEB.test(path)) return path;

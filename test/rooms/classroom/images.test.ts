@@ -26,10 +26,10 @@ test.each(['![](<@>)', '[a](b) ![](@ "title")', '[logo]: @', '<img src="@">'])('
   }
 });
 
-test('an image in a block of code stays text', () => {
+test('an image in a block of code, or in backticks, stays text', () => {
   const [root, warn] = [temporaryFolder(), vi.fn()];
   replaceFile(join(root, 'slides/a.svg'), 'abc');
-  const example = '```html\n<img src="a.svg"> <img src="gone.png">\n```\n';
+  const example = '```html\n<img src="a.svg"> <img src="gone.png">\n```\n`![](a.svg)` ``![](gone.png)`` ';
   expect(withImages(root, `${example}![](a.svg)`, warn)).toBe(`${example}![](data:image/svg+xml;base64,YWJj)`);
   expect(warn).not.toHaveBeenCalled();
 });
