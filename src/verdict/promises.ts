@@ -11,7 +11,7 @@ export function promiseIn(source: string, file: string): Trouble | undefined {
   if (line === 0) return undefined;
   const message =
     'Your code uses a promise, and the tests cannot wait for one.\n' +
-    'Write it without `await` and `.then`. To do something later, use a timer effect, ' +
-    'or in step 08 give `this.world.after` a callback.';
+    'Write it without `await` and `.then`. To do something later, pass a callback to `this.world.after` ' +
+    'in step 08, and return a timer effect in the steps before it.';
   return { message, place: { file, line } };
 }

@@ -69,7 +69,7 @@ async function tellFailing(from: string, kept: number): Promise<void> {
 function likelyCause({ step, outcome }: Far, kept: number): string {
   if (outcome?.trouble?.inGrader) return 'that is because this version also checks that a step can be graded';
   if (kept === 0 || step.number <= kept) return 'the tests may ask for more now, or a package or helper was not copied';
-  return 'it probably needs the earlier steps from there: run node rumor reset all, and then this again';
+  return 'it probably needs the earlier steps from there: run node rumor reset all, and then update --from again';
 }
 
 function isWritten(step: Step): boolean {
