@@ -8,6 +8,10 @@ var isOldEnough = version[0] > OLDEST_NODE[0] || (version[0] === OLDEST_NODE[0] 
 if (isOldEnough) {
   import('./src/cli/enter.js').then(function (door) {
     return door.enter(process.argv.slice(2));
+  }).catch(function (error) {
+    if (!(error instanceof SyntaxError) || error.message.indexOf("'<<'") < 0) throw error;
+    console.error('git has left a conflict in a file of src: git status names it. Keep one side, and delete the marks.');
+    process.exitCode = 2;
   });
 } else {
   console.error(

@@ -103,8 +103,8 @@ function isPlace(text: string): boolean {
 /** Which code each member runs. */
 async function codesOf(args: Arguments, folder: string, nodes: number): Promise<(id: NodeId) => string> {
   const step = STEPS.at(-1)!;
-  const bundled = async (code: string): Promise<string> => {
-    const from = codeFolder(code, step);
+  const bundled = async (code: string, flag?: string): Promise<string> => {
+    const from = codeFolder(code, step, flag);
     try {
       return await bundleInto(folder, join(from, fileOf(step)));
     } catch (error) {
@@ -116,7 +116,7 @@ async function codesOf(args: Arguments, folder: string, nodes: number): Promise<
   if (mixed === undefined) return () => own;
   const [, named, count] = /^(.+):(\d+)$/.exec(mixed) ?? [];
   if (named === undefined || Number(count) > nodes) throw new UsageError(`--with ${mixed}; allowed: a folder and how many members run its code, at most ${nodes}: solutions:4`);
-  const other = await bundled(named);
+  const other = await bundled(named, '--with');
   return (id) => (id >= nodes - Number(count) && id < nodes ? other : own);
 }
 

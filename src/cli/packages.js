@@ -1,6 +1,7 @@
 // Which packages are there. Plain JavaScript, with imports from Node alone.
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { tellTornFile } from '../course/torn-file.js';
 
 /** What `package.json` says. Some editors put a mark before its first letter, which Node and npm pass over. @param {string} root */
 export function readPackage(root) {
@@ -23,10 +24,11 @@ export function missingPackages(root) {
   return [...missing];
 }
 
-/** A project in a folder above may have a version that is too old. Only the major number is compared. */
+/** A project in a folder above may have a version that is too old. */
 function isOlder(folder, range) {
-  const majorOf = (version) => Number(/\d+/.exec(version)?.[0]);
-  return majorOf(readPackage(folder).version) < majorOf(range);
+  const numbersOf = (version) => /\d+(\.\d+)?/.exec(version)?.[0];
+  const [has, needs] = [readPackage(folder).version, range].map(numbersOf);
+  return has !== undefined && needs !== undefined && has.localeCompare(needs, 'en', { numeric: true }) < 0;
 }
 
 /** Where `import` looks: with workspaces, that is above our folder. Unlike `require`, it ignores pnpm's NODE_PATH. */
@@ -71,8 +73,8 @@ export function tellWhatIsMissing(error) {
   if (missing !== undefined) return `The package ${missing} is missing: run npm ci, and then this again.`;
   const unread = /^Error parsing: (.*package\.json)$/.exec(text)?.[1];
   if (unread !== undefined) return `${unread} cannot be read: save it as JSON, in UTF-8 without a byte order mark (BOM).`;
-  const [, torn, line] = /^(.+):(\d+):\d+: ERROR: .*"<<"/m.exec(text) ?? [];
-  if (torn !== undefined) return `${torn} has marks that git left in line ${line} (<<<<<<<): keep the lines that you want, and delete the others and the marks.`;
+  const torn = tellTornFile(text);
+  if (torn !== undefined) return torn;
   const blocked = tellWhatIsBlocked(error);
   if (blocked !== undefined) return blocked;
   const half = /^The service (was stopped|is no longer running)/.test(text) ? 'esbuild' : HALF_THERE.map((form) => form.exec(text)?.[1]).find((name) => name !== undefined);

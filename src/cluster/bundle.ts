@@ -11,6 +11,7 @@ class CodeError extends Refusal {
 
 /** Older bundles than these are removed: nobody starts a member of them any more. */
 const KEPT = 40;
+const TORN = 'git has left a conflict here: keep one side, and delete the marks';
 
 /**
  * Puts a module and all that it imports into one file of JavaScript in `folder`, and answers with its
@@ -45,7 +46,8 @@ async function bundled(entry: string): Promise<string> {
     const [first] = (error as Partial<BuildFailure>).errors ?? [];
     if (first === undefined) throw error;
     const where = first.location === null ? entry : `${first.location.file}:${first.location.line}`;
-    throw new CodeError(`${where}: ${first.text}`);
+    const isTorn = first.location?.lineText.startsWith('<<<<<<<') === true;
+    throw new CodeError(`${where}: ${isTorn ? TORN : first.text}`);
   }
 }
 

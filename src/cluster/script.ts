@@ -48,6 +48,7 @@ function readDeed(text: string, rounds: number): Deed[] {
   const refuse = (why: string): never => {
     throw new ScriptError(`--script: ${JSON.stringify(text)} ${why}`);
   };
+  if (/^[“”„‘’]|[“”‘’]$/.test(text)) refuse('has a curly quote: type straight ones (")');
   if (/@[\d-]+,? *[a-z]+ /.test(text)) refuse('is more than one deed: put a semicolon between them');
   const [, word, what, from, until] = /^(\w+)\s+(.+)@(\d+)(?:-(\d+))?$/.exec(text) ?? refuse(`is no deed; allowed: ${FORMS}`);
   const [round, end] = [Number(from), until === undefined ? undefined : Number(until)];

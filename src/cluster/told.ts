@@ -20,4 +20,10 @@ export class Told {
     this.#once.add(name);
     this.say(sentence);
   }
+
+  /** Says it when a trouble begins. Undefined means that it is over, so it can be said again. */
+  sayWhile(name: string, sentence: string | undefined): void {
+    if (sentence === undefined) this.#once.delete(name);
+    else this.sayOnce(name, sentence);
+  }
 }

@@ -16,7 +16,8 @@ export function isUtf16(file: string): boolean {
 }
 
 /** These go on after the name of a file. */
-const UTF16 = 'is saved in UTF-16, and cannot be run: save it in UTF-8 (in steps/, node rumor update does that)';
+export const UTF16 =
+  'is saved in UTF-16, and cannot be run: save it in UTF-8 (in steps/, node rumor update does that)';
 export const DAMAGED =
   "is damaged, as after a power cut: get it back from your editor's history, or start over with node rumor reset";
 export const CONFLICT =

@@ -3,6 +3,7 @@ import { relative } from 'node:path';
 import { ROOT } from '../course/root.ts';
 import { slashed } from '../course/slashed.ts';
 import { fileOf, type Step } from '../course/steps.ts';
+import { tellTornFile } from '../course/torn-file.js';
 import { seconds, whyEndless } from '../host/endless.ts';
 import { hearChild, reporting, type Judgement } from '../host/watch/hear-child.ts';
 
@@ -78,6 +79,9 @@ export function supervise<Report extends Progress>(file: string | ChildProcess, 
     child.on('close', (exitCode, signal) => {
       stopHearing();
       options.signal?.removeEventListener('abort', kill);
+      // The child could not load one of our own files, so the step is not to blame.
+      const torn = last === undefined ? tellTornFile(printed) : undefined;
+      if (torn !== undefined) return resolve({ last, printed: '', exitCode, epitaph: torn });
       resolve({ last, printed, exitCode, epitaph: epitaph(options, last, stopped, signal ?? `exit code ${exitCode}`) });
     });
   });

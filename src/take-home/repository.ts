@@ -12,8 +12,8 @@ import { stepFiles } from './step-files.ts';
 const GIVEN = 'take-home';
 /** The name of the new repository in those files. */
 const MODEL = 'my-gossip';
-/** npm packs no file with this name, so it is no file here. */
-const IGNORED = ['.gitignore', 'node_modules/\ndist/\n'] as const;
+/** npm packs no files with these names, so they are no files here. */
+const HIDDEN = { '.gitignore': 'node_modules/\ndist/\n', '.npmrc': 'update-notifier=false\n' };
 
 class PlaceError extends Refusal {}
 
@@ -58,7 +58,7 @@ export async function writeRepository({ root, folder, own, trials, ...waiting }:
     for (const [name, content] of stepFiles(root, own)) write(name, content);
     for (const name of ['LICENSE', 'src/gossip/types.ts']) write(name, readText(root, name));
     for (const name of filesIn(root, GIVEN)) write(name, given(name));
-    write(...IGNORED);
+    for (const [name, text] of Object.entries(HIDDEN)) write(name, text);
     const { picture, figures } = await portray(join(folder, 'steps'), trials, waiting);
     write('run.svg', picture);
     write('README.md', given('README.md').replace('{{whose}}', whose(own)).replace('{{figures}}', () => figures));

@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
 import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
-import { isIPv4, isIPv6 } from 'node:net';
+import { isIPv4, isIPv6, SocketAddress } from 'node:net';
 import type { Address } from './transport.ts';
 
 type Interfaces = NodeJS.Dict<NetworkInterfaceInfo[]>;
@@ -60,6 +60,8 @@ export function isHere(address: Address, interfaces: Interfaces = networkInterfa
 
 /** On many systems, the machine's own name means loopback. Then this is that address, so that we can warn of it. */
 export async function loopbackOr(host: string): Promise<string> {
+  // An IPv6 address has many spellings, and we compare it as text.
+  if (isIPv6(host) && !host.includes('%')) return new SocketAddress({ address: host, family: 'ipv6' }).address;
   if (isIPv4(host) || isIPv6(host) || host === 'localhost') return host;
   const found = await lookup(host, { family: 4 }).catch(() => undefined);
   return found?.address.startsWith('127.') === true ? found.address : host;

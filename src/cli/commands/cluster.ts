@@ -25,6 +25,7 @@ const LONGEST_ANSWER = 60_000;
 const LONGEST_GOODBYE = 2_000;
 /** Where nobody answers for so many rounds, something is wrong. */
 const LONGEST_JOIN = 8;
+const OUT_OF_REACH = 'other machines cannot reach this address, so only members on this one can join';
 const SILENT = 'does not answer: the machine is too busy, or a loop never ends. node rumor step 8 finds such a loop.';
 
 export const cluster: Command = {
@@ -126,16 +127,15 @@ async function end(running: Cluster, { open, seeds }: Settings, code: number): P
 
 /** The network may also go while the cluster runs. */
 function warnIfOutOfReach({ open, host, port }: Settings, told: Told): void {
-  if (!open || !addressesOf(host, port).every((address) => isHere(address))) return;
-  told.sayOnce('reach', 'other machines cannot reach this address, so only members on this one can join');
+  const isAlone = open && addressesOf(host, port).every((address) => isHere(address));
+  told.sayWhile('reach', isAlone ? OUT_OF_REACH : undefined);
 }
 
 /** Says so where members of other machines should have been heard by now, or no longer can be. */
 function missOthers({ known }: Others, { round }: Cluster, settings: Settings, told: Told): void {
   const { seeds, host } = settings;
   warnIfOutOfReach(settings, told);
-  const lost = tellLostHost(host);
-  if (lost !== undefined) told.sayOnce('host', lost);
+  told.sayWhile('host', tellLostHost(host));
   if (seeds.length === 0 || known > 0 || round < LONGEST_JOIN) return;
   told.sayOnce('nobody', `nobody at ${seeds.join(', ')} has answered yet. Is the address right, and the secret? node rumor doctor looks whether this machine lets datagrams through.`);
 }

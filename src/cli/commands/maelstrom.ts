@@ -15,7 +15,7 @@ import { serveMaelstrom, type MaelstromOptions } from '../../wire/maelstrom.ts';
 const FIRST_STEP = 2;
 /** In milliseconds of the processor, for one message or round. */
 const PATIENCE = 5_000;
-const TOO_MANY = `it may have too many rumors at once, and ${MOST_AT_ONCE} is the limit: try a lower rate`;
+const TOO_MANY = `, or it has more than ${MOST_AT_ONCE} hot rumors and needs a lower rate`;
 
 export const maelstrom: Command = {
   name: 'maelstrom',
@@ -74,8 +74,8 @@ function faultIn(piece: () => void, broadcasts: number): string | undefined {
     stopIfEndless(PATIENCE, piece);
     return undefined;
   } catch (error) {
-    const why = broadcasts > MOST_AT_ONCE ? TOO_MANY : undefined;
-    if (error instanceof EndlessError) return `the node ${error.message}: ${why ?? error.because}`;
+    const orElse = broadcasts > MOST_AT_ONCE ? TOO_MANY : '';
+    if (error instanceof EndlessError) return `the node ${error.message}: ${error.because}${orElse}`;
     if (error instanceof NodeFault) return error.message;
     throw error;
   }

@@ -2,7 +2,9 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { findCompiler } from '../../course/compiler.ts';
 import { ROOT } from '../../course/root.ts';
-import type { Command } from '../../terminal/usage.ts';
+import { STEPS } from '../../course/steps.ts';
+import { firstUnreadable } from '../../course/unreadable.ts';
+import { UsageError, type Command } from '../../terminal/usage.ts';
 
 /** Everything, and then the steps and solutions again, which must do without Node's types. */
 const PROJECTS = ['.', 'steps', 'solutions'];
@@ -13,6 +15,8 @@ export const typecheck: Command = {
   usage: '',
   flags: {},
   async run() {
+    const unreadable = firstUnreadable(join(ROOT, 'steps'), STEPS.at(-1)!);
+    if (unreadable !== undefined) throw new UsageError(`steps/${unreadable}`);
     const { command, args } = await findCompiler(undefined, { isNeeded: true });
     for (const project of PROJECTS) {
       const code = await exitCode(command, [...args, '--noEmit', '--project', join(ROOT, project)]);

@@ -57,7 +57,8 @@ export function checkSize({ number }: Step, scenario: Scenario): void {
   const inShortRun = mostKeysInOneRound(writes.filter(({ round }) => round < rounds));
   const atOnce = inShortRun > MOST_KEYS ? inShortRun : mostKeysInOneRound(spreading);
   if (number >= FIRST_WITH_ANSWERS && atOnce > MOST_AT_ONCE) {
-    refuse('the number of keys written in one round', atOnce, `at most ${MOST_AT_ONCE} from step 04 on`);
+    const allowed = `at most ${MOST_AT_ONCE} from step 04 on, or ${MOST_KEYS} in the last ${ROUNDS_TO_SPREAD} rounds`;
+    refuse('the number of keys written in one round', atOnce, allowed);
   }
   const keys = new Set(spreading.map(({ key }) => key)).size;
   const mostKeys = Math.max(MOST_KEYS, Math.floor(MOST_COPIES / nodes));

@@ -1,5 +1,6 @@
+import { resolve } from 'node:path';
 import { STEPS, type Step } from '../../course/steps.ts';
-import { CONFLICT } from '../../course/unreadable.ts';
+import { CONFLICT, insteadOf, UTF16 } from '../../course/unreadable.ts';
 import { tellBusy } from '../../terminal/busy.ts';
 import { isDone, required, type StepOutcome } from '../../verdict/outcome.ts';
 import { TestRunner, type SecondOpinion } from '../../verdict/runner.ts';
@@ -32,17 +33,23 @@ export async function* lookThrough(root: string, code: string, files: readonly W
       if (isBegun(step, i)) {
         const [, outcome] = (await tested.next()).value as readonly [Step, StepOutcome];
         yield { step, far: howFar(step, files[i]!, outcome), outcome };
-      } else yield { step, far: files[i]!.file === 'missing' ? 'missing' : 'not begun' };
+      } else yield { step, far: files[i]!.file === 'missing' ? tellMissing(resolve(root, code), step) : 'not begun' };
     }
   } finally {
     await tested.return(undefined);
   }
 }
 
+function tellMissing(folder: string, step: Step): string {
+  const instead = insteadOf(folder, step);
+  return instead === undefined ? 'missing' : `found only ${instead}`;
+}
+
 /** What was seen is true, whatever was remembered of those files. */
 function howFar(step: Step, written: Written, outcome: StepOutcome): string {
   const { gaps, trouble } = outcome;
   if (trouble?.message.includes(CONFLICT)) return 'git conflict';
+  if (trouble?.message.includes(UTF16)) return 'saved in UTF-16';
   if (trouble?.promise) return 'uses a promise';
   if (trouble?.inGrader) return 'fails in the grader';
   if (trouble !== undefined && outcome.tests.length === 0) return 'does not run';

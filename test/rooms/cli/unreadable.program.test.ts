@@ -1,8 +1,9 @@
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT, rumor, rumorHere } from '../support/cli.ts';
 import { solutionsWith, temporaryFolder } from '../support/code-folder.ts';
+import { workshopCopy } from '../support/terminal.ts';
 
 test('a file that does not parse gets one sentence, once', async () => {
   const code = solutionsWith('02-push/push.ts', (text) => `const a = (;\n${text}`);
@@ -17,4 +18,33 @@ test('a folder that PowerShell 5 has completed is found, and the flags after it 
   cpSync(join(ROOT, 'solutions'), folder, { recursive: true });
   const { code, stdout } = await rumorHere(['play', '2', '--code', `${folder}" --nodes 7`]);
   expect([code, stdout]).toEqual([0, expect.stringMatching(/n=7|7 nodes/)]);
+});
+
+test.each([
+  ['src/sim/simulate.ts', 'play 2 --code solutions'],
+  ['src/cluster/member.ts', 'cluster --code solutions --rounds 1'],
+  ['src/cli/launch.js', 'list'],
+  ['steps/02-push/push.ts', 'typecheck'],
+])('for a conflict in %s, %s says git', async (file, command) => {
+  const root = workshopCopy();
+  writeFileSync(join(root, file), `<<<<<<< ours\n=======\n>>>>>>> theirs\n${readFileSync(join(root, file), 'utf8')}`);
+  const { stdout, stderr } = await rumor(command.split(' '), {}, root);
+  expect(stdout + stderr).toMatch(/\bgit\b/);
+  expect(stdout + stderr).not.toMatch(/^\s+at /m);
+});
+
+test('list and take-home name a step in UTF-16, and one under a wrong name', async () => {
+  const root = workshopCopy();
+  const [first, second] = [join(root, 'steps/01-peer-selection/select-peers.ts'), join(root, 'steps/02-push/push.ts')];
+  writeFileSync(first, `\uFEFF// mine\n${readFileSync(first, 'utf8')}`, 'utf16le');
+  expect((await rumor(['take-home', temporaryFolder()], {}, root)).stderr).toContain('is saved in UTF-16');
+  renameSync(second, `${second}.txt`);
+  expect((await rumor(['list'], {}, root)).stdout).toMatch(/saved in UTF-16.*\n.*found only 02-push.push.ts.txt/);
+});
+
+test.each([
+  [['--with', 'nowhere:2', '--code', 'solutions'], '--with nowhere'],
+  [['--script', '“kill 3@5”'], 'curly quote'],
+])('cluster %j is told what is wrong', async (flags, words) => {
+  expect(await rumorHere(['cluster', ...flags])).toMatchObject({ code: 2, stderr: expect.stringContaining(words) });
 });

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { addressesOf, isHere } from '../../../src/wire/own-addresses.ts';
+import { addressesOf, isHere, loopbackOr } from '../../../src/wire/own-addresses.ts';
 
 const each = (address: string, family: 'IPv4' | 'IPv6' = 'IPv4', internal = false) => ({ address, family, internal, netmask: '', mac: '', cidr: null, scopeid: 0 });
 const LOOPBACK = { lo: [each('127.0.0.1', 'IPv4', true), each('::1', 'IPv6', true)] };
@@ -73,4 +73,8 @@ test.each([['172.24.81.7', true], ['192.168.1.5', false]])('in WSL, is %s for th
 test.each([{ mac: '02:50:41:00:00:01' }, { netmask: '255.255.255.255' }])('a VPN is known by %j', (sign) => {
   const vpn = { 'Ethernet 2': [{ ...each('10.249.12.144'), ...sign }] };
   expect(addressesOf('0.0.0.0', 7, { ...vpn, ...LAPTOP }, [])[0]).toBe('192.168.1.5:7');
+});
+
+test.each([['::0', '::'], ['0:0:0:0:0:0:0:1', '::1'], ['fe80::1%lo', 'fe80::1%lo']])('--host %s is %s', async (typed, host) => {
+  expect(await loopbackOr(typed)).toBe(host);
 });

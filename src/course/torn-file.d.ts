@@ -1,0 +1,1 @@
+export function tellTornFile(text: string): string | undefined;
