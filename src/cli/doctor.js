@@ -8,6 +8,7 @@ import { createServer } from 'node:net';
 import { freemem, networkInterfaces } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { NPM } from '../course/npm.js';
 import { refusePath } from './odd-path.js';
 import { INSTALL_NODE, neededInsteadOf } from './node-version.js';
 import { isCutOff } from './binaries.js';
@@ -62,7 +63,7 @@ async function tools({ root, loadTools }) {
     return good('tools', `esbuild, rolldown, lightningcss, tsx and tsc run on ${process.platform} ${process.arch}`);
   } catch (error) {
     const reason = String(error?.message ?? error).trim().split('\n')[0];
-    const install = 'run: npm ci --include=optional   (do not copy node_modules from another machine)';
+    const install = `run: ${NPM} ci --include=optional   (do not copy node_modules from another machine)`;
     const remedy = tellWhatIsBlocked(error) ?? `${install}; ${IF_AGAIN}`;
     return bad('tools', reason.slice(0, 100), remedy);
   }

@@ -61,7 +61,13 @@ function workshopAround(folder) {
  */
 function pointThere(cwd) {
   const door = `${NAME}/rumor.js`;
-  writeFileSync(join(cwd, 'rumor.js'), `import('./${door}');\n`);
+  const pointer = `import('./${door}').catch((error) => {
+  if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
+  console.error('The folder ${NAME} was moved or renamed: type your commands in the new folder.');
+  process.exitCode = 1;
+});
+`;
+  writeFileSync(join(cwd, 'rumor.js'), pointer);
   // For `npx rumor`, Windows would open rumor.js as a document. It takes a .cmd first.
   copyFileSync(join(cwd, NAME, 'rumor.cmd'), join(cwd, 'rumor.cmd'));
   // Without it, npm asks its registry for a newer npm when you type a command here.

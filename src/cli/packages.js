@@ -1,6 +1,7 @@
 // Which packages are there. Plain JavaScript, with imports from Node alone.
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { NPM } from '../course/npm.js';
 import { tellTornFile } from '../course/torn-file.js';
 
 /** What `package.json` says. Some editors put a mark before its first letter, which Node and npm pass over. @param {string} root */
@@ -70,7 +71,7 @@ export function tellWhatIsBlocked(error) {
 export function tellWhatIsMissing(error) {
   const text = String(error?.message ?? error);
   const missing = /^Cannot find package '((?:@[^\\/']+\/)?[^\\/'.][^\\/']*)' imported/.exec(text)?.[1];
-  if (missing !== undefined) return `The package ${missing} is missing: run npm ci, and then this again.`;
+  if (missing !== undefined) return `The package ${missing} is missing: run ${NPM} ci, and then this again.`;
   const unread = /^Error parsing: (.*package\.json)$/.exec(text)?.[1];
   if (unread !== undefined) return `${unread} cannot be read: save it as JSON, in UTF-8 without a byte order mark (BOM).`;
   const torn = tellTornFile(text);
@@ -78,16 +79,16 @@ export function tellWhatIsMissing(error) {
   const blocked = tellWhatIsBlocked(error);
   if (blocked !== undefined) return blocked;
   const half = /^The service (was stopped|is no longer running)/.test(text) ? 'esbuild' : HALF_THERE.map((form) => form.exec(text)?.[1]).find((name) => name !== undefined);
-  if (half !== undefined) return `A part of the package ${half.replace('\\', '/')} is missing or damaged: run npm ci, and then this again.`;
+  if (half !== undefined) return `A part of the package ${half.replace('\\', '/')} is missing or damaged: run ${NPM} ci, and then this again.`;
   // Node names no file when one ends in its middle. Ours go through esbuild, which fails in another way.
   if (error instanceof SyntaxError && /at (compileSourceTextModule|wrapSafe) /.test(error.stack)) {
-    return 'A file in node_modules is damaged: run npm ci, and then this again.';
+    return `A file in node_modules is damaged: run ${NPM} ci, and then this again.`;
   }
   if (!NO_PROGRAM.test(text)) return undefined;
   // If only its program was taken away, esbuild says that the package it needs is the wrong one.
   const isForeign = /another platform/.test(text) && !/("[^"]+") package is present[^"]*\1/.test(text);
   const what = isForeign ? 'The packages here are those of another system' : 'A program in the packages is missing or damaged';
-  return `${what}: run npm ci --include=optional, and then this again; ${IF_AGAIN}.`;
+  return `${what}: run ${NPM} ci --include=optional, and then this again; ${IF_AGAIN}.`;
 }
 
 const NO_PROGRAM = /another platform|Executable not found|Unable to resolve @typescript|native binding|not be found, and is needed by esbuild|find module '[^']*\.node'/;

@@ -3,6 +3,7 @@ import { pathToFileURL } from 'node:url';
 import type { CreateNode, SelectPeers } from '../gossip/types.ts';
 import { brief } from '../host/brief.ts';
 import { UsageError } from '../terminal/usage.ts';
+import { NPM } from './npm.js';
 import { slashed } from './slashed.ts';
 import { fileOf, type Step } from './steps.ts';
 import { callerNode } from '../host/caller-node.ts';
@@ -10,7 +11,7 @@ import { firstUnreadable, missingStep, whyUnreadable } from './unreadable.ts';
 
 /** tsx keeps what it has translated, so the learner's file may be the first that needs esbuild. */
 const NO_ESBUILD =
-  'the program esbuild does not start: run npm ci; if that does not help, allow node_modules in your security software';
+  `the program esbuild does not start: run ${NPM} ci; if that does not help, allow node_modules in your security software`;
 
 /** The nodes of a step, made by the code in `folder`. Throws what the code throws while it loads. */
 export async function loadCode(folder: string, step: Step): Promise<CreateNode> {

@@ -70,7 +70,8 @@ function isWhole({ steps, submissions }: Part): boolean {
 
 function parsed(file: string): Part | undefined {
   try {
-    return JSON.parse(decode(readFileSync(file))) as Part;
+    // `npm run` prints its own lines first.
+    return JSON.parse(decode(readFileSync(file)).replace(/^\s*(> .*\s+)+/, '')) as Part;
   } catch (error) {
     if (error instanceof SyntaxError) return undefined;
     throw new UsageError(`${file}: ${tellNearFile(file) ?? 'there is no such file, or it cannot be read'}`);

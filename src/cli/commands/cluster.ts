@@ -7,6 +7,8 @@ import { playScript } from '../../cluster/play-script.ts';
 import { Reporter, tellRound, type RoundReport } from '../../cluster/report.ts';
 import { Told } from '../../cluster/told.ts';
 import { codeFlag } from '../../course/code-folder.ts';
+import { hasSolutions } from '../../course/material.ts';
+import { ROOT } from '../../course/root.ts';
 import type { TraceListener } from '../../host/trace.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../../sim/knobs.ts';
 import { defineScenario } from '../../sim/scenario.ts';
@@ -26,6 +28,7 @@ const LONGEST_GOODBYE = 2_000;
 /** Where nobody answers for so many rounds, something is wrong. */
 const LONGEST_JOIN = 8;
 const OUT_OF_REACH = 'other machines cannot reach this address, so only members on this one can join';
+const UNWRITTEN = 'Until you have written that, add --code solutions to run the reference.';
 const SILENT = 'does not answer: the machine is too busy, or a loop never ends. node rumor step 8 finds such a loop.';
 
 export const cluster: Command = {
@@ -162,7 +165,10 @@ function create({ program, codeOf, nodes, seed, round, host, port, first, secret
     label,
     knobs: nodeKnobs({ ...KNOB_DEFAULTS, fanout: 2, k: 3 }),
     listener,
-    onFailure: (id, sentence) => told.say(`member ${id}: ${sentence}`),
+    onFailure: (id, sentence) => {
+      told.say(`member ${id}: ${sentence}`);
+      if (sentence.includes('TODO step') && hasSolutions(ROOT)) told.sayOnce('unwritten', UNWRITTEN);
+    },
     onSilent: (id) => told.sayOnce('silent', `member ${id} ${SILENT}`),
     onDropped: (id, dropping) => {
       const sentence = tellDropping(id, dropping);

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { findCompiler } from '../../course/compiler.ts';
+import { NPM } from '../../course/npm.js';
 import { ROOT } from '../../course/root.ts';
 import { STEPS } from '../../course/steps.ts';
 import { firstUnreadable } from '../../course/unreadable.ts';
@@ -8,6 +9,7 @@ import { UsageError, type Command } from '../../terminal/usage.ts';
 
 /** Everything, and then the steps and solutions again, which must do without Node's types. */
 const PROJECTS = ['.', 'steps', 'solutions'];
+const CRASHED = `The compiler crashed. It may be damaged: run ${NPM} ci, and then this again.\n`;
 
 export const typecheck: Command = {
   name: 'typecheck',
@@ -20,7 +22,7 @@ export const typecheck: Command = {
     const { command, args } = await findCompiler(undefined, { isNeeded: true });
     for (const project of PROJECTS) {
       const code = await exitCode(command, [...args, '--noEmit', '--project', join(ROOT, project)]);
-      if (code === null) process.stderr.write('The compiler crashed. It may be damaged: run npm ci, and then this again.\n');
+      if (code === null) process.stderr.write(CRASHED);
       if (code !== 0) return 1;
     }
     return 0;

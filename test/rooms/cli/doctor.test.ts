@@ -54,7 +54,7 @@ test.each([
   ['an npm that Yarn only guesses at', { env: { npm_config_user_agent: 'yarn/4.9.1 npm/?' } }, / NO {2}npm +not found/],
   ["Yarn's Plug'n'Play", { pnp: '3' }, / NO {2}packages .*\n +Yarn keeps the packages/],
   ['packages that are not installed', { root: 'EMPTY' }, / NO {2}packages +\d+ of \d+ missing: .*\n +run: node rumor start/],
-  ['tools of another system', { loadTools: () => Promise.reject(new Error('You installed esbuild for another platform')) }, / NO {2}tools +You installed.*\n +run: npm ci/],
+  ['tools of another system', { loadTools: () => Promise.reject(new Error('You installed esbuild for another platform')) }, / NO {2}tools +You installed.*\n +run: npm(\.cmd)? ci/],
   ['a path that no address can hold', { root: 'SHARP' }, / NO {2}path +not possible\n +The path of this folder holds a "#", and the tools cannot load a file from there: .+ Move the folder/],
   ['a folder that is a file', { root: 'FILE' }, / NO {2}writing +\w+\n +move the folder/],
   ['a clock that stands at its beginning', { now: 0 }, / NO {2}clock +1970.*\n +set the clock/],
@@ -93,8 +93,8 @@ test.each([
 
 test.each([
   ['lightningcss/index.js', 'require("./lightningcss.node")', /NO {2}tools .*lightningcss.*\n.*security software/],
-  ['tsx/esm/api.js', 'require("../dist/tsx.js")', /NO {2}tools .*tsx.*\n +run: npm ci/],
-  ['typescript/bin/tsc', '', /NO {2}tools +tsc does not run\n +run: npm ci/],
+  ['tsx/esm/api.js', 'require("../dist/tsx.js")', /NO {2}tools .*tsx.*\n +run: npm(\.cmd)? ci/],
+  ['typescript/bin/tsc', '', /NO {2}tools +tsc does not run\n +run: npm(\.cmd)? ci/],
   ['typescript/bin/tsc', 'throw new Error("spawnSync tsc EACCES")', /tsc does not run\n +Something on this machine/],
 ])('a tool that does not run is found: %s, %s', async (file, text, line) => {
   const { root } = withRoot({ root: 'EMPTY' }) as { root: string };

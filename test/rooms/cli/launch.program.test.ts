@@ -5,6 +5,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { transform } from 'esbuild';
 import { expect, onTestFinished, test } from 'vitest';
+import { NPM } from '../../../src/course/npm.js';
 import { temporaryFolder } from '../support/code-folder.ts';
 import { rumor, ROOT, withoutBusy } from '../support/cli.ts';
 import { workshopCopy } from '../support/terminal.ts';
@@ -180,7 +181,7 @@ test('a package that is missing further down gets a sentence', async () => {
   writeFileSync(join(root, 'node_modules', 'tsx', 'package.json'), JSON.stringify({ type: 'module', exports: { './esm/api': './api.js' } }));
   writeFileSync(join(root, 'node_modules', 'tsx', 'api.js'), "import 'get-tsconfig';");
   const { code, stderr } = await rumor(['hint', '1'], env, root);
-  expect([code, stderr]).toEqual([1, 'The package get-tsconfig is missing: run npm ci, and then this again.\n']);
+  expect([code, stderr]).toEqual([1, `The package get-tsconfig is missing: run ${NPM} ci, and then this again.\n`]);
 });
 
 test('package.json may begin with the mark that some editors put there', async () => {

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../support/code-folder.ts';
@@ -133,4 +133,12 @@ test.each(['pnpm-lock.yaml', 'yarn.lock', 'desktop.ini'])('beside %s, commands w
   writeFileSync(join(home, name), '');
   start(home);
   expect(readFileSync(join(home, 'rumor.js'), 'utf8')).toContain('rumor-has-it/rumor.js');
+});
+
+test('once the workshop is renamed, a command in the folder above says so', () => {
+  const home = installed();
+  start(home);
+  renameSync(join(home, 'rumor-has-it'), join(home, 'gossip'));
+  const { stderr } = spawnSync(process.execPath, ['rumor'], { cwd: home, encoding: 'utf8' });
+  expect(stderr).toMatch(/^The folder rumor-has-it was moved or renamed.*\n$/);
 });

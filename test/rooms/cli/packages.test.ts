@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
+import { NPM } from '../../../src/course/npm.js';
 import { ROOT } from '../support/cli.ts';
 
 let tellWhatIsMissing: (error: unknown) => string | undefined;
@@ -31,7 +32,7 @@ test.each([
   ["The requested module 'vitest/node' does not provide an export named 'createVitest'", 'vitest'],
   ['The service was stopped: write EPIPE', 'esbuild'],
 ])('a package that an install has left half-done is named: %s', (message, name) => {
-  const sentence = `A part of the package ${name} is missing or damaged: run npm ci, and then this again.`;
+  const sentence = `A part of the package ${name} is missing or damaged: run ${NPM} ci, and then this again.`;
   expect(tellWhatIsMissing(new Error(message))).toBe(sentence);
 });
 
@@ -47,7 +48,7 @@ test.each([
   "[lightningcss minify] Cannot find module '../lightningcss.linux-x64-gnu.node'",
   'Cannot find native binding. npm has a bug related to optional dependencies',
 ])('a program that is gone or emptied may be the work of security software: %s', (message) => {
-  expect(tellWhatIsMissing(new Error(message))).toMatch(/run npm ci --include=optional.*security software/);
+  expect(tellWhatIsMissing(new Error(message))).toMatch(/run npm(\.cmd)? ci --include=optional.*security software/);
 });
 
 test.each([

@@ -48,3 +48,8 @@ test.each([
 ])('cluster %j is told what is wrong', async (flags, words) => {
   expect(await rumorHere(['cluster', ...flags])).toMatchObject({ code: 2, stderr: expect.stringContaining(words) });
 });
+
+test('a cluster whose step 08 is open says how to run the reference', async () => {
+  const { stderr } = await rumor(['cluster', '--nodes', '2', '--rounds', '2', '--round', '100'], {}, workshopCopy());
+  expect(stderr.match(/add --code solutions/g)).toHaveLength(1);
+});

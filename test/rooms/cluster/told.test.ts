@@ -28,3 +28,10 @@ test('says why something was dropped; that a node has moved is nothing to tell',
   expect(tellDropping(2, { why: 'update', from: 7 })).toContain('from node 7: an update in it');
   expect(tellDropping(2, { why: 'other', from: '10.0.0.9:40001' })).toBeUndefined();
 });
+
+test('a trouble is told once while it lasts, and again when it comes back', () => {
+  const [told, said] = [new Told(), [] as string[]];
+  told.listen((sentence) => said.push(sentence));
+  for (const sentence of ['gone', 'gone', undefined, 'gone']) told.sayWhile('network', sentence);
+  expect(said).toEqual(['gone', 'gone']);
+});

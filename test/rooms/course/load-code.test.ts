@@ -2,6 +2,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadCode } from '../../../src/course/load-code.ts';
+import { NPM } from '../../../src/course/npm.js';
 import { STEPS } from '../../../src/course/steps.ts';
 import { cannotBeRead } from '../../../src/verdict/cannot-be-read.ts';
 import { solutionsWith, temporaryFolder } from '../support/code-folder.ts';
@@ -71,7 +72,7 @@ test.each(['The service was stopped', 'You installed esbuild for another platfor
   const folder = temporaryFolder();
   mkdirSync(join(folder, '01-peer-selection'));
   writeFileSync(join(folder, '01-peer-selection', 'select-peers.ts'), `throw Error('${said}');`);
-  await expect(loadCode(folder, STEPS[0]!)).rejects.toThrow('esbuild does not start: run npm ci');
+  await expect(loadCode(folder, STEPS[0]!)).rejects.toThrow(`esbuild does not start: run ${NPM} ci`);
 });
 
 test.each([

@@ -35,8 +35,9 @@ test('a class in three parts gives the same reports as in one', async () => {
   for (const index of [3, 1, 2]) {
     const file = join(top, `part-${index}.json`);
     const json = renderJson(await grade({ ...options, shard: { index, of: 3 } }));
-    // Windows PowerShell writes UTF-16.
-    writeFileSync(file, index === 2 ? Buffer.from(`\ufeff${json}`, 'utf16le') : json);
+    // Windows PowerShell writes UTF-16, and npm prints its own lines first.
+    const banner = index === 3 ? '\n> rumor-has-it@1.0.0 grade\n> node rumor.js grade\n\n' : '';
+    writeFileSync(file, index === 2 ? Buffer.from(`\ufeff${json}`, 'utf16le') : banner + json);
     parts.push(file);
   }
   const merged = merge(parts);
