@@ -131,7 +131,7 @@ function mergedFor(root: string, step: Step, { comments }: { comments: boolean }
 
 function encodedFor(root: string, step: Step, text: string): string | Buffer {
   const before = readFileSync(join(root, 'steps', fileOf(step)));
-  const ends = before.toString('latin1').match(/\r?\n/g) ?? [];
+  const ends = decodeAsSaved(before).match(/\r?\n/g) ?? [];
   const isCrlf = 2 * ends.filter((end) => end === '\r\n').length > ends.length;
   const mark = before.toString().startsWith('\uFEFF') && encodingOf(before) === 'utf-8' ? '\uFEFF' : '';
   return encodeLike(before, mark + (isCrlf ? text.replaceAll('\n', '\r\n') : text));

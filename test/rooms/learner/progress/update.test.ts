@@ -345,3 +345,11 @@ test('a finished step that does not run here gets no TODO in place of its code',
   await update(root, [STEPS[0]!], NOW, async (_root, code) => (code === 'steps' ? -1 : 0));
   expect(read(1)).not.toContain('TODO');
 });
+
+test('a step in UTF-16 keeps its line ends when it becomes UTF-8', async () => {
+  const { root, read, solution } = fromBefore();
+  const text = solution(2).replaceAll('\n', '\r\n');
+  writeFileSync(join(root, 'steps', fileOf(STEPS[1]!)), `\uFEFF${text}`, 'utf16le');
+  await updateAll(root, [STEPS[1]!]);
+  expect(read(2)).toBe(text);
+});
