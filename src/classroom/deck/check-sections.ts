@@ -25,7 +25,7 @@ export async function checkSections(root: string): Promise<void> {
     for (const name of sources) await checkSource(root, `${folder}/${name}`);
   }
   const texts = sectionsIn(root);
-  for (const file of straysIn(root)) tell(`${file} is left out: a section is a file slides/content/NAME.md`);
+  tellOfStrays(root);
   // Only now is it known that they can be loaded.
   // Instructors bring their sections.ts from older versions, so we use only what it has always exported.
   const { deckOf, SECTIONS } = await import('../../../slides/sections.ts');
@@ -74,18 +74,20 @@ async function checkSource(root: string, file: string): Promise<void> {
   }
 }
 
-/** Files that begin like a section, but have an ending that we do not know, or lie one folder too high. */
-function straysIn(root: string): string[] {
+/** Names the files that look like a section, but lie in the wrong folder or have an ending that we do not know. */
+function tellOfStrays(root: string): void {
+  const below = filesBelow(join(root, 'slides/content')).filter((name) => /\/[^./][^/]*\.md$/.test(name));
+  for (const name of below) tell(`slides/content/${name} is left out, because it is in a subfolder`);
   const odd = namesIn(root, 'slides/content').filter((name) => !ENDINGS.test(name) && !/\.md\W/.test(name));
-  return [...odd.map((name) => `slides/content/${name}`), ...namesIn(root, 'slides').map((name) => `slides/${name}`)]
+  const above = namesIn(root, 'slides').map((name) => `slides/${name}`);
+  const strays = [...odd.map((name) => `slides/content/${name}`), ...above]
     .filter((file) => statSync(join(root, file)).size < LARGEST_SECTION)
     .filter((file) => /^\s*<!--\s*minutes/.test(readText(root, file)));
+  for (const file of strays) tell(`${file} is left out: a section is a file slides/content/NAME.md`);
 }
 
 function sectionsIn(root: string): Record<string, string> {
   const names = namesIn(root, 'slides/content').filter((name) => ENDINGS.test(name));
-  const below = filesBelow(join(root, 'slides/content')).filter((name) => /\/[^./][^/]*\.md$/.test(name));
-  for (const name of below) tell(`slides/content/${name} is left out, because it is in a subfolder`);
   const texts: Record<string, string> = {};
   for (const name of names) {
     const [file, meant] = [`slides/content/${name}`, name.replace(ENDINGS, '.md')];
