@@ -57,7 +57,8 @@ async function copyFrom(from: string): Promise<number> {
 
 /** Names the first step that is fully written and does not pass. */
 async function tellFailing(from: string, kept: number): Promise<void> {
-  const failing = (await testAll()).find(({ step, outcome }) => outcome && isWritten(step) && !isDone(outcome));
+  const tested = (await testAll()).filter(({ far }) => !far.startsWith('waits for'));
+  const failing = tested.find(({ step, outcome }) => outcome && isWritten(step) && !isDone(outcome));
   if (failing === undefined) return;
   const { number } = failing.step;
   const cause = likelyCause(failing, kept);

@@ -7,7 +7,7 @@ import { join, relative } from 'node:path';
 import { decode, decodeAsSaved, encodeLike, encodingOf } from '../../course/decode.ts';
 import { gapsIn, hasTodo, starterOf, withoutMarks } from '../../course/gaps.ts';
 import { helpersOf, isFile } from '../../course/helpers.ts';
-import { earlierSolutionsOf, hasSolutions, readText, solutionIfGiven } from '../../course/material.ts';
+import { earlierSolutionsOf, readText, solutionIfGiven } from '../../course/material.ts';
 import { missingIn, originOf } from '../../course/origin.ts';
 import { replaceFile } from '../../course/replace-file.ts';
 import { slashed } from '../../course/slashed.ts';
@@ -18,10 +18,8 @@ import { laidOutAs } from './lay-out.ts';
 import { mergeGiven, type Left, type Merged } from './merge-given.ts';
 import { nameClash } from './name-clash.ts';
 import { replace, type Change } from './replace-files.ts';
-import { DOES_NOT_RUN, PERFECT } from './score.ts';
-import { lookAt } from './standing.ts';
 import { passingIn } from './test-steps.ts';
-import { inCopyOfSteps } from './trial.ts';
+import { wouldBreak, type Score } from './would-break.ts';
 
 /** Where files that were only saved anew stay as they were in UTF-16. */
 export const BEFORE_UTF8 = '.workshop/utf-16';
@@ -42,7 +40,7 @@ export function tellSpared({ number, clash }: Updated['spared'][number]): string
     const advice = 'If you wrote your own, rename it; if you moved ours, move it back. Then update again.';
     return `Your step ${number} was not changed, because it would have ${clash} twice. ${advice}`;
   }
-  return `Your step ${number} was not changed, because with the new code it would not run, or fewer tests would pass.`;
+  return `Your step ${number} was not changed, because with the new code it or a later step would pass fewer tests.`;
 }
 
 /** What to say of lines that have lost their place. */
@@ -57,7 +55,7 @@ export function outdated(root: string, before: number = STEPS.length + 1): Step[
 }
 
 /** Brings the given code of these steps up to date, after a backup. What passes its tests goes on passing them. */
-export async function update(root: string, steps: readonly Step[], now: Date, howFar: HowFar = passingIn): Promise<Updated> {
+export async function update(root: string, steps: readonly Step[], now: Date, score: Score = passingIn): Promise<Updated> {
   const helpers = [...new Set(steps.flatMap((step) => helpersOf(join(root, 'steps'), step)))];
   const named = (files: string[]): string[] => files.filter(isFile).map((file) => slashed(relative(root, file)));
   const files = named([...steps.map((step) => join(root, 'steps', fileOf(step))), ...helpers]);
@@ -79,7 +77,8 @@ export async function update(root: string, steps: readonly Step[], now: Date, ho
     if (clash !== undefined) merged.delete(step);
     return clash === undefined ? [] : [{ ...step, clash }];
   });
-  const spared = [...clashing, ...(await wouldBreak(root, merged, howFar))];
+  const newTexts = new Map([...merged].map(([step, { text }]) => [step, text]));
+  const spared = [...clashing, ...(await wouldBreak(root, newTexts, score))];
   const saved = steps.find((step) => textOf(root, step) !== texts.get(step));
   if (saved !== undefined) {
     throw new UsageError(`you saved step ${saved.number} during the update, so it stopped: run node rumor update`);
@@ -146,53 +145,3 @@ function textOf(root: string, step: Step): string {
 function withoutItsMarks(mine: string, given: string): boolean {
   return missingIn(mine, given) === 0 && !hasTodo(mine);
 }
-
-/** The steps that would be worse with these texts. Nothing in `steps/` is touched to find out. */
-async function wouldBreak(root: string, merged: ReadonlyMap<Step, Merged>, howFar: HowFar): Promise<Step[]> {
-  if (merged.size === 0) return [];
-  const files = lookAt(root, 'steps');
-  const isWorse = async (step: Step, after: number): Promise<boolean> =>
-    after !== PERFECT && after < (await howFar(root, 'steps', step));
-  const isHarmed = async (step: Step, text: string, after: number): Promise<boolean> => {
-    if (after === PERFECT) return false;
-    if (files[step.number - 1]!.file !== 'own') return isWorse(step, after);
-    // A step that cannot run here may be finished all the same, as when it imports a package that is missing.
-    if (hasTodo(text) && !hasTodo(textOf(root, step))) return true;
-    // If it ran neither before nor after, we cannot tell whether the merge broke it.
-    if (after === DOES_NOT_RUN && !isUtf16(join(root, 'steps', fileOf(step)))) return true;
-    return (await isWorse(step, after)) || isWorseOnReference(root, step, text, howFar);
-  };
-  return inCopyOfSteps(root, [], async (folder) => {
-    const worse: Step[] = [];
-    for (const [step, { text }] of merged) {
-      replaceFile(join(folder, fileOf(step)), text);
-      if (!(await isHarmed(step, text, await howFar(root, folder, step)))) continue;
-      worse.push(step);
-      // Later steps are tried on what will be there.
-      replaceFile(join(folder, fileOf(step)), readFileSync(join(root, 'steps', fileOf(step))));
-    }
-    // A step that stays as it is stands on those that change.
-    const changing = [...merged.keys()].filter((step) => !worse.includes(step));
-    for (const step of STEPS.slice(changing[0]?.number ?? STEPS.length)) {
-      const isBegun = ['own', 'reference'].includes(files[step.number - 1]!.file);
-      if (!isBegun || changing.includes(step)) continue;
-      if (await isWorse(step, await howFar(root, folder, step))) return [...merged.keys()];
-    }
-    return worse;
-  });
-}
-
-/** An earlier step that is open or cannot be read keeps both scores low. On the reference, the harm shows. */
-async function isWorseOnReference(root: string, step: Step, merged: string, howFar: HowFar): Promise<boolean> {
-  if (!hasSolutions(root, step.number - 1)) return false;
-  const scoreWith = (text: string): Promise<number> =>
-    inCopyOfSteps(root, STEPS.slice(0, step.number - 1), (folder) => {
-      replaceFile(join(folder, fileOf(step)), text);
-      return howFar(root, folder, step);
-    });
-  const after = await scoreWith(merged);
-  return after !== PERFECT && after < (await scoreWith(textOf(root, step)));
-}
-
-/** The score of a step with the code of a folder. */
-type HowFar = (root: string, code: string, step: Step) => Promise<number>;

@@ -74,3 +74,23 @@ test('tests that were saved in UTF-16 are named, and not the file of the step', 
   for await (const [, { trouble }] of testSteps(root, 'steps', [STEPS[0]!])) said.push(trouble?.message);
   expect(said).toEqual([`${name} is saved in UTF-16, and cannot be run: save it in UTF-8.`]);
 });
+
+test('nor does it hide the harm to a step that uses an export of the learner’s own', async () => {
+  const { root, write, solution } = runnable();
+  const given = readText(ROOT, 'test/earlier/05-failure-detection/failure-detection-640c0a9.ts.txt');
+  write(1, `${solution(1)}export const same = (id: number): number => id;\n`);
+  write(3, starterOf(solution(3), 3));
+  const mine = given.replace('    this.bury(peer);\n', '    this.bury(same(this.probe!.target));\n');
+  write(5, mine.replace('{ selectPeers }', '{ same, selectPeers }'));
+  for (const number of [6, 7, 8]) write(number, starterOf(solution(number), number));
+  expect(numbers((await update(root, [STEPS[4]!], new Date())).spared)).toEqual([5]);
+});
+
+test('nor does a step in UTF-16 hide the harm to a later one', async () => {
+  const { root, write, solution } = runnable();
+  const given = readText(ROOT, 'test/earlier/05-failure-detection/failure-detection-640c0a9.ts.txt');
+  writeFileSync(join(root, 'steps', fileOf(STEPS[1]!)), `\uFEFF${solution(2)}`, 'utf16le');
+  write(5, given.replace('this.onSilence(silent)', 'this.onSilence(silent, { seq: this.seq })'));
+  write(6, solution(6).replace('(peer) => this.suspect(peer)', '(peer, { seq }) => (seq ? this.suspect(peer) : [])'));
+  expect(numbers((await update(root, STEPS, new Date())).spared)).toContain(5);
+});

@@ -25,6 +25,9 @@ function fromBefore() {
 
 const DONE = Number.POSITIVE_INFINITY;
 
+/** Does a folder in which code is tried have the step as the learner has it? */
+const isAsItWas = (root: string, code: string, step: Step) => readText(code, fileOf(step)) === readText(root, `steps/${fileOf(step)}`);
+
 /** An update that is told that all goes on passing. */
 const updateAll = (root: string, steps = outdated(root)) => update(root, steps, NOW, async () => DONE);
 
@@ -111,7 +114,7 @@ test('a finished step to which a formatter has been gets the code of this versio
   const empty = (code: string): string => fillGaps(code, () => []).replace(/[\s'"]/g, '');
   const isOfToday = (folder: string): boolean => empty(readFileSync(join(folder, fileOf(STEPS[4]!)), 'utf8')) === empty(solution(5) + own);
   const howFar = async (_root: string, code: string, { number }: Step) =>
-    number !== 5 || code === 'steps' || isOfToday(code) ? DONE : 0;
+    number !== 5 || isAsItWas(root, code, STEPS[4]!) || isOfToday(code) ? DONE : 0;
   const { spared } = await update(root, outdated(root), NOW, howFar);
   expect(numbers(spared)).toEqual([]);
   expect(gapsIn(read(5)).map(({ lines }) => lines)).toEqual(gaps);
@@ -151,7 +154,7 @@ test('a step that is done, and would not be afterwards, stays as it was', async 
   const { root, read } = fromBefore();
   const before = read(5);
   const howFar = async (_root: string, code: string, step: Step) =>
-    code === 'steps' || step.number !== 5 || readText(code, fileOf(step)) === before ? DONE : 0;
+    step.number !== 5 || readText(code, fileOf(step)) === before ? DONE : 0;
   const { changed, spared } = await update(root, outdated(root), NOW, howFar);
   expect([numbers(changed), numbers(spared)]).toEqual([[4], [5]]);
   expect(read(5)).toBe(before);
@@ -242,13 +245,13 @@ test('a begun step gets the comments of today, once, and nobody is asked to upda
 
 test('a step that passes no test, and would no longer load, stays as it was', async () => {
   const { root } = fromBefore();
-  const { changed } = await update(root, outdated(root), NOW, async (_root, code) => (code === 'steps' ? 0 : -1));
+  const { changed } = await update(root, outdated(root), NOW, async (_root, code, step) => (isAsItWas(root, code, step) ? 0 : -1));
   expect(changed).toEqual([]);
 });
 
 test('nothing is changed if a later step would be the worse for it', async () => {
   const { root } = fromBefore();
-  const howFar = async (_root: string, code: string, { number }: Step) => (code === 'steps' || number !== 6 ? DONE : 0);
+  const howFar = async (_root: string, code: string, { number }: Step) => (number !== 6 || isAsItWas(root, code, STEPS[4]!) ? DONE : 0);
   const { changed, spared } = await update(root, outdated(root), NOW, howFar);
   expect([changed, numbers(spared)]).toEqual([[], [4, 5]]);
 });
@@ -342,7 +345,7 @@ test('a finished step that does not run here gets no TODO in place of its code',
   const { root, read, write } = fromBefore();
   const released = readText(ROOT, 'test/earlier/01-peer-selection/select-peers.ts');
   write(1, withoutMarks(released).replace('(self, members,', '(self: NodeId, members,'));
-  await update(root, [STEPS[0]!], NOW, async (_root, code) => (code === 'steps' ? -1 : 0));
+  await update(root, [STEPS[0]!], NOW, async (_root, code, step) => (isAsItWas(root, code, step) ? -1 : 0));
   expect(read(1)).not.toContain('TODO');
 });
 

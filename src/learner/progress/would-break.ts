@@ -1,0 +1,94 @@
+/** Tries an update on two copies of `steps/`: one stays as it is, and one gets the new code, step by step. */
+import { join } from 'node:path';
+import { hasTodo } from '../../course/gaps.ts';
+import { readText, solutionIfGiven } from '../../course/material.ts';
+import { replaceFile } from '../../course/replace-file.ts';
+import { howFar } from '../../course/so-far.ts';
+import { fileOf, STEPS, type Step } from '../../course/steps.ts';
+import { DOES_NOT_RUN, DONE, PERFECT } from './score.ts';
+import { lookAt } from './standing.ts';
+import { inCopyOfSteps } from './trial.ts';
+
+/** The score of a step with the code of a folder. */
+export type Score = (root: string, code: string, step: Step) => Promise<number>;
+
+/** The steps that must not get these texts, because they or a later one would be worse. */
+export async function wouldBreak(root: string, merged: ReadonlyMap<Step, string>, score: Score): Promise<Step[]> {
+  if (merged.size === 0) return [];
+  return inCopyOfSteps(root, [], (before) =>
+    inCopyOfSteps(root, [], (after) => new Rehearsal({ root, before, after, score }).spared(merged)),
+  );
+}
+
+interface Stage {
+  readonly root: string;
+  readonly before: string;
+  readonly after: string;
+  readonly score: Score;
+}
+
+class Rehearsal {
+  readonly #stage: Stage;
+
+  constructor(stage: Stage) {
+    this.#stage = stage;
+  }
+
+  async spared(merged: ReadonlyMap<Step, string>): Promise<Step[]> {
+    const { root, before, after, score } = this.#stage;
+    const files = lookAt(root, 'steps').map(({ file }) => file);
+    const last = files.findLastIndex((file) => file === 'own' || file === 'reference');
+    const spared: Step[] = [];
+    let hasChanged = false;
+    for (const step of STEPS.slice(0, last + 1)) {
+      const file = files[step.number - 1];
+      const mine = file === 'missing' ? '' : readText(before, fileOf(step));
+      const text = merged.get(step) ?? mine;
+      // This also turns UTF-16 into UTF-8, as the update will.
+      put(before, step, mine);
+      put(after, step, text);
+      const isNew = text !== mine;
+      const isBegun = file === 'own' || file === 'reference';
+      let result = isBegun ? await score(root, after, step) : 0;
+      const isRisky = isNew && file === 'own' && cannotBeTrusted(mine, text, result);
+      if (isBegun && isNew && (isRisky || (await this.#isWorse(step, result)))) {
+        spared.push(step);
+        put(after, step, mine);
+        result = await score(root, after, step);
+      }
+      const isTaken = isNew && !spared.includes(step);
+      // A step that stays as it is stands on those that change.
+      if (isBegun && hasChanged && !isTaken && (await this.#isWorse(step, result))) return [...merged.keys()];
+      hasChanged ||= isTaken;
+      if (result < DONE && step.number <= last) await this.#standIn(step);
+    }
+    return spared;
+  }
+
+  async #isWorse(step: Step, result: number): Promise<boolean> {
+    const { root, before, score } = this.#stage;
+    return result !== PERFECT && result < (await score(root, before, step));
+  }
+
+  /** A step that is not done keeps all later scores low, and that would hide any harm. So the reference helps out. */
+  async #standIn(step: Step): Promise<void> {
+    const { root, before, after, score } = this.#stage;
+    const reference = solutionIfGiven(root, step);
+    if (reference === undefined) return;
+    for (const folder of [before, after]) {
+      // Later steps may use what the learner has added to this one, so we first try to fill only its open gaps.
+      const completed = howFar(root, folder, step)?.completed;
+      put(folder, step, completed ?? reference);
+      if (completed !== undefined && (await score(root, folder, step)) < DONE) put(folder, step, reference);
+    }
+  }
+}
+
+/** A step that does not run, as when it imports a missing package, may be finished all the same. */
+function cannotBeTrusted(mine: string, merged: string, result: number): boolean {
+  return result === DOES_NOT_RUN || (result !== PERFECT && hasTodo(merged) && !hasTodo(mine));
+}
+
+function put(folder: string, step: Step, text: string): void {
+  replaceFile(join(folder, fileOf(step)), text);
+}
