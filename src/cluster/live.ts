@@ -22,6 +22,7 @@ const HELP = [
   'c cuts the network in two or heals it. l makes it lose messages.',
 ].join('\n');
 const LOSSES = [0, 0.1, 0.3, 0.5];
+const PORTS = /:\d+\b/g;
 const QUIT = ['q', 'ctrl-c'];
 
 export interface LiveOptions {
@@ -88,6 +89,7 @@ class Hand {
   #said: string | undefined;
   /** In which round it was said; undefined for what stays until a key is pressed. */
   #saidIn: number | undefined;
+  #invitation: string | undefined;
   #hasActed = false;
   #cut = false;
   /** The last kill, until everybody knows of it. */
@@ -97,7 +99,8 @@ class Hand {
 
   constructor(options: LiveOptions) {
     this.#options = options;
-    this.#said = this.#invite();
+    this.#invitation = this.#invite();
+    this.#said = this.#invitation;
     // The invitation leads to node 0, so the first k should kill another one.
     if (options.invite !== undefined) this.#mark = options.cluster.members.length - 1;
   }
@@ -115,6 +118,16 @@ class Hand {
   /** What was done is told for a round or two. */
   nextRound(): void {
     if (this.#saidIn !== undefined && this.#options.cluster.round > this.#saidIn + 1) this.#said = undefined;
+    this.#followInvitation();
+  }
+
+  /** Keeps an invitation on the screen true, and shows it again when the machine has another address. */
+  #followInvitation(): void {
+    const [before, now] = [this.#invitation, this.#invite()];
+    this.#invitation = now;
+    if (before === undefined || now === undefined) return;
+    const hasMoved = now.replace(PORTS, '') !== before.replace(PORTS, '');
+    if (hasMoved || this.#said === before) this.hear(now);
   }
 
   /** Something is told that nobody at the keys has asked for. */

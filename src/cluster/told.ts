@@ -4,14 +4,18 @@ import { printableName } from '../terminal/printable.ts';
 export class Told {
   #listener = (sentence: string): void => void process.stderr.write(`${sentence}\n`);
   readonly #once = new Set<string>();
+  #last: string | undefined;
 
+  /** A live view hides what was printed before it, so it hears the last sentence again. */
   listen(listener: (sentence: string) => void): void {
     this.#listener = listener;
+    if (this.#last !== undefined) listener(this.#last);
   }
 
   /** Parts of a sentence come from other processes, and from strangers. */
   say(sentence: string): void {
-    this.#listener(printableName(sentence));
+    this.#last = printableName(sentence);
+    this.#listener(this.#last);
   }
 
   /** Nothing, where something was said under this name before. */

@@ -17,10 +17,11 @@ export function addressOf(host: string, port: number): Address {
 const VIRTUAL = /^(veth|vethernet|docker|br-|virbr|vmnet|vmware|virtualbox|vbox|hyper-v|wsl|utun|tun|tap|wg|tailscale|zt|zerotier|bridge|ham|ppp|llw|awdl|lxc|lxd|incus|mpqemu|flannel|podman|cni)/i;
 /** Wi-Fi and cables. VPNs have too many names to list, so a name that we do not know comes after these. */
 const PHYSICAL = /^(wl|wi-?fi|en|eth)/i;
-/** On Windows, a VPN (Cisco, GlobalProtect, FortiClient) may be "Ethernet 2". Others have no hardware address. */
-const TUNNEL_MAC = /^(00:05:9a|02:50:41|00:09:0f|00:00:00)/i;
+/** On Windows, a VPN (Cisco, GlobalProtect, FortiClient, TAP) may be "Ethernet 2". Others have no hardware address. */
+const TUNNEL_MAC = /^(00:05:9a|02:50:41|00:09:0f|00:ff|00:00:00)/i;
 /** Cards that lead only to the containers and virtual machines of this computer. */
-const INWARD = /^(docker|br-[\da-f]{12}|(vir|lxc|lxd|incus)br|podman|vmnet|vmware|vboxnet|vethernet \((wsl|default))/i;
+const INWARD =
+  /^(docker|br-[\da-f]{12}|(vir|lxc|lxd|incus|mpqemu)br|podman|cni|vmnet|vmware|vboxnet|vethernet \((wsl|default))/i;
 const VIRTUALBOX_MAC = /^0a:00:27/i;
 
 type Card = NetworkInterfaceInfo & { readonly name: string };
@@ -44,7 +45,9 @@ function isInward({ name, mac, address }: Card): boolean {
   const isGuest = (WSL_DISTRO_NAME ?? REMOTE_CONTAINERS) !== undefined && /^172\.(1[6-9]|2\d|3[01])\./.test(address);
   // Where a network has only IPv6, a machine gives itself such an address (RFC 7335).
   const isMadeUp = address.startsWith('192.0.0.');
-  return INWARD.test(name) || VIRTUALBOX_MAC.test(mac) || isGuest || isMadeUp || CODESPACES === 'true';
+  // With another address, such a bridge of macOS may be Internet Sharing, which others can reach.
+  const isForMachines = VIRTUALBOX_MAC.test(mac) || (name.startsWith('bridge') && address.startsWith('192.168.64.'));
+  return INWARD.test(name) || isForMachines || isGuest || isMadeUp || CODESPACES === 'true';
 }
 
 function cardsOf(interfaces: Interfaces): Card[] {

@@ -27,7 +27,7 @@ const LONGEST_ANSWER = 60_000;
 const LONGEST_GOODBYE = 2_000;
 /** Where nobody answers for so many rounds, something is wrong. */
 const LONGEST_JOIN = 8;
-const OUT_OF_REACH = 'other machines cannot reach this address, so only members on this one can join';
+const OUT_OF_REACH = 'other machines cannot reach this address: only members on this one can join';
 const UNWRITTEN = 'Until you have written that, add --code solutions to run the reference.';
 const SILENT = 'does not answer: the machine is too busy, or a loop never ends. node rumor step 8 finds such a loop.';
 
@@ -79,9 +79,8 @@ export const cluster: Command = {
       running.close();
       throw new UsageError('member 0 listens nowhere, so nobody could join, and nothing is played');
     }
-    warnIfOutOfReach(settings, told);
     if (live) {
-      const invite = settings.open ? () => inviteTo(running, settings, invitationInLines) : undefined;
+      const invite = settings.open ? () => inviteOnScreen(running, settings) : undefined;
       await showLive({ cluster: running, maker, round, capacity, told, inLoop: process.env.RUMOR_IN_LOOP === '1', invite, onOthers: (others) => missOthers(others, running, settings, told) });
       process.exit(await end(running, settings, 0));
     }
@@ -94,6 +93,7 @@ async function playPlain(running: Cluster, settings: Settings, args: Arguments, 
   const { deeds, rounds, round } = settings;
   let invited: string | undefined;
   const invite = (): void => {
+    told.sayWhile('reach', isOutOfReach(settings) ? OUT_OF_REACH : undefined);
     const now = settings.open ? inviteTo(running, settings) : undefined;
     if (now === undefined || now === invited) return;
     invited = now;
@@ -128,16 +128,19 @@ async function end(running: Cluster, { open, seeds }: Settings, code: number): P
   return code;
 }
 
-/** The network may also go while the cluster runs. */
-function warnIfOutOfReach({ open, host, port }: Settings, told: Told): void {
-  const isAlone = open && addressesOf(host, port).every((address) => isHere(address));
-  told.sayWhile('reach', isAlone ? OUT_OF_REACH : undefined);
+function isOutOfReach({ open, host, port }: Settings): boolean {
+  return open && addressesOf(host, port).every((address) => isHere(address));
+}
+
+/** The screen shows one message at a time, so the warning is part of the invitation. */
+function inviteOnScreen(running: Cluster, settings: Settings): string | undefined {
+  const lines = inviteTo(running, settings, invitationInLines);
+  if (lines === undefined || !isOutOfReach(settings)) return lines;
+  return `${lines.split('\n')[0]}\n${OUT_OF_REACH}`;
 }
 
 /** Says so where members of other machines should have been heard by now, or no longer can be. */
-function missOthers({ known }: Others, { round }: Cluster, settings: Settings, told: Told): void {
-  const { seeds, host } = settings;
-  warnIfOutOfReach(settings, told);
+function missOthers({ known }: Others, { round }: Cluster, { seeds, host }: Settings, told: Told): void {
   told.sayWhile('host', tellLostHost(host));
   if (seeds.length === 0 || known > 0 || round < LONGEST_JOIN) return;
   told.sayOnce('nobody', `nobody at ${seeds.join(', ')} has answered yet. Is the address right, and the secret? node rumor doctor looks whether this machine lets datagrams through.`);
@@ -166,8 +169,8 @@ function create({ program, codeOf, nodes, seed, round, host, port, first, secret
     knobs: nodeKnobs({ ...KNOB_DEFAULTS, fanout: 2, k: 3 }),
     listener,
     onFailure: (id, sentence) => {
-      told.say(`member ${id}: ${sentence}`);
-      if (sentence.includes('TODO step') && hasSolutions(ROOT)) told.sayOnce('unwritten', UNWRITTEN);
+      if (sentence.includes('TODO step') && hasSolutions(ROOT)) told.sayOnce('unwritten', `${sentence}. ${UNWRITTEN}`);
+      else told.say(`member ${id}: ${sentence}`);
     },
     onSilent: (id) => told.sayOnce('silent', `member ${id} ${SILENT}`),
     onDropped: (id, dropping) => {

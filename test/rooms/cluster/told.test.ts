@@ -35,3 +35,11 @@ test('a trouble is told once while it lasts, and again when it comes back', () =
   for (const sentence of ['gone', 'gone', undefined, 'gone']) told.sayWhile('network', sentence);
   expect(said).toEqual(['gone', 'gone']);
 });
+
+test('a live view hears what was said just before it opened', () => {
+  const { told: each } = told();
+  const heard: string[] = [];
+  each.say('member 0 has failed');
+  each.listen((sentence) => heard.push(sentence));
+  expect(heard).toEqual(['member 0 has failed']);
+});

@@ -1,7 +1,11 @@
 import { spawn, spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../support/cli.ts';
+import { temporaryFolder } from '../support/code-folder.ts';
+import { drive, HAS_TERMINAL } from '../support/terminal.ts';
 
 const OWN_NETWORK = ['--map-root-user', '--net'];
 const CARD = 'ip link add wlan0 type veth peer name other && ip link set other up && ip link set wlan0 up';
@@ -62,4 +66,16 @@ test.runIf(HAS_NETWORKS)('a second address that comes later is named too', async
     if (last.includes('--host')) break;
   }
   expect(last).toContain('--host 172.20.10.2');
+});
+
+test.runIf(HAS_NETWORKS && HAS_TERMINAL)('a live invitation warns, and follows the network', async () => {
+  const pid = join(temporaryFolder(), 'pid');
+  const offline = `unshare ${OWN_NETWORK.join(' ')} sh -c 'ip link set lo up; echo $$ > ${pid}; exec "$@"' sh`;
+  const cluster = drive(ROOT, ['cluster', '--open', '--nodes 2', '--code solutions', '--round 200'], offline);
+  expect(await cluster.shows(/--join 127[^]*q quit/)).toContain('cannot reach');
+  const inside = ['--target', readFileSync(pid, 'utf8').trim(), '--user', '--net', '--preserve-credentials'];
+  spawnSync('nsenter', [...inside, 'sh', '-c', `${CARD} && ${HOTSPOT}`]);
+  await cluster.shows(/--join 172.20.10.2(?![^]*cannot reach)/);
+  cluster.press('q');
+  await cluster.ended;
 });

@@ -78,3 +78,12 @@ test.each([{ mac: '02:50:41:00:00:01' }, { netmask: '255.255.255.255' }])('a VPN
 test.each([['::0', '::'], ['0:0:0:0:0:0:0:1', '::1'], ['fe80::1%lo', 'fe80::1%lo']])('--host %s is %s', async (typed, host) => {
   expect(await loopbackOr(typed)).toBe(host);
 });
+
+test.each([
+  ['bridge100', '192.168.64.1', true],
+  ['bridge100', '192.168.2.1', false],
+  ['mpqemubr0', '10.97.1.1', true],
+  ['cni0', '10.42.0.1', true],
+])('is %s at %s for this machine only? %s', (name, address, is) => {
+  expect(isHere(`${address}:7`, { [name]: [each(address)] })).toBe(is);
+});
