@@ -19,7 +19,8 @@ export async function enter(argv) {
   const root = truePath(join(dirname(fileURLToPath(import.meta.url)), '..', '..'));
   const home = isPutAway(root) ? moveOut(root, process.cwd()) : root;
   if (home === undefined) return void (process.exitCode = 1);
-  if (home !== root && argv.join() === 'update') {
+  // Releases before the first package have no move-out.js.
+  if (home !== root && (argv.join() === 'update' || !existsSync(join(home, 'src', 'cli', 'move-out.js')))) {
     const how = `For a newer one, run its package in an empty folder, with: update --from "${home}"`;
     process.stderr.write(`The workshop in ${home} keeps its version. ${how}\n`);
   }

@@ -81,5 +81,7 @@ async function runVitest(args) {
   const esbuild = await import('esbuild');
   await esbuild.transform('');
   await esbuild.stop();
+  // Vitest shows the cursor again when the process exits, but it does not listen for Ctrl+Break.
+  process.once(process.platform === 'win32' ? 'SIGBREAK' : 'SIGQUIT', () => process.exit(1));
   await import(pathToFileURL(program).href);
 }

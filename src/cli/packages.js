@@ -79,7 +79,7 @@ export function tellWhatIsMissing(error) {
   const blocked = tellWhatIsBlocked(error);
   if (blocked !== undefined) return blocked;
   const half = /^The service (was stopped|is no longer running)/.test(text) ? 'esbuild' : HALF_THERE.map((form) => form.exec(text)?.[1]).find((name) => name !== undefined);
-  if (half !== undefined) return `A part of the package ${half.replace('\\', '/')} is missing or damaged: run ${NPM} ci, and then this again.`;
+  if (half !== undefined) return `A part of the package ${half.replace('\\', '/')} is missing or damaged: run ${NPM} ci, and then this again; ${IF_AGAIN}.`;
   // Node names no file when one ends in its middle. Ours go through esbuild, which fails in another way.
   if (error instanceof SyntaxError && /at (compileSourceTextModule|wrapSafe) /.test(error.stack)) {
     return `A file in node_modules is damaged: run ${NPM} ci, and then this again.`;

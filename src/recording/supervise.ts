@@ -5,6 +5,7 @@ import { slashed } from '../course/slashed.ts';
 import { fileOf, type Step } from '../course/steps.ts';
 import { tellTornFile } from '../course/torn-file.js';
 import { seconds, whyEndless } from '../host/endless.ts';
+import { isOutOfMemory } from '../host/out-of-memory.ts';
 import { hearChild, reporting, type Judgement } from '../host/watch/hear-child.ts';
 
 /** Where a child is that runs somebody's code. */
@@ -95,6 +96,8 @@ function epitaph({ code, step }: Pick<Supervision<never>, 'code' | 'step'>, last
   if (stopped !== undefined) {
     return `${when} the code did not come back within ${seconds(stopped.patience)} of processor time, and was stopped: ${whyEndless(stopped.printed)}`;
   }
-  if (ending === 'SIGABRT' || ending === 'exit code 134') return `${when} the code ran out of memory (${MEGABYTES_OF_HEAP} MB)`;
+  if (isOutOfMemory(ending)) {
+    return `${when} the code ran out of memory, it seems: it may use ${MEGABYTES_OF_HEAP} MB, if the machine has them`;
+  }
   return `${when} the code ended the process (${ending})`;
 }

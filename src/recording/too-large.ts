@@ -7,7 +7,7 @@ import { UsageError } from '../terminal/usage.ts';
 import type { Outcome } from './messages.ts';
 
 /** The limits at which code is stopped, as a fault names them. */
-const LIMIT = /\d+ effects at once.*|did not come back.*? time|ran out of memory.*|more than \d+ messages were sent/;
+const LIMIT = /\d+ effects at once.*|did not come back.*? time|ran out of memory|more than \d+ messages were sent/;
 /** Up to so many nodes, keys, and updates a round, right code is far from every limit. */
 const FEW_NODES = 1_000;
 const FEW_KEYS = 100;
@@ -32,7 +32,7 @@ export async function refuseIfTooLarge(
   const standard = await play({ ...request, scenario: standardScenario(STEPS[request.step - 1]!), trace: false });
   if (limitIn(standard) !== undefined) return;
   if (standard.fault === undefined && !hasSolutions(ROOT, request.step)) {
-    throw new UsageError(`your code plays the standard run, so this one is probably too large (${limit}): ${ADVICE}`);
+    throw new UsageError(`this code plays the standard run, so this one is probably too large (${limit}): ${ADVICE}`);
   }
   const isSlow = limit.startsWith('did not come back');
   const rounds = isSlow ? Math.max(1, outcome.fault!.round) : request.scenario.rounds;
@@ -41,8 +41,8 @@ export async function refuseIfTooLarge(
   // Right code may be much slower than the reference.
   if (!isSlow || standard.fault !== undefined) return;
   throw new UsageError(
-    `your code plays the standard run, but seems too slow for this run (a round ${limit}): ` +
-      'take fewer nodes or keys, or make selectPeers fast, which is the further task of step 01',
+    `this code plays the standard run, but seems too slow for this run (a round ${limit}): ` +
+      'take fewer nodes or keys; if the code is yours, the further task of step 01 makes selectPeers fast',
   );
 }
 

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, relative, resolve } from 'node:path';
+import { decode } from '../course/decode.ts';
 import { helpersOf, isFile } from '../course/helpers.ts';
 import { jsonIn } from '../course/read-json.ts';
 import { slashed } from '../course/slashed.ts';
@@ -37,6 +38,9 @@ export function cannotBeRead(
       if (why !== undefined) return { message: `${name} ${why}.` };
       const helper = unreadableHelper(resolve(root, code), each) ?? brokenJson(resolve(root, code), each);
       if (helper !== undefined) return { message: `${name} ${helper}.` };
+      if (isAheadAsText(path)) {
+        return { message: `${name}.txt has more written than ${each.file}: rename it to that, or move it away.` };
+      }
       for (const [what, pattern] of Object.entries(NOT_IN_NODE)) {
         const line = lineOf(pattern, withoutComments(read()));
         if (line > 0) return { message: `${name} has ${what} in line ${line}, and Node cannot run those.` };
@@ -56,6 +60,12 @@ export function cannotBeRead(
 export function testsInUtf16(root: string, file: string | undefined): Trouble | undefined {
   if (file === undefined || !isFile(file) || !isUtf16(file)) return undefined;
   return { message: `${slashed(relative(root, file))} is saved in UTF-16, and cannot be run: save it in UTF-8.` };
+}
+
+/** "Save as" in Notepad adds .txt to the name, and the work goes on in a file that nothing reads. */
+function isAheadAsText(path: string): boolean {
+  const todosIn = (file: string): number => decode(readFileSync(file)).split('TODO step').length;
+  return isFile(`${path}.txt`) && todosIn(`${path}.txt`) < todosIn(path);
 }
 
 /** Vite would not say which file it is. */

@@ -1,6 +1,7 @@
 import { CONFLICT } from '../course/unreadable.ts';
 import { brief } from '../host/brief.ts';
 import { whyEndless } from '../host/endless.ts';
+import { isOutOfMemory } from '../host/out-of-memory.ts';
 import type { Ending } from './guarded-worker.ts';
 import type { EarlyFailure } from './heartbeat.ts';
 import type { TestOutcome, Trouble } from './outcome.ts';
@@ -65,7 +66,7 @@ function stopped({ kind, during, detail, printed = 0 }: Ending, file: string): s
 
 function died({ during, detail }: Ending, file: string): string {
   const where = during === undefined ? `while ${file} was loading` : `in the test "${during}"`;
-  const why = detail === 'SIGABRT' || detail === 'exit code 134' ? 'it ran out of memory' : 'something in it ends the process';
+  const why = isOutOfMemory(detail) ? 'it ran out of memory, it seems' : 'something in it ends the process';
   return `The code stopped ${where} (${detail}): ${why}.`;
 }
 

@@ -13,6 +13,8 @@ const ENDINGS = /(\.(mdx?|markdown|txt|rtf))+$|(?<=^[^.]+)$/i;
 /** In bytes. Larger files are images or films. */
 const LARGEST_SECTION = 1_000_000;
 const CURLY_ATTRIBUTE = /<(?:!-- \.)?[a-z][^<>]*\w=[“”„‘’]/;
+const ADDED = 'is added to the deck; if you do not want that, move it out of that folder';
+const WITHOUT_ROW = 'is left out: to show it, give it a row in slides/sections.ts, and minutes above 0';
 
 class DeckError extends Refusal {
   override readonly name = 'DeckError';
@@ -42,8 +44,9 @@ export async function checkSections(root: string): Promise<void> {
       else tell(`${file} is left out: a slide begins with a line like <!-- minutes=4 -->`);
     }
     const shown = new Set(deckOf('all', texts).map(({ section }) => section));
-    for (const name of [...shown].filter((each) => !SECTIONS.some((row) => row.name === each))) {
-      tell(`slides/content/${name}.md is added to the deck; if you do not want that, move it out of that folder`);
+    for (const [name, text] of Object.entries(texts)) {
+      if (SECTIONS.some((row) => row.name === name) || !/<!--\s*minutes/.test(text)) continue;
+      tell(`slides/content/${name}.md ${shown.has(name) ? ADDED : WITHOUT_ROW}`);
     }
   } catch (error) {
     throw new DeckError((error as Error).message);

@@ -1,8 +1,10 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { onlyStep } from '../../course/pick-step.ts';
 import { STATE_FILE } from '../../learner/progress/store.ts';
 import { hintsOf, whyOf } from '../../course/hints.ts';
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
+import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
 import { lookAt, standingsOf } from '../../learner/progress/standing.ts';
 import { solutionIfGiven } from '../../course/material.ts';
 import { ROOT } from '../../course/root.ts';
@@ -21,6 +23,7 @@ export const hint: Command = {
   flags: { again: { type: 'boolean', help: 'show the hints seen so far, and no new one' } },
   async run(args) {
     const step = onlyStep(args.positionals);
+    if (!existsSync(join(ROOT, 'steps', step.folder))) refuseMisnamed(ROOT, step);
     const shuffled = shuffledGaps(solutionIfGiven(ROOT, step) ?? '');
     const gap = howFar(ROOT, 'steps', step)?.open[0]?.name ?? Object.keys(shuffled).at(-1);
     const hints = [...hintsOf(ROOT, step), ...lastHint(gap, shuffled)];

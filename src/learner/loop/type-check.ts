@@ -26,7 +26,8 @@ export function checkTypes(root: string, step: Step, answer: (errors: TypeErrors
       if (!cancelled) answer(errorsIn(output));
     });
   };
-  void start();
+  // Where security software blocks the compiler, spawn throws. The loop can do without types.
+  start().catch(() => cancelled || answer(errorsIn('')));
   return {
     cancel() {
       cancelled = true;

@@ -32,8 +32,9 @@ test.each([
   ["The requested module 'vitest/node' does not provide an export named 'createVitest'", 'vitest'],
   ['The service was stopped: write EPIPE', 'esbuild'],
 ])('a package that an install has left half-done is named: %s', (message, name) => {
-  const sentence = `A part of the package ${name} is missing or damaged: run ${NPM} ci, and then this again.`;
-  expect(tellWhatIsMissing(new Error(message))).toBe(sentence);
+  const sentence = `A part of the package ${name} is missing or damaged: run ${NPM} ci, and then this again`;
+  const orElse = 'if that does not help, security software may be the cause: allow node_modules there';
+  expect(tellWhatIsMissing(new Error(message))).toBe(`${sentence}; ${orElse}.`);
 });
 
 test.each([

@@ -53,3 +53,10 @@ test('a cluster whose step 08 is open says how to run the reference', async () =
   const { stderr } = await rumor(['cluster', '--nodes', '2', '--rounds', '2', '--round', '100'], {}, workshopCopy());
   expect(stderr.match(/add --code solutions/g)).toHaveLength(1);
 });
+
+test('work that Notepad has saved beside the step is named', async () => {
+  const root = workshopCopy();
+  const file = '01-peer-selection/select-peers.ts';
+  cpSync(join(root, 'solutions', file), join(root, 'steps', `${file}.txt`));
+  expect((await rumor(['step', '1'], {}, root)).stdout).toContain('select-peers.ts.txt has more written');
+});

@@ -25,3 +25,9 @@ test('lab does not blame the loading of code that ends the process later', async
   const { stderr } = await rumor(['lab', '--code', solutionsWith('03-merge/merge.ts', exiting)]);
   expect(stderr).toContain('in round 1 the code ended the process');
 });
+
+test('code that the system kills is not said to have ended the process', async () => {
+  const killed = (code: string) => code.replace(/.*your code starts/, "process.kill(process.pid, 'SIGKILL');$&");
+  const { stderr } = await rumor(['play', '3', '--code', solutionsWith('03-merge/merge.ts', killed)]);
+  expect(stderr).toMatch(process.platform === 'win32' ? 'exit code' : 'ran out of memory, it seems');
+});

@@ -2,7 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
 import { findCompiler } from '../../../../src/course/compiler.ts';
-import { errorsIn } from '../../../../src/learner/loop/type-check.ts';
+import { STEPS } from '../../../../src/course/steps.ts';
+import { checkTypes, errorsIn } from '../../../../src/learner/loop/type-check.ts';
 
 test('the first type error is shown in the form that terminals make clickable', () => {
   const output = [
@@ -42,4 +43,9 @@ test('the compiler is a program of its own, so that a cancel ends it', async () 
   child.stdout.setEncoding('utf8').on('data', (text: string) => (printed += text));
   await once(child, 'close');
   expect(printed).toMatch(/^Version \d/);
+});
+
+test('a compiler that cannot be started finds no errors, and ends nothing', async () => {
+  // With such a folder spawn throws at once, as it does for a program that is blocked.
+  expect(await new Promise((answer) => checkTypes('\0', STEPS[0]!, answer))).toEqual({ first: undefined, count: 0 });
 });
