@@ -38,9 +38,6 @@ export function cannotBeRead(
       if (why !== undefined) return { message: `${name} ${why}.` };
       const helper = unreadableHelper(resolve(root, code), each) ?? brokenJson(resolve(root, code), each);
       if (helper !== undefined) return { message: `${name} ${helper}.` };
-      if (isAheadAsText(path)) {
-        return { message: `${name}.txt has more written than ${each.file}: rename it to that, or move it away.` };
-      }
       for (const [what, pattern] of Object.entries(NOT_IN_NODE)) {
         const line = lineOf(pattern, withoutComments(read()));
         if (line > 0) return { message: `${name} has ${what} in line ${line}, and Node cannot run those.` };
@@ -63,9 +60,12 @@ export function testsInUtf16(root: string, file: string | undefined): Trouble | 
 }
 
 /** "Save as" in Notepad adds .txt to the name, and the work goes on in a file that nothing reads. */
-function isAheadAsText(path: string): boolean {
+export function savedAsText(root: string, code: string, step: Step): Trouble | undefined {
+  const path = resolve(root, code, fileOf(step));
   const todosIn = (file: string): number => decode(readFileSync(file)).split('TODO step').length;
-  return isFile(`${path}.txt`) && todosIn(`${path}.txt`) < todosIn(path);
+  if (!isFile(path) || !isFile(`${path}.txt`) || todosIn(`${path}.txt`) >= todosIn(path)) return undefined;
+  const advice = 'rename it to that, or move it away';
+  return { message: `${slashed(code)}/${fileOf(step)}.txt has more written than ${step.file}: ${advice}.` };
 }
 
 /** Vite would not say which file it is. */
