@@ -5,6 +5,8 @@ import { withoutComments } from './without-comments.ts';
 const RUN = 3;
 /** If a file has all comments of an old version, each line that we have since changed counts as so many runs. */
 const COMMENT_WEIGHT = 10;
+const COMMENT = /\/\/.*\r?\n|\/\*(?:[^*]|\*(?!\/))*\*\//g;
+const IMPORT = new RegExp(String.raw`^(import\s(?:${COMMENT.source}|[^;'"/])*\bfrom\s)(.*)`, 'gm');
 
 /**
  * The version of the given code that this file began with: the one whose code and comments fit best. Of equals it is
@@ -49,9 +51,12 @@ function wordsOf(code: string, run: number): Map<string, number> {
   return words;
 }
 
-/** Imports on a line each: editors wrap them as they like. */
+/** Imports on a line each: editors wrap them as they like. Comments inside an import move to the end of its line. */
 export function withPlainImports(code: string): string {
-  return code.replace(/^import\s[^;'"]*\sfrom\s/gm, (head) => head.replace(/\s+/g, ' ').replace(', }', ' }'));
+  return code.replace(IMPORT, (_, head: string, rest: string) => {
+    const comments = head.match(COMMENT)?.map((comment) => ` ${comment.replace(/\s+/g, ' ').trim()}`) ?? [];
+    return head.replace(COMMENT, ' ').replace(/\s+/g, ' ').replace(', }', ' }') + rest + comments.join('');
+  });
 }
 
 /** Is this one of the solutions, word for word with its comments, even if an editor has formatted it on saving? */

@@ -3,8 +3,8 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { transformSync, type Location, type TransformFailure } from 'esbuild';
 import { filesBelow } from './copy-folder.ts';
 import { encodingOf } from './decode.ts';
-import { helpersOf } from './helpers.ts';
-import { filesIn } from './material.ts';
+import { helpersOf, isFile } from './helpers.ts';
+import { filesIn, readText } from './material.ts';
 import { nearMiss, plainName } from './near-miss.ts';
 import { ROOT } from './root.ts';
 import { slashed } from './slashed.ts';
@@ -86,6 +86,20 @@ export function insteadOf(folder: string, step: Step): string | undefined {
 export function misnamedIn(folder: string, step: Step): string | undefined {
   const instead = existsSync(join(folder, fileOf(step))) ? undefined : insteadOf(folder, step);
   return instead && `${fileOf(step)} is not there, but ${instead} is: rename it`;
+}
+
+/**
+ * A file beside that of a step, with another letter case or ending, in which more gaps are written. "Save as" in
+ * Notepad makes one, and then the work goes on in a file that nothing reads.
+ */
+export function workBeside(folder: string, step: Step): string | undefined {
+  const textOf = (name: string): string => readText(folder, `${step.folder}/${name}`);
+  const todosIn = (name: string): number => textOf(name).split('TODO step').length;
+  const alike = new RegExp(`^${basename(step.file, '.ts')}(\\.ts)?\\.(txt|[mc]?[jt]sx?)$`, 'i');
+  if (!isFile(join(folder, fileOf(step)))) return undefined;
+  return filesIn(folder, step.folder)
+    .filter((name) => alike.test(name) && isFile(join(folder, step.folder, name)))
+    .find((name) => /^export /m.test(textOf(name)) && todosIn(name) < todosIn(step.file));
 }
 
 /** Why a step cannot import a file of the learner's own. It goes on after the name of the step's file. */

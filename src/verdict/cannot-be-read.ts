@@ -1,11 +1,18 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, relative, resolve } from 'node:path';
-import { decode } from '../course/decode.ts';
 import { helpersOf, isFile } from '../course/helpers.ts';
 import { jsonIn } from '../course/read-json.ts';
 import { slashed } from '../course/slashed.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
-import { CONFLICT, isUtf16, MARK, misnamedIn, unreadableHelper, whyUnreadable } from '../course/unreadable.ts';
+import {
+  CONFLICT,
+  isUtf16,
+  MARK,
+  misnamedIn,
+  unreadableHelper,
+  whyUnreadable,
+  workBeside,
+} from '../course/unreadable.ts';
 import { withoutComments } from '../course/without-comments.ts';
 import type { Trouble } from './outcome.ts';
 
@@ -59,13 +66,12 @@ export function testsInUtf16(root: string, file: string | undefined): Trouble | 
   return { message: `${slashed(relative(root, file))} is saved in UTF-16, and cannot be run: save it in UTF-8.` };
 }
 
-/** "Save as" in Notepad adds .txt to the name, and the work goes on in a file that nothing reads. */
-export function savedAsText(root: string, code: string, step: Step): Trouble | undefined {
-  const path = resolve(root, code, fileOf(step));
-  const todosIn = (file: string): number => decode(readFileSync(file)).split('TODO step').length;
-  if (!isFile(path) || !isFile(`${path}.txt`) || todosIn(`${path}.txt`) >= todosIn(path)) return undefined;
+/** The tests fail because the work is in another file. */
+export function savedBeside(root: string, code: string, step: Step): Trouble | undefined {
+  const other = workBeside(resolve(root, code), step);
+  if (other === undefined) return undefined;
   const advice = 'rename it to that, or move it away';
-  return { message: `${slashed(code)}/${fileOf(step)}.txt has more written than ${step.file}: ${advice}.` };
+  return { message: `${slashed(code)}/${step.folder}/${other} has more written than ${step.file}: ${advice}.` };
 }
 
 /** Vite would not say which file it is. */

@@ -7,7 +7,7 @@ import { slashed } from '../course/slashed.ts';
 import { howFar, isBegun } from '../course/so-far.ts';
 import { readIfThere } from '../course/read-if-there.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
-import { cannotBeRead, savedAsText, testsInUtf16 } from './cannot-be-read.ts';
+import { cannotBeRead, savedBeside, testsInUtf16 } from './cannot-be-read.ts';
 import { causes, doesNotParse, early, ended, explain, type VitestError } from './explain.ts';
 import { missingExportIn } from './exports.ts';
 import { GuardedWorker, type Ending } from './guarded-worker.ts';
@@ -176,7 +176,7 @@ export class TestRunner {
     this.#forgetChanged(step);
     this.#happened.onBusy = options.onBusy ?? (() => undefined);
     const cause =
-      this.#missingExport(step, options.source) ?? this.#promiseIn(step) ?? savedAsText(this.#root, this.#code, step);
+      this.#missingExport(step, options.source) ?? this.#promiseIn(step) ?? savedBeside(this.#root, this.#code, step);
     let told: readonly string[] = [];
     this.#happened.onEarly = (sign) => {
       if (sign.rumorHasIt === 'pass') {

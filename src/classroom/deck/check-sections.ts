@@ -2,6 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { transform, type TransformFailure } from 'esbuild';
 import { filesBelow } from '../../course/copy-folder.ts';
+import { encodingOf } from '../../course/decode.ts';
 import { filesIn, readText } from '../../course/material.ts';
 import { plainName } from '../../course/near-miss.ts';
 import { conflictIn, hasConflict, isUtf16 } from '../../course/unreadable.ts';
@@ -101,6 +102,9 @@ function sectionsIn(root: string): Record<string, string> {
       if (hasConflict(prose)) throw new DeckError(`${file} ${conflictIn(prose)}`);
       if (/[#?]/.test(name)) throw new DeckError(`${file} cannot be loaded with # or ? in its name: rename it`);
       if (name.includes('%')) tell(`${file} has % in its name, which only slides build can load: rename it`);
+      if (encodingOf(readFileSync(join(root, file))) === 'windows-1252' || text.includes('\0')) {
+        tell(`${file} is not all UTF-8, so some letters may look wrong: save it in UTF-8`);
+      }
       const curly = prose.split('\n').findIndex((line) => CURLY_ATTRIBUTE.test(line));
       if (curly >= 0) tell(`${file} has curly quotes in a tag, in line ${curly + 1}: type straight ones (")`);
       texts[name.replace(/\.md$/, '')] = text;

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
-import { STEPS, type Step } from '../../course/steps.ts';
-import { CONFLICT, insteadOf, UTF16 } from '../../course/unreadable.ts';
+import { fileOf, STEPS, type Step } from '../../course/steps.ts';
+import { CONFLICT, insteadOf, UTF16, workBeside } from '../../course/unreadable.ts';
 import { tellBusy } from '../../terminal/busy.ts';
 import { isDone, required, type StepOutcome } from '../../verdict/outcome.ts';
 import { TestRunner, type SecondOpinion } from '../../verdict/runner.ts';
@@ -33,14 +33,16 @@ export async function* lookThrough(root: string, code: string, files: readonly W
       if (isBegun(step, i)) {
         const [, outcome] = (await tested.next()).value as readonly [Step, StepOutcome];
         yield { step, far: howFar(step, files[i]!, outcome), outcome };
-      } else yield { step, far: files[i]!.file === 'missing' ? tellMissing(resolve(root, code), step) : 'not begun' };
+      } else yield { step, far: tellUntested(resolve(root, code), step, files[i]!) };
     }
   } finally {
     await tested.return(undefined);
   }
 }
 
-function tellMissing(folder: string, step: Step): string {
+function tellUntested(folder: string, step: Step, { file }: Written): string {
+  const beside = workBeside(folder, step);
+  if (file !== 'missing') return beside === undefined ? 'not begun' : `begun in ${beside}`;
   const instead = insteadOf(folder, step);
   return instead === undefined ? 'missing' : `found only ${instead}`;
 }
@@ -48,6 +50,8 @@ function tellMissing(folder: string, step: Step): string {
 /** What was seen is true, whatever was remembered of those files. */
 function howFar(step: Step, written: Written, outcome: StepOutcome): string {
   const { gaps, trouble } = outcome;
+  const unread = STEPS.slice(0, step.number - 1).find((each) => trouble?.message.includes(`/${fileOf(each)} `));
+  if (unread !== undefined) return `waits for step ${unread.folder.slice(0, 2)}`;
   if (trouble?.message.includes(CONFLICT)) return 'git conflict';
   if (trouble?.message.includes(UTF16)) return 'saved in UTF-16';
   if (trouble?.promise) return 'uses a promise';

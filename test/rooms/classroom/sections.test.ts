@@ -45,6 +45,7 @@ test.each([
   ['own.txt', 'rename it to own.md', SLIDE],
   ['push.md', 'curly quotes in a tag, in line 3', `${SLIDE}<gossip-sim step=“4”></gossip-sim>`],
   ['own.md', 'is left out: to show it', SLIDE.replace('4', '0')],
+  ['push.md', 'is not all UTF-8', Buffer.from(`${SLIDE}Grüße`, 'latin1')],
   ['merge copy.md', 'is added to the deck', SLIDE],
   ['example.md', 'is added to the deck', `${SLIDE}\`\`\`text\n${MARKS}\`\`\`\n`],
 ])('slides/content/%s is named, and the deck is built: %s', async (name, words, text) => {

@@ -54,9 +54,19 @@ test('a cluster whose step 08 is open says how to run the reference', async () =
   expect(stderr.match(/add --code solutions/g)).toHaveLength(1);
 });
 
-test('work that Notepad has saved beside the step is named', async () => {
+test.each(['select-peers.ts.txt', 'select-peers.txt'])('work that was saved as %s is named', async (name) => {
   const root = workshopCopy();
-  const file = '01-peer-selection/select-peers.ts';
-  cpSync(join(root, 'solutions', file), join(root, 'steps', `${file}.txt`));
-  expect((await rumor(['step', '1'], {}, root)).stdout).toContain('select-peers.ts.txt has more written');
+  cpSync(join(root, 'solutions/01-peer-selection/select-peers.ts'), join(root, 'steps/01-peer-selection', name));
+  expect((await rumor(['step', '1'], {}, root)).stdout).toContain(`${name} has more written`);
+  expect((await rumor(['list'], {}, root)).stdout).toContain(`begun in ${name}`);
+});
+
+test('list does not blame a step for a helper of an earlier one', async () => {
+  const root = workshopCopy();
+  const [first, second] = ['01-peer-selection/select-peers.ts', '02-push/push.ts'];
+  writeFileSync(join(root, 'steps/01-peer-selection/h.ts'), '\uFEFFexport const a = 1;', 'utf16le');
+  const solved = readFileSync(join(root, 'solutions', first), 'utf8');
+  writeFileSync(join(root, 'steps', first), `import{a}from'./h.ts'; void a;\n${solved}`);
+  cpSync(join(root, 'solutions', second), join(root, 'steps', second));
+  expect((await rumor(['list'], {}, root)).stdout).toMatch(/saved in UTF-16.*\n.*waits for step 01/);
 });

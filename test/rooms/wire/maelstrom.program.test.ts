@@ -11,6 +11,8 @@ test('three processes on standard streams: what one client broadcasts, every nod
   const children = new Map(
     NAMES.map((name) => {
       const child = spawn(process.execPath, [join(ROOT, 'rumor.js'), 'maelstrom', '--step', '4', '--code', 'solutions', '--round', '50'], { cwd: ROOT, stdio: ['pipe', 'pipe', 'inherit'] });
+      // At the end, gossip may still be on its way to a node that was killed.
+      child.stdin.on('error', () => undefined);
       onTestFinished(() => void child.kill('SIGKILL'));
       return [name, child] as const;
     }),

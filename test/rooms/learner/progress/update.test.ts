@@ -5,6 +5,7 @@ import { fillGaps, gapsIn, starterOf, withoutMarks } from '../../../../src/cours
 import { readText } from '../../../../src/course/material.ts';
 import { howFar as howFarWritten } from '../../../../src/course/so-far.ts';
 import { fileOf, STEPS, type Step } from '../../../../src/course/steps.ts';
+import { withoutComments } from '../../../../src/course/without-comments.ts';
 import { lookAt } from '../../../../src/learner/progress/standing.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { outdated, tellSpared, update } from '../../../../src/learner/progress/update.ts';
@@ -355,4 +356,13 @@ test('a step in UTF-16 keeps its line ends when it becomes UTF-8', async () => {
   writeFileSync(join(root, 'steps', fileOf(STEPS[1]!)), `\uFEFF${text}`, 'utf16le');
   await updateAll(root, [STEPS[1]!]);
   expect(read(2)).toBe(text);
+});
+
+test.each(['// my step 04', "// don't touch; it works", '/* two\n lines */'])('an import keeps %j', async (note) => {
+  const { root, read, write, solution } = fromBefore();
+  write(5, read(5).replace(/^import \{ (createNode as createRumorNode,)/m, `import {\n  $1 ${note}\n`));
+  await updateAll(root);
+  expect(read(5)).toContain(note.replace('\n', ''));
+  const imports = (code: string) => withoutComments(code).match(/^import .*;/gm);
+  expect(imports(read(5))).toEqual(imports(solution(5)));
 });
