@@ -12,6 +12,17 @@ import { SocketError, whyNotListening } from './udp.ts';
 const MOST_WAITING = 1 << 20;
 /** More guests than any class has. */
 const MOST_GUESTS = 5_000;
+/** In milliseconds. After a change of address, TCP takes many minutes to notice that a connection is dead. */
+const BEAT = 2_000;
+/** So many beats without a sign of life, and a connection counts as dead. */
+const MOST_SILENT = 5;
+
+interface RelaySetup {
+  readonly host: string;
+  readonly port: number;
+  /** Tests take a shorter one. */
+  readonly beat?: number;
+}
 
 export interface Relay {
   readonly port: number;
@@ -19,23 +30,32 @@ export interface Relay {
 }
 
 /** Opens a relay. The first frame of a guest names it, and says nothing; the relay answers with one in the same name when it is taken. */
-export async function openRelay({ host, port }: { readonly host: string; readonly port: number }): Promise<Relay> {
+export async function openRelay({ host, port, beat = BEAT }: RelaySetup): Promise<Relay> {
   const guests = new Map<string, Socket>();
-  const sockets = new Set<Socket>();
+  /** All connections, and when each was last heard. */
+  const sockets = new Map<Socket, number>();
+  const isTaken = (name: string): boolean => {
+    const holder = guests.get(name);
+    if (holder !== undefined && performance.now() - sockets.get(holder)! > MOST_SILENT * beat) holder.destroy();
+    return holder?.destroyed === false;
+  };
   const server = createServer({ noDelay: true }, (socket) => {
-    sockets.add(socket);
+    sockets.set(socket, performance.now());
     let own: string | undefined;
     const read = frameReader(({ name, datagram }) => {
       if (own !== undefined) return pass(guests.get(name), own, datagram);
-      if (name === '' || guests.has(name) || guests.size >= MOST_GUESTS) return void socket.destroy();
+      if (name === '' || isTaken(name) || guests.size >= MOST_GUESTS) return void socket.destroy();
       guests.set((own = name), socket);
       pass(socket, own, new Uint8Array());
     });
-    socket.on('data', (piece) => read(piece) || socket.destroy());
+    socket.on('data', (piece) => {
+      sockets.set(socket, performance.now());
+      if (!read(piece)) socket.destroy();
+    });
     socket.on('error', () => {});
     socket.on('close', () => {
       sockets.delete(socket);
-      if (own !== undefined) guests.delete(own);
+      if (own !== undefined && guests.get(own) === socket) guests.delete(own);
     });
   });
   await new Promise<void>((done, fail) => {
@@ -45,7 +65,7 @@ export async function openRelay({ host, port }: { readonly host: string; readonl
   return {
     port: (server.address() as { port: number }).port,
     close: () => new Promise((done) => {
-      for (const socket of sockets) socket.destroy();
+      for (const socket of sockets.keys()) socket.destroy();
       server.close(() => done());
     }),
   };
@@ -57,9 +77,7 @@ function pass(to: Socket | undefined, name: string, datagram: Uint8Array): void 
   to.write(frame);
 }
 
-export interface RelayedOptions {
-  readonly host: string;
-  readonly port: number;
+export interface RelayedOptions extends RelaySetup {
   /** What others call this one, at most 255 bytes. */
   readonly name: Address;
   /** Called when the connection has ended after all, whoever ended it. */
@@ -67,7 +85,8 @@ export interface RelayedOptions {
 }
 
 /** Datagrams by way of a relay. Rejects with a {@link SocketError} where there is no relay, or the name is taken. */
-export async function openRelayed({ host, port, name, onClosed = () => {} }: RelayedOptions): Promise<Transport> {
+export async function openRelayed(options: RelayedOptions): Promise<Transport> {
+  const { host, port, name, beat = BEAT, onClosed = () => {} } = options;
   const where = `the relay at ${host}:${port}`;
   if (name === '' || Buffer.byteLength(name) > LONGEST_NAME) throw new SocketError(`${JSON.stringify(name)} is no name for ${where}; allowed: 1 to ${LONGEST_NAME} bytes`);
   const socket = connect({ host, port, noDelay: true });
@@ -80,7 +99,8 @@ export async function openRelayed({ host, port, name, onClosed = () => {} }: Rel
         taken = true;
         return done();
       }
-      if (!closed) listener(frame.name, frame.datagram);
+      const isEcho = frame.name === name && frame.datagram.length === 0;
+      if (!closed && !isEcho) listener(frame.name, frame.datagram);
     });
     socket.on('connect', () => socket.write(encodeFrame({ name, datagram: new Uint8Array() })!));
     socket.on('data', (piece) => read(piece) || socket.destroy());
@@ -88,7 +108,7 @@ export async function openRelayed({ host, port, name, onClosed = () => {} }: Rel
     socket.on('close', () => fail(new SocketError(`${where} does not take the name ${JSON.stringify(name)}; somebody has it`)));
   });
   if (socket.destroyed) onClosed();
-  else socket.once('close', onClosed);
+  else endIfSilent(socket.once('close', onClosed), name, beat);
   return {
     address: name,
     send: (to, datagram) => {
@@ -106,4 +126,15 @@ export async function openRelayed({ host, port, name, onClosed = () => {} }: Rel
       });
     },
   };
+}
+
+/** Sends an empty datagram to our own name at each beat, and ends the connection when nothing comes back. */
+function endIfSilent(socket: Socket, name: Address, beat: number): void {
+  let silent = 0;
+  const beats = setInterval(() => {
+    if (++silent > MOST_SILENT) socket.destroy();
+    else pass(socket, name, new Uint8Array());
+  }, beat).unref();
+  socket.on('data', () => (silent = 0));
+  socket.once('close', () => clearInterval(beats));
 }
