@@ -11,7 +11,7 @@ import { fileOf, STEPS } from '../course/steps.ts';
 import { firstUnreadable, missingStep } from '../course/unreadable.ts';
 import type { NodeId } from '../gossip/types.ts';
 import { UsageError, type Arguments } from '../terminal/usage.ts';
-import { loopbackOr } from '../wire/own-addresses.ts';
+import { isMistyped, loopbackOr } from '../wire/own-addresses.ts';
 
 export const NODES = 8;
 const MOST_NODES = 200;
@@ -96,8 +96,8 @@ async function placeOf(args: Arguments): Promise<Place> {
 }
 
 function isPlace(text: string): boolean {
-  const port = Number(PLACE.exec(text)?.[2] ?? 0);
-  return port >= 1 && port <= 65_535;
+  const [, host = '', port = 0] = PLACE.exec(text) ?? [];
+  return !isMistyped(host) && Number(port) >= 1 && Number(port) <= 65_535;
 }
 
 /** Which code each member runs. */

@@ -14,6 +14,7 @@ import { INSTALL_NODE, neededInsteadOf } from './node-version.js';
 import { isCutOff } from './binaries.js';
 import { IF_AGAIN, missingPackages, readPackage, tellWhatIsBlocked } from './packages.js';
 import { PLUG_AND_PLAY } from './set-up.js';
+import { isTunnel, PHYSICAL } from '../wire/cards.js';
 
 const SCREEN = { columns: 80, rows: 24 };
 const OLDEST_CLOCK = Date.UTC(2025, 0, 1);
@@ -114,7 +115,7 @@ function port({ port: wanted }) {
 }
 
 /** Step 08 sends datagrams. Whether they arrive from elsewhere cannot be seen from inside; what often keeps them out can. */
-async function sockets({ env, neighbour, sendDatagram }) {
+async function sockets({ env, platform, neighbour, sendDatagram }) {
   const own = await sendDatagram('127.0.0.1');
   if (own !== undefined) return fair('sockets', `no datagrams on this machine (${own})`, 'only for step 08: a firewall keeps Node from the network; allow it there');
   const guest = env.WSL_DISTRO_NAME !== undefined ? 'by default, WSL' : env.CODESPACES === 'true' ? 'a code space' : undefined;
@@ -122,8 +123,13 @@ async function sockets({ env, neighbour, sendDatagram }) {
   if (neighbour === undefined) return good('sockets', 'datagrams can be sent on this machine');
   const out = await sendDatagram(neighbour);
   if (out === undefined) return good('sockets', 'datagrams can be sent, to the local network too');
-  return fair('sockets', `none to the local network (${out})`, 'only for step 08 with other machines: allow the local network for this terminal in the privacy settings of macOS, and open it again, or use Apple\'s own Terminal, which needs no permission');
+  const remedy = platform === 'darwin' ? ALLOW_ON_MAC : 'allow Node in the firewall, and turn a VPN off';
+  return fair('sockets', `none to the local network (${out})`, `only for step 08 with other machines: ${remedy}`);
 }
+
+const ALLOW_ON_MAC =
+  'allow the local network for this terminal in the privacy settings of macOS, and open it again, ' +
+  "or use Apple's own Terminal, which needs no permission";
 
 /** @returns {Finding} */
 function clock({ now: milliseconds }) {
@@ -192,8 +198,10 @@ function sendDatagram(host) {
 }
 
 /** The first address of the local network that this machine is in: often that of the router. */
-function neighbour() {
-  const cards = Object.values(networkInterfaces()).flat().filter(({ family, internal }) => family === 'IPv4' && !internal);
+export function neighbour(interfaces = networkInterfaces()) {
+  const all = Object.entries(interfaces).flatMap(([name, list]) => list.map((card) => ({ ...card, name })));
+  const cards = all.filter((card) => card.family === 'IPv4' && !card.internal && !isTunnel(card));
+  cards.sort((a, b) => Number(PHYSICAL.test(b.name)) - Number(PHYSICAL.test(a.name)));
   const firsts = cards.map((own) => {
     const [address, mask] = [own.address, own.netmask].map((text) => text.split('.').map(Number));
     return address.map((part, i) => (part & mask[i]) | (i === 3 ? 1 : 0)).join('.');

@@ -4,24 +4,27 @@ import { codeFolder } from '../course/code-folder.ts';
 import { STEPS } from '../course/steps.ts';
 import { attend, type Attending } from '../room/attend.ts';
 import { LONGEST_NAME, plainName, whyNoName } from '../room/badge.ts';
-import type { Notice, Question } from '../room/notice.ts';
+import { FAULT_LASTS, type Notice, type Question } from '../room/notice.ts';
 import { PORT } from '../room/invitation.ts';
 import type { Beliefs } from '../room/seat-words.ts';
 import { displayOf } from '../terminal/display.ts';
 import { printableName } from '../terminal/printable.ts';
 import { UsageError, type Arguments } from '../terminal/usage.ts';
+import { isMistyped } from '../wire/own-addresses.ts';
 import { keysLine, untilQuit } from './until-quit.ts';
 import { userName } from './user-name.ts';
 
 const PLACE = /^([\w.-]{1,253})(?::(\d{1,5}))?$/;
 /** Where nobody answers for so many seconds, something is wrong. */
 const LONGEST_JOIN = 10;
+/** In seconds. An act may cut you off from the wall for a while, and that is no reason to leave. */
+const LONGEST_WITHOUT_WALL = FAULT_LASTS / 1_000 + 10;
 const ALONE = ' If that does not change, press q and join again with the command that the wall shows.';
 
 /** Is a member of the room at `where` until its owner leaves. */
 export async function joinRoom(where: string, secret: string | undefined, args: Arguments): Promise<number> {
   const [, host, port = String(PORT)] = PLACE.exec(where) ?? [];
-  if (host === undefined || Number(port) < 1 || Number(port) > 65_535) {
+  if (host === undefined || isMistyped(host) || Number(port) < 1 || Number(port) > 65_535) {
     throw new UsageError(
       `${where} is no address; type the line that stands on the wall: node rumor room 192.168.1.5 k7f3-9qmx-2wtb`,
     );
@@ -79,6 +82,7 @@ class Teller {
   #question: Question | undefined;
   #believed = '';
   #silent = 0;
+  #withoutWall = 0;
   #help = false;
 
   say(sentence: string): void {
@@ -99,14 +103,16 @@ class Teller {
     this.say(keysLine('a b c: guess   h: I need help   q: leave'));
   }
 
-  tellBeliefs({ others, suspect, dead }: Beliefs): void {
+  tellBeliefs({ others, suspect, dead, isWallGone }: Beliefs): void {
     if (others < 1 && ++this.#silent === LONGEST_JOIN) {
       this.say(
         'Nobody has answered yet. Are the address and the words as on the wall, and is Caps Lock off? ' +
-          'node rumor doctor looks whether this machine lets datagrams through.',
+          'node rumor doctor --network looks whether this machine may send there.',
       );
     }
     const living = others - dead;
+    this.#withoutWall = isWallGone && living > 0 ? this.#withoutWall + 1 : 0;
+    if (this.#withoutWall === LONGEST_WITHOUT_WALL) this.say(`The wall does not answer.${ALONE}`);
     const doubts = suspect === 0 ? '' : `, ${suspect} of them suspected`;
     const believed = `Your node believes ${living} other${living === 1 ? '' : 's'} alive${doubts}.`;
     const now = others < 1 ? '' : believed + (living === 0 ? ALONE : '');

@@ -1,4 +1,4 @@
-import type { NodeId, Update } from '../gossip/types.ts';
+import type { NodeId, StoringNode, Update } from '../gossip/types.ts';
 
 /** What a member of the room tells everybody about itself. Nothing else is told. */
 export interface Badge {
@@ -16,6 +16,7 @@ export const LONGEST_NAME = 20;
 /** Letters may be piled up of many characters. */
 const MOST_CHARACTERS = 80;
 const KEY = 'badge/';
+export const WALL_NAME = 'the wall';
 
 /** Why a name cannot stand on the wall; undefined where it can. */
 export function whyNoName(text: string): string | undefined {
@@ -61,6 +62,13 @@ export function badgeOf(id: NodeId, read: (key: string) => Update | undefined): 
     ...(typeof guess === 'string' && /^\d{1,6}[abc]$/.test(guess) ? { guess } : {}),
     ...(help === true ? { help } : {}),
   };
+}
+
+/** Has this node known a wall, and believes none to be alive? */
+export function isWallGone(node: StoringNode): boolean {
+  const ids = node.readAll().flatMap(({ key, writer }) => (key.startsWith(KEY) ? [writer] : []));
+  const walls = ids.filter((id) => badgeOf(id, (key) => node.read(key))?.name === WALL_NAME);
+  return walls.length > 0 && walls.every((id) => node.beliefs?.get(id) === 'dead');
 }
 
 /** What a text in JSON holds, if it is an object at all. */

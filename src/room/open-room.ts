@@ -85,7 +85,7 @@ export async function openRoom({ host, port, secret, alone, open }: RoomSetup): 
     played.push(...(await playAlone({ count: alone, first: first + 1, code, secret, seeds, openWays: waysOf })));
     const want = new Want(() => wall.tellBusy(), false);
     closers.push(async () => want.stop(), ...played.map((guest) => () => guest.leave()));
-    const advice = (): string[] => (open ? adviceOn(own, secret) : []);
+    const advice = (): string[] => (open ? adviceOn(addressesOf(host, relay.port), secret) : []);
     return { wall, advice, page: `http://${here.host}:${web.port}/wall?${key}`, close };
   } catch (error) {
     await close();

@@ -22,6 +22,8 @@ export interface Beliefs {
   readonly others: number;
   readonly suspect: number;
   readonly dead: number;
+  /** A wall that was opened anew knows nothing of those who were in the old room. */
+  readonly isWallGone: boolean;
 }
 
 export type Said =

@@ -4,7 +4,7 @@ import { lookOn, WATCHDOG } from '../cluster/endless.ts';
 import type { StoringNode, World } from '../gossip/types.ts';
 import { brief } from '../host/brief.ts';
 import { SocketError } from '../wire/udp.ts';
-import { fieldsIn } from './badge.ts';
+import { fieldsIn, isWallGone } from './badge.ts';
 import type { Fault } from './blame.ts';
 import { openGuest, type OpenGuest } from './open-guest.ts';
 import type { Birth, Order, Said } from './seat-words.ts';
@@ -82,7 +82,7 @@ function tellBeliefs(node: StoringNode): void {
   const beliefs = [...(node.beliefs ?? new Map<number, string>()).values()];
   const count = (wanted: string): number => beliefs.filter((belief) => belief === wanted).length;
   const others = node.readAll().filter(({ key }) => key.startsWith('member/')).length - 1;
-  say({ type: 'beliefs', others, suspect: count('suspect'), dead: count('dead') });
+  say({ type: 'beliefs', others, suspect: count('suspect'), dead: count('dead'), isWallGone: isWallGone(node) });
 }
 
 function dieOf(error: unknown): void {

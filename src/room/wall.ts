@@ -3,14 +3,13 @@ import { machineClock } from '../wire/transport.ts';
 import type { Cast, Now, Scene } from './acts/act.ts';
 import { ACTS, type ActName } from './acts/acts.ts';
 import { closeLid, type Played } from './alone.ts';
-import { badgeOf } from './badge.ts';
+import { badgeOf, WALL_NAME } from './badge.ts';
 import { Dots } from './dots.ts';
 import type { Heard } from './guest.ts';
 import { FAULT_BEGINS, FAULT_LASTS, NOTICE, parts, RUMOR, type Notice } from './notice.ts';
 import { openGuest, type OpenGuest, type OpenGuestSetup } from './open-guest.ts';
 import type { View } from './view.ts';
 
-const WALL_NAME = 'the wall';
 const IDLE = 'Each dot is one of you. The wall is a node like yours: it shows only what it has heard.';
 const CHOOSE_FIRST = 'Choose a dot first, with the arrows or with a click.';
 const BUSY = 'This machine is too busy: some only seem dead.';

@@ -2,6 +2,7 @@ import { lookup } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
 import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
 import { isIPv4, isIPv6, SocketAddress } from 'node:net';
+import { isTunnel, PHYSICAL } from './cards.js';
 import type { Address } from './transport.ts';
 
 type Interfaces = NodeJS.Dict<NetworkInterfaceInfo[]>;
@@ -15,10 +16,6 @@ export function addressOf(host: string, port: number): Address {
 
 /** Networks that exist inside of one machine, or of one company, by the names that systems give them. */
 const VIRTUAL = /^(veth|vethernet|docker|br-|virbr|vmnet|vmware|virtualbox|vbox|hyper-v|wsl|utun|tun|tap|wg|tailscale|zt|zerotier|bridge|ham|ppp|llw|awdl|lxc|lxd|incus|mpqemu|flannel|podman|cni)/i;
-/** Wi-Fi and cables. VPNs have too many names to list, so a name that we do not know comes after these. */
-const PHYSICAL = /^(wl|wi-?fi|en|eth)/i;
-/** On Windows, a VPN (Cisco, GlobalProtect, FortiClient, TAP) may be "Ethernet 2". Others have no hardware address. */
-const TUNNEL_MAC = /^(00:05:9a|02:50:41|00:09:0f|00:ff|00:00:00)/i;
 /** Cards that lead only to the containers and virtual machines of this computer. */
 const INWARD =
   /^(docker|br-[\da-f]{12}|(vir|lxc|lxd|incus|mpqemu)br|podman|cni|vmnet|vmware|vboxnet|vethernet \((wsl|default))/i;
@@ -34,9 +31,7 @@ function isLinkLocal({ address }: Card): boolean {
 /** A link-local address comes after a card whose name we do not know, and before a virtual one. */
 function doubtAbout(card: Card): number {
   const ofName = Number(VIRTUAL.test(card.name)) + Number(!PHYSICAL.test(card.name));
-  // A network that has room for one machine is the end of a tunnel.
-  const isTunnel = TUNNEL_MAC.test(card.mac) || card.netmask === '255.255.255.255';
-  return ofName + (isTunnel ? 2 : 0) + (isLinkLocal(card) ? 1.5 : 0) + (isInward(card) ? 3 : 0);
+  return ofName + (isTunnel(card) ? 2 : 0) + (isLinkLocal(card) ? 1.5 : 0) + (isInward(card) ? 3 : 0);
 }
 
 function isInward({ name, mac, address }: Card): boolean {
@@ -68,6 +63,11 @@ export async function loopbackOr(host: string): Promise<string> {
   if (isIPv4(host) || isIPv6(host) || host === 'localhost') return host;
   const found = await lookup(host, { family: 4 }).catch(() => undefined);
   return found?.address.startsWith('127.') === true ? found.address : host;
+}
+
+/** The system would read 192.168.15 as 192.168.0.15, and we would send to a stranger. */
+export function isMistyped(host: string): boolean {
+  return /^[\d.]+$/.test(host) && !isIPv4(host);
 }
 
 /** The cards that have a default route. Only Linux says so in a file. */

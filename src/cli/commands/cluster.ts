@@ -29,6 +29,8 @@ const LONGEST_GOODBYE = 2_000;
 const LONGEST_JOIN = 8;
 const OUT_OF_REACH = 'other machines cannot reach this address: only members on this one can join';
 const UNWRITTEN = 'Until you have written that, add --code solutions to run the reference.';
+const WHAT_TO_CHECK =
+  'Is the address right, and the secret? node rumor doctor --network looks whether this machine may send there.';
 const SILENT = 'does not answer: the machine is too busy, or a loop never ends. node rumor step 8 finds such a loop.';
 
 export const cluster: Command = {
@@ -143,7 +145,7 @@ function inviteOnScreen(running: Cluster, settings: Settings): string | undefine
 function missOthers({ known }: Others, { round }: Cluster, { seeds, host }: Settings, told: Told): void {
   told.sayWhile('host', tellLostHost(host));
   if (seeds.length === 0 || known > 0 || round < LONGEST_JOIN) return;
-  told.sayOnce('nobody', `nobody at ${seeds.join(', ')} has answered yet. Is the address right, and the secret? node rumor doctor looks whether this machine lets datagrams through.`);
+  told.sayOnce('nobody', `nobody at ${seeds.join(', ')} has answered yet. ${WHAT_TO_CHECK}`);
 }
 
 /** How to join right now: members get killed, and the machine may move to another network. Undefined if none is up. */

@@ -7,6 +7,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { temporaryFolder } from '../support/code-folder.ts';
 import { ROOT } from '../support/cli.ts';
 
+const onlyHere = async (host: string) => (host === '127.0.0.1' ? undefined : 'EHOSTUNREACH');
+
 const DOCTOR = join(ROOT, 'src', 'cli', 'doctor.js');
 
 interface Doctor {
@@ -70,7 +72,8 @@ test.each([
   ['a small window', { screen: { ...HEALTHY.screen, columns: 60 } }, / -- {2}terminal +60 x 24\n +make the window at least 80 x 24/],
   ['a terminal without colours', { screen: { ...HEALTHY.screen, getColorDepth: () => 1 } }, / -- {2}terminal +80 x 24, without colours/],
   ['a firewall that lets nothing out', { sendDatagram: async () => 'EACCES' }, / -- {2}sockets +no datagrams on this machine \(EACCES\)\n +only for step 08: a firewall/],
-  ['macOS that was not asked yet', { sendDatagram: async (host: string) => (host === '127.0.0.1' ? undefined : 'EHOSTUNREACH') }, / -- {2}sockets +none to the local network \(EHOSTUNREACH\)\n +.*privacy settings/],
+  ['macOS that was not asked yet', { platform: 'darwin', sendDatagram: onlyHere }, /none to the local .*\n +.*privacy/],
+  ['Linux with a firewall', { platform: 'linux', sendDatagram: onlyHere }, /\(EHOSTUNREACH\)\n +.*firewall/],
   ['WSL', { env: { ...HEALTHY.env, WSL_DISTRO_NAME: 'Debian' } }, / -- {2}sockets +by default, WSL carries no datagrams in/],
   ['a code space', { env: { ...HEALTHY.env, CODESPACES: 'true' } }, / -- {2}sockets +a code space carries no datagrams in/],
   ['little memory', { freeMemory: 2 ** 28 }, / -- {2}memory +256 MB free\n +close other programs/],
@@ -139,3 +142,10 @@ function withRoot(facts: object): object {
   if (root === 'FILE') writeFileSync(join(folder, '.workshop'), '');
   return { ...facts, root: folder };
 }
+
+test('the local network is that of the Wi-Fi, not that of a VPN', async () => {
+  const { neighbour } = await import(join(ROOT, 'src/cli/doctor.js'));
+  const card = (address: string, mac: string) => [{ address, mac, family: 'IPv4', netmask: '255.255.255.0' }];
+  const cards = { tun0: card('10.8.0.6', '00:00:00:00:00:00'), wlan0: card('192.168.1.40', 'a4:00:00:00:00:01') };
+  expect(neighbour(cards)).toBe('192.168.1.1');
+});

@@ -5,6 +5,7 @@ test.each([
   [['--join', 'here'], '--join here; allowed: an address and a port, 192.168.1.5:7946 or [::1]:7946'],
   [['--join', '127.0.0.1:70000', '--secret', 'x'], '--join 127.0.0.1:70000; allowed'],
   [['--join', '127.0.0.1:7946'], '--join needs --secret'],
+  [['--join', '127.0.1:7946', '--secret', 'a'], '--join 127.0.1:7946; allowed'],
   [['--open', '--secret', ''], '--secret is empty'],
   [['--hex', '--secret', 'abc'], 'with --hex, "abc" must be pairs'],
 ])('a place that makes no sense is refused in a sentence: %j', async (flags, sentence) => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Update } from '../../../src/gossip/types.ts';
-import { badgeOf, plainName, whyNoName, worn } from '../../../src/room/badge.ts';
+import { badgeOf, isWallGone, plainName, whyNoName, worn } from '../../../src/room/badge.ts';
 import { Guard } from '../../../src/wire/guard.ts';
 
 const read = (update: Update) => () => update;
@@ -39,4 +39,15 @@ test('a badge comes in from its wearer alone, and only where it is short', () =>
   expect(unfit(worn(4, { name: 'Ann' }, 1))).toBeUndefined();
   expect(unfit({ ...worn(4, { name: 'Ann' }, 1), writer: 5 })).toBe('badge');
   expect(unfit(worn(4, { name: 'x'.repeat(300) }, 1))).toBe('badge');
+});
+
+test.each([
+  [['dead'], true],
+  [['suspect'], false],
+  [['dead', 'alive'], false],
+  [[], false],
+])('with walls that are %j, is the wall gone? %s', (walls, isGone) => {
+  const all = [...walls.map((_, id) => worn(id, { name: 'the wall' }, 1)), worn(9, { name: 'ann' }, 1)];
+  const read = (key: string) => all.find((each) => each.key === key);
+  expect(isWallGone({ readAll: () => all, read, beliefs: new Map(walls.entries()) } as never)).toBe(isGone);
 });

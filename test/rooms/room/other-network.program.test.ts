@@ -79,3 +79,13 @@ test.runIf(HAS_NETWORKS && HAS_TERMINAL)('a live invitation warns, and follows t
   cluster.press('q');
   await cluster.ended;
 });
+
+test.runIf(HAS_NETWORKS)('a room warns when the network has gone', async () => {
+  const { lines, move } = onWifi('room');
+  let last = '';
+  for await (last of lines) {
+    if (last.includes('type: ')) move('ip address flush dev wlan0');
+    if (last.includes('cannot reach')) break;
+  }
+  expect(last).toContain('cannot reach');
+});

@@ -1,0 +1,2 @@
+export const PHYSICAL: RegExp;
+export function isTunnel(card: { readonly mac: string; readonly netmask: string }): boolean;
