@@ -40,7 +40,7 @@ const CALLS_A_SECOND = 100_000;
 const MOST_FOR_CALLS = 30_000;
 
 /** What the work of a round depends on. */
-interface Size {
+export interface Size {
   readonly nodes: number;
   readonly step?: number;
   readonly fanout?: number;
@@ -61,6 +61,7 @@ class TooSlowError extends Error {}
 const TOO_SLOW =
   'your code is too slow for so many nodes, or sends too many messages. ' +
   'To make selectPeers fast, do the further task of step 01';
+const TOO_SLOW_FOR_KEYS = 'your code is too slow for so many keys: does it search a list where it could ask a Map?';
 
 /** One piece of a run, in a world without clocks. */
 export function guarded<T>({ nodes, step, fanout = 1, keys = 1, accused = 0 }: Size, body: () => T): T {
@@ -85,7 +86,8 @@ export function guarded<T>({ nodes, step, fanout = 1, keys = 1, accused = 0 }: S
     });
   } catch (error) {
     if (!(error instanceof EndlessError) || now() - lastCall > LONG_CALL) throw error;
-    throw new TooSlowError(`${error.message}: ${error.because === whyEndless(0) ? TOO_SLOW : error.because}`);
+    const why = keys > Math.max(FEW_KEYS, nodes) ? TOO_SLOW_FOR_KEYS : TOO_SLOW;
+    throw new TooSlowError(`${error.message}: ${error.because === whyEndless(0) ? why : error.because}`);
   } finally {
     restore?.();
   }

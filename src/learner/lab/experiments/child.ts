@@ -2,7 +2,7 @@
 import type { CreateNode, Message } from '../../../gossip/types.ts';
 import { watch } from '../../../host/watch/watch.ts';
 import { STEPS } from '../../../course/steps.ts';
-import { faultOf, faultOutside, guarded, hasDecay, loadGuarded } from '../../../recording/guard.ts';
+import { faultOf, faultOutside, guarded, hasDecay, loadGuarded, type Size } from '../../../recording/guard.ts';
 import { hangUp } from '../../../recording/hang-up.ts';
 import type { RunFault } from '../../../recording/messages.ts';
 import type { Simulation } from '../../../sim/simulate.ts';
@@ -45,7 +45,7 @@ async function playAll(request: Request, experiment: Experiment): Promise<RunFau
 
 type Played = { readonly outcomes: readonly (readonly number[])[] } | { readonly why: string } | RunFault;
 
-async function playColumn({ code: folder, trials, seed }: Request, { nodes, blocks }: Experiment, column: Series, code: Map<number, CreateNode>): Promise<Played> {
+async function playColumn({ code: folder, trials, seed }: Request, { nodes, keys, blocks }: Experiment, column: Series, code: Map<number, CreateNode>): Promise<Played> {
   const named = (fault: RunFault): RunFault => ({ ...fault, sentence: `step 0${column.step}, ${fault.sentence}` });
   try {
     const createNode = code.get(column.step) ?? (await loadGuarded(folder, STEPS[column.step - 1]!, nodes));
@@ -53,7 +53,7 @@ async function playColumn({ code: folder, trials, seed }: Request, { nodes, bloc
     if (column.decay !== undefined && !hasDecay(createNode, column.decay)) return { why: `step 0${column.step} does not do the decay ${column.decay}: it is a further task of step 04, and not written yet` };
     const outcomes: (readonly number[])[] = [];
     for (let trial = 0; trial < trials; trial++) {
-      const result = playTrial(folder, nodes, column, createNode, seed + trial);
+      const result = playTrial(folder, { nodes, keys }, column, createNode, seed + trial);
       if ('sentence' in result) return named(result);
       outcomes.push(result);
       advance(1 / (trials * blocks.flatMap(({ series }) => series).length));
@@ -64,12 +64,12 @@ async function playColumn({ code: folder, trials, seed }: Request, { nodes, bloc
   }
 }
 
-function playTrial(folder: string, nodes: number, column: Series, createNode: CreateNode, seed: number): readonly number[] | RunFault {
+function playTrial(folder: string, size: Size, column: Series, createNode: CreateNode, seed: number): readonly number[] | RunFault {
   const run = column.run(createNode, seed);
   let simulation: Simulation<Message> | undefined;
   try {
     for (;;) {
-      const { done, value } = guarded({ nodes }, () => run.next());
+      const { done, value } = guarded(size, () => run.next());
       if (done === true) return value;
       simulation = value;
       reportRound(simulation.round);

@@ -39,6 +39,8 @@ export interface Experiment {
   /** What is played, and what the figures mean, in lines of less than 80 characters. */
   readonly about: readonly string[];
   readonly nodes: number;
+  /** How many keys are written, if they are many. */
+  readonly keys?: number;
   /** How many runs each column is the mean of, unless somebody says so. */
   readonly trials: number;
   readonly blocks: readonly Block[];

@@ -43,6 +43,7 @@ export const GLOMERS: Experiment = {
     `step 07: blind too, in rounds of ${LONG} ms, with fanout 20.`,
   ],
   nodes: NODES,
+  keys: 1_000,
   trials: 2,
   blocks: [world('the network is whole', undefined), world('cut in two, 12 and 13 nodes, from second 5 to 15', CUT)],
   notes: [
