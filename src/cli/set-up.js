@@ -16,13 +16,15 @@ let count = 0;
 /** npm goes on for a while when we are interrupted, so the next start must know its process too. */
 let npmPid = 0;
 const FLAGS = ['--include=optional', '--no-workspaces', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'];
-/** Settings of npm may name another system, and then the programs for this one would not come. */
-const SYSTEM = [`--os=${process.platform}`, `--cpu=${process.arch}`];
+/** Settings of npm may name another system or layout, and then we would not find the programs for this one. */
+const SYSTEM = ['--install-strategy=hoisted', `--os=${process.platform}`, `--cpu=${process.arch}`];
 /** npm waits ten seconds and a minute before it tries again; somebody is looking at the screen. */
 const PATIENCE = ['--fetch-retry-mintimeout=1000', '--fetch-retry-maxtimeout=4000'];
 const NETWORK = /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENETUNREACH|EHOSTUNREACH|ERR_SOCKET|ENOTCACHED|E\w+TIMEOUT|network timeout/;
 /** What npm says when it gets a web page in place of a package. */
 const LOGIN_PAGE = /invalid json response body|E511|EMAXREDIRECT|EINTEGRITY|TAR_BAD_ARCHIVE|ERR_TLS_CERT_ALTNAME/;
+/** What npm says behind the proxy of a company, or when its registry is down. */
+const PROXY = /^(E40[137]|E5\d\d|\w*CERT|UNABLE_TO_VERIFY)/;
 /** npm gives a silent network five minutes a try. It is not stopped sooner, for a slow one gets there in the end. */
 const LONG = 60_000;
 const TAKES_LONG = '\nStill installing. If the network has stalled, press Ctrl-C and try another one, or the offline kit.';
@@ -157,6 +159,7 @@ function refuse(sentence) {
 
 function adviceFor(reason) {
   if (LOGIN_PAGE.test(reason)) return `npm got something other than the packages (${reason}). If the Wi-Fi has a login page, log in with a browser, and run this again.`;
+  if (PROXY.test(reason)) return `npm was turned away (${reason}). Try another network, or the offline kit.`;
   if (!NETWORK.test(reason)) return `npm could not install the packages (${reason}). Put that right, and run this again.`;
   return `npm could not reach its registry (${reason}). Connect to a network and run this again; without one, take the offline kit of the workshop, and the commands in its README.txt.`;
 }

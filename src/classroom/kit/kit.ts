@@ -61,7 +61,8 @@ export async function makeKit({ root, file, say }: KitOptions): Promise<KitRepor
   const cache = join(folder, CACHE);
   try {
     say(`fetching ${needed.length} packages, for ${SYSTEMS.join(', ')} on ${PROCESSORS.join(' and ')}`);
-    await npm(['cache', 'add', '--cache', cache, ...needed.map(({ name, version }) => `${name}@${version}`)], folder);
+    // In the repository, because its .npmrc may name a registry.
+    await npm(['cache', 'add', '--cache', cache, ...needed.map(({ name, version }) => `${name}@${version}`)], root);
     const lost = withoutCopy(cache, needed).map(({ name, version }) => `${name}@${version}`);
     if (lost.length > 0) throw new KitError(`package-lock.json and the registry do not agree on ${lost.join(', ')}, so nobody could install the kit`);
     dropAddresses(cache);

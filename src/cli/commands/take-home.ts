@@ -1,6 +1,7 @@
 import { join, relative, resolve } from 'node:path';
 import { isFile } from '../../course/helpers.ts';
 import { hasSolutions } from '../../course/material.ts';
+import { NPM } from '../../course/npm.js';
 import { ROOT } from '../../course/root.ts';
 import { fileOf, STEPS } from '../../course/steps.ts';
 import { isUtf16, UTF16 } from '../../course/unreadable.ts';
@@ -59,9 +60,9 @@ export const takeHome: Command = {
       ...(committed === 'nameless' ? ['git has not committed it, for it does not know your name.'] : []),
       '',
       `  cd ${/\s/.test(way) ? `"${way}"` : way}`,
-      ...(isReady ? [] : ['  npm install']),
-      '  npm start      five processes; one is killed, and the others find out',
-      '  npm test',
+      ...(isReady ? [] : [`  ${NPM} install`]),
+      `  ${NPM} start      five processes; one is killed, and the others find out`,
+      `  ${NPM} test`,
     ];
     process.stdout.write(`\n${lines.join('\n')}\n`);
     return 0;

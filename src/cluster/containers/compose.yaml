@@ -12,4 +12,6 @@ services:
     depends_on: [first]
     command: ["--code", "solutions", "--join", "first:7946", "--secret", "${RUMOR_SECRET}"]
     deploy:
+      # Without this line, podman-compose 1.5 starts only one.
+      mode: replicated
       replicas: 24

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { ANY_REGISTRY } from '../../../src/classroom/kit/lock.ts';
 import { ROOT } from '../support/cli.ts';
 
 interface LockFile {
@@ -12,7 +13,9 @@ const lock = read<LockFile>('package-lock.json');
 
 test('the lock file has the form that every npm from 9 on leaves alone', () => {
   // npm 9 and 10 take "libc" out, and then the next git pull may refuse; an address would be one registry's.
-  const fields = ['libc', 'resolved'];
+  // The offline kit needs addresses, and tells npm to replace them.
+  const isKit = readFileSync(join(ROOT, '.npmrc'), 'utf8').includes(ANY_REGISTRY);
+  const fields = isKit ? ['libc'] : ['libc', 'resolved'];
   expect(Object.entries(lock.packages).filter(([, each]) => fields.some((field) => field in each)).map(([path]) => path)).toEqual([]);
 });
 
