@@ -30,7 +30,7 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
   const [source, target] = [resolve(from, 'steps'), join(root, 'steps')];
   const steps = STEPS.filter((step) => existsSync(join(source, fileOf(step))));
   const noWorkshop = 'there is no workshop there; name the folder that has your steps/ in it';
-  if (steps.length === 0) refuse(tellNearFile(from, 'folder') ?? noWorkshop);
+  if (steps.length === 0) refuse(tellNearFile(from, 'folder') ?? tellNearFile(source, 'folder') ?? noWorkshop);
   if (truePath(resolve(from)) === truePath(root)) refuse('you are in that folder; type this in the new one');
   const misnamed = STEPS.map((step) => misnamedIn(source, step)).find(Boolean);
   if (misnamed !== undefined) refuse(`steps/${misnamed}`);
@@ -53,10 +53,11 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
 
   const here = lookAt(root, 'steps');
   const isFresh = backupsIn(root).length === 0 && here.every(({ file }) => file === 'starter');
-  const written = lookAt(resolve(from), 'steps');
+  // The old folder may lack the solutions by which we know a step that is not begun.
+  const looks = [lookAt(resolve(from), 'steps'), lookAt(root, source)];
   const begun = steps
     .filter(({ number }) => number > kept || here[number - 1]!.file === 'starter')
-    .filter(({ number }) => written[number - 1]!.file !== 'starter');
+    .filter(({ number }) => looks.every((files) => files[number - 1]!.file !== 'starter'));
   for (const name of others) replaceFile(join(target, name), read(name));
   const { backup } = replace(root, begun, (step) => read(fileOf(step)), now, { why: 'update' });
   if (kept === 0 && isFile(resolve(from, STATE_FILE))) replaceFile(join(root, STATE_FILE), read(STATE_FILE, from));

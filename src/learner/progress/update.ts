@@ -40,7 +40,7 @@ export function tellSpared({ number, clash }: Updated['spared'][number]): string
     const advice = 'If you wrote your own, rename it; if you moved ours, move it back. Then update again.';
     return `Your step ${number} was not changed, because it would have ${clash} twice. ${advice}`;
   }
-  return `Your step ${number} was not changed, because with the new code it or a later step would pass fewer tests.`;
+  return `Your step ${number} was not changed, because with the new code it or a later step might pass fewer tests.`;
 }
 
 /** What to say of lines that have lost their place. */

@@ -134,3 +134,11 @@ test('without the solutions, right code is not blamed for a run that is too larg
   const words = 'play 5 --nodes 1000 --fanout 999 --write 0=a@1 --rounds 3'.split(' ');
   expect((await rumor(words, {}, root)).stderr).toContain('probably too large');
 });
+
+test('update --from a folder without solutions keeps a step that was caught up here', async () => {
+  const solution = readFileSync(join(ROOT, 'solutions', FILE), 'utf8');
+  const [old, fresh] = [workshopCopy(), workshopWith(solution)];
+  rmSync(join(old, 'solutions'), { recursive: true });
+  await rumor(['update', '--from', old], {}, fresh);
+  expect(readFileSync(join(fresh, 'steps', FILE), 'utf8')).toBe(solution);
+});
