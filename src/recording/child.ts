@@ -7,7 +7,7 @@ import type { CreateNode, Message } from '../gossip/types.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { Simulation } from '../sim/simulate.ts';
 import { stopIfEndless } from '../host/endless.ts';
-import { watch, weRun } from '../host/watch/watch.ts';
+import { watch, weRun, weWait } from '../host/watch/watch.ts';
 import type { TraceEvent, TraceListener } from '../host/trace.ts';
 import { FilmMaker } from '../view/film/film-maker.ts';
 import type { Ending, Film } from '../view/film/film.ts';
@@ -134,7 +134,7 @@ function printLine(line: string): void {
   let tries = 0;
   while (rest.length > 0) {
     try {
-      rest = rest.subarray(writeSync(1, rest));
+      rest = rest.subarray(weWait(() => writeSync(1, rest)));
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       if (code === 'EPIPE') process.exit(READER_GONE);

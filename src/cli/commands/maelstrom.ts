@@ -1,3 +1,4 @@
+import { Console } from 'node:console';
 import { register } from 'tsx/cjs/api';
 import { codeFlag, codeFolder } from '../../course/code-folder.ts';
 import { loadCode } from '../../course/load-code.ts';
@@ -35,7 +36,7 @@ export const maelstrom: Command = {
     const step = pickStep(args.text('step') ?? '4');
     if (step.number < FIRST_STEP) throw new UsageError(`--step ${args.text('step')}; allowed: a step from ${FIRST_STEP} on, which has a node`);
     // Standard output belongs to the bench.
-    console.log = console.error;
+    globalThis.console = new Console(process.stderr);
     // Outside the workshop there may be no package.json, and then the files count as CommonJS.
     register();
     const folder = codeFolder(args.text('code') ?? 'steps', step);

@@ -57,6 +57,18 @@ export function weRun(patience = OURS): void {
   mark(patience, 0);
 }
 
+/** For a call of ours that may block, such as a write to a terminal that is paused. The code is not blamed for it. */
+export function weWait<T>(call: () => T): T {
+  const words = watch();
+  const theirs = Atomics.exchange(words, WORD.theirs, 0);
+  try {
+    return call();
+  } finally {
+    Atomics.add(words, WORD.life, 1);
+    Atomics.store(words, WORD.theirs, theirs);
+  }
+}
+
 /** The guarded piece makes its next call. However long the piece may take, one call gets only seconds. */
 export function countCall(): void {
   Atomics.add(watch(), WORD.calls, 1);

@@ -66,3 +66,10 @@ test.each([['blind-counter', 0], ['blind', 2]])('--decay %s ends with %i', (deca
   const args = [join(ROOT, 'rumor.js'), 'maelstrom', '--code', 'solutions', '--decay', decay];
   expect(spawnSync(process.execPath, args, { input: '' }).status).toBe(code);
 });
+
+test('whatever a step prints stays out of the protocol', () => {
+  const code = solutionsWith('03-merge/merge.ts', (text) => `console.debug('mine'); console.dir('mine');\n${text}`);
+  const args = [join(ROOT, 'rumor.js'), 'maelstrom', '--code', code];
+  const { stdout, stderr } = spawnSync(process.execPath, args, { input: '', encoding: 'utf8' });
+  expect([stdout, stderr]).toEqual(['', expect.stringContaining('mine')]);
+});
