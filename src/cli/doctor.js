@@ -14,6 +14,7 @@ import { INSTALL_NODE, neededInsteadOf } from './node-version.js';
 import { isCutOff } from './binaries.js';
 import { IF_AGAIN, missingPackages, readPackage, tellWhatIsBlocked } from './packages.js';
 import { PLUG_AND_PLAY } from './set-up.js';
+import { refuseSettings } from './settings.js';
 import { isTunnel, PHYSICAL } from '../wire/cards.js';
 
 const SCREEN = { columns: 80, rows: 24 };
@@ -120,6 +121,7 @@ async function sockets({ env, platform, neighbour, sendDatagram }) {
   if (own !== undefined) return fair('sockets', `no datagrams on this machine (${own})`, 'only for step 08: a firewall keeps Node from the network; allow it there');
   const guest = env.WSL_DISTRO_NAME !== undefined ? 'by default, WSL' : env.CODESPACES === 'true' ? 'a code space' : undefined;
   if (guest !== undefined) return fair('sockets', `${guest} carries no datagrams in from other machines`, 'only for step 08: a cluster on this one machine works');
+  if (neighbour === null) return fair('sockets', 'no local network to try', 'turn the Wi-Fi on, or plug in a cable');
   if (neighbour === undefined) return good('sockets', 'datagrams can be sent on this machine');
   const out = await sendDatagram(neighbour);
   if (out === undefined) return good('sockets', 'datagrams can be sent, to the local network too');
@@ -179,7 +181,9 @@ function render(findings) {
 /** Looks at everything. Answers with the exit code, after telling what was found. */
 export async function examine(facts, flags, write) {
   const findings = [];
-  for (const check of [node, npm, path, packages, tools, terminal, writing, memory, port, sockets, clock]) findings.push(await check(facts));
+  // With broken settings, the tools would fail too, and blame the install.
+  const installed = facts.spoiled === undefined ? [packages, tools] : [() => bad('settings', 'broken', facts.spoiled)];
+  for (const check of [node, npm, path, ...installed, terminal, writing, memory, port, sockets, clock]) findings.push(await check(facts));
   write(flags.includes('--json') ? `${JSON.stringify(findings, null, 2)}\n` : render(findings));
   return findings.some(({ state }) => state === 'bad') ? 1 : 0;
 }
@@ -197,7 +201,7 @@ function sendDatagram(host) {
   });
 }
 
-/** The first address of the local network that this machine is in: often that of the router. */
+/** The first address of the local network that this machine is in: often that of the router. Null without one. */
 export function neighbour(interfaces = networkInterfaces()) {
   const all = Object.entries(interfaces).flatMap(([name, list]) => list.map((card) => ({ ...card, name })));
   const cards = all.filter((card) => card.family === 'IPv4' && !card.internal && !isTunnel(card));
@@ -207,7 +211,7 @@ export function neighbour(interfaces = networkInterfaces()) {
     return address.map((part, i) => (part & mask[i]) | (i === 3 ? 1 : 0)).join('.');
   });
   // In the networks of Docker and of virtual machines, the first address is our own.
-  return firsts.find((first) => cards.every(({ address }) => address !== first));
+  return firsts.find((first) => cards.every(({ address }) => address !== first)) ?? null;
 }
 
 /** What there is to know about this machine. Tests put other facts in its place. */
@@ -250,10 +254,15 @@ usage: node rumor doctor [--json] [--network]
 export async function main(flags) {
   const unknown = flags.find((flag) => !['--json', '--network', '--help', '-h', '--'].includes(flag));
   // In front of its dashes, npm keeps a flag for itself.
-  if (process.env.npm_lifecycle_event === 'doctor' && process.env.npm_config_json === 'true') flags = [...flags, '--json'];
+  const isKept = (name) => process.env.npm_lifecycle_event === 'doctor' && process.env[`npm_config_${name}`] === 'true';
+  flags = [...flags, ...['json', 'network'].filter(isKept).map((name) => `--${name}`)];
   if (unknown !== undefined) {
     process.stderr.write(`doctor: unknown argument ${unknown}; allowed: --json, --network, --help\n`);
     process.exitCode = 2;
   } else if (flags.some((flag) => flag === '--help' || flag === '-h')) process.stdout.write(HELP);
-  else process.exitCode = await examine(flags.includes('--network') ? { ...FACTS, neighbour: neighbour() } : FACTS, flags, (text) => process.stdout.write(text));
+  else {
+    const asked = flags.includes('--network') ? { neighbour: neighbour() } : {};
+    const facts = { ...FACTS, ...asked, spoiled: refuseSettings(FACTS.root) };
+    process.exitCode = await examine(facts, flags, (text) => process.stdout.write(text));
+  }
 }

@@ -4,7 +4,8 @@ import { dirname, join, relative, sep, toNamespacedPath } from 'node:path';
 
 const NAME = 'rumor-has-it';
 /** What package managers and the system put into an empty folder. */
-const OF_THE_INSTALL = /^(\..*|node_modules|package(-lock)?\.json|pnpm-.*|.*\.(tgz|lockb?)|desktop\.ini|Thumbs\.db)$/;
+const OF_THE_INSTALL =
+  /^(\..*|node_modules|package(-lock)?\.json|pnpm-.*|.*\.(tgz|tar|gz|lockb?|Identifier)|desktop\.ini|Thumbs\.db)$/;
 
 /** Is this the copy that a package manager has put away? @param {string} root */
 export function isPutAway(root) {

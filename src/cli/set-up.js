@@ -41,8 +41,10 @@ const LISTS = ['.package-lock.json', '.modules.yaml', '.yarn-state.yml', '.yarn-
 /** A list that is newer than our mark is from a later install by hand. */
 function isHalfDone(root) {
   // A copy from a neighbour keeps its mtime, but gets a new ctime.
-  const timeOf = (file) => (existsSync(file) ? Math.max(statSync(file).mtimeMs, statSync(file).ctimeMs) : 0);
-  const lastInstall = Math.max(...LISTS.map((list) => timeOf(join(root, 'node_modules', list))));
+  const timeOf = (file) => Math.max(statSync(file).mtimeMs, statSync(file).ctimeMs);
+  const lists = LISTS.map((list) => join(root, 'node_modules', list)).filter((list) => existsSync(list));
+  // If the folder was moved here, only its own ctime is new.
+  const lastInstall = Math.max(0, ...lists.flatMap((list) => [list, dirname(list)]).map(timeOf));
   return existsSync(markOf(root)) && statSync(markOf(root)).mtimeMs >= lastInstall;
 }
 

@@ -73,6 +73,7 @@ test.each([
   ['a terminal without colours', { screen: { ...HEALTHY.screen, getColorDepth: () => 1 } }, / -- {2}terminal +80 x 24, without colours/],
   ['a firewall that lets nothing out', { sendDatagram: async () => 'EACCES' }, / -- {2}sockets +no datagrams on this machine \(EACCES\)\n +only for step 08: a firewall/],
   ['macOS that was not asked yet', { platform: 'darwin', sendDatagram: onlyHere }, /none to the local .*\n +.*privacy/],
+  ['no Wi-Fi', { neighbour: null }, / -- {2}sockets +no local network/],
   ['Linux with a firewall', { platform: 'linux', sendDatagram: onlyHere }, /\(EHOSTUNREACH\)\n +.*firewall/],
   ['WSL', { env: { ...HEALTHY.env, WSL_DISTRO_NAME: 'Debian' } }, / -- {2}sockets +by default, WSL carries no datagrams in/],
   ['a code space', { env: { ...HEALTHY.env, CODESPACES: 'true' } }, / -- {2}sockets +a code space carries no datagrams in/],

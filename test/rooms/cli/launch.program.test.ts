@@ -61,6 +61,7 @@ test('a conflict that git has left in the settings is named in one sentence', as
   cpSync(join(root, 'tsconfig.json'), join(root, 'solutions', '02-push', 'push.ts'));
   const { stderr } = await rumor(['list'], npmThat(root, ''), root);
   expect(stderr).toMatch(/^git has left a conflict in tsconfig.json:1, solutions.02-push.push.ts:1: .*\n$/);
+  expect((await rumor(['doctor'], {}, root)).stdout).toMatch(/NO {2}settings.*\n +git has left a conflict/);
   expect((await rumor(['doctor', '--help'], {}, root)).stdout).toMatch(/^Is this machine ready/);
   rmSync(join(root, 'tsconfig.json'));
   expect((await rumor(['list'], npmThat(root, ''), root)).stderr).toMatch(/^tsconfig.json is missing/);
@@ -340,4 +341,17 @@ test.each([['4.1.2', ['chalk']], ['5.0.0', []]])('with chalk %s above, %j is mis
   writeFileSync(join(root, 'package.json'), '{ "dependencies": { "chalk": "^5.0.0" } }');
   writeFileSync(join(above, 'node_modules', 'chalk', 'package.json'), JSON.stringify({ version }));
   expect(missingPackages(root)).toEqual(missing);
+});
+
+test('packages that were moved here after a failed install are not installed again', async () => {
+  const root = freshClone();
+  npmThat(root, `${INSTALLS}\nwriteFileSync('node_modules/.package-lock.json', '');`);
+  spawnSync(process.execPath, ['npm-cli.js', 'by hand'], { cwd: root });
+  renameSync(join(root, 'node_modules'), join(root, 'stick'));
+  const offline = npmThat(root, 'process.exit(1);');
+  await rumor(['list'], offline, root);
+  const before = calls(root);
+  renameSync(join(root, 'stick'), join(root, 'node_modules'));
+  await rumor(['list'], offline, root);
+  expect(calls(root)).toEqual(before);
 });
