@@ -11,7 +11,7 @@ import { fileOf, STEPS } from '../course/steps.ts';
 import { firstUnreadable, missingStep } from '../course/unreadable.ts';
 import type { NodeId } from '../gossip/types.ts';
 import { UsageError, type Arguments } from '../terminal/usage.ts';
-import { isMistyped, loopbackOr } from '../wire/own-addresses.ts';
+import { addressesOf, isMistyped, loopbackOr } from '../wire/own-addresses.ts';
 
 export const NODES = 8;
 const MOST_NODES = 200;
@@ -79,18 +79,21 @@ async function placeOf(args: Arguments): Promise<Place> {
   const wrong = seeds.find((seed) => !isPlace(seed));
   if (wrong !== undefined) throw new UsageError(`--join ${wrong}; allowed: an address and a port, 192.168.1.5:${OPEN_PORT} or [::1]:${OPEN_PORT}`);
   const host = args.text('host')?.replace(/^\[(.+)\]$/, '$1') ?? usualHost(open, seeds);
-  if (PLACE.test(host) || /^\d*$/.test(host)) {
+  if (PLACE.test(host) || host === '' || isMistyped(host)) {
     throw new UsageError(`--host ${host || '""'}; allowed: an address of this machine, and the port goes after --port`);
   }
   if (seeds.length > 0 && secret === undefined) throw new UsageError('--join needs --secret: members that do not know it are not heard');
   if (secret === '') throw new UsageError('--secret is empty; allowed: what the others were started with');
+  const port = args.wholeNumber('port', 0, 65_535) ?? (open ? OPEN_PORT : 0);
+  // Docker has the same address on every laptop. If our own member answered there, the search would end.
+  const others = seeds.filter((seed) => !addressesOf(host, port).includes(seed));
   return {
     open,
-    seeds,
+    seeds: others.length > 0 ? others : seeds,
     secret: secret ?? makeSecret(),
     label: read(args.text('label')),
     host: await loopbackOr(host),
-    port: args.wholeNumber('port', 0, 65_535) ?? (open ? OPEN_PORT : 0),
+    port,
     first: args.wholeNumber('first', 0, MOST_FIRST) ?? (seeds.length > 0 ? drawFirst() : 0),
   };
 }

@@ -6,7 +6,7 @@ export const PORT = 7946;
 
 /** What stands on the wall for others to type. The port is told where it is not the usual one. */
 export function joinLine(address: string, secret: string): string {
-  const word = QUOTABLE.test(secret) ? quoted(secret) : `'${secret}'`;
+  const word = QUOTABLE.test(secret) ? quoted(secret) : `'${secret.replaceAll("'", `'"'"'`)}'`;
   return `node rumor room ${address.replace(`:${PORT}`, '')} ${word}`;
 }
 

@@ -20,6 +20,8 @@ const VIRTUAL = /^(veth|vethernet|docker|br-|virbr|vmnet|vmware|virtualbox|vbox|
 const INWARD =
   /^(docker|br-[\da-f]{12}|(vir|lxc|lxd|incus|mpqemu)br|podman|cni|vmnet|vmware|vboxnet|vethernet \((wsl|default))/i;
 const VIRTUALBOX_MAC = /^0a:00:27/i;
+/** What VirtualBox and QEMU give every guest by default. */
+const GUEST_BEHIND_NAT = '10.0.2.15';
 
 type Card = NetworkInterfaceInfo & { readonly name: string };
 
@@ -42,7 +44,8 @@ function isInward({ name, mac, address }: Card): boolean {
   const isMadeUp = address.startsWith('192.0.0.');
   // With another address, such a bridge of macOS may be Internet Sharing, which others can reach.
   const isForMachines = VIRTUALBOX_MAC.test(mac) || (name.startsWith('bridge') && address.startsWith('192.168.64.'));
-  return INWARD.test(name) || isForMachines || isGuest || isMadeUp || CODESPACES === 'true';
+  const isBehindHost = isGuest || address === GUEST_BEHIND_NAT || CODESPACES === 'true';
+  return INWARD.test(name) || isForMachines || isBehindHost || isMadeUp;
 }
 
 function cardsOf(interfaces: Interfaces): Card[] {

@@ -14,6 +14,7 @@ const ENDINGS = /(\.(mdx?|markdown|txt|rtf))+$|(?<=^[^.]+)$/i;
 /** In bytes. Larger files are images or films. */
 const LARGEST_SECTION = 1_000_000;
 const CURLY_ATTRIBUTE = /<(?:!-- \.)?[a-z][^<>]*\w=[“”„‘’]/;
+const HEAD = /^<!-- minutes=/m;
 const ADDED = 'is added to the deck; if you do not want that, move it out of that folder';
 const WITHOUT_ROW = 'is left out: to show it, give it a row in slides/sections.ts, and minutes above 0';
 
@@ -41,8 +42,10 @@ export async function checkSections(root: string): Promise<void> {
   try {
     for (const [name, text] of Object.entries(texts)) {
       const file = `slides/content/${name}.md`;
-      if (SECTIONS.some((row) => row.name === name) || /<!--\s*minutes/.test(text)) slidesOf(file, text);
-      else tell(`${file} is left out: a slide begins with a line like <!-- minutes=4 -->`);
+      if (SECTIONS.some((row) => row.name === name) || /<!--\s*minutes/.test(text)) {
+        const joined = slidesOf(file, text).findIndex(({ markdown }) => HEAD.test(withoutFences(markdown)));
+        if (joined >= 0) tell(`${file} has another slide inside slide ${joined + 1}: put a line --- between them`);
+      } else tell(`${file} is left out: a slide begins with a line like <!-- minutes=4 -->`);
     }
     const shown = new Set(deckOf('all', texts).map(({ section }) => section));
     for (const [name, text] of Object.entries(texts)) {

@@ -46,6 +46,7 @@ test.each([
   ['push.md', 'curly quotes in a tag, in line 3', `${SLIDE}<gossip-sim step=“4”></gossip-sim>`],
   ['own.md', 'is left out: to show it', SLIDE.replace('4', '0')],
   ['push.md', 'is not all UTF-8', Buffer.from(`${SLIDE}Grüße`, 'latin1')],
+  ['push.md', 'another slide inside slide 1', `${SLIDE}----\n${SLIDE}`],
   ['merge copy.md', 'is added to the deck', SLIDE],
   ['example.md', 'is added to the deck', `${SLIDE}\`\`\`text\n${MARKS}\`\`\`\n`],
 ])('slides/content/%s is named, and the deck is built: %s', async (name, words, text) => {

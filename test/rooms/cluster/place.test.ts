@@ -6,6 +6,7 @@ test.each([
   [['--join', '127.0.0.1:70000', '--secret', 'x'], '--join 127.0.0.1:70000; allowed'],
   [['--join', '127.0.0.1:7946'], '--join needs --secret'],
   [['--join', '127.0.1:7946', '--secret', 'a'], '--join 127.0.1:7946; allowed'],
+  [['--host', '127.0.1'], '--host 127.0.1; allowed'],
   [['--open', '--secret', ''], '--secret is empty'],
   [['--hex', '--secret', 'abc'], 'with --hex, "abc" must be pairs'],
 ])('a place that makes no sense is refused in a sentence: %j', async (flags, sentence) => {

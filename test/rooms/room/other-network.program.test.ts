@@ -89,3 +89,11 @@ test.runIf(HAS_NETWORKS)('a room warns when the network has gone', async () => {
   }
   expect(last).toContain('cannot reach');
 });
+
+test.runIf(HAS_NETWORKS)('an open cluster does not take its own address for the one that invited it', async () => {
+  const seeds = '--join 127.0.0.1:9 --join 192.168.1.5:7946 --secret a';
+  const { lines } = onWifi(`cluster --open ${seeds} --nodes 1 --code solutions --round 100 --rounds 1`);
+  let last = '';
+  for await (last of lines);
+  expect(last).toContain('nobody at 127.0.0.1:9 answered');
+});

@@ -83,6 +83,7 @@ test.each([
   ['bridge100', '192.168.64.1', true],
   ['bridge100', '192.168.2.1', false],
   ['mpqemubr0', '10.97.1.1', true],
+  ['enp0s3', '10.0.2.15', true],
   ['cni0', '10.42.0.1', true],
 ])('is %s at %s for this machine only? %s', (name, address, is) => {
   expect(isHere(`${address}:7`, { [name]: [each(address)] })).toBe(is);
