@@ -14,10 +14,25 @@ export type Score = (root: string, code: string, step: Step) => Promise<number>;
 
 /** The steps that must not get these texts, because they or a later one would be worse. */
 export async function wouldBreak(root: string, merged: ReadonlyMap<Step, string>, score: Score): Promise<Step[]> {
-  if (merged.size === 0) return [];
-  return inCopyOfSteps(root, [], (before) =>
-    inCopyOfSteps(root, [], (after) => new Rehearsal({ root, before, after, score }).spared(merged)),
-  );
+  const rehearse = async (texts: typeof merged, withStandIns: boolean): Promise<Result> => {
+    if (texts.size === 0) return { spared: [], hasStoodIn: false };
+    return inCopyOfSteps(root, [], (before) =>
+      inCopyOfSteps(root, [], async (after) => {
+        const rehearsal = new Rehearsal({ root, before, after, score, withStandIns });
+        return { spared: await rehearsal.spared(texts), hasStoodIn: rehearsal.hasStoodIn };
+      }),
+    );
+  };
+  const { spared, hasStoodIn } = await rehearse(merged, true);
+  if (!hasStoodIn) return spared;
+  // A step may pass on an earlier one that is not done, and it must go on passing there too.
+  const rest = new Map([...merged].filter(([step]) => !spared.includes(step)));
+  return [...spared, ...(await rehearse(rest, false)).spared];
+}
+
+interface Result {
+  readonly spared: Step[];
+  readonly hasStoodIn: boolean;
 }
 
 interface Stage {
@@ -25,9 +40,11 @@ interface Stage {
   readonly before: string;
   readonly after: string;
   readonly score: Score;
+  readonly withStandIns: boolean;
 }
 
 class Rehearsal {
+  hasStoodIn = false;
   readonly #stage: Stage;
 
   constructor(stage: Stage) {
@@ -35,12 +52,12 @@ class Rehearsal {
   }
 
   async spared(merged: ReadonlyMap<Step, string>): Promise<Step[]> {
-    const { root, before, after, score } = this.#stage;
+    const { root, before, after, score, withStandIns } = this.#stage;
     const files = lookAt(root, 'steps').map(({ file }) => file);
-    const last = files.findLastIndex((file) => file === 'own' || file === 'reference');
+    const lastBegun = files.findLastIndex((file) => file === 'own' || file === 'reference') + 1;
     const spared: Step[] = [];
     let hasChanged = false;
-    for (const step of STEPS.slice(0, last + 1)) {
+    for (const step of STEPS.slice(0, lastBegun)) {
       const file = files[step.number - 1];
       const mine = file === 'missing' ? '' : readText(before, fileOf(step));
       const text = merged.get(step) ?? mine;
@@ -60,7 +77,7 @@ class Rehearsal {
       // A step that stays as it is stands on those that change.
       if (isBegun && hasChanged && !isTaken && (await this.#isWorse(step, result))) return [...merged.keys()];
       hasChanged ||= isTaken;
-      if (result < DONE && step.number <= last) await this.#standIn(step);
+      if (withStandIns && result < DONE && step.number < lastBegun) await this.#standIn(step);
     }
     return spared;
   }
@@ -75,6 +92,7 @@ class Rehearsal {
     const { root, before, after, score } = this.#stage;
     const reference = solutionIfGiven(root, step);
     if (reference === undefined) return;
+    this.hasStoodIn = true;
     for (const folder of [before, after]) {
       // Later steps may use what the learner has added to this one, so we first try to fill only its open gaps.
       const completed = howFar(root, folder, step)?.completed;

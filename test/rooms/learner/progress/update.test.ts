@@ -366,3 +366,13 @@ test.each(['// my step 04', "// don't touch; it works", '/* two\n lines */'])('a
   const imports = (code: string) => withoutComments(code).match(/^import .*;/gm);
   expect(imports(read(5))).toEqual(imports(solution(5)));
 });
+
+test('a step that passes on an earlier one that fails must go on passing there', async () => {
+  const { root, read, write } = fromBefore();
+  write(3, `${read(3)}// with a mistake\n`);
+  const score = async (_root: string, code: string, { number }: Step) => {
+    const [hasMistake, isOld] = [isAsItWas(root, code, STEPS[2]!), isAsItWas(root, code, STEPS[4]!)];
+    return hasMistake && (number === 3 || (number === 5 && !isOld)) ? 0 : DONE;
+  };
+  expect(numbers((await update(root, outdated(root), NOW, score)).spared)).toEqual([5]);
+});
