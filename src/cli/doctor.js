@@ -15,6 +15,7 @@ import { isCutOff } from './binaries.js';
 import { IF_AGAIN, missingPackages, readPackage, tellWhatIsBlocked } from './packages.js';
 import { PLUG_AND_PLAY } from './set-up.js';
 import { refuseSettings } from './settings.js';
+import { refuseTempFolder } from './temp-folder.js';
 import { isTunnel, PHYSICAL } from '../wire/cards.js';
 
 const SCREEN = { columns: 80, rows: 24 };
@@ -92,6 +93,8 @@ function path({ root }) {
 
 /** @returns {Finding} */
 function writing({ root }) {
+  const refusal = refuseTempFolder();
+  if (refusal !== undefined) return bad('writing', 'no temporary files', refusal);
   const folder = join(root, '.workshop');
   const file = join(folder, `doctor-${process.pid}`);
   try {

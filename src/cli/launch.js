@@ -8,6 +8,7 @@ import { tellWhatIsMissing } from './packages.js';
 import { refusePath } from './odd-path.js';
 import { isSetUp, setUp } from './set-up.js';
 import { refuseSettings } from './settings.js';
+import { refuseTempFolder } from './temp-folder.js';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
@@ -27,7 +28,7 @@ const RUN_TESTS = ['start', 'step', 'list', 'hand-in', 'check', 'verify'];
 export async function launch(argv) {
   const [command = 'start', ...rest] = argv;
   if (command === 'doctor') return (await import('./doctor.js')).main(rest);
-  const refusal = refusePath(ROOT);
+  const refusal = refusePath(ROOT) ?? refuseTempFolder();
   if (refusal !== undefined) return tell(refusal);
   const spoiled = refuseSettings(ROOT);
   if (spoiled !== undefined) return tell(spoiled, 2);

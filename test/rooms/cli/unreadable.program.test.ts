@@ -70,3 +70,9 @@ test('list does not blame a step for a helper of an earlier one', async () => {
   cpSync(join(root, 'solutions', second), join(root, 'steps', second));
   expect((await rumor(['list'], {}, root)).stdout).toMatch(/saved in UTF-16.*\n.*waits for step 01/);
 });
+
+test('a folder for temporary files that cannot be used is named', async () => {
+  const file = join(ROOT, 'package.json');
+  const { stderr } = await rumor(['list'], { TMPDIR: file, TEMP: file });
+  expect(stderr).toMatch(/^The folder for temporary files, .* cannot be written to .*\n$/);
+});

@@ -1,0 +1,32 @@
+// Plain JavaScript, with imports from Node alone: tsx needs the folder before it can load anything.
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+/** More than what is left over on a disk that is full. */
+const BYTES = 256 * 1024;
+
+/** One sentence if the system's folder for temporary files is of no use. Every test would fail, also of right code. */
+export function refuseTempFolder() {
+  try {
+    mkdirSync(tmpdir(), { recursive: true });
+    tryToWrite(mkdtempSync(join(tmpdir(), 'rumor-')));
+    return undefined;
+  } catch (error) {
+    const why = ['ENOSPC', 'EDQUOT'].includes(error.code) ? 'is full' : `cannot be written to (${error.code})`;
+    const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
+    return `The folder for temporary files, ${tmpdir()}, ${why}: put that right, or set ${variable} to another one.`;
+  }
+}
+
+function tryToWrite(folder) {
+  try {
+    writeFileSync(join(folder, 'trial'), Buffer.alloc(BYTES));
+  } finally {
+    try {
+      rmSync(folder, { recursive: true, force: true });
+    } catch {
+      // A virus scanner may still hold the file. That is no reason to stop.
+    }
+  }
+}
