@@ -101,6 +101,7 @@ describe('the text of the deck', () => {
     const clone = (origin?: string) => Object.values(repositoryOf(origin)).join(' ');
     expect(clone('https://ann:secret@git.example.org/ann/rumor-has-it.git')).toBe('https://git.example.org/ann/rumor-has-it.git rumor-has-it');
     expect(clone('git@git.example.org:ann/gossip.git')).toBe('https://git.example.org/ann/gossip.git gossip');
+    for (const host of ['work', 'example.org-work', 'ssh.example.org']) expect(clone(`git@${host}:a`)).toMatch(/^.ask/);
     expect(clone('ssh://git@git.example.org:2222/ann/a.git')).toBe('https://git.example.org/ann/a.git a');
     for (const origin of [undefined, '/home/ann/rumor', 'C:\\rumor']) expect(clone(origin)).toBe('(ask for the address) rumor-has-it');
   });

@@ -9,6 +9,9 @@ export interface Repository {
 }
 
 const UNKNOWN: Repository = { address: '(ask for the address)', folder: 'rumor-has-it' };
+const ONLY_HERE = /^(localhost|127\.[\d.]+)(:|$)/;
+/** A host that serves no pages, or a name from somebody's SSH settings: `work`, `github.com-work`. */
+const ONLY_SSH = /^ssh\.|^[^.]+$|[-_][^.]*$/;
 
 /** Where this copy was cloned from; undefined where it was not. */
 export function originOf(root: string): string | undefined {
@@ -24,6 +27,7 @@ export function repositoryOf(origin: string | undefined): Repository {
   const web = (origin ?? '').replace(/^ssh:\/\/git@([^:/]+)(?::\d+)?\/|^git@([^:/]+)[:/]/, 'https://$1$2/');
   if (!/^https?:\/\//.test(web) || !URL.canParse(web)) return UNKNOWN;
   const { protocol, host, pathname } = new URL(web);
+  if (ONLY_HERE.test(host) || (web !== origin && ONLY_SSH.test(host))) return UNKNOWN;
   const [, folder = UNKNOWN.folder] = /([^/]+?)(?:\.git)?\/*$/.exec(pathname) ?? [];
   return { address: `${protocol}//${host}${pathname}`, folder };
 }

@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { Cluster } from '../../cluster/cluster.ts';
 import { tellDropping } from '../../cluster/dropping.ts';
 import { invitation, invitationInLines } from '../../cluster/invitation.ts';
@@ -28,6 +29,9 @@ const LONGEST_GOODBYE = 2_000;
 /** Where nobody answers for so many rounds, something is wrong. */
 const LONGEST_JOIN = 8;
 const OUT_OF_REACH = 'other machines cannot reach this address: only members on this one can join';
+/** On two cores, 60 members kept up with a round a second, and 30 members fell far behind with ten. */
+const [MANY_NODES, ROUNDS_A_CORE] = [20, 100];
+const HEAVY = 'This machine may need minutes for so many rounds a second: take fewer --nodes, or a longer --round.';
 const UNWRITTEN = 'Until you have written that, add --code solutions to run the reference.';
 const WHAT_TO_CHECK =
   'Is the address right, and the secret? node rumor doctor --network looks whether this machine may send there.';
@@ -70,6 +74,7 @@ export const cluster: Command = {
     const scenario = defineScenario({ nodes: capacity, writes: [{ round: 1, node: 0, key: 'rumor', value: 'a', version: 1 }] });
     const maker = new FilmMaker(scenario, topicNamed('beliefs'), 'Cluster');
     const told = new Told();
+    if (isHeavy(settings)) process.stderr.write(`${HEAVY}\n`);
     const running = create(settings, maker.listen, told);
     process.on('exit', () => running.close());
     for (const signal of ENDINGS) {
@@ -128,6 +133,10 @@ async function end(running: Cluster, { open, seeds }: Settings, code: number): P
   if (open || seeds.length > 0) await running.leave(LONGEST_GOODBYE);
   running.close();
   return code;
+}
+
+function isHeavy({ nodes, round }: Settings): boolean {
+  return nodes >= MANY_NODES && (nodes * 1_000) / round > ROUNDS_A_CORE * availableParallelism();
 }
 
 function isOutOfReach({ open, host, port }: Settings): boolean {
