@@ -107,7 +107,7 @@ class Teller {
     if (others < 1 && ++this.#silent === LONGEST_JOIN) {
       this.say(
         'Nobody has answered yet. Are the address and the words as on the wall, and is Caps Lock off? ' +
-          'node rumor doctor --network looks whether this machine may send there.',
+          'node rumor doctor --network checks whether this machine may use the network.',
       );
     }
     const living = others - dead;

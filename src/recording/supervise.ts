@@ -97,7 +97,7 @@ function epitaph({ code, step }: Pick<Supervision<never>, 'code' | 'step'>, last
     return `${when} the code did not come back within ${seconds(stopped.patience)} of processor time, and was stopped: ${whyEndless(stopped.printed)}`;
   }
   if (isOutOfMemory(ending)) {
-    return `${when} the code ran out of memory, it seems: it may use ${MEGABYTES_OF_HEAP} MB, if the machine has them`;
+    return `${when} the code ran out of memory, it seems (the limit is ${MEGABYTES_OF_HEAP} MB, or less on a small machine)`;
   }
   return `${when} the code ended the process (${ending})`;
 }

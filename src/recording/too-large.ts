@@ -32,7 +32,7 @@ export async function refuseIfTooLarge(
   const standard = await play({ ...request, scenario: standardScenario(STEPS[request.step - 1]!), trace: false });
   if (limitIn(standard) !== undefined) return;
   if (standard.fault === undefined && !hasSolutions(ROOT, request.step)) {
-    throw new UsageError(`this code plays the standard run, so this one is probably too large (${limit}): ${ADVICE}`);
+    throw new UsageError(`this code plays the standard run, so this run is probably too large (${limit}): ${ADVICE}`);
   }
   const isSlow = limit.startsWith('did not come back');
   const rounds = isSlow ? Math.max(1, outcome.fault!.round) : request.scenario.rounds;

@@ -64,7 +64,7 @@ export function badgeOf(id: NodeId, read: (key: string) => Update | undefined): 
   };
 }
 
-/** Has this node known a wall, and believes none to be alive? */
+/** True if this node has heard of a wall, and believes that every wall is dead. */
 export function isWallGone(node: StoringNode): boolean {
   const ids = node.readAll().flatMap(({ key, writer }) => (key.startsWith(KEY) ? [writer] : []));
   const walls = ids.filter((id) => badgeOf(id, (key) => node.read(key))?.name === WALL_NAME);

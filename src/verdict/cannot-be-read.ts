@@ -70,7 +70,7 @@ export function testsInUtf16(root: string, file: string | undefined): Trouble | 
 export function savedBeside(root: string, code: string, step: Step): Trouble | undefined {
   const other = workBeside(resolve(root, code), step);
   if (other === undefined) return undefined;
-  const advice = 'rename it to that, or move it away';
+  const advice = `if it is your work, rename it to ${step.file}; if not, move it away`;
   return { message: `${slashed(code)}/${step.folder}/${other} has more written than ${step.file}: ${advice}.` };
 }
 

@@ -34,7 +34,7 @@ const [MANY_NODES, ROUNDS_A_CORE] = [20, 100];
 const HEAVY = 'This machine may need minutes for so many rounds a second: take fewer --nodes, or a longer --round.';
 const UNWRITTEN = 'Until you have written that, add --code solutions to run the reference.';
 const WHAT_TO_CHECK =
-  'Is the address right, and the secret? node rumor doctor --network looks whether this machine may send there.';
+  'Is the address right, and the secret? node rumor doctor --network checks whether this machine may use the network.';
 const SILENT = 'does not answer: the machine is too busy, or a loop never ends. node rumor step 8 finds such a loop.';
 
 export const cluster: Command = {
