@@ -3,7 +3,7 @@ import { register } from 'tsx/cjs/api';
 import { codeFlag, codeFolder } from '../../course/code-folder.ts';
 import { loadCode } from '../../course/load-code.ts';
 import { pickStep } from '../../course/pick-step.ts';
-import { MOST_AT_ONCE } from '../../course/run/size-limits.ts';
+import { MOST_AT_ONCE } from '../../course/run/key-limits.ts';
 import type { Decay } from '../../gossip/types.ts';
 import { EndlessError, stopIfEndless } from '../../host/endless.ts';
 import { NodeFault } from '../../host/node-fault.ts';

@@ -64,6 +64,34 @@ test.each([5, 10])('so are they in a run of %i rounds', (rounds) => {
   expect(() => wantedRun(args, 'solutions')).toThrow('at most 1500 from step 04 on');
 });
 
+function runWithKeys(words: string, keys: number, overRounds = 1) {
+  const file = join(temporaryFolder(), 'keys.json');
+  const writes = writesOf(keys).map((write, i) => ({ ...write, round: 1 + (i % overRounds) }));
+  writeFileSync(file, JSON.stringify({ rounds: overRounds + 19, writes }));
+  const args = parse({ name: 'play', flags: RUN_FLAGS }, [...words.split(' '), '--scenario', file]);
+  return () => wantedRun(args, 'solutions');
+}
+
+test.each([
+  ['4 --nodes 200 --fanout 3', 4200, 3],
+  ['4 --nodes 5000', 1400, 1],
+  ['4 --nodes 20000 --decay blind-counter', 4000, 1],
+  ['2 --nodes 20000', 4000, 1],
+  ['3 --nodes 2000 --fanout 10', 4000, 40],
+])('%s with %i keys over %i rounds is told how many keys it can have', (words, keys, overRounds) => {
+  expect(runWithKeys(words, keys, overRounds)).toThrow(/at most \d+ with \d+ nodes and fanout/);
+});
+
+test.each([
+  ['4 --nodes 40', 4200, 3],
+  ['4 --nodes 200 --fanout 3', 4200, 100],
+  ['4 --nodes 40 --decay blind-counter', 3000, 1],
+  ['2 --nodes 10000', 300, 1],
+  ['2 --nodes 20000 --kill 0@1', 4000, 1],
+])('%s may have %i keys over %i rounds', (words, keys, overRounds) => {
+  expect(runWithKeys(words, keys, overRounds)).not.toThrow();
+});
+
 test('right code may answer each of a thousand keys', async () => {
   const file = join(temporaryFolder(), 'keys.json');
   writeFileSync(file, JSON.stringify({ nodes: 2, writes: writesOf(1100) }));
