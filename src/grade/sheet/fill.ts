@@ -3,7 +3,7 @@ import { conflictIn, hasConflict } from '../../course/unreadable.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { SubmissionResult } from '../result.ts';
 import { columnsIn } from './columns.ts';
-import { tableIn, type Cell } from './cells.ts';
+import { tableIn, type Cell, type Table } from './cells.ts';
 import { nameIn } from './keys.ts';
 import { matched } from './match.ts';
 
@@ -49,6 +49,7 @@ export function fill(bytes: Buffer, results: readonly SubmissionResult[], most: 
     .slice(columns.firstRow)
     .filter((row) => row.length > columns.points && row.some(({ text }) => text.trim() !== ''));
   if (rows.length === 0) throw new UsageError('there is nobody in the sheet; export it again, with everybody in it');
+  const hasCommas = columns.hasCommas || isFromCommaCountry(table);
   const owners = matched(rows, columns, results);
   const texts = new Map<Cell, string>();
   const [absent, left, replaced]: [string[], string[], string[]] = [[], [], []];
@@ -62,7 +63,7 @@ export function fill(bytes: Buffer, results: readonly SubmissionResult[], most: 
     else {
       const full = numberOf(columns.most === undefined ? columns.outOf : row[columns.most]?.text) ?? most;
       if (full !== most) outOf = full;
-      texts.set(cell, written((result.total / most) * full, columns.hasCommas));
+      texts.set(cell, written((result.total / most) * full, hasCommas));
       const isOther = /\d/.test(cell.text) && numberOf(cell.text) !== numberOf(texts.get(cell));
       if (isOther) replaced.push(`${name} (${cell.text})`);
     }
@@ -78,6 +79,11 @@ export function fill(bytes: Buffer, results: readonly SubmissionResult[], most: 
     left,
     replaced,
   };
+}
+
+/** Excel separates with semicolons where numbers have commas. There it would read 9.2 as a date. */
+function isFromCommaCountry({ separator, rows }: Table): boolean {
+  return separator === ';' && !rows.some((row) => row.some(({ text }) => /^\d+\.\d{1,2}$/.test(text)));
 }
 
 function numberOf(text: string | undefined): number | undefined {

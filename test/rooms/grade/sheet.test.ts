@@ -91,6 +91,8 @@ test.each([
     'latin1',
     '"7,5"',
   ],
+  ['semicolons and whole numbers', Buffer.from('ID;Name;Grade;Maximum\n11;Jürgen M;;50', 'latin1'), 'latin1', '7,5'],
+  ['semicolons and points', Buffer.from('ID;Name;Grade;Maximum\n11;Jürgen M;;50.00', 'latin1'), 'latin1', '7.5'],
   [
     'tabs, as a spreadsheet writes Unicode',
     Buffer.from('\ufeffID\tName\tGrade\tMaximum\r\n11\tJürgen M\t\t50\r\n', 'utf16le'),
