@@ -61,6 +61,7 @@ function encodeLike(before: Uint8Array, text: string): string | Buffer {
 export function savedLike(before: Buffer, text: string): string | Buffer {
   const ends = decodeAsSaved(before).match(/\r?\n/g) ?? [];
   const isCrlf = 2 * ends.filter((end) => end === '\r\n').length > ends.length;
-  const mark = before.toString().startsWith('\uFEFF') && encodingOf(before) === 'utf-8' ? '\uFEFF' : '';
-  return encodeLike(before, mark + (isCrlf ? text.replaceAll('\n', '\r\n') : text));
+  const saved = encodeLike(before, isCrlf ? text.replaceAll('\n', '\r\n') : text);
+  if (!before.toString().startsWith('\uFEFF')) return saved;
+  return typeof saved === 'string' ? `\uFEFF${saved}` : Buffer.concat([Buffer.from('\uFEFF'), saved]);
 }
