@@ -114,7 +114,7 @@ function writing({ root }) {
 function port({ port: wanted }) {
   return new Promise((resolve) => {
     const server = createServer();
-    server.once('error', () => resolve(fair('port', `${wanted} is taken`, `only for the slides: node rumor slides --port ${wanted + 1}`)));
+    server.once('error', () => resolve(fair('port', `${wanted} is taken`, 'the slides will take another one')));
     server.listen(wanted, '127.0.0.1', () => server.close(() => resolve(good('port', `${wanted} is free for the slides`))));
   });
 }

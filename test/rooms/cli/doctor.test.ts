@@ -116,7 +116,7 @@ test('a port that is taken only matters for the slides', async () => {
   const { port } = server.address() as AddressInfo;
   const { code, text } = await told({ port });
   server.close();
-  expect(text).toContain(`port      ${port} is taken\n               only for the slides: node rumor slides --port ${port + 1}`);
+  expect(text).toContain(`port      ${port} is taken\n               the slides will take another one`);
   expect(code).toBe(0);
 });
 
