@@ -18,7 +18,7 @@ export interface Waiting {
   readonly onSlow?: (time: string) => void;
 }
 
-class PortraitError extends Refusal {}
+export class PortraitError extends Refusal {}
 
 const PAPER = 'Demers and others, “Epidemic Algorithms for Replicated Database Maintenance”, 1987';
 

@@ -8,9 +8,11 @@ import { graderOf } from '../../grade/second-opinion.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
+import { outdated } from '../../learner/progress/update.ts';
 import { installFromHere } from '../../take-home/compiler.ts';
 import { commitAll } from '../../take-home/first-commit.ts';
 import { passesOnReference } from '../../take-home/on-reference.ts';
+import { PortraitError } from '../../take-home/portrait.ts';
 import { refusePlace, writeRepository } from '../../take-home/repository.ts';
 import { tellBusy } from '../../terminal/busy.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signal-self.ts';
@@ -50,7 +52,11 @@ export const takeHome: Command = {
     process.stdout.write('\nPlaying your run, and measuring your figures …\n');
     // A signal alone would end us without the clean-up, and leave half a repository.
     for (const signal of ENDINGS) process.once(signal, () => process.exit(exitCodeOf(signal)));
-    await writeRepository({ root: ROOT, folder, own, trials: TRIALS, onBusy: tellBusy, onSlow: tellSlow });
+    const wanted = { root: ROOT, folder, own, trials: TRIALS, onBusy: tellBusy, onSlow: tellSlow };
+    await writeRepository(wanted).catch((error: unknown) => {
+      const old = error instanceof PortraitError && outdated(ROOT).find(({ number }) => own.has(number));
+      throw old ? new UsageError(`your step ${old.number} is from an older version: run node rumor update`) : error;
+    });
     const committed = commitAll(folder);
     const isReady = await installFromHere(folder);
     const way = relative(process.cwd(), folder) || '.';

@@ -5,7 +5,7 @@ import { starterOf } from '../../../src/course/gaps.ts';
 import { STEPS } from '../../../src/course/steps.ts';
 import { passesOnReference } from '../../../src/take-home/on-reference.ts';
 import { ROOT, rumor } from '../support/cli.ts';
-import { keepSteps } from '../support/code-folder.ts';
+import { keepSteps, temporaryFolder } from '../support/code-folder.ts';
 import { workshopCopy } from '../support/terminal.ts';
 
 const FILE = '01-peer-selection/select-peers.ts';
@@ -116,6 +116,18 @@ test('a right step after one that is not begun waits for it, and is taken home',
   expect(await passesOnReference(root, STEPS[1]!, new Set(), () => undefined)).toBe(true);
   writeFileSync(join(root, 'steps/02-push/push.ts'), push.replaceAll('setup.fanout', '0'));
   expect(await passesOnReference(root, STEPS[1]!, new Set(), () => undefined)).toBe(false);
+});
+
+test('take-home names update where a step is too old for the later ones', async () => {
+  const root = workshopCopy();
+  for (const name of ['LICENSE', 'take-home', 'test/earlier']) {
+    cpSync(join(ROOT, name), join(root, name), { recursive: true });
+  }
+  const file = '05-failure-detection/failure-detection.ts';
+  const old = readFileSync(join(ROOT, 'test/earlier', file), 'utf8');
+  writeFileSync(join(root, 'steps', file), `${old}export const mine = 1;\n`);
+  const { code, stderr } = await rumor(['take-home', join(temporaryFolder(), 'mine')], {}, root);
+  expect([code, stderr]).toEqual([2, 'your step 5 is from an older version: run node rumor update\n']);
 });
 
 test('update --from keeps a finished step although the one before it is open again', async () => {
