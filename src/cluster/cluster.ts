@@ -50,6 +50,7 @@ export class Cluster {
   readonly #nursery: Nursery;
   readonly #members = new Map<NodeId, Member>();
   readonly #written = new Map<string, Update>();
+  #writer: Member | undefined;
   readonly #numbering: Numbering;
   /** The greatest version of the one key that anybody here has heard of, from this machine or from others. */
   #latest = 0;
@@ -171,7 +172,14 @@ export class Cluster {
 
   #truth(): Truth {
     const ids = (gone: boolean): NodeId[] => this.members.filter(({ state }) => (state === 'gone') === gone).map(({ id }) => id);
-    return { living: ids(false), gone: ids(true), failed: [...this.#failed], written: this.#written, isOther: (writer) => this.#numbering.numberOf(writer) === undefined };
+    return {
+      living: ids(false),
+      gone: ids(true),
+      failed: [...this.#failed],
+      written: this.#written,
+      isWriterGone: this.#writer?.state === 'gone',
+      isOther: (writer) => this.#numbering.numberOf(writer) === undefined,
+    };
   }
 
   /** Lets all members say that they go. Comes back when they have, or after so many milliseconds. */
@@ -227,7 +235,8 @@ export class Cluster {
     const version = ++this.#latest;
     const update = { key: KEY, value, version, writer: this.#numbering.idOf(id) };
     this.#written.set(KEY, update);
-    this.#members.get(id)!.order({ do: 'write', update });
+    this.#writer = this.#members.get(id)!;
+    this.#writer.order({ do: 'write', update });
     return undefined;
   }
 

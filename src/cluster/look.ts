@@ -1,7 +1,7 @@
 import type { NodeId } from '../gossip/types.ts';
 import type { Member } from './members.ts';
 import type { Numbering, OthersBelief } from './numbering.ts';
-import { errorsOf, type Truth } from './truth.ts';
+import { errorsOf, survivingWrites, type Truth } from './truth.ts';
 import type { Mind } from './words.ts';
 
 /** What is known and believed on this machine. */
@@ -9,6 +9,8 @@ export interface Look {
   readonly minds: ReadonlyMap<NodeId, Mind>;
   /** In what members here differ from the truth about those of this machine, a sentence each. */
   readonly errors: readonly string[];
+  /** The last write has died with all who knew it. That is nobody's error. */
+  readonly isWriteLost: boolean;
   readonly others: Others;
 }
 
@@ -25,11 +27,14 @@ export async function lookAt(members: readonly Member[], patience: number, numbe
   const asked = await Promise.all(members.map(async (member) => [member.id, await member.mind(patience)] as const));
   const divided = asked.flatMap(([id, mind]) => (mind === undefined ? [] : [[id, numbering.divide(mind)] as const]));
   const minds = new Map(divided.map(([id, { here }]) => [id, here]));
-  const truth = truthNow();
+  const all = truthNow();
+  const truth = { ...all, written: survivingWrites(all, [...minds.values()]) };
+  const isWriteLost = [...all.written].some(([key, update]) => truth.written.get(key) !== update);
   const failed = (truth.failed ?? []).map((id) => `member ${id} has failed`);
   const silent = members.filter(({ id, state }) => state === 'up' && !minds.has(id)).map(({ id }) => `member ${id} does not answer`);
   const errors = [...minds].flatMap(([id, mind]) => errorsOf(id, mind, truth).map((error) => `member ${id} ${error}`));
-  return { minds, errors: [...failed, ...silent, ...errors], others: countOthers(divided.map(([, { others }]) => others)) };
+  const others = countOthers(divided.map(([, view]) => view.others));
+  return { minds, errors: [...failed, ...silent, ...errors], isWriteLost, others };
 }
 
 function countOthers(views: readonly ReadonlyMap<NodeId, OthersBelief>[]): Others {

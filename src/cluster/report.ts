@@ -13,6 +13,8 @@ export interface RoundReport extends PlayedRound {
   readonly members: readonly { readonly id: NodeId; readonly pid: number | undefined; readonly state: string }[];
   /** In what the members differ from the truth, a sentence each. */
   readonly errors: readonly string[];
+  /** The last write has died with all who knew it. */
+  readonly isWriteLost?: true;
   /** Datagrams and bytes sent since the report before, by all who could say. */
   readonly datagrams: number;
   readonly bytes: number;
@@ -30,7 +32,7 @@ export class Reporter {
 
   /** Whoever has not answered after so many milliseconds is told of among the errors. */
   async look(played: PlayedRound, patience: number): Promise<RoundReport> {
-    const { minds, errors, others } = await this.#cluster.look(patience);
+    const { minds, errors, isWriteLost, others } = await this.#cluster.look(patience);
     let [datagrams, bytes] = [0, 0];
     for (const member of this.#cluster.members) {
       const traffic = minds.get(member.id)?.traffic;
@@ -41,7 +43,9 @@ export class Reporter {
       this.#before.set(key, traffic);
     }
     const count = (state: string): number => this.#cluster.members.filter((member) => member.state === state).length;
-    return { ...played, up: count('up') + count('starting'), stopped: count('stopped'), gone: count('gone'), members: this.#cluster.members.map(({ id, pid, state }) => ({ id, pid, state })), errors, datagrams, bytes, others };
+    const counts = { up: count('up') + count('starting'), stopped: count('stopped'), gone: count('gone') };
+    const members = this.#cluster.members.map(({ id, pid, state }) => ({ id, pid, state }));
+    return { ...played, ...counts, members, errors, datagrams, bytes, others, ...(isWriteLost && { isWriteLost }) };
   }
 }
 

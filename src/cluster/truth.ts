@@ -9,8 +9,21 @@ export interface Truth {
   readonly failed?: readonly NodeId[];
   /** The update that must hold for each key that was written. */
   readonly written: ReadonlyMap<string, Update>;
+  /** The process that wrote last has ended, so its write may have ended with it. */
+  readonly isWriterGone?: boolean;
   /** Is this the id of a member of another machine? */
   readonly isOther?: (writer: NodeId) => boolean;
+}
+
+/** The writes that can still reach everybody. Where one has died with all who knew it, the newest that is left. */
+export function survivingWrites({ written, isWriterGone }: Truth, minds: readonly Mind[]): Truth['written'] {
+  if (!isWriterGone) return written;
+  const known = minds.flatMap((mind) => mind.known).toSorted((a, b) => b.version - a.version);
+  const surviving = [...written.values()].flatMap((update) => {
+    const newest = known.find(({ key }) => key === update.key);
+    return (newest?.version ?? 0) >= update.version ? update : (newest ?? []);
+  });
+  return new Map(surviving.map((update) => [update.key, update]));
 }
 
 /** In what a living member differs from the truth; nothing when it believes exactly that, and knows every write. */

@@ -119,12 +119,13 @@ async function playPlain(running: Cluster, settings: Settings, args: Arguments, 
     invite();
   });
   const errors = [...(last?.errors ?? []), ...(hasJoined ? [] : [`nobody at ${settings.seeds.join(', ')} answered`])];
-  if (!args.on('json')) process.stdout.write(tellEnd(errors));
+  if (!args.on('json')) process.stdout.write(tellEnd(errors, last?.isWriteLost));
   return end(running, settings, errors.length === 0 ? 0 : 1);
 }
 
-function tellEnd(errors: readonly string[]): string {
-  if (errors.length === 0) return 'end: every living member believes the truth, and knows every write.\n';
+function tellEnd(errors: readonly string[], isWriteLost = false): string {
+  const writes = isWriteLost ? 'but the last write died with all who knew it' : 'and knows every write';
+  if (errors.length === 0) return `end: every living member believes the truth, ${writes}.\n`;
   return `end: the truth is not known:\n${errors.map((error) => `  ${printableName(error)}\n`).join('')}`;
 }
 

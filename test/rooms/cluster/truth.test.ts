@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Belief, NodeId, Update } from '../../../src/gossip/types.ts';
-import { errorsOf, type Truth } from '../../../src/cluster/truth.ts';
+import { errorsOf, survivingWrites, type Truth } from '../../../src/cluster/truth.ts';
 import type { Mind } from '../../../src/cluster/words.ts';
 
 const about = (id: NodeId): Update => ({ key: `member/${id}`, value: 'alive', version: 1, writer: id });
@@ -36,4 +36,15 @@ test('what somebody on another machine wrote since takes the place of what was w
   expect(errorsOf(0, mind([about(1), elsewhere], []), truth)).toEqual([]);
   expect(errorsOf(0, mind([about(1), { ...elsewhere, version: 1 }], []), truth)).toHaveLength(1);
   expect(errorsOf(0, mind([about(1), { ...elsewhere, writer: 0 }], []), truth)).toHaveLength(1);
+});
+
+test('a write that died with all who knew it is asked of nobody, and the one before it of everybody', () => {
+  const older = { ...RUMOR, value: 'b', version: 1 };
+  const left = (isWriterGone: boolean, ...known: Update[][]) => [
+    ...survivingWrites({ ...TRUTH, isWriterGone }, known.map((updates) => mind(updates, []))).values(),
+  ];
+  expect(left(true, [], [about(0)])).toEqual([]);
+  expect(left(true, [], [older])).toEqual([older]);
+  expect(left(true, [older], [RUMOR])).toEqual([RUMOR]);
+  expect(left(false, [], [older])).toEqual([RUMOR]);
 });
