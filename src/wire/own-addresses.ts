@@ -15,7 +15,7 @@ export function addressOf(host: string, port: number): Address {
 }
 
 /** Networks that exist inside of one machine, or of one company, by the names that systems give them. */
-const VIRTUAL = /^(veth|vethernet|docker|br-|virbr|vmnet|vmware|virtualbox|vbox|hyper-v|wsl|utun|tun|tap|wg|tailscale|zt|zerotier|bridge|ham|ppp|llw|awdl|lxc|lxd|incus|mpqemu|flannel|podman|cni)/i;
+const VIRTUAL = /vpn|^(veth|vethernet|docker|br-|virbr|vmnet|vmware|virtualbox|vbox|hyper-v|wsl|utun|tun|tap|wg|tailscale|zt|zerotier|bridge|ham|ppp|llw|awdl|lxc|lxd|incus|mpqemu|flannel|podman|cni)/i;
 /** Cards that lead only to the containers and virtual machines of this computer. */
 const INWARD =
   /^(docker|br-[\da-f]{12}|(vir|lxc|lxd|incus|mpqemu)br|podman|cni|vmnet|vmware|vboxnet|vethernet \((wsl|default))/i;
@@ -34,8 +34,10 @@ function isLinkLocal({ address }: Card): boolean {
 }
 
 /** A link-local address comes after a card whose name we do not know, and before a virtual one. */
-function doubtAbout(card: Card): number {
-  const ofName = Number(VIRTUAL.test(card.name)) + Number(!PHYSICAL.test(card.name));
+function doubtAbout(card: Card, routed: readonly string[]): number {
+  // The default route speaks for a name that we do not know, but not for a VPN, which often has it.
+  const isReal = PHYSICAL.test(card.name) || routed.includes(card.name);
+  const ofName = VIRTUAL.test(card.name) ? 2 : Number(!isReal);
   return ofName + (isTunnel(card) ? 2 : 0) + (isLinkLocal(card) ? 1.5 : 0) + (isInward(card) ? 3 : 0);
 }
 
@@ -109,9 +111,9 @@ export function addressesOf(
 ): readonly Address[] {
   if (!ALL.includes(host)) return [addressOf(host, port)];
   const family = isIPv6(host) ? 'IPv6' : 'IPv4';
-  // A VPN often has the default route, so the route decides only between equals.
+  const doubt = (card: Card): number => doubtAbout(card, routed);
   const routes = ({ name }: Card): number => Number(routed.includes(name));
-  const likeliest = cardsOf(interfaces).toSorted((a, b) => doubtAbout(a) - doubtAbout(b) || routes(b) - routes(a));
+  const likeliest = cardsOf(interfaces).toSorted((a, b) => doubt(a) - doubt(b) || routes(b) - routes(a));
   const usable = likeliest.filter((each) => each.family === family && !/^fe80:/i.test(each.address));
   const outward = usable.filter(({ internal }) => !internal);
   const hasRouter = outward.some((card) => !isLinkLocal(card) && !VIRTUAL.test(card.name));

@@ -101,3 +101,14 @@ test('an address for many machines is no address of this one', () => {
   const hosts = ['192.168.3.255', '224.0.0.1', '192.168.2.255', '0.0.0.0'];
   expect(hosts.map((host) => isForMany(host, cards))).toEqual([true, true, false, false]);
 });
+
+test.each([
+  ['br0', 'enp0s8', ['br0']],
+  ['lan', 'enp0s8', ['lan']],
+  ['以太网', 'Radmin VPN', []],
+  ['Беспроводная сеть', 'Mullvad', []],
+  ['Conexión de área local', 'ProtonVPN', []],
+])('%s comes before %s', (real, other, routed) => {
+  const cards = { [other]: [each('10.1.2.3')], [real]: [each('192.168.1.20')] };
+  expect(addressesOf('0.0.0.0', 7, cards, routed)[0]).toBe('192.168.1.20:7');
+});
