@@ -67,6 +67,8 @@ async function runOurs(command, argv) {
     process.exit(1);
   });
   if (RUN_TESTS.includes(command)) await import('vitest/node');
+  // A shell may have it from another project, and tsx would read those settings in place of ours.
+  delete process.env.TSX_TSCONFIG_PATH;
   const { register } = await import('tsx/esm/api');
   register();
   const { main } = await import('./cli.ts');

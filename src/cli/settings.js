@@ -40,8 +40,10 @@ function whyNotJson(name, saved) {
   } catch (error) {
     const mark = text.split('\n').findIndex((line) => /^([=>|])\1{6}/.test(line)) + 1;
     if (mark > 0) return `${name}:${mark} ${CONFLICT}.`;
-    // Node does not always say where.
-    const at = Number(/position (\d+)/.exec(error.message)?.[1] ?? text.search(/[“”]/));
+    // Node does not always say where. Then it is the first word that JSON does not have, or a comma too many.
+    const words = text.replace(/"(?:\\.|[^"\\])*"|true|false|null|\d[\d.eE+-]*/g, (word) => '0'.repeat(word.length));
+    const odd = words.search(/[^-0{}[\]:, \t\r\n]|[,:[]\s*[,}]|,\s*]/);
+    const at = Number(/position (\d+)/.exec(error.message)?.[1] ?? odd);
     const where = at < 0 ? '' : ` from line ${text.slice(0, at).split('\n').length} on`;
     return `${name} cannot be read${where}: undo your last change to it, and save it as JSON in UTF-8.`;
   }

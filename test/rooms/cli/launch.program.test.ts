@@ -268,6 +268,8 @@ test.each(LISTS)('an install by hand counts, after ours has failed at a login pa
 test.each([
   [Buffer.from('{}', 'utf16le'), 'tsconfig.json cannot be read'],
   ['{ oops', 'tsconfig.json cannot be read'],
+  ['{\n"extends": ‘a’\n}', 'tsconfig.json cannot be read from line 2'],
+  ['{\n"a": "it\'s",\n"b": yes\n}', 'tsconfig.json cannot be read from line 3'],
   ['{\n=======\n}', 'tsconfig.json:2 has marks that git left'],
   ['\uFEFF{ "include": ["a/*/*.ts"], // mine\n}', 'Setting up'],
 ])('settings that no tool could read are named, and comments in them are fine: %#', async (text, said) => {
