@@ -8,7 +8,8 @@ import { withoutComments } from './without-comments.ts';
 /** Files in `steps/` that the workshop or the system has put there. */
 export const NOT_THEIRS = /^((README|hints)\.md|tsconfig\.json|console\.d\.ts|\.DS_Store|Thumbs\.db|desktop\.ini)$/;
 
-const IMPORT = /^[ \t]*(?:import(?=[\s{*'"])|export(?= ?[{*]))(?! type )[^;'"]*['"](\.\.?\/[^'"]+)['"]/gm;
+const STATEMENT = /^[ \t]*(?:import(?=[\s{*'"])|export(?= ?[{*]))(?! type )[^;'"]*/;
+const IMPORT = new RegExp(String.raw`(?:${STATEMENT.source}|\bawait import\(\s*)['"](\.\.?/[^'"]+)['"]`, 'gm');
 
 /** The paths of the learner's own files that a step imports, also through one another. They may not be there. */
 export function helpersOf(folder: string, step: Step, within = folder): string[] {

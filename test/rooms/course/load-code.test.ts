@@ -61,6 +61,13 @@ test('a helper file with other capitals is named', () => {
   expect(cannotBeRead(folder, '.', STEPS[0]!)?.message).toContain('imports my-helper.ts, but the file is called MyHelper.ts');
 });
 
+test('so is one that is imported with await', () => {
+  const awaiting = (code: string) => `const { x } = await import('./h.ts');\n${code}`;
+  const folder = solutionsWith('01-peer-selection/select-peers.ts', awaiting);
+  writeFileSync(join(folder, '01-peer-selection', 'h.ts'), '\uFEFFexport const x = 1;', 'utf16le');
+  expect(cannotBeRead(folder, '.', STEPS[0]!)?.message).toMatch(/imports h.ts, .*UTF-16/);
+});
+
 test('a run names it too, also where another helper imports it', async () => {
   const folder = solutionsWith('01-peer-selection/select-peers.ts', (code) => `import '../all.ts';\n${code}`);
   writeFileSync(join(folder, 'all.ts'), "export * from './my-helper.ts';");
