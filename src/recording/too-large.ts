@@ -8,11 +8,12 @@ import type { Outcome } from './messages.ts';
 
 /** The limits at which code is stopped, as a fault names them. */
 const LIMIT = /\d+ effects at once.*|did not come back.*? time|ran out of memory|more than \d+ messages were sent/;
-/** Up to so many nodes, keys, and updates a round, right code is far from every limit. */
+/** Up to so many nodes, keys, updates a round, and letters in all writes, right code is far from every limit. */
 const FEW_NODES = 1_000;
 const FEW_KEYS = 100;
 const FEW_UPDATES = 20_000;
-const ADVICE = 'take fewer nodes, keys or proxies, or a smaller fanout';
+const FEW_LETTERS = 100_000;
+const ADVICE = 'take fewer nodes, keys or proxies, shorter values, or a smaller fanout';
 
 /**
  * Refuses a run that was stopped for its size, so that right code is not blamed. What is too large depends on all
@@ -57,5 +58,6 @@ function limitIn({ fault }: Outcome): string | undefined {
 function isSmall({ step, scenario: { nodes, fanout, proxies, writes } }: RunRequest): boolean {
   // There may be a rumor about each member.
   const keys = Math.max(1, writes.length) + (step < FIRST_WITH_MEMBERS ? 0 : nodes);
+  if (writes.reduce((sum, { key, value }) => sum + key.length + value.length, 0) > FEW_LETTERS) return false;
   return nodes <= FEW_NODES && keys <= FEW_KEYS && nodes * Math.max(fanout, proxies) * keys <= FEW_UPDATES;
 }

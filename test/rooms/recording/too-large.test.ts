@@ -16,6 +16,13 @@ test('code that runs out of time only in a large group is called slow, and not e
   await expect(refuseIfTooLarge(LARGE, STOPPED, endless)).resolves.toBeUndefined();
 });
 
+test('a small run with very long values may be too large, too', async () => {
+  const writes = [{ round: 1, node: 0, key: 'a', value: 'v'.repeat(1e6), version: 1 }];
+  const long = { ...LARGE, scenario: defineScenario({ nodes: 900, writes }) };
+  const refusal = refuseIfTooLarge(long, STOPPED, async ({ scenario }) => (scenario.nodes > 40 ? STOPPED : {}));
+  await expect(refusal).rejects.toThrow('shorter values');
+});
+
 test('a run in which the reference is stopped too is refused, with the limit', async () => {
   const refusal = refuseIfTooLarge(LARGE, STOPPED, async ({ scenario }) => (scenario.nodes > 40 ? STOPPED : {}));
   await expect(refusal).rejects.toThrow('too large even for the reference (did not come back within 3 s');
