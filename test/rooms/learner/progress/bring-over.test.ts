@@ -27,11 +27,11 @@ test('steps, helpers and progress come over byte for byte, and the lessons stay 
   expect(read(old, all)).toEqual(all.map(() => 'älter'));
 });
 
-test("notes in a folder of one's own come over, and an editor's swap files do not", () => {
-  const files = ['steps/notes/README.md', 'steps/09-mine/tsconfig.json', 'steps/02-push/.push.ts.swp'];
+test("notes in a folder of one's own come over, and the files of an editor or of git do not", () => {
+  const files = ['steps/notes/README.md', 'steps/09-mine/tsconfig.json', 'steps/02-push/.a.swp', 'steps/.git/HEAD'];
   const [old, fresh] = [workshop('old', [STEP, ...files]), workshop('new', [STEP])];
   bringOver(fresh, old, NOW);
-  expect(files.map((file) => existsSync(join(fresh, file)))).toEqual([true, true, false]);
+  expect(files.map((file) => existsSync(join(fresh, file)))).toEqual([true, true, false, false]);
 });
 
 test('what would lose work is refused before anything is copied', () => {
