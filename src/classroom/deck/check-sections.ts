@@ -33,7 +33,7 @@ export async function checkSections(root: string): Promise<void> {
   // Only now is it known that they can be loaded.
   // Instructors bring their sections.ts from older versions, so we use only what it has always exported.
   const { deckOf, SECTIONS } = await import('../../../slides/sections.ts');
-  const { slidesOf } = await import('../../../slides/slides.ts');
+  const { PATHS, slidesOf } = await import('../../../slides/slides.ts');
   for (const { name } of SECTIONS) {
     const instead = Object.keys(texts).find((each) => plainName(each) === plainName(name));
     if (name in texts || instead === undefined) continue;
@@ -47,7 +47,7 @@ export async function checkSections(root: string): Promise<void> {
         if (joined >= 0) tell(`${file} has another slide inside slide ${joined + 1}: put a line --- between them`);
       } else tell(`${file} is left out: a slide begins with a line like <!-- minutes=4 -->`);
     }
-    const shown = new Set(deckOf('all', texts).map(({ section }) => section));
+    const shown = new Set(PATHS.flatMap((path) => deckOf(path, texts)).map(({ section }) => section));
     for (const [name, text] of Object.entries(texts)) {
       if (SECTIONS.some((row) => row.name === name) || !/<!--\s*minutes/.test(text)) continue;
       tell(`slides/content/${name}.md ${shown.has(name) ? ADDED : WITHOUT_ROW}`);

@@ -47,6 +47,7 @@ test.each([
   ['own.md', 'is left out: to show it', SLIDE.replace('4', '0')],
   ['push.md', 'is not all UTF-8', Buffer.from(`${SLIDE}Grüße`, 'latin1')],
   ['push.md', 'another slide inside slide 1', `${SLIDE}----\n${SLIDE}`],
+  ['brief.md', 'is added to the deck', SLIDE.replace('4', '0 short=5')],
   ['merge copy.md', 'is added to the deck', SLIDE],
   ['example.md', 'is added to the deck', `${SLIDE}\`\`\`text\n${MARKS}\`\`\`\n`],
 ])('slides/content/%s is named, and the deck is built: %s', async (name, words, text) => {
