@@ -4,6 +4,8 @@ import type { TraceEvent } from '../host/trace.ts';
 
 /** So many messages between two nodes that talk in a round are no gossip any more. */
 const MOST_PER_PEER = 300;
+/** In a small group, so many more pushes than usual may happen to arrive in one round. */
+const BY_CHANCE = 50;
 
 /** Messages that cause messages without end. A picture of them would fill the memory before it is seen. */
 export class FloodError extends Error {
@@ -22,8 +24,11 @@ export class Flood {
   constructor({ nodes, fanout, proxies, writes }: Scenario) {
     // A push is answered once for each key in it.
     const answers = Math.max(0, writes.length - 1);
-    this.#most = (MOST_PER_PEER + answers) * nodes * Math.min(fanout + proxies, nodes - 1);
     this.#pushes = nodes * Math.min(fanout, nodes - 1);
+    const pairs = nodes * Math.min(fanout + proxies, nodes - 1);
+    // More pushes may arrive in a round than are sent in it: some twice, and late ones together.
+    const arriving = Math.max(pairs, 3 * this.#pushes + BY_CHANCE);
+    this.#most = MOST_PER_PEER * pairs + answers * arriving;
   }
 
   readonly listen = (event: TraceEvent): void => {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { createNode } from '../../../solutions/04-rumor-decay/rumor-decay.ts';
 import type { Effect, GossipNode } from '../../../src/gossip/types.ts';
 import { Flood } from '../../../src/recording/flood.ts';
 import { faultOf } from '../../../src/recording/guard.ts';
@@ -20,6 +21,13 @@ test('messages that cause messages are stopped before they fill the memory', () 
   }
   const sentence = 'round 1: more than 48000 messages were sent; messages that cause messages never end';
   expect(fault).toEqual({ sentence, round: 1 });
+});
+
+test.each([1, 2, 3])('answers to late and doubled pushes are no flood: seed %i', (seed) => {
+  const writes = Array.from({ length: 100 }, (_, i) => ({ round: 1, node: 0, key: `k${i}`, value: 'v', version: 1 }));
+  const scenario = defineScenario({ nodes: 2, latency: [50, 5000], duplicate: 1, k: 100, seed, writes });
+  const simulation = new Simulation(scenario, createNode, new Flood(scenario).listen);
+  expect(() => Array.from({ length: 40 }, () => simulation.playRound())).not.toThrow();
 });
 
 test('an answer to each rumor about a member is no flood', () => {
