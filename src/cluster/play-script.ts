@@ -11,6 +11,7 @@ export interface PlayedRound {
 
 /** Lets `rounds` rounds pass, does what the script says at the start of each, and calls back at the end of each. */
 export async function playScript(cluster: Cluster, deeds: readonly Deed[], rounds: number, round: number, onRound: (played: PlayedRound) => Promise<void>): Promise<void> {
+  if (deeds.some(takesSeedEarly)) await untilAllHaveMet(cluster, round);
   const start = performance.now();
   for (let number = 1; number <= rounds; number++) {
     cluster.nextRound();
@@ -22,6 +23,21 @@ export async function playScript(cluster: Cluster, deeds: readonly Deed[], round
     const wait = start + number * round - performance.now();
     await new Promise((next) => setTimeout(next, Math.max(0, wait)));
     await onRound({ round: number, done });
+  }
+}
+
+/** In so many rounds, members with right code have met. */
+const ROUNDS_TO_MEET = 20;
+
+/** All join through member 0. If it goes before they have met, no code can bring them together. */
+function takesSeedEarly(deed: Deed): boolean {
+  return (deed.do === 'kill' || deed.do === 'leave') && deed.id === 0 && deed.round <= ROUNDS_TO_MEET / 2;
+}
+
+async function untilAllHaveMet(cluster: Cluster, round: number): Promise<void> {
+  for (let waited = 0; waited < ROUNDS_TO_MEET; waited++) {
+    if ((await cluster.look(round)).errors.length === 0) return;
+    await new Promise((next) => setTimeout(next, round));
   }
 }
 

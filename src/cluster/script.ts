@@ -82,3 +82,15 @@ function readDeed(text: string, rounds: number): Deed[] {
       return refuse(`begins with a word that is unknown; allowed: ${FORMS}`);
   }
 }
+
+/** After so many rounds in which nothing happens, right code knows the truth. */
+export const CALM_ROUNDS = 15;
+
+/** Does the script leave the members enough calm rounds at the end to find out the truth? */
+export function endsCalm(deeds: readonly Deed[], rounds: number): boolean {
+  const isCut = deeds.findLast((deed) => deed.do === 'cut' || deed.do === 'heal')?.do === 'cut';
+  const isLossy = (deeds.findLast((deed) => deed.do === 'loss')?.share ?? 0) > 0;
+  const lastOf = new Map(deeds.flatMap((deed) => ('id' in deed && deed.do !== 'write' ? [[deed.id, deed.do]] : [])));
+  const isStopped = [...lastOf.values()].includes('stop');
+  return !isCut && !isLossy && !isStopped && (deeds.at(-1)?.round ?? 0) + CALM_ROUNDS <= rounds;
+}

@@ -6,6 +6,7 @@ import { showLive } from '../../cluster/live.ts';
 import type { Others } from '../../cluster/look.ts';
 import { playScript } from '../../cluster/play-script.ts';
 import { Reporter, tellRound, type RoundReport } from '../../cluster/report.ts';
+import { CALM_ROUNDS, endsCalm } from '../../cluster/script.ts';
 import { Told } from '../../cluster/told.ts';
 import { codeFlag } from '../../course/code-folder.ts';
 import { hasSolutions } from '../../course/material.ts';
@@ -120,8 +121,11 @@ async function playPlain(running: Cluster, settings: Settings, args: Arguments, 
   });
   const errors = [...(last?.errors ?? []), ...(hasJoined ? [] : [`nobody at ${settings.seeds.join(', ')} answered`])];
   if (!args.on('json')) process.stdout.write(tellEnd(errors, last?.isWriteLost));
+  if (!args.on('json') && hasJoined && errors.length > 0 && !endsCalm(deeds, rounds)) process.stdout.write(NOT_CALM);
   return end(running, settings, errors.length === 0 ? 0 : 1);
 }
+
+const NOT_CALM = `Right code can end like this, too: it needs about ${CALM_ROUNDS} calm rounds at the end.\n`;
 
 function tellEnd(errors: readonly string[], isWriteLost = false): string {
   const writes = isWriteLost ? 'but the last write died with all who knew it' : 'and knows every write';

@@ -85,6 +85,14 @@ test('processes find each other, find out who was killed, and hear what is writt
   await gone(pidsIn(together));
 });
 
+test('a script that kills the seed at once lets the others meet first', async () => {
+  const cluster = start('--nodes', '4', '--script', 'kill 0@1');
+  const last = await cluster.until(({ round, errors }) => errors.length === 0 || round > 100);
+  cluster.parent.kill('SIGTERM');
+  await cluster.ended;
+  expect(last).toMatchObject({ up: 3, errors: [] });
+});
+
 /** A member that is in a loop as soon as it is asked to join. */
 const LOOPS = `
 export const encode = () => new Uint8Array();

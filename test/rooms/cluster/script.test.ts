@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readScript } from '../../../src/cluster/script.ts';
+import { endsCalm, readScript } from '../../../src/cluster/script.ts';
 
 test('reads deeds in the order in which they happen, what lasts with its end', () => {
   expect(readScript('write 0=a@6; stop 4@2-5; kill 3@5; cut 0-3@7-9; loss 0.1@8-9; leave 1@3; start 3@9', 10, 8)).toEqual([
@@ -46,4 +46,15 @@ test.each([
 ])('refuses “%s” in a sentence', (script, sentence) => {
   expect(() => readScript(script, 10, 8)).toThrow(sentence);
   expect(() => readScript(script, 10, 8)).toThrow(/^--script: /);
+});
+
+test.each([
+  ['kill 3@5; stop 2@3-6; cut 0-1@2-9; loss 0.3@2-10', true],
+  ['stop 2@3; kill 2@5', true],
+  ['kill 3@20', false],
+  ['stop 2@3', false],
+  ['cut 0-1@2', false],
+  ['loss 0.3@2', false],
+])('does "%s" leave calm rounds at the end? %s', (script, is) => {
+  expect(endsCalm(readScript(script, 25, 8), 25)).toBe(is);
 });
