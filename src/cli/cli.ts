@@ -84,5 +84,8 @@ export async function run([name = 'start', ...rest]: readonly string[]): Promise
     return 0;
   }
   refuseLostFlags(command, argv, process.env);
-  return command.run(parse(command, argv), COMMANDS);
+  // The README offers --plain for every command.
+  const isAsked = !('plain' in command.flags) && argv.includes('--plain');
+  if (isAsked) process.env.ACCESSIBLE = '1';
+  return command.run(parse(command, isAsked ? argv.filter((word) => word !== '--plain') : argv), COMMANDS);
 }

@@ -16,7 +16,7 @@ export function refuseSettings(root) {
   if (renamed !== undefined) return `The folder ${renamed} must be called steps, in small letters: rename it.`;
   const inSteps = ['steps', 'solutions'].flatMap((top) => below(root, top)).flatMap((step) => below(root, step));
   const textOf = (name) => (existsSync(join(root, name)) ? readFileSync(join(root, name), 'utf8') : '');
-  const names = [...SETTINGS, ...inSteps.filter((name) => GIVEN.test(name))];
+  const names = [...SETTINGS, 'steps/console.d.ts', ...inSteps.filter((name) => GIVEN.test(name))];
   // A lesson may show a conflict as an example.
   const withoutExamples = (name) => (name.endsWith('.md') ? withoutFences(textOf(name)) : textOf(name));
   const torn = names.filter((name) => /^<{7} /m.test(withoutExamples(name)));

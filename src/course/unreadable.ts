@@ -38,6 +38,7 @@ export function whyUnreadable(file: string): string | undefined {
   // As Node reads it: what is not UTF-8 becomes U+FFFD.
   const text = readFileSync(file, 'utf8');
   if (isDamaged(text)) return DAMAGED;
+  if (text.startsWith('{\\rtf')) return 'is saved as rich text (RTF): save it as plain text';
   const mixed = text.split('\n').findIndex((line) => line.includes('\0')) + 1;
   if (mixed > 0) return `has UTF-16 in line ${mixed}, probably from >> in PowerShell: delete it and type it again`;
   // In comments and strings, marks and odd characters do no harm.

@@ -25,12 +25,19 @@ test.each([
   ['src/cluster/member.ts', 'cluster --code solutions --rounds 1'],
   ['src/cli/launch.js', 'list'],
   ['steps/02-push/push.ts', 'typecheck'],
+  ['steps/console.d.ts', 'typecheck'],
 ])('for a conflict in %s, %s says git', async (file, command) => {
   const root = workshopCopy();
   writeFileSync(join(root, file), `<<<<<<< ours\n=======\n>>>>>>> theirs\n${readFileSync(join(root, file), 'utf8')}`);
   const { stdout, stderr } = await rumor(command.split(' '), {}, root);
   expect(stdout + stderr).toMatch(/\bgit\b/);
   expect(stdout + stderr).not.toMatch(/^\s+at /m);
+});
+
+test('a step that was saved as rich text is named, and --plain goes with every command', async () => {
+  const root = workshopCopy();
+  writeFileSync(join(root, 'steps/02-push/push.ts'), String.raw`{\rtf1\ansi export const a = 1;}`);
+  expect((await rumor(['typecheck', '--plain'], {}, root)).stderr).toContain('push.ts is saved as rich text');
 });
 
 test('list and take-home name a step in UTF-16, and one under a wrong name', async () => {
