@@ -1,6 +1,6 @@
-import { transformSync, type TransformFailure } from 'esbuild';
 import { UsageError } from '../terminal/usage.ts';
 import { decode } from './decode.ts';
+import { tryTransform } from './try-transform.ts';
 import { conflictIn, MARK } from './unreadable.ts';
 
 /**
@@ -20,22 +20,19 @@ export function jsonIn(bytes: Uint8Array, name: string): unknown {
 /** Node does not always say where, and never plainly; esbuild does both. */
 function whatIsWrong(text: string): string {
   if (text.trim() === '') return ': the file is empty';
-  try {
-    transformSync(text, { loader: 'json', logLevel: 'silent' });
+  const { code, complaints } = tryTransform(text, { loader: 'json' });
+  if (code !== undefined) {
     // Web pages have spaces at which no line ends, and esbuild takes them for others.
-    const line = text.split('\n').findIndex((each) => /[^\S \t]/.test(each)) + 1;
-    if (line === 0) return ': the file is not JSON';
-    return `, line ${line}: there is a space of another kind, as web pages have it; type it anew`;
-  } catch (error) {
-    const [first] = (error as Partial<TransformFailure>).errors ?? [];
-    // Then esbuild itself did not start.
-    if (first === undefined) return ': the file is not JSON';
-    const line = first.location?.line ?? 1;
-    const written = text.split('\n')[line - 1] ?? '';
-    const endsCurly = first.text.startsWith('Expected') && /[“”]\s*[:,]/.test(written);
-    const isCurly = endsCurly || /[“”„‘’]/.test(written.replace(/"(\\.|[^"\\])*"|\/[/*].*/g, ''));
-    if (isCurly) return `, line ${line}: JSON wants straight quotes ("), and these are curly`;
-    const isPlain = !/^(Unexpected|Syntax error)/.test(first.text);
-    return isPlain ? `, line ${line}: ${first.text}` : `: the file is not JSON, from line ${line} on`;
+    const odd = text.split('\n').findIndex((each) => /[^\S \t]/.test(each)) + 1;
+    if (odd === 0) return ': the file is not JSON';
+    return `, line ${odd}: there is a space of another kind, as web pages have it; type it anew`;
   }
+  const first = complaints[0]!;
+  const line = first.location?.line ?? 1;
+  const written = text.split('\n')[line - 1] ?? '';
+  const endsCurly = first.text.startsWith('Expected') && /[“”]\s*[:,]/.test(written);
+  const isCurly = endsCurly || /[“”„‘’]/.test(written.replace(/"(\\.|[^"\\])*"|\/[/*].*/g, ''));
+  if (isCurly) return `, line ${line}: JSON wants straight quotes ("), and these are curly`;
+  const isPlain = !/^(Unexpected|Syntax error)/.test(first.text);
+  return isPlain ? `, line ${line}: ${first.text}` : `: the file is not JSON, from line ${line} on`;
 }

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join, posix } from 'node:path';
-import { transformSync } from 'esbuild';
 import { decode } from '../course/decode.ts';
 import { filesMeantBy } from '../course/files-meant-by.ts';
 import { isFile } from '../course/helpers.ts';
 import { filesIn } from '../course/material.ts';
 import { fileOf, STEPS } from '../course/steps.ts';
+import { tryTransform } from '../course/try-transform.ts';
 import { Refusal } from '../host/refusal.ts';
 
 /** What is put into the new repository: paths with slashes, and what is in the files. */
@@ -48,12 +48,7 @@ export function stepFiles(root: string, own: ReadonlySet<number>): Contents {
 }
 
 function compiles(source: string): boolean {
-  try {
-    transformSync(source, { loader: 'ts', logLevel: 'silent', tsconfigRaw: {} });
-    return true;
-  } catch {
-    return false;
-  }
+  return tryTransform(source).code !== undefined;
 }
 
 function refusePackages(name: string, source: string): void {
@@ -63,11 +58,6 @@ function refusePackages(name: string, source: string): void {
 }
 
 function importsAtRunTime(source: string): string[] {
-  try {
-    const { code } = transformSync(source, { loader: 'ts', format: 'cjs', logLevel: 'silent', tsconfigRaw: {} });
-    return code.match(/(?<=\brequire\(")[^"]+/g) ?? [];
-  } catch {
-    // The step is done, so a file that does not compile is only named in a comment.
-    return [];
-  }
+  // The step is done, so a file that does not compile is only named in a comment.
+  return tryTransform(source, { format: 'cjs' }).code?.match(/(?<=\brequire\(")[^"]+/g) ?? [];
 }

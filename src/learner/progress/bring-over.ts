@@ -78,6 +78,6 @@ function isInOwnFolder(name: string): boolean {
 function otherFilesIn(steps: string): string[] {
   return filesBelow(steps)
     .filter((name) => !NOT_THEIRS.test(basename(name)) || isInOwnFolder(name))
-    .filter((name) => !/\.sw[a-p]$|(^|\/)\.git(\/|$)/.test(name))
+    .filter((name) => !/\.sw[a-p]$|(^|\/)\.(git|idea)(\/|$)/.test(name))
     .filter((name) => !STEPS.some((step) => fileOf(step) === name));
 }

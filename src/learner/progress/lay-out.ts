@@ -1,6 +1,6 @@
-import { transformSync } from 'esbuild';
 import { diffComm } from 'node-diff3';
 import { fillGaps, gapsIn } from '../../course/gaps.ts';
+import { tryTransform } from '../../course/try-transform.ts';
 
 const COMMENT = String.raw`\/\/[^\n]*|\/\*[\s\S]*?\*\/`;
 const STRING = ["'", '"', '`'].map((quote) => String.raw`${quote}(?:[^${quote}\\\n]|\\.)*${quote}`).join('|');
@@ -28,11 +28,7 @@ export function laidOutAs(given: string, mine: string): string {
 
 /** What the code does, without layout or comments. Undefined if it does not parse. */
 function programOf(code: string): string | undefined {
-  try {
-    return transformSync(code, { loader: 'ts', minifyWhitespace: true, logLevel: 'silent', tsconfigRaw: {} }).code;
-  } catch {
-    return undefined;
-  }
+  return tryTransform(code, { minifyWhitespace: true }).code;
 }
 
 function inLayoutOf(given: string, mine: string): string {

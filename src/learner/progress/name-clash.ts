@@ -1,4 +1,5 @@
-import { transformSync, type Message, type TransformFailure } from 'esbuild';
+import type { Message } from 'esbuild';
+import { tryTransform } from '../../course/try-transform.ts';
 import { withoutComments } from '../../course/without-comments.ts';
 
 const DECLARED = /(?<=^(?:export )?(?:function|const|let|class|interface|type) )[\w$]+/gm;
@@ -23,10 +24,6 @@ function importedAndDeclared(code: string): string[] {
   return (bare.match(DECLARED) ?? []).filter((name) => names.includes(name));
 }
 
-function complaintsAbout(code: string): Message[] {
-  try {
-    return transformSync(code, { loader: 'ts', format: 'esm' }).warnings;
-  } catch (error) {
-    return (error as Partial<TransformFailure>).errors ?? [];
-  }
+function complaintsAbout(code: string): readonly Message[] {
+  return tryTransform(code, { format: 'esm' }).complaints;
 }

@@ -332,6 +332,15 @@ test.skipIf(process.platform === 'win32')('npm test names an esbuild that may no
   expect(stderr).toMatch(/^Something on this machine keeps a program/);
 });
 
+test.skipIf(process.platform === 'win32')('so does a command whose own files are in the cache of tsx', async () => {
+  const [blocked, scenario] = [join(temporaryFolder(), 'esbuild'), join(temporaryFolder(), 'a.json')];
+  writeFileSync(blocked, '', { mode: 0o644 });
+  writeFileSync(scenario, '{ "nodes": 5, }');
+  const play = (env = {}) => rumor(['play', '2', '--scenario', scenario], env);
+  expect((await play()).stderr).toContain('line 1');
+  expect((await play({ ESBUILD_BINARY_PATH: blocked })).stderr).toMatch(/^Something on this machine keeps a program/);
+});
+
 test('packages are installed for this system, and also where the lock file is out of date', async () => {
   const root = freshClone();
   const refuses = "if (process.argv[2] === 'ci') { console.error('npm error code EUSAGE'); process.exit(1); }";
