@@ -3,6 +3,7 @@ import type { NodeId, Update } from '../gossip/types.ts';
 import type { Happening, TraceEvent, TraceListener } from '../host/trace.ts';
 import type { NodeKnobs } from '../sim/knobs.ts';
 import { addressesOf } from '../wire/own-addresses.ts';
+import type { Address } from '../wire/transport.ts';
 import { Nursery, type Member } from './members.ts';
 import { lookAt, type Look } from './look.ts';
 import { Numbering } from './numbering.ts';
@@ -51,6 +52,8 @@ export class Cluster {
   readonly #members = new Map<NodeId, Member>();
   readonly #written = new Map<string, Update>();
   #writer: Member | undefined;
+  /** Who has heard of another member of this machine. */
+  readonly #joined = new WeakSet<Member>();
   readonly #numbering: Numbering;
   /** The greatest version of the one key that anybody here has heard of, from this machine or from others. */
   #latest = 0;
@@ -165,7 +168,12 @@ export class Cluster {
 
   /** What each member that can answer in time knows and believes, and in what they differ from the truth. */
   async look(patience: number): Promise<Look> {
-    const look = await lookAt(this.members, patience, this.#numbering, () => this.#truth());
+    const { members } = this;
+    const look = await lookAt(members, patience, this.#numbering, () => this.#truth());
+    for (const member of members) {
+      const heardOf = look.minds.get(member.id)?.known.filter(({ key }) => key.startsWith('member/')) ?? [];
+      if (heardOf.length > 1) this.#joined.add(member);
+    }
     this.#hasMetOthers ||= look.others.known > 0;
     return look;
   }
@@ -213,12 +221,20 @@ export class Cluster {
     this.#onOpen.delete(id);
   }
 
+  /** Any one seed may go before it answers. Members that are still alone would answer, and then stop asking. */
+  #seedsFor({ id }: Member): Address[] {
+    const inState = (state: Member['state']): Member[] =>
+      this.members.filter((other) => other.state === state && other.id !== id);
+    const others = [...inState('up'), ...inState('stopped')];
+    const joined = others.filter((other) => this.#joined.has(other));
+    return (joined.length > 0 ? joined : others.slice(0, 1)).flatMap(({ addresses }) => addresses.slice(0, 1));
+  }
+
   #join(member: Member): void {
-    const own = this.members.find(({ id, state }) => state === 'up' && id !== member.id)?.addresses[0];
     const first = member.id === this.members[0]?.id && this.#round === 0;
     const { seeds } = this.#options;
     // The seeds may be gone by now. Before anybody has answered, an answer from one of ours would end the search.
-    const ours = first || own === undefined || (seeds !== undefined && !this.#hasMetOthers) ? [] : [own];
+    const ours = first || (seeds !== undefined && !this.#hasMetOthers) ? [] : this.#seedsFor(member);
     member.order({ do: 'join', seeds: [...(seeds ?? []), ...ours] });
     if (this.#cut !== undefined || this.#loss > 0) this.#suffer();
   }

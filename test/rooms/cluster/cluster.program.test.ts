@@ -85,12 +85,17 @@ test('processes find each other, find out who was killed, and hear what is writt
   await gone(pidsIn(together));
 });
 
-test('a script that kills the seed at once lets the others meet first', async () => {
-  const cluster = start('--nodes', '4', '--script', 'kill 0@1');
-  const last = await cluster.until(({ round, errors }) => errors.length === 0 || round > 100);
+test.each([
+  ['goes at once', 'kill 0@1', 1, 3],
+  ['goes before a newcomer reaches it', 'cut 0-1@8-16; start 4@9; kill 0@14', 17, 4],
+  ['stands still with all others', 'stop 0@5-14; stop 1@5-14; stop 2@5-14; stop 3@5-14; start 4@6', 15, 5],
+  ['is cut off from two newcomers', 'cut 0-3@5-20; start 4@6; start 5@9', 21, 6],
+])('right code forms one cluster although the seed %s', async (_, script, calm, up) => {
+  const cluster = start('--nodes', '4', '--script', script);
+  const last = await cluster.until(({ round, errors }) => (round >= calm && errors.length === 0) || round > 150);
   cluster.parent.kill('SIGTERM');
   await cluster.ended;
-  expect(last).toMatchObject({ up: 3, errors: [] });
+  expect(last).toMatchObject({ up, errors: [] });
 });
 
 /** A member that is in a loop as soon as it is asked to join. */
