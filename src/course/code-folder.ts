@@ -19,7 +19,8 @@ export function codeFolder(named: string, step: Step, flag = '--code'): string {
     const instead = insteadOf(folder, step);
     // Nobody types --code steps: it is the default.
     const which = named === 'steps' ? 'the folder steps' : `${flag} ${named}: that folder`;
-    throw new UsageError(`${which} has no ${fileOf(step)}${instead === undefined ? '' : `; it has ${instead}`}`);
+    const advice = named === 'steps' ? `; node rumor reset ${step.number} makes a new one` : '';
+    throw new UsageError(`${which} has no ${fileOf(step)}${instead === undefined ? advice : `; it has ${instead}`}`);
   }
   return truePath(folder);
 }

@@ -14,7 +14,7 @@ const ENDINGS = /(\.(mdx?|markdown|txt|rtf))+$|(?<=^[^.]+)$/i;
 /** In bytes. Larger files are images or films. */
 const LARGEST_SECTION = 1_000_000;
 const CURLY_ATTRIBUTE = /<(?:!-- \.)?[a-z][^<>]*\w=[“”„‘’]/;
-const HEAD = /^<!-- minutes=/m;
+const HEAD = /^<!--\s*minutes=/m;
 const ADDED = 'is added to the deck; if you do not want that, move it out of that folder';
 const WITHOUT_ROW = 'is left out: to show it, give it a row in slides/sections.ts, and minutes above 0';
 
