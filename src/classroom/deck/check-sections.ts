@@ -33,7 +33,7 @@ export async function checkSections(root: string): Promise<void> {
   // Only now is it known that they can be loaded.
   // Instructors bring their sections.ts from older versions, so we use only what it has always exported.
   const { deckOf, SECTIONS } = await import('../../../slides/sections.ts');
-  const { PATHS, slidesOf } = await import('../../../slides/slides.ts');
+  const { minutesOf, PATHS, slidesOf } = await import('../../../slides/slides.ts');
   for (const { name } of SECTIONS) {
     const instead = Object.keys(texts).find((each) => plainName(each) === plainName(name));
     if (name in texts || instead === undefined) continue;
@@ -43,7 +43,11 @@ export async function checkSections(root: string): Promise<void> {
     for (const [name, text] of Object.entries(texts)) {
       const file = `slides/content/${name}.md`;
       if (SECTIONS.some((row) => row.name === name) || /<!--\s*minutes/.test(text)) {
-        const joined = slidesOf(file, text).findIndex(({ markdown }) => HEAD.test(withoutFences(markdown)));
+        const slides = slidesOf(file, text);
+        const isShown = slides.map((slide) => PATHS.some((path) => minutesOf(slide, path) > 0));
+        const hidden = isShown.includes(true) ? isShown.indexOf(false) : -1;
+        if (hidden >= 0) tell(`${file} has 0 minutes for slide ${hidden + 1}, so that slide is left out`);
+        const joined = slides.findIndex(({ markdown }) => HEAD.test(withoutFences(markdown)));
         if (joined >= 0) tell(`${file} has another slide inside slide ${joined + 1}: put a line --- between them`);
       } else tell(`${file} is left out: a slide begins with a line like <!-- minutes=4 -->`);
     }
@@ -111,7 +115,7 @@ function sectionsIn(root: string): Record<string, string> {
       const curly = prose.split('\n').findIndex((line) => CURLY_ATTRIBUTE.test(line));
       if (curly >= 0) tell(`${file} has curly quotes in a tag, in line ${curly + 1}: type straight ones (")`);
       texts[name.replace(/\.md$/, '')] = text;
-    } else if (!names.includes(meant) && (/\.(mdx?|markdown)\b/i.test(name) || text.includes('<!-- minutes='))) {
+    } else if (!names.includes(meant) && (/\.(mdx?|markdown)\b/i.test(name) || HEAD.test(text))) {
       tell(`${file} is left out: if it is a section, rename it to ${meant}`);
     }
   }
