@@ -11,7 +11,7 @@ export interface PlayedRound {
 
 /** Lets `rounds` rounds pass, does what the script says at the start of each, and calls back at the end of each. */
 export async function playScript(cluster: Cluster, deeds: readonly Deed[], rounds: number, round: number, onRound: (played: PlayedRound) => Promise<void>): Promise<void> {
-  if (deeds.some(takesSeedEarly)) await untilAllHaveMet(cluster, round);
+  if (mayPartForGood(deeds)) await untilAllHaveMet(cluster, round);
   const start = performance.now();
   for (let number = 1; number <= rounds; number++) {
     cluster.nextRound();
@@ -30,8 +30,9 @@ export async function playScript(cluster: Cluster, deeds: readonly Deed[], round
 const ROUNDS_TO_MEET = 20;
 
 /** All join through member 0. If it goes before they have met, no code can bring them together. */
-function takesSeedEarly(deed: Deed): boolean {
-  return (deed.do === 'kill' || deed.do === 'leave') && deed.id === 0 && deed.round <= ROUNDS_TO_MEET / 2;
+function mayPartForGood(deeds: readonly Deed[]): boolean {
+  const seedGoes = deeds.some((deed) => (deed.do === 'kill' || deed.do === 'leave') && deed.id === 0);
+  return seedGoes && deeds.some((deed) => deed.do !== 'write' && deed.round <= ROUNDS_TO_MEET / 2);
 }
 
 async function untilAllHaveMet(cluster: Cluster, round: number): Promise<void> {

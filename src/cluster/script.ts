@@ -24,7 +24,9 @@ const FORMS = 'kill 3@5; stop 4@8-12; start 3@9; leave 2@6; write 0=a@2; cut 0-3
  */
 export function readScript(text: string, rounds: number, nodes: number): Deed[] {
   const deeds = text.split(/[;\r\n]/).map((each) => each.trim()).filter((each) => each !== '').flatMap((each) => readDeed(each, rounds));
-  deeds.sort((a, b) => a.round - b.round);
+  // What ends in a round ends first, or it would also end what begins there.
+  const ends = (deed: Deed): boolean => deed.do === 'heal' || deed.do === 'go' || (deed.do === 'loss' && !deed.share);
+  deeds.sort((a, b) => a.round - b.round || Number(ends(b)) - Number(ends(a)));
   refuseStrangers(deeds, nodes);
   return deeds;
 }

@@ -87,6 +87,7 @@ test('processes find each other, find out who was killed, and hear what is writt
 
 test.each([
   ['goes at once', 'kill 0@1', 1, 3],
+  ['stands still from the start, and then goes', 'stop 0@1-12; cut 0-1@1-12; kill 0@12', 13, 3],
   ['goes before a newcomer reaches it', 'cut 0-1@8-16; start 4@9; kill 0@14', 17, 4],
   ['stands still with all others', 'stop 0@5-14; stop 1@5-14; stop 2@5-14; stop 3@5-14; start 4@6', 15, 5],
   ['is cut off from two newcomers', 'cut 0-3@5-20; start 4@6; start 5@9', 21, 6],

@@ -58,3 +58,7 @@ test.each([
 ])('does "%s" leave calm rounds at the end? %s', (script, is) => {
   expect(endsCalm(readScript(script, 25, 8), 25)).toBe(is);
 });
+
+test('a cut that begins where another ends holds, in whatever order they are written', () => {
+  expect(readScript('cut 2-3@6-10; cut 0-1@3-6', 12, 6).map((deed) => deed.do)).toEqual(['cut', 'heal', 'cut', 'heal']);
+});
