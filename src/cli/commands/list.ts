@@ -6,6 +6,7 @@ import { lookAt, type Tested } from '../../learner/progress/standing.ts';
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
 import { ROOT } from '../../course/root.ts';
 import { fileOf, STEPS } from '../../course/steps.ts';
+import { CONFLICT } from '../../course/unreadable.ts';
 import { isDone } from '../../verdict/outcome.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import type { Command } from '../../terminal/usage.ts';
@@ -20,10 +21,17 @@ export const list: Command = {
     const folder = codeFolder(code, STEPS[0]!);
     const files = lookAt(ROOT, folder);
     const tested: Record<number, Tested> = {};
+    const unreadable = new Set<string>();
     for await (const { step, far, outcome } of lookThrough(ROOT, folder, files, graderOf(folder))) {
       if (outcome !== undefined) tested[step.number] = { of: files[STEPS.indexOf(step)]!.fingerprint, passed: isDone(outcome) };
-      process.stdout.write(`${rowOf(step, far.padEnd(20))}  ${code}/${fileOf(step)}\n`);
+      // The file that cannot be read may be a helper or a test, so the row does not name the step's own.
+      const trouble = outcome?.trouble?.message ?? '';
+      const isUnreadable = trouble.includes(CONFLICT) || trouble.includes('saved in UTF-16');
+      if (isUnreadable) unreadable.add(trouble);
+      const row = isUnreadable ? rowOf(step, far) : `${rowOf(step, far.padEnd(20))}  ${code}/${fileOf(step)}`;
+      process.stdout.write(`${row}\n`);
     }
+    for (const sentence of unreadable) process.stdout.write(`\n${sentence}\n`);
     if (code === 'steps') remember(tested);
     return 0;
   },

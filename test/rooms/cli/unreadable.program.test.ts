@@ -40,6 +40,15 @@ test('a step that was saved as rich text is named, and --plain goes with every c
   expect((await rumor(['typecheck', '--plain'], {}, root)).stderr).toContain('push.ts is saved as rich text');
 });
 
+test('list names the file that has the marks of git, and not the step beside it', async () => {
+  const root = workshopCopy();
+  const file = '01-peer-selection/select-peers.ts';
+  cpSync(join(root, 'solutions', file), join(root, 'steps', file));
+  writeFileSync(join(root, 'test/01-peer-selection.test.ts'), '<<<<<<< ours\n=======\n>>>>>>> theirs\n');
+  const { stdout } = await rumor(['list'], {}, root);
+  expect(stdout).toMatch(/git conflict\n[^]*01-peer-selection.test.ts.* has marks that git left/);
+});
+
 test('list and take-home name a step in UTF-16, and one under a wrong name', async () => {
   const root = workshopCopy();
   const [first, second] = [join(root, 'steps/01-peer-selection/select-peers.ts'), join(root, 'steps/02-push/push.ts')];
