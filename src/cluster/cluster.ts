@@ -3,7 +3,6 @@ import type { NodeId, Update } from '../gossip/types.ts';
 import type { Happening, TraceEvent, TraceListener } from '../host/trace.ts';
 import type { NodeKnobs } from '../sim/knobs.ts';
 import { addressesOf } from '../wire/own-addresses.ts';
-import type { Address } from '../wire/transport.ts';
 import { Nursery, type Member } from './members.ts';
 import { lookAt, type Look } from './look.ts';
 import { Numbering } from './numbering.ts';
@@ -54,6 +53,7 @@ export class Cluster {
   #writer: Member | undefined;
   /** Who has heard of another member of this machine. */
   readonly #joined = new WeakSet<Member>();
+  readonly #seeds = new WeakMap<Member, readonly Member[]>();
   readonly #numbering: Numbering;
   /** The greatest version of the one key that anybody here has heard of, from this machine or from others. */
   #latest = 0;
@@ -111,6 +111,7 @@ export class Cluster {
     this.#round++;
     this.#tell({ type: 'round' });
     this.#followNetwork();
+    this.#helpStranded();
   }
 
   /** When the machine gets another address, as in a move to a hotspot, its members would lose each other. */
@@ -222,12 +223,12 @@ export class Cluster {
   }
 
   /** Any one seed may go before it answers. Members that are still alone would answer, and then stop asking. */
-  #seedsFor({ id }: Member): Address[] {
+  #seedsFor({ id }: Member): Member[] {
     const inState = (state: Member['state']): Member[] =>
       this.members.filter((other) => other.state === state && other.id !== id);
     const others = [...inState('up'), ...inState('stopped')];
     const joined = others.filter((other) => this.#joined.has(other));
-    return (joined.length > 0 ? joined : others.slice(0, 1)).flatMap(({ addresses }) => addresses.slice(0, 1));
+    return joined.length > 0 ? joined : others.slice(0, 1);
   }
 
   #join(member: Member): void {
@@ -235,8 +236,18 @@ export class Cluster {
     const { seeds } = this.#options;
     // The seeds may be gone by now. Before anybody has answered, an answer from one of ours would end the search.
     const ours = first || (seeds !== undefined && !this.#hasMetOthers) ? [] : this.#seedsFor(member);
-    member.order({ do: 'join', seeds: [...(seeds ?? []), ...ours] });
+    this.#seeds.set(member, ours);
+    member.order({ do: 'join', seeds: [...(seeds ?? []), ...ours.flatMap(({ addresses }) => addresses.slice(0, 1))] });
     if (this.#cut !== undefined || this.#loss > 0) this.#suffer();
+  }
+
+  /** If all its seeds went before they answered, no code can bring a member in, so it gets new ones. */
+  #helpStranded(): void {
+    for (const member of this.members) {
+      const seeds = this.#seeds.get(member) ?? [];
+      const areGone = seeds.length > 0 && seeds.every(({ state }) => state === 'gone');
+      if (areGone && member.state === 'up' && !this.#joined.has(member)) this.#join(member);
+    }
   }
 
   #start(id: NodeId): string | undefined {

@@ -90,6 +90,7 @@ test.each([
   ['stands still from the start, and then goes', 'stop 0@1-12; cut 0-1@1-12; kill 0@12', 13, 3],
   ['goes before a newcomer reaches it', 'cut 0-1@8-16; start 4@9; kill 0@14', 17, 4],
   ['stands still with all others', 'stop 0@5-14; stop 1@5-14; stop 2@5-14; stop 3@5-14; start 4@6', 15, 5],
+  ['is the last to go', 'cut 0-0@3-20; kill 1@5; kill 2@5; kill 3@5; start 1@8; start 2@8; kill 0@18', 21, 2],
   ['is cut off from two newcomers', 'cut 0-3@5-20; start 4@6; start 5@9', 21, 6],
 ])('right code forms one cluster although the seed %s', async (_, script, calm, up) => {
   const cluster = start('--nodes', '4', '--script', script);
