@@ -222,7 +222,10 @@ export class Cluster {
     this.#onOpen.delete(id);
   }
 
-  /** Any one seed may go before it answers. Members that are still alone would answer, and then stop asking. */
+  /**
+   * All who have joined, because any one seed may go before it answers. Newcomers are left out: two of them would
+   * answer each other, stop asking, and stay apart from the rest.
+   */
   #seedsFor({ id }: Member): Member[] {
     const inState = (state: Member['state']): Member[] =>
       this.members.filter((other) => other.state === state && other.id !== id);

@@ -115,7 +115,7 @@ function sectionsIn(root: string): Record<string, string> {
       const curly = prose.split('\n').findIndex((line) => CURLY_ATTRIBUTE.test(line));
       if (curly >= 0) tell(`${file} has curly quotes in a tag, in line ${curly + 1}: type straight ones (")`);
       texts[name.replace(/\.md$/, '')] = text;
-    } else if (!names.includes(meant) && (/\.(mdx?|markdown)\b/i.test(name) || HEAD.test(text))) {
+    } else if (!names.includes(meant) && (/\.(mdx?|markdown)\b/i.test(name) || /<!--\s*minutes/.test(text))) {
       tell(`${file} is left out: if it is a section, rename it to ${meant}`);
     }
   }

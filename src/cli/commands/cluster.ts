@@ -125,7 +125,8 @@ async function playPlain(running: Cluster, settings: Settings, args: Arguments, 
   return end(running, settings, errors.length === 0 ? 0 : 1);
 }
 
-const NOT_CALM = `Right code can end like this, too: it needs about ${CALM_ROUNDS} calm rounds at the end.\n`;
+const NOT_CALM =
+  `Your code may be right: let the run end with ${CALM_ROUNDS} rounds in which nothing is cut, lost or changed.\n`;
 
 function tellEnd(errors: readonly string[], isWriteLost = false): string {
   const writes = isWriteLost ? 'but the last write died with all who knew it' : 'and knows every write';

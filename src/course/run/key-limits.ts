@@ -15,7 +15,7 @@ export const MOST_AT_ONCE = 1_500;
 const FIRST_THAT_COOLS = 4;
 /** Keys that are written within so many rounds are hot together. */
 const TOGETHER = 3;
-/** With more than this, a round of the reference comes near the time at which it is stopped. */
+/** An estimate of the work at which a round of the reference gets too slow. */
 const MOST_WORK = 600_000_000;
 
 /** Refuses a run with more keys than its nodes can spread. */
