@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
+import { readableSteps } from './src/course/readable-steps.ts';
 import { codeFrom } from './src/verdict/code-plugin.ts';
 import { guardedEnv, guardedPool } from './src/verdict/guarded-pool.ts';
 import { noWebFonts } from './src/verdict/no-web-fonts.ts';
@@ -34,7 +35,7 @@ export default defineConfig({
       { test: { name: 'windows', include: ['test/windows/**/*.test.ts'], ...PATIENT } },
       // The tests that learners read import from `steps/`; what answers is up to the project.
       { test: { name: 'solutions', ...stepTests, ...SHARED }, plugins: [codeFrom(root, 'solutions')] },
-      { test: { name: 'steps', ...stepTests, pool: guardedPool('steps'), env: guardedEnv }, plugins: [codeFrom(root, 'steps')] },
+      { test: { name: 'steps', ...stepTests, pool: guardedPool('steps'), env: guardedEnv }, plugins: [codeFrom(root, 'steps'), readableSteps(root)] },
     ],
   },
 });

@@ -1,3 +1,5 @@
+import { nearMiss } from '../../src/course/near-miss.ts';
+import { fileOf, STEPS } from '../../src/course/steps.ts';
 import type { CreateNode, SelectPeers } from '../../src/gossip/types.ts';
 import { callerNode } from '../../src/host/caller-node.ts';
 import { mistakes } from 'virtual:course';
@@ -42,11 +44,16 @@ export function whenCodeChanges(listener: () => void): () => void {
 export async function loadNode({ step, chooser, mistake }: Pick<Settings, 'step' | 'chooser' | 'mistake'>, code: Code): Promise<CreateNode> {
   if (mistake !== undefined) return loadMistake(step, mistake);
   const folder = code === 'steps' ? steps : solutions;
-  const prefix = `/${String(step).padStart(2, '0')}-`;
-  const path = Object.keys(folder).find((candidate) => candidate.includes(prefix));
-  if (path === undefined) throw new Error(`There is no step ${step} in ${code}/.`);
-  const where = path.replaceAll('../', '');
-  const module = (await folder[path]!().catch((error: unknown) => {
+  const given = STEPS[step - 1];
+  if (given === undefined) throw new Error(`There is no step ${step} in ${code}/.`);
+  const where = `${code}/${fileOf(given)}`;
+  const load = folder[`../../${where}`];
+  if (load === undefined) {
+    const instead = Object.keys(folder).find((path) => nearMiss(path.split('/')) === fileOf(given));
+    const advice = instead === undefined ? '' : `, but ${instead.replace('../../', '')} is: rename it`;
+    throw new Error(`${where} is not there${advice}.`);
+  }
+  const module = (await load().catch((error: unknown) => {
     unexplained = lastProblem === undefined;
     throw new Error(`${where} could not be loaded: ${lastProblem ?? String(error)}`);
   }));

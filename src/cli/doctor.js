@@ -256,7 +256,7 @@ usage: node rumor doctor [--json] [--network]
 
 /** `node rumor doctor`, which has to work where nothing else does. Leaves the exit code in `process.exitCode`. */
 export async function main(flags) {
-  const unknown = flags.find((flag) => !['--json', '--network', '--help', '-h', '--'].includes(flag));
+  const unknown = flags.find((flag) => !['--json', '--network', '--plain', '--help', '-h', '--'].includes(flag));
   // In front of its dashes, npm keeps a flag for itself.
   const isKept = (name) => process.env.npm_lifecycle_event === 'doctor' && process.env[`npm_config_${name}`] === 'true';
   flags = [...flags, ...['json', 'network'].filter(isKept).map((name) => `--${name}`)];

@@ -4,6 +4,7 @@ import { codeFolder } from '../course/code-folder.ts';
 import { STEPS } from '../course/steps.ts';
 import { attend, type Attending } from '../room/attend.ts';
 import { LONGEST_NAME, plainName, whyNoName } from '../room/badge.ts';
+import { whyOverlooked } from '../room/mixed-code.ts';
 import { FAULT_LASTS, type Notice, type Question } from '../room/notice.ts';
 import { PORT } from '../room/invitation.ts';
 import type { Beliefs } from '../room/seat-words.ts';
@@ -46,6 +47,7 @@ export async function joinRoom(where: string, secret: string | undefined, args: 
     onChanged: (sentence) => teller.say(sentence),
   });
   teller.greet(name, attending);
+  for (const why of STEPS.flatMap((step) => whyOverlooked(code, step) ?? [])) teller.say(`${why}.`);
   await untilQuit((key) => teller.press(key, attending));
   await attending.leave();
   return 0;

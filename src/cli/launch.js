@@ -36,7 +36,7 @@ export async function launch(argv) {
   if (!isSetUp(ROOT) && !(await setUp(ROOT))) return void (process.exitCode = 1);
   try {
     if (command === 'ui' && !rest.some((flag) => flag.startsWith('--api'))) rest.push(...(await portForUi()));
-    if (Object.hasOwn(VITEST, command)) await runVitest([...VITEST[command], ...rest]);
+    if (Object.hasOwn(VITEST, command)) await runVitest([...VITEST[command], ...rest.map(forVitest)]);
     else await runOurs(command, argv);
   } catch (error) {
     const sentence = explain(error);
@@ -45,6 +45,11 @@ export async function launch(argv) {
     if (failure === undefined) throw error;
     tell(failure, 2);
   }
+}
+
+/** The README offers --plain for every command. This is Vitest's reporter that repaints nothing. */
+function forVitest(flag) {
+  return flag === '--plain' ? '--reporter=minimal' : flag;
 }
 
 function explain(error) {

@@ -120,15 +120,17 @@ export function unreadableHelper(folder: string, step: Step): string | undefined
   return reasons.find(Boolean);
 }
 
+/** Names the file of a step if it cannot be run, and says why. */
+export function stepUnreadable(folder: string, step: Step): string | undefined {
+  const file = join(folder, fileOf(step));
+  if (!existsSync(file)) return misnamedIn(folder, step);
+  const why = whyUnreadable(file) ?? unreadableHelper(folder, step);
+  return why && `${fileOf(step)} ${why}`;
+}
+
 /** The first file up to a step that cannot be run, and why. */
 export function firstUnreadable(folder: string, { number }: Step): string | undefined {
-  const reasons = STEPS.slice(0, number).map((step) => {
-    const file = join(folder, fileOf(step));
-    if (!existsSync(file)) return misnamedIn(folder, step);
-    const why = whyUnreadable(file) ?? unreadableHelper(folder, step);
-    return why && `${fileOf(step)} ${why}`;
-  });
-  return reasons.find(Boolean);
+  return STEPS.slice(0, number).map((step) => stepUnreadable(folder, step)).find(Boolean);
 }
 
 /** Says so if an import failed because the file of a step is gone. */

@@ -9,7 +9,7 @@ import { slashed } from '../course/slashed.ts';
 import { fileOf, STEPS } from '../course/steps.ts';
 import type { Badge } from './badge.ts';
 import { blame, type Fault } from './blame.ts';
-import { isWhole, mixCode, savedIn, type MixedCode } from './mixed-code.ts';
+import { isWhole, mixCode, savedIn, whyNotLoaded, type MixedCode } from './mixed-code.ts';
 import type { Notice } from './notice.ts';
 import type { Beliefs, Birth, Order, Said } from './seat-words.ts';
 
@@ -85,13 +85,18 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
     return born;
   };
   const replace = (fault: Fault): void => {
-    const blamed = blame(fault, [...mixed.own, ...mixed.begun]);
+    const theirs = [...mixed.own, ...mixed.begun].toSorted((a, b) => a - b);
+    const [unloadable] = theirs.flatMap((step) => {
+      const sentence = whyNotLoaded(code, STEPS[step - 1]!);
+      return sentence === undefined ? [] : [{ step, sentence, line: undefined }];
+    });
+    const blamed = unloadable ?? blame(fault, theirs);
     if (blamed === undefined) return onChanged(`Your node has stopped: ${fault.sentence}.`);
     const { step, line } = blamed;
     failed.add(step);
     const where =
       line === undefined ? '' : ` (line ${line} of ${slashed(relative(ROOT, code))}/${fileOf(STEPS[step - 1]!)})`;
-    onChanged(`The reference now stands in for your step 0${step}: ${fault.sentence}${where}.`);
+    onChanged(`The reference now stands in for your step 0${step}: ${(unloadable ?? fault).sentence}${where}.`);
     begin();
   };
 

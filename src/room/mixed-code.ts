@@ -1,12 +1,14 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join, sep } from 'node:path';
 import { copyFolder } from '../course/copy-folder.ts';
 import { decode } from '../course/decode.ts';
+import { helpersOf, isFile } from '../course/helpers.ts';
 import { solutionOf } from '../course/material.ts';
 import { replaceFile } from '../course/replace-file.ts';
 import { ROOT } from '../course/root.ts';
 import { howFar, isBegun } from '../course/so-far.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
+import { isUtf16, misnamedIn, unreadableHelper, whyUnreadable, workBeside } from '../course/unreadable.ts';
 
 /** Code as far as somebody has come. */
 export interface MixedCode {
@@ -22,7 +24,7 @@ export interface MixedCode {
 export function mixCode(from: string, into: string, without: ReadonlySet<number>): MixedCode {
   const [own, begun]: [number[], number[]] = [[], []];
   // Somebody may have put a part of a step into another file.
-  copyFolder(from, into, (name) => /\.[cm]?[jt]s$/.test(name));
+  copyFolder(from, into, (name) => /\.([cm]?[jt]sx?|json)$/.test(name) && !name.endsWith('tsconfig.json'));
   for (const step of STEPS) {
     const written = without.has(step.number) ? undefined : writtenIn(from, step);
     replaceFile(join(into, fileOf(step)), written?.text ?? solutionOf(ROOT, step));
@@ -37,15 +39,35 @@ export function isWhole(from: string, step: number): boolean {
   return writtenIn(from, STEPS[step - 1]!)?.isWhole === true;
 }
 
-/** When each step of theirs was saved last. */
-export function savedIn(from: string): readonly number[] {
-  return STEPS.map((step) => statSync(join(from, fileOf(step)), { throwIfNoEntry: false })?.mtimeMs ?? 0);
+/** When the file of each step and its helpers were saved last. */
+export function savedIn(from: string): readonly string[] {
+  const savedAt = (file: string): number => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  return STEPS.map((step) => [join(from, fileOf(step)), ...helpersOf(from, step)].map(savedAt).join());
+}
+
+/** Why a step is not used although its owner may have written it. */
+export function whyOverlooked(from: string, step: Step): string | undefined {
+  const other = workBeside(from, step);
+  if (other === undefined) return misnamedIn(from, step);
+  return `${step.folder}/${other} has more written than ${step.file}: if it is your work, rename it`;
+}
+
+/** Why the room cannot load a step. It reads UTF-16, but copies nothing from outside `from`. */
+export function whyNotLoaded(from: string, step: Step): string | undefined {
+  const file = join(from, fileOf(step));
+  if (!isFile(file)) return undefined;
+  const own = isUtf16(file) ? undefined : whyUnreadable(file);
+  const isOutside = (helper: string): boolean => ![from, join(ROOT, 'src')].some((it) => helper.startsWith(it + sep));
+  const outside = helpersOf(from, step, dirname(from)).find(isOutside);
+  const moveIt = outside && `imports ${basename(outside)}, which is outside ${basename(from)}/: move it in there`;
+  const why = own ?? unreadableHelper(from, step) ?? moveIt;
+  return why && `${fileOf(step)} ${why}`;
 }
 
 /** Undefined where nothing is written yet. */
 function writtenIn(from: string, step: Step): { readonly text: string; readonly isWhole: boolean } | undefined {
   const file = join(from, fileOf(step));
-  if (!existsSync(file)) return undefined;
+  if (!isFile(file)) return undefined;
   const far = howFar(ROOT, from, step);
   if (far === undefined) return { text: decode(readFileSync(file)), isWhole: true };
   return isBegun(far) ? { text: far.completed, isWhole: false } : undefined;

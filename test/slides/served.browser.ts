@@ -21,12 +21,15 @@ async function copyInto(folder: string): Promise<void> {
   await symlink(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
 }
 
+let warnings = '';
+
 /** Starts `rumor slides` and answers the address it prints. */
 function start(folder: string): Promise<{ url: string; child: ChildProcess }> {
-  const child = spawn(process.execPath, ['rumor.js', 'slides', '--port', '5310'], { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, ['rumor.js', 'slides', '--port', '5310'], { cwd: folder, stdio: 'pipe' });
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (warnings += text));
   let printed = '';
   return new Promise((resolve, reject) => {
-    child.once('exit', (code) => reject(new Error(`slides ended with ${code}: ${printed}`)));
+    child.once('exit', (code) => reject(new Error(`slides ended with ${code}: ${printed}${warnings}`)));
     child.stdout!.setEncoding('utf8').on('data', (text: string) => {
       printed += text;
       const url = /Slides\s+(http\S+)/.exec(printed)?.[1];
@@ -107,6 +110,24 @@ describe.skipIf(SKIP)('the served deck', () => {
       expect(await knowing(page)).toBeGreaterThan(30);
       expect(strangers).toEqual([]);
     });
+  });
+
+  test('runs the step and not its helper, and says why a file cannot be run', async () => {
+    await withServed(async ({ page, file, right }) => {
+      await writeFile(join(file, '../helper.ts'), 'export {};');
+      await writeFile(file, throwing(right, 'beside a helper'));
+      await expect.poll(() => faultInPlay(page), PATIENT).toContain('beside a helper');
+      await writeFile(file, `\uFEFF${right}`, 'utf16le');
+      await expect.poll(() => fault(page), PATIENT).toContain('is saved in UTF-16');
+      await rename(file, `${file}.txt`);
+      await expect.poll(() => fault(page), PATIENT).toContain('push.ts.txt is: rename it');
+      await rm(`${file}.txt`);
+    });
+  });
+
+  test('names a section that is saved with a wrong ending while it runs', async () => {
+    await writeFile(join(folder, 'slides/content/late.md.txt'), '<!-- minutes=4 -->\n## Late\n');
+    await expect.poll(() => warnings, PATIENT).toContain('late.md.txt is left out');
   });
 
   test('shows the second of two saves in quick succession', async () => {

@@ -18,18 +18,20 @@ const HEAD = /^<!--\s*minutes=/m;
 const ADDED = 'is added to the deck; if you do not want that, move it out of that folder';
 const WITHOUT_ROW = 'is left out: to show it, give it a row in slides/sections.ts, and minutes above 0';
 
+type Tell = (sentence: string) => void;
+
 class DeckError extends Refusal {
   override readonly name = 'DeckError';
 }
 
 /** The deck is put together in the browser. This refuses beforehand what would be wrong or missing there. */
-export async function checkSections(root: string): Promise<void> {
+export async function checkSections(root: string, tell: Tell = print): Promise<void> {
   for (const folder of ['slides', 'slides/element', 'slides/model', 'slides/stage']) {
     const sources = namesIn(root, folder).filter((name) => /\.(ts|css|html)$/.test(name));
     for (const name of sources) await checkSource(root, `${folder}/${name}`);
   }
-  const texts = sectionsIn(root);
-  tellOfStrays(root);
+  const texts = sectionsIn(root, tell);
+  tellOfStrays(root, tell);
   // Only now is it known that they can be loaded.
   // Instructors bring their sections.ts from older versions, so we use only what it has always exported.
   const { deckOf, SECTIONS } = await import('../../../slides/sections.ts');
@@ -61,7 +63,7 @@ export async function checkSections(root: string): Promise<void> {
   }
 }
 
-function tell(sentence: string): void {
+function print(sentence: string): void {
   process.stderr.write(`${sentence}\n`);
 }
 
@@ -86,7 +88,7 @@ async function checkSource(root: string, file: string): Promise<void> {
 }
 
 /** Names the files that look like a section, but lie in the wrong folder or have an ending that we do not know. */
-function tellOfStrays(root: string): void {
+function tellOfStrays(root: string, tell: Tell): void {
   const below = filesBelow(join(root, 'slides/content')).filter((name) => /\/[^./][^/]*\.md$/.test(name));
   for (const name of below) tell(`slides/content/${name} is left out, because it is in a subfolder`);
   const odd = namesIn(root, 'slides/content').filter((name) => !ENDINGS.test(name) && !/\.md\W/.test(name));
@@ -97,7 +99,7 @@ function tellOfStrays(root: string): void {
   for (const file of strays) tell(`${file} is left out: a section is a file slides/content/NAME.md`);
 }
 
-function sectionsIn(root: string): Record<string, string> {
+function sectionsIn(root: string, tell: Tell): Record<string, string> {
   const names = namesIn(root, 'slides/content').filter((name) => ENDINGS.test(name));
   const texts: Record<string, string> = {};
   for (const name of names) {

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { createServer, type ViteDevServer } from 'vite';
+import { readableSteps } from '../../course/readable-steps.ts';
 import { checkSections } from './check-sections.ts';
 import { course } from './course.ts';
 import { ROOT, viteConfig } from './vite-config.ts';
@@ -17,10 +18,15 @@ const QUIET = 50;
  * A port that is taken is skipped for the next free one; read the real one off the answer.
  */
 export async function serve(port: number): Promise<{ url: string; server: ViteDevServer }> {
-  await checkSections(ROOT);
+  const told = new Set<string>();
+  const tellOnce = (sentence: string): void => {
+    if (!told.has(sentence)) process.stderr.write(`${sentence}\n`);
+    told.add(sentence);
+  };
+  await checkSections(ROOT, tellOnce);
   const server = await createServer({
     ...viteConfig(),
-    plugins: [course()],
+    plugins: [course(), readableSteps(ROOT)],
     // What is wrong with a step stands on its slide; here it would only be a stack trace.
     logLevel: 'silent',
     define: { SERVED: 'true' },
@@ -36,8 +42,10 @@ export async function serve(port: number): Promise<{ url: string; server: ViteDe
   });
   // Vite watches the steps one by one, and loses sight of one that an editor replaces. Their folder stays.
   server.watcher.add(join(ROOT, 'steps'));
-  // This names a new file that is left out. Whatever it refuses, the page shows.
-  server.watcher.on('add', (file) => void (file.endsWith('.md') && checkSections(ROOT).catch(() => undefined)));
+  server.watcher.on('all', (_event, file) => {
+    if (!file.startsWith(join(ROOT, 'slides'))) return;
+    checkSections(ROOT, tellOnce).catch((error: Error) => tellOnce(error.message));
+  });
   // Vite skips a port that is in use, but not one that Windows has reserved for Hyper-V, WSL or Docker.
   await server.listen().catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'EACCES') throw error;

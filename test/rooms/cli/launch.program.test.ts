@@ -298,8 +298,16 @@ test('an install by hand that was cut off is done again', async () => {
 });
 
 test('npm test runs its own two projects, and hands further words to Vitest', async () => {
-  const { stdout, stderr } = await rumor(['test', 'no-such-file', '--passWithNoTests'], { NO_COLOR: '1' }, workshopCopy());
+  const words = ['test', 'no-such-file', '--plain', '--passWithNoTests'];
+  const { stdout, stderr } = await rumor(words, { NO_COLOR: '1' }, workshopCopy());
   expect(stdout + stderr).toContain('filter: no-such-file\nprojects: rooms, solutions');
+});
+
+test('ui says that a step is in UTF-16', async () => {
+  const root = workshopCopy();
+  writeFileSync(join(root, 'steps/01-peer-selection/select-peers.ts'), '\uFEFFexport {};', 'utf16le');
+  const { stdout, stderr } = await rumor(['ui', '--run', '--open=false', '01-peer'], { NO_COLOR: '1' }, root);
+  expect(stdout + stderr).toContain('select-peers.ts is saved in UTF-16');
 });
 
 test('an install in which a program did not arrive is no success, and is tried again', async () => {
