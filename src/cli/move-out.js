@@ -20,9 +20,14 @@ export function isPutAway(root) {
  * @param {string} root @param {string} cwd
  */
 export function moveOut(root, cwd) {
-  const folder = workshopAround(cwd) ?? join(cwd, NAME);
-  const door = join(folder, 'rumor.js');
-  if (existsSync(door)) return folder;
+  const folder = join(cwd, NAME);
+  // People often give their empty folder the name of the workshop.
+  const found = workshopAround(cwd) ?? [folder, join(folder, NAME)].find(canStart);
+  if (found !== undefined) return found;
+  if (isOtherProject(root, folder)) {
+    process.stderr.write(`${folder} is there already, but is no workshop: type this again in an empty folder.\n`);
+    return undefined;
+  }
   const isMade = (part) => part === 'node_modules' || part === '.workshop';
   const nameOf = (path) => relative(root, path);
   const isOurs = (path) => nameOf(path) !== 'rumor.js' && !nameOf(path).split(sep).some(isMade);
@@ -31,7 +36,7 @@ export function moveOut(root, cwd) {
     putBackLeftOut(folder);
     if (readdirSync(cwd).every((name) => name === NAME || OF_THE_INSTALL.test(name))) pointThere(cwd);
     // It comes last: where it is, all is, and a copy that was broken off is made again.
-    copyFileSync(join(root, 'rumor.js'), door);
+    copyFileSync(join(root, 'rumor.js'), join(folder, 'rumor.js'));
   } catch (error) {
     const why = `The workshop cannot be written into ${folder} (${error.code ?? error.message}).`;
     process.stderr.write(`${why} Go to a folder that is yours, on a disk with room, and type this again there.\n`);
@@ -39,6 +44,17 @@ export function moveOut(root, cwd) {
   }
   process.stderr.write(`The workshop is in ${folder}. Type your next commands there: cd ${NAME}\n`);
   return folder;
+}
+
+/** @param {string} folder */
+function canStart(folder) {
+  return ['rumor.js', 'src/cli/launch.js'].every((name) => existsSync(join(folder, name)));
+}
+
+/** Its package.json would stay, and the workshop cannot run with it. @param {string} root @param {string} folder */
+function isOtherProject(root, folder) {
+  const file = join(folder, 'package.json');
+  return !isFree(join(root, 'package.json'), file) && !readFileSync(file, 'utf8').includes('"vitest"');
 }
 
 /** A file that is there already may be somebody's work. Only one whose copy was broken off is written again. */
@@ -51,7 +67,7 @@ function isFree(from, to) {
 /** People type the command of the package again once they are in the workshop. @param {string} folder */
 function workshopAround(folder) {
   if (isPutAway(folder) || dirname(folder) === folder) return undefined;
-  const isWorkshop = ['rumor.js', 'steps', 'src/cli/launch.js'].every((name) => existsSync(join(folder, name)));
+  const isWorkshop = canStart(folder) && existsSync(join(folder, 'steps'));
   return isWorkshop ? folder : workshopAround(dirname(folder));
 }
 

@@ -119,6 +119,16 @@ test('inside the workshop, the package makes no second one', () => {
   expect(spawnSync(process.execPath, [join(home, PUT_AWAY, 'rumor.js'), 'doctor', '--help'], inside).stderr).toBe('');
 });
 
+test('from above a folder that has the name of the workshop, it is found, or one sentence says that it is gone', () => {
+  const home = installed();
+  const named = join(home, 'rumor-has-it');
+  mkdirSync(named);
+  spawnSync(process.execPath, [join(home, PUT_AWAY, 'rumor.js'), 'doctor', '--help'], { cwd: named });
+  expect(start(home)).toMatchObject({ code: 0, stderr: '' });
+  renameSync(join(named, 'rumor-has-it'), join(named, 'gossip'));
+  expect(start(home).stderr).toMatch(/^.* is no workshop: .*\n$/);
+});
+
 test('under yarn dlx, the workshop goes on in a process that Yarn has not hooked into', () => {
   const home = installed();
   const env = { ...process.env, NODE_OPTIONS: '--import data:text/javascript,process.versions.pnp=3' };
