@@ -44,10 +44,11 @@ export async function checkSections(root: string, tell: Tell = print): Promise<v
   try {
     for (const [name, text] of Object.entries(texts)) {
       const file = `slides/content/${name}.md`;
-      if (SECTIONS.some((row) => row.name === name) || /<!--\s*minutes/.test(text)) {
+      const hasRow = SECTIONS.some((row) => row.name === name);
+      if (hasRow || /<!--\s*minutes/.test(text)) {
         const slides = slidesOf(file, text);
         const isShown = slides.map((slide) => PATHS.some((path) => minutesOf(slide, path) > 0));
-        const hidden = isShown.includes(true) ? isShown.indexOf(false) : -1;
+        const hidden = hasRow || isShown.includes(true) ? isShown.indexOf(false) : -1;
         if (hidden >= 0) tell(`${file} has 0 minutes for slide ${hidden + 1}, so that slide is left out`);
         const joined = slides.findIndex(({ markdown }) => HEAD.test(withoutFences(markdown)));
         if (joined >= 0) tell(`${file} has another slide inside slide ${joined + 1}: put a line --- between them`);

@@ -50,6 +50,7 @@ test.each([
   ['brief.md', 'is added to the deck', SLIDE.replace('4', '0 short=5')],
   ['own.txt', 'rename it to own.md', '<!--minutes=3-->\n# Mine\n'],
   ['push.md', '0 minutes for slide 2', `${SLIDE}\n---\n${SLIDE.replace('4', '0')}`],
+  ['push.md', '0 minutes for slide 1', SLIDE.replace('4', '0')],
   ['own.txt', 'rename it to own.md', ` ${SLIDE}`],
   ['merge copy.md', 'is added to the deck', SLIDE],
   ['example.md', 'is added to the deck', `${SLIDE}\`\`\`text\n${MARKS}\`\`\`\n`],
