@@ -4,6 +4,8 @@ import type { Numbering, OthersBelief } from './numbering.ts';
 import { errorsOf, survivingWrites, type Truth } from './truth.ts';
 import type { Mind } from './words.ts';
 
+export const HAS_FAILED = 'has failed';
+
 /** What is known and believed on this machine. */
 export interface Look {
   readonly minds: ReadonlyMap<NodeId, Mind>;
@@ -30,7 +32,7 @@ export async function lookAt(members: readonly Member[], patience: number, numbe
   const all = truthNow();
   const truth = { ...all, written: survivingWrites(all, [...minds.values()]) };
   const isWriteLost = [...all.written].some(([key, update]) => truth.written.get(key) !== update);
-  const failed = (truth.failed ?? []).map((id) => `member ${id} has failed`);
+  const failed = (truth.failed ?? []).map((id) => `member ${id} ${HAS_FAILED}`);
   const silent = members.filter(({ id, state }) => state === 'up' && !minds.has(id)).map(({ id }) => `member ${id} does not answer`);
   const errors = [...minds].flatMap(([id, mind]) => errorsOf(id, mind, truth).map((error) => `member ${id} ${error}`));
   const others = countOthers(divided.map(([, view]) => view.others));

@@ -85,7 +85,7 @@ function readDeed(text: string, rounds: number): Deed[] {
   }
 }
 
-/** After so many rounds in which nothing happens, right code knows the truth. */
+/** After so many rounds in which nothing happens, right code usually knows the truth. */
 export const CALM_ROUNDS = 15;
 
 /** Does the script leave the members enough calm rounds at the end to find out the truth? */

@@ -3,7 +3,7 @@ import { Cluster } from '../../cluster/cluster.ts';
 import { tellDropping } from '../../cluster/dropping.ts';
 import { invitation, invitationInLines } from '../../cluster/invitation.ts';
 import { showLive } from '../../cluster/live.ts';
-import type { Others } from '../../cluster/look.ts';
+import { HAS_FAILED, type Others } from '../../cluster/look.ts';
 import { playScript } from '../../cluster/play-script.ts';
 import { Reporter, tellRound, type RoundReport } from '../../cluster/report.ts';
 import { CALM_ROUNDS, endsCalm } from '../../cluster/script.ts';
@@ -121,12 +121,16 @@ async function playPlain(running: Cluster, settings: Settings, args: Arguments, 
   });
   const errors = [...(last?.errors ?? []), ...(hasJoined ? [] : [`nobody at ${settings.seeds.join(', ')} answered`])];
   if (!args.on('json')) process.stdout.write(tellEnd(errors, last?.isWriteLost));
-  if (!args.on('json') && hasJoined && errors.length > 0 && !endsCalm(deeds, rounds)) process.stdout.write(NOT_CALM);
+  if (!args.on('json') && hasJoined && errors.length > 0 && !errors.some((error) => error.endsWith(HAS_FAILED))) {
+    process.stdout.write(`${MAY_BE_RIGHT} ${endsCalm(deeds, rounds) ? MORE_ROUNDS : NOT_CALM}\n`);
+  }
   return end(running, settings, errors.length === 0 ? 0 : 1);
 }
 
-const NOT_CALM =
-  `Your code may be right: let the run end with ${CALM_ROUNDS} rounds in which nothing is cut, lost or changed.\n`;
+/** Gossip finds the truth by chance, so no number of rounds is always enough. */
+const MAY_BE_RIGHT = 'Your code may be right (node rumor step 8 checks it).';
+const NOT_CALM = `Let the run end with at least ${CALM_ROUNDS} rounds in which nothing is cut, lost or changed.`;
+const MORE_ROUNDS = 'Try more --rounds: it takes longer when many members are gone, or the machine is busy.';
 
 function tellEnd(errors: readonly string[], isWriteLost = false): string {
   const writes = isWriteLost ? 'but the last write died with all who knew it' : 'and knows every write';

@@ -1,4 +1,4 @@
-import { spawn, type ChildProcess } from 'node:child_process';
+import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -174,4 +174,12 @@ test('what cannot be played is refused in a sentence', async () => {
   expect([code, stdout]).toEqual([2, '']);
   expect(stderr).toContain('--script: kill in round 5 names member 3; allowed: 0 to 2, or start it in a round before');
   expect(stderr).not.toContain('    at ');
+});
+
+test('when the truth is not known after calm rounds, more rounds are advised', () => {
+  mkdirSync(join(folder, 'idle', '08-cluster'), { recursive: true });
+  writeFileSync(join(folder, 'idle', '08-cluster', 'cluster.ts'), LOOPS.replace('for (;;);', ''));
+  const flags = ['--code', 'solutions', '--nodes', '2', '--with', `${join(folder, 'idle')}:1`, '--round', '100'];
+  const { stdout } = spawnSync(process.execPath, ['rumor', 'cluster', ...flags], { cwd: ROOT, encoding: 'utf8' });
+  expect(stdout).toMatch(/\nYour code may be right .* Try more --rounds.*\n$/);
 });
