@@ -142,7 +142,6 @@ export class Cluster {
         this.#tell({ type: 'crashed', node: deed.id });
         return undefined;
       case 'stop':
-        if (process.platform === 'win32') return 'Windows cannot stop a process and let it go on';
         this.#members.get(deed.id)!.stop();
         return undefined;
       case 'go':

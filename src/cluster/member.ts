@@ -1,4 +1,5 @@
 /** A member of a cluster: one process, one node, one socket. It lives as long as its parent wants it to. */
+import { readSync } from 'node:fs';
 import type { StoringNode, World } from '../gossip/types.ts';
 import { brief } from '../host/brief.ts';
 import { NodeFault } from '../host/node-fault.ts';
@@ -114,6 +115,8 @@ function obey(order: Order): void {
       report();
       // What was sent last is still on its way to the network.
       return void setTimeout(() => say({ type: 'left' }, () => process.exit(0)), REPORT_EVERY);
+    case 'pause':
+      return void readSync(0, Buffer.alloc(1));
     case 'tell':
       report();
       return say({ type: 'mind', mind: { known: node.readAll(), beliefs: [...(node.beliefs ?? [])], traffic: world.traffic } });

@@ -4,6 +4,8 @@ import type { NodeId } from '../gossip/types.ts';
 import { NEVER_ENDS, WATCHDOG, whenEndless } from './endless.ts';
 import type { Birth, Mind, Order, Said } from './words.ts';
 
+const HAS_SIGSTOP = process.platform !== 'win32';
+
 /** A member needs a few megabytes. Without a limit, a loop that sends or sets timers fills the machine's memory. */
 const NODE_FLAGS = ['--enable-source-maps', '--max-old-space-size=256'];
 const OUT_OF_MEMORY = 'it ran out of memory, most likely in a loop that never ends; node rumor step 8 looks for it';
@@ -27,7 +29,7 @@ export interface Member {
   /** What it knows and believes; undefined when it has not answered after so many milliseconds, or never will. */
   mind(patience: number): Promise<Mind | undefined>;
   kill(): void;
-  /** SIGSTOP and SIGCONT, where the system has them. */
+  /** SIGSTOP and SIGCONT. Windows has neither, so there the member waits for a byte on its standard input. */
   stop(): void;
   go(): void;
   readonly ended: Promise<void>;
@@ -58,7 +60,12 @@ export class Nursery {
   }
 
   bear(id: NodeId, birth: Birth): Member {
-    const child = fork(this.#program, { stdio: ['ignore', 'pipe', 'pipe', 'ipc', 'pipe'], serialization: 'advanced', execArgv: NODE_FLAGS });
+    const child = fork(this.#program, {
+      stdio: [HAS_SIGSTOP ? 'ignore' : 'pipe', 'pipe', 'pipe', 'ipc', 'pipe'],
+      serialization: 'advanced',
+      execArgv: NODE_FLAGS,
+    });
+    child.stdin?.on('error', () => {});
     this.#children.add(child);
     if (child.pid !== undefined) this.#reaper.send({ born: child.pid });
     let expected = false;
@@ -99,10 +106,16 @@ export class Nursery {
         }),
       kill: end,
       stop: () => {
-        if (child.kill('SIGSTOP')) member.state = 'stopped';
+        if (member.state !== 'up') return;
+        if (HAS_SIGSTOP) child.kill('SIGSTOP');
+        else member.order({ do: 'pause' });
+        member.state = 'stopped';
       },
       go: () => {
-        if (child.kill('SIGCONT') && member.state === 'stopped') member.state = 'up';
+        if (member.state !== 'stopped') return;
+        if (HAS_SIGSTOP) child.kill('SIGCONT');
+        else child.stdin!.write('\n');
+        member.state = 'up';
       },
       ended: new Promise((done) =>
         child.once('close', (code, signal) => {

@@ -17,7 +17,7 @@ export async function playScript(cluster: Cluster, deeds: readonly Deed[], round
     cluster.nextRound();
     const done = deeds.filter((deed) => deed.round === number).map((deed) => {
       const trouble = cluster.perform(deed);
-      return trouble === undefined ? tell(deed) : `${tell(deed)}: ${trouble}`;
+      return trouble === undefined ? tell(deed) : `"${tell(deed)}" is skipped: ${trouble}`;
     });
     // Rounds begin at multiples of their length: one that came late does not push the others.
     const wait = start + number * round - performance.now();

@@ -47,6 +47,8 @@ export type Order =
   /** The machine is in another network now. */
   | { readonly do: 'move'; readonly addresses: readonly string[] }
   | { readonly do: 'leave' }
+  /** Do nothing at all until a byte comes on standard input, or the parent is gone. */
+  | { readonly do: 'pause' }
   | { readonly do: 'tell' };
 
 /** What a member knows and believes, and what it has sent and heard. */

@@ -84,6 +84,13 @@ describe.skipIf(reason !== undefined)(`on Windows, with Node ${reason === undefi
     expect(code).toBe(0);
   });
 
+  test('a member stands still, is taken for dead, and goes on', async () => {
+    const flags = ['--code', 'solutions', '--nodes', '3', '--rounds', '45', '--script', 'stop 1@6-20', '--json'];
+    const { printed, code } = await windows(RUMOR, 'cluster', ...flags);
+    expect(printed).toMatch(/believes 1 (suspect|dead), but it is alive/);
+    expect(code).toBe(0);
+  });
+
   test('a file that another program holds, and lets others write to, is reset', async () => {
     const { printed } = await windows('test/windows/programs/held.mjs', 'writable');
     expect(printed).toContain('exit code 0\n');
