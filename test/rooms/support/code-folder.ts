@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -42,3 +43,6 @@ export function solutionsWith(file: string, change: (code: string) => string): s
   writeFileSync(path, after);
   return folder;
 }
+
+/** People who got the workshop as a zip file may have no git. */
+export const HAS_GIT = spawnSync('git', ['--version']).status === 0;

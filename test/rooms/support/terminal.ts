@@ -25,7 +25,7 @@ export function workshopCopy(): string {
     cpSync(join(ROOT, test), join(root, test));
   }
   putStarters(root);
-  symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'));
+  symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
   return root;
 }
 

@@ -5,9 +5,9 @@ import { checkEarlier, keepEarlier } from '../../../../src/authoring/verify/earl
 import { earlierSolutionsOf } from '../../../../src/course/material.ts';
 import { replaceFile } from '../../../../src/course/replace-file.ts';
 import { fileOf, STEPS } from '../../../../src/course/steps.ts';
-import { temporaryFolder } from '../../support/code-folder.ts';
+import { HAS_GIT, temporaryFolder } from '../../support/code-folder.ts';
 
-test('a changed solution is found until the one before it is kept; drafts that git never had are not kept', () => {
+test.runIf(HAS_GIT)('a changed solution is found until the one before it is kept; drafts that git never had are not kept', () => {
   const [root, step] = [temporaryFolder(), STEPS[0]!];
   const change = (text: string): void => {
     replaceFile(join(root, 'solutions', fileOf(step)), text);

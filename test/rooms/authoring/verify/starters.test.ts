@@ -7,7 +7,7 @@ import { reset } from '../../../../src/learner/progress/replace-files.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { learnersRepository } from '../../learner/progress/repository.ts';
 import { STEPS } from '../../../../src/course/steps.ts';
-import { temporaryFolder } from '../../support/code-folder.ts';
+import { HAS_GIT, temporaryFolder } from '../../support/code-folder.ts';
 
 const [STEP] = STEPS as [(typeof STEPS)[0]];
 
@@ -37,7 +37,7 @@ test.each([
   expect(found).toEqual(problems);
 });
 
-test('steps are compared where git says that nobody is working in them', () => {
+test.runIf(HAS_GIT)('steps are compared where git says that nobody is working in them', () => {
   const root = temporaryFolder();
   const git = (...args: string[]): void => void execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@b', ...args], { cwd: root, stdio: 'pipe' });
   expect(stepsAreUntouched(root)).toBe(false);
