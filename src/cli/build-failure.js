@@ -4,6 +4,8 @@ import { stripVTControlCharacters } from 'node:util';
 export function tellBuildFailure(error) {
   const [heading, ...lines] = stripVTControlCharacters(String(error?.message)).split('\n');
   if (!/^(Build|Transform) failed with/.test(heading)) return undefined;
+  const [, file] = /^(.+):1:0: ERROR: Unexpected "\\x(ff|fe)"/.exec(lines[0] ?? '') ?? [];
+  if (file !== undefined) return `${file} is saved in UTF-16, and cannot be run: save it in UTF-8.`;
   const said = lines.filter((line) => /\w/.test(line) && !/^\s+at /.test(line)).slice(0, 2);
   return `A file of the workshop is missing or has a mistake: ${said.map((line) => line.trim()).join(' ')}`;
 }

@@ -14,8 +14,9 @@ const ENDINGS = /(\.(mdx?|markdown|txt|rtf))+$|(?<=^[^.]+)$/i;
 /** In bytes. Larger files are images or films. */
 const LARGEST_SECTION = 1_000_000;
 const CURLY_ATTRIBUTE = /<(?:!-- \.)?[a-z][^<>]*\w=[“”„‘’]/;
-const HEAD = /^<!--\s*minutes=/m;
+const HEAD = /^[ \t]*<!--\s*minutes=/m;
 const ADDED = 'is added to the deck; if you do not want that, move it out of that folder';
+const SEPARATE = 'put a line --- between them, with no spaces before it';
 const WITHOUT_ROW = 'is left out: to show it, give it a row in slides/sections.ts, and minutes above 0';
 
 type Tell = (sentence: string) => void;
@@ -51,7 +52,7 @@ export async function checkSections(root: string, tell: Tell = print): Promise<v
         const hidden = hasRow || isShown.includes(true) ? isShown.indexOf(false) : -1;
         if (hidden >= 0) tell(`${file} has 0 minutes for slide ${hidden + 1}, so that slide is left out`);
         const joined = slides.findIndex(({ markdown }) => HEAD.test(withoutFences(markdown)));
-        if (joined >= 0) tell(`${file} has another slide inside slide ${joined + 1}: put a line --- between them`);
+        if (joined >= 0) tell(`${file} has another slide inside slide ${joined + 1}: ${SEPARATE}`);
       } else tell(`${file} is left out: a slide begins with a line like <!-- minutes=4 -->`);
     }
     const shown = new Set(PATHS.flatMap((path) => deckOf(path, texts)).map(({ section }) => section));
@@ -78,7 +79,7 @@ async function checkSource(root: string, file: string): Promise<void> {
   if (hasConflict(text)) throw new DeckError(`${file} ${conflictIn(text)}`);
   if (isUtf16(join(root, file))) throw new DeckError(`${file} is saved in UTF-16: save it in UTF-8`);
   const lines = readFileSync(join(root, file), 'utf8').split('\n');
-  const odd = lines.findIndex((line) => line.includes('\0') || (file.endsWith('.ts') && line.includes('\uFFFD')));
+  const odd = lines.findIndex((line) => line.includes('\0') || (!file.endsWith('.css') && line.includes('\uFFFD')));
   if (odd >= 0) throw new DeckError(`${file}, line ${odd + 1}: this is not UTF-8; type it again, and save in UTF-8`);
   try {
     if (file.endsWith('.ts')) await transform(text, { loader: 'ts' });

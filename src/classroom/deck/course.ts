@@ -1,5 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
+import { decode, encodingOf } from '../../course/decode.ts';
+import { isFile } from '../../course/helpers.ts';
 import { filesIn, readText } from '../../course/material.ts';
 import { questionsOf } from '../../course/questions.ts';
 import { fileOf, STEPS } from '../../course/steps.ts';
@@ -37,10 +40,18 @@ export function course(): Plugin {
         return `export default ${JSON.stringify(withImages(ROOT, readText(ROOT, section), warn))};`;
       }
       const [, file, place] = MISTAKE.exec(id) ?? [];
-      const step = STEPS.find((each) => file?.replaceAll('\\', '/').endsWith(fileOf(each)));
+      if (file === undefined) return unlessUtf8(id);
+      const step = STEPS.find((each) => file.replaceAll('\\', '/').endsWith(fileOf(each)));
       return step && mistakesOf(ROOT, step)[Number(place)]?.source;
     },
   };
+}
+
+/** The text of a source that is saved in another encoding, at which the build would stop. */
+function unlessUtf8(file: string): string | undefined {
+  if (!/\.(ts|css)$/.test(file) || !isFile(file)) return undefined;
+  const bytes = readFileSync(file);
+  return encodingOf(bytes) === 'utf-8' ? undefined : decode(bytes);
 }
 
 function courseModule(): string {

@@ -26,7 +26,7 @@ export async function serve(port: number): Promise<{ url: string; server: ViteDe
   await checkSections(ROOT, tellOnce);
   const server = await createServer({
     ...viteConfig(),
-    plugins: [course(), readableSteps(ROOT)],
+    plugins: [readableSteps(ROOT), course()],
     // What is wrong with a step stands on its slide; here it would only be a stack trace.
     logLevel: 'silent',
     define: { SERVED: 'true' },

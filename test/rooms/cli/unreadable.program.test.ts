@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT, rumor, rumorHere } from '../support/cli.ts';
@@ -93,4 +93,20 @@ test('a folder for temporary files that cannot be used is named', async () => {
   const file = join(ROOT, 'package.json');
   const { stderr } = await rumor(['list'], { TMPDIR: file, TEMP: file });
   expect(stderr).toMatch(/^The folder for temporary files, .* cannot be written to .*\n$/);
+});
+
+test('the slides are built from sources that are not in UTF-8', async () => {
+  const root = workshopCopy();
+  for (const part of ['slides', 'test/mistakes']) cpSync(join(ROOT, part), join(root, part), { recursive: true });
+  appendFileSync(join(root, 'slides/theme.css'), '/* Grüße */\n', 'latin1');
+  const solution = join(root, 'solutions/03-merge/merge.ts');
+  writeFileSync(solution, `\uFEFF${readFileSync(solution, 'utf8')}`, 'utf16le');
+  expect(await rumor(['slides', 'build'], {}, root)).toMatchObject({ code: 0, stderr: '' });
+});
+
+test('the grader names a test file in UTF-16', async () => {
+  const root = workshopCopy();
+  writeFileSync(join(root, 'test/03-merge.test.ts'), '\uFEFFexport {};', 'utf16le');
+  const { stderr } = await rumor(['grade', 'solutions', '--steps', '3'], {}, root);
+  expect(stderr).toContain('03-merge.test.ts is saved in UTF-16');
 });
