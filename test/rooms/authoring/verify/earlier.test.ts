@@ -7,7 +7,7 @@ import { replaceFile } from '../../../../src/course/replace-file.ts';
 import { fileOf, STEPS } from '../../../../src/course/steps.ts';
 import { HAS_GIT, temporaryFolder } from '../../support/code-folder.ts';
 
-test.runIf(HAS_GIT)('a changed solution is found until the one before it is kept; drafts that git never had are not kept', () => {
+test.runIf(HAS_GIT)('a changed solution is found until the one before is kept; drafts unknown to git are not', () => {
   const [root, step] = [temporaryFolder(), STEPS[0]!];
   const change = (text: string): void => {
     replaceFile(join(root, 'solutions', fileOf(step)), text);
