@@ -95,13 +95,15 @@ test('a folder for temporary files that cannot be used is named', async () => {
   expect(stderr).toMatch(/^The folder for temporary files, .* cannot be written to .*\n$/);
 });
 
-test('the slides are built from sources that are not in UTF-8', async () => {
+test('the slides are built from sources that are not in UTF-8, and a conflict in one is named', async () => {
   const root = workshopCopy();
   for (const part of ['slides', 'test/mistakes']) cpSync(join(ROOT, part), join(root, part), { recursive: true });
   appendFileSync(join(root, 'slides/theme.css'), '/* Grüße */\n', 'latin1');
   const solution = join(root, 'solutions/03-merge/merge.ts');
   writeFileSync(solution, `\uFEFF${readFileSync(solution, 'utf8')}`, 'utf16le');
   expect(await rumor(['slides', 'build'], {}, root)).toMatchObject({ code: 0, stderr: '' });
+  appendFileSync(join(root, 'src/sim/simulate.ts'), '<<<<<<< HEAD\n=======\n>>>>>>> theirs\n');
+  expect((await rumor(['slides', 'build'], {}, root)).stderr).toMatch(/simulate.ts:\d+ has marks that git left/);
 });
 
 test('the grader names a test file in UTF-16', async () => {
