@@ -19,6 +19,8 @@ let npmPid = 0;
 const FLAGS = ['--include=optional', '--no-workspaces', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'];
 /** Settings of npm may name another system or layout, and then we would not find the programs for this one. */
 const SYSTEM = ['--install-strategy=hoisted', `--os=${process.platform}`, `--cpu=${process.arch}`];
+/** They may also change what npm prints, which we read, or keep it from installing here. */
+const AS_USUAL = ['--no-color', '--no-json', '--no-global', '--no-dry-run', '--no-package-lock-only'];
 /** npm waits ten seconds and a minute before it tries again; somebody is looking at the screen. */
 const PATIENCE = ['--fetch-retry-mintimeout=1000', '--fetch-retry-maxtimeout=4000'];
 const NETWORK = /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENETUNREACH|EHOSTUNREACH|ERR_SOCKET|ENOTCACHED|E\w+TIMEOUT|network timeout/;
@@ -94,7 +96,7 @@ async function tryToInstall(root) {
   const beats = setInterval(() => beat(root), BEAT);
   const reminder = setTimeout(() => say(TAKES_LONG), LONG);
   // Somebody may have deleted the lock file.
-  const how = [existsSync(join(root, 'package-lock.json')) ? 'ci' : 'install', ...FLAGS, ...SYSTEM];
+  const how = [existsSync(join(root, 'package-lock.json')) ? 'ci' : 'install', ...FLAGS, ...SYSTEM, ...AS_USUAL];
   // npm rewrites a yarn.lock in the format of Yarn 1, which later Yarns refuse.
   const yarnLock = join(root, 'yarn.lock');
   const ofYarn = existsSync(yarnLock) ? readFileSync(yarnLock) : undefined;

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { delimiter, dirname, join } from 'node:path';
 import { existsSync, realpathSync } from 'node:fs';
+import { stripVTControlCharacters } from 'node:util';
 import { Refusal } from '../../host/refusal.ts';
 
 class NpmError extends Refusal {}
@@ -17,7 +18,8 @@ export function npm(args: readonly string[], folder: string): Promise<void> {
 }
 
 function tellFailure(args: readonly string[], printed: string): string {
-  const lines = printed.split('\n').flatMap((line) => /^npm (?:error|ERR!) (.+)/.exec(line)?.[1] ?? []);
+  const plain = stripVTControlCharacters(printed);
+  const lines = plain.split('\n').flatMap((line) => /^npm (?:error|ERR!) (.+)/.exec(line)?.[1] ?? []);
   const why = lines.find((line) => !/^(code|errno|syscall)\b/.test(line)) ?? printed.trim().split('\n')[0];
   const advice = args.includes('--offline') ? '' : '; it needs a network that reaches the registry';
   return `npm ${args[0]} failed (${why})${advice}`;

@@ -92,6 +92,18 @@ test('what is missing is installed from the lock file, said in one line, once', 
   expect(calls(root)).toHaveLength(1);
 });
 
+test('the error of npm is understood when its settings ask for colour', async () => {
+  const root = freshClone();
+  writeFileSync(join(root, 'package.json'), '{ "type": "module", "dependencies": { "no-such-package": "1.0.0" } }');
+  const registry = createServer((socket) => socket.once('data', () => socket.end('HTTP/1.1 407 No\r\n\r\n')));
+  await once(registry.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void registry.close());
+  const { port } = registry.address() as AddressInfo;
+  const local = { npm_config_registry: `http://127.0.0.1:${port}`, npm_config_noproxy: '127.0.0.1' };
+  const env = { ...local, npm_config_color: 'always' };
+  expect((await rumor(['list'], env, root)).stderr).toContain('npm was turned away (E407');
+});
+
 test('without a network it tries what npm has kept, and then says what to do', async () => {
   const root = freshClone();
   const env = npmThat(root, "console.error('npm error code ENOTFOUND\\nnpm error network request to x failed'); process.exitCode = 1;");
