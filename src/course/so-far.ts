@@ -1,8 +1,9 @@
 import { resolve } from 'node:path';
 import { gapsIn, starterOf, todoIn, type Gap } from './gaps.ts';
-import { earlierSolutionsOf } from './material.ts';
+import { earlierSolutionsOf, solutionIfGiven } from './material.ts';
 import { originOf } from './origin.ts';
 import { readIfThere } from './read-if-there.ts';
+import { standInNeeds } from './stand-in-needs.ts';
 import { fileOf, type Step } from './steps.ts';
 
 /** A gap that is still to be written, as the learner is told of it. */
@@ -26,16 +27,23 @@ export interface SoFar {
   readonly completed: string;
 }
 
-/** How far the step's file in the folder `code` is, if some of its gaps are open. */
+/** How far the step's file in the folder `code` is, if some of its gaps are open and the reference can fill them. */
 export function howFar(root: string, code: string, step: Step): SoFar | undefined {
-  const [mine, solution] = [code, 'solutions'].map((folder) => readIfThere(resolve(root, folder, fileOf(step))));
+  const [mine, solution] = [readIfThere(resolve(root, code, fileOf(step))), solutionIfGiven(root, step)];
   if (mine === undefined || solution === undefined) return undefined;
   const far = soFar(mine, solution);
   if (far === undefined || far.open.length === 0) return undefined;
   // The reference of today may call helpers that a file of an earlier version does not have.
   const versions = [solution, ...earlierSolutionsOf(root, step)];
   const starters = versions.map((version) => starterOf(version, step.number));
-  return soFar(mine, versions[starters.indexOf(originOf(mine, starters))]!) ?? far;
+  const origin = originOf(mine, starters);
+  const best = soFar(mine, versions[starters.indexOf(origin)]!) ?? far;
+  if (!isBegun(best)) return best;
+  const lines = mine.split(/\r?\n/);
+  const standIns = best.completed.split('\n').filter((line, i) => line !== lines[i]);
+  const { imports, isNameLost } = standInNeeds(standIns.join('\n'), mine, origin);
+  // Imports count wherever they stand, and at the end they move no line.
+  return isNameLost ? undefined : { ...best, completed: [best.completed, ...imports].join('\n') };
 }
 
 /** Is something written beside what is open? */

@@ -1,8 +1,11 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { helpersOf, isFile } from '../course/helpers.ts';
 import { ROOT } from '../course/root.ts';
 import { howFar, isBegun } from '../course/so-far.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
+import { firstUnreadable } from '../course/unreadable.ts';
+import { removeFile } from '../host/remove.js';
 
 /** Code of which a step is written in part. */
 export interface StoodIn {
@@ -16,12 +19,16 @@ export interface StoodIn {
 export function standIn(code: string, step: Step): StoodIn | undefined {
   const far = howFar(ROOT, code, step);
   if (far === undefined || !isBegun(far)) return undefined;
-  const folder = join(ROOT, '.workshop', 'so-far');
-  for (const each of STEPS.slice(0, step.number)) {
-    const [from, to] = [join(code, fileOf(each)), join(folder, fileOf(each))];
-    if (!existsSync(from)) continue;
+  // Only their own folder can show which file has a wrong name.
+  if (firstUnreadable(code, step) !== undefined) return undefined;
+  // One level down, so that a helper beside their folder has a place too.
+  const folder = join(ROOT, '.workshop', 'so-far', 'steps');
+  const filesOf = (each: Step): string[] => [join(code, fileOf(each)), ...helpersOf(code, each, dirname(code))];
+  for (const from of STEPS.slice(0, step.number).flatMap(filesOf)) {
+    const to = join(folder, relative(code, from));
     mkdirSync(dirname(to), { recursive: true });
-    writeFileSync(to, each === step ? far.completed : readFileSync(from));
+    if (!isFile(from)) removeFile(to);
+    else writeFileSync(to, from === join(code, fileOf(step)) ? far.completed : readFileSync(from));
   }
   return { folder, names: far.open.map(({ name }) => name) };
 }
