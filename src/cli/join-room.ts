@@ -1,10 +1,12 @@
 import { createInterface } from 'node:readline/promises';
 import { transform } from 'esbuild';
 import { codeFolder } from '../course/code-folder.ts';
+import { solutionIfGiven } from '../course/material.ts';
+import { ROOT } from '../course/root.ts';
 import { STEPS } from '../course/steps.ts';
 import { attend, type Attending } from '../room/attend.ts';
 import { LONGEST_NAME, plainName, whyNoName } from '../room/badge.ts';
-import { whyOverlooked } from '../room/mixed-code.ts';
+import { isWhole, whyOverlooked } from '../room/mixed-code.ts';
 import { FAULT_LASTS, type Notice, type Question } from '../room/notice.ts';
 import { PORT } from '../room/invitation.ts';
 import type { Beliefs } from '../room/seat-words.ts';
@@ -35,6 +37,10 @@ export async function joinRoom(where: string, secret: string | undefined, args: 
   const code = codeFolder(args.text('code') ?? 'steps', STEPS[0]!);
   // If esbuild may not run, it must fail here: later it would look like a fault in their steps.
   await transform('');
+  const open = STEPS.find((step) => solutionIfGiven(ROOT, step) === undefined && !isWhole(code, step.number));
+  if (open !== undefined) {
+    throw new UsageError(`to join, your node needs your step ${open.number} or its solution, and has neither`);
+  }
   const name = await nameOf(args);
   if (name === undefined) return 0;
   const teller = new Teller();

@@ -16,6 +16,7 @@ export function refuseSettings(root) {
   if (renamed !== undefined) return `The folder ${renamed} must be called steps, in small letters: rename it.`;
   const inSteps = ['steps', 'solutions'].flatMap((top) => below(root, top)).flatMap((step) => below(root, step));
   const textOf = (name) => (existsSync(join(root, name)) ? readFileSync(join(root, name), 'utf8') : '');
+  if (textOf('vitest.config.ts').includes('\0')) return 'vitest.config.ts is saved in UTF-16: save it in UTF-8.';
   const names = [...SETTINGS, 'steps/console.d.ts', ...inSteps.filter((name) => GIVEN.test(name))];
   // A lesson may show a conflict as an example.
   const withoutExamples = (name) => (name.endsWith('.md') ? withoutFences(textOf(name)) : textOf(name));

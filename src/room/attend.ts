@@ -4,6 +4,7 @@ import { join, relative } from 'node:path';
 import { NEVER_ENDS, whenEndless } from '../cluster/endless.ts';
 import { drawFirst } from '../cluster/numbering.ts';
 import { removeFolder } from '../host/remove.js';
+import { solutionIfGiven } from '../course/material.ts';
 import { ROOT } from '../course/root.ts';
 import { slashed } from '../course/slashed.ts';
 import { fileOf, STEPS } from '../course/steps.ts';
@@ -91,7 +92,9 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
       return sentence === undefined ? [] : [{ step, sentence, line: undefined }];
     });
     const blamed = unloadable ?? blame(fault, theirs);
-    if (blamed === undefined) return onChanged(`Your node has stopped: ${fault.sentence}.`);
+    if (blamed === undefined || solutionIfGiven(ROOT, STEPS[blamed.step - 1]!) === undefined) {
+      return onChanged(`Your node has stopped: ${fault.sentence}.`);
+    }
     const { step, line } = blamed;
     failed.add(step);
     const where =

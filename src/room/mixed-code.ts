@@ -2,6 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { copyFolder } from '../course/copy-folder.ts';
 import { decode } from '../course/decode.ts';
+import { gapsIn, todoIn } from '../course/gaps.ts';
 import { helpersOf, isFile } from '../course/helpers.ts';
 import { solutionOf } from '../course/material.ts';
 import { replaceFile } from '../course/replace-file.ts';
@@ -69,6 +70,7 @@ function writtenIn(from: string, step: Step): { readonly text: string; readonly 
   const file = join(from, fileOf(step));
   if (!isFile(file)) return undefined;
   const far = howFar(ROOT, from, step);
-  if (far === undefined) return { text: decode(readFileSync(file)), isWhole: true };
+  const text = decode(readFileSync(file));
+  if (far === undefined) return gapsIn(text).some(todoIn) ? undefined : { text, isWhole: true };
   return isBegun(far) ? { text: far.completed, isWhole: false } : undefined;
 }

@@ -1,3 +1,8 @@
+import { join } from 'node:path';
+import { hasSolutions } from '../../course/material.ts';
+import { ROOT } from '../../course/root.ts';
+import { STEPS } from '../../course/steps.ts';
+import { firstUnreadable } from '../../course/unreadable.ts';
 import { makeSecret } from '../../cluster/invitation.ts';
 import { BLOCKED_PORTS } from '../browser-ports.ts';
 import { joinRoom } from '../join-room.ts';
@@ -60,6 +65,9 @@ async function openForAll(args: Arguments): Promise<number> {
   }
   const secret = args.text('secret') ?? makeSecret();
   if (/^(-|$)/.test(secret)) throw new UsageError('--secret is empty or begins with a dash, so nobody could type it');
+  const unreadable = firstUnreadable(join(ROOT, 'solutions'), STEPS.at(-1)!);
+  if (unreadable !== undefined) throw new UsageError(`solutions/${unreadable}`);
+  if (!hasSolutions(ROOT)) throw new UsageError('the wall needs all solutions: put them back in solutions/');
   const opened = await orRefuse(
     openRoom({
       host: await loopbackOr(given ?? (alone > 0 ? '127.0.0.1' : '0.0.0.0')),
