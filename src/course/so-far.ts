@@ -41,7 +41,7 @@ export function howFar(root: string, code: string, step: Step): SoFar | undefine
   if (!isBegun(best)) return best;
   const lines = mine.split(/\r?\n/);
   const standIns = best.completed.split('\n').filter((line, i) => line !== lines[i]);
-  const { imports, isNameLost } = standInNeeds(standIns.join('\n'), mine, origin);
+  const { imports, isNameLost } = standInNeeds(standIns.join('\n'), best.open.map(({ name }) => name), mine, origin);
   // Imports count wherever they stand, and at the end they move no line.
   return isNameLost ? undefined : { ...best, completed: [best.completed, ...imports].join('\n') };
 }

@@ -23,8 +23,11 @@ test('a written gap passes after an editor has removed the imports that are not 
   expect((await rumor(['step', '5'], {}, root)).stdout).toContain('startProbe passes');
 });
 
-test('after a rename, what our stand-in does is not blamed on the learner', async () => {
-  const root = begun(4, (text) => text.replace(/\bfresh\b/g, 'isFresh'));
+test.each([
+  [/\bfresh\b/g, 'isFresh'],
+  ['hear(from: NodeId', 'hear(_from: NodeId'],
+])('after %s became %s, our stand-in is not blamed on the learner', async (before, after) => {
+  const root = begun(4, (text) => text.replace(before, after));
   const { stdout } = await rumor(['step', '4'], {}, root);
   expect(stdout).toContain('TODO step 04: take updates in');
   expect(stdout).not.toContain('your code sent');
