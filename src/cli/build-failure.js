@@ -1,5 +1,4 @@
 import { stripVTControlCharacters } from 'node:util';
-import { CONFLICT } from '../course/torn-file.js';
 
 /** One sentence if esbuild or Vite stopped at a file. Their own stack tells you nothing about it. */
 export function tellBuildFailure(error) {
@@ -7,8 +6,6 @@ export function tellBuildFailure(error) {
   if (!/^(Build|Transform) failed with/.test(heading)) return undefined;
   const [, file] = /^(.+):1:0: ERROR: Unexpected "\\x(ff|fe)"/.exec(lines[0] ?? '') ?? [];
   if (file !== undefined) return `${file} is saved in UTF-16, and cannot be run: save it in UTF-8.`;
-  const [, torn] = /Encountered diff marker\s+╭─\[ (.+):\d+ \]/.exec(lines.join('\n')) ?? [];
-  if (torn !== undefined) return `${torn} ${CONFLICT}.`;
   const said = lines.filter((line) => /\w/.test(line) && !/^\s+at /.test(line)).slice(0, 2);
   return `A file of the workshop is missing or has a mistake: ${said.map((line) => line.trim()).join(' ')}`;
 }

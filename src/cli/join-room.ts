@@ -39,7 +39,8 @@ export async function joinRoom(where: string, secret: string | undefined, args: 
   await transform('');
   const open = STEPS.find((step) => solutionIfGiven(ROOT, step) === undefined && !isWhole(code, step.number));
   if (open !== undefined) {
-    throw new UsageError(`to join, your node needs your step ${open.number} or its solution, and has neither`);
+    const advice = 'finish that step first, or ask your instructor for the solution';
+    throw new UsageError(`this copy has no solution for step ${open.number}: ${advice}`);
   }
   const name = await nameOf(args);
   if (name === undefined) return 0;

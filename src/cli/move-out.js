@@ -54,6 +54,7 @@ function canStart(folder) {
 /** Its package.json would stay, and the workshop cannot run with it. @param {string} root @param {string} folder */
 function isOtherProject(root, folder) {
   const file = join(folder, 'package.json');
+  // The name would not tell: `npm init` takes it from the folder. Ours needs Vitest, also when somebody has edited it.
   return !isFree(join(root, 'package.json'), file) && !readFileSync(file, 'utf8').includes('"vitest"');
 }
 

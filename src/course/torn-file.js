@@ -1,12 +1,15 @@
 // Plain JavaScript: it is needed before TypeScript can be loaded, too.
+import { stripVTControlCharacters } from 'node:util';
 
 /** It goes on after the name of a file. */
 export const CONFLICT =
   'has marks that git left (<<<<<<<, =======, >>>>>>>) where two versions did not fit together: ' +
   'keep the lines that you want, and delete the others and the marks';
 
-/** One sentence if `text` has esbuild's error about git's marks in a file. @param {string} text */
+/** One sentence if `text` has the error of esbuild or Vite about git's marks in a file. @param {string} text */
 export function tellTornFile(text) {
-  const [, place] = /^(.+:\d+):\d+: ERROR: .*"<<"/m.exec(text) ?? [];
+  const plain = stripVTControlCharacters(text);
+  const ofVite = /Encountered diff marker\s+╭─\[ (.+):\d+ \]/.exec(plain);
+  const [, place] = /^(.+:\d+):\d+: ERROR: .*"<<"/m.exec(plain) ?? ofVite ?? [];
   return place && `${place} ${CONFLICT}.`;
 }

@@ -102,6 +102,13 @@ export function workBeside(folder: string, step: Step): string | undefined {
     .find((name) => /^export /m.test(textOf(name)) && todosIn(name) < todosIn(step.file));
 }
 
+/** Says so if there is such a file, and what to do. */
+export function tellWorkBeside(folder: string, step: Step): string | undefined {
+  const other = workBeside(folder, step);
+  const advice = `if it is your work, rename it to ${step.file}; if not, move it away`;
+  return other && `${step.folder}/${other} has more written than ${step.file}: ${advice}`;
+}
+
 /** Why a step cannot import a file of the learner's own. It goes on after the name of the step's file. */
 export function unreadableHelper(folder: string, step: Step): string | undefined {
   const reasons = helpersOf(folder, step).map((file) => {

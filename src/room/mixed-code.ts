@@ -9,7 +9,7 @@ import { replaceFile } from '../course/replace-file.ts';
 import { ROOT } from '../course/root.ts';
 import { howFar, isBegun } from '../course/so-far.ts';
 import { fileOf, STEPS, type Step } from '../course/steps.ts';
-import { isUtf16, misnamedIn, unreadableHelper, whyUnreadable, workBeside } from '../course/unreadable.ts';
+import { isUtf16, misnamedIn, tellWorkBeside, unreadableHelper, whyUnreadable } from '../course/unreadable.ts';
 
 /** Code as far as somebody has come. */
 export interface MixedCode {
@@ -48,9 +48,7 @@ export function savedIn(from: string): readonly string[] {
 
 /** Why a step is not used although its owner may have written it. */
 export function whyOverlooked(from: string, step: Step): string | undefined {
-  const other = workBeside(from, step);
-  if (other === undefined) return misnamedIn(from, step);
-  return `${step.folder}/${other} has more written than ${step.file}: if it is your work, rename it`;
+  return tellWorkBeside(from, step) ?? misnamedIn(from, step);
 }
 
 /** Why the room cannot load a step. It reads UTF-16, but copies nothing from outside `from`. */

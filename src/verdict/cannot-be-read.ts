@@ -9,9 +9,9 @@ import {
   isUtf16,
   MARK,
   misnamedIn,
+  tellWorkBeside,
   unreadableHelper,
   whyUnreadable,
-  workBeside,
 } from '../course/unreadable.ts';
 import { withoutComments } from '../course/without-comments.ts';
 import type { Trouble } from './outcome.ts';
@@ -68,10 +68,8 @@ export function testsInUtf16(root: string, file: string | undefined): Trouble | 
 
 /** The tests fail because the work is in another file. */
 export function savedBeside(root: string, code: string, step: Step): Trouble | undefined {
-  const other = workBeside(resolve(root, code), step);
-  if (other === undefined) return undefined;
-  const advice = `if it is your work, rename it to ${step.file}; if not, move it away`;
-  return { message: `${slashed(code)}/${step.folder}/${other} has more written than ${step.file}: ${advice}.` };
+  const sentence = tellWorkBeside(resolve(root, code), step);
+  return sentence === undefined ? undefined : { message: `${slashed(code)}/${sentence}.` };
 }
 
 /** Vite would not say which file it is. */

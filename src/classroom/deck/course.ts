@@ -40,15 +40,15 @@ export function course(): Plugin {
         return `export default ${JSON.stringify(withImages(ROOT, readText(ROOT, section), warn))};`;
       }
       const [, file, place] = MISTAKE.exec(id) ?? [];
-      if (file === undefined) return unlessUtf8(id);
+      if (file === undefined) return decodedSource(id);
       const step = STEPS.find((each) => file.replaceAll('\\', '/').endsWith(fileOf(each)));
       return step && mistakesOf(ROOT, step)[Number(place)]?.source;
     },
   };
 }
 
-/** The text of a source that is saved in another encoding, at which the build would stop. */
-function unlessUtf8(file: string): string | undefined {
+/** The text of a source that is saved in another encoding than UTF-8. Vite's build would stop at it. */
+function decodedSource(file: string): string | undefined {
   if (!/\.(ts|css)$/.test(file) || !isFile(file)) return undefined;
   const bytes = readFileSync(file);
   return encodingOf(bytes) === 'utf-8' ? undefined : decode(bytes);

@@ -20,7 +20,7 @@ export function npm(args: readonly string[], folder: string): Promise<void> {
 function tellFailure(args: readonly string[], printed: string): string {
   const plain = stripVTControlCharacters(printed);
   const lines = plain.split('\n').flatMap((line) => /^npm (?:error|ERR!) (.+)/.exec(line)?.[1] ?? []);
-  const why = lines.find((line) => !/^(code|errno|syscall)\b/.test(line)) ?? printed.trim().split('\n')[0];
+  const why = lines.find((line) => !/^(code|errno|syscall)\b/.test(line)) ?? plain.trim().split('\n')[0];
   const advice = args.includes('--offline') ? '' : '; it needs a network that reaches the registry';
   return `npm ${args[0]} failed (${why})${advice}`;
 }

@@ -42,6 +42,6 @@ test.skipIf(process.platform === 'win32')('a folder of code behind a link is the
   const folder = temporaryFolder();
   mkdirSync(join(folder, 'real'));
   cpSync(join(ROOT, 'solutions'), join(folder, 'real', 'code'), { recursive: true });
-  symlinkSync(join(folder, 'real'), join(folder, 'link'), 'junction');
+  symlinkSync(join(folder, 'real'), join(folder, 'link'));
   expect(codeFolder(join(folder, 'link', 'code'), STEPS[0]!)).toBe(truePath(join(folder, 'real', 'code')));
 });

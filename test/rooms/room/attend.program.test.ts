@@ -19,7 +19,7 @@ function codeWith(line: string, files = {} as Record<string, string | Buffer>): 
   writeFileSync(file, `${code.slice(0, start)}${line}\n${code.slice(start)}`);
   for (const [name, text] of Object.entries(files)) {
     writeFileSync(join(folder, '04-rumor-decay', name), text);
-    appendFileSync(file, `import './${name.toLowerCase()}';\n`);
+    appendFileSync(file, `import './${name}';\n`);
   }
   return folder;
 }
