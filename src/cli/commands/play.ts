@@ -31,7 +31,7 @@ export const play: Command = {
   examples: [
     'node rumor play 4 --nodes 200 --fanout 2 --k 2 --loss 0.1 --seed 7',
     'node rumor play 5 --kill 17@5 --code solutions',
-    'node rumor play 3 --write 0=a@1 --write 20=b@1 --cut 20@1-8',
+    'node rumor play 3 --write 0=a@1 --write 20=b@1 --partition 20@1-8',
     'node rumor play 4 --svg run.svg --animate',
   ],
   async run(args) {

@@ -6,11 +6,13 @@ import type { Fault, LinkFault, NodeFailure } from '../../sim/scenario.ts';
 /** A flag that makes something go wrong, both ways: text to fault, and back. */
 export interface FaultFlag {
   readonly name: string;
+  /** A second name on the command line, which help and replay commands prefer. Slide attributes use `name`. */
+  readonly alias?: string;
   /** What stands for the value in the help. */
   readonly value: string;
   readonly help: string;
   /** Throws a ScenarioError when `text` is not of this form, or names a node that a group of `nodes` has not. */
-  read(text: string, nodes: number): Fault;
+  read(text: string, nodes: number, typedName?: string): Fault;
   /** Undefined for a fault that this flag cannot say. */
   write(fault: Fault, nodes: number): string | undefined;
 }
@@ -22,6 +24,7 @@ export const FAULT_FLAGS: readonly FaultFlag[] = [
   failureFlag('restart', 'restart', 'a node begins anew and knows nothing, whether it was killed or not'),
   {
     name: 'cut',
+    alias: 'partition',
     value: 'NODE@FROM-TO',
     help: 'nodes below NODE and the others cannot talk, from one round until another; 20@3-8:out loses only what those below send, :in what they are sent',
     read: cutOf,
@@ -35,6 +38,11 @@ export const FAULT_FLAGS: readonly FaultFlag[] = [
     write: slowText,
   },
 ];
+
+/** The flag's names on the command line, the preferred one first. */
+export function flagNames({ name, alias }: FaultFlag): string[] {
+  return alias === undefined ? [name] : [alias, name];
+}
 
 function failureFlag(name: string, type: NodeFailure['type'], help: string): FaultFlag {
   return {
@@ -56,15 +64,15 @@ export function existing(node: NodeId, nodes: number, where: string): NodeId {
   return node;
 }
 
-function cutOf(text: string, nodes: number): LinkFault {
+function cutOf(text: string, nodes: number, typedName = 'cut'): LinkFault {
   const match = /^(\d+)@(\d+)(?:-(\d+))?(?::(out|in))?$/.exec(text);
-  if (match === null) throw new ScenarioError(`--cut ${text}: write it as NODE@FROM-TO, for example --cut 20@3-8, or --cut 20@3-8:out`);
+  if (match === null) throw new ScenarioError(`--${typedName} ${text}: write it as NODE@FROM-TO, for example --${typedName} 20@3-8, or --${typedName} 20@3-8:out`);
   const [border, at] = [Number(match[1]), Number(match[2])];
-  if (border < 1 || border >= nodes) throw new ScenarioError(`--cut ${text}: allowed is a node from 1 to ${nodes - 1}, so that both sides have somebody`);
+  if (border < 1 || border >= nodes) throw new ScenarioError(`--${typedName} ${text}: allowed is a node from 1 to ${nodes - 1}, so that both sides have somebody`);
   const [below, others] = sides(border, nodes);
   const [from, to] = match[4] === 'in' ? [others, below] : [below, others];
   const oneWay = match[4] === undefined ? {} : { oneWay: true };
-  return { type: 'link', from, to, ...oneWay, loss: 1, at, ...until(match[3], at, `--cut ${text}`) };
+  return { type: 'link', from, to, ...oneWay, loss: 1, at, ...until(match[3], at, `--${typedName} ${text}`) };
 }
 
 function cutText(fault: Fault, nodes: number): string | undefined {
@@ -110,7 +118,7 @@ export function faultFlags(faults: readonly Fault[], nodes: number): string[] | 
   if (said.some(({ row }) => row === -1)) return undefined;
   const asRead = [...said].sort((a, b) => a.row - b.row).map(({ fault }) => fault);
   if (!equal(inEffect(asRead), inEffect(faults))) return undefined;
-  return said.map(({ fault, row }) => `--${FAULT_FLAGS[row]!.name} ${FAULT_FLAGS[row]!.write(fault, nodes)}`);
+  return said.map(({ fault, row }) => `--${flagNames(FAULT_FLAGS[row]!)[0]} ${FAULT_FLAGS[row]!.write(fault, nodes)}`);
 }
 
 function says(flag: FaultFlag, fault: Fault, nodes: number): boolean {

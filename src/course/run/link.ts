@@ -1,7 +1,7 @@
 import { KNOB_NAMES, knobRow } from '../../sim/knobs.ts';
 import { numberVersions, type Scenario, type Write } from '../../sim/scenario.ts';
 import { standardScenario, type Step } from '../steps.ts';
-import { FAULT_FLAGS, faultFlags } from './fault-flags.ts';
+import { FAULT_FLAGS, faultFlags, flagNames } from './fault-flags.ts';
 
 /** Where `node rumor slides` serves the deck, unless somebody else has that port. */
 const DECK = 'http://127.0.0.1:5173/';
@@ -13,9 +13,9 @@ export function attributesOf(scenario: Scenario): ReadonlyMap<string, string> | 
   if (faults === undefined || writes === undefined) return undefined;
   const said = new Map(KNOB_NAMES.map((name) => [knobRow(name).flag, knobIn(scenario, name)]));
   said.set('writes', writes.join(' ') || 'none');
-  for (const { name } of FAULT_FLAGS) {
-    const alike = faults.filter((fault) => fault.startsWith(`--${name} `));
-    said.set(name, alike.map((fault) => fault.split(' ')[1]).join(' '));
+  for (const flag of FAULT_FLAGS) {
+    const alike = faults.filter((fault) => fault.startsWith(`--${flagNames(flag)[0]} `));
+    said.set(flag.name, alike.map((fault) => fault.split(' ')[1]).join(' '));
   }
   return said;
 }

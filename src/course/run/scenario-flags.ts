@@ -6,18 +6,26 @@ import { defineScenario, numberVersions, type Fault, type Scenario, type Write }
 import { tellNearFile } from '../near-file.ts';
 import { jsonIn } from '../read-json.ts';
 import { ROOT } from '../root.ts';
-import { existing, FAULT_FLAGS } from './fault-flags.ts';
+import { existing, FAULT_FLAGS, flagNames, type FaultFlag } from './fault-flags.ts';
 import { checkSize } from './size-limits.ts';
 import { standardScenario, type Step } from '../steps.ts';
-import { UsageError, type Arguments, type Flags } from '../../terminal/usage.ts';
+import { UsageError, type Arguments, type Flag, type Flags } from '../../terminal/usage.ts';
 
 /** The flags that change a run. `replay.ts` writes them, this file reads them. */
 export const SCENARIO_FLAGS: Flags = {
   ...Object.fromEntries(KNOB_NAMES.map(knobRow).map(({ flag, value, help }) => [flag, { type: 'string', value, help }])),
-  ...Object.fromEntries(FAULT_FLAGS.map(({ name, value, help }) => [name, { type: 'string', multiple: true, value, help }])),
+  ...Object.fromEntries(FAULT_FLAGS.flatMap(flagDefinitions)),
   write: { type: 'string', multiple: true, value: 'NODE=VALUE@ROUND', help: 'a client writes; replaces the writes of the step' },
   scenario: { type: 'string', value: 'FILE', help: 'a scenario as JSON; the other flags change it further' },
 };
+
+function flagDefinitions(fault: FaultFlag): [string, Flag][] {
+  const names = flagNames(fault);
+  return names.map((name, index) => {
+    const help = index === 0 ? fault.help : `same as --${names[0]}`;
+    return [name, { type: 'string', multiple: true, value: fault.value, help }];
+  });
+}
 
 /** The run of `step`, changed as the command line says. Throws a Refusal at what makes no sense. */
 export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
@@ -32,7 +40,9 @@ export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
   checkRounds(args, (changes.rounds ?? base.rounds) as number);
   const writes = args.texts('write').map((text) => writeOf(text, nodes));
   if (writes.length > 0) changes.writes = numberVersions(writes);
-  const faults = FAULT_FLAGS.flatMap(({ name, read }) => args.texts(name).map((text) => read(text, nodes)));
+  const faults = FAULT_FLAGS.flatMap((flag) =>
+    flagNames(flag).flatMap((name) => args.texts(name).map((text) => flag.read(text, nodes, name))),
+  );
   if (faults.length > 0) changes.faults = faults;
   const scenario = defineScenario({ ...base, ...(changes as Partial<Scenario>) });
   checkSize(step, scenario);
@@ -41,7 +51,7 @@ export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
 
 /** The scenario would refuse these too, but by the name of a field that nobody has typed. */
 function checkRounds(args: Arguments, rounds: number): void {
-  for (const flag of ['write', ...FAULT_FLAGS.map(({ name }) => name)]) {
+  for (const flag of ['write', ...FAULT_FLAGS.flatMap(flagNames)]) {
     for (const text of args.texts(flag)) {
       const round = Number(/@(\d+)[^@]*$/.exec(text)?.[1] ?? 1);
       if (round < 1 || round > rounds) throw new UsageError(`--${flag} ${text}: this run has rounds 1 to ${rounds}`);

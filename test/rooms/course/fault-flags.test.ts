@@ -33,10 +33,10 @@ test.each<[string, Fault]>([
   ['--kill 17@5', { type: 'crash', node: 17, at: 5 }],
   ['--revive 17@12', { type: 'recover', node: 17, at: 12 }],
   ['--restart 17@12', { type: 'restart', node: 17, at: 12 }],
-  ['--cut 20@5-20', { type: 'link', from: BELOW, to: OTHERS, loss: 1, at: 5, until: 20 }],
-  ['--cut 20@5', { type: 'link', from: BELOW, to: OTHERS, loss: 1, at: 5 }],
-  ['--cut 20@5-20:out', { type: 'link', from: BELOW, to: OTHERS, oneWay: true, loss: 1, at: 5, until: 20 }],
-  ['--cut 20@5:in', { type: 'link', from: OTHERS, to: BELOW, oneWay: true, loss: 1, at: 5 }],
+  ['--partition 20@5-20', { type: 'link', from: BELOW, to: OTHERS, loss: 1, at: 5, until: 20 }],
+  ['--partition 20@5', { type: 'link', from: BELOW, to: OTHERS, loss: 1, at: 5 }],
+  ['--partition 20@5-20:out', { type: 'link', from: BELOW, to: OTHERS, oneWay: true, loss: 1, at: 5, until: 20 }],
+  ['--partition 20@5:in', { type: 'link', from: OTHERS, to: BELOW, oneWay: true, loss: 1, at: 5 }],
   ['--slow 17@5:600', { type: 'link', from: [17], to: 'all', latency: 600, at: 5 }],
   ['--slow 17@5-9:600', { type: 'link', from: [17], to: 'all', latency: 600, at: 5, until: 9 }],
 ])('%s', (flag, fault) => {
@@ -51,9 +51,9 @@ test.each([
   ['--kill 17', '--kill 17: write it as NODE@ROUND, for example --kill 17@5'],
   ['--restart x@3', '--restart x@3: write it as NODE@ROUND, for example --restart 17@5'],
   ['--restart 40@3', '--restart 40@3: there is no node 40; allowed: 0 to 39'],
-  ['--cut 20@5-20:up', '--cut 20@5-20:up: write it as NODE@FROM-TO, for example --cut 20@3-8, or --cut 20@3-8:out'],
-  ['--cut 0@5-20', '--cut 0@5-20: allowed is a node from 1 to 39, so that both sides have somebody'],
-  ['--cut 20@5-5', '--cut 20@5-5: it ends in round 5; allowed: a round after 5, in which it begins'],
+  ['--partition 20@5-20:up', '--partition 20@5-20:up: write it as NODE@FROM-TO, for example --partition 20@3-8, or --partition 20@3-8:out'],
+  ['--partition 0@5-20', '--partition 0@5-20: allowed is a node from 1 to 39, so that both sides have somebody'],
+  ['--partition 20@5-5', '--partition 20@5-5: it ends in round 5; allowed: a round after 5, in which it begins'],
   ['--slow 17@5', '--slow 17@5: write it as NODE@ROUND:MS, for example --slow 17@5:600'],
   ['--slow 99@5:600', '--slow 99@5:600: there is no node 99; allowed: 0 to 39'],
   ['--slow 17@5:0', '--slow 17@5:0: MS is 0; allowed: a whole number from 1 to 1000000'],
@@ -62,6 +62,18 @@ test.each([
   ['--repair-every 0', 'repairEvery is 0; allowed: a whole number from 1 to 100000'],
 ])('%s is refused', (flag, sentence) => {
   expect(() => read(...flag.split(' '))).toThrow(sentence);
+});
+
+test('--partition and --cut are interchangeable, repeatable and mixable', () => {
+  const expected = read('--partition', '20@2-5', '--partition', '10@8:out');
+  expect(expected.faults).toHaveLength(2);
+  expect(read('--cut', '20@2-5', '--cut', '10@8:out')).toEqual(expected);
+  expect(read('--partition', '20@2-5', '--cut', '10@8:out')).toEqual(expected);
+});
+
+test.each(['x', '0@5', '20@5-5', '20@99'])('the error for partition %s names the flag that was typed', (value) => {
+  expect(() => read('--partition', '20@2', '--cut', value)).toThrow(`--cut ${value}: `);
+  expect(() => read('--cut', '20@2', '--partition', value)).toThrow(`--partition ${value}: `);
 });
 
 test('knobs stay flags where a fault needs a file', () => {
@@ -74,7 +86,7 @@ test('knobs stay flags where a fault needs a file', () => {
 test('faults whose order counts, and is not that of the flags, go to a file', () => {
   const slow: Fault = { type: 'link', from: [17], to: 'all', latency: 600, at: 5 };
   const cut: Fault = { type: 'link', from: BELOW, to: OTHERS, loss: 1, at: 5 };
-  expect(again({ faults: [cut, slow] }).text).toBe('node rumor play 5 --cut 20@5 --slow 17@5:600');
+  expect(again({ faults: [cut, slow] }).text).toBe('node rumor play 5 --partition 20@5 --slow 17@5:600');
   const { text, scenario } = again({ faults: [slow, cut] });
   expect(text).toContain('--scenario');
   expect(scenario.faults).toEqual([slow, cut]);

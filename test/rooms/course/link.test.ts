@@ -19,7 +19,7 @@ const fromAddress = (query: string): Scenario => {
 const RUNS: readonly string[][] = [
   ...STEPS.map(({ number }) => [String(number)]),
   ['5', '--nodes', '24', '--seed', '2', '--kill', '17@3', '--kill', '4@5', '--revive', '17@9', '--latency', '20-200'],
-  ['3', '--write', '0=a@1', '--write', '20=b@1', '--write', '3=@8', '--cut', '20@1-8'],
+  ['3', '--write', '0=a@1', '--write', '20=b@1', '--write', '3=@8', '--partition', '20@1-8'],
   ['8', '--nodes', '60', '--kill', '3@5'],
   ['7', '--budget', '16', '--loss', '0.1', '--slow', '17@5:600'],
 ];
