@@ -12,14 +12,14 @@ if (isOldEnough) {
     if (error.code === 'ERR_MODULE_NOT_FOUND') {
       console.error(error.message + ': unpack or download the whole workshop again.');
     } else if (error instanceof SyntaxError && error.message.indexOf("'<<'") >= 0) {
-      console.error('git has left a conflict in a file of src: git status names it. Keep one side, and delete the marks.');
+      console.error('A file in src has a merge conflict. Run git status to find it, then keep one side and delete the markers.');
     } else throw error;
     process.exitCode = 2;
   });
 } else {
   console.error(
-    'Rumor Has It needs Node ' + OLDEST_NODE.join('.') + ' or newer, and this is ' + process.versions.node +
-      ': install the LTS version from https://nodejs.org, and open a new terminal.'
+    'Rumor Has It needs Node ' + OLDEST_NODE.join('.') + ' or newer, but found ' + process.versions.node +
+      ': install the LTS version from https://nodejs.org, then open a new terminal.'
   );
   process.exitCode = 1;
 }

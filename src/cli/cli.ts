@@ -76,7 +76,7 @@ export async function run([name = 'start', ...rest]: readonly string[]): Promise
   }
   const load = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   if (load === undefined) {
-    throw new UsageError(`there is no command ${JSON.stringify(name)}${meant(name)}; node rumor help shows those there are`);
+    throw new UsageError(`unknown command ${JSON.stringify(name)}${meant(name)}; run node rumor help for a list`);
   }
   const command = await load();
   if (argv.includes('--help') || argv.includes('-h')) {

@@ -48,7 +48,7 @@ export interface Settings {
 }
 
 export async function settingsOf(args: Arguments): Promise<Settings> {
-  if (args.positionals.length > 0) throw new UsageError(`cluster takes no ${JSON.stringify(args.positionals[0])}; it always runs step 08`);
+  if (args.positionals.length > 0) throw new UsageError(`unexpected argument ${JSON.stringify(args.positionals[0])}; cluster always runs step 08`);
   const nodes = args.wholeNumber('nodes', 1, MOST_NODES) ?? NODES;
   const rounds = args.wholeNumber('rounds', 0, 100_000) ?? ROUNDS;
   const deeds = readScript(args.text('script') ?? '', rounds === 0 ? Infinity : rounds, nodes);
@@ -77,13 +77,13 @@ async function placeOf(args: Arguments): Promise<Place> {
   const read = (text?: string): string | undefined => (text !== undefined && args.on('hex') ? fromHex(text) : text);
   const secret = read(args.text('secret'));
   const wrong = seeds.find((seed) => !isPlace(seed));
-  if (wrong !== undefined) throw new UsageError(`--join ${wrong}; allowed: an address and a port, 192.168.1.5:${OPEN_PORT} or [::1]:${OPEN_PORT}`);
+  if (wrong !== undefined) throw new UsageError(`--join ${wrong}: expected HOST:PORT, for example 192.168.1.5:${OPEN_PORT} or [::1]:${OPEN_PORT}`);
   const host = args.text('host')?.replace(/^\[(.+)\]$/, '$1') ?? usualHost(open, seeds);
   if (PLACE.test(host) || host === '' || isMistyped(host) || isForMany(host)) {
-    throw new UsageError(`--host ${host || '""'}; allowed: an address of this machine, and the port goes after --port`);
+    throw new UsageError(`--host ${host || '""'}: expected an address of this machine; set the port with --port`);
   }
-  if (seeds.length > 0 && secret === undefined) throw new UsageError('--join needs --secret: members that do not know it are not heard');
-  if (secret === '') throw new UsageError('--secret is empty; allowed: what the others were started with');
+  if (seeds.length > 0 && secret === undefined) throw new UsageError('--join needs --secret: the cluster ignores members without its shared secret');
+  if (secret === '') throw new UsageError('--secret is empty; use the secret that the other members were started with');
   const port = args.wholeNumber('port', 0, 65_535) ?? (open ? OPEN_PORT : 0);
   // Docker has the same address on every laptop. If our own member answered there, the search would end.
   const others = seeds.filter((seed) => !addressesOf(host, port).includes(seed));
@@ -118,7 +118,7 @@ async function codesOf(args: Arguments, folder: string, nodes: number): Promise<
   const mixed = args.text('with');
   if (mixed === undefined) return () => own;
   const [, named, count] = /^(.+):(\d+)$/.exec(mixed) ?? [];
-  if (named === undefined || Number(count) > nodes) throw new UsageError(`--with ${mixed}; allowed: a folder and how many members run its code, at most ${nodes}: solutions:4`);
+  if (named === undefined || Number(count) > nodes) throw new UsageError(`--with ${mixed}: expected FOLDER:N with N at most ${nodes}, for example solutions:4`);
   const other = await bundled(named, '--with');
   return (id) => (id >= nodes - Number(count) && id < nodes ? other : own);
 }

@@ -45,7 +45,7 @@ function npm({ env, askNpm }) {
   if (byAgent !== null) return good('npm', byAgent[1]);
   const asked = askNpm();
   const version = asked.status === 0 ? asked.stdout.trim() : '';
-  return version === '' ? bad('npm', 'not found', 'it comes with Node: install Node again from https://nodejs.org') : good('npm', version);
+  return version === '' ? bad('npm', 'not found', 'npm comes with Node: reinstall Node from https://nodejs.org') : good('npm', version);
 }
 
 /** @returns {Finding} */
@@ -54,8 +54,8 @@ function packages({ root, pnp }) {
   const { dependencies } = readPackage(root);
   const count = Object.keys(dependencies).length;
   const missing = missingPackages(root);
-  if (missing.length === 0) return good('packages', `${count} installed, and what they need`);
-  return bad('packages', `${missing.length} of ${count} missing: ${missing.join(', ')}`, 'run: node rumor start   (it installs them; without a network: see the README of the offline kit)');
+  if (missing.length === 0) return good('packages', `${count} installed, with their dependencies`);
+  return bad('packages', `${missing.length} of ${count} missing: ${missing.join(', ')}`, 'run: node rumor start   (installs them; if you are offline, see the README in the offline kit)');
 }
 
 /** Some packages come in a version for each system; a folder copied from another machine has the wrong one. */
@@ -76,26 +76,26 @@ async function tools({ root, loadTools }) {
 /** @returns {Finding} */
 function terminal({ screen }) {
   const { columns, rows, isTTY } = screen;
-  if (!isTTY) return fair('terminal', 'none: the output goes to a pipe or a file', 'run this in the terminal that you will use');
+  if (!isTTY) return fair('terminal', 'none: output is piped or redirected', 'run this in the terminal that you will use');
   if (columns < SCREEN.columns || rows < SCREEN.rows) {
-    return fair('terminal', `${columns} x ${rows}`, `make the window at least ${SCREEN.columns} x ${SCREEN.rows}; less is shown in a smaller one`);
+    return fair('terminal', `${columns} x ${rows}`, `enlarge the window to at least ${SCREEN.columns} x ${SCREEN.rows} to see everything`);
   }
   const depth = screen.getColorDepth();
-  if (depth < 4) return fair('terminal', `${columns} x ${rows}, without colours`, 'nothing is lost: shapes say the same. For colours, unset NO_COLOR');
-  return good('terminal', `${columns} x ${rows}, with colours`);
+  if (depth < 4) return fair('terminal', `${columns} x ${rows}, no color`, 'symbols carry the same information. For color, unset NO_COLOR');
+  return good('terminal', `${columns} x ${rows}, color`);
 }
 
 /** @returns {Finding} */
 function path({ root }) {
   const refusal = refusePath(root);
-  if (refusal !== undefined) return bad('path', 'not possible', refusal);
-  return root.includes('%') ? fair('path', 'good for all but the slides', 'a "%" in it: slides build works there, slides does not') : good('path', root);
+  if (refusal !== undefined) return bad('path', 'unsupported', refusal);
+  return root.includes('%') ? fair('path', 'works, except for serving slides', 'the path contains "%": use slides build instead of slides') : good('path', root);
 }
 
 /** @returns {Finding} */
 function writing({ root }) {
   const refusal = refuseTempFolder();
-  if (refusal !== undefined) return bad('writing', 'no temporary files', refusal);
+  if (refusal !== undefined) return bad('writing', 'cannot create temporary files', refusal);
   const folder = join(root, '.workshop');
   const file = join(folder, `doctor-${process.pid}`);
   try {
@@ -103,10 +103,10 @@ function writing({ root }) {
     writeFileSync(file, '');
     const drift = Math.abs(statSync(file).mtimeMs - Date.now());
     removeFile(file);
-    if (drift > MOST_DRIFT) return fair('writing', 'allowed, but the disk has a clock of its own', 'if a saved file is not noticed, move the folder from the network drive to this machine');
+    if (drift > MOST_DRIFT) return fair('writing', "allowed, but the disk's clock differs from this machine's", 'if saves are not detected, move the folder from the network drive to a local disk');
     return good('writing', 'allowed in this folder');
   } catch (error) {
-    return bad('writing', String(error.code ?? error.message), 'move the folder to a place that you own, your home folder say');
+    return bad('writing', String(error.code ?? error.message), 'move the folder somewhere writable, such as your home folder');
   }
 }
 
@@ -114,7 +114,7 @@ function writing({ root }) {
 function port({ port: wanted }) {
   return new Promise((resolve) => {
     const server = createServer();
-    server.once('error', () => resolve(fair('port', `${wanted} is taken`, 'the slides will take another one')));
+    server.once('error', () => resolve(fair('port', `${wanted} is in use`, 'the slides will use another port')));
     server.listen(wanted, '127.0.0.1', () => server.close(() => resolve(good('port', `${wanted} is free for the slides`))));
   });
 }
@@ -122,34 +122,34 @@ function port({ port: wanted }) {
 /** Step 08 sends datagrams. Whether they arrive from elsewhere cannot be seen from inside; what often keeps them out can. */
 async function sockets({ env, platform, neighbour, sendDatagram }) {
   const own = await sendDatagram('127.0.0.1');
-  if (own !== undefined) return fair('sockets', `no datagrams on this machine (${own})`, 'only for step 08: a firewall keeps Node from the network; allow it there');
-  const guest = env.WSL_DISTRO_NAME !== undefined ? 'by default, WSL' : env.CODESPACES === 'true' ? 'a code space' : undefined;
-  if (guest !== undefined) return fair('sockets', `${guest} carries no datagrams in from other machines`, 'only for step 08: a cluster on this one machine works');
-  if (neighbour === null) return fair('sockets', 'no local network to try', 'turn the Wi-Fi on, or plug in a cable');
-  if (neighbour === undefined) return good('sockets', 'datagrams can be sent on this machine');
+  if (own !== undefined) return fair('sockets', `cannot send UDP on this machine (${own})`, 'only affects step 08: allow Node in your firewall');
+  const guest = env.WSL_DISTRO_NAME !== undefined ? 'by default, WSL' : env.CODESPACES === 'true' ? 'a codespace' : undefined;
+  if (guest !== undefined) return fair('sockets', `${guest} cannot receive UDP from other machines`, 'only affects step 08; a local cluster still works');
+  if (neighbour === null) return fair('sockets', 'no local network found', 'turn on Wi-Fi or plug in a cable');
+  if (neighbour === undefined) return good('sockets', 'can send UDP on this machine');
   const out = await sendDatagram(neighbour);
-  if (out === undefined) return good('sockets', 'datagrams can be sent, to the local network too');
-  const remedy = platform === 'darwin' ? ALLOW_ON_MAC : 'allow Node in the firewall, and turn a VPN off';
-  return fair('sockets', `none to the local network (${out})`, `only for step 08 with other machines: ${remedy}`);
+  if (out === undefined) return good('sockets', 'can send UDP on this machine and to the local network');
+  const remedy = platform === 'darwin' ? ALLOW_ON_MAC : 'allow Node in your firewall and turn off any VPN';
+  return fair('sockets', `cannot send UDP to the local network (${out})`, `only affects step 08 across machines: ${remedy}`);
 }
 
 const ALLOW_ON_MAC =
-  'allow the local network for this terminal in the privacy settings of macOS, and open it again, ' +
+  'give this terminal Local Network access in the macOS privacy settings and reopen it, ' +
   "or use Apple's own Terminal, which needs no permission";
 
 /** @returns {Finding} */
 function clock({ now: milliseconds }) {
   const now = new Date(milliseconds);
   if (now.getTime() > OLDEST_CLOCK) return good('clock', now.toISOString().slice(0, 16).replace('T', ' '));
-  return bad('clock', now.toISOString(), 'set the clock: with a wrong one, npm refuses every certificate');
+  return bad('clock', now.toISOString(), 'set the system clock, or npm will reject TLS certificates');
 }
 
 /** @returns {Finding} */
 function memory({ freeMemory, platform }) {
   const free = Math.round(freeMemory / MEGABYTE);
   // macOS does not count caches as free, so the figure is small on a healthy machine too.
-  if (platform === 'darwin') return good('memory', `${free} MB free; macOS frees more when it is needed`);
-  return free > 700 ? good('memory', `${free} MB free`) : fair('memory', `${free} MB free`, 'close other programs: about 700 MB are needed');
+  if (platform === 'darwin') return good('memory', `${free} MB free; macOS frees more as needed`);
+  return free > 700 ? good('memory', `${free} MB free`) : fair('memory', `${free} MB free`, 'close other programs: the workshop needs about 700 MB');
 }
 
 /** @returns {Finding} */
@@ -168,7 +168,7 @@ function bad(name, found, remedy) {
 }
 
 /** A new PowerShell runs no scripts, and npm is one there. */
-const START = process.platform === 'win32' ? 'npm start   (where PowerShell refuses that: node rumor start)' : 'npm start';
+const START = process.platform === 'win32' ? 'npm start   (if PowerShell blocks it: node rumor start)' : 'npm start';
 const SIGNS = { good: 'ok', fair: '--', bad: 'NO' };
 
 /** @param {readonly Finding[]} findings */
@@ -178,7 +178,7 @@ function render(findings) {
     ...(remedy === undefined ? [] : [`     ${' '.repeat(9)} ${remedy}`]),
   ]);
   const bads = findings.filter(({ state }) => state === 'bad').length;
-  const verdict = bads === 0 ? `This machine is ready. Start with: ${START}` : `${bads} ${bads === 1 ? 'thing has' : 'things have'} to be put right first.`;
+  const verdict = bads === 0 ? `This machine is ready. Start with: ${START}` : `Fix ${bads} ${bads === 1 ? 'problem' : 'problems'} before you start.`;
   return [...lines, '', verdict, ''].join('\n');
 }
 
@@ -247,11 +247,12 @@ export const FACTS = {
   },
 };
 
-const HELP = `Is this machine ready for the workshop?
+const HELP = `Check that this machine is ready for the workshop.
 
 usage: node rumor doctor [--json] [--network]
 
-  --network  also send one byte to the first address of the local network, to see whether that is allowed here
+  --json     print the results as JSON
+  --network  also test network access by sending one byte to the first address on the local network
 `;
 
 /** `node rumor doctor`, which has to work where nothing else does. Leaves the exit code in `process.exitCode`. */
@@ -261,7 +262,7 @@ export async function main(flags) {
   const isKept = (name) => process.env.npm_lifecycle_event === 'doctor' && process.env[`npm_config_${name}`] === 'true';
   flags = [...flags, ...['json', 'network'].filter(isKept).map((name) => `--${name}`)];
   if (unknown !== undefined) {
-    process.stderr.write(`doctor: unknown argument ${unknown}; allowed: --json, --network, --help\n`);
+    process.stderr.write(`doctor: unknown argument ${unknown}; valid flags: --json, --network, --help\n`);
     process.exitCode = 2;
   } else if (flags.some((flag) => flag === '--help' || flag === '-h')) process.stdout.write(HELP);
   else {

@@ -12,7 +12,7 @@ import { INSTALL_NODE, neededInsteadOf } from './node-version.js';
 export async function enter(argv) {
   const needed = neededInsteadOf(process.versions.node);
   if (needed !== undefined) {
-    process.stderr.write(`Rumor Has It needs Node ${needed}, and this is ${process.versions.node}: ${INSTALL_NODE}.\n`);
+    process.stderr.write(`Rumor Has It needs Node ${needed}, but found ${process.versions.node}: ${INSTALL_NODE}.\n`);
     process.exitCode = 1;
     return;
   }
@@ -21,8 +21,8 @@ export async function enter(argv) {
   if (home === undefined) return void (process.exitCode = 1);
   // Releases before the first package have no move-out.js.
   if (home !== root && (argv.join() === 'update' || !existsSync(join(home, 'src', 'cli', 'move-out.js')))) {
-    const how = `For a newer one, run its package in an empty folder, with: update --from "${home}"`;
-    process.stderr.write(`The workshop in ${home} keeps its version. ${how}\n`);
+    const how = `To upgrade, run the new package in an empty folder with: update --from "${home}"`;
+    process.stderr.write(`The workshop in ${home} was not upgraded. ${how}\n`);
   }
   // pnpm or Yarn has only fetched the package. The new folder has npm's lock file, so npm installs there.
   if (home !== root) delete process.env.npm_config_user_agent;

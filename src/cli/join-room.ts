@@ -23,18 +23,18 @@ const PLACE = /^([\w.-]{1,253})(?::(\d{1,5}))?$/;
 const LONGEST_JOIN = 10;
 /** In seconds. An act may cut you off from the wall for a while, and that is no reason to leave. */
 const LONGEST_WITHOUT_WALL = FAULT_LASTS / 1_000 + 10;
-const ALONE = ' If that does not change, press q and join again with the command that the wall shows.';
+const ALONE = ' If this continues, press q and rejoin with the command on the projector.';
 
 /** Is a member of the room at `where` until its owner leaves. */
 export async function joinRoom(where: string, secret: string | undefined, args: Arguments): Promise<number> {
   const [, host, port = String(PORT)] = PLACE.exec(where) ?? [];
   if (host === undefined || isMistyped(host) || Number(port) < 1 || Number(port) > 65_535) {
     throw new UsageError(
-      `${where} is no address; type the line that stands on the wall: node rumor room 192.168.1.5 k7f3-9qmx-2wtb`,
+      `${where} is not a valid address; use the command on the projector, such as node rumor room 192.168.1.5 k7f3-9qmx-2wtb`,
     );
   }
   if (secret === undefined)
-    throw new UsageError('the three words after the address are missing; they stand on the wall');
+    throw new UsageError('missing the secret after the address; copy it from the projector');
   const code = codeFolder(args.text('code') ?? 'steps', STEPS[0]!);
   // If esbuild may not run, it must fail here: later it would look like a fault in their steps.
   await transform('');
@@ -69,7 +69,7 @@ async function nameOf(args: Arguments): Promise<string | undefined> {
     if (why !== undefined) throw new UsageError(`--name: ${why}`);
     return plainName(given);
   }
-  const usual = whyNoName(userName()) === undefined ? userName() : 'somebody';
+  const usual = whyNoName(userName()) === undefined ? userName() : 'anonymous';
   if (!displayOf({ plain: false }).keys) return usual;
   // Node gives the terminal back when it exits, but not when Ctrl+Break kills it.
   const end = (signal: NodeJS.Signals): never => process.exit(exitCodeOf(signal));
@@ -77,10 +77,10 @@ async function nameOf(args: Arguments): Promise<string | undefined> {
   const reader = createInterface({ input: process.stdin, output: process.stdout });
   try {
     for (;;) {
-      const typed = (await reader.question(`Your name on the wall (Enter: ${printableName(usual)}): `)).trim();
+      const typed = (await reader.question(`Name to show on the projector (default: ${printableName(usual)}): `)).trim();
       const why = typed === '' ? undefined : whyNoName(typed);
       if (why === undefined) return typed === '' ? usual : plainName(typed);
-      process.stdout.write(`${why}; at most ${LONGEST_NAME} letters.\n`);
+      process.stdout.write(`${why}; at most ${LONGEST_NAME} characters.\n`);
     }
   } catch (error) {
     if ((error as Error).name === 'AbortError') return undefined;
@@ -106,29 +106,29 @@ class Teller {
   greet(name: string, { mixed: { own, begun } }: Attending): void {
     const theirs = [
       own.length === 0 ? '' : `your step${own.length > 1 ? 's' : ''} ${own.join(' ')}`,
-      begun.length === 0 ? '' : `what you have of ${begun.join(' ')}`,
+      begun.length === 0 ? '' : `your partial work on ${begun.join(' ')}`,
     ];
     const some = theirs.filter((each) => each !== '').join(', and ');
-    const runs = some === '' ? 'the reference' : `${some}; the reference does the rest`;
+    const runs = some === '' ? 'the reference solution' : `${some}; the reference solution fills in the rest`;
     this.say(`${name}, your node runs ${own.length === STEPS.length ? 'all of your steps' : runs}.`);
     this.say(
-      'The wall shows your name, which steps are yours, your guesses, and whether you need help. Nothing else is told.',
+      'The projector shows your name, which steps you wrote, your guesses and whether you need help. Nothing else is shared.',
     );
-    this.say(keysLine('a b c: guess   h: I need help   q: leave'));
+    this.say(keysLine('a b c: guess   h: ask for help   q: leave'));
   }
 
   tellBeliefs({ others, suspect, dead, isWallGone }: Beliefs): void {
     if (others < 1 && ++this.#silent === LONGEST_JOIN) {
       this.say(
-        'Nobody has answered yet. Are the address and the words as on the wall, and is Caps Lock off? ' +
-          'node rumor doctor --network checks whether this machine may use the network.',
+        'No response yet. Check that the address and secret match the projector and that Caps Lock is off. ' +
+          'Run node rumor doctor --network to test network access.',
       );
     }
     const living = others - dead;
     this.#withoutWall = isWallGone && living > 0 ? this.#withoutWall + 1 : 0;
-    if (this.#withoutWall === LONGEST_WITHOUT_WALL) this.say(`The wall does not answer.${ALONE}`);
+    if (this.#withoutWall === LONGEST_WITHOUT_WALL) this.say(`The instructor's machine is not responding.${ALONE}`);
     const doubts = suspect === 0 ? '' : `, ${suspect} of them suspected`;
-    const believed = `Your node believes ${living} other${living === 1 ? '' : 's'} alive${doubts}.`;
+    const believed = `Your node sees ${living} live peer${living === 1 ? '' : 's'}${doubts}.`;
     const now = others < 1 ? '' : believed + (living === 0 ? ALONE : '');
     if (now !== this.#believed && now !== '') this.say(now);
     this.#believed = now;
@@ -145,14 +145,14 @@ class Teller {
     const answer = this.#question?.answers['abc'.indexOf(key)];
     if (answer !== undefined) {
       attending.wear({ guess: `${this.#question!.number}${key}` });
-      this.say(`You guess: ${answer}.`);
+      this.say(`Your guess: ${answer}.`);
     } else if (key === 'h') {
       this.#help = !this.#help;
       attending.wear({ help: this.#help });
       this.say(
         this.#help
-          ? 'The wall shows that you need help; h again takes it back.'
-          : 'The wall no longer shows that you need help.',
+          ? 'The projector shows that you need help. Press h again to cancel.'
+          : 'Help request canceled.',
       );
     }
   }

@@ -15,7 +15,7 @@ export function refuseLostFlags(command: Command, argv: readonly string[], env: 
   const lost = Object.keys(command.flags).filter((name) => !argv.includes(`--${name}`) && isKept(name, env));
   if (lost.length === 0) return;
   const names = lost.map((name) => `--${name}`).join(', ');
-  throw new UsageError(`npm kept ${names} for itself, so ${command.name} was not run; write it without npm: ${withFlags(command, lost, argv, env)}`);
+  throw new UsageError(`npm did not pass on ${names}, so ${command.name} was not run; run it without npm: ${withFlags(command, lost, argv, env)}`);
 }
 
 /** npm turns `--no-open` into an empty `open`. */

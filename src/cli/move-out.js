@@ -25,7 +25,7 @@ export function moveOut(root, cwd) {
   const found = workshopAround(cwd) ?? [folder, join(folder, NAME)].find(canStart);
   if (found !== undefined) return found;
   if (isOtherProject(root, folder)) {
-    process.stderr.write(`${folder} is there already, but is no workshop: type this again in an empty folder.\n`);
+    process.stderr.write(`${folder} already exists and is not a workshop folder: try again in an empty folder.\n`);
     return undefined;
   }
   const isMade = (part) => part === 'node_modules' || part === '.workshop';
@@ -38,11 +38,11 @@ export function moveOut(root, cwd) {
     // It comes last: where it is, all is, and a copy that was broken off is made again.
     copyFileSync(join(root, 'rumor.js'), join(folder, 'rumor.js'));
   } catch (error) {
-    const why = `The workshop cannot be written into ${folder} (${error.code ?? error.message}).`;
-    process.stderr.write(`${why} Go to a folder that is yours, on a disk with room, and type this again there.\n`);
+    const why = `Cannot write the workshop to ${folder} (${error.code ?? error.message}).`;
+    process.stderr.write(`${why} Try again in a writable folder with enough disk space.\n`);
     return undefined;
   }
-  process.stderr.write(`The workshop is in ${folder}. Type your next commands there: cd ${NAME}\n`);
+  process.stderr.write(`The workshop is in ${folder}. Run your next commands there: cd ${NAME}\n`);
   return folder;
 }
 
@@ -81,7 +81,7 @@ function pointThere(cwd) {
   const door = `${NAME}/rumor.js`;
   const pointer = `import('./${door}').catch((error) => {
   if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
-  console.error('The folder ${NAME} was moved or renamed: type your commands in the new folder.');
+  console.error('The folder ${NAME} was moved or renamed: run your commands in the new folder.');
   process.exitCode = 1;
 });
 `;

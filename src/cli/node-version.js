@@ -15,4 +15,4 @@ export function neededInsteadOf(version) {
   return `${FROM} or newer (${others.join(' and ')} work too)`;
 }
 
-export const INSTALL_NODE = 'install the LTS version from https://nodejs.org, and open a new terminal';
+export const INSTALL_NODE = 'install the LTS version from https://nodejs.org, then open a new terminal';

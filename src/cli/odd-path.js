@@ -6,5 +6,5 @@ const BREAKS = /[#?]/;
 /** One sentence, if nothing can be run below a folder of this name. @param {string} root */
 export function refusePath(root) {
   const sign = BREAKS.exec(root)?.[0];
-  return sign === undefined ? undefined : `The path of this folder holds a "${sign}", and the tools cannot load a file from there: ${root}. Move the folder, or rename the part with the "${sign}".`;
+  return sign === undefined ? undefined : `The build tools cannot load files from a path that contains "${sign}": ${root}. Move or rename the folder to remove the "${sign}".`;
 }

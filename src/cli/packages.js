@@ -64,14 +64,14 @@ export function tellWhatIsBlocked(error) {
   // rolldown chains one cause for each place where it has looked.
   for (let cause = error?.cause; cause instanceof Error; cause = cause.cause) text += ` ${cause.message}`;
   if (!/spawn|binding|dlopen|\.node\b/.test(text) || !BLOCKED.test(text)) return undefined;
-  return 'Something on this machine keeps a program in node_modules from running, most often security software: allow it there, or ask whoever looks after the machine.';
+  return 'A program in node_modules was blocked from running, most likely by security software: add an exception, or ask your administrator.';
 }
 
 /** One sentence about an error that means: the packages are not all there, may not run, or are those of another system. */
 export function tellWhatIsMissing(error) {
   const text = String(error?.message ?? error);
   const missing = /^Cannot find package '((?:@[^\\/']+\/)?[^\\/'.][^\\/']*)' imported/.exec(text)?.[1];
-  if (missing !== undefined) return `The package ${missing} is missing: run ${NPM} ci, and then this again.`;
+  if (missing !== undefined) return `The package ${missing} is missing: run ${NPM} ci and try again.`;
   const unread = /^Error parsing: (.*package\.json)$/.exec(text)?.[1];
   if (unread !== undefined) return `${unread} cannot be read: save it as JSON, in UTF-8 without a byte order mark (BOM).`;
   const torn = tellTornFile(text);
@@ -79,21 +79,21 @@ export function tellWhatIsMissing(error) {
   const blocked = tellWhatIsBlocked(error);
   if (blocked !== undefined) return blocked;
   const half = /^The service (was stopped|is no longer running)/.test(text) ? 'esbuild' : HALF_THERE.map((form) => form.exec(text)?.[1]).find((name) => name !== undefined);
-  if (half !== undefined) return `A part of the package ${half.replace('\\', '/')} is missing or damaged: run ${NPM} ci, and then this again; ${IF_AGAIN}.`;
+  if (half !== undefined) return `The package ${half.replace('\\', '/')} is incomplete or corrupted: run ${NPM} ci and try again; ${IF_AGAIN}.`;
   // Node names no file when one ends in its middle. Ours go through esbuild, which fails in another way.
   if (error instanceof SyntaxError && /at (compileSourceTextModule|wrapSafe) /.test(error.stack)) {
-    return `A file in node_modules is damaged: run ${NPM} ci, and then this again.`;
+    return `A file in node_modules is corrupted: run ${NPM} ci and try again.`;
   }
   if (!NO_PROGRAM.test(text)) return undefined;
   // If only its program was taken away, esbuild says that the package it needs is the wrong one.
   const isForeign = /another platform/.test(text) && !/("[^"]+") package is present[^"]*\1/.test(text);
-  const what = isForeign ? 'The packages here are those of another system' : 'A program in the packages is missing or damaged';
-  return `${what}: run ${NPM} ci --include=optional, and then this again; ${IF_AGAIN}.`;
+  const what = isForeign ? 'The packages were installed for another platform' : 'A binary in node_modules is missing or corrupted';
+  return `${what}: run ${NPM} ci --include=optional and try again; ${IF_AGAIN}.`;
 }
 
 const NO_PROGRAM = /another platform|Executable not found|Unable to resolve @typescript|native binding|not be found, and is needed by esbuild|find module '[^']*\.node'/;
 /** A program that was taken away or emptied looks like one that never came. */
-export const IF_AGAIN = 'if that does not help, security software may be the cause: allow node_modules there';
+export const IF_AGAIN = 'if that does not help, allow node_modules in your security software';
 
 /** What is said of a package whose files are not all there, or end in their middle: an install was broken off, or the disk was full. */
 const HALF_THERE = [

@@ -30,7 +30,7 @@ const LOGIN_PAGE = /invalid json response body|E511|EMAXREDIRECT|EINTEGRITY|TAR_
 const PROXY = /^(E40[137]|E5\d\d|\w*CERT|UNABLE_TO_VERIFY)/;
 /** npm gives a silent network five minutes a try. It is not stopped sooner, for a slow one gets there in the end. */
 const LONG = 60_000;
-const TAKES_LONG = '\nStill installing. If the network has stalled, press Ctrl-C and try another one, or the offline kit.';
+const TAKES_LONG = '\nStill installing. If it has stalled, press Ctrl-C and try another network or the offline kit.';
 
 /** Is everything there, and no install half done? @param {string} root */
 export function isSetUp(root) {
@@ -74,16 +74,16 @@ export async function setUp(root) {
   if (other !== undefined) {
     // Their install may write no list, and then our mark would stand for ever.
     removeFile(markOf(root));
-    return refuse(`Some packages are missing: run ${other} install, and then this again.`);
+    return refuse(`Some packages are missing: run ${other} install and try again.`);
   }
-  say('Setting up, once: npm installs the packages that the lock file names …');
+  say('First-time setup: installing packages with npm …');
   const reason = await tryToInstall(root);
-  if (reason === undefined) say('The packages are installed.\n');
+  if (reason === undefined) say('Packages installed.\n');
   return reason === undefined || refuse(adviceFor(reason));
 }
 
 export const PLUG_AND_PLAY =
-  'Yarn keeps the packages where Vite and tsx do not look: write "nodeLinker: node-modules" into .yarnrc.yml beside yarn.lock, run yarn install in that folder, and then this again. Or run npm start, which needs no Yarn.';
+  'Vite and tsx cannot find packages under Yarn Plug\'n\'Play: add "nodeLinker: node-modules" to .yarnrc.yml next to yarn.lock, run yarn install in that folder, and try again. Or run npm start, which does not need Yarn.';
 
 /** With the network, and else with what npm has kept from earlier. Answers with why it failed. */
 async function tryToInstall(root) {
@@ -91,7 +91,7 @@ async function tryToInstall(root) {
     mkdirSync(dirname(markOf(root)), { recursive: true });
     beat(root);
   } catch (error) {
-    return `${error.code}: this folder cannot be written to`;
+    return `${error.code}: this folder is not writable`;
   }
   const beats = setInterval(() => beat(root), BEAT);
   const reminder = setTimeout(() => say(TAKES_LONG), LONG);
@@ -111,10 +111,10 @@ async function tryToInstall(root) {
   if (ofYarn !== undefined) writeFileSync(yarnLock, ofYarn);
   // Behind some proxies npm ends well and has brought nothing.
   const missing = reason === undefined ? missingPackages(root) : [];
-  if (missing.length > 0) return `it ended well, but ${missing.join(', ')} ${missing.length === 1 ? 'is' : 'are'} not there`;
+  if (missing.length > 0) return `it reported success, but ${missing.join(', ')} ${missing.length === 1 ? 'is' : 'are'} missing`;
   const [binary] = reason === undefined ? missingBinaries(root) : [];
-  if (binary !== undefined) return `${binary} did not arrive; the network may have dropped`;
-  if (reason === undefined && isCutOff(root)) return 'a file was cut short; the disk may be full';
+  if (binary !== undefined) return `${binary} was not downloaded; the connection may have dropped`;
+  if (reason === undefined && isCutOff(root)) return 'a file was truncated; the disk may be full';
   if (reason === undefined) removeFile(markOf(root));
   return reason;
 }
@@ -135,7 +135,7 @@ function markOf(root) {
 async function waitForOthers(root) {
   let [told, last, silent] = [false, readMark(root), 0];
   while (isInstalling(last) && silent < MOST_SILENT) {
-    if (!told) say('Another window is setting up; waiting for it …');
+    if (!told) say('Waiting for setup to finish in another terminal …');
     told = true;
     await pause(REPAINT);
     const now = readMark(root);
@@ -176,10 +176,10 @@ function refuse(sentence) {
 }
 
 function adviceFor(reason) {
-  if (LOGIN_PAGE.test(reason)) return `npm got something other than the packages (${reason}). If the Wi-Fi has a login page, log in with a browser, and run this again.`;
-  if (PROXY.test(reason)) return `npm was turned away (${reason}). Try another network, or the offline kit.`;
-  if (!NETWORK.test(reason)) return `npm could not install the packages (${reason}). Put that right, and run this again.`;
-  return `npm could not reach its registry (${reason}). Connect to a network and run this again; without one, take the offline kit of the workshop, and the commands in its README.txt.`;
+  if (LOGIN_PAGE.test(reason)) return `npm received an unexpected response (${reason}). If the Wi-Fi has a login page, log in with a browser and try again.`;
+  if (PROXY.test(reason)) return `npm's request was rejected (${reason}). Try another network or the offline kit.`;
+  if (!NETWORK.test(reason)) return `npm could not install the packages (${reason}). Fix the problem and try again.`;
+  return `npm could not reach its registry (${reason}). Connect to a network and try again, or use the offline kit and follow its README.txt.`;
 }
 
 /** Runs npm in `root`, and shows how far it is where there is a terminal. Answers with why it failed. */
@@ -219,7 +219,7 @@ function reasonIn(printed) {
   const lines = printed.split('\n').flatMap((line) => /^npm (?:error|ERR!) (?:network )?(.+)/.exec(line)?.[1] ?? []);
   const code = lines.find((line) => line.startsWith('code '))?.slice('code '.length);
   const text = lines.find((line) => !/^(code|errno|syscall|A complete log)\b/.test(line)) ?? printed.trim().split('\n')[0];
-  return [code, text].filter((part) => part !== undefined && part !== '').join(': ').slice(0, 200) || 'it did not say why';
+  return [code, text].filter((part) => part !== undefined && part !== '').join(': ').slice(0, 200) || 'no reason given';
 }
 
 function showProgress(root) {

@@ -15,10 +15,10 @@ export function refuseSettings(root) {
   const missing = ['package.json', 'tsconfig.json'].map((name) => join(root, name)).find((file) => !existsSync(file));
   if (missing !== undefined) return `${tellMissingFile(root, missing)}.`;
   const renamed = existsSync(join(root, 'steps')) ? undefined : readdirSync(root).find((name) => /^steps$/i.test(name));
-  if (renamed !== undefined) return `The folder ${renamed} must be called steps, in small letters: rename it.`;
+  if (renamed !== undefined) return `The folder ${renamed} must be named steps (lowercase): rename it.`;
   const inSteps = ['steps', 'solutions'].flatMap((top) => below(root, top)).flatMap((step) => below(root, step));
   const textOf = (name) => (existsSync(join(root, name)) ? readFileSync(join(root, name), 'utf8') : '');
-  if (textOf('vitest.config.ts').includes('\0')) return 'vitest.config.ts is saved in UTF-16: save it in UTF-8.';
+  if (textOf('vitest.config.ts').includes('\0')) return 'vitest.config.ts is encoded as UTF-16: save it as UTF-8.';
   const names = [...SETTINGS, 'steps/console.d.ts', ...inSteps.filter((name) => GIVEN.test(name))];
   // A lesson may show a conflict as an example.
   const withoutExamples = (name) => (name.endsWith('.md') ? withoutFences(textOf(name)) : textOf(name));
@@ -47,8 +47,8 @@ function whyNotJson(name, saved) {
     const words = text.replace(/"(?:\\.|[^"\\])*"|true|false|null|\d[\d.eE+-]*/g, (word) => '0'.repeat(word.length));
     const odd = words.search(/[^-0{}[\]:, \t\r\n]|[,:[]\s*[,}]|,\s*]/);
     const at = Number(/position (\d+)/.exec(error.message)?.[1] ?? odd);
-    const where = at < 0 ? '' : ` from line ${text.slice(0, at).split('\n').length} on`;
-    return `${name} cannot be read${where}: undo your last change to it, and save it as JSON in UTF-8.`;
+    const where = at < 0 ? '' : ` at line ${text.slice(0, at).split('\n').length}`;
+    return `${name} is not valid JSON${where}: undo your last change and save the file as UTF-8.`;
   }
 }
 

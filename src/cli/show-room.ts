@@ -14,20 +14,20 @@ const ACTS: Readonly<Record<string, ActName | undefined>> = {
 };
 const STEPS: Readonly<Record<string, 1 | -1>> = { right: 1, down: 1, left: -1, up: -1 };
 const KEYS =
-  'r rumor   l lid   c cut   x loss: once to ask, again to begin   esc over   arrows choose   h hide   q quit';
+  'r rumor   l close a lid   c partition   x loss (press once to ask, again to start)   esc stop   arrows select   h hide   q quit';
 const EVERY = 1_000;
 
 /** Tells in lines what the wall shows, each when it changes, and takes the same keys. Ends when somebody quits. */
 export async function showRoom({ wall, page, advice }: Room, host = ''): Promise<void> {
   let { join } = wall.view();
   say(`Open this on the projector: ${page}`);
-  if (join !== undefined) say(`Others type: ${join}`);
+  if (join !== undefined) say(`Join with: ${join}`);
   let told = new Set(advice());
   told.forEach(say);
   say(keysLine(KEYS));
   const tell = (): void => {
     const view = wall.view();
-    if (view.join !== join) say(`This machine has another address. Others now type: ${(join = view.join)}`);
+    if (view.join !== join) say(`This machine's address has changed. Join with: ${(join = view.join)}`);
     const now = [...linesOf(view), advice(), tellLostHost(host) ?? []].flat();
     for (const line of now) if (!told.has(line)) say(line);
     told = new Set(now);
@@ -52,17 +52,17 @@ function linesOf(view: View): string[] {
   const beliefs = [
     `${dots.filter(({ belief }) => belief === 'alive').length} alive`,
     ...named(({ belief }) => belief === 'suspect', 'suspected: '),
-    ...named(({ belief }) => belief === 'dead', 'believed dead: '),
+    ...named(({ belief }) => belief === 'dead', 'declared dead: '),
     ...named(({ help }) => help === true, 'needs help: '),
   ];
-  const answers = guesses.map(([answer, count], i) => `${answer}: ${count}${i === right ? ' (right)' : ''}`);
+  const answers = guesses.map(([answer, count], i) => `${answer}: ${count}${i === right ? ' (correct)' : ''}`);
   const last = curve?.times.at(-1);
   return [
     ...(note === '' ? [] : [note]),
     ...(hint === undefined ? [] : [hint]),
     ...(act === undefined ? [] : [sentence]),
     ...(right === undefined && guesses.every(([, count]) => count === 0) ? [] : [[asked, answers].flat().join('   ')]),
-    ...named(({ id }) => id === chosen, 'chosen: '),
+    ...named(({ id }) => id === chosen, 'selected: '),
     beliefs.join('; '),
     ...(curve === undefined || last === undefined
       ? []

@@ -12,10 +12,10 @@ export interface ChangeTelling {
 export function tellChange({ changed, backup }: Change, became: string, { way = 'node rumor undo', then }: ChangeTelling = {}): void {
   const lines =
     changed.length === 0
-      ? ['Nothing had to change: the files are like that already.']
+      ? ['No changes needed: the files already match.']
       : [
           ...changed.map((step) => `steps/${fileOf(step)} is ${became}.`),
-          ...(backup === undefined ? [] : [`What was there is in ${backup}; ${way} brings it back.`]),
+          ...(backup === undefined ? [] : [`The previous version is backed up in ${backup}; run ${way} to restore it.`]),
         ];
   process.stdout.write(`${[...lines, ...(then === undefined ? [] : [then])].join('\n')}\n`);
 }

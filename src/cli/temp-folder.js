@@ -14,9 +14,9 @@ export function refuseTempFolder() {
     tryToWrite(mkdtempSync(join(tmpdir(), 'rumor-')));
     return undefined;
   } catch (error) {
-    const why = ['ENOSPC', 'EDQUOT'].includes(error.code) ? 'is full' : `cannot be written to (${error.code})`;
+    const why = ['ENOSPC', 'EDQUOT'].includes(error.code) ? 'is full' : `is not writable (${error.code})`;
     const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
-    return `The folder for temporary files, ${tmpdir()}, ${why}: put that right, or set ${variable} to another one.`;
+    return `The temporary folder ${tmpdir()} ${why}: fix that, or set ${variable} to another folder.`;
   }
 }
 

@@ -11,16 +11,16 @@ import { UsageError, type Flag } from '../terminal/usage.ts';
 export function codeFolder(named: string, step: Step, flag = '--code'): string {
   const folder = isAbsolute(named) ? named : [resolve(named), join(ROOT, named)].find((path) => existsSync(path));
   if (folder === undefined || !existsSync(folder) || !statSync(folder).isDirectory()) {
-    if (named === 'steps') throw new UsageError('the folder steps is not there: if you renamed it, call it steps again, in small letters');
-    const usual = 'there is no such folder; allowed: steps, solutions, or a folder of that shape';
+    if (named === 'steps') throw new UsageError('the steps folder is missing; if you renamed it, rename it back to steps (lowercase)');
+    const usual = 'no such folder; expected steps, solutions, or a folder with the same layout';
     throw new UsageError(`${flag} ${named}: ${tellNearFile(named, 'folder') ?? usual}`);
   }
   if (!existsSync(join(folder, fileOf(step)))) {
     const instead = insteadOf(folder, step);
     // Nobody types --code steps: it is the default.
-    const which = named === 'steps' ? 'the folder steps' : `${flag} ${named}: that folder`;
-    const advice = named === 'steps' ? `; node rumor reset ${step.number} makes a new one` : '';
-    throw new UsageError(`${which} has no ${fileOf(step)}${instead === undefined ? advice : `; it has ${instead}`}`);
+    const which = named === 'steps' ? 'the steps folder' : `${flag} ${named}: that folder`;
+    const advice = named === 'steps' ? `; run node rumor reset ${step.number} to restore it` : '';
+    throw new UsageError(`${which} has no ${fileOf(step)}${instead === undefined ? advice : `; found ${instead}`}`);
   }
   return truePath(folder);
 }
@@ -28,5 +28,5 @@ export function codeFolder(named: string, step: Step, flag = '--code'): string {
 export const codeFlag: Flag = {
   type: 'string',
   value: 'FOLDER',
-  help: 'whose code: steps (yours, the default), solutions, or any folder of that shape',
+  help: 'code to run: steps (yours, the default), solutions, or a folder with the same layout',
 };

@@ -37,6 +37,6 @@ export async function workingCompiler(folder = OURS): Promise<Compiler> {
   const { error, stdout } = spawnSync(compiler.command, [...compiler.args, '--version'], { encoding: 'utf8' });
   if (error?.message.match(/EPERM|EACCES|UNKNOWN/)) throw error;
   // An emptied program may end well, and says nothing.
-  if (!stdout) throw new UsageError(`the compiler is damaged: ${IF_NO_PROGRAM}`);
+  if (!stdout) throw new UsageError(`the TypeScript compiler is corrupted: ${IF_NO_PROGRAM}`);
   return compiler;
 }

@@ -10,7 +10,7 @@ export class LostLinesError extends Error {
   readonly lines: readonly string[];
 
   constructor(lines: readonly string[]) {
-    super(`there is no ${JSON.stringify(lines[0])} with the lines that follow it`);
+    super(`cannot find the block that starts with ${JSON.stringify(lines[0])}`);
     this.lines = lines;
   }
 }

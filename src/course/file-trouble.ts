@@ -9,23 +9,23 @@ import { fileOf, STEPS } from './steps.ts';
 export class FileTrouble extends Refusal {}
 
 const REASONS: Readonly<Record<string, string>> = {
-  EACCES: 'that is not allowed here, or another program holds it',
-  EBUSY: 'another program holds it',
-  EDQUOT: 'your share of the disk is full',
-  EEXIST: 'something else is in its place',
-  EFBIG: 'it is too large for this disk',
-  EIO: 'the disk does not answer as it should',
+  EACCES: 'permission denied, or locked by another program',
+  EBUSY: 'locked by another program',
+  EDQUOT: 'disk quota exceeded',
+  EEXIST: 'the path already exists',
+  EFBIG: 'the file is too large for this disk',
+  EIO: 'disk I/O error',
   EISDIR: 'it is a folder',
-  ELOOP: 'its links lead round in a circle',
+  ELOOP: 'too many levels of symbolic links',
   EMFILE: 'too many files are open',
-  ENAMETOOLONG: 'its path is too long',
+  ENAMETOOLONG: 'the path is too long',
   ENFILE: 'too many files are open',
-  ENOENT: 'it is not there',
+  ENOENT: 'no such file or folder',
   ENOSPC: 'the disk is full',
-  ENOTDIR: 'there is a file where a folder should be',
-  ENOTEMPTY: 'something else is in its place',
-  EPERM: 'that is not allowed here, or another program holds it',
-  EROFS: 'this disk can only be read',
+  ENOTDIR: 'part of the path is a file, not a folder',
+  ENOTEMPTY: 'a non-empty folder is in the way',
+  EPERM: 'permission denied, or locked by another program',
+  EROFS: 'the disk is read-only',
 };
 
 /** What Node calls the ways to deal with files. Other things fail with the same codes: programs, ports. */
@@ -41,19 +41,19 @@ function isUnmade({ code, syscall }: NodeJS.ErrnoException): boolean {
   return code === 'ENOENT' && syscall === 'mkdir';
 }
 
-const UNMADE = 'no folder can be made there';
+const UNMADE = 'cannot create a folder there';
 
 /** A sentence in place of what the file system answered; undefined for any other error. `target`: the file that could not be written. */
 export function fileTrouble(error: unknown, target?: string): FileTrouble | undefined {
   if (!(error instanceof Error)) return undefined;
   const { code, syscall, path } = error as NodeJS.ErrnoException;
   if (code === undefined || syscall === undefined || !OF_FILES.has(syscall)) return undefined;
-  const reason = REASONS[code] ?? 'the file system refused';
+  const reason = REASONS[code] ?? 'file system error';
   if (target !== undefined) return new FileTrouble(`${nameOf(target)} cannot be written: ${reason} (${code})`);
   const misnamed = code === 'ENOENT' && syscall === 'open' && path !== undefined && tellMisnamed(ROOT, path);
   if (misnamed) return new FileTrouble(misnamed);
   if (code === 'ENOENT' && STEPS.some((step) => path === join(ROOT, 'solutions', fileOf(step)))) {
-    return new FileTrouble(`${nameOf(path!)} is not there, and this command needs it: ask your instructor for it`);
+    return new FileTrouble(`this command needs ${nameOf(path!)}, which is missing: ask your instructor for it`);
   }
   if (path !== undefined) return new FileTrouble(`${nameOf(path)}: ${isUnmade(error) ? UNMADE : reason} (${code})`);
   // Node names no file once it is open. Ports and streams are written to as well, but fail for other reasons.

@@ -20,7 +20,7 @@ export async function loadCode(folder: string, step: Step): Promise<CreateNode> 
   const name = step.number === 1 ? 'selectPeers' : 'createNode';
   const exported = module[name];
   if (typeof exported !== 'function') {
-    throw new UsageError(`${fileOf(step)} must export a function ${name}; it exports ${brief(exported)}`);
+    throw new UsageError(`${fileOf(step)} must export a function named ${name}; got ${brief(exported)}`);
   }
   return step.number === 1 ? callerNode(exported as SelectPeers) : (exported as CreateNode);
 }
@@ -28,8 +28,8 @@ export async function loadCode(folder: string, step: Step): Promise<CreateNode> 
 function whyNotCompiled(error: unknown, folder: string): string | undefined {
   const message = error instanceof Error ? error.message : '';
   const [, from, name] = /module '(\..+)' does not provide an export named '(.+)'/.exec(message) ?? [];
-  if (name !== undefined) return `${from} has no ${name} when it runs: if that is a type, write "type ${name}"`;
+  if (name !== undefined) return `${from} does not export ${name} at runtime: if it is a type, import it as "type ${name}"`;
   const [, file, line, what] = /^(.+):(\d+):\d+: ERROR: (.+)/m.exec(message) ?? [];
   if (file === undefined) return tellNoEsbuild(message);
-  return `${slashed(relative(folder, file))}:${line} does not parse: ${what}`;
+  return `${slashed(relative(folder, file))}:${line} has a syntax error: ${what}`;
 }

@@ -11,5 +11,5 @@ export function lostImport(message: string, file: string | undefined): string[] 
   const step = STEPS.find((each) => file?.endsWith(fileOf(each)));
   if (name === undefined || step === undefined) return [];
   const line = solutionIfGiven(ROOT, step)?.split('\n').find((each) => each.startsWith('import ') && new RegExp(`\\b${name}\\b`).test(each));
-  return line === undefined ? [] : [`The file began with its import, which an editor may have taken away on saving: ${line}`];
+  return line === undefined ? [] : [`Your editor may have removed this import on save. Add it back: ${line}`];
 }

@@ -4,7 +4,7 @@ import { basename, dirname, join, relative } from 'node:path';
 
 /** Names a file of the workshop that is missing, and what to do. @param {string} root @param {string} file */
 export function tellMissingFile(root, file) {
-  return tellMisnamed(root, file) ?? `${nameIn(root, file)} is missing: copy it back from a fresh download`;
+  return tellMisnamed(root, file) ?? `${nameIn(root, file)} is missing: restore it from a fresh download`;
 }
 
 /**
@@ -19,7 +19,7 @@ export function tellMisnamed(root, file) {
   const wanted = plain(basename(file));
   const asText = wanted.replace(/\.\w+$/, '.txt');
   const instead = readdirSync(folder).find((name) => plain(name) === wanted || name.toLowerCase() === asText);
-  return instead && `${nameIn(root, file)} is not there, but ${nameIn(root, join(folder, instead))} is: rename it`;
+  return instead && `${nameIn(root, file)} is missing, but ${nameIn(root, join(folder, instead))} exists: rename it`;
 }
 
 /** A name without the ending that Notepad or TextEdit adds, and with one spelling of its own. @param {string} name */

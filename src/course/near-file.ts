@@ -5,7 +5,7 @@ import { plainName } from './near-miss.ts';
 /** Says so if a file is not there, but one with another letter case or ending is. */
 export function tellNearFile(file: string, noun: 'file' | 'folder' = 'file'): string | undefined {
   const near = existsSync(file) ? undefined : nearPath(file);
-  return near === undefined ? undefined : `that ${noun} is not there, but ${near} is`;
+  return near === undefined ? undefined : `no such ${noun}, but ${near} exists`;
 }
 
 function nearPath(path: string): string | undefined {

@@ -7,5 +7,5 @@ export const IF_NO_PROGRAM = `run ${NPM} ci; if that does not help, allow node_m
 
 /** tsx keeps what it has translated, so a late file may be the first that needs esbuild. `text` is the error. */
 export function tellNoEsbuild(text: string): string | undefined {
-  return FAILURE.test(text) ? `the program esbuild does not start: ${IF_NO_PROGRAM}` : undefined;
+  return FAILURE.test(text) ? `esbuild failed to start: ${IF_NO_PROGRAM}` : undefined;
 }

@@ -25,8 +25,8 @@ function whatIsWrong(text: string): string {
   if (code !== undefined) {
     // Web pages have spaces at which no line ends, and esbuild takes them for others.
     const odd = text.split('\n').findIndex((each) => /[^\S \t]/.test(each)) + 1;
-    if (odd === 0) return ': the file is not JSON';
-    return `, line ${odd}: there is a space of another kind, as web pages have it; type it anew`;
+    if (odd === 0) return ': the file is not valid JSON';
+    return `, line ${odd}: found a special space character, probably pasted from a web page; retype the line`;
   }
   const first = complaints[0]!;
   const line = first.location?.line ?? 1;
@@ -37,7 +37,7 @@ function whatIsWrong(text: string): string {
   if (isMeantAsJson && /^[^“”„‘’']*#/.test(bare)) return `, line ${line}: JSON does not support comments`;
   const endsCurly = first.text.startsWith('Expected') && /[“”]\s*[:,]/.test(written);
   const isCurly = endsCurly || /[“”„‘’]/.test(bare);
-  if (isCurly) return `, line ${line}: JSON wants straight quotes ("), and these are curly`;
+  if (isCurly) return `, line ${line}: JSON requires straight quotes ("), not curly ones`;
   const isPlain = !/^(Unexpected|Syntax error)/.test(first.text);
-  return isPlain ? `, line ${line}: ${first.text}` : `: the file is not JSON, from line ${line} on`;
+  return isPlain ? `, line ${line}: ${first.text}` : `: the file is not valid JSON at line ${line}`;
 }

@@ -7,8 +7,8 @@ import { soFar } from './so-far.ts';
 export function lastHint(gap: string | undefined, shuffled: Readonly<Record<string, readonly string[]>>): Hint[] {
   const lines = gap === undefined ? [] : (shuffled[gap] ?? []);
   if (lines.length < 2) return [];
-  const text = ['```', ...lines, '```', '', 'Closing brackets are left out.'].join('\n');
-  return [{ title: `The lines of ${gap}, out of order`, text }];
+  const text = ['```', ...lines, '```', '', 'Closing brackets are omitted.'].join('\n');
+  return [{ title: `The lines of ${gap}, shuffled`, text }];
 }
 
 /** The lines of each gap of a solution, by the name of its function, out of order. */

@@ -3,8 +3,8 @@ import { stripVTControlCharacters } from 'node:util';
 
 /** It goes on after the name of a file. */
 export const CONFLICT =
-  'has marks that git left (<<<<<<<, =======, >>>>>>>) where two versions did not fit together: ' +
-  'keep the lines that you want, and delete the others and the marks';
+  'has git merge conflict markers (<<<<<<<, =======, >>>>>>>): ' +
+  'keep the lines you want, then delete the rest and the markers';
 
 /** One sentence if `text` has the error of esbuild or Vite about git's marks in a file. @param {string} text */
 export function tellTornFile(text) {

@@ -18,9 +18,9 @@ export function isUtf16(file: string): boolean {
 
 /** These go on after the name of a file. */
 export const UTF16 =
-  'is saved in UTF-16, and cannot be run: save it in UTF-8 (in steps/, node rumor update does that)';
+  'is encoded as UTF-16 and cannot be run: save it as UTF-8 (node rumor update converts files in steps/)';
 export const DAMAGED =
-  "is damaged, as after a power cut: get it back from your editor's history, or start over with node rumor reset";
+  "is corrupted, possibly by a power failure: restore it from your editor's history, or start over with node rumor reset";
 export { CONFLICT };
 
 /** One of git's marks. People often delete only some of them. */
@@ -28,27 +28,27 @@ export const MARK = /^([<=>|])\1{6}( |$)/m;
 
 /** The same sentence, with the line of the first mark. */
 export function conflictIn(text: string): string {
-  return `${CONFLICT}, from line ${text.split('\n').findIndex((line) => MARK.test(line)) + 1} on`;
+  return `${CONFLICT}, starting at line ${text.split('\n').findIndex((line) => MARK.test(line)) + 1}`;
 }
 
 /** Why the file cannot be run, as far as a look at it tells. */
 export function whyUnreadable(file: string): string | undefined {
-  if (!statSync(file).isFile()) return 'is no file, but something else of that name';
+  if (!statSync(file).isFile()) return 'is not a regular file';
   if (isUtf16(file)) return UTF16;
   // As Node reads it: what is not UTF-8 becomes U+FFFD.
   const text = readFileSync(file, 'utf8');
   if (isDamaged(text)) return DAMAGED;
   if (text.startsWith('{\\rtf')) return 'is saved as rich text (RTF): save it as plain text';
   const mixed = text.split('\n').findIndex((line) => line.includes('\0')) + 1;
-  if (mixed > 0) return `has UTF-16 in line ${mixed}, probably from >> in PowerShell: delete it and type it again`;
+  if (mixed > 0) return `has UTF-16 text on line ${mixed}, probably from >> in PowerShell: delete the line and retype it`;
   // In comments and strings, marks and odd characters do no harm.
   const stop = MARK.test(text) || /(?!^\uFEFF)[\p{Cf}\uFFFD]/u.test(text) ? syntaxErrorIn(text) : undefined;
   if (stop === undefined) return undefined;
   if (hasConflict(text) || MARK.test(stop.lineText)) return conflictIn(text);
   const rest = Buffer.from(stop.lineText).subarray(stop.column).toString();
-  if (/^\w*\uFFFD/.test(rest)) return `has a character in line ${stop.line} that is not UTF-8: save the file in UTF-8`;
+  if (/^\w*\uFFFD/.test(rest)) return `has invalid UTF-8 on line ${stop.line}: save the file as UTF-8`;
   if (!/^\p{Cf}/u.test(rest)) return undefined;
-  return `has a character in line ${stop.line} that nobody sees, as chats have them: type the line anew`;
+  return `has an invisible character on line ${stop.line}, probably pasted from a chat: retype the line`;
 }
 
 function syntaxErrorIn(text: string): Location | undefined {
@@ -93,7 +93,7 @@ export function misnamedIn(folder: string, step: Step): string | undefined {
   const instead = existsSync(join(folder, fileOf(step))) ? undefined : insteadOf(folder, step);
   if (instead === undefined) return undefined;
   const advice = renamedIn(folder, step) === undefined ? 'move it back' : 'rename it';
-  return `${fileOf(step)} is not there, but ${instead} is: ${advice}`;
+  return `${fileOf(step)} is missing, but ${instead} exists: ${advice}`;
 }
 
 /**
@@ -113,8 +113,8 @@ export function workBeside(folder: string, step: Step): string | undefined {
 /** Says so if there is such a file, and what to do. */
 export function tellWorkBeside(folder: string, step: Step): string | undefined {
   const other = workBeside(folder, step);
-  const advice = `if it is your work, rename it to ${step.file}; if not, move it away`;
-  return other && `${step.folder}/${other} has more written than ${step.file}: ${advice}`;
+  const advice = `if it is your work, rename it to ${step.file}; otherwise move it out of the folder`;
+  return other && `${step.folder}/${other} has more gaps filled in than ${step.file}: ${advice}`;
 }
 
 /** Why a step cannot import a file of the learner's own. It goes on after the name of the step's file. */
@@ -130,7 +130,7 @@ export function unreadableHelper(folder: string, step: Step): string | undefined
     const instead = filesBelow(folder).find((each) => plain(each) === plain(meant));
     if (instead === undefined) return undefined;
     const [typed, there] = dirname(instead) === dirname(meant) ? [name, basename(instead)] : [meant, instead];
-    return `imports ${typed}, but the file is called ${there}`;
+    return `imports ${typed}, but the file is named ${there}`;
   });
   return reasons.find(Boolean);
 }
@@ -152,6 +152,6 @@ export function firstUnreadable(folder: string, { number }: Step): string | unde
 export function missingStep(folder: string, error: unknown): string | undefined {
   const step = STEPS.find((each) => String(error).includes(each.file) && !existsSync(join(folder, fileOf(each))));
   if (step === undefined) return undefined;
-  const advice = resolve(folder) === join(ROOT, 'steps') ? `: node rumor reset ${step.number} brings it back` : '';
-  return `${fileOf(step)} is not there${advice}`;
+  const advice = resolve(folder) === join(ROOT, 'steps') ? `: run node rumor reset ${step.number} to restore it` : '';
+  return `${fileOf(step)} is missing${advice}`;
 }

@@ -43,7 +43,7 @@ export function* zip(entries: Iterable<ZipEntry>): Generator<Buffer> {
     offset += local.length;
   }
   const central = Buffer.concat(directory);
-  if (offset + central.length > MOST_BYTES || directory.length >= MOST_ENTRIES) throw new RangeError('too much for a zip file of the usual kind');
+  if (offset + central.length > MOST_BYTES || directory.length >= MOST_ENTRIES) throw new RangeError('too much data for a zip file without ZIP64');
   yield central;
   const end = Buffer.alloc(22);
   end.write('PK\x05\x06', 0, 'latin1');

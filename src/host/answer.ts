@@ -8,7 +8,7 @@ export const TOO_MANY_EFFECTS = 1000;
 /** Timers below this would not move time, and a run would never end. Milliseconds. */
 const LEAST_DELAY = 0.001;
 
-export const CHANGED_MEMBERS = 'changed the list of members, which belongs to everybody; work on a copy';
+export const CHANGED_MEMBERS = 'modified the members array, which all nodes share; work on a copy';
 
 /** The world around some nodes, or around one. It decides who is there, and carries out what nodes ask for. */
 export interface Surroundings<M extends Message> {
@@ -41,8 +41,8 @@ export class NodeCaller<M extends Message> {
   create(createNode: CreateNode<M>, setup: NodeSetup): GossipNode<M> {
     const { id } = setup;
     const node = this.#guard(id, 'createNode(setup)', () => createNode(setup));
-    if (typeof node?.handle !== 'function') this.#refuse(id, `createNode(setup) returned ${brief(node)}; it must return a node, with a method handle`);
-    if (node.id !== id) this.#refuse(id, `createNode(setup) returned a node with the id ${brief(node.id)}; it must be setup.id, ${id}`);
+    if (typeof node?.handle !== 'function') this.#refuse(id, `createNode(setup) returned ${brief(node)}; it must return a node with a handle method`);
+    if (node.id !== id) this.#refuse(id, `createNode(setup) returned a node with id ${brief(node.id)}; expected setup.id (${id})`);
     if (this.#world.haveMembersChanged(id)) this.#refuse(id, `createNode(setup) ${CHANGED_MEMBERS}`);
     return node;
   }
@@ -70,11 +70,11 @@ export class NodeCaller<M extends Message> {
 
   /** Has the world carry out what node `id` answered to `event`, one effect after the other, until one is nonsense. */
   carryOut(id: NodeId, event: GossipEvent<M>, effects: readonly Effect<M>[]): void {
-    if (!Array.isArray(effects)) this.#reject(id, event, `${brief(effects)}; it must return a list of effects, an empty one when there is nothing to do`);
+    if (!Array.isArray(effects)) this.#reject(id, event, `${brief(effects)}; it must return an array of effects, or [] when there is nothing to do`);
     if (effects.length >= TOO_MANY_EFFECTS) {
       // Each update that came in may need an answer and a timer on top of that.
       const limit = TOO_MANY_EFFECTS + 2 * (event.type === 'message' ? (event.message.updates?.length ?? 0) : 0);
-      if (effects.length >= limit) this.#reject(id, event, `${effects.length} effects at once; fewer than ${limit} are allowed`);
+      if (effects.length >= limit) this.#reject(id, event, `${effects.length} effects at once; expected fewer than ${limit}`);
     }
     for (let i = 0; i < effects.length; i++) this.#perform(id, event, effects[i]!);
     if (this.#world.haveMembersChanged(id)) this.#refuse(id, `${callOf(event)} ${CHANGED_MEMBERS}`);
@@ -83,27 +83,27 @@ export class NodeCaller<M extends Message> {
   #perform(id: NodeId, event: GossipEvent<M>, effect: Effect<M>): void {
     switch (effect?.type) {
       case 'send':
-        if (!this.#world.isPeer(id, effect.to)) this.#reject(id, event, `a message to ${brief(effect.to)}; allowed: ${this.#world.peersOf(id)}`);
+        if (!this.#world.isPeer(id, effect.to)) this.#reject(id, event, `a message to ${brief(effect.to)}; expected ${this.#world.peersOf(id)}`);
         if (typeof effect.message?.type !== 'string') this.#reject(id, event, `a message without a type: ${brief(effect.message)}`);
         this.#checkUpdates(id, event, effect.message.updates);
         return this.#world.send(id, effect.to, effect.message);
       case 'timer':
         if (!(effect.after >= LEAST_DELAY && effect.after < Infinity)) {
-          this.#reject(id, event, `a timer with after: ${brief(effect.after)}; allowed: a number of milliseconds, at least ${LEAST_DELAY}`);
+          this.#reject(id, event, `a timer with after: ${brief(effect.after)}; expected a number of milliseconds, at least ${LEAST_DELAY}`);
         }
-        if (typeof effect.id !== 'string') this.#reject(id, event, `a timer with id: ${brief(effect.id)}; allowed: a text`);
+        if (typeof effect.id !== 'string') this.#reject(id, event, `a timer with id: ${brief(effect.id)}; expected a string`);
         return this.#world.startTimer(id, effect.id, effect.after);
       default:
-        this.#reject(id, event, `${brief(effect)} in its list of effects; allowed: { type: 'send', … } and { type: 'timer', … }`);
+        this.#reject(id, event, `${brief(effect)} as an effect; expected { type: 'send', … } or { type: 'timer', … }`);
     }
   }
 
   #checkUpdates(id: NodeId, event: GossipEvent<M>, updates: unknown): void {
     if (updates === undefined) return;
-    if (!Array.isArray(updates)) this.#reject(id, event, `a message whose updates are ${brief(updates)}; allowed: a list of updates`);
+    if (!Array.isArray(updates)) this.#reject(id, event, `a message whose updates are ${brief(updates)}; expected an array of updates`);
     for (let i = 0; i < updates.length; i++) {
       if (typeof updates[i]?.key === 'string') continue;
-      this.#reject(id, event, `a message with the update ${brief(updates[i])}; an update has a key, a value, a version and a writer`);
+      this.#reject(id, event, `a message with the update ${brief(updates[i])}; an update needs a key, a value, a version and a writer`);
     }
   }
 

@@ -18,7 +18,7 @@ function shown(value: unknown): string {
   try {
     return show(value, 0);
   } catch {
-    return `${typeof value === 'object' ? 'an object' : 'a value'} that throws when it is looked at`;
+    return `${typeof value === 'object' ? 'an object' : 'a value'} that throws when inspected`;
   }
 }
 

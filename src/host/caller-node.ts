@@ -29,12 +29,12 @@ function peersOf(selectPeers: SelectPeers, id: NodeId, members: readonly NodeId[
   const place = members[id] === id ? id : members.indexOf(id);
   const peers = answerOf(call, () => selectPeers(id, members, fanout, random));
   if (lent.haveChanged(id, place)) throw new FunctionFault(`${call} ${CHANGED_MEMBERS}`);
-  if (!Array.isArray(peers)) throw new FunctionFault(`${call} returned ${brief(peers)}; it must return a list of ids`);
+  if (!Array.isArray(peers)) throw new FunctionFault(`${call} returned ${brief(peers)}; it must return an array of node IDs`);
   // Not every(): it passes over what a list has no entry for.
   const stranger = peers.findIndex((peer) => peer === id || !Number.isInteger(peer) || peer < 0 || peer >= members.length);
   if (stranger === -1) return peers as NodeId[];
   const others = `another node, from 0 to ${members.length - 1}`;
-  throw new FunctionFault(`${call} returned ${brief(peers)}, with ${brief(peers[stranger])} in it; allowed: ${others}`);
+  throw new FunctionFault(`${call} returned ${brief(peers)}, which contains ${brief(peers[stranger])}; expected ${others}`);
 }
 
 function answerOf(call: string, ask: () => unknown): unknown {

@@ -9,7 +9,7 @@ export class EndlessError extends Error {
   readonly printed: number;
 
   constructor(milliseconds: number, printed: number) {
-    super(`did not come back within ${seconds(milliseconds)} of processor time, and was stopped`);
+    super(`did not return within ${seconds(milliseconds)} of CPU time and was stopped`);
     this.printed = printed;
     this.because = whyEndless(printed);
   }
@@ -25,13 +25,13 @@ const MUCH_PRINTED = 500_000;
 /** What to say to code that was stopped after so many bytes of output, if that is enough to have slowed it down. */
 export function tellPrinting(printed: number): string | undefined {
   if (printed < MUCH_PRINTED) return undefined;
-  return `it printed ${(printed / 1e6).toFixed(1)} MB, which takes time: remove console.log, in earlier steps too`;
+  return `it printed ${(printed / 1e6).toFixed(1)} MB, which is slow: remove console.log calls, including those in earlier steps`;
 }
 
 /** Why code does not come back that has printed so many bytes by then. */
 export function whyEndless(printed: number): string {
   const printing = tellPrinting(printed);
-  return printing === undefined ? 'a loop in it never ends' : `${printing}. If that does not help, a loop never ends`;
+  return printing === undefined ? 'this is probably an infinite loop' : `${printing}. If that does not help, look for an infinite loop`;
 }
 
 /** Where no second thread can look, the clock must do: so many times as long, since other programs want the processor too. */

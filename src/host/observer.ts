@@ -120,7 +120,7 @@ export class Observer {
     }
     if (known === undefined) return undefined;
     if (typeof known !== 'object' || known === null) {
-      this.#blame(node, `read(${brief(key)}) returned ${brief(known)}; it must return an update, or undefined`);
+      this.#blame(node, `read(${brief(key)}) returned ${brief(known)}; it must return an update or undefined`);
     }
     return { ...known } as Update;
   }

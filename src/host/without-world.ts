@@ -19,8 +19,8 @@ export function forbidWorld(): () => void {
   };
 }
 
-const USE_RANDOM = 'unseeded, so nobody could repeat the run. Use the `random` you are given';
-const USE_ROUNDS = 'a clock, and a node has none. Use rounds or a timer effect, and in step 08 `this.world.after`';
+const USE_RANDOM = 'unseeded, so the run would not be reproducible. Use the `random` you are given';
+const USE_ROUNDS = 'not available, because nodes run on simulated time. Use rounds or a timer effect, or `this.world.after` in step 08';
 
 const FORBIDDEN: readonly { owner: object; name: string; instead: string }[] = [
   { owner: Math, name: 'Math.random', instead: USE_RANDOM },

@@ -41,6 +41,6 @@ export class Flood {
     if (type !== 'sent' || ++this.#sent <= this.#most) return;
     // A rumor about a member is answered like any key, and a push may arrive twice.
     const most = Math.max(this.#most, 2 * this.#pushes * (this.accused.size + 1));
-    if (this.#sent > most) throw new FloodError(`more than ${most} messages were sent; messages that cause messages never end`);
+    if (this.#sent > most) throw new FloodError(`more than ${most} messages were sent; nodes are probably replying to each other in an infinite loop`);
   };
 }

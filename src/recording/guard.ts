@@ -59,9 +59,9 @@ const LONG_CALL = 1000;
 class TooSlowError extends Error {}
 
 const TOO_SLOW =
-  'your code is too slow for so many nodes, or sends too many messages. ' +
-  'To make selectPeers fast, do the further task of step 01';
-const TOO_SLOW_FOR_KEYS = 'your code is too slow for so many keys: does it search a list where it could ask a Map?';
+  'your code is too slow for this many nodes, or sends too many messages. ' +
+  'To speed up selectPeers, do the bonus task in step 01';
+const TOO_SLOW_FOR_KEYS = 'your code is too slow for this many keys: does it search an array where it could use a Map?';
 
 /** One piece of a run, in a world without clocks. */
 export function guarded<T>({ nodes, step, fanout = 1, keys = 1, accused = 0 }: Size, body: () => T): T {

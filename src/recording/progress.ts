@@ -13,6 +13,6 @@ export function progressTeller({ rounds }: Scenario): (report: Report) => void {
     told ??= performance.now();
     if (performance.now() - told < EVERY) return;
     told = performance.now();
-    process.stderr.write(`This run takes a while: round ${report.round} of at most ${rounds}. Ctrl-C ends it.\n`);
+    process.stderr.write(`Still running: round ${report.round} of at most ${rounds}. Press Ctrl-C to stop.\n`);
   };
 }

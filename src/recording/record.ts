@@ -24,7 +24,7 @@ export async function record(request: RunRequest, onBusy?: () => void, signal?: 
   const recording = await recordCode(played, onBusy, signal);
   await refuseIfTooLarge(played, recording, (other) => recordCode(other, onBusy, signal));
   if (stoodIn === undefined) return recording;
-  const note = `The reference stands in for what is not written yet: ${stoodIn.names.join(', ')}.`;
+  const note = `Using the reference solution for unwritten gaps: ${stoodIn.names.join(', ')}.`;
   return { ...recording, note, fault: recording.fault && asWritten(recording.fault, stoodIn.folder, request.code) };
 }
 

@@ -48,7 +48,7 @@ export function tellAbout({ film, fault, note, printed }: Recording, shown: bool
   const lines: Line[] = tellPrinted(printed);
   if (note !== undefined) lines.push(line(note));
   if (fault !== undefined && !shown) lines.push(line(`Nothing to show: ${fault.sentence}`));
-  if (fault === undefined && film?.frames.length === 1) lines.push(line('Nothing to show: nothing happens in this run. Does it have a write?'));
+  if (fault === undefined && film?.frames.length === 1) lines.push(line('Nothing to show: nothing happens in this run. Does the scenario include a write?'));
   if (fault?.place !== undefined) lines.push(line(`  at ${fault.place}`));
   if (fault !== undefined) lines.push(...lostImport(fault.sentence, fault.place?.replace(/:\d+$/, '')).map((each) => line(`  ${each}`)));
   if (lines.length > 0) process.stderr.write(`${lines.map(textOf).join('\n')}\n`);
@@ -58,6 +58,6 @@ export function tellAbout({ film, fault, note, printed }: Recording, shown: bool
 export async function rerun(request: RunRequest, signal: AbortSignal): Promise<Film> {
   checkSize(STEPS[request.step - 1]!, request.scenario);
   const { film, fault } = await record(request, undefined, signal);
-  if (film === undefined) throw new Error(fault?.sentence ?? 'the run left nothing to show');
+  if (film === undefined) throw new Error(fault?.sentence ?? 'the run produced no output');
   return film;
 }

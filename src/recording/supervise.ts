@@ -93,12 +93,12 @@ export function supervise<Report extends Progress>(file: string | ChildProcess, 
 function epitaph({ code, step }: Pick<Supervision<never>, 'code' | 'step'>, last: Progress | undefined, stopped: Judgement | undefined, ending: string): string {
   const path = `${slashed(relative(ROOT, code))}/${fileOf(step)}`;
   const when = last?.round === undefined ? `while ${path} was loading` : `in round ${last.round}`;
-  if (stopped?.verdict === 'waits') return `${when} the code was stopped: it waits for something that does not come`;
+  if (stopped?.verdict === 'waits') return `${when} the code was stopped: it was waiting for something that never happened`;
   if (stopped !== undefined) {
-    return `${when} the code did not come back within ${seconds(stopped.patience)} of processor time, and was stopped: ${whyEndless(stopped.printed)}`;
+    return `${when} the code did not return within ${seconds(stopped.patience)} of CPU time and was stopped: ${whyEndless(stopped.printed)}`;
   }
   if (isOutOfMemory(ending)) {
-    return `${when} the code ran out of memory, it seems (the limit is ${MEGABYTES_OF_HEAP} MB, or less on a small machine)`;
+    return `${when} the code probably ran out of memory (the limit is ${MEGABYTES_OF_HEAP} MB, or less on a small machine)`;
   }
-  return `${when} the code ended the process (${ending})`;
+  return `${when} the code terminated the process (${ending})`;
 }

@@ -7,13 +7,13 @@ import { UsageError } from '../terminal/usage.ts';
 import type { Outcome } from './messages.ts';
 
 /** The limits at which code is stopped, as a fault names them. */
-const LIMIT = /\d+ effects at once.*|did not come back.*? time|ran out of memory|more than \d+ messages were sent/;
+const LIMIT = /\d+ effects at once.*|did not return.*? time|ran out of memory|more than \d+ messages were sent/;
 /** Up to so many nodes, keys, updates a round, and letters in all writes, right code is far from every limit. */
 const FEW_NODES = 1_000;
 const FEW_KEYS = 100;
 const FEW_UPDATES = 20_000;
 const FEW_LETTERS = 100_000;
-const ADVICE = 'take fewer nodes, keys or proxies, shorter values, or a smaller fanout';
+const ADVICE = 'use fewer nodes, keys or proxies, shorter values, or a smaller fanout';
 
 /**
  * Refuses a run that was stopped for its size, so that right code is not blamed. What is too large depends on all
@@ -33,22 +33,22 @@ export async function refuseIfTooLarge(
   const standard = await play({ ...request, scenario: standardScenario(STEPS[request.step - 1]!), trace: false });
   if (limitIn(standard) !== undefined) return;
   if (standard.fault === undefined && !hasSolutions(ROOT, request.step)) {
-    throw new UsageError(`this code plays the standard run, so this run is probably too large (${limit}): ${ADVICE}`);
+    throw new UsageError(`this code completes the standard run, so this run is probably too large (${limit}): ${ADVICE}`);
   }
-  const isSlow = limit.startsWith('did not come back');
+  const isSlow = limit.startsWith('did not return');
   const rounds = isSlow ? Math.max(1, outcome.fault!.round) : request.scenario.rounds;
   const itsLimit = limitIn(await play({ ...request, code, scenario: { ...request.scenario, rounds }, trace: false }));
   if (itsLimit !== undefined) throw tooLarge(itsLimit);
   // Right code may be much slower than the reference.
   if (!isSlow || standard.fault !== undefined) return;
   throw new UsageError(
-    `this code plays the standard run, but seems too slow for this run (a round ${limit}): ` +
-      'take fewer nodes or keys; if the code is yours, the further task of step 01 makes selectPeers fast',
+    `this code completes the standard run but seems too slow for this run (a round ${limit}): ` +
+      'use fewer nodes or keys; if the code is yours, the bonus task in step 01 speeds up selectPeers',
   );
 }
 
 function tooLarge(limit: string): UsageError {
-  return new UsageError(`this run is too large even for the reference (${limit}): ${ADVICE}`);
+  return new UsageError(`this run is too large even for the reference solution (${limit}): ${ADVICE}`);
 }
 
 function limitIn({ fault }: Outcome): string | undefined {

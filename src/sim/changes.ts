@@ -36,7 +36,7 @@ export function isDownIn({ faults }: Scenario, node: NodeId, round: number): boo
 export function toggleNode(scenario: Scenario, node: NodeId, round: number): Change {
   const others = scenario.faults.filter((fault) => fault.type === 'link' || fault.node !== node || fault.at !== round);
   const wanted = !isDownIn(scenario, node, round);
-  const said = `node ${node} ${wanted ? 'goes down' : 'is up'} from round ${round} on`;
+  const said = `node ${node} ${wanted ? 'goes down' : 'recovers'} in round ${round}`;
   if (isDownIn({ ...scenario, faults: others }, node, round) === wanted) return { scenario: withFaults(scenario, others, round), said };
   return { scenario: withFaults(scenario, [...others, { type: wanted ? 'crash' : 'recover', node, at: round }], round), said };
 }
@@ -52,20 +52,20 @@ export function toggleCut(scenario: Scenario, round: number): Change {
   const half = Math.floor(scenario.nodes / 2);
   const ids = Array.from({ length: scenario.nodes }, (_, id) => id);
   const { scenario: cut } = cutBetween(scenario, [ids.slice(0, half), ids.slice(half)], round);
-  return { scenario: cut, said: `nodes 0-${half - 1} and ${half}-${scenario.nodes - 1} cannot reach each other from round ${round} on` };
+  return { scenario: cut, said: `nodes 0-${half - 1} are partitioned from ${half}-${scenario.nodes - 1} starting in round ${round}` };
 }
 
 /** From `round` on nothing passes between two groups. It takes the place of every other cut. */
 export function cutBetween(scenario: Scenario, [from, to]: readonly [readonly NodeId[], readonly NodeId[]], round: number): Change {
   const others = mend(scenario, round).scenario.faults.filter((fault) => !(carriesNothing(fault) && fault.at > round));
-  const said = `${from.length} nodes are cut off from the other ${to.length} from round ${round} on`;
+  const said = `${from.length} nodes are partitioned from the other ${to.length} starting in round ${round}`;
   return { scenario: withFaults(scenario, [...others, { type: 'link', from, to, loss: 1, at: round }], round), said };
 }
 
 /** Whatever is cut in `round` is whole from then on. */
 export function mend(scenario: Scenario, round: number): Change {
   const faults = scenario.faults.flatMap((fault) => (isCut(fault, round) ? endedBefore(fault as LinkFault, round) : [fault]));
-  return { scenario: withFaults(scenario, faults, round), said: `the network is whole again from round ${round} on` };
+  return { scenario: withFaults(scenario, faults, round), said: `the partition heals in round ${round}` };
 }
 
 /** A client writes at `node` in `round`: something newer than all before, or `again` what was written first. */
@@ -75,7 +75,7 @@ export function writeAt(scenario: Scenario, node: NodeId, round: number, again =
   const earlier = scenario.writes.filter((write) => write.key === key);
   const version = again ? (first?.version ?? 1) : 1 + Math.max(0, ...earlier.map((write) => write.version));
   const value = again && first !== undefined ? first.value : String.fromCharCode('a'.charCodeAt(0) + (earlier.length % LETTERS));
-  const said = `node ${node} is told “${value}” in round ${round}`;
+  const said = `a client writes “${value}” to node ${node} in round ${round}`;
   return { scenario: longEnough({ ...scenario, writes: [...scenario.writes, { round, node, key, value, version }] }, round), said };
 }
 
@@ -96,7 +96,7 @@ export function stepLoss(scenario: Scenario, more: boolean, round: number): Chan
   const cuts = ended.filter((fault) => fault.type === 'link' && fault.loss === 1);
   const others = ended.filter((fault) => !cuts.includes(fault));
   const link: Fault = { type: 'link', from: 'all', to: 'all', loss, at: round };
-  return { scenario: withFaults(scenario, [...others, link, ...cuts], round), said: `loss is ${percent(loss, 1)} from round ${round} on` };
+  return { scenario: withFaults(scenario, [...others, link, ...cuts], round), said: `loss is ${percent(loss, 1)} starting in round ${round}` };
 }
 
 function withFaults(scenario: Scenario, faults: readonly Fault[], round: number): Scenario {

@@ -9,11 +9,11 @@ export class ScenarioError extends Refusal {
 export function wholeNumber(field: string, value: unknown, least: number, most: number): void {
   if (Number.isSafeInteger(value) && (value as number) >= least && (value as number) <= most) return;
   const range = most === Number.MAX_SAFE_INTEGER ? `of at least ${least}` : `from ${least} to ${most}`;
-  refuse(field, value, `a whole number ${range}`);
+  refuse(field, value, `an integer ${range}`);
 }
 
 export function probability(field: string, value: unknown): void {
-  if (typeof value !== 'number' || !(value >= 0 && value <= 1)) refuse(field, value, 'a probability, from 0 to 1');
+  if (typeof value !== 'number' || !(value >= 0 && value <= 1)) refuse(field, value, 'a probability from 0 to 1');
 }
 
 export function oneOf(field: string, value: unknown, allowed: readonly string[]): void {
@@ -30,12 +30,12 @@ export function noOtherFields(prefix: string, value: object, known: readonly str
     // Others' text may hold anything: line ends, too.
     const name = /^[\w ]{1,40}$/.test(field) ? field : brief(field);
     if (known.includes(field)) continue;
-    throw new ScenarioError(`there is no field ${prefix}${name}; the fields are ${known.join(', ')}`);
+    throw new ScenarioError(`unknown field ${prefix}${name}; valid fields are ${known.join(', ')}`);
   }
 }
 
 export function refuse(field: string, value: unknown, allowed: string): never {
-  if (value === undefined) throw new ScenarioError(`${field} is missing; allowed: ${allowed}`);
+  if (value === undefined) throw new ScenarioError(`${field} is missing; expected ${allowed}`);
   const shown = typeof value === 'string' ? JSON.stringify(value) : brief(value);
-  throw new ScenarioError(`${field} is ${shown}; allowed: ${allowed}`);
+  throw new ScenarioError(`${field} is ${shown}; expected ${allowed}`);
 }

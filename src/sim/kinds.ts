@@ -24,7 +24,7 @@ export function span(least: number, most: number): Kind<number | readonly [least
   return {
     check(field, value) {
       if (typeof value === 'number') return wholeNumber(field, value, least, most);
-      if (!Array.isArray(value) || value.length !== 2) refuse(field, value, 'a number of milliseconds, or a pair [least, most]');
+      if (!Array.isArray(value) || value.length !== 2) refuse(field, value, 'a number of milliseconds, or a pair [min, max]');
       wholeNumber(`${field}[0]`, value[0], least, most);
       wholeNumber(`${field}[1]`, value[1], value[0] as number, most);
     },
@@ -43,7 +43,7 @@ export function limit(least: number): Kind<number> {
   return {
     check(field, value) {
       if (value === Infinity || (Number.isSafeInteger(value) && (value as number) >= least)) return;
-      refuse(field, value, `a whole number of at least ${least}, or ${UNLIMITED}`);
+      refuse(field, value, `an integer of at least ${least}, or ${UNLIMITED}`);
     },
     read: (text) => (text === UNLIMITED ? Infinity : numberIn(text)),
     write: (value) => (value === Infinity ? UNLIMITED : String(value)),

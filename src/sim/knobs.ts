@@ -29,12 +29,12 @@ export const MOST_MS = 1000 * ROUND;
  * word that steps know; without a row here, nothing compiles.
  */
 const KNOBS = {
-  nodes: { kind: whole(2, MOST_NODES), default: 40, to: 'world', flag: 'nodes', value: 'N', help: 'how many nodes' },
+  nodes: { kind: whole(2, MOST_NODES), default: 40, to: 'world', flag: 'nodes', value: 'N', help: 'number of nodes' },
   /** The most rounds that are played; a run ends before that when nothing is left to happen. */
-  rounds: { kind: whole(1, MOST_ROUNDS), default: 30, to: 'world', flag: 'rounds', value: 'N', help: 'the most rounds to play' },
-  seed: { kind: whole(0, Number.MAX_SAFE_INTEGER), default: 1, to: 'world', flag: 'seed', value: 'N', help: 'another seed is another run' },
-  fanout: { kind: whole(1, MOST_NODES), default: 1, to: 'node', flag: 'fanout', value: 'N', help: 'how many peers a node calls in a round' },
-  k: { kind: whole(1, 1000), default: 2, to: 'node', flag: 'k', value: 'N', help: 'step 04: how soon a node loses interest' },
+  rounds: { kind: whole(1, MOST_ROUNDS), default: 30, to: 'world', flag: 'rounds', value: 'N', help: 'maximum number of rounds' },
+  seed: { kind: whole(0, Number.MAX_SAFE_INTEGER), default: 1, to: 'world', flag: 'seed', value: 'N', help: 'random seed; the same seed gives the same run' },
+  fanout: { kind: whole(1, MOST_NODES), default: 1, to: 'node', flag: 'fanout', value: 'N', help: 'number of peers each node gossips to per round' },
+  k: { kind: whole(1, 1000), default: 2, to: 'node', flag: 'k', value: 'N', help: 'step 04: a rumor cools after k counted pushes (counter) or with probability 1/k (coin)' },
   decay: {
     kind: choice<Decay>('feedback-counter', 'feedback-coin', 'blind-counter', 'blind-coin'),
     default: 'feedback-counter',
@@ -44,7 +44,7 @@ const KNOBS = {
     help: 'step 04: feedback-counter, feedback-coin, blind-counter or blind-coin',
   },
   /** The probability that a message is lost. */
-  loss: { kind: fraction, default: 0, to: 'world', flag: 'loss', value: 'P', help: 'the probability that a message is lost, 0 to 1' },
+  loss: { kind: fraction, default: 0, to: 'world', flag: 'loss', value: 'P', help: 'probability that a message is lost, 0 to 1' },
   /** The probability that a message that is not lost arrives twice. */
   duplicate: {
     kind: fraction,
@@ -52,12 +52,12 @@ const KNOBS = {
     to: 'world',
     flag: 'duplicate',
     value: 'P',
-    help: 'the probability that a message arrives twice, 0 to 1',
+    help: 'probability that a message is delivered twice, 0 to 1',
   },
   /** How long a message travels, in milliseconds: always so long, or between two bounds. */
-  latency: { kind: span(1, MOST_MS), default: 50, to: 'world', flag: 'latency', value: 'MS', help: 'how long a message travels, 50 or 20-200; a round lasts 1000' },
+  latency: { kind: span(1, MOST_MS), default: 50, to: 'world', flag: 'latency', value: 'MS', help: 'message latency, fixed (50) or a range (20-200); a round lasts 1000 ms' },
   pingTimeout: { kind: whole(1, ROUND - 1), default: 300, to: 'node', flag: 'ping-timeout', value: 'MS', help: 'step 05: how long to wait for an ack' },
-  proxies: { kind: whole(0, MOST_NODES), default: 3, to: 'node', flag: 'proxies', value: 'N', help: 'step 05: how many others are asked to ping' },
+  proxies: { kind: whole(0, MOST_NODES), default: 3, to: 'node', flag: 'proxies', value: 'N', help: 'step 05: number of proxies for an indirect probe' },
   probeOrder: {
     kind: choice<ProbeOrder>('round-robin', 'random'),
     default: 'round-robin',
@@ -66,11 +66,11 @@ const KNOBS = {
     value: 'ORDER',
     help: 'step 05: round-robin or random',
   },
-  suspicionTimeout: { kind: whole(1, MOST_MS), default: 4500, to: 'node', flag: 'suspicion-timeout', value: 'MS', help: 'step 06: how long a suspect may deny' },
-  repairEvery: { kind: whole(1, MOST_ROUNDS), default: 5, to: 'node', flag: 'repair-every', value: 'N', help: 'step 07: compare with a random member every N rounds' },
+  suspicionTimeout: { kind: whole(1, MOST_MS), default: 4500, to: 'node', flag: 'suspicion-timeout', value: 'MS', help: 'step 06: how long a suspect has to refute' },
+  repairEvery: { kind: whole(1, MOST_ROUNDS), default: 5, to: 'node', flag: 'repair-every', value: 'N', help: 'step 07: sync with a random member every N rounds' },
   // Long enough for six comparisons, after which every living node of the usual 40 has heard of a delete.
-  graceRounds: { kind: whole(1, MOST_ROUNDS), default: 30, to: 'node', flag: 'grace-rounds', value: 'N', help: 'step 07: up to which age, in rounds, a death certificate is offered' },
-  budget: { kind: limit(1), default: Infinity, to: 'node', flag: 'budget', value: 'N', help: 'step 07: at most N updates a message, or unlimited' },
+  graceRounds: { kind: whole(1, MOST_ROUNDS), default: 30, to: 'node', flag: 'grace-rounds', value: 'N', help: 'step 07: maximum age, in rounds, at which a tombstone is still synced' },
+  budget: { kind: limit(1), default: Infinity, to: 'node', flag: 'budget', value: 'N', help: 'step 07: maximum updates per message, or unlimited' },
 } satisfies { readonly [K in keyof NodeKnobs]: Knob<NodeKnobs[K]> & { readonly to: 'node' } } & Readonly<Record<string, Knob<unknown>>>;
 
 type ValueOf<K> = K extends { readonly kind: Kind<infer T> } ? T : never;

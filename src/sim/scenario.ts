@@ -72,8 +72,8 @@ export function defineScenario(wanted: Partial<Scenario> = {}): Scenario {
   noOtherFields('', wanted, Object.keys(DEFAULTS));
   const scenario = { ...DEFAULTS, ...wanted };
   checkKnobs(scenario);
-  if (!Array.isArray(scenario.writes)) refuse('writes', scenario.writes, 'a list of writes');
-  if (!Array.isArray(scenario.faults)) refuse('faults', scenario.faults, 'a list of faults');
+  if (!Array.isArray(scenario.writes)) refuse('writes', scenario.writes, 'an array of writes');
+  if (!Array.isArray(scenario.faults)) refuse('faults', scenario.faults, 'an array of faults');
   scenario.writes.forEach((write, i) => checkWrite(scenario, write, `writes[${i}]`));
   scenario.faults.forEach((fault, i) => checkFault(scenario, fault, `faults[${i}]`));
   return scenario;
@@ -87,8 +87,8 @@ function checkWrite(scenario: Scenario, write: Write, field: string): void {
   wholeNumber(`${field}.round`, write.round, 1, scenario.rounds);
   wholeNumber(`${field}.version`, write.version, 1, Number.MAX_SAFE_INTEGER);
   knownNode(`${field}.node`, write.node, scenario);
-  if (typeof write.key !== 'string' || write.key === '') refuse(`${field}.key`, write.key, 'a text that is not empty');
-  if (typeof write.value !== 'string') refuse(`${field}.value`, write.value, 'a text');
+  if (typeof write.key !== 'string' || write.key === '') refuse(`${field}.key`, write.key, 'a non-empty string');
+  if (typeof write.value !== 'string') refuse(`${field}.value`, write.value, 'a string');
 }
 
 const FAULT_FIELDS = {
@@ -111,18 +111,18 @@ function checkLink(scenario: Scenario, fault: LinkFault, field: string): void {
   for (const end of ['from', 'to'] as const) {
     const group = fault[end];
     if (group === 'all') continue;
-    if (!Array.isArray(group) || group.length === 0) refuse(`${field}.${end}`, group, "a list of nodes, or 'all'");
+    if (!Array.isArray(group) || group.length === 0) refuse(`${field}.${end}`, group, "an array of node IDs, or 'all'");
     for (const node of group) knownNode(`${field}.${end}`, node, scenario);
   }
   if (fault.until !== undefined) wholeNumber(`${field}.until`, fault.until, fault.at + 1, Number.MAX_SAFE_INTEGER);
   if (fault.oneWay !== undefined && typeof fault.oneWay !== 'boolean') refuse(`${field}.oneWay`, fault.oneWay, 'true or false');
   if (fault.loss !== undefined) probability(`${field}.loss`, fault.loss);
   if (fault.latency !== undefined) wholeNumber(`${field}.latency`, fault.latency, 1, MOST_MS);
-  if (fault.loss === undefined && fault.latency === undefined) refuse(field, fault, 'a link with a loss, a latency, or both');
+  if (fault.loss === undefined && fault.latency === undefined) refuse(field, fault, 'a link with loss, latency or both');
 }
 
 function knownNode(field: string, value: unknown, { nodes }: Scenario): void {
   if (!Number.isInteger(value) || (value as number) < 0 || (value as number) >= nodes) {
-    refuse(field, value, `a node of this run, from 0 to ${nodes - 1}`);
+    refuse(field, value, `a node ID from 0 to ${nodes - 1}`);
   }
 }

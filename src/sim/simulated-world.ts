@@ -92,7 +92,7 @@ export class SimulatedWorld<M extends Message> implements Surroundings<M> {
     try {
       return structuredClone(message);
     } catch (error) {
-      throw new NodeFault(from, this.round, `sent ${brief(message)}; a network carries only data, and no functions`, error);
+      throw new NodeFault(from, this.round, `sent ${brief(message)}; messages can contain only data, not functions`, error);
     }
   }
 

@@ -2,10 +2,10 @@
 export const BUSY = 'this machine is busy';
 
 /** The same as a line of its own. */
-export const BUSY_LINE = 'This machine is busy with other programs, so this takes longer. It goes on.';
+export const BUSY_LINE = 'This machine is busy with other programs, so this is taking longer than usual.';
 
 /** And where a command was given. */
-export const BUSY_TOLD = `${BUSY_LINE} Ctrl-C ends it.\n`;
+export const BUSY_TOLD = `${BUSY_LINE} Press Ctrl-C to stop.\n`;
 
 let said = false;
 

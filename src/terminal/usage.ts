@@ -67,7 +67,7 @@ export function parse(command: Grammar, argv: readonly string[]): Arguments {
 
 function wholeNumberOf(flag: string, text: string, least: number, most: number): number {
   const value = /^\d+$/.test(text) ? Number(text) : Number.NaN;
-  if (!(value >= least && value <= most)) throw new UsageError(`--${flag} ${text}; allowed: a whole number from ${least} to ${most}`);
+  if (!(value >= least && value <= most)) throw new UsageError(`--${flag} ${text}: expected an integer from ${least} to ${most}`);
   return value;
 }
 
@@ -79,11 +79,11 @@ function parseStrictly(command: Grammar, argv: readonly string[], options: NonNu
     if (!code.startsWith('ERR_PARSE_ARGS')) throw error;
     const name = /'(?:-\w, )?(--?[\w-]+)/.exec((error as Error).message)?.[1] ?? 'a flag';
     if (code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION') {
-      throw new UsageError(`${command.name} has no flag ${name}; it takes ${flagList(command)}`);
+      throw new UsageError(`${command.name} has no flag ${name}; valid flags: ${flagList(command)}`);
     }
     const flag = command.flags[name.replace(/^-+/, '')];
     if (flag?.type === 'boolean') throw new UsageError(`${name} takes no value`);
-    throw new UsageError(`${name} needs a value: ${name} ${flag?.value ?? '…'} (a value that begins with a dash is written ${name}=…)`);
+    throw new UsageError(`${name} needs a value: ${name} ${flag?.value ?? '…'} (if the value starts with a dash, use ${name}=…)`);
   }
 }
 
@@ -101,7 +101,7 @@ export function helpOf(command: Command): string {
     '',
     `  node rumor ${`${command.name} ${command.usage}`.trimEnd()}`,
     ...(rows.length === 0 ? [] : ['', ...rows.map(([flag, help]) => `  ${flag.padEnd(width)}  ${help}`)]),
-    ...(command.examples === undefined ? [] : ['', 'For example:', ...command.examples.map((example) => `  ${example}`)]),
+    ...(command.examples === undefined ? [] : ['', 'Examples:', ...command.examples.map((example) => `  ${example}`)]),
     '',
   ].join('\n');
 }

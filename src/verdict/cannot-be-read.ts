@@ -48,14 +48,14 @@ export function cannotBeRead(
       if (helper !== undefined) return { message: `${name} ${helper}.` };
       for (const [what, pattern] of Object.entries(NOT_IN_NODE)) {
         const line = lineOf(pattern, withoutComments(read()));
-        if (line > 0) return { message: `${name} has ${what} in line ${line}, and Node cannot run those.` };
+        if (line > 0) return { message: `${name} uses ${what} on line ${line}, which Node does not support.` };
       }
       continue;
     }
     const misnamed = misnamedIn(resolve(root, code), each);
     if (misnamed !== undefined) return { message: `${slashed(code)}/${misnamed}.` };
-    const gone = `${name} is not there.`;
-    if (each !== step) return { message: `${gone} node rumor reset ${each.number} brings it back.` };
+    const gone = `${name} is missing.`;
+    if (each !== step) return { message: `${gone} Run node rumor reset ${each.number} to restore it.` };
     return { message: `${gone} Was it deleted, renamed or moved?`, reset: true };
   }
   return undefined;
@@ -66,7 +66,7 @@ export function unreadableTests(root: string, step: Step): Trouble | undefined {
   const file = resolve(root, 'test', `${step.folder}.test.ts`);
   if (!isFile(file)) return { message: `${tellMissingFile(resolve(root), file)}.` };
   if (!isUtf16(file)) return undefined;
-  return { message: `${slashed(relative(root, file))} is saved in UTF-16, and cannot be run: save it in UTF-8.` };
+  return { message: `${slashed(relative(root, file))} is encoded as UTF-16 and cannot be run: save it as UTF-8.` };
 }
 
 /** The tests fail because the work is in another file. */

@@ -32,8 +32,8 @@ export function explain(error: VitestError): string {
   const { stacks: _ofVitest, ...thrown } = error;
   // The message of an error is its own, but a rest leaves it out.
   const { name, message } = error;
-  if (typeof message !== 'string') return `the code threw ${brief(thrown)}, which is no error`;
-  if (name === undefined) return `the code threw ${brief(message)}, which is no error`;
+  if (typeof message !== 'string') return `the code threw ${brief(thrown)}, which is not an Error`;
+  if (name === undefined) return `the code threw ${brief(message)}, which is not an Error`;
   const text = printable(message);
   if (SELF_EXPLAINING.includes(name) || text.startsWith('TODO ')) return text;
   return `${name}: ${text}`;
@@ -48,7 +48,7 @@ export function doesNotParse({ message = '' }: VitestError): Trouble | undefined
   if (what === undefined) return undefined;
   const place = { file: file!.replaceAll('\\', '/'), line: Number(line) };
   if (what.includes('diff marker')) return { message: `${place.file} ${CONFLICT}.`, place };
-  return { message: `The file does not parse: ${what}`, place };
+  return { message: `Syntax error: ${what}`, place };
 }
 
 /** Why a child did not finish, in the words of who wrote the code in `file`. */
@@ -57,16 +57,16 @@ export function ended(ending: Ending, file: string): string {
 }
 
 function stopped({ kind, during, detail, printed = 0 }: Ending, file: string): string {
-  const where = during === undefined ? `${file}, or a file it imports, did not finish loading` : `the test "${during}" did not come back`;
+  const where = during === undefined ? `${file}, or a file it imports, did not finish loading` : `the test "${during}" did not finish`;
   if (kind === 'waits') {
-    return `${where}, and was stopped.\nIt does not loop, it waits, and what it waits for does not come: a promise that nobody resolves, a timer or a key, say.`;
+    return `${where} and was stopped.\nThe code is idle, not looping. It may be waiting for a promise that never resolves, a timer or keyboard input.`;
   }
-  return `${where} within ${detail} of processor time, and was stopped.\n${sentence(whyEndless(printed))}: look at what each while and for waits for.`;
+  return `${where} within ${detail} of CPU time and was stopped.\n${sentence(whyEndless(printed))}: check the exit condition of each while and for loop.`;
 }
 
 function died({ during, detail }: Ending, file: string): string {
   const where = during === undefined ? `while ${file} was loading` : `in the test "${during}"`;
-  const why = isOutOfMemory(detail) ? 'it ran out of memory, it seems' : 'something in it ends the process';
+  const why = isOutOfMemory(detail) ? 'it probably ran out of memory' : 'something in it terminated the process';
   return `The code stopped ${where} (${detail}): ${why}.`;
 }
 

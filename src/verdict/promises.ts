@@ -9,8 +9,8 @@ export function promiseIn(source: string, file: string): Trouble | undefined {
   const line = lines.findIndex((text) => WAITS.test(text)) + 1;
   if (line === 0) return undefined;
   const message =
-    'Your code uses a promise, and the tests cannot wait for one.\n' +
-    'Write it without `await` and `.then`. To do something later, pass a callback to `this.world.after` ' +
-    'in step 08, and return a timer effect in the steps before it.';
+    'Your code uses a promise, but the tests are synchronous.\n' +
+    'Remove `await` and `.then`. To do something later, pass a callback to `this.world.after` ' +
+    'in step 08, or return a timer effect in earlier steps.';
   return { message, place: { file, line }, promise: true };
 }

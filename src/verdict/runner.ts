@@ -279,7 +279,7 @@ export class TestRunner {
   #missingExport(step: Step, source: string | undefined): Trouble | undefined {
     const test = resolve(this.#root, 'test', `${step.folder}.test.ts`);
     const name = missingExportIn(test, fileOf(step), resolve(this.#root, this.#code, fileOf(step)), source);
-    return name === undefined ? undefined : { message: `${this.#nameOf(step)} must export a function ${name}, and it does not. The tests call it.`, reset: true };
+    return name === undefined ? undefined : { message: `${this.#nameOf(step)} must export a function named ${name}, because the tests call it.`, reset: true };
   }
 
   #promiseIn(step: Step): Trouble | undefined {

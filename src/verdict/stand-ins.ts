@@ -12,7 +12,7 @@ export function withStandIns(outcome: StepOutcome, { gaps, open }: SoFar): StepO
     const { place } = test;
     const standsIn = open.find(({ line }) => place?.file.endsWith(file) === true && line === place.line);
     if (standsIn === undefined || isWaiting({ gaps, open }, test)) return test;
-    const why = `The line that threw is the reference's, in place of ${standsIn.name}: what did it not find?`;
+    const why = `Thrown by the reference solution for ${standsIn.name}. Does it need state that your code has not set?`;
     return { ...test, place: undefined, message: `${test.message ?? ''}\n${why}` };
   });
   return { ...outcome, tests, gaps: { gaps, open } };

@@ -9,7 +9,7 @@ import { wrap } from '../terminal/wrap.ts';
 
 const BLANK: Line = [];
 /** Without this, a run that works before the code is written is a riddle. */
-const STANDS_IN = 'Until you have written the other gaps, our solution fills them in.';
+const STANDS_IN = 'The reference solution fills in the other gaps until you write them.';
 
 /** How something is told. */
 export interface Telling {
@@ -59,8 +59,8 @@ function nextGapLines({ gaps }: StepOutcome, { width = Infinity }: Telling): Lin
   const written = gaps.gaps.filter((name) => gaps.open.every((gap) => gap.name !== name));
   const told =
     written.length === 0
-      ? `Write ${next.name}, in line ${next.line}, and save: it is tested at once.`
-      : `${listed(written)} ${written.length === 1 ? 'passes' : 'pass'}. Next: ${next.name}, in line ${next.line}.`;
+      ? `Implement ${next.name} on line ${next.line}, then save to run the tests.`
+      : `${listed(written)} ${written.length === 1 ? 'passes' : 'pass'}. Next: ${next.name} on line ${next.line}.`;
   return [
     ...wrap(`  ${told}`, width).map((text) => line(text, written.length === 0 ? 'bold' : 'good')),
     ...(width === Infinity ? next.about : next.about.replace(/\n(?!\n)/g, ' ')).split('\n').flatMap((text) => wrap(`    ${text.trimStart()}`, width)).map((text) => line(text)),
@@ -74,8 +74,8 @@ function listed(names: readonly string[]): string {
 
 /** Why the tests could not be run. */
 export function troubleLines(step: number, { message, place, reset }: Trouble, telling: Telling = {}): Line[] {
-  const how = telling.keys === true ? 'Press x to bring' : `node rumor reset ${step} brings`;
-  return explanation(reset === true ? `${message}\n${how} back what it started with.` : message, place, telling);
+  const how = telling.keys === true ? 'Press x' : `Run node rumor reset ${step}`;
+  return explanation(reset === true ? `${message}\n${how} to restore the starter.` : message, place, telling);
 }
 
 /** The test to look at first. */
@@ -102,7 +102,7 @@ function fitted(message: string, width: number, keys: boolean): string {
   const told = explanationIn(message);
   if (told === undefined) return message;
   const because = width === Infinity ? told.because : told.because.replaceAll('\n', ' ');
-  const replay = keys && told.replay !== undefined ? `press v; elsewhere: ${told.replay}` : told.replay;
+  const replay = keys && told.replay !== undefined ? `press v, or run: ${told.replay}` : told.replay;
   return explanationText({ ...told, because, replay });
 }
 
@@ -113,15 +113,15 @@ function placeWithin({ file, line }: Place, columns: number): string {
 }
 
 export function tellBrokenEarlier(step: number): string {
-  return `Step ${step} does not pass, and this step uses it: look there first.`;
+  return `This step depends on step ${step}, which is failing. Fix that first.`;
 }
 
 /** A TODO, or an error, in the file of an earlier step: the reader looks for it in this one. */
 function fromEarlier(message: string, place: Place | undefined, step: number): string[] {
   const open = Number(/TODO step (\d\d)/.exec(message)?.[1] ?? step);
-  if (open < step) return [`This comes from step ${open}, which is not done: each step uses those before it.`];
+  if (open < step) return [`This comes from step ${open}, which is unfinished. Each step builds on the earlier ones.`];
   const earlier = STEPS.find((each) => each.number < step && place?.file.endsWith(`/${fileOf(each)}`));
-  return earlier === undefined ? [] : [`This line is in step ${earlier.number}, which step ${step} uses.`];
+  return earlier === undefined ? [] : [`This line is in step ${earlier.number}, which step ${step} depends on.`];
 }
 
 function counts(outcome: StepOutcome, failure: TestOutcome | undefined, { keys = false, width = Infinity }: Telling): Line[] {
@@ -130,25 +130,25 @@ function counts(outcome: StepOutcome, failure: TestOutcome | undefined, { keys =
   const { gaps } = outcome;
   if (gaps !== undefined && gaps.open.length > 0) return failure === undefined ? [] : standInLines(gaps, width);
   const passed = needed.filter((test) => test.passed).length;
-  if (outcome.trouble?.stopped === true) return [line(`  ${passed} of ${needed.length} tests had passed by then`)];
+  if (outcome.trouble?.stopped === true) return [line(`  ${passed} of ${needed.length} tests passed before the run was stopped`)];
   const waiting = needed.length - passed - 1;
-  const rest = failure === undefined || waiting < 1 ? '' : `; ${waiting} more ${waiting === 1 ? 'waits' : 'wait'} behind this one`;
+  const rest = failure === undefined || waiting < 1 ? '' : `; ${waiting} more ${waiting === 1 ? 'test' : 'tests'} failing`;
   const further = furtherTasks(outcome).length;
   return [
     ...wrap(`  ${passed} of ${needed.length} tests pass${rest}`, width).map((each) => line(each, failure === undefined ? 'good' : 'plain')),
-    ...(further === 0 ? [] : [line(`  Further tasks: ${further - openFurther(outcome).length} of ${further} done${keys ? ' (t shows them)' : ''}`, 'dim')]),
+    ...(further === 0 ? [] : [line(`  Bonus tasks: ${further - openFurther(outcome).length} of ${further} done${keys ? ' (press t to list them)' : ''}`, 'dim')]),
   ];
 }
 
 function standInLines({ gaps, open }: NonNullable<StepOutcome['gaps']>, width: number): Line[] {
   const rest = open.map(({ name }) => name);
-  return wrap(`  ${gaps.length - open.length} of ${gaps.length} written. For now, our solution fills in ${listed(rest)}.`, width).map((text) => line(text));
+  return wrap(`  ${gaps.length - open.length} of ${gaps.length} gaps written. Using the reference solution for ${listed(rest)}.`, width).map((text) => line(text));
 }
 
 /** Where no key shows them: the further tasks, and the first open one explained. */
 function furtherLines(outcome: StepOutcome): Line[] {
   const tests = furtherTasks(outcome).flatMap((task) => task.tests);
   const open = tests.find((test) => !test.passed);
-  const names = tests.map(({ title, passed }) => join(line(passed ? '    done  ' : '    open  ', passed ? 'good' : 'plain'), line(title)));
+  const names = tests.map(({ title, passed }) => join(line(passed ? '    done  ' : '    todo  ', passed ? 'good' : 'plain'), line(title)));
   return open === undefined ? names : [...names, BLANK, ...explanation(open.message ?? '', open.place)];
 }

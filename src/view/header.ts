@@ -10,7 +10,7 @@ import { isCutIn, lossIn } from '../sim/changes.ts';
 export function header(film: Film, frame: Frame, { status = '', speed = '', facts }: FrameOptions, columns: number): Line {
   const title = ascii(film.title);
   const words = facts ?? numbersOf(film, frame);
-  const cuts = isCutIn(film.scenario, Math.max(1, frame.round)) ? ['CUT'] : [];
+  const cuts = isCutIn(film.scenario, Math.max(1, frame.round)) ? ['PARTITION'] : [];
   const left = (facts: readonly string[]): string => (facts.length + cuts.length === 0 ? '' : `   ${[...facts, ...cuts].join(', ')}`);
   const last = film.frames.at(-1)!.round;
   const round = `round ${String(frame.round).padStart(String(last).length)}/${last}`;

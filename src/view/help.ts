@@ -14,33 +14,33 @@ export interface HelpOptions {
 type Row = readonly [keys: string, meaning: string];
 
 const MOVING: readonly Row[] = [
-  ['space', 'play, or pause'],
-  ['left right', 'one round back, one on'],
-  ['home end', 'the first round, the last'],
-  ['+ -', 'faster, slower'],
-  ['tab down', 'one node on, ten nodes on'],
-  ['shift-tab up', 'back again'],
-  ['a number', 'choose a node; escape drops it'],
-  ['w', 'how does that node know?'],
-  ['m', 'every message, or the raster'],
-  ['o', 'the columns in another order'],
+  ['space', 'play or pause'],
+  ['left right', 'previous or next round'],
+  ['home end', 'first or last round'],
+  ['+ -', 'faster or slower'],
+  ['tab down', 'next node, or skip ten'],
+  ['shift-tab up', 'previous node, or back ten'],
+  ['0-9', 'select a node by ID; esc clears'],
+  ['w', 'trace how the node found out'],
+  ['m', 'show messages or the timeline'],
+  ['o', 'change the column order'],
 ];
 
 const CHANGING: readonly Row[] = [
-  ['n', 'the same code, the next seed'],
-  ['k', 'kill the node pointed out, or revive it'],
-  ['c', 'cut the network in two, or heal it'],
-  ['l L', 'less loss, more loss'],
+  ['n', 'rerun with the next seed'],
+  ['k', 'kill or revive the selected node'],
+  ['c', 'partition or heal the network'],
+  ['l L', 'less or more packet loss'],
 ];
 
 const LEAVING: readonly Row[] = [
-  ['? h', 'this page, and back'],
-  ['q', 'quit, or go back'],
+  ['? h', 'toggle this help'],
+  ['q', 'quit or go back'],
 ];
 
-const CHANGES_WHEN = 'k, c, l and L change the world from the next round on.';
+const CHANGES_WHEN = 'k, c, l and L take effect in the next round.';
 
-const WAY = '> and * mark the path that the news took to that node.';
+const WAY = '> and * mark the path the update took to the selected node.';
 
 /** A page that lists every key, and explains what the picture does not. */
 export function drawHelp({ note, canRerun, page }: HelpOptions, { columns, rows }: Size): Line[] {
@@ -56,7 +56,7 @@ export function drawHelp({ note, canRerun, page }: HelpOptions, { columns, rows 
   const room = Math.max(1, height - 2);
   const pages = Math.ceil(body.length / room);
   const shown = ((page % pages) + pages) % pages;
-  const footer = pages === 1 ? '? goes back to the picture' : `page ${shown + 1} of ${pages}: right for more, ? back`;
+  const footer = pages === 1 ? 'press ? to close help' : `page ${shown + 1} of ${pages}: right next, ? close`;
   const lines = [line(' Keys', 'bold'), ...body.slice(shown * room, (shown + 1) * room), line(` ${footer}`, 'dim')];
   return lines.slice(0, height).map((row) => cut(row, columns, '...'));
 }

@@ -31,7 +31,7 @@ export function newsRows(film: Film, frame: Frame, columns: number, rows: number
   if (told === undefined) return filled([counted('sent')], rows);
   const news = messagesOf(film, frame).filter(({ outcome }) => outcome === 'new');
   const beyond = Math.max(0, frame.now.news - news.length);
-  const listed = news.length === 0 ? [line('no news in this round', 'dim')] : wordRows(film, news, columns - LABEL, Math.max(1, rows - 1), beyond, mark);
+  const listed = news.length === 0 ? [line('no new updates this round', 'dim')] : wordRows(film, news, columns - LABEL, Math.max(1, rows - 1), beyond, mark);
   const lines = listed.map((row, i) => join(line(i === 0 ? ` ${told.padEnd(LABEL - 1)}` : ' '.repeat(LABEL), 'dim'), row));
   if (rows > 1) return [...filled(lines, rows - 1), counted('also')];
   const both = join(lines[0]!, line(`   also ${rest.join(', ')}`, 'dim'));
@@ -42,7 +42,7 @@ export function newsRows(film: Film, frame: Frame, columns: number, rows: number
 export function messageRows(film: Film, frame: Frame, columns: number, rows: number, mark?: NodeId): Line[] {
   if (rows < 2) return [];
   const listed = wordRows(film, messagesOf(film, frame), columns - 2, rows - 1, frame.unlisted, mark);
-  return [line(` every message of the round ${topicOf(film).signs.screen}`, 'dim'), ...listed.map((row) => join(line(' '), row))];
+  return [line(` all messages this round ${topicOf(film).signs.screen}`, 'dim'), ...listed.map((row) => join(line(' '), row))];
 }
 
 /** Messages as words, those of the marked node first, and how many there was no room for. */

@@ -6,9 +6,9 @@ export const ORDERS = ['heard', 'number', 'teller'] as const;
 export type Order = (typeof ORDERS)[number];
 
 export const ORDER_WORDS: Record<Order, string> = {
-  heard: 'first to hear on the left',
+  heard: 'in the order reached',
   number: 'one column per node',
-  teller: 'grouped by who told whom',
+  teller: 'grouped by sender',
 };
 
 /** All nodes in that order: about the watched key, or about `subject`. Those that never hear come last. */

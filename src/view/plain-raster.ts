@@ -21,7 +21,7 @@ export function plainRaster(film: Film): string[] {
   const every = stride === 1 ? '' : `, every ${stride} rounds`;
   const legend = plan.bucket > 1 ? topic.glyphs(film, last, about).ramp : topic.traceKey ?? topic.glyphs(film, last, about).legend.map(({ text, meaning }) => `${text} ${meaning}`).join(', ');
   return [
-    `raster: ${textOf(rasterHeading(film, plan, pointed)).trim()}${every}: ${legend}.${spreadSentence(film, about)}`,
+    `timeline: ${textOf(rasterHeading(film, plan, pointed)).trim()}${every}: ${legend}.${spreadSentence(film, about)}`,
     ...shown.map((at) => `${String(film.frames[at]!.round).padStart(plan.label - 1)} ${textOf(drawRow(film, at, plan, pointed))}`),
   ];
 }
@@ -32,9 +32,9 @@ function spreadSentence(film: Film, about: number | undefined): string {
   const heard = [...firstHeard(film, about ?? -1).first.values()];
   if (heard.length < 2) return '';
   const roundOf = (share: number): number | undefined => heard[Math.ceil(share * nodes) - 1];
-  const parts = ([['half', 0.5], ['nine tenths', 0.9]] as const).flatMap(([name, share]) => (roundOf(share) === undefined ? [] : [`${name} after round ${roundOf(share)}`]));
-  const end = `the last of ${heard.length} after round ${heard.at(-1)}`;
+  const parts = ([['half', 0.5], ['90%', 0.9]] as const).flatMap(([name, share]) => (roundOf(share) === undefined ? [] : [`${name} by round ${roundOf(share)}`]));
+  const end = `the last of ${heard.length} by round ${heard.at(-1)}`;
   const suspected = film.frames.some(({ opinions }) => opinions.some(({ suspect }) => suspect > 0));
-  const verb = about === undefined ? 'knew' : suspected ? 'suspected it' : 'believed it';
-  return ` In words: the first ${verb} in round ${heard[0]}, ${[...parts, end].join(', ')}.`;
+  const verb = about === undefined ? 'was reached' : suspected ? 'suspected it' : 'marked it dead';
+  return ` The first node ${verb} in round ${heard[0]}, ${[...parts, end].join(', ')}.`;
 }

@@ -52,8 +52,8 @@ function worldSentences(film: Film, frame: Frame, before: Frame): string[] {
   const loss = lossIn(film.scenario, frame.round);
   return [
     down.length > 0 ? `node ${named(down)} went down` : '',
-    up.length > 0 ? `node ${named(up)} came back` : '',
-    isCutIn(film.scenario, frame.round) ? 'the network is cut' : '',
+    up.length > 0 ? `node ${named(up)} recovered` : '',
+    isCutIn(film.scenario, frame.round) ? 'the network is partitioned' : '',
     loss !== film.scenario.loss ? `loss is ${percent(loss, 1)}` : '',
   ];
 }
@@ -72,8 +72,8 @@ function plainSummary(film: Film): string[] {
   const topic = topicOf(film);
   return [
     topic.summary(film, last),
-    ...(film.ending === undefined ? [] : [`over after round ${last.round}: ${ENDINGS[film.ending].sentence}.`]),
-    `signs: ${topic.signs.plain}.`,
+    ...(film.ending === undefined ? [] : [`finished after round ${last.round}: ${ENDINGS[film.ending].sentence}.`]),
+    `legend: ${topic.signs.plain}.`,
     ...(film.fault === undefined ? [] : [`stopped in round ${film.fault.round}: ${ascii(film.fault.sentence)}`]),
   ];
 }
@@ -83,5 +83,5 @@ export function plainSpot(film: Film, round: number | undefined, node: NodeId | 
   if (round === undefined && node === undefined) return [];
   const frame = film.frames[Math.min(film.frames.length - 1, round ?? Infinity)]!;
   const about = node === undefined ? [] : topicOf(film).nodeWords(film, frame, node);
-  return [`look at round ${frame.round}${about.length === 0 ? ' above' : `: ${about.join('; ')}`}.`];
+  return [`see round ${frame.round}${about.length === 0 ? ' above' : `: ${about.join('; ')}`}.`];
 }

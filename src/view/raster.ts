@@ -42,7 +42,7 @@ export interface Pointed {
 export function rasterHeading(film: Film, plan: RasterPlan, { mark, about }: Pointed): Line {
   const many = plan.bucket === 1 ? '' : `, ${plan.bucket} per column`;
   if (mark === undefined) {
-    const { traceHeading = 'round by round', orderWords } = topicOf(film);
+    const { traceHeading = 'nodes by round', orderWords } = topicOf(film);
     return line(` ${traceHeading}, ${orderWords?.(plan.order) ?? ORDER_WORDS[plan.order]}${many}`, 'dim');
   }
   const at = Math.floor(layoutOf(film, plan.order, about).indexOf(mark) / plan.bucket);

@@ -50,5 +50,5 @@ function within(film: Film, round: number | undefined): number {
 }
 
 function titleOf({ title, scenario }: Film, position: number): string {
-  return `${ascii(title)}, ${scenario.nodes} nodes, round ${position}: the nodes as a grid, the run as a raster with a row a round, and its curve`;
+  return `${ascii(title)}, ${scenario.nodes} nodes, round ${position}: a grid of nodes, a timeline with one row per round, and a chart`;
 }

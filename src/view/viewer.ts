@@ -115,7 +115,7 @@ function show(viewer: Viewer, wanted: Wanted, film: Film): Viewer {
   const anew = wanted.restart && (viewer.playing || viewer.position === lastOf(viewer));
   const position = anew ? 0 : within(film, viewer.position);
   const playing = (anew || viewer.playing) && position < film.frames.length - 1;
-  const notice = playing ? wanted.said : `${wanted.said} (space plays on)`;
+  const notice = playing ? wanted.said : `${wanted.said} (space to resume)`;
   return { ...viewer, film, position, playing, wanted: undefined, notice: wanted.said === '' ? undefined : notice };
 }
 
@@ -204,7 +204,7 @@ function type(viewer: Viewer, digit: string): Viewer {
   const { nodes } = viewer.film.scenario;
   const typed = viewer.typed.length < String(nodes - 1).length ? viewer.typed + digit : digit;
   if (Number(typed) < nodes) return { ...viewer, typed, mark: Number(typed) };
-  return { ...viewer, typed: '', mark: undefined, notice: `there is no node ${typed}: they are 0 to ${nodes - 1}` };
+  return { ...viewer, typed: '', mark: undefined, notice: `there is no node ${typed}; IDs are 0 to ${nodes - 1}` };
 }
 
 const WORLD_KEYS = new Set(['n', 'k', 'c', 'l', 'L']);
@@ -212,7 +212,7 @@ const WORLD_KEYS = new Set(['n', 'k', 'c', 'l', 'L']);
 /** While one change is being recorded, the next one is made on top of it. */
 function changeWorld(viewer: Viewer, key: string): Viewer {
   if (!WORLD_KEYS.has(key)) return viewer;
-  if (!viewer.canRerun) return { ...viewer, notice: 'this run cannot be played again from here' };
+  if (!viewer.canRerun) return { ...viewer, notice: 'this run cannot be changed here' };
   const { film, mark, wanted } = viewer;
   const scenario = wanted?.scenario ?? film.scenario;
   const round = film.frames[viewer.position]!.round + 1;
@@ -230,7 +230,7 @@ function changeWorld(viewer: Viewer, key: string): Viewer {
 }
 
 function askForNode(key: string): string {
-  return `which node? choose one with tab, or type its number; then ${key}`;
+  return `select a node with tab or type its ID, then press ${key}`;
 }
 
 function want(viewer: Viewer, { scenario, said }: Change): Viewer {
@@ -275,7 +275,7 @@ export function keysOf(viewer: Viewer): string[] {
   const world = [
     'n next seed',
     mark !== undefined && isDownIn(film.scenario, mark, round) ? 'k revive' : 'k kill',
-    isCutIn(film.scenario, round) ? 'c heal' : 'c cut',
+    isCutIn(film.scenario, round) ? 'c heal' : 'c partition',
     'l/L loss down/up',
   ];
   return [
@@ -285,7 +285,7 @@ export function keysOf(viewer: Viewer): string[] {
     // Who has pointed out a node has something in mind for it.
     ...(mark === undefined ? [] : [...(canRerun ? [world[1]!] : []), 'w why']),
     ...(canRerun ? world.slice(0, mark === undefined ? 2 : 1) : []),
-    messages ? 'm raster' : 'm messages',
+    messages ? 'm timeline' : 'm messages',
     ...(canRerun ? world.slice(2) : []),
     'o order',
     'home/end',

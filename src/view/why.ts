@@ -9,7 +9,7 @@ import { subjectOf } from './film/reading.ts';
 export function whyLines(film: Film, round: number, node: NodeId, columns?: number): Line[] {
   const frame = film.frames.findLast((each) => each.round <= round)!;
   const reason = howItKnows(film, node, frame.round, subjectOf(film, frame, undefined));
-  if (reason === undefined) return [line(`Node ${node} has heard of nothing by round ${frame.round}.`)];
+  if (reason === undefined) return [line(`Node ${node} has received no updates as of round ${frame.round}.`)];
   return [
     line(`How does node ${node} know that ${reason.belief}?`, 'bold'),
     ...reason.stories.flatMap((story) => [[], ...drawColumns(story, columns)]),
@@ -20,6 +20,6 @@ export function whyLines(film: Film, round: number, node: NodeId, columns?: numb
 export function drawWhy(film: Film, position: number, node: NodeId, { columns, rows }: Size): Line[] {
   const [title = [], ...story] = whyLines(film, film.frames[position]!.round, node, columns - 1);
   const room = rows - 4;
-  const page = [title, ...(room < 1 ? [] : story.slice(-room)), [], line('any key goes back to the picture', 'dim')];
+  const page = [title, ...(room < 1 ? [] : story.slice(-room)), [], line('press any key to go back', 'dim')];
   return page.slice(0, Math.max(0, rows - 1)).map((row) => cut([{ text: ' ', style: 'plain' }, ...row], columns));
 }

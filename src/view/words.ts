@@ -11,8 +11,8 @@ export function named(nodes: readonly NodeId[]): string {
 
 /** Why a film is over, in a sentence and in a word or two. */
 export const ENDINGS: Readonly<Record<Ending, { readonly sentence: string; readonly short: string }>> = {
-  agreed: { sentence: 'all who are up know the same', short: 'all know' },
-  silent: { sentence: 'nobody says anything any more', short: 'silence' },
-  quiet: { sentence: 'nobody has anything left to do', short: 'silence' },
-  rounds: { sentence: 'that was the last round; --rounds plays more', short: 'last round' },
+  agreed: { sentence: 'all live nodes have converged', short: 'converged' },
+  silent: { sentence: 'all nodes have stopped sending', short: 'idle' },
+  quiet: { sentence: 'all nodes are idle', short: 'idle' },
+  rounds: { sentence: 'round limit reached; raise it with --rounds', short: 'last round' },
 };

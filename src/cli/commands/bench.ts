@@ -34,7 +34,7 @@ const SECTIONS: Readonly<Record<string, Section>> = {
     const step = STEPS.at(-1)!;
     const siege = besiege(await loadClusterCode(join(code, fileOf(step))), args.wholeNumber('datagrams', 1, MOST_DATAGRAMS) ?? DATAGRAMS, args.wholeNumber('seed', 0, 1e9) ?? 1);
     write(renderSiege(siege));
-    if (!siege.answers) throw new Error('the member does not answer any more');
+    if (!siege.answers) throw new Error('the member stopped responding');
     return siege;
   },
   async readers(args, _code, write) {
@@ -51,16 +51,16 @@ const NAMES = Object.keys(SECTIONS);
 
 export const bench: Command = {
   name: 'bench',
-  summary: "Measure the simulator against a bare loop, a frame of the picture, the learner's loop against vitest --watch, and what reads files and datagrams under garbage.",
+  summary: 'Benchmark the simulator, rendering and watch mode, and fuzz the file and datagram parsers.',
   usage: `${NAMES.map((name) => `[${name}]`).join(' ')} [flags]`,
   flags: {
-    code: { ...codeFlag, help: 'whose code: solutions (the default), steps, or any folder of that shape' },
-    nodes: { type: 'string', multiple: true, value: 'N', help: 'sim: only groups of this size; may be given several times' },
-    step: { type: 'string', value: 'N', help: 'loop: the step that is saved; 1 unless told' },
-    datagrams: { type: 'string', value: 'N', help: `wire: how many; ${DATAGRAMS} unless told` },
-    seconds: { type: 'string', value: 'N', help: `readers: how long they get damaged files; ${SECONDS} unless told` },
-    seed: { type: 'string', value: 'N', help: 'wire and readers: of the garbage (default 1)' },
-    json: { type: 'boolean', help: 'print one JSON object in place of the tables, for programs; its keys are the sections' },
+    code: { ...codeFlag, help: 'code to run: solutions (the default), steps, or a folder with the same layout' },
+    nodes: { type: 'string', multiple: true, value: 'N', help: 'sim: measure only this cluster size (repeatable)' },
+    step: { type: 'string', value: 'N', help: 'loop: the step to save in watch mode (default 1)' },
+    datagrams: { type: 'string', value: 'N', help: `wire: number of datagrams (default ${DATAGRAMS})` },
+    seconds: { type: 'string', value: 'N', help: `readers: how long to fuzz the file parsers (default ${SECONDS})` },
+    seed: { type: 'string', value: 'N', help: 'wire and readers: random seed for fuzzing (default 1)' },
+    json: { type: 'boolean', help: 'print one JSON object, keyed by section, instead of tables' },
   },
   examples: ['node rumor bench', 'node rumor bench frames', 'node rumor bench loop --step 2', 'node rumor bench loop --json', 'node rumor bench wire --datagrams 1000000', 'node rumor bench readers --seconds 3600', 'node rumor bench sim --nodes 1000 --nodes 100000 --code steps'],
   async run(args) {
@@ -86,6 +86,6 @@ export const bench: Command = {
 /** What to measure: everything, unless some sections are named. */
 function sectionsOf(named: readonly string[]): readonly string[] {
   const unknown = named.find((section) => !NAMES.includes(section));
-  if (unknown !== undefined) throw new UsageError(`bench ${unknown}; allowed: ${NAMES.join(', ')}, or nothing for all`);
+  if (unknown !== undefined) throw new UsageError(`bench ${unknown}: expected ${NAMES.join(', ')}, or no argument to run them all`);
   return named.length === 0 ? NAMES : NAMES.filter((name) => named.includes(name));
 }

@@ -9,17 +9,17 @@ import type { Command } from '../../terminal/usage.ts';
 
 export const catchUp: Command = {
   name: 'catch-up',
-  summary: 'Put the solutions of the earlier steps in place, so that you can go on with a later one.',
+  summary: 'Skip ahead to a step by replacing the earlier steps with their solutions.',
   usage: '<step>',
   flags: {},
-  examples: ['node rumor catch-up 4     steps 01 to 03 become the solutions; yours are backed up'],
+  examples: ['node rumor catch-up 4     backs up steps 01 to 03 and replaces them with the solutions'],
   async run(args) {
     const step = onlyStep(args.positionals);
     const change = putSolutions(ROOT, step, new Date());
-    const start = moveTo(join(ROOT, STATE_FILE), step.number) ? 'npm start' : `npm start, then the keys l and ${step.number}`;
-    tellChange(change, 'now the solution', { then: `You can go on with step ${step.number}: ${start}, or node rumor step ${step.number}` });
+    const start = moveTo(join(ROOT, STATE_FILE), step.number) ? 'npm start' : `npm start (then press l and ${step.number})`;
+    tellChange(change, 'now the reference solution', { then: `To continue with step ${step.number}, run ${start} or node rumor step ${step.number}` });
     if (lookAt(ROOT, 'steps')[step.number - 1]!.file === 'reference') {
-      process.stdout.write(`That step holds the solution too: node rumor reset ${step.number} empties its gaps.\n`);
+      process.stdout.write(`That step also contains the solution. Run node rumor reset ${step.number} to restore the starter.\n`);
     }
     return 0;
   },

@@ -9,23 +9,23 @@ const VERSION = 1;
 
 export const check: Command = {
   name: 'check',
-  summary: 'Is everything right that you will show and hand out today?',
+  summary: 'Check the solutions, starters, lessons and slides before class.',
   usage: '[flags]',
-  flags: { json: { type: 'boolean', help: 'print the findings as JSON, and nothing else' } },
+  flags: { json: { type: 'boolean', help: 'print only the results, as JSON' } },
   async run(args) {
     const json = args.on('json');
     const display = displayOf({ plain: true });
     const say = (text: string): void => void (json || process.stdout.write(text));
-    say('solutions against their tests, what learners start from, lessons, and the runs that are shown:\n\n');
+    say('Checking solutions, starters, lessons and demo runs:\n\n');
     const checks = await checkAll((each) => void (json || display.print(rows(each))));
     const bad = checks.filter(({ problems }) => problems.length > 0).length;
     const slides = await problemOfSlides();
     const ready = bad === 0 && slides === undefined;
     const findings = { schema: 'rumor-has-it/check', version: VERSION, node: process.version, ready, steps: checks };
     if (json) process.stdout.write(`${JSON.stringify({ ...findings, slides }, null, 2)}\n`);
-    if (slides !== undefined) say(`\nThe slides need a look: ${slides}\n`);
-    if (bad > 0) say(`\n${bad} of ${STEPS.length} steps need a look.\n`);
-    if (ready) say('\nEverything is right. The machine itself: node rumor doctor\n');
+    if (slides !== undefined) say(`\nThe slides have a problem: ${slides}\n`);
+    if (bad > 0) say(`\nFound problems in ${bad} of ${STEPS.length} steps.\n`);
+    if (ready) say('\nAll checks passed. To check this machine, run node rumor doctor\n');
     return ready ? 0 : 1;
   },
 };

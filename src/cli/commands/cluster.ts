@@ -29,37 +29,37 @@ const LONGEST_ANSWER = 60_000;
 const LONGEST_GOODBYE = 2_000;
 /** Where nobody answers for so many rounds, something is wrong. */
 const LONGEST_JOIN = 8;
-const OUT_OF_REACH = 'other machines cannot reach this address: only members on this one can join';
+const OUT_OF_REACH = 'other machines cannot reach this address: only local members can join';
 /** On two cores, 60 members kept up with a round a second, and 30 members fell far behind with ten. */
 const [MANY_NODES, ROUNDS_A_CORE] = [20, 100];
-const HEAVY = 'This machine may need minutes for so many rounds a second: take fewer --nodes, or a longer --round.';
-const UNWRITTEN = 'Until you have written that, add --code solutions to run the reference.';
+const HEAVY = 'This machine may take minutes at this rate: use fewer --nodes or a longer --round.';
+const UNWRITTEN = 'Until you implement it, add --code solutions to run the reference solution.';
 const WHAT_TO_CHECK =
-  'Is the address right, and the secret? node rumor doctor --network checks whether this machine may use the network.';
-const SILENT = 'does not answer: the machine is too busy, or a loop never ends. node rumor step 8 finds such a loop.';
+  'Check the address and the secret. Run node rumor doctor --network to test network access.';
+const SILENT = 'is not responding: the machine is overloaded, or the code has an infinite loop. Run node rumor step 8 to check.';
 
 export const cluster: Command = {
   name: 'cluster',
-  summary: 'Run your node of step 08 as processes of this machine that talk over UDP, alone or with those of other machines.',
+  summary: 'Run step 08 as real processes that gossip over UDP, on one machine or several.',
   usage: '[flags]',
   flags: {
     code: codeFlag,
-    with: { type: 'string', value: 'FOLDER:N', help: 'so many of the members, the last ones, run the code of this folder: solutions:4' },
-    nodes: { type: 'string', value: 'N', help: `how many members (default ${NODES})` },
-    round: { type: 'string', value: 'MS', help: `how long a round takes (default ${ROUND}); the same on all machines` },
-    rounds: { type: 'string', value: 'N', help: `without keys: how many rounds (default ${ROUNDS}); 0: until it is ended` },
-    seed: { type: 'string', value: 'N', help: 'of the randomness of the members; the network has its own (default 1)' },
-    open: { type: 'boolean', help: 'let members of other machines join, and show what to type there' },
-    join: { type: 'string', multiple: true, value: 'HOST:PORT', help: 'join the cluster that has a member there; may be given several times; needs --secret' },
-    secret: { type: 'string', value: 'WORDS', help: 'what members must know to be heard (default: made up anew)' },
-    label: { type: 'string', value: 'NAME', help: 'two clusters with one secret do not hear each other' },
-    hex: { type: 'boolean', help: 'secret and label are given in hexadecimal, which no shell changes' },
-    host: { type: 'string', value: 'ADDRESS', help: 'where members listen (default 127.0.0.1; with --open or --join 0.0.0.0, which is everywhere)' },
-    port: { type: 'string', value: 'N', help: `where member 0 listens (default: any that is free; with --open ${OPEN_PORT})` },
-    first: { type: 'string', value: 'ID', help: 'the id of member 0 in the cluster (default 0; with --join drawn by chance, so that machines do not get in the way of each other)' },
-    script: { type: 'string', value: 'DEEDS', help: 'play without keys: "kill 3@5; stop 4@8-12; start 3@15; leave 2@6; write 0=a@2; cut 0-3@5-10; loss 0.1@4-8"' },
-    plain: { type: 'boolean', help: 'print one line a round, and never repaint' },
-    json: { type: 'boolean', help: 'print a JSON object a round, and nothing else' },
+    with: { type: 'string', value: 'FOLDER:N', help: 'run the code in FOLDER on the last N members, for example solutions:4' },
+    nodes: { type: 'string', value: 'N', help: `number of members (default ${NODES})` },
+    round: { type: 'string', value: 'MS', help: `round duration (default ${ROUND}); must match on all machines` },
+    rounds: { type: 'string', value: 'N', help: `rounds to run when not interactive (default ${ROUNDS}); 0 runs until stopped` },
+    seed: { type: 'string', value: 'N', help: 'random seed for the members; network timing still varies (default 1)' },
+    open: { type: 'boolean', help: 'let other machines join, and print the join command' },
+    join: { type: 'string', multiple: true, value: 'HOST:PORT', help: 'join a cluster through this seed node (repeatable); needs --secret' },
+    secret: { type: 'string', value: 'SECRET', help: 'shared secret that encrypts and authenticates traffic (default: random)' },
+    label: { type: 'string', value: 'NAME', help: 'cluster name; keeps clusters with the same secret separate' },
+    hex: { type: 'boolean', help: 'read --secret and --label as hexadecimal, to avoid shell quoting' },
+    host: { type: 'string', value: 'ADDRESS', help: 'address to listen on (default 127.0.0.1; with --open or --join, 0.0.0.0 for all interfaces)' },
+    port: { type: 'string', value: 'N', help: `port of member 0 (default: any free port; ${OPEN_PORT} with --open)` },
+    first: { type: 'string', value: 'ID', help: 'cluster-wide ID of member 0 (default 0; random with --join, to avoid collisions)' },
+    script: { type: 'string', value: 'EVENTS', help: 'run scripted events instead of reading keys: "kill 3@5; stop 4@8-12; start 3@15; leave 2@6; write 0=a@2; cut 0-3@5-10; loss 0.1@4-8"' },
+    plain: { type: 'boolean', help: 'print one line per round instead of redrawing the screen' },
+    json: { type: 'boolean', help: 'print only JSON, one object per round' },
   },
   examples: [
     'node rumor cluster',
@@ -85,7 +85,7 @@ export const cluster: Command = {
     await running.open();
     if (settings.open && running.members[0]!.addresses.length === 0) {
       running.close();
-      throw new UsageError('member 0 listens nowhere, so nobody could join, and nothing is played');
+      throw new UsageError('cannot open the cluster: member 0 is not listening on any address');
     }
     if (live) {
       const invite = settings.open ? () => inviteOnScreen(running, settings) : undefined;
@@ -119,7 +119,7 @@ async function playPlain(running: Cluster, settings: Settings, args: Arguments, 
     missOthers(last.others, running, settings, told);
     invite();
   });
-  const errors = [...(last?.errors ?? []), ...(hasJoined ? [] : [`nobody at ${settings.seeds.join(', ')} answered`])];
+  const errors = [...(last?.errors ?? []), ...(hasJoined ? [] : [`no response from ${settings.seeds.join(', ')}`])];
   if (!args.on('json')) process.stdout.write(tellEnd(errors, last?.isWriteLost));
   if (!args.on('json') && hasJoined && errors.length > 0 && !errors.some((error) => error.endsWith(HAS_FAILED))) {
     process.stdout.write(`${MAY_BE_RIGHT} ${endsCalm(deeds, rounds) ? MORE_ROUNDS : NOT_CALM}\n`);
@@ -128,14 +128,14 @@ async function playPlain(running: Cluster, settings: Settings, args: Arguments, 
 }
 
 /** Gossip finds the truth by chance, so no number of rounds is always enough. */
-const MAY_BE_RIGHT = 'Your code may be right (node rumor step 8 checks it).';
-const NOT_CALM = `Let the run end with at least ${CALM_ROUNDS} rounds in which nothing is cut, lost or changed.`;
-const MORE_ROUNDS = 'Try more --rounds: it takes longer when many members are gone, or the machine is busy.';
+const MAY_BE_RIGHT = 'Your code may still be correct (check it with node rumor step 8).';
+const NOT_CALM = `End the run with at least ${CALM_ROUNDS} rounds without partitions, loss or other events.`;
+const MORE_ROUNDS = 'Try more --rounds: convergence takes longer when many members are down or the machine is busy.';
 
 function tellEnd(errors: readonly string[], isWriteLost = false): string {
-  const writes = isWriteLost ? 'but the last write died with all who knew it' : 'and knows every write';
-  if (errors.length === 0) return `end: every living member believes the truth, ${writes}.\n`;
-  return `end: the truth is not known:\n${errors.map((error) => `  ${printableName(error)}\n`).join('')}`;
+  const writes = isWriteLost ? 'but the last write was lost with the members that held it' : 'and every write';
+  if (errors.length === 0) return `end: converged; every live member has the correct membership list ${writes}.\n`;
+  return `end: the cluster has not converged:\n${errors.map((error) => `  ${printableName(error)}\n`).join('')}`;
 }
 
 /** Members that others know of say that they go, so that nobody has to suspect them. */
@@ -164,7 +164,7 @@ function inviteOnScreen(running: Cluster, settings: Settings): string | undefine
 function missOthers({ known }: Others, { round }: Cluster, { seeds, host }: Settings, told: Told): void {
   told.sayWhile('host', tellLostHost(host));
   if (seeds.length === 0 || known > 0 || round < LONGEST_JOIN) return;
-  told.sayOnce('nobody', `nobody at ${seeds.join(', ')} has answered yet. ${WHAT_TO_CHECK}`);
+  told.sayOnce('nobody', `no response from ${seeds.join(', ')} yet. ${WHAT_TO_CHECK}`);
 }
 
 /** How to join right now: members get killed, and the machine may move to another network. Undefined if none is up. */

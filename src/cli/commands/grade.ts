@@ -28,20 +28,20 @@ import { expandStars } from '../wildcards.ts';
 
 export const grade: Command = {
   name: 'grade',
-  summary: 'Grade what learners handed in: folders, archives, or what a learning system exported.',
+  summary: 'Grade submissions: folders, archives or an LMS export.',
   usage: '<submission> … [flags]',
   flags: {
-    steps: { type: 'string', value: 'LIST', help: 'what the class did, such as 1-5 (all steps)' },
-    into: { type: 'string', value: 'FILE', help: 'put the points into the sheet that Moodle or Canvas exported' },
-    column: { type: 'string', value: 'NAME', help: 'with --into: how the column begins, where there are several' },
-    html: { type: 'string', value: 'FILE', help: 'write a page: the class, and where people are stuck' },
-    csv: { type: 'string', value: 'FILE', help: 'write one line a person' },
-    junit: { type: 'string', value: 'FILE', help: 'write the form that build servers read' },
-    json: { type: 'boolean', help: 'print everything as JSON, and no table' },
-    jobs: { type: 'string', value: 'N', help: 'how many people at a time (as many as there are processors)' },
-    shard: { type: 'string', value: 'I/N', help: 'grade one person in N, for many machines; print with --json' },
-    merge: { type: 'boolean', help: 'put together what --shard and --json printed, and grade nobody' },
-    fresh: { type: 'boolean', help: 'forget the results of earlier runs' },
+    steps: { type: 'string', value: 'LIST', help: 'steps to grade, such as 1-5 (default: all)' },
+    into: { type: 'string', value: 'FILE', help: 'write the scores into a gradebook exported from Moodle or Canvas' },
+    column: { type: 'string', value: 'NAME', help: 'with --into: the start of the column name, if there are several columns' },
+    html: { type: 'string', value: 'FILE', help: 'write an HTML report that shows where learners are stuck' },
+    csv: { type: 'string', value: 'FILE', help: 'write a CSV file with one row per submission' },
+    junit: { type: 'string', value: 'FILE', help: 'write JUnit XML for CI servers' },
+    json: { type: 'boolean', help: 'print the full results as JSON instead of a table' },
+    jobs: { type: 'string', value: 'N', help: 'submissions to grade in parallel (default: number of CPU cores)' },
+    shard: { type: 'string', value: 'I/N', help: 'grade shard I of N, to split the work across machines; use with --json' },
+    merge: { type: 'boolean', help: 'combine the JSON output of --shard runs without grading again' },
+    fresh: { type: 'boolean', help: 'ignore cached results' },
   },
   examples: ['node rumor grade submissions --steps 1-5', 'node rumor grade export.zip --steps 1-5 --into grades.csv', 'node rumor grade --merge part-*.json --html class.html'],
   async run(args) {
@@ -63,13 +63,13 @@ export const grade: Command = {
 };
 
 function mergeParts(args: Arguments): Report {
-  if (args.positionals.length === 0) throw new UsageError('what shall be put together? Give the files: node rumor grade --merge part-*.json');
+  if (args.positionals.length === 0) throw new UsageError('no files to merge; for example: node rumor grade --merge part-*.json');
   return merge(args.positionals.flatMap(expandStars));
 }
 
 /** Ctrl-C loses nothing: what is known is written down at once. */
 async function gradePeople(args: Arguments): Promise<Report> {
-  if (args.positionals.length === 0) throw new UsageError('what shall be graded? Give folders or archives, or one folder that holds them: node rumor grade submissions');
+  if (args.positionals.length === 0) throw new UsageError('nothing to grade; pass folders or archives, or one folder that contains them: node rumor grade submissions');
   checkWalls();
   const [steps, shard] = [stepsFrom(args.text('steps') ?? `1-${STEPS.length}`), shardOf(args)];
   const handed = findSubmissions(args.positionals.flatMap(expandStars));
@@ -78,12 +78,12 @@ async function gradePeople(args: Arguments): Promise<Report> {
   const stop = (): void => {
     endCells();
     progress.end();
-    process.stderr.write(`stopped; what was graded is kept, and the same command${args.on('fresh') ? ' without --fresh' : ''} goes on from there\n`, () => process.exit(INTERRUPTED));
+    process.stderr.write(`stopped; results so far are saved. Run the same command${args.on('fresh') ? ' without --fresh' : ''} to resume\n`, () => process.exit(INTERRUPTED));
   };
   process.once('SIGINT', stop);
   try {
-    if (!isNetworkClosed()) process.stderr.write('The network is not closed on this machine: code that breaks out of its realm could use it. Node 25 closes it.\n');
-    progress.say('trying the tests on the reference solutions');
+    if (!isNetworkClosed()) process.stderr.write('The sandbox cannot block network access on this machine, so code that escapes its VM context could use the network. Node 25 blocks it.\n');
+    progress.say('checking the tests against the reference solutions');
     return await gradeAll({ handed, steps, shard, jobs: args.wholeNumber('jobs', 1, 99) ?? availableParallelism(), store, onProgress: (done, of, { name }) => progress.show(done, of, name) });
   } finally {
     progress.end();
@@ -98,7 +98,7 @@ function shardOf(args: Arguments): Shard | undefined {
   const text = args.text('shard');
   if (text === undefined) return undefined;
   const [index, of] = (/^(\d+)\/(\d+)$/.exec(text) ?? []).slice(1).map(Number);
-  if (index === undefined || of === undefined || index < 1 || index > of) throw new UsageError(`--shard ${text}; allowed: a part and how many there are, such as 3/20`);
+  if (index === undefined || of === undefined || index < 1 || index > of) throw new UsageError(`--shard ${text}: expected INDEX/TOTAL, such as 3/20`);
   return { index, of };
 }
 
@@ -106,15 +106,15 @@ function shardOf(args: Arguments): Shard | undefined {
 function sheetOf(args: Arguments): { readonly file: string; readonly bytes: Buffer } | undefined {
   const file = args.text('into');
   if (file === undefined) {
-    if (args.text('column') !== undefined) throw new UsageError('--column is for the sheet of --into; give --into FILE, too');
+    if (args.text('column') !== undefined) throw new UsageError('--column needs --into FILE');
     return undefined;
   }
-  if (args.text('shard') !== undefined) throw new UsageError('--into needs the whole class; give it with --merge');
+  if (args.text('shard') !== undefined) throw new UsageError('--into needs results for the whole class; use it with --merge, not --shard');
   let bytes: Buffer;
   try {
     bytes = readFileSync(file);
   } catch {
-    const why = tellNearFile(file) ?? 'there is no such file. Export the sheet from Moodle or Canvas first';
+    const why = tellNearFile(file) ?? 'no such file. Export the gradebook from Moodle or Canvas first';
     throw new UsageError(`--into ${file}: ${why}`);
   }
   fill(bytes, [], 1, args.text('column'));
@@ -131,7 +131,7 @@ function writeReport(args: Arguments, flag: string, text: () => string): void {
     const isSheet = flag === 'csv' && isFile(file) && !/^\uFEFF?("?submission"?,|$)/.test(readFileSync(file, 'utf8'));
     if (!isSheet) return replaceFile(file, text());
     const earlier = writeKeeping(file, Buffer.from(text()));
-    process.stderr.write(`${file} held another table, which is now ${earlier}. To fill in a sheet, use --into.\n`);
+    process.stderr.write(`${file} contained a different table, which was moved to ${earlier}. To fill in a gradebook, use --into.\n`);
   });
 }
 
@@ -140,6 +140,6 @@ function writing<T>(flag: string, write: () => T): T {
     return write();
   } catch (error) {
     if (!(error instanceof FileTrouble)) throw error;
-    throw new UsageError(`${flag}: ${error.message}; name another file. What was graded is kept`);
+    throw new UsageError(`${flag}: ${error.message}; choose another file. The grading results are saved`);
   }
 }

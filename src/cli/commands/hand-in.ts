@@ -13,10 +13,10 @@ import { userName } from '../user-name.ts';
 
 export const handIn: Command = {
   name: 'hand-in',
-  summary: 'See what the grader will say of your steps, and write the archive that you hand in.',
+  summary: 'Preview your grade and create a zip file to submit.',
   usage: '[<your name>] [flags]',
   flags: {},
-  examples: ['node rumor hand-in ann', 'node rumor hand-in "Ann Miller"     names with spaces stand in quotes', 'node rumor hand-in                  the name that you have on this machine'],
+  examples: ['node rumor hand-in ann', 'node rumor hand-in "Ann Miller"     quote a name that contains spaces', 'node rumor hand-in                  uses your username'],
   async run(args) {
     const [name, ...more] = args.positionals;
     if (more.length > 0) throw new UsageError(`hand-in takes one name; put it in quotes: node rumor hand-in "${args.positionals.join(' ')}"`);
@@ -24,7 +24,7 @@ export const handIn: Command = {
     const packed = packSteps(ROOT);
     await tellHowFar(packed);
     const earlier = writeKeeping(resolve(file), packed.bytes);
-    const lines = [...told(packed), '', `Hand in this file: ${resolve(file)}`, ...(earlier === undefined ? [] : [`What was called so before is ${earlier} now.`]), ...(name === undefined ? ['It has your name on this machine; node rumor hand-in <your name> gives it another.'] : [])];
+    const lines = [...told(packed), '', `Submit this file: ${resolve(file)}`, ...(earlier === undefined ? [] : [`The previous file was renamed to ${earlier}.`]), ...(name === undefined ? ['It is named after your username. To change that, run node rumor hand-in <your name>.'] : [])];
     process.stdout.write(`${lines.join('\n')}\n`);
     return 0;
   },
@@ -47,12 +47,12 @@ const MOST_NAMES = 8;
 function told({ bytes, files, left, unread, submission }: HandIn): string[] {
   return [
     '',
-    `In the archive, ${Math.ceil(bytes.length / 1024)} kB:`,
+    `Archive contents (${Math.ceil(bytes.length / 1024)} kB):`,
     ...files.map((name) => `  steps/${printableName(name)}`),
-    ...(submission.note === undefined ? [] : [`Look at this: ${submission.note}.`]),
-    ...unread.map((each) => `Not in it: steps/${printableName(each)}`),
-    ...left.slice(0, MOST_NAMES).map((name) => `Not in it: steps/${printableName(name)}, which is no file of a step`),
-    ...(left.length > MOST_NAMES ? [`Not in it: ${left.length - MOST_NAMES} more such files`] : []),
-    'Not in it: everything outside of steps/. The tests of whoever counts your points are their own.',
+    ...(submission.note === undefined ? [] : [`Warning: ${submission.note}.`]),
+    ...unread.map((each) => `Not included: steps/${printableName(each)}`),
+    ...left.slice(0, MOST_NAMES).map((name) => `Not included: steps/${printableName(name)} (not part of any step)`),
+    ...(left.length > MOST_NAMES ? [`Not included: ${left.length - MOST_NAMES} more such files`] : []),
+    'Not included: anything outside steps/. The grader uses its own copy of the tests.',
   ];
 }

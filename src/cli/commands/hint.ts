@@ -18,9 +18,9 @@ const wrapped = (text: string): string => text.split('\n').flatMap((each) => wra
 
 export const hint: Command = {
   name: 'hint',
-  summary: 'Show the next hint of a step, and the ones before it; when it is done, why the reference does it so.',
+  summary: 'Show the next hint for a step, or notes on the solution once the step is done.',
   usage: '<step>',
-  flags: { again: { type: 'boolean', help: 'show the hints seen so far, and no new one' } },
+  flags: { again: { type: 'boolean', help: 'repeat the hints you have seen without revealing a new one' } },
   async run(args) {
     const step = onlyStep(args.positionals);
     if (!existsSync(join(ROOT, 'steps', step.folder))) refuseMisnamed(ROOT, step);
@@ -33,7 +33,7 @@ export const hint: Command = {
     const why = whyOf(ROOT, step);
     const standing = standingsOf(lookAt(ROOT, 'steps'), progress.tested)[step.number - 1]!;
     if (why !== undefined && !args.on('again') && ['done', 'caught up'].includes(standing)) {
-      process.stdout.write(`This step is done. Why our solution is written this way:\n\n${wrapped(why)}\n\nThe hints: node rumor hint ${step.number} --again\n`);
+      process.stdout.write(`This step is done. Notes on the reference solution:\n\n${wrapped(why)}\n\nTo see the hints: node rumor hint ${step.number} --again\n`);
       return 0;
     }
     const seen = progress.hints[step.number] ?? 0;
@@ -41,7 +41,7 @@ export const hint: Command = {
     for (const [i, { title, text }] of hints.slice(0, shown).entries()) {
       process.stdout.write(`Hint ${i + 1} of ${hints.length}: ${title}\n\n${wrapped(text)}\n\n`);
     }
-    process.stdout.write(shown < hints.length ? `Next time: ${hints[shown]!.title}\n` : 'That was the last hint.\n');
+    process.stdout.write(shown < hints.length ? `Next hint: ${hints[shown]!.title}\n` : 'That was the last hint.\n');
     const current = found ? progress.current : step.number;
     if (writable) saveProgress(file, { ...progress, current, hints: { ...progress.hints, [step.number]: shown } });
     return 0;

@@ -18,18 +18,18 @@ const COLUMNS = 80;
 
 export const hunt: Command = {
   name: 'hunt',
-  summary: 'Look for the smallest world in which the code of a step fails, and draw it.',
+  summary: "Search for a minimal counterexample to a step's invariants and draw its sequence diagram.",
   usage: '<step> [flags]',
   flags: {
     code: codeFlag,
-    states: { type: 'string', value: 'N', help: `give up after so many states (default ${MOST_STATES})` },
-    svg: { type: 'string', value: 'FILE', help: 'also write the drawing as a picture' },
+    states: { type: 'string', value: 'N', help: `maximum number of states to explore (default ${MOST_STATES})` },
+    svg: { type: 'string', value: 'FILE', help: 'also save the diagram as an SVG image' },
   },
   examples: ['node rumor hunt 5', 'node rumor hunt 4 --states 100000'],
   async run(args) {
     const step = onlyStep(args.positionals);
     if (!isHuntable(step))
-      throw new UsageError(`hunt ${step.number}: allowed is a step whose nodes talk in a simulated world, from 2 to 7`);
+      throw new UsageError(`hunt ${step.number}: only steps 2 to 7 can be searched`);
     const file = fileOf(args);
     const request = {
       step: step.number,
@@ -49,17 +49,17 @@ export const hunt: Command = {
 /** The search is always the same, so it finds this world again until the code is right. */
 function again({ number }: Step, args: Arguments): Line {
   const code = args.text('code') === undefined ? '' : ` --code ${args.text('code')}`;
-  return line(`Change the code, and see whether it holds now: node rumor hunt ${number}${code}`);
+  return line(`Fix the code, then search again: node rumor hunt ${number}${code}`);
 }
 
 function fileOf(args: Arguments): string | undefined {
   const file = args.text('svg');
   if (file !== undefined && !file.endsWith('.svg'))
-    throw new UsageError(`--svg ${file}; allowed: a file whose name ends in .svg`);
+    throw new UsageError(`--svg ${file}: the file name must end in .svg`);
   return file;
 }
 
 function write(file: string, lines: readonly Line[], title: string): void {
   replaceFile(resolve(file), toSvg(lines, COLUMNS, title));
-  process.stdout.write(`${file} is written.\n`);
+  process.stdout.write(`Wrote ${file}.\n`);
 }

@@ -21,10 +21,10 @@ const COLUMNS = 80;
 
 export const liar: Command = {
   name: 'liar',
-  summary: 'Find out what is wrong with nodes that you have not written, by running them beside the right ones.',
-  usage: '<step> [number of the liar] [flags]',
+  summary: 'Diagnose a hidden bug by comparing a faulty node (the liar) with the reference solution.',
+  usage: '<step> [liar number] [flags]',
   flags: {
-    say: { type: 'string', value: 'LETTER', help: 'which sentence is true of this liar' },
+    say: { type: 'string', value: 'LETTER', help: 'your answer: the letter of the statement that describes the bug' },
     ...SCENARIO_FLAGS,
   },
   examples: [
@@ -47,11 +47,11 @@ function askedFor({ positionals }: Arguments): { step: Step; number: number; ask
   const [first, second = '1', ...more] = positionals;
   const step = pickStep(first);
   const liars = liarsOf(step);
-  if (liars.length === 0) throw new UsageError(`step ${step.number} has no liars; steps 1 to 7 have`);
+  if (liars.length === 0) throw new UsageError(`step ${step.number} has no liars; choose a step from 1 to 7`);
   const asked = /^\d+$/.test(second) ? liars[Number(second) - 1] : undefined;
   if (asked === undefined || more.length > 0) {
     throw new UsageError(
-      `liar ${positionals.join(' ')}: allowed after the step is one number from 1 to ${liars.length}`,
+      `liar ${positionals.join(' ')}: expected a step, then one liar number from 1 to ${liars.length}`,
     );
   }
   return { step, number: Number(second), asked };
@@ -68,18 +68,18 @@ async function besideEachOther(args: Arguments, step: Step, number: number, aske
   const example = step.number === 4 ? '--nodes 1000 --k 1' : '--nodes 100 --loss 0.1';
   return [
     line(
-      `Step ${step.number}, liar ${number} of ${liarsOf(step).length}. Which of these is true of its nodes?`,
+      `Step ${step.number}, liar ${number} of ${liarsOf(step).length}. This node has a hidden bug. Which one?`,
       'bold',
     ),
     ...choicesOf(step).map(({ letter, liar: { is } }) => join(line(`  ${letter}  `, 'bold'), line(is))),
     [],
     ...(right.film === undefined || wrong.film === undefined ? [] : sideBySide(right.film, wrong.film)),
-    ...stopped('The right nodes', right.fault),
+    ...stopped('The reference solution', right.fault),
     ...stopped('The liar', wrong.fault),
     [],
-    line(`Other flags may show more:  node rumor liar ${step.number} ${number} ${example}`),
-    line(`Watch it round by round:    node rumor play ${step.number} --code ${slashed(relative(ROOT, code))}${flags}`),
-    line(`Say which it is:            node rumor liar ${step.number} ${number} --say LETTER`),
+    line(`Try other flags:          node rumor liar ${step.number} ${number} ${example}`),
+    line(`Watch it round by round:  node rumor play ${step.number} --code ${slashed(relative(ROOT, code))}${flags}`),
+    line(`Submit your answer:       node rumor liar ${step.number} ${number} --say LETTER`),
   ];
 }
 
@@ -96,14 +96,14 @@ function flagsIn(args: Arguments): string {
 
 function judge(said: string, step: Step, number: number, asked: Liar): Line[] {
   const choice = choicesOf(step).find(({ letter }) => letter === said.toLowerCase());
-  if (choice === undefined) throw new UsageError(`--say ${said}; allowed: a, b, c, d`);
+  if (choice === undefined) throw new UsageError(`--say ${said}: expected a, b, c or d`);
   if (choice.liar !== asked) {
     const hunted = isHuntable(step)
-      ? [line(`Among a few nodes:  node rumor hunt ${step.number} --code .workshop/liar`)]
+      ? [line(`Find a counterexample:  node rumor hunt ${step.number} --code .workshop/liar`)]
       : [];
     return [
-      line(`No, that is another one: "${choice.liar.is}"`, 'bad'),
-      line(`It shows here:      node rumor liar ${`${step.number} ${number} ${asked.shows}`.trim()}`),
+      line(`No, that describes a different liar: "${choice.liar.is}"`, 'bad'),
+      line(`Expose the bug:         node rumor liar ${`${step.number} ${number} ${asked.shows}`.trim()}`),
       ...hunted,
     ];
   }
@@ -113,8 +113,8 @@ function judge(said: string, step: Step, number: number, asked: Liar): Line[] {
       ? []
       : [[], line(`The next one is harder: node rumor liar ${step.number} ${number + 1}`)];
   return [
-    line(`Yes. ${asked.is}`, 'good'),
-    ...(tempting === undefined ? [] : wrap(`Why it is tempting: ${tempting}`, COLUMNS).map((text) => line(text))),
+    line(`Correct. ${asked.is}`, 'good'),
+    ...(tempting === undefined ? [] : wrap(`Why this mistake is easy to make: ${tempting}`, COLUMNS).map((text) => line(text))),
     [],
     ...differingLines(ROOT, step, source),
     ...next,

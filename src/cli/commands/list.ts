@@ -13,7 +13,7 @@ import type { Command } from '../../terminal/usage.ts';
 
 export const list: Command = {
   name: 'list',
-  summary: 'Test all steps, and list how far each one is.',
+  summary: 'Test all steps and show your progress.',
   usage: '[flags]',
   flags: { code: codeFlag },
   async run(args) {
@@ -26,7 +26,7 @@ export const list: Command = {
       if (outcome !== undefined) tested[step.number] = { of: files[STEPS.indexOf(step)]!.fingerprint, passed: isDone(outcome) };
       // The file that cannot be read may be a helper or a test, so the row does not name the step's own.
       const trouble = outcome?.trouble?.message ?? '';
-      const isUnreadable = trouble.includes(CONFLICT) || trouble.includes('saved in UTF-16');
+      const isUnreadable = trouble.includes(CONFLICT) || trouble.includes('encoded as UTF-16');
       if (isUnreadable) unreadable.add(trouble);
       const row = isUnreadable ? rowOf(step, far) : `${rowOf(step, far.padEnd(20))}  ${code}/${fileOf(step)}`;
       process.stdout.write(`${row}\n`);

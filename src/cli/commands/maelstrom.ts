@@ -20,21 +20,21 @@ const TOO_MANY = `, or it has more than ${MOST_AT_ONCE} hot rumors and needs a l
 
 export const maelstrom: Command = {
   name: 'maelstrom',
-  summary: 'Be one node of the test bench Maelstrom (workload broadcast), on standard streams.',
+  summary: "Run as a node in Maelstrom's broadcast workload, over stdin and stdout.",
   usage: '[flags]',
   flags: {
     code: codeFlag,
-    step: { type: 'string', value: 'N', help: 'whose node answers: 4, 7, or any other from 2 on (default 4)' },
-    round: { type: 'string', value: 'MS', help: 'how long a round takes (default 200)' },
-    fanout: { type: 'string', value: 'N', help: 'how many peers a node calls in a round (default 2)' },
-    k: { type: 'string', value: 'N', help: 'how soon a node loses interest (default 3)' },
+    step: { type: 'string', value: 'N', help: 'the step to run, 2 or later (default 4)' },
+    round: { type: 'string', value: 'MS', help: 'round duration (default 200)' },
+    fanout: { type: 'string', value: 'N', help: 'number of peers each node gossips to per round (default 2)' },
+    k: { type: 'string', value: 'N', help: 'cooling threshold; a higher k keeps rumors hot longer (default 3)' },
     decay: { type: 'string', value: 'NAME', help: 'how rumors cool (default feedback-counter)' },
-    seed: { type: 'string', value: 'N', help: 'of the randomness of all nodes (default 1)' },
+    seed: { type: 'string', value: 'N', help: 'random seed for all nodes (default 1)' },
   },
   examples: ['node rumor maelstrom --step 4 --code solutions'],
   async run(args) {
     const step = pickStep(args.text('step') ?? '4');
-    if (step.number < FIRST_STEP) throw new UsageError(`--step ${args.text('step')}; allowed: a step from ${FIRST_STEP} on, which has a node`);
+    if (step.number < FIRST_STEP) throw new UsageError(`--step ${args.text('step')}: expected step ${FIRST_STEP} or later, because step 1 has no node`);
     // Standard output belongs to the bench.
     globalThis.console = new Console(process.stderr);
     // Outside the workshop there may be no package.json, and then the files count as CommonJS.

@@ -17,16 +17,16 @@ import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/take-home.t
 
 export const play: Command = {
   name: 'play',
-  summary: 'Show a rumor spreading through the code of a step.',
+  summary: "Simulate a step's code and visualize the run.",
   usage: '<step> [flags]',
   flags: {
     ...RUN_FLAGS,
     code: codeFlag,
-    plain: { type: 'boolean', help: 'print one line a round, and never repaint' },
-    json: { type: 'boolean', help: 'print the trace as JSON Lines, and nothing else' },
-    svg: { type: 'string', value: 'FILE', help: 'write the last frame, or that of --round, as a picture' },
-    animate: { type: 'boolean', help: 'with --svg: the whole run, as a picture that moves' },
-    cast: { type: 'string', value: 'FILE', help: 'write the run as a recording for asciinema' },
+    plain: { type: 'boolean', help: 'print one line per round instead of redrawing the screen' },
+    json: { type: 'boolean', help: 'print only the trace, as JSON Lines' },
+    svg: { type: 'string', value: 'FILE', help: 'save the last frame, or the one at --round, as an SVG image' },
+    animate: { type: 'boolean', help: 'with --svg: animate the whole run' },
+    cast: { type: 'string', value: 'FILE', help: 'save the run as an asciinema recording' },
   },
   examples: [
     'node rumor play 4 --nodes 200 --fanout 2 --k 2 --loss 0.1 --seed 7',
@@ -36,10 +36,10 @@ export const play: Command = {
   ],
   async run(args) {
     const [plain, trace] = [args.on('plain'), args.on('json')];
-    if (trace && plain) throw new UsageError('--json and --plain are two ways to print one thing; give one of them');
+    if (trace && plain) throw new UsageError('--json cannot be combined with --plain');
     const { request, spot } = wantedRun(args, args.text('code') ?? 'steps');
     const files = filesOf(args);
-    if (files.length > 0 && (trace || plain)) throw new UsageError('--svg and --cast write files, --json and --plain print; ask for one of the two');
+    if (files.length > 0 && (trace || plain)) throw new UsageError('--svg and --cast cannot be combined with --json or --plain');
     const recording = await record({ ...request, trace }, tellBusy);
     const beside = recording.fault && savedBeside(ROOT, relative(ROOT, request.code), STEPS[request.step - 1]!);
     if (beside !== undefined) throw new UsageError(beside.message);
@@ -56,7 +56,7 @@ export const play: Command = {
 /** For people only: whoever reads a pipe asked for the run, and for nothing else. */
 function tellLink({ step, scenario }: RunRequest): void {
   const link = runLink(STEPS[step - 1]!, scenario);
-  if (link !== undefined) process.stdout.write(`On a slide, while node rumor slides runs: ${link}\n`);
+  if (link !== undefined) process.stdout.write(`Open this run in the slides (needs node rumor slides): ${link}\n`);
 }
 
 /** A file that the run is to be written to, and what is in it. */
@@ -67,7 +67,7 @@ interface File {
 
 function filesOf(args: Arguments): File[] {
   const [svg, cast, moving] = [args.text('svg'), args.text('cast'), args.on('animate')];
-  if (moving && svg === undefined) throw new UsageError('--animate makes the picture of --svg move; give --svg FILE, too');
+  if (moving && svg === undefined) throw new UsageError('--animate needs --svg FILE');
   const wanted: File[] = [];
   if (svg !== undefined) wanted.push({ name: named(svg, 'svg'), content: moving ? movingSvg : stillSvg });
   if (cast !== undefined) wanted.push({ name: named(cast, 'cast'), content: castOf });
@@ -76,7 +76,7 @@ function filesOf(args: Arguments): File[] {
 
 /** With another ending, a slip of the keyboard would put a picture in place of somebody's code. */
 function named(file: string, ending: string): string {
-  if (!file.endsWith(`.${ending}`)) throw new UsageError(`--${ending} ${file}; allowed: a file whose name ends in .${ending}`);
+  if (!file.endsWith(`.${ending}`)) throw new UsageError(`--${ending} ${file}: the file name must end in .${ending}`);
   return file;
 }
 
@@ -84,7 +84,7 @@ function takeHome(files: readonly File[], recording: Recording, { round, node }:
   const film = filmWorthShowing(recording);
   for (const { name, content } of film === undefined ? [] : files) {
     replaceFile(resolve(name), content(film!, { round, mark: node }));
-    process.stdout.write(`${name} is written.\n`);
+    process.stdout.write(`Wrote ${name}.\n`);
   }
   tellAbout(recording, film !== undefined);
 }

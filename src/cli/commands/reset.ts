@@ -7,14 +7,14 @@ import { UsageError, type Command } from '../../terminal/usage.ts';
 
 export const reset: Command = {
   name: 'reset',
-  summary: 'Put a step, or all of them, back to where it started.',
+  summary: 'Reset one step, or all steps, to the starter code.',
   usage: '<step>|all',
   flags: {},
   examples: ['node rumor reset 2', 'node rumor reset all'],
   async run({ positionals }) {
-    if (positionals.length !== 1) throw new UsageError(`which step? Give one step from 1 to ${STEPS.length}, or all`);
+    if (positionals.length !== 1) throw new UsageError(`expected one step from 1 to ${STEPS.length}, or all`);
     const steps = positionals[0] === 'all' ? STEPS : [pickStep(positionals[0])];
-    tellChange(putStarters(ROOT, steps, new Date()), 'back at its start');
+    tellChange(putStarters(ROOT, steps, new Date()), 'reset to the starter');
     return 0;
   },
 };

@@ -18,37 +18,37 @@ const MOST_ALONE = 200;
 /** The class on the wall: the instructor's side, and that of everybody who joins. */
 export const room: Command = {
   name: 'room',
-  summary: 'The class on the wall: one cluster of all laptops and phones in the room.',
-  usage: '[ADDRESS WORDS] [flags]',
+  summary: "Classroom mode: join everyone's laptops and phones into one cluster, shown on the projector.",
+  usage: '[ADDRESS SECRET] [flags]',
   flags: {
-    name: { type: 'string', value: 'NAME', help: 'to join: what stands beside your dot (default: you are asked)' },
+    name: { type: 'string', value: 'NAME', help: 'when joining: the name shown next to your node (default: prompt)' },
     code: {
       type: 'string',
       value: 'FOLDER',
-      help: 'to join: whose code, as far as it goes (default steps, which is yours)',
+      help: 'when joining: code to run; the solutions fill in the rest (default steps)',
     },
-    alone: { type: 'string', value: 'N', help: 'play a class of N on this machine, for a rehearsal or a stage' },
+    alone: { type: 'string', value: 'N', help: 'simulate a class of N on this machine, for a rehearsal or demo' },
     host: {
       type: 'string',
       value: 'ADDRESS',
-      help: 'where to listen (default 0.0.0.0, which is everywhere; with --alone 127.0.0.1)',
+      help: 'address to listen on (default 0.0.0.0, all interfaces; 127.0.0.1 with --alone)',
     },
     port: {
       type: 'string',
       value: 'N',
-      help: `where others find the wall (default ${PORT}); its pages are at the next one`,
+      help: `port that learners join on (default ${PORT}); web pages use the next port`,
     },
-    secret: { type: 'string', value: 'WORDS', help: 'what members must know to be heard (default: made up anew)' },
+    secret: { type: 'string', value: 'SECRET', help: 'shared secret needed to join (default: random)' },
   },
   examples: [
-    'node rumor room                               opens the room, and shows on the wall what others type:',
+    'node rumor room                               opens a room and shows the join command',
     'node rumor room 192.168.1.5 k7f3-9qmx-2wtb    joins it',
-    'node rumor room --alone 30                    plays a class of thirty',
+    'node rumor room --alone 30                    simulates a class of 30',
   ],
   async run(args) {
     const [where, words, ...more] = args.positionals;
     if (more.length > 0)
-      throw new UsageError(`room takes an address and its words; ${JSON.stringify(more[0])} is too much`);
+      throw new UsageError(`unexpected argument ${JSON.stringify(more[0])}; room takes an address and a secret`);
     return where === undefined ? openForAll(args) : joinRoom(where, words, args);
   },
 };
@@ -57,17 +57,17 @@ async function openForAll(args: Arguments): Promise<number> {
   const alone = args.wholeNumber('alone', 1, MOST_ALONE) ?? 0;
   const given = args.text('host');
   if (given !== undefined && (/:|^$/.test(given) || isMistyped(given) || isForMany(given))) {
-    throw new UsageError(`--host ${given || '""'}; allowed: an IPv4 address of this machine, without a port`);
+    throw new UsageError(`--host ${given || '""'}: expected an IPv4 address of this machine, without a port`);
   }
   const port = args.wholeNumber('port', 1, 65_534) ?? PORT;
   if (BLOCKED_PORTS.includes(port + 1)) {
-    throw new UsageError(`--port ${port}: the wall would be on port ${port + 1}, which browsers block; take another`);
+    throw new UsageError(`--port ${port}: the projector view would use port ${port + 1}, which browsers block; choose another`);
   }
   const secret = args.text('secret') ?? makeSecret();
-  if (/^(-|$)/.test(secret)) throw new UsageError('--secret is empty or begins with a dash, so nobody could type it');
+  if (/^(-|$)/.test(secret)) throw new UsageError('--secret must not be empty or start with a dash');
   const unreadable = firstUnreadable(join(ROOT, 'solutions'), STEPS.at(-1)!);
   if (unreadable !== undefined) throw new UsageError(`solutions/${unreadable}`);
-  if (!hasSolutions(ROOT)) throw new UsageError('the wall needs all solutions: put them back in solutions/');
+  if (!hasSolutions(ROOT)) throw new UsageError('hosting a room needs all the solutions: restore them to solutions/');
   const host = await loopbackOr(given ?? (alone > 0 ? '127.0.0.1' : '0.0.0.0'));
   const opened = await orRefuse(openRoom({ host, port, secret, alone, open: given !== undefined || alone === 0 }));
   await showRoom(opened, given && host);

@@ -12,29 +12,29 @@ const PATHS = ['90', 'half', 'day', 'all'];
 /** The instructor's slides: served, built into one file, or printed. */
 export const slides: Command = {
   name: 'slides',
-  summary: 'Show the instructor\'s slides: serve, build or print them.',
+  summary: "Serve, build or print the instructor's slides.",
   usage: '[serve|build|pdf] [--port N] [--path 90|half|day|all]',
   flags: {
-    port: { type: 'string', value: 'N', help: 'serve: the port to try first, 5173 if not given' },
-    path: { type: 'string', value: 'WHICH', help: 'pdf: the slides of 90 minutes, half a day (if not given), a full day, or all' },
+    port: { type: 'string', value: 'N', help: 'serve: the port to try first (default 5173)' },
+    path: { type: 'string', value: 'WHICH', help: 'pdf: which slides to print: 90 (minutes), half (a day, the default), day or all' },
   },
   examples: [
-    'node rumor slides          then key S for the speaker view; ?path=90 in the address is the 90-minute path,',
-    '                        ?path=day the full day; ?code=steps runs your own steps instead of the solutions',
-    'node rumor slides build    dist/slides/index.html opens by double-click and needs no network',
-    'node rumor slides pdf      dist/slides/rumor-has-it.pdf: slides and notes; needs Chromium, Chrome or Edge',
+    'node rumor slides          press S for speaker view; add ?path=90 to the URL for the 90-minute path,',
+    '                           ?path=day for the full day, or ?code=steps to run your own code',
+    'node rumor slides build    writes dist/slides/index.html, which works offline',
+    'node rumor slides pdf      writes dist/slides/rumor-has-it.pdf with notes; needs Chromium, Chrome or Edge',
   ],
   run,
 };
 
 async function run({ positionals, text, wholeNumber }: Arguments): Promise<number> {
   const [what = 'serve', ...more] = positionals;
-  if (!COMMANDS.includes(what)) throw new UsageError(`slides has no command ${JSON.stringify(what)}; allowed: ${COMMANDS.join(', ')}`);
-  if (more.length > 0) throw new UsageError(`slides takes one command; ${JSON.stringify(more[0])} is too much`);
+  if (!COMMANDS.includes(what)) throw new UsageError(`slides has no command ${JSON.stringify(what)}; expected one of ${COMMANDS.join(', ')}`);
+  if (more.length > 0) throw new UsageError(`unexpected argument ${JSON.stringify(more[0])}; slides takes one command`);
   const port = wholeNumber('port', 1, 65_535) ?? 5173;
   const path = text('path');
-  if (path !== undefined && what !== 'pdf') throw new UsageError(`--path is for slides pdf; in a browser it stands in the address: ?path=${path}`);
-  if (path !== undefined && !PATHS.includes(path)) throw new UsageError(`--path ${path}; allowed: ${PATHS.join(', ')}`);
+  if (path !== undefined && what !== 'pdf') throw new UsageError(`--path applies only to slides pdf; in a browser, add ?path=${path} to the URL`);
+  if (path !== undefined && !PATHS.includes(path)) throw new UsageError(`--path ${path}: expected one of ${PATHS.join(', ')}`);
   // The pictures run the solutions. Read from inside Vite, a missing one would end in Vite's words.
   for (const step of STEPS) solutionOf(ROOT, step);
   for (const sentence of lostPictures(ROOT)) process.stderr.write(`${sentence}\n`);
@@ -43,16 +43,16 @@ async function run({ positionals, text, wholeNumber }: Arguments): Promise<numbe
 }
 
 async function serveUntilStopped(port: number): Promise<number> {
-  if (BLOCKED_PORTS.includes(port)) throw new UsageError(`--port ${port}: browsers block this port; take another`);
+  if (BLOCKED_PORTS.includes(port)) throw new UsageError(`--port ${port}: browsers block this port; choose another`);
   // The browser asks for files by their addresses, and Vite writes a "%" into those as it stands.
-  if (ROOT.includes('%')) throw new UsageError(`the path of this folder holds a "%", and the slides cannot be served from there: ${ROOT}; move the folder, or use: node rumor slides build`);
+  if (ROOT.includes('%')) throw new UsageError(`cannot serve the slides from a path that contains "%": ${ROOT}; move the folder, or run node rumor slides build`);
   const { serve } = await import('../../classroom/deck/serve.ts');
   const { url, server } = await serve(port);
-  say(`Slides          ${url}   (key S there: speaker view)`);
+  say(`Slides          ${url}   (press S for speaker view)`);
   say(`90-minute path  ${url}?path=90`);
   say(`Full day        ${url}?path=day`);
   say(`Your own steps  ${url}?code=steps`);
-  say('Ctrl-C stops it.');
+  say('Press Ctrl-C to stop.');
   await new Promise((stop) => {
     process.once('SIGINT', stop);
     process.once('SIGTERM', stop);
@@ -63,7 +63,7 @@ async function serveUntilStopped(port: number): Promise<number> {
 
 async function build(): Promise<number> {
   const { buildDeck } = await import('../../classroom/deck/build.ts');
-  say(`Wrote ${here(await buildDeck())}. Open it by double-click; it needs no network.`);
+  say(`Wrote ${here(await buildDeck())}. Double-click to open it; it works offline.`);
   return 0;
 }
 

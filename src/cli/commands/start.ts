@@ -8,15 +8,15 @@ import type { Arguments, Command } from '../../terminal/usage.ts';
 
 export const start: Command = {
   name: 'start',
-  summary: 'The workshop: your step, its tests, and the spread through your code, again at every save.',
+  summary: "Start watch mode: rerun the current step's tests and simulation on every save.",
   usage: '[flags]',
   flags: {
     code: codeFlag,
-    once: { type: 'boolean', help: 'test and show once, and end; without a terminal it is always so' },
-    plain: { type: 'boolean', help: 'print one line a round, and never repaint' },
-    poll: { type: 'boolean', help: 'look for changes several times a second, where the file system does not report them' },
-    editor: { type: 'string', value: 'COMMAND', help: 'what n opens the next file with, from now on; auto: VS Code in its own terminal, else $VISUAL or $EDITOR; none' },
-    'no-open': { type: 'boolean', help: 'open no file in an editor this time' },
+    once: { type: 'boolean', help: 'run once and exit (automatic without a terminal)' },
+    plain: { type: 'boolean', help: 'print one line per round instead of redrawing the screen' },
+    poll: { type: 'boolean', help: 'poll for changes, for file systems that do not report them' },
+    editor: { type: 'string', value: 'COMMAND', help: 'editor that the n key opens (remembered): a command, none, or auto (VS Code in its terminal, otherwise $VISUAL or $EDITOR)' },
+    'no-open': { type: 'boolean', help: 'do not open an editor in this session' },
   },
   async run(args) {
     const code = args.text('code') ?? 'steps';

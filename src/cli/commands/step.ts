@@ -20,11 +20,11 @@ import { renderVerdict, tellBrokenEarlier } from '../../verdict/tell.ts';
 
 export const step: Command = {
   name: 'step',
-  summary: 'Run the tests of one step once, and show the spread through its code.',
+  summary: "Run a step's tests and simulation once.",
   usage: '<step> [flags]',
   flags: {
     code: codeFlag,
-    plain: { type: 'boolean', help: 'print one line a round, and never repaint' },
+    plain: { type: 'boolean', help: 'print one line per round instead of redrawing the screen' },
   },
   examples: ['node rumor step 3', 'node rumor step 3 --code solutions'],
   async run(args) {

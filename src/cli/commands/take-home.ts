@@ -23,7 +23,7 @@ const TRIALS = 50;
 
 export const takeHome: Command = {
   name: 'take-home',
-  summary: 'Make a repository of your own out of your steps: a library, with a cluster in it.',
+  summary: 'Export your steps as a standalone repository: a gossip library with a demo cluster.',
   usage: '<folder>',
   flags: {},
   examples: ['node rumor take-home ../my-gossip'],
@@ -43,13 +43,13 @@ export const takeHome: Command = {
       const isOwn = files[step.number - 1]!.file === 'own';
       const isDone = far === 'done' || (isOwn && (await passesOnReference(ROOT, step, own, graderOf)));
       if (isDone) own.add(step.number);
-      process.stdout.write(`${rowOf(step, isDone ? 'done' : `${far}: the reference is taken`)}\n`);
+      process.stdout.write(`${rowOf(step, isDone ? 'done' : `${far}: using the reference solution`)}\n`);
     }
-    if (own.size === 0) throw new UsageError('none of your own steps passes yet: npm start shows what to do next');
+    if (own.size === 0) throw new UsageError('none of your own steps passes yet: run npm start to continue');
     if (own.size < STEPS.length && !hasSolutions(ROOT)) {
       throw new UsageError('finish all steps first: this copy of the workshop has no solutions to fill in the rest');
     }
-    process.stdout.write('\nPlaying your run, and measuring your figures …\n');
+    process.stdout.write('\nRecording a run and measuring your code …\n');
     // A signal alone would end us without the clean-up, and leave half a repository.
     for (const signal of ENDINGS) process.once(signal, () => process.exit(exitCodeOf(signal)));
     const wanted = { root: ROOT, folder, own, trials: TRIALS, onBusy: tellBusy, onSlow: tellSlow };
@@ -61,12 +61,12 @@ export const takeHome: Command = {
     const isReady = await installFromHere(folder);
     const way = relative(process.cwd(), folder) || '.';
     const lines = [
-      `${folder} is yours.`,
-      ...(committed === 'nameless' ? ['git has not committed it, for it does not know your name.'] : []),
+      `Created ${folder}.`,
+      ...(committed === 'nameless' ? ['Nothing was committed: set user.name and user.email in git first.'] : []),
       '',
       `  cd ${/\s/.test(way) ? `"${way}"` : way}`,
       ...(isReady ? [] : [`  ${NPM} install`]),
-      `  ${NPM} start      five processes; one is killed, and the others find out`,
+      `  ${NPM} start      starts five processes, kills one, and shows the others detecting it`,
       `  ${NPM} test`,
     ];
     process.stdout.write(`\n${lines.join('\n')}\n`);
@@ -75,5 +75,5 @@ export const takeHome: Command = {
 };
 
 function tellSlow(time: string): void {
-  process.stderr.write(`This takes ${time} more; Ctrl-C ends it. The further task of step 01 makes it quick.\n`);
+  process.stderr.write(`Time remaining: ${time}. Press Ctrl-C to stop. The bonus task in step 01 speeds this up.\n`);
 }

@@ -12,11 +12,11 @@ import { UsageError, type Command } from '../../terminal/usage.ts';
 
 /** Everything, and then the steps and solutions again, which must do without Node's types. */
 const PROJECTS = ['.', 'steps', 'solutions'];
-const CRASHED = `The compiler crashed. It may be damaged: run ${NPM} ci, and then this again.\n`;
+const CRASHED = `The compiler crashed and may be corrupted: run ${NPM} ci and try again.\n`;
 
 export const typecheck: Command = {
   name: 'typecheck',
-  summary: 'Check the types of everything, and that the steps know neither Node nor a browser.',
+  summary: 'Type-check the project, and check that the steps use no Node or browser APIs.',
   usage: '',
   flags: {},
   async run() {

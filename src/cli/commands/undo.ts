@@ -9,21 +9,21 @@ import { UsageError, type Command } from '../../terminal/usage.ts';
 
 export const undo: Command = {
   name: 'undo',
-  summary: 'Bring back the latest backup; again: the one before it, and so on back to the oldest.',
+  summary: 'Restore the latest backup. Repeat to go further back.',
   usage: '[<backup>] [flags]',
-  flags: { list: { type: 'boolean', help: 'list the backups: when, before what, and which files' } },
-  examples: ['node rumor undo', 'node rumor undo --list', 'node rumor undo 0003_2026-01-02_03-04-05.678     that one, also to take an undo back'],
+  flags: { list: { type: 'boolean', help: 'list each backup with its time, cause and files' } },
+  examples: ['node rumor undo', 'node rumor undo --list', 'node rumor undo 0003_2026-01-02_03-04-05.678     restores that backup; can also revert an undo'],
   async run(args) {
     const [named, ...more] = args.positionals;
-    if (more.length > 0) throw new UsageError(`undo takes one backup at a time; there is ${more.join(' ')} after it`);
+    if (more.length > 0) throw new UsageError(`undo takes one backup at a time, but also got ${more.join(' ')}`);
     if (args.on('list')) {
-      if (named !== undefined) throw new UsageError(`--list lists all backups; there is ${named} after it`);
+      if (named !== undefined) throw new UsageError(`--list takes no argument, but got ${named}`);
       process.stdout.write(`${listed(ROOT).join('\n')}\n`);
       return 0;
     }
     const change = named === undefined ? walkBack(ROOT, new Date()) : undoTo(ROOT, named, new Date());
     if (change.at !== undefined) moveTo(join(ROOT, STATE_FILE), change.at);
-    tellChange(change, `as in ${change.from}`, { way: change.backup === undefined ? '' : `node rumor undo ${nameOf(change.backup)}` });
+    tellChange(change, `restored from ${change.from}`, { way: change.backup === undefined ? '' : `node rumor undo ${nameOf(change.backup)}` });
     return 0;
   },
 };
@@ -35,10 +35,10 @@ function nameOf(folder: string): string {
 /** The backups, the newest first. */
 export function listed(root: string): string[] {
   const backups = backupsIn(root);
-  if (backups.length === 0) return ['There is no backup yet; catch-up, reset, update and undo make one.'];
+  if (backups.length === 0) return ['No backups yet. They are created by catch-up, reset, update and undo.'];
   const way = wayBack(backups);
   return backups.toReversed().flatMap((backup) => {
-    const note = backup === way[0] ? '   <- the next undo' : way.includes(backup) || backup.undid !== undefined ? '' : '   (brought back already)';
+    const note = backup === way[0] ? '   <- next undo' : way.includes(backup) || backup.undid !== undefined ? '' : '   (already restored)';
     return [`${backup.name}  ${whenOf(backup.name)}, before ${backup.why}${note}`, ...backup.steps.map((step) => `    steps/${fileOf(step)}`)];
   });
 }
@@ -47,5 +47,5 @@ export function listed(root: string): string[] {
 function whenOf(name: string): string {
   const [, day, time] = /(\d{4}-\d\d-\d\d)_(\d\d-\d\d-\d\d\.\d{3})/.exec(name) ?? [];
   const when = new Date(`${day}T${time?.replaceAll('-', ':')}Z`);
-  return Number.isNaN(when.getTime()) ? 'some time' : `${when.toDateString().slice(4, 10)} ${when.toTimeString().slice(0, 8)}`;
+  return Number.isNaN(when.getTime()) ? 'unknown time' : `${when.toDateString().slice(4, 10)} ${when.toTimeString().slice(0, 8)}`;
 }

@@ -17,9 +17,9 @@ import { isDone } from '../../verdict/outcome.ts';
 
 export const update: Command = {
   name: 'update',
-  summary: 'Bring the code around your gaps up to date. What stands in the gaps stays there.',
+  summary: 'Update the starter code around your gaps, keeping the code you wrote.',
   usage: '',
-  flags: { from: { type: 'string', value: 'FOLDER', help: 'first copy your work from the folder of an older version' } },
+  flags: { from: { type: 'string', value: 'FOLDER', help: 'first import your work from an older copy of the workshop' } },
   examples: ['node rumor update --from ../old-folder'],
   async run(args) {
     // A word that is no step can only be a folder, so --from may be left out.
@@ -27,7 +27,7 @@ export const update: Command = {
     const from = args.text('from') ?? args.positionals.find(isFolder);
     const kept = from === undefined ? 0 : await copyFrom(workshopIn(from));
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, STEPS, new Date());
-    for (const file of converted) process.stdout.write(`${file} is saved in UTF-8 now; the old file is in ${BEFORE_UTF8}.\n`);
+    for (const file of converted) process.stdout.write(`Converted ${file} to UTF-8; the original is in ${BEFORE_UTF8}.\n`);
     const wasUpToDate = from === undefined && spared.length + converted.length === 0 && hasSolutions(ROOT);
     if (change.changed.length > 0 || wasUpToDate) tellChange(change, 'up to date around your gaps');
     if (!hasSolutions(ROOT)) process.stdout.write('This copy lacks some solutions, so those steps cannot be updated: ask your instructor for them.\n');
@@ -46,11 +46,11 @@ function workshopIn(folder: string): string {
 async function copyFrom(from: string): Promise<number> {
   const kept = await stepsToKeep(ROOT, from);
   const backup = bringOver(ROOT, from, new Date(), kept);
-  const what = kept === 0 ? 'Your steps and your progress' : `What you have here up to step ${kept} stays; any other steps`;
-  process.stdout.write(`${what} are copied from ${from}. If you have slides or notes there, copy them by hand.\n`);
-  if (kept > 0) process.stdout.write('To take all steps from there instead, run node rumor reset all first.\n');
+  const what = kept === 0 ? 'Copied your steps and progress' : `Kept your work here up to step ${kept}, and copied any other steps`;
+  process.stdout.write(`${what} from ${from}. If you have slides or notes there, copy them manually.\n`);
+  if (kept > 0) process.stdout.write('To import every step instead, run node rumor reset all first.\n');
   if (backup !== undefined) {
-    process.stdout.write(`The steps that were here are in ${backup}; older backups stay in ${from}.\n`);
+    process.stdout.write(`The replaced steps are backed up in ${backup}; older backups remain in ${from}.\n`);
   }
   return kept;
 }
@@ -65,14 +65,14 @@ async function tellFailing(from: string, kept: number): Promise<void> {
   const { number } = failing.step;
   const cause = likelyCause(failing, kept);
   process.stdout.write(
-    `Step ${number} does not pass here, and node rumor step ${number} says why. If it passes in ${from}, ${cause}.\n`,
+    `Step ${number} fails here; run node rumor step ${number} for details. If it passes in ${from}, ${cause}.\n`,
   );
 }
 
 function likelyCause({ step, outcome }: Far, kept: number): string {
   if (outcome?.trouble?.inGrader) return 'that is because this version also checks that a step can be graded';
-  if (kept === 0 || step.number <= kept) return 'the tests may ask for more now, or a package or helper was not copied';
-  return 'it probably needs the earlier steps from there: run node rumor reset all, and then update --from again';
+  if (kept === 0 || step.number <= kept) return 'the tests may be stricter now, or a package or helper was not copied';
+  return 'it probably depends on the earlier steps in that folder: run node rumor reset all, then update --from again';
 }
 
 function isWritten(step: Step): boolean {

@@ -12,15 +12,15 @@ const MOST_SEEDS = 99_999;
 
 export const verify: Command = {
   name: 'verify',
-  summary: 'Check that steps, solutions, tests, mistakes and lessons are true to each other.',
+  summary: 'Check that starters, solutions, tests, known mistakes and lessons are consistent.',
   usage: '[flags]',
   flags: {
-    step: { type: 'string', value: 'N', help: 'this step only' },
-    seeds: { type: 'string', value: 'N', help: 'run all tests under N more outer seeds' },
-    soak: { type: 'string', value: 'N', help: 'run the solutions only, under N outer seeds' },
-    update: { type: 'boolean', help: 'bring up to date what follows from something else: starters, quotes, messages, pictures' },
-    details: { type: 'boolean', help: 'also say which test catches which mistake' },
-    json: { type: 'boolean', help: 'print one JSON object, and nothing else' },
+    step: { type: 'string', value: 'N', help: 'check only this step' },
+    seeds: { type: 'string', value: 'N', help: 'run all tests with N additional seeds' },
+    soak: { type: 'string', value: 'N', help: 'test only the solutions, with N seeds' },
+    update: { type: 'boolean', help: 'regenerate starters, quoted output, failure messages and images' },
+    details: { type: 'boolean', help: 'also show which test catches each mistake' },
+    json: { type: 'boolean', help: 'print only the results, as one JSON object' },
   },
   examples: ['node rumor verify --step 4 --update', 'node rumor verify --soak 200'],
   async run(args, commands) {
@@ -36,7 +36,7 @@ export const verify: Command = {
     const findings = reports.flatMap((report) => report.findings);
     const seconds = Math.round((performance.now() - started) / 100) / 10;
     if (args.on('json')) process.stdout.write(`${JSON.stringify(asJson(reports, seconds), null, 2)}\n`);
-    else process.stdout.write(`\n${findings.length === 0 ? 'All of it holds' : `${findings.length} ${findings.length === 1 ? 'thing does' : 'things do'} not hold`} (${seconds} s).\n`);
+    else process.stdout.write(`\n${findings.length === 0 ? 'All checks passed' : `Found ${findings.length} ${findings.length === 1 ? 'problem' : 'problems'}`} (${seconds} s).\n`);
     return findings.length === 0 ? 0 : 1;
   },
 };
@@ -46,7 +46,7 @@ function reportsFor(args: Arguments, commands: Commands): AsyncGenerator<Report>
   const steps = one === undefined ? STEPS : [pickStep(one)];
   const times = args.wholeNumber('soak', 1, MOST_SEEDS);
   if (times !== undefined) {
-    if (args.on('update') || args.text('seeds') !== undefined) throw new UsageError('--soak runs the solutions only; give it without --update and --seeds');
+    if (args.on('update') || args.text('seeds') !== undefined) throw new UsageError('--soak cannot be combined with --update or --seeds');
     return soak(ROOT, steps, times);
   }
   return verifyAll({

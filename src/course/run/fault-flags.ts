@@ -19,21 +19,21 @@ export interface FaultFlag {
 
 /** In the order in which the flags of a command line become faults. */
 export const FAULT_FLAGS: readonly FaultFlag[] = [
-  failureFlag('kill', 'crash', 'a node crashes; may be given several times'),
-  failureFlag('revive', 'recover', 'and comes back with the state it had'),
-  failureFlag('restart', 'restart', 'a node begins anew and knows nothing, whether it was killed or not'),
+  failureFlag('kill', 'crash', 'crash a node (repeatable)'),
+  failureFlag('revive', 'recover', 'bring a crashed node back with its state intact'),
+  failureFlag('restart', 'restart', 'restart a node with empty state, whether or not it has crashed'),
   {
     name: 'cut',
     alias: 'partition',
     value: 'NODE@FROM-TO',
-    help: 'nodes below NODE and the others cannot talk, from one round until another; 20@3-8:out loses only what those below send, :in what they are sent',
+    help: 'partition nodes with IDs below NODE from the rest, healing in round TO; add :out or :in to drop only what they send or receive (20@3-8:out)',
     read: cutOf,
     write: cutText,
   },
   {
     name: 'slow',
     value: 'NODE@ROUND:MS',
-    help: 'every message to or from a node takes MS from that round on; 17@5-20:600 until another',
+    help: 'set the latency to and from a node, starting in ROUND; 17@5-20:600 ends in round 20',
     read: slowOf,
     write: slowText,
   },
@@ -51,7 +51,7 @@ function failureFlag(name: string, type: NodeFailure['type'], help: string): Fau
     help,
     read(text, nodes) {
       const match = /^(\d+)@(\d+)$/.exec(text);
-      if (match === null) throw new ScenarioError(`--${name} ${text}: write it as NODE@ROUND, for example --${name} 17@5`);
+      if (match === null) throw new ScenarioError(`--${name} ${text}: expected NODE@ROUND, for example --${name} 17@5`);
       return { type, node: existing(Number(match[1]), nodes, `--${name} ${text}`), at: Number(match[2]) };
     },
     write: (fault) => (fault.type === type ? `${(fault as NodeFailure).node}@${fault.at}` : undefined),
@@ -60,15 +60,15 @@ function failureFlag(name: string, type: NodeFailure['type'], help: string): Fau
 
 /** The node, if there is one of that number. */
 export function existing(node: NodeId, nodes: number, where: string): NodeId {
-  if (node >= nodes) throw new ScenarioError(`${where}: there is no node ${node}; allowed: 0 to ${nodes - 1}`);
+  if (node >= nodes) throw new ScenarioError(`${where}: there is no node ${node}; expected 0 to ${nodes - 1}`);
   return node;
 }
 
 function cutOf(text: string, nodes: number, typedName = 'cut'): LinkFault {
   const match = /^(\d+)@(\d+)(?:-(\d+))?(?::(out|in))?$/.exec(text);
-  if (match === null) throw new ScenarioError(`--${typedName} ${text}: write it as NODE@FROM-TO, for example --${typedName} 20@3-8, or --${typedName} 20@3-8:out`);
+  if (match === null) throw new ScenarioError(`--${typedName} ${text}: expected NODE@FROM-TO, for example --${typedName} 20@3-8 or --${typedName} 20@3-8:out`);
   const [border, at] = [Number(match[1]), Number(match[2])];
-  if (border < 1 || border >= nodes) throw new ScenarioError(`--${typedName} ${text}: allowed is a node from 1 to ${nodes - 1}, so that both sides have somebody`);
+  if (border < 1 || border >= nodes) throw new ScenarioError(`--${typedName} ${text}: expected a node from 1 to ${nodes - 1}, so that neither side is empty`);
   const [below, others] = sides(border, nodes);
   const [from, to] = match[4] === 'in' ? [others, below] : [below, others];
   const oneWay = match[4] === undefined ? {} : { oneWay: true };
@@ -84,7 +84,7 @@ function cutText(fault: Fault, nodes: number): string | undefined {
 
 function slowOf(text: string, nodes: number): LinkFault {
   const match = /^(\d+)@(\d+)(?:-(\d+))?:(\d+)$/.exec(text);
-  if (match === null) throw new ScenarioError(`--slow ${text}: write it as NODE@ROUND:MS, for example --slow 17@5:600`);
+  if (match === null) throw new ScenarioError(`--slow ${text}: expected NODE@ROUND:MS, for example --slow 17@5:600`);
   const at = Number(match[2]);
   const node = existing(Number(match[1]), nodes, `--slow ${text}`);
   wholeNumber(`--slow ${text}: MS`, Number(match[4]), 1, MOST_MS);
@@ -99,7 +99,7 @@ function slowText(fault: Fault): string | undefined {
 /** Without an end, it lasts. */
 function until(text: string | undefined, at: number, where: string): { until?: number } {
   if (text === undefined) return {};
-  if (Number(text) <= at) throw new ScenarioError(`${where}: it ends in round ${text}; allowed: a round after ${at}, in which it begins`);
+  if (Number(text) <= at) throw new ScenarioError(`${where}: the end round (${text}) must be after the start round (${at})`);
   return { until: Number(text) };
 }
 

@@ -15,8 +15,8 @@ import { UsageError, type Arguments, type Flag, type Flags } from '../../termina
 export const SCENARIO_FLAGS: Flags = {
   ...Object.fromEntries(KNOB_NAMES.map(knobRow).map(({ flag, value, help }) => [flag, { type: 'string', value, help }])),
   ...Object.fromEntries(FAULT_FLAGS.flatMap(flagDefinitions)),
-  write: { type: 'string', multiple: true, value: 'NODE=VALUE@ROUND', help: 'a client writes; replaces the writes of the step' },
-  scenario: { type: 'string', value: 'FILE', help: 'a scenario as JSON; the other flags change it further' },
+  write: { type: 'string', multiple: true, value: 'NODE=VALUE@ROUND', help: "add a client write, replacing the step's default writes (repeatable)" },
+  scenario: { type: 'string', value: 'FILE', help: 'load a scenario from a JSON file; other flags override it' },
 };
 
 function flagDefinitions(fault: FaultFlag): [string, Flag][] {
@@ -61,7 +61,7 @@ function checkRounds(args: Arguments, rounds: number): void {
 
 function knobIn(flag: string, text: string, { read }: Kind<unknown>): unknown {
   const value = read(text);
-  if (Number.isNaN(value)) throw new UsageError(`--${flag} ${text}: that is not a number`);
+  if (Number.isNaN(value)) throw new UsageError(`--${flag} ${text}: expected a number`);
   return value;
 }
 
@@ -96,7 +96,7 @@ function baseOf(step: Step, file: string | undefined, flags: Partial<Scenario>):
 /** What the JSON of a scenario says, for {@link defineScenario} to look at. */
 export function scenarioIn(scenario: unknown, file: string): Partial<Scenario> {
   if (typeof scenario !== 'object' || scenario === null || Array.isArray(scenario)) {
-    throw new UsageError(`--scenario ${file}: the file must hold an object, { … }`);
+    throw new UsageError(`--scenario ${file}: the file must contain a JSON object`);
   }
   // JSON has no number for this, so files say it as flags do.
   const read = (name: string, value: unknown): unknown =>
@@ -119,6 +119,6 @@ function bytesOf(file: string): Buffer {
 
 function writeOf(text: string, nodes: number): Omit<Write, 'version'> {
   const match = /^(\d+)=(.*)@(\d+)$/.exec(text);
-  if (match === null) throw new UsageError(`--write ${text}: write it as NODE=VALUE@ROUND, for example --write 0=a@1`);
+  if (match === null) throw new UsageError(`--write ${text}: expected NODE=VALUE@ROUND, for example --write 0=a@1`);
   return { node: existing(Number(match[1]), nodes, `--write ${text}`), key: 'rumor', value: match[2]!, round: Number(match[3]) };
 }

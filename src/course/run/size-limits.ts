@@ -42,7 +42,7 @@ export function checkSize({ number }: Step, scenario: Scenario): void {
   }
   const mostNodes = MOST_MEMBERS[probeOrder];
   if (nodes > mostNodes) {
-    refuse('nodes', nodes, `at most ${mostNodes} from step 05 on, where each node keeps a list of all others`);
+    refuse('nodes', nodes, `at most ${mostNodes} from step 05 on, where each node keeps a full membership list`);
   }
   checkMemberRumors(scenario);
 }
@@ -57,7 +57,7 @@ function checkMemberRumors(scenario: Scenario): void {
   let most = 2;
   while (workOf((most + 1) * Math.min(fanout, most), most + 1) <= MOST_WORK) most++;
   throw new UsageError(
-    `this run is too large: by round ${round}, its ${nodes} nodes would spread too many rumors about who is dead; ` +
-      `take fewer faults, or at most ${most} nodes`,
+    `this run is too large: by round ${round}, its ${nodes} nodes would spread too many membership updates; ` +
+      `use fewer faults or at most ${most} nodes`,
   );
 }

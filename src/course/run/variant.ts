@@ -17,5 +17,5 @@ export function runTitle(step: Step, decay: Decay, written: boolean): string {
 
 /** The same as a sentence, for those who see no title. */
 export function unwrittenNote(decay: Decay): string {
-  return `This code does not do ${decay}: it is a further task of step 04, and not written yet. What is played is ${REQUIRED}.`;
+  return `This code does not implement ${decay} yet (a bonus task in step 04). Running ${REQUIRED} instead.`;
 }

@@ -8,8 +8,8 @@ import type { Arguments, Flags } from '../../terminal/usage.ts';
 /** The flags that say which run to play, and where to open it. */
 export const RUN_FLAGS: Flags = {
   ...SCENARIO_FLAGS,
-  round: { type: 'string', value: 'N', help: 'open paused at this round; every round is played, also when nothing new happens' },
-  node: { type: 'string', value: 'N', help: 'mark this node' },
+  round: { type: 'string', value: 'N', help: 'start paused at this round; keeps simulating even when nothing changes' },
+  node: { type: 'string', value: 'N', help: 'highlight this node' },
 };
 
 /** Reads the step, the scenario and the spot off a command line. */

@@ -16,7 +16,7 @@ export function mistakeOf(root: string, step: Step, liar: Liar): Mistake & { rea
   const [mistake] = found;
   if (mistake === undefined) {
     const misnamed = tellMisnamed(root, join(root, mistakesFile(step)));
-    throw new UsageError(misnamed ?? `the hidden bugs of step ${step.number} are not in test/mistakes`);
+    throw new UsageError(misnamed ?? `the hidden bugs for step ${step.number} are missing from test/mistakes`);
   }
   if (found.length > 1) {
     throw new UsageError(`${found.length} headings in ${mistakesFile(step)} begin with "${liar.mistake}": reword one`);

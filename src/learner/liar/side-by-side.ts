@@ -15,7 +15,7 @@ export function sideBySide(right: Film, liar: Film): Line[] {
     return line(row(name, one, other), one === other ? 'dim' : 'plain');
   });
   const { nodes, fanout, seed } = right.scenario;
-  return [line(row(`${nodes} nodes, fanout ${fanout}, seed ${seed}`, 'right nodes', 'this liar'), 'bold'), ...rows];
+  return [line(row(`${nodes} nodes, fanout ${fanout}, seed ${seed}`, 'reference', 'liar'), 'bold'), ...rows];
 }
 
 function row(name: string, one: string, other: string): string {
@@ -24,33 +24,33 @@ function row(name: string, one: string, other: string): string {
 
 function figuresOf(film: Film): Figures {
   const last = film.frames.at(-1)!;
-  return { 'rounds played': last.round, ...BY_TOPIC[film.topic]?.(film, last), 'messages lost': last.total.lost };
+  return { 'rounds simulated': last.round, ...BY_TOPIC[film.topic]?.(film, last), 'messages lost': last.total.lost };
 }
 
 const BY_TOPIC: Readonly<Record<string, (film: Film, last: Frame) => Figures>> = {
   calls: (_, last) => {
     const { never, least, most } = sharesOf(last);
     return {
-      'calls made': last.total.sent,
-      'nodes never called': never,
-      'calls to the least called node': last.called[least]!,
-      'calls to the most called node': last.called[most]!,
+      'total picks': last.total.sent,
+      'nodes never picked': never,
+      'fewest picks of any node': last.called[least]!,
+      'most picks of any node': last.called[most]!,
     };
   },
   rumor: (film, last) => ({
-    'round in which the last node heard': knownByAll(film) ?? 'never',
-    'nodes that never heard': film.scenario.nodes - last.knowing,
+    'rounds to reach all nodes': knownByAll(film) ?? 'never',
+    'nodes never reached': film.scenario.nodes - last.knowing,
     'messages sent in the last round': last.now.sent,
     'messages sent per node': (last.total.sent / film.scenario.nodes).toFixed(2),
   }),
   values: ({ values, changes }, { holders }) => ({
     ...Object.fromEntries(values.map((value, i) => [`nodes that end with "${ascii(value)}"`, holders[i] ?? 0])),
-    'times a node took a new value': changes.rounds.length,
+    'value changes': changes.rounds.length,
   }),
   beliefs: (film, last) => ({
-    'nodes ever wrongly believed dead': last.wronged,
-    'wrong beliefs in the end': last.wrongPairs,
-    denials: film.denials.length,
+    'live nodes ever declared dead': last.wronged,
+    'false positives at the end': last.wrongPairs,
+    refutations: film.denials.length,
     ...Object.fromEntries(film.kinds.map((kind, i) => [`${ascii(kind)} messages sent`, sentOfKind(film, i)])),
   }),
 };

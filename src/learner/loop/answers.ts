@@ -112,7 +112,7 @@ export class Answers {
   /** Looks further than after a save, and says how far. */
   async lookInSmallWorlds(step: Step): Promise<void> {
     const save = this.#save;
-    this.#tell(save, { type: 'notice', text: 'Searching small groups of nodes for a run that goes wrong (a few seconds) …' });
+    this.#tell(save, { type: 'notice', text: 'Searching small clusters for a counterexample (takes a few seconds) …' });
     const isRed = (): boolean => {
       const { outcome } = this.#options.state();
       return outcome !== undefined && firstFailure(outcome) !== undefined;

@@ -16,11 +16,11 @@ interface Shown {
 
 /** What each step changes in its own run. */
 const SHOWN: Readonly<Record<number, Shown>> = {
-  3: { what: 'different values in the end', of: ({ holders }) => holders.filter((count) => count > 0).length },
+  3: { what: 'distinct values at the end', of: ({ holders }) => holders.filter((count) => count > 0).length },
   4: { what: 'messages in 100 rounds', of: ({ total }) => total.sent },
-  5: { what: 'nodes that know who is down', of: ({ opinions }) => Math.max(0, ...opinions.map(({ dead }) => dead)) },
-  6: { what: 'nodes wrongly believed dead', of: ({ wronged }) => wronged },
-  7: { what: 'wrong beliefs in the end', of: ({ wrongPairs }) => wrongPairs },
+  5: { what: 'nodes that detected the failure', of: ({ opinions }) => Math.max(0, ...opinions.map(({ dead }) => dead)) },
+  6: { what: 'live nodes declared dead', of: ({ wronged }) => wronged },
+  7: { what: 'false positives at the end', of: ({ wrongPairs }) => wrongPairs },
 };
 
 /** The run of `step` through the code of the step before, where the two are worth comparing. */

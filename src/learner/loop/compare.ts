@@ -17,7 +17,7 @@ export function compareLines({ mine, solution, only }: Comparison, columns: numb
   const theirs = gapsIn(solution);
   const yours = gapsIn(mine);
   if (yours.length === 0 || theirs.length === 0) {
-    return [line('  The marks around your code are gone, so here is the whole file.', 'dim'), [], ...pair(linesOf(mine), linesOf(solution), columns)];
+    return [line('  The markers around your code are missing, so the whole file is shown.', 'dim'), [], ...pair(linesOf(mine), linesOf(solution), columns)];
   }
   const names = soFar(solution, solution)?.gaps ?? [];
   return theirs.flatMap((gap, i) => {
@@ -37,8 +37,8 @@ function linesOf(code: string): string[] {
 }
 
 function pair(mine: readonly string[], theirs: readonly string[], columns: number): Line[] {
-  if (mine.join('\n').trimEnd() === theirs.join('\n').trimEnd()) return [line('  yours is the reference, word for word', 'dim')];
-  return [line('  the reference:', 'dim'), ...block(theirs, columns), line('  yours:', 'dim'), ...block(mine, columns)];
+  if (mine.join('\n').trimEnd() === theirs.join('\n').trimEnd()) return [line('  your code is identical to the reference solution', 'dim')];
+  return [line('  reference solution:', 'dim'), ...block(theirs, columns), line('  your code:', 'dim'), ...block(mine, columns)];
 }
 
 function block(code: readonly string[], columns: number): Line[] {

@@ -71,7 +71,7 @@ function panelBody(state: LoopState, columns: number, room: number): Line[] {
 }
 
 /** The keys that scroll, in as many words as there is room for. */
-const WAYS = [':  space and page up, up and down, home and end', ':  space, page up, up, down', ': space goes on', ''];
+const WAYS = [':  scroll with space, page up, up/down, home/end', ':  space, page up, up, down', ': space for more', ''];
 
 function longestOf(texts: readonly string[], columns: number): string {
   return texts.find((text) => text.length <= columns) ?? '';

@@ -13,12 +13,12 @@ export function endLines(state: LoopState, columns = Infinity): Line[] {
   const tests = Object.values(progress.tested).reduce((sum, { tests: passed = 0 }) => sum + passed, 0);
   const sentences = [
     ...(own.length === 0 ? [] : [`You built: ${own.join(', ')}.`]),
-    ...(caughtUp.length === 0 ? [] : [`From the reference: ${caughtUp.join(', ')}.`]),
-    `${written} lines of yours, ${tests} tests passed, ${progress.rounds} rounds played.`,
+    ...(caughtUp.length === 0 ? [] : [`From the reference solutions: ${caughtUp.join(', ')}.`]),
+    `${written} lines written, ${tests} tests passed, ${progress.rounds} rounds simulated.`,
     'Consul and Cassandra use gossip like this to keep track of their servers.',
-    'g starts your cluster of real processes again, as node rumor cluster does.',
-    'Yours to keep, as a library: node rumor take-home ../my-gossip',
-    'What to read, and where to go: FURTHER.md. l goes back to a step.',
+    'Press g to restart your cluster of real processes (node rumor cluster).',
+    'Export your code as a library: node rumor take-home ../my-gossip',
+    'See docs/next-steps.md for what to try next, or press l to revisit a step.',
   ];
-  return [line('  This was the last step.', 'good'), ...sentences.flatMap((text) => wrap(`  ${text}`, columns)).map((text) => line(text))];
+  return [line('  You finished the last step.', 'good'), ...sentences.flatMap((text) => wrap(`  ${text}`, columns)).map((text) => line(text))];
 }

@@ -23,17 +23,17 @@ export function questionOf(state: LoopState): string {
 }
 
 const QUESTIONS = {
-  reset: (state: LoopState) => `Put ${fileOf(stepOf(state))} back to how it started? A backup is made.  y yes / any other key no`,
+  reset: (state: LoopState) => `Reset ${fileOf(stepOf(state))} to the starter? Your file will be backed up. [y/N]`,
   compare: (state: LoopState) =>
-    `${isGreen(state) ? furtherShown(state) : 'The tests do not pass yet.'} Show the solution${gapAtHand(state) === undefined ? '' : ` of ${gapAtHand(state)}`} all the same?  y yes / any other key no`,
-  'catch up': () => `Catch up to which step? 2 to ${STEPS.length}: the solutions before it replace your files, after a backup. Any other key: none`,
+    `${isGreen(state) ? furtherShown(state) : 'The tests do not pass yet.'} Show the solution${gapAtHand(state) === undefined ? '' : ` for ${gapAtHand(state)}`} anyway? [y/N]`,
+  'catch up': () => `Catch up to which step (2 to ${STEPS.length})? Earlier steps will be backed up and replaced with the solutions. Any other key cancels.`,
   update: () =>
-    'The code around your gaps in earlier steps is older than this step needs. Bring it up to date? What stands in the gaps stays, and a backup is made.  y yes / any other key no',
+    'This step needs newer starter code in the earlier steps. Update them now? Your code in the gaps is kept, and your files will be backed up. [y/N]',
 } as const;
 
 /** What the solution would give away that is not the step itself. */
 function furtherShown({ outcome }: LoopState): string {
-  return `The solution also gives away further tasks that you have not done: ${openFurther(outcome!).join(', ')}.`;
+  return `The solution also reveals bonus tasks that you have not finished: ${openFurther(outcome!).join(', ')}.`;
 }
 
 
@@ -41,7 +41,7 @@ function furtherShown({ outcome }: LoopState): string {
 function menu(state: LoopState, columns: number): Line {
   const green = isGreen(state);
   const reward = green ? (REWARDS[state.progress.current] ?? []) : [];
-  const goOn = !green ? [] : isLast(state) ? ['n the end'] : ['n next step'];
+  const goOn = !green ? [] : isLast(state) ? ['n finish'] : ['n next step'];
   const hint = green && state.why !== undefined ? 'h why' : 'h hint';
   // Before the first line is written there is nothing to put back, and a guess is still a guess.
   const begun = state.files[state.progress.current - 1]?.file !== 'starter' || state.progress.guesses[state.progress.current] !== undefined;
@@ -53,7 +53,7 @@ function menu(state: LoopState, columns: number): Line {
     't tests',
     ...((green || state.smallWorld !== undefined) && isHuntable(stepOf(state)) ? ['w hunt for bugs'] : []),
     ...(begun ? ['d compare', 'l list', 'x reset', 'c catch up'] : ['p guess', 'l list', ...(questionAsked(state) === undefined ? ['c catch up'] : []), 'd compare']),
-    'r run again',
+    'r rerun',
   ];
   // There is always a way out, and a way to what is not on the screen.
   const always = ['? help', state.panel === 'verdict' ? 'q quit' : 'q back'];

@@ -10,5 +10,5 @@ const BARE = /^Cannot find name '(setTimeout|setInterval|setImmediate|queueMicro
  */
 export function withoutForeignAdvice(message: string): string {
   const name = (ADVICE.exec(message) ?? BARE.exec(message))?.[1];
-  return name === undefined ? message : `There is no '${name}' here: protocol code has no Node and no browser, only what it is given.`;
+  return name === undefined ? message : `'${name}' is not available: protocol code cannot use Node or browser APIs.`;
 }

@@ -26,7 +26,7 @@ export function answering(state: LoopState, key: string): Next | undefined {
   if (state.asked === 'last') return { state: { ...state, recalled: key, asked: 'guess' }, todo: [] };
   const { progress } = state;
   const guesses = { ...progress.guesses, [progress.current]: key };
-  const notice = `Your guess is ${key}. You see whether it is right when this step is done.`;
+  const notice = `You guessed ${key}. Finish this step to see the answer.`;
   return { state: { ...state, asked: undefined, recalled: undefined, progress: { ...progress, guesses }, notice }, todo: [{ do: 'remember' }] };
 }
 
@@ -44,12 +44,12 @@ export function questionLines(state: LoopState, columns = Infinity): Line[] {
     ...(recalled === undefined || last === undefined ? [] : [...rightLines(recalled, last, columns), []]),
     ...wrap(`  ${asked === 'last' ? 'From last time' : 'Guess first'}: ${question.text}`, columns).map((text) => line(text, 'bold')),
     ...question.answers.flatMap((answer, i) => wrap(`    ${LETTERS[i]}  ${answer}`, columns, 3)).map((text) => line(text)),
-    line('  a, b or c answers; enter or esc skips it.', 'dim'),
+    line('  Press a, b or c; enter or esc skips.', 'dim'),
   ];
 }
 
 function rightLines(chosen: string, { right, because }: Question, columns: number): Line[] {
-  const so = chosen === right ? `${right} is right` : `It is ${right}`;
+  const so = chosen === right ? `${right} is correct` : `The answer is ${right}`;
   return wrap(`  ${so}. ${because}`, columns).map((text) => line(text));
 }
 
@@ -63,6 +63,6 @@ export function guessLines(state: LoopState, columns = Infinity): Line[] {
   if (guess === undefined) return told([`  The answer to the lesson's question: ${question.because}`]);
   // In earlier versions, a guess was a sentence.
   const guessed = LETTERS.includes(guess) ? words(guess) : guess;
-  const right = guess === question.right ? 'That is right' : `It is ${question.right}`;
+  const right = guess === question.right ? 'Correct' : `The answer is ${question.right}`;
   return told([`  you guessed: ${guessed}`, `  ${right}. ${question.because}`]);
 }

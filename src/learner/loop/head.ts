@@ -38,17 +38,17 @@ function progressOf({ progress, files }: LoopState): string[] {
 }
 
 function statusOf(state: LoopState): Line {
-  const notes = `${state.busy === true ? `; ${BUSY}` : ''}${showsOlder(state) ? '; below: the save before' : ''}`;
-  if (state.early !== undefined) return line(`fails; testing the rest …${notes}`, 'bad');
+  const notes = `${state.busy === true ? `; ${BUSY}` : ''}${showsOlder(state) ? '; showing last result' : ''}`;
+  if (state.early !== undefined) return line(`failing; still testing …${notes}`, 'bad');
   if (state.testing || state.outcome === undefined) return line(`testing …${notes}`, 'dim');
   if (state.outcome.trouble?.promise) return line('uses a promise', 'bad');
   if (state.outcome.trouble?.inGrader) return line('fails in the grader', 'bad');
-  if (state.outcome.trouble !== undefined) return line(state.outcome.trouble.stopped === true ? 'was stopped' : 'does not run', 'bad');
+  if (state.outcome.trouble !== undefined) return line(state.outcome.trouble.stopped === true ? 'stopped' : 'failed to run', 'bad');
   const { gaps } = state.outcome;
   if (gaps !== undefined && gaps.open.length > 0) {
     const written = gaps.gaps.length - gaps.open.length;
     const fails = shownFailure(state) !== undefined;
-    return line(`${written} of ${gaps.gaps.length} written${fails ? ', not right yet' : ''}`, fails ? 'bad' : written === 0 ? 'plain' : 'good');
+    return line(`${written} of ${gaps.gaps.length} written${fails ? ', failing' : ''}`, fails ? 'bad' : written === 0 ? 'plain' : 'good');
   }
   const needed = required(state.outcome);
   const passed = needed.filter((test) => test.passed).length;

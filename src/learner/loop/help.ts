@@ -5,28 +5,28 @@ import { wrap } from '../../terminal/wrap.ts';
 const TWO_COLUMNS = 80;
 
 const KEYS = [
-  ['h', 'a hint, or notes on the solution', 'v', 'viewer: step, rewind, kill a node'],
-  ['t', 'all tests, further tasks too', 'd', 'your code beside the reference'],
-  ['n', 'next step; opens it in your editor', 'l', 'list of the steps, to jump'],
-  ['r', 'run the tests again', 'c', 'catch up: solutions before a step'],
-  ['x', 'put this step back to its start', 'p', 'the question before you write'],
-  ['w', 'search small groups for a bug', 'q', 'back; quit, as Ctrl-C does'],
+  ['h', 'show a hint or solution notes', 'v', 'view the run: rewind, kill a node'],
+  ['t', 'list all tests and bonus tasks', 'd', 'compare with the reference solution'],
+  ['n', 'open the next step in your editor', 'l', 'list the steps and jump to one'],
+  ['r', 'rerun the tests', 'c', 'catch up using the solutions'],
+  ['x', 'reset this step to the starter', 'p', 'show the "Guess first" question'],
+  ['w', 'search for a counterexample', 'q', 'go back or quit (Ctrl-C always quits)'],
 ] as const;
 
 /** Without a screen there is nothing to step through; and a page is read once, not closed. */
-const VIEW_IN_PLAIN = 'print a run round by round: the one that failed, or that of your code';
+const VIEW_IN_PLAIN = 'print the failing run, or the standard run, round by round';
 
 /** What the keys do, and that nothing is lost. `plain`: where text is only appended. */
 export function helpLines(columns: number, plain: boolean): Line[] {
   const width = Math.min(columns, 76);
   const text = (sentence: string): string[] => wrap(`  ${sentence}`, width);
   return [
-    ...text('Save the file: its tests run, and the rumor spreads through your code.'),
+    ...text('Save the file to run its tests and watch a simulation of your code.'),
     '',
     ...(columns < TWO_COLUMNS || plain ? oneColumn(columns, plain) : twoColumns()),
     '',
-    ...text('Nothing is lost: catch-up and reset copy your files to .workshop/backups first. `node rumor undo` brings them back, the newest copy first.'),
-    ...(plain ? [] : ['', ...text('esc or the same key closes a page. Space and the arrows scroll.')]),
+    ...text('Catch-up and reset back up your files to .workshop/backups first. Run `node rumor undo` to restore the latest backup.'),
+    ...(plain ? [] : ['', ...text('Close a page with esc or the same key. Scroll with space or the arrows.')]),
   ].map((each) => line(each));
 }
 

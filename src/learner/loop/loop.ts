@@ -129,18 +129,18 @@ class Loop {
         return void (step.number === 4 ? this.#measure() : this.#runCluster());
       case 'finale':
         // Where text is only appended, a picture must not take the screen unasked.
-        if (this.#options.plain) return this.#dispatch({ type: 'notice', text: 'g runs your nodes as real processes, so that you can kill one.' });
+        if (this.#options.plain) return this.#dispatch({ type: 'notice', text: 'Press g to run your nodes as real processes, then try killing one.' });
         return void this.#runCluster();
       case 'look in small worlds':
         return void this.#answers.lookInSmallWorlds(step);
       case 'reset':
-        return void this.#change(() => reset(ROOT, [step], new Date()), 'Back to the start');
+        return void this.#change(() => reset(ROOT, [step], new Date()), 'Reset to the starter');
       case 'catch up':
         return void this.#change(() => catchUp(ROOT, STEPS[todo.step - 1]!, new Date()), 'Caught up', todo.step);
       case 'update':
         this.#hasUpdated = true;
         this.#dispatch({ type: 'notice', text: 'Testing your steps with the new code …' });
-        return void this.#change(() => update(ROOT, STEPS, new Date()), 'Up to date around your gaps');
+        return void this.#change(() => update(ROOT, STEPS, new Date()), 'Updated the starter code');
       case 'quit':
         return this.#quit(0);
     }
@@ -163,10 +163,10 @@ class Loop {
       if (call === undefined) return;
       if (call.window) return await runEditor(call);
       // Whoever has not chosen it for this would wonder where the loop has gone.
-      if (progress.editor === undefined) return this.#dispatch({ type: 'notice', text: `${call.name} would take this terminal: open the file in another one.` });
+      if (progress.editor === undefined) return this.#dispatch({ type: 'notice', text: `${call.name} would take over this terminal. Open the file in another one.` });
       await this.#surface.lend('editor', () => runEditor(call));
     } catch (error) {
-      this.#dispatch({ type: 'notice', text: `No editor was opened: ${(error as Error).message}.` });
+      this.#dispatch({ type: 'notice', text: `Could not open the editor: ${(error as Error).message}.` });
     }
   }
 
@@ -243,9 +243,9 @@ class Loop {
     try {
       const { changed, backup, spared = [], left = [] }: Change & Partial<Updated> = await make();
       const names = changed.map(({ number }) => number).join(', ');
-      const kept = backup === undefined ? '' : ` Your files are in ${backup}; node rumor undo brings them back.`;
+      const kept = backup === undefined ? '' : ` Your files are backed up in ${backup}; run node rumor undo to restore them.`;
       const told = changed.length === 0 ? [] : [`${done}: step ${names}.${kept}`];
-      const text = [...told, ...spared.map(tellSpared), ...left.map(tellLeft)].join(' ') || 'Nothing had to change.';
+      const text = [...told, ...spared.map(tellSpared), ...left.map(tellLeft)].join(' ') || 'No changes needed.';
       this.#enter(STEPS[goTo - 1]!);
       this.#dispatch({ type: 'notice', text });
     } catch (error) {
@@ -295,10 +295,10 @@ class Loop {
     const trials = 50;
     const say = (time: string): void => {
       if (stepOf(this.#state).number !== 4) return;
-      this.#dispatch({ type: 'notice', text: `Playing ${5 * trials} rumors through your code, which takes ${time} …` });
+      this.#dispatch({ type: 'notice', text: `Running ${5 * trials} simulations of your code, which takes ${time} …` });
     };
     say('a few seconds');
-    const onSlow = (time: string): void => say(`${time}. You can go on; the further task of step 01 makes it quick`);
+    const onSlow = (time: string): void => say(`${time}. You can keep working; the bonus task in step 01 speeds this up`);
     const request = { code: resolve(ROOT, this.#options.code), trials, seed: 1, decays: ['feedback-counter'] as const };
     const { tables, fault } = await runLab(request, undefined, () => say(`longer: ${BUSY}`), onSlow);
     // Somebody may have gone on meanwhile.
@@ -321,7 +321,7 @@ class Loop {
       const [code] = await once(child, 'close');
       this.#cluster = undefined;
       // What it has printed is gone when the loop has the screen again.
-      if (code !== 0 && !child.killed) this.#dispatch({ type: 'notice', text: 'The cluster ended with an error: node rumor cluster shows it.' });
+      if (code !== 0 && !child.killed) this.#dispatch({ type: 'notice', text: 'The cluster exited with an error. Run node rumor cluster to see it.' });
     });
   }
 
@@ -330,7 +330,7 @@ class Loop {
     this.#surface.close();
     this.#answers.abandon();
     this.#cluster?.kill();
-    if (code === 0) this.#io.writeNow('npm start brings you back.\n');
+    if (code === 0) this.#io.writeNow('Run npm start to resume.\n');
     process.exit(code);
   }
 }

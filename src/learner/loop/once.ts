@@ -59,7 +59,7 @@ function progressLines(current: Step, standings: readonly Standing[]): Line[] {
     return line(`  ${(here ? 'here' : mark).padEnd(9)}  ${String(step.number).padStart(2, '0')}  ${step.title}`, here ? 'bold' : 'plain');
   });
   return [
-    join(line('Rumor Has It', 'bold'), line(': build a gossip protocol, and watch the rumor spread through your own code.')),
+    join(line('Rumor Has It', 'bold'), line(': build a gossip protocol and watch a rumor spread through your own code.')),
     [],
     ...rows,
     [],
@@ -70,8 +70,8 @@ function nextMove(step: Step, done: boolean, standings: readonly Standing[]): Li
   if (!done) {
     return [
       [],
-      line(`The lesson: steps/${step.folder}/README.md`),
-      line(`When you have saved a change: node rumor step ${step.number}`),
+      line(`Lesson: steps/${step.folder}/README.md`),
+      line(`After saving a change, run: node rumor step ${step.number}`),
     ];
   }
   const open = STEPS.filter((_, i) => standings[i] === 'open').map(({ number }) => number);
@@ -79,8 +79,8 @@ function nextMove(step: Step, done: boolean, standings: readonly Standing[]): Li
     [],
     line(
       open.length === 0
-        ? 'This was the last step, and all of them are done.'
-        : `The last step is done. Still open: ${open.join(', ')}. Test one with node rumor step ${open[0]}`,
+        ? 'You have finished all the steps.'
+        : `The last step is done. Unfinished steps: ${open.join(', ')}. To test one, run node rumor step ${open[0]}`,
     ),
   ];
 }

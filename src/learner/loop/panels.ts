@@ -47,7 +47,7 @@ function testLines({ outcome }: LoopState, columns: number): Line[] {
     isWaiting(outcome.gaps, test) ? [line(`  .  ${test.title}`)] : testLine(outcome.step, test, columns, test === first),
   );
   const further = furtherLines(outcome, columns);
-  if (isDone(outcome) && outcome.tests.some((test) => !test.passed)) return [...further, [], line('  The tests of the step', 'bold'), ...tests];
+  if (isDone(outcome) && outcome.tests.some((test) => !test.passed)) return [...further, [], line('  Required tests', 'bold'), ...tests];
   return further.length === 0 ? tests : [...tests, [], ...further];
 }
 
@@ -63,15 +63,15 @@ function testLine(step: number, { title, further, passed, message, place }: Test
 function furtherLines(outcome: StepOutcome, columns: number): Line[] {
   const further = outcome.tests.filter((test) => test.further);
   if (further.length === 0) return [];
-  if (!isDone(outcome)) return [line(`  Further tasks: ${further.length}, when the tests above pass`, 'dim')];
-  return [line('  Further tasks, if you like. n goes on without them', 'bold'), ...further.flatMap((test) => testLine(outcome.step, test, columns))];
+  if (!isDone(outcome)) return [line(`  Bonus tasks: ${further.length} (shown once the tests above pass)`, 'dim')];
+  return [line('  Bonus tasks (optional; press n to skip)', 'bold'), ...further.flatMap((test) => testLine(outcome.step, test, columns))];
 }
 
 /** What the list says of a step. Nothing is left blank: that would look as if work had been lost. */
 function markOf(standing: Standing, file: Written['file'] | undefined): string {
   if (standing === 'unknown') return 'not tested';
   if (standing !== 'open') return standing;
-  return file === 'starter' ? 'not begun' : file === 'missing' ? 'missing' : 'not done';
+  return file === 'starter' ? 'not started' : file === 'missing' ? 'missing' : 'not done';
 }
 
 function stepLines({ progress, files }: LoopState, columns: number): Line[] {
@@ -79,16 +79,16 @@ function stepLines({ progress, files }: LoopState, columns: number): Line[] {
   const marks = standings.map((standing, i) => markOf(standing, files[i]?.file));
   const rows = STEPS.map(({ number, title }, i) => {
     const here = number === progress.current;
-    return line(`  ${number}  ${marks[i]!.padEnd(10)}  ${title}${here ? '   <- you are here' : ''}`, here ? 'bold' : 'plain');
+    return line(`  ${number}  ${marks[i]!.padEnd(11)}  ${title}${here ? '   <- you are here' : ''}`, here ? 'bold' : 'plain');
   });
   const open = standings.indexOf('open');
   const notes = [
-    ...(marks.includes('caught up') ? ['caught up: the file is the reference'] : []),
-    ...(marks.includes('not tested') ? ['not tested: it, or a step before it, has changed since. The tests follow by themselves.'] : []),
-    ...(open >= 0 && marks.includes('not done', open + 1) ? [`not done: its tests fail. Each step uses those before it, and step ${open + 1} is not done.`] : []),
+    ...(marks.includes('caught up') ? ['caught up: uses the reference solution'] : []),
+    ...(marks.includes('not tested') ? ['not tested: this step or an earlier one has changed. Its tests will rerun automatically.'] : []),
+    ...(open >= 0 && marks.includes('not done', open + 1) ? [`not done: its tests fail. Each step builds on the earlier ones, and step ${open + 1} is unfinished.`] : []),
   ];
   return [
-    line('  Press the number of a step to go there. Your files stay as they are.'),
+    line('  Press a step number to jump to it. Your files will not change.'),
     [],
     ...rows,
     ...(notes.length === 0 ? [] : [[], ...notes.flatMap((note) => wrap(`  ${note}`, columns)).map((text) => line(text))]),
@@ -100,7 +100,7 @@ function hintLines(state: LoopState, columns: number): Line[] {
   const hints = hintsNow(state);
   const hint = hints[Math.min(shown, hints.length) - 1];
   if (hint === undefined) return [];
-  const more = shown < hints.length ? `h again: the next hint, "${hints[shown]!.title}"` : 'This is the last hint.';
+  const more = shown < hints.length ? `Press h for the next hint: "${hints[shown]!.title}"` : 'This is the last hint.';
   return [
     line(`  Hint ${Math.min(shown, hints.length)} of ${hints.length}: ${hint.title}`, 'bold'),
     [],
@@ -112,7 +112,7 @@ function hintLines(state: LoopState, columns: number): Line[] {
 
 function whyLines({ why = '' }: LoopState, columns: number): Line[] {
   return [
-    line('  Why our solution is written this way', 'bold'),
+    line('  Notes on the reference solution', 'bold'),
     [],
     ...paragraphs(why)
       .flatMap((text) => wrap(`  ${text}`, columns))

@@ -45,7 +45,7 @@ function greeting(state: LoopState): Line[] {
   return [
     [],
     line(`Step ${step.number} of ${STEPS.length}: ${step.title}`, 'bold'),
-    line(`The lesson: steps/${step.folder}/README.md`),
+    line(`Lesson: steps/${step.folder}/README.md`),
     line(`Save the file to test it. Keys: h hint, v view, t tests, d compare, l list,${isLast(state) ? '' : ' n next step,'} ? help, q quit.`),
   ];
 }
@@ -54,7 +54,7 @@ function verdict(state: LoopState, columns: number): Line[] {
   const { outcome } = state;
   if (outcome === undefined) return [];
   const done = isGreen(state)
-    ? [line(isLast(state) ? 'This step is done. It was the last one; l lists them all.' : 'This step is done. n goes on to the next one.', 'good')]
+    ? [line(isLast(state) ? 'This step is done, and it was the last one. Press l to list all steps.' : 'This step is done. Press n for the next one.', 'good')]
     : [];
   return [[], ...verdictLines(outcome, { width: columns, keys: true }), ...done, ...guessLines(state, columns), ...tellPrinted(outcome.printed)];
 }

@@ -6,10 +6,10 @@ import { REWARDS } from './reward.ts';
 import { isGreen, isLast, type LoopState, type Next, type Panel, type Question, type Reach } from './state.ts';
 
 /** Gone when the step is done. */
-export const NOT_YET = 'Not yet: the tests of this step do not pass. c catches up, l jumps.';
+export const NOT_YET = 'This step is not passing yet. Press c to catch up or l to jump to a step.';
 
 /** Gone when the verdict is whole. */
-export const WAIT = 'The tests are still running. Press d again when they are over.';
+export const WAIT = 'The tests are still running. Press d again when they finish.';
 
 /** A key, while nothing is asked. It takes the notice away: whoever presses a key has read it. */
 export function pressed(before: LoopState, key: string, reach?: Reach): Next {
@@ -62,7 +62,7 @@ export function pressed(before: LoopState, key: string, reach?: Reach): Next {
 /** A key that is pressed for the viewer, before it is there, must not turn over the page behind it. */
 export function waited(state: LoopState, key: string): Next {
   if (key === 'q' || key === 'ctrl-c') return { state, todo: [{ do: 'quit' }] };
-  return stay({ ...state, notice: 'One moment: the run is still being recorded. q quits.' });
+  return stay({ ...state, notice: 'The run is still being recorded. Wait a moment, or press q to quit.' });
 }
 
 /** The answer to a question. */
@@ -74,8 +74,8 @@ export function answered(before: LoopState, question: Question, key: string): Ne
     if (Number.isInteger(step) && step >= 2 && step <= STEPS.length) return { state, todo: [{ do: 'catch up', step }] };
     return stay({ ...state, notice: 'Nothing was changed.' });
   }
-  if (question.ask === 'compare') return key === 'y' ? compare(state) : stay({ ...state, notice: 'The solution stays covered.' });
-  if (key !== 'y') return stay({ ...state, notice: question.ask === 'reset' ? 'Nothing was changed.' : 'Nothing was changed. node rumor update does it later.' });
+  if (question.ask === 'compare') return key === 'y' ? compare(state) : stay({ ...state, notice: 'The solution stays hidden.' });
+  if (key !== 'y') return stay({ ...state, notice: question.ask === 'reset' ? 'Nothing was changed.' : 'Nothing was changed. You can run node rumor update later.' });
   return { state, todo: [{ do: question.ask }] };
 }
 
@@ -103,7 +103,7 @@ function hint(state: LoopState): Next {
   if (hints.length === 0) return stay({ ...state, notice: 'This step has no hints.' });
   // Pressed with the hint on the screen, it reveals the next one; pressed elsewhere, it shows the last one again.
   const wanted = state.panel === 'hint' || shown === 0 ? shown + 1 : shown;
-  if (wanted > hints.length) return stay({ ...state, notice: 'That was the last hint. d shows your code beside the solution.' });
+  if (wanted > hints.length) return stay({ ...state, notice: 'That was the last hint. Press d to compare your code with the solution.' });
   const progress = { ...state.progress, hints: { ...counts, [current]: wanted } };
   return { state: { ...state, panel: 'hint', scroll: 0, progress }, todo: [{ do: 'remember' }] };
 }
@@ -115,7 +115,7 @@ function next(state: LoopState): Next {
 }
 
 function jump(state: LoopState, step: number): Next {
-  if (step > STEPS.length) return stay({ ...state, notice: `There are ${STEPS.length} steps.` });
+  if (step > STEPS.length) return stay({ ...state, notice: `There are only ${STEPS.length} steps.` });
   return { state: { ...state, panel: 'verdict' }, todo: [{ do: 'go to', step }] };
 }
 

@@ -6,8 +6,8 @@ import { POPULATION } from '../lab/tables.ts';
 
 /** What g does when a step is done, as the menu says it. */
 export const REWARDS: Readonly<Record<number, string>> = {
-  4: 'g yours beside 1987',
-  8: 'g your cluster, live',
+  4: 'g compare with the paper',
+  8: 'g run your cluster',
 };
 
 const WIDTHS = [3, 12, 10, 14, 10];
@@ -17,12 +17,12 @@ export function figureLines({ rows }: LabTable, trials: number, columns = Infini
   const cells = (texts: readonly string[]): string => texts.map((text, i) => text.padStart(WIDTHS[i]!)).join('');
   const share = (value = 0): string => `${short(value * 100, 2)} %`;
   const about = `Each row is the average of ${trials} runs of your code on ${POPULATION} nodes. ` +
-    'The paper is by Demers and others. node rumor lab shows more.';
+    'Run node rumor lab for the full tables.';
   return [
-    line('  Your figures beside those of 1987', 'bold'),
+    line('  Your results compared with Demers et al. (1987)', 'bold'),
     [],
-    line(`${'never hear it'.padStart(25)}${'messages per node'.padStart(24)}`, 'dim'),
-    line(cells(['k', '1987', 'yours', '1987', 'yours']), 'dim'),
+    line(`${'residue (missed)'.padStart(25)}${'messages per node'.padStart(24)}`, 'dim'),
+    line(cells(['k', 'paper', 'yours', 'paper', 'yours']), 'dim'),
     ...rows.map(({ k, figures: { s, m } }) =>
       join(
         line(cells([String(k), share(s?.paper)])),

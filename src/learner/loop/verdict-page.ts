@@ -31,7 +31,7 @@ export function verdictBody(state: LoopState, size: Size, room: number, unicode:
   // In a low window, the answers to choose from matter more than why the last answer was right.
   const bare = questionLines({ ...state, recalled: undefined }, size.columns);
   const right = state.questions?.last?.right;
-  const recap = state.recalled === undefined || bare.length > room ? [] : [line(state.recalled === right ? `  ${right} is right.` : `  It is ${right}.`)];
+  const recap = state.recalled === undefined || bare.length > room ? [] : [line(state.recalled === right ? `  ${right} is correct.` : `  The answer is ${right}.`)];
   const question = whole.length <= room ? whole : [...recap, ...bare];
   const known = state.early !== undefined || state.outcome !== undefined;
   if (!known) return question.slice(0, room);
@@ -49,7 +49,7 @@ export function verdictBody(state: LoopState, size: Size, room: number, unicode:
   if (!pictured) return withoutPicture({ explained, advice, rest }, room, state);
   if (picture < LEAST_PICTURE) {
     const told = withoutPicture({ explained, advice, rest }, room, state);
-    return told.length < room ? [...told, line('  A taller window shows the picture.', 'dim')] : told;
+    return told.length < room ? [...told, line('  Enlarge the window to see the run.', 'dim')] : told;
   }
   return [...words, line('-'.repeat(size.columns), 'dim'), ...pictureOf(state, { columns: size.columns, rows: picture + 1 }, unicode)];
 }
@@ -75,8 +75,8 @@ function pictureOf({ film, position, early, busy, failingWorld, outcome }: LoopS
   return [
     line(
       early === undefined
-        ? `  recording the spread through this code …${busy === true ? ` ${BUSY}` : ''}`
-        : '  the spread follows when the other tests are over',
+        ? `  simulating your code …${busy === true ? ` ${BUSY}` : ''}`
+        : '  the simulation starts when the tests finish',
       'dim',
     ),
   ];
@@ -84,8 +84,8 @@ function pictureOf({ film, position, early, busy, failingWorld, outcome }: LoopS
 
 /** Where there is little room, the reason goes first, and then the first arrows: the last ones are where it breaks. */
 function smallWorldLines(lines: readonly Line[], room: number): Line[] {
-  if (lines.length < room) return [line('  Your code also fails in this small run:', 'dim'), ...lines];
-  const title = line('  Your code also fails in a small run. w shows all of it.', 'dim');
+  if (lines.length < room) return [line('  Your code also fails on this counterexample:', 'dim'), ...lines];
+  const title = line('  Found a counterexample. Press w to see it in full.', 'dim');
   const blank = lines.findIndex((each) => each.length === 0);
   const [heading, ...arrows] = lines.slice(0, blank);
   const below = lines.slice(blank + 1);
@@ -117,7 +117,7 @@ function wordsOf(state: LoopState, columns: number): Words {
 /** The search sees some mistakes that no test does. */
 export function doubtLines(state: LoopState, columns = Infinity): Line[] {
   if (state.failingWorld === undefined || !isGreen(state)) return [];
-  return wrap('  But your code goes wrong in a case that the tests miss: w shows it.', columns).map((text) => line(text, 'suspect'));
+  return wrap('  But your code fails in a case that the tests miss. Press w to see it.', columns).map((text) => line(text, 'suspect'));
 }
 
 /** The number that this step changes, beside that of the step before. */
@@ -146,8 +146,8 @@ function shortened(explained: readonly Line[], most: number, state: LoopState): 
   if (explained.length <= most) return [...explained];
   const withoutBlank = explained.at(-1)?.length === 0 ? explained.slice(0, -1) : explained;
   if (withoutBlank.length <= most) return [...withoutBlank];
-  const run = replayOf(shownFailure(state)) === undefined ? '' : ', v the run';
-  return [...withoutBlank.slice(0, most - 1), line(`    … t shows the rest${run}`, 'dim')];
+  const run = replayOf(shownFailure(state)) === undefined ? '' : ', v to replay';
+  return [...withoutBlank.slice(0, most - 1), line(`    … press t for more${run}`, 'dim')];
 }
 
 /** The first type error of the file. */
@@ -161,5 +161,5 @@ export function typeLines({ types }: Pick<LoopState, 'types'>, columns = Infinit
 export function faultLines({ fault, film, outcome }: LoopState, columns = Infinity): Line[] {
   if (fault === undefined || film !== undefined || outcome?.trouble !== undefined || fault.sentence.includes('TODO')) return [];
   const place = fault.place === undefined ? [] : [join(line('    at '), line(fault.place, 'place'))];
-  return [...wrap(`  the run: ${fault.sentence}`, columns).map((text) => line(text)), ...place];
+  return [...wrap(`  simulation: ${fault.sentence}`, columns).map((text) => line(text)), ...place];
 }

@@ -111,8 +111,8 @@ function rowsOf(film: Film, change: Change): Row[] {
   if (from !== -1) return [{ round, from, to: node, text: belief, fate: 'arrives' }];
   if (about === -1) return [note(`writes ${belief}`)];
   const probe = film.probes?.get(at);
-  if (probe === undefined) return [note('its time is up'), note(belief)];
-  return [...probe.map((message) => probeRow(round - 1, message)), note('no ack has come'), note(belief)];
+  if (probe === undefined) return [note('suspicion timed out'), note(belief)];
+  return [...probe.map((message) => probeRow(round - 1, message)), note('no ack received'), note(belief)];
 }
 
 function probeRow(round: number, { from, to, message, fate }: ProbeMessage): Row {

@@ -36,7 +36,7 @@ export function wordsOf(message: Talk, from: NodeId, to: NodeId, among: readonly
     case 'digest':
       return `digest: ${message.versions?.map(({ key, version }) => `${key} v${version}`).join(', ') || 'empty'}`;
     case 'delta':
-      return [...told, ...(message.wanted ?? []).map((key) => `send me ${key}`)].join(', ') || 'nothing';
+      return [...told, ...(message.wanted ?? []).map((key) => `request ${key}`)].join(', ') || 'nothing';
     default:
       return message.type;
   }
@@ -47,10 +47,10 @@ function feedbackWords({ key, version, writer, news }: Talk, among: readonly Upd
   const isMeant = (update: Update): boolean =>
     update.key === key && update.version === version && update.writer === writer;
   const meant = among.find(isMeant);
-  if (meant === undefined || among.every(isMeant)) return news === true ? 'news!' : 'knew it';
+  if (meant === undefined || among.every(isMeant)) return news === true ? 'new' : 'redundant';
   const isOneKey = among.every((update) => update.key === key);
   const name = isOneKey && meant.value !== '' ? meant.value : factOf(meant);
-  return `${news === true ? 'news' : 'no news'}: ${name}`;
+  return `${news === true ? 'new' : 'redundant'}: ${name}`;
 }
 
 function withFacts(word: string, facts: readonly string[]): string {

@@ -15,8 +15,8 @@ export const BELIEFS: Topic = {
   name: 'beliefs',
   messages: 'all',
   keeps: 'beliefs',
-  note: 'The grid shows what each node believes about one node. "is up" and "is DOWN" are the truth. Choose another accused node, and the grid is about that one. If 3 nodes each believe 2 living nodes dead, that makes 6 wrong beliefs. Suspicions are counted the same way.',
-  signs: { screen: '(> arrived  ! lost)', plain: '3>7 arrived, 3!7 was lost', duplicates: false, kinds: true },
+  note: 'The grid shows each node\'s view of one member; "is up" and "is DOWN" give its actual state. Select another suspected or dead node to switch to it. False positives and suspicions are counted in pairs: 3 nodes that each consider 2 live nodes dead make 6 false positives.',
+  signs: { screen: '(> delivered  ! lost)', plain: '3>7 delivered, 3!7 lost', duplicates: false, kinds: true },
   order: 'heard',
   about: subjectOf,
   glyphs: beliefGlyphs,
@@ -24,7 +24,7 @@ export const BELIEFS: Topic = {
   figures,
   news: (film, frame) => {
     const kinds = kindWords(film, frame);
-    return { told: 'told', rest: [...(kinds.length === 0 ? ['nothing'] : kinds), ...(frame.now.lost > 0 ? [`${frame.now.lost} lost`] : [])] };
+    return { told: 'new', rest: [...(kinds.length === 0 ? ['nothing'] : kinds), ...(frame.now.lost > 0 ? [`${frame.now.lost} lost`] : [])] };
   },
   nodeWords: believerWords,
   story: (film, frame) => [
@@ -74,13 +74,13 @@ function beliefGlyphs(film: Film, frame: Frame, subject: NodeId | undefined): Gl
       return tenths(dead, nodes.length);
     },
     legend: [
-      { ...shapes[0]!, meaning: subject === undefined ? 'nothing to report' : `believes ${subject} alive`, short: subject === undefined ? 'alive' : `thinks ${subject} alive`, count: counts[0]! },
+      { ...shapes[0]!, meaning: subject === undefined ? 'no failures seen' : `considers ${subject} alive`, short: subject === undefined ? 'alive' : `sees ${subject} alive`, count: counts[0]! },
       ...(hasSuspects(film) ? [{ ...shapes[1]!, meaning: 'suspects it', short: 'suspect', count: counts[1]! }] : []),
-      { ...STATES[FRESH]!, meaning: 'now believes it dead', short: 'new', count: counts[3]! },
-      { ...shapes[2]!, meaning: 'believes it dead', short: 'dead', count: counts[2]! },
-      { ...DOWN, meaning: 'down (the truth)', short: 'down', count: frame.crashed },
+      { ...STATES[FRESH]!, meaning: 'just marked it dead', short: 'new', count: counts[3]! },
+      { ...shapes[2]!, meaning: 'considers it dead', short: 'dead', count: counts[2]! },
+      { ...DOWN, meaning: 'actually down', short: 'down', count: frame.crashed },
     ],
-    ramp: '. nobody believes it dead   1-9 tenths do   # all do',
+    ramp: 'consider it dead:  . none   1-9 tenths   # all',
   };
 }
 
@@ -90,13 +90,13 @@ function figures(film: Film, position: number, about: NodeId | undefined): Figur
   const frame = film.frames[position]!;
   const { subjects } = film;
   const written = writtenWords(film, frame).map((words): Figure => ({ words: [words] }));
-  if (about === undefined) return [{ words: ['nobody is down, and nobody is believed dead'] }, ...written];
+  if (about === undefined) return [{ words: ['no nodes down or declared dead'] }, ...written];
   const wrong =
     frame.wrongPairs > 0
-      ? `whole group: ${plural(frame.wrongPairs, 'wrong belief')} that a living node is dead`
+      ? `${plural(frame.wrongPairs, 'false positive')} across the cluster`
       : frame.wronged > 0
-        ? `wrongly believed dead: ${plural(frame.wronged, 'node')} earlier, none now`
-        : 'nobody wrongly believed dead';
+        ? `false positives: ${plural(frame.wronged, 'node')} earlier, none now`
+        : 'no false positives';
   // Who will be accused later has no row yet, but the room for it is kept.
   const concerned = subjects.filter((other) => other === about || isConcerned(film, position, other));
   const shown = [about, ...concerned.filter((other) => other !== about)].slice(0, MOST_SUBJECT_ROWS);
@@ -106,7 +106,7 @@ function figures(film: Film, position: number, about: NodeId | undefined): Figur
     {
       words: [
         wrong,
-        ...(hasSuspects(film) ? [`denied ${denialsOf(film, frame).length}`] : []),
+        ...(hasSuspects(film) ? [`refuted ${denialsOf(film, frame).length}`] : []),
         `sent ${frame.total.sent}`,
         `lost ${frame.total.lost}`,
       ],
@@ -128,14 +128,14 @@ function curves(film: Film, position: number, about: NodeId | undefined, unicode
     const wrong: Series = { values: shown.map((frame) => frame.wrongPairs / top), style: 'dead', shape: 'line', sign: '!' };
     const suspected: Series = { values: shown.map((frame) => suspicions(frame) / top), style: 'suspect', shape: 'dots', sign: '?' };
     const title = join(
-      line(unicode ? '⠤⠤ wrong beliefs' : '! wrong beliefs', 'dead'),
+      line(unicode ? '⠤⠤ false pos.' : '! false positives', 'dead'),
       hasSuspects(film) ? line(unicode ? '  ⠂⠂ suspicions' : '  ? suspicions', 'suspect') : [],
     );
     return { title, series: hasSuspects(film) ? [suspected, wrong] : [wrong], axes: { ...roundAxes(film), top: String(top) } };
   }
   const index = about === undefined ? -1 : film.subjects.indexOf(about);
   const dead: Series = { values: shown.map((frame) => (frame.opinions[index]?.dead ?? 0) / film.scenario.nodes), style: 'removed', shape: 'line', sign: '*' };
-  return { title: line(about === undefined ? 'nobody is believed dead' : `how many believe ${about} dead`, 'dim'), series: [dead], axes: roundAxes(film) };
+  return { title: line(about === undefined ? 'no nodes declared dead' : `nodes that consider ${about} dead`, 'dim'), series: [dead], axes: roundAxes(film) };
 }
 
 /** Does a node go down in the script, or has anybody suspected it by now? */
@@ -153,8 +153,8 @@ function truthOf(film: Film, frame: Frame, subject: NodeId): Figure {
   const { suspect, dead } = frame.opinions[film.subjects.indexOf(subject)] ?? { suspect: 0, dead: 0 };
   const alive = film.scenario.nodes - frame.crashed - suspect - dead;
   const wrong = !down && dead > 0;
-  const others = [...(hasSuspects(film) ? [`${suspect} suspect it`] : []), `${alive} believe it alive`];
-  return { words: [`node ${subject} is ${down ? 'DOWN' : isSlow(film, frame, subject) ? 'up, but slow' : wasDown(film, frame, subject) ? 'back after a crash' : upOrPaused(film, subject)}`, `${dead} ${wrong ? 'wrongly ' : ''}believe it dead`, ...others], ...(wrong ? { style: 'dead' } : {}) };
+  const others = [...(hasSuspects(film) ? [`${suspect} suspect it`] : []), `${alive} consider it alive`];
+  return { words: [`node ${subject} is ${down ? 'DOWN' : isSlow(film, frame, subject) ? 'up but slow' : wasDown(film, frame, subject) ? 'back after a crash' : upOrPaused(film, subject)}`, `${dead} ${wrong ? 'wrongly ' : ''}consider it dead`, ...others], ...(wrong ? { style: 'dead' } : {}) };
 }
 
 function wasDown({ scenario }: Film, { round }: Frame, node: NodeId): boolean {
@@ -171,12 +171,12 @@ function beliefSentence(film: Film, frame: Frame, subject: NodeId): string {
   const down = isDown(frame, subject);
   if (!down && suspect + dead === 0) return '';
   const up = film.scenario.nodes - frame.crashed;
-  return `node ${subject} is ${down ? 'down' : isSlow(film, frame, subject) ? 'up, but slow' : 'up'}, ${dead} of ${up} believe it dead${suspect > 0 ? `, ${suspect} suspect it` : ''}${!down && dead > 0 ? ' (wrong)' : ''}`;
+  return `node ${subject} is ${down ? 'down' : isSlow(film, frame, subject) ? 'up but slow' : 'up'}, ${dead} of ${up} consider it dead${suspect > 0 ? `, ${suspect} suspect it` : ''}${!down && dead > 0 ? ' (false positive)' : ''}`;
 }
 
 function denialSentence({ denials }: Film, { round }: Frame): string {
   const nodes = denials.filter((denial) => denial.round === round).map(({ node }) => node);
-  return nodes.length === 0 ? '' : `denied by ${named(nodes)}`;
+  return nodes.length === 0 ? '' : `refuted by ${named(nodes)}`;
 }
 
 /** Where clients write as well: who has heard of which value last. An empty one is a delete. */
@@ -189,9 +189,9 @@ function writtenWords({ scenario, key, values }: Film, { holders }: Frame): stri
 function summary(film: Film, last: Frame): string {
   const found =
     film.subjects.length === 0
-      ? 'nobody went down, and nobody was believed dead'
-      : `${percent(believersOf(film, last))} of the nodes that are up believe node ${film.subjects[0]} dead`;
-  const wronged = last.wronged === 0 ? 'nobody' : plural(last.wronged, 'node');
+      ? 'no node went down or was declared dead'
+      : `${percent(believersOf(film, last))} of live nodes consider node ${film.subjects[0]} dead`;
+  const wronged = last.wronged === 0 ? 'none' : plural(last.wronged, 'node');
   const written = writtenWords(film, last).map((words) => ` ${words}.`);
-  return `end: ${found}. Wrongly believed dead at some time: ${wronged}. Sent ${last.total.sent}, ${last.total.lost} lost.${written.join('')}`;
+  return `end: ${found}. False positives during the run: ${wronged}. ${last.total.sent} sent, ${last.total.lost} lost.${written.join('')}`;
 }

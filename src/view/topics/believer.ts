@@ -30,16 +30,16 @@ export function believerWords(film: Film, frame: Frame, node: NodeId): [string, 
     const belief = beliefsAbout(film, subject, frame.round)[node];
     if (belief === 0 || subject === node) return [];
     const told = lastTold(film, node, frame.round, subject)!;
-    return [`node ${subject} ${belief === 2 ? 'dead' : 'suspect'} (${told.from === undefined ? 'on its own' : `told by ${told.from}`}, round ${told.round})`];
+    return [`node ${subject} ${belief === 2 ? 'dead' : 'suspect'} (${told.from === undefined ? 'detected locally' : `heard from ${told.from}`}, round ${told.round})`];
   });
   const more = views.length > MOST_VIEWS ? `, and ${views.length - MOST_VIEWS} more` : '';
   const denials = denialsOf(film, frame, node);
-  const denied = denials.length === 0 ? '' : `, in incarnation ${denials.at(-1)!.incarnation}`;
+  const denied = denials.length === 0 ? '' : `, incarnation ${denials.at(-1)!.incarnation}`;
   const accusers = hasSuspects(film) ? accusersOf(film, frame, node) : [];
   const told = [...new Set(film.subjects.flatMap((subject) => toldBy(film, node, frame.round, subject)))];
-  const heard = told.length === 0 ? 'it has told nobody anything new' : `it passed news on to ${told.join(', ')}`;
+  const heard = told.length === 0 ? 'has not informed any peers' : `informed ${told.join(', ')}`;
   return [
-    isDown(frame, node) ? `node ${node}: DOWN` : `node ${node}: ${upOrPaused(film, node)}${denied}, ${views.length === 0 ? 'believes everybody alive' : `believes ${views.slice(0, MOST_VIEWS).join(', ')}${more}`}`,
-    accusers.length === 0 ? heard : `has been accused by ${accusers.join(', ')}${told.length === 0 ? '' : `; ${heard}`}`,
+    isDown(frame, node) ? `node ${node}: DOWN` : `node ${node}: ${upOrPaused(film, node)}${denied}, ${views.length === 0 ? 'considers all peers alive' : `considers ${views.slice(0, MOST_VIEWS).join(', ')}${more}`}`,
+    accusers.length === 0 ? heard : `suspected by ${accusers.join(', ')}${told.length === 0 ? '' : `; ${heard}`}`,
   ];
 }

@@ -11,28 +11,28 @@ export const CALLS: Topic = {
   name: 'calls',
   messages: 'all',
   keeps: 'calls',
-  note: '"Too seldom" and "too often" are counts that a fair draw would almost never give.',
-  signs: { screen: '(3>7: 3 calls 7)', plain: '3>7 arrived, 3!7 was lost', duplicates: false, kinds: false },
+  note: '"Too rarely" and "too often" mark counts that uniform random selection would almost never produce.',
+  signs: { screen: '(3>7: 3 picks 7)', plain: '3>7 delivered, 3!7 lost', duplicates: false, kinds: false },
   order: 'number',
   glyphs: callGlyphs,
   trace,
-  traceHeading: 'calls per round',
-  traceKey: '. not called in this round, otherwise how often',
+  traceHeading: 'picks per round',
+  traceKey: 'digits count picks, . means none',
   layout,
-  orderWords: (order) => (order === 'heard' ? 'most called first' : undefined),
+  orderWords: (order) => (order === 'heard' ? 'most picked first' : undefined),
   curves,
   figures,
-  news: (_, { now: { sent, lost }, callers }) => ({ rest: [`${plural(sent, 'call')} from ${plural(callers, 'node')}`, ...(lost > 0 ? [`${lost} lost`] : [])] }),
+  news: (_, { now: { sent, lost }, callers }) => ({ rest: [`${plural(sent, 'message')} from ${plural(callers, 'node')}`, ...(lost > 0 ? [`${lost} lost`] : [])] }),
   nodeWords: callerWords,
   story: (_, frame) => {
     const { mean, least, most, never } = sharesOf(frame);
     return [
-      `${plural(frame.now.sent, 'call')} from ${plural(frame.callers, 'node')}, ${never} never called so far, mean ${mean.toFixed(1)}, least ${frame.called[least]} (node ${least}), most ${frame.called[most]} (node ${most})`,
+      `${plural(frame.now.sent, 'message')} from ${plural(frame.callers, 'node')}, ${never} not picked yet, mean ${mean.toFixed(1)}, min ${frame.called[least]} (node ${least}), max ${frame.called[most]} (node ${most})`,
     ];
   },
   summary: (_, last) => {
     const { mean, deviation, never, neglected, favoured } = sharesOf(last);
-    return `end: ${never} never called, ${neglected} far too seldom, ${favoured} far too often. A fair draw calls each node ${mean.toFixed(1)} times, give or take ${deviation.toFixed(1)}.`;
+    return `end: ${never} never picked, ${neglected} picked too rarely, ${favoured} too often. Uniform selection picks each node ${mean.toFixed(1)} times on average (standard deviation ${deviation.toFixed(1)}).`;
   },
 };
 
@@ -61,15 +61,15 @@ function callGlyphs(film: Film, frame: Frame): Glyphs {
     ofMany: (nodes) => SHARES[worst(nodes)],
     number: (node) => called[node]!,
     digits: String(end.called[sharesOf(end).most]!).length,
-    heading: 'number: calls so far',
+    heading: 'number: times picked',
     legend: [
-      { ...SHARES.fair, meaning: 'about even', short: 'even', count: called.length - shares.never - shares.neglected - shares.favoured },
-      { ...SHARES.never, meaning: 'never called', short: 'never', count: shares.never },
-      { ...SHARES.neglected, meaning: 'far too seldom', short: 'few', count: shares.neglected },
-      { ...SHARES.favoured, meaning: 'far too often', short: 'many', count: shares.favoured },
+      { ...SHARES.fair, meaning: 'as expected', short: 'ok', count: called.length - shares.never - shares.neglected - shares.favoured },
+      { ...SHARES.never, meaning: 'never picked', short: 'never', count: shares.never },
+      { ...SHARES.neglected, meaning: 'too rarely', short: 'few', count: shares.neglected },
+      { ...SHARES.favoured, meaning: 'too often', short: 'many', count: shares.favoured },
       ...downEntry(film, frame),
     ],
-    ramp: '. even   0 some never called   - far too seldom   + far too often',
+    ramp: '. as expected   0 some never picked   - too rarely   + too often',
   };
 }
 
@@ -77,13 +77,13 @@ function figures(film: Film, position: number): Figure[] {
   const frame = film.frames[position]!;
   const { never, mean, least, most, deviation, spread } = sharesOf(frame);
   const { called } = frame;
-  const reached = never === 0 ? 'everybody was called' : `${plural(never, 'node')} never called`;
+  const reached = never === 0 ? 'every node was picked' : `${plural(never, 'node')} never picked`;
   return [
-    { words: [reached, `mean ${mean.toFixed(1)}`, `least ${called[least]} (node ${least})`, `most ${called[most]} (node ${most})`] },
+    { words: [reached, `mean ${mean.toFixed(1)}`, `min ${called[least]} (node ${least})`, `max ${called[most]} (node ${most})`] },
     {
       words: [
-        `${frame.total.sent} calls`,
-        `standard deviation ${spread.toFixed(1)} (a fair draw has about ${deviation.toFixed(1)})`,
+        `${frame.total.sent} picks`,
+        `standard deviation ${spread.toFixed(1)} (about ${deviation.toFixed(1)} if uniform)`,
         ...(frame.total.lost > 0 ? [`lost ${frame.total.lost}`] : []),
       ],
     },
@@ -97,7 +97,7 @@ function curves(film: Film, position: number, _about: undefined, unicode: boolea
   const top = Math.max(1, called[most]!);
   const last = called.length - 1;
   return {
-    title: join(line('calls so far, by node', 'infective'), line(unicode ? '  ⠂⠂ mean' : '  - mean')),
+    title: join(line('times picked, by node', 'infective'), line(unicode ? '  ⠂⠂ mean' : '  - mean')),
     series: [
       { values: Array.from(called, (count) => count / top), style: 'infective', shape: 'solid', sign: '#' },
       { values: new Array<number>(called.length).fill(mean / top), style: 'plain', shape: 'dots', sign: '-' },
@@ -129,7 +129,7 @@ function callerWords(film: Film, frame: Frame, node: NodeId): [string, string] {
   const calls = messages.filter(({ from }) => from === node).map(({ to }) => to);
   const callers = messages.filter(({ to }) => to === node).map(({ from }) => from);
   return [
-    `node ${node}: called ${plural(frame.called[node]!, 'time')} so far, the mean is ${sharesOf(frame).mean.toFixed(1)}`,
-    `this round it calls ${calls.join(' ') || 'nobody'}; called by ${callers.join(' ') || 'nobody'}`,
+    `node ${node}: picked ${plural(frame.called[node]!, 'time')} so far (mean ${sharesOf(frame).mean.toFixed(1)})`,
+    `this round: sent to ${calls.join(' ') || 'none'}; picked by ${callers.join(' ') || 'none'}`,
   ];
 }

@@ -13,7 +13,7 @@ import type { Curves, Figure, Topic } from './topic.ts';
 export const RUMOR: Topic = {
   name: 'rumor',
   messages: 'watched',
-  note: 'theory is the mean-field curve: how many nodes would know on average if nobody lost interest (no decay).',
+  note: '"theory" is the mean-field curve: the expected number of nodes reached if the rumor never cools (no decay).',
   signs: SPREAD_SIGNS,
   order: 'heard',
   glyphs: rumorGlyphs,
@@ -25,7 +25,7 @@ export const RUMOR: Topic = {
   summary,
 };
 
-const RAMP = '. nobody knows   1-9 tenths know   # all   o all, none hot';
+const RAMP = '. none reached   1-9 tenths   # all   o all, none hot';
 
 function rumorGlyphs(film: Film, frame: Frame): Glyphs {
   const { cells } = frame;
@@ -65,9 +65,9 @@ function figures(film: Film, position: number): Figure[] {
   const frame = film.frames[position]!;
   const { nodes } = film.scenario;
   const all = knownByAll(film);
-  const known = all !== undefined && frame.round >= all ? `all know since round ${all}` : `${frame.knowing} of ${nodes} know`;
+  const known = all !== undefined && frame.round >= all ? `all reached in round ${all}` : `${frame.knowing} of ${nodes} reached`;
   const over = position === film.frames.length - 1 && (film.ending === 'silent' || film.ending === 'quiet');
-  const left = over && frame.susceptible > 0 ? [`${frame.susceptible} will never hear of it`] : [];
+  const left = over && frame.susceptible > 0 ? [`${frame.susceptible} missed (residue)`] : [];
   return [{ words: [known, percent(frame.knowing / nodes), ...left] }, { words: trafficWords(film, frame) }];
 }
 
@@ -80,7 +80,7 @@ function curves(film: Film, position: number, _about: undefined, unicode: boolea
   if (!decays(film)) {
     const you: Series = { values: share(({ knowing }) => knowing), style: 'infective', shape: 'line', sign: '*' };
     return {
-      title: join(line('who knows: ', 'dim'), line(unicode ? '⠤⠤ you' : '* you', 'infective'), line(unicode ? '  ⠂⠂ theory' : '  - theory  = both')),
+      title: join(line('reached: ', 'dim'), line(unicode ? '⠤⠤ you' : '* you', 'infective'), line(unicode ? '  ⠂⠂ theory' : '  - theory  = both')),
       series: [expected, you],
       axes: roundAxes(film),
     };
@@ -105,7 +105,7 @@ function story(film: Film, frame: Frame): string[] {
   const { nodes } = film.scenario;
   const expected = theory(film, frame.round)[frame.round]!;
   return [
-    `${frame.knowing} of ${nodes} know (${percent(frame.knowing / nodes)}, theory without decay ${percent(expected)}), ${frame.fresh} new, ${frame.infective} infective, ${frame.removed} removed`,
+    `${frame.knowing} of ${nodes} reached (${percent(frame.knowing / nodes)}, theory without decay ${percent(expected)}), ${frame.fresh} new, ${frame.infective} infective, ${frame.removed} removed`,
     newcomers(frame),
     trafficSentence(frame),
   ];
@@ -115,7 +115,7 @@ function summary(film: Film, last: Frame): string {
   const { nodes, fanout } = film.scenario;
   const { sent, duplicates, lost } = last.total;
   const all = knownByAll(film);
-  const expected = fanout === 1 && all !== undefined ? ` (push with fanout 1: about ${roundsToAll(nodes).toFixed(1)})` : '';
-  const end = all === undefined ? `residue ${nodes - last.knowing} of ${nodes}` : `everybody knew after round ${all}${expected}`;
-  return `end: ${end}. Sent ${sent}, traffic ${(sent / nodes).toFixed(2)} a node, ${duplicates} duplicate, ${lost} lost.`;
+  const expected = fanout === 1 && all !== undefined ? ` (theory for push with fanout 1: about ${roundsToAll(nodes).toFixed(1)})` : '';
+  const end = all === undefined ? `residue ${nodes - last.knowing} of ${nodes}` : `all nodes reached in round ${all}${expected}`;
+  return `end: ${end}. ${sent} sent (${(sent / nodes).toFixed(2)} per node), ${duplicates} redundant, ${lost} lost.`;
 }

@@ -9,26 +9,26 @@ import type { MessageSigns, News } from './topic.ts';
 
 /** What the topics say alike in which something spreads: one rumor, or several values. */
 export const SPREAD_SIGNS: MessageSigns = {
-  screen: '(> new  = duplicate  ! lost)',
-  plain: '3>7 was news, 3=7 a duplicate, 3!7 was lost',
+  screen: '(> new  = redundant  ! lost)',
+  plain: '3>7 new, 3=7 redundant, 3!7 lost',
   duplicates: true,
   kinds: false,
 };
 
 export function spreadNews({ now: { duplicates, lost, others } }: Frame): News {
-  const rest = [plural(duplicates, 'duplicate'), ...(lost > 0 ? [`${lost} lost`] : []), ...(others > 0 ? [plural(others, 'answer')] : [])];
-  return { told: 'told', rest };
+  const rest = [`${duplicates} redundant`, ...(lost > 0 ? [`${lost} lost`] : []), ...(others > 0 ? [plural(others, 'response')] : [])];
+  return { told: 'new', rest };
 }
 
 /** The messages since the start. */
 export function trafficWords(film: Film, { total: { sent, doubled, duplicates, lost } }: Frame): string[] {
   const wasted = sent === 0 ? '' : ` (${percent(duplicates / (sent + doubled))})`;
-  const twice = doubled === 0 ? [] : [`doubled ${doubled}`];
-  return [`sent ${sent} (${(sent / film.scenario.nodes).toFixed(2)} a node)`, ...twice, `duplicate ${duplicates}${wasted}`, `lost ${lost}`];
+  const twice = doubled === 0 ? [] : [`duplicated ${doubled}`];
+  return [`sent ${sent} (${(sent / film.scenario.nodes).toFixed(2)} per node)`, ...twice, `redundant ${duplicates}${wasted}`, `lost ${lost}`];
 }
 
 export function trafficSentence({ now: { sent, doubled, duplicates, lost } }: Frame): string {
-  return `${sent} sent, ${doubled === 0 ? '' : `${doubled} doubled, `}${duplicates} duplicate, ${lost} lost`;
+  return `${sent} sent, ${doubled === 0 ? '' : `${doubled} duplicated, `}${duplicates} redundant, ${lost} lost`;
 }
 
 export function newcomers(frame: Frame): string {
@@ -48,7 +48,7 @@ export function knowerWords(film: Film, frame: Frame, node: NodeId, withValue: b
   const way = wayTo(film, node, frame.round);
   const value = (cell >> VALUE_SHIFT) & VALUE_BITS;
   const holds = withValue && value > 0 ? `, holds "${ascii(film.values[value - 1]!)}"` : '';
-  const how = way.length === 0 ? 'has heard nothing' : way.length === 1 ? `was written to in round ${way[0]!.round}` : `heard it ${wayWords(way)}`;
+  const how = way.length === 0 ? 'not reached yet' : way.length === 1 ? `received a client write in round ${way[0]!.round}` : `heard it ${wayWords(way)}`;
   const others = toldBy(film, node, frame.round);
-  return [`node ${node}: ${state}${holds}, ${how}`, others.length === 0 ? 'it has told nobody anything new' : `it was first to tell ${others.join(' ')}`];
+  return [`node ${node}: ${state}${holds}, ${how}`, others.length === 0 ? 'has not informed any peers' : `informed ${others.join(' ')}`];
 }

@@ -11,7 +11,7 @@ import type { Curves, Figure, Topic } from './topic.ts';
 export const VALUES: Topic = {
   name: 'values',
   messages: 'watched',
-  note: 'What is counted is the value that most nodes hold. Which one wins is decided by the versions, and between equal versions by your rule.',
+  note: 'The count is for the most common value. The higher version wins, and your tie-breaker decides between equal versions.',
   signs: SPREAD_SIGNS,
   order: 'teller',
   glyphs: valueGlyphs,
@@ -21,7 +21,7 @@ export const VALUES: Topic = {
   nodeWords: (film, frame, node) => knowerWords(film, frame, node, true),
   key: (film) => film.values.map((value, i) => `${valueShape(i).text} is "${ascii(value)}"`).join(', '),
   story: (film, frame) => [
-    film.values.map((_, i) => `${frame.holders[i] ?? 0} hold ${valueShape(i).text}`).join(', ') + `, ${film.scenario.nodes - frame.knowing} nothing`,
+    film.values.map((_, i) => `${frame.holders[i] ?? 0} hold ${valueShape(i).text}`).join(', ') + `, ${film.scenario.nodes - frame.knowing} empty`,
     newcomers(frame),
     trafficSentence(frame),
   ],
@@ -60,11 +60,11 @@ function valueGlyphs(film: Film, frame: Frame): Glyphs {
         short: `holds "${ascii(value).slice(0, 6)}"`,
         count: frame.holders[i] ?? 0,
       })),
-      { ...STATES[SUSCEPTIBLE]!, meaning: 'holds nothing', short: 'none', count: cells.length - frame.knowing },
-      { text: 'A', style: 'plain', meaning: 'capital: just heard', short: 'new', count: frame.fresh },
+      { ...STATES[SUSCEPTIBLE]!, meaning: 'no value yet', short: 'none', count: cells.length - frame.knowing },
+      { text: 'A', style: 'plain', meaning: 'uppercase: new', short: 'new', count: frame.fresh },
       ...downEntry(film, frame),
     ],
-    ramp: '. nothing   a b ... all hold it   / they differ',
+    ramp: '. no value   a b ... all hold that value   / mixed',
   };
 }
 
@@ -72,8 +72,8 @@ function figures(film: Film, position: number): Figure[] {
   const frame = film.frames[position]!;
   const { nodes } = film.scenario;
   const most = Math.max(0, ...frame.holders);
-  const agreed = most === nodes ? 'all agree' : most === 0 ? 'nobody holds anything' : `${most} of ${nodes} hold ${valueShape(frame.holders.indexOf(most)).text}`;
-  return [{ words: [agreed, ...(most < nodes && frame.knowing === nodes ? ['they do not agree'] : [percent(most / nodes)])] }, { words: trafficWords(film, frame) }];
+  const agreed = most === nodes ? 'converged' : most === 0 ? 'no values yet' : `${most} of ${nodes} hold ${valueShape(frame.holders.indexOf(most)).text}`;
+  return [{ words: [agreed, ...(most < nodes && frame.knowing === nodes ? ['not converged'] : [percent(most / nodes)])] }, { words: trafficWords(film, frame) }];
 }
 
 /** How many hold each value, one on top of the other. */
@@ -85,7 +85,7 @@ function curves(film: Film, position: number, _about: undefined, unicode: boolea
     return { values: upTo(i), style, shape: i % 2 === 0 ? 'solid' : 'sparse', sign: text };
   });
   const title = join(
-    line('who holds which: ', 'dim'),
+    line('nodes per value: ', 'dim'),
     ...film.values.map((_, i) => line(`${unicode ? (i % 2 === 0 ? '⣿ ' : '⡂ ') : ''}${valueShape(i).text}  `, valueShape(i).style)),
   );
   return { title, series: series.reverse(), axes: roundAxes(film) };
@@ -95,5 +95,5 @@ function summary(film: Film, last: Frame): string {
   const { sent, duplicates, lost } = last.total;
   const agreed = Math.max(0, ...last.holders) === film.scenario.nodes;
   const held = film.values.map((value, i) => `${last.holders[i] ?? 0} hold "${ascii(value)}"`).join(', ');
-  return `end: ${agreed ? 'all agree' : `they differ: ${held}`}. Sent ${sent}, ${duplicates} duplicate, ${lost} lost.`;
+  return `end: ${agreed ? 'all replicas converged' : `not converged: ${held}`}. ${sent} sent, ${duplicates} redundant, ${lost} lost.`;
 }
