@@ -30,7 +30,7 @@ export async function joinRoom(where: string, secret: string | undefined, args: 
   const [, host, port = String(PORT)] = PLACE.exec(where) ?? [];
   if (host === undefined || isMistyped(host) || Number(port) < 1 || Number(port) > 65_535) {
     throw new UsageError(
-      `${where} is not a valid address; use the command on the projector, such as node rumor room 192.168.1.5 k7f3-9qmx-2wtb`,
+      `${where} is not a valid address; use the command on the projector: node rumor room 192.168.1.5 k7f3-9qmx-2wtb`,
     );
   }
   if (secret === undefined)
@@ -77,7 +77,7 @@ async function nameOf(args: Arguments): Promise<string | undefined> {
   const reader = createInterface({ input: process.stdin, output: process.stdout });
   try {
     for (;;) {
-      const typed = (await reader.question(`Name to show on the projector (default: ${printableName(usual)}): `)).trim();
+      const typed = (await reader.question(`Your name on the projector (default: ${printableName(usual)}): `)).trim();
       const why = typed === '' ? undefined : whyNoName(typed);
       if (why === undefined) return typed === '' ? usual : plainName(typed);
       process.stdout.write(`${why}; at most ${LONGEST_NAME} characters.\n`);
@@ -112,7 +112,7 @@ class Teller {
     const runs = some === '' ? 'the reference solution' : `${some}; the reference solution fills in the rest`;
     this.say(`${name}, your node runs ${own.length === STEPS.length ? 'all of your steps' : runs}.`);
     this.say(
-      'The projector shows your name, which steps you wrote, your guesses and whether you need help. Nothing else is shared.',
+      'The projector shows your name, which steps you wrote, your guesses and help requests. Nothing else is shared.',
     );
     this.say(keysLine('a b c: guess   h: ask for help   q: leave'));
   }

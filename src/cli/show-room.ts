@@ -14,7 +14,8 @@ const ACTS: Readonly<Record<string, ActName | undefined>> = {
 };
 const STEPS: Readonly<Record<string, 1 | -1>> = { right: 1, down: 1, left: -1, up: -1 };
 const KEYS =
-  'r rumor   l close a lid   c partition   x loss (press once to ask, again to start)   esc stop   arrows select   h hide   q quit';
+  'r rumor   l close a lid   c partition   x loss (press once to ask, again to start)   ' +
+  'esc stop   arrows select   h hide   q quit';
 const EVERY = 1_000;
 
 /** Tells in lines what the wall shows, each when it changes, and takes the same keys. Ends when somebody quits. */

@@ -6,7 +6,7 @@ const QUIT = ['q', 'ctrl-c'];
 
 /** The line that lists the keys. If input or output goes through a pipe, the keys do not work. */
 export function keysLine(keys: string): string {
-  return displayOf({ plain: false }).keys ? keys : 'Keyboard shortcuts do not work through a pipe. Press Ctrl-C to stop.';
+  return displayOf({ plain: false }).keys ? keys : 'Keys do not work through a pipe. Press Ctrl-C to stop.';
 }
 
 /** Waits for q, Ctrl-C or a signal, and hands over the other keys. */

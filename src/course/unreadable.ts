@@ -20,7 +20,7 @@ export function isUtf16(file: string): boolean {
 export const UTF16 =
   'is encoded as UTF-16 and cannot be run: save it as UTF-8 (node rumor update converts files in steps/)';
 export const DAMAGED =
-  "is corrupted, possibly by a power failure: restore it from your editor's history, or start over with node rumor reset";
+  "is corrupted, possibly by a power failure: restore it from your editor's history, or run node rumor reset";
 export { CONFLICT };
 
 /** One of git's marks. People often delete only some of them. */
@@ -40,7 +40,7 @@ export function whyUnreadable(file: string): string | undefined {
   if (isDamaged(text)) return DAMAGED;
   if (text.startsWith('{\\rtf')) return 'is saved as rich text (RTF): save it as plain text';
   const mixed = text.split('\n').findIndex((line) => line.includes('\0')) + 1;
-  if (mixed > 0) return `has UTF-16 text on line ${mixed}, probably from >> in PowerShell: delete the line and retype it`;
+  if (mixed > 0) return `has UTF-16 text on line ${mixed}, probably from >> in PowerShell: delete and retype it`;
   // In comments and strings, marks and odd characters do no harm.
   const stop = MARK.test(text) || /(?!^\uFEFF)[\p{Cf}\uFFFD]/u.test(text) ? syntaxErrorIn(text) : undefined;
   if (stop === undefined) return undefined;

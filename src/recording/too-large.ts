@@ -33,7 +33,7 @@ export async function refuseIfTooLarge(
   const standard = await play({ ...request, scenario: standardScenario(STEPS[request.step - 1]!), trace: false });
   if (limitIn(standard) !== undefined) return;
   if (standard.fault === undefined && !hasSolutions(ROOT, request.step)) {
-    throw new UsageError(`this code completes the standard run, so this run is probably too large (${limit}): ${ADVICE}`);
+    throw new UsageError(`this code handles the standard run, so this run is probably too large (${limit}): ${ADVICE}`);
   }
   const isSlow = limit.startsWith('did not return');
   const rounds = isSlow ? Math.max(1, outcome.fault!.round) : request.scenario.rounds;
@@ -42,7 +42,7 @@ export async function refuseIfTooLarge(
   // Right code may be much slower than the reference.
   if (!isSlow || standard.fault !== undefined) return;
   throw new UsageError(
-    `this code completes the standard run but seems too slow for this run (a round ${limit}): ` +
+    `this code handles the standard run but seems too slow for this run (a round ${limit}): ` +
       'use fewer nodes or keys; if the code is yours, the bonus task in step 01 speeds up selectPeers',
   );
 }

@@ -119,7 +119,7 @@ export function tellBrokenEarlier(step: number): string {
 /** A TODO, or an error, in the file of an earlier step: the reader looks for it in this one. */
 function fromEarlier(message: string, place: Place | undefined, step: number): string[] {
   const open = Number(/TODO step (\d\d)/.exec(message)?.[1] ?? step);
-  if (open < step) return [`This comes from step ${open}, which is unfinished. Each step builds on the earlier ones.`];
+  if (open < step) return [`This comes from step ${open}, which is unfinished. This step depends on it.`];
   const earlier = STEPS.find((each) => each.number < step && place?.file.endsWith(`/${fileOf(each)}`));
   return earlier === undefined ? [] : [`This line is in step ${earlier.number}, which step ${step} depends on.`];
 }
@@ -130,7 +130,7 @@ function counts(outcome: StepOutcome, failure: TestOutcome | undefined, { keys =
   const { gaps } = outcome;
   if (gaps !== undefined && gaps.open.length > 0) return failure === undefined ? [] : standInLines(gaps, width);
   const passed = needed.filter((test) => test.passed).length;
-  if (outcome.trouble?.stopped === true) return [line(`  ${passed} of ${needed.length} tests passed before the run was stopped`)];
+  if (outcome.trouble?.stopped === true) return [line(`  ${passed} of ${needed.length} tests had passed before the run was stopped`)];
   const waiting = needed.length - passed - 1;
   const rest = failure === undefined || waiting < 1 ? '' : `; ${waiting} more ${waiting === 1 ? 'test' : 'tests'} failing`;
   const further = furtherTasks(outcome).length;

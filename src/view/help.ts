@@ -20,7 +20,7 @@ const MOVING: readonly Row[] = [
   ['+ -', 'faster or slower'],
   ['tab down', 'next node, or skip ten'],
   ['shift-tab up', 'previous node, or back ten'],
-  ['0-9', 'select a node by ID; esc clears'],
+  ['0-9', 'select a node by ID; escape clears'],
   ['w', 'trace how the node found out'],
   ['m', 'show messages or the timeline'],
   ['o', 'change the column order'],

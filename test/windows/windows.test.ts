@@ -13,34 +13,34 @@ describe.skipIf(reason !== undefined)(`on Windows, with Node ${reason === undefi
 
   test('an untouched step is red, and says what to write', async () => {
     const { printed, code } = await windows(RUMOR, 'step', '1');
-    expect(printed).toContain('Write selectPeers, in line ');
+    expect(printed).toContain('Implement selectPeers on line ');
     expect(printed).toContain(`  ${STEP_1}`);
     expect(code).toBe(1);
   });
 
   test('so it is where the shell writes a small drive letter', async () => {
     const { printed } = await windows('test/windows/programs/in-folder.mjs', 'c:\\ws', RUMOR, 'step', '1');
-    expect(printed).toContain('Write selectPeers, in line ');
+    expect(printed).toContain('Implement selectPeers on line ');
   });
 
   test('what npx runs in this folder is the command, and not rumor.js as a document', async () => {
     const env = "{ ...process.env, PATH: 'C:\\\\nodejs', PATHEXT: '.EXE;.CMD;.JS' }";
     const run = `child_process.execSync('rumor doctor --help', { stdio: 'inherit', env: ${env} })`;
-    expect((await windows('-e', run)).printed).toContain('Is this machine ready');
+    expect((await windows('-e', run)).printed).toContain('Check that this machine is ready');
   });
 
   test('a package moves out of node_modules', async () => {
-    expect((await windows('test/windows/programs/moves-out.mjs')).printed).toContain('Is this machine ready');
+    expect((await windows('test/windows/programs/moves-out.mjs')).printed).toContain('Check that this machine is ready');
   });
 
   test('the tests see what was saved, each time', async () => {
     const { printed } = await windows('test/windows/programs/saves.mjs');
     expect(printed.trimEnd().split('\n')).toEqual([
-      'the starter: TODO step 01: choose the peers to call',
+      'the starter: TODO step 01: pick random peers',
       'the solution: all pass',
       expect.stringMatching(/^an error: .*mine/),
       'the solution with CRLF: all pass',
-      expect.stringMatching(/^no TypeScript: The file does not parse/),
+      expect.stringMatching(/^no TypeScript: Syntax error/),
       'a stand-in: all pass',
     ]);
   });
@@ -58,13 +58,13 @@ describe.skipIf(reason !== undefined)(`on Windows, with Node ${reason === undefi
     await windows(RUMOR, 'undo');
     expect(readThere(STEP_1)).toBe(before);
     const { printed, code } = await windows(RUMOR, 'reset', 'all');
-    expect([printed, code]).toEqual(['Nothing had to change: the files are like that already.\n', 0]);
+    expect([printed, code]).toEqual(['No changes needed: the files already match.\n', 0]);
   });
 
   test('what is handed in is written', async () => {
     const { printed, code } = await windows(RUMOR, 'hand-in', 'ann');
     expect(printed).toContain(`  ${STEP_1}\n`);
-    expect(printed).toContain('Hand in this file: C:\\ws\\ann.zip\n');
+    expect(printed).toContain('Submit this file: C:\\ws\\ann.zip\n');
     expect(code).toBe(0);
     expect((await windows(RUMOR, 'grade', '.\\an*.zip', '--steps', '1', '--json')).printed).toContain('"untouched"');
   });
@@ -80,7 +80,7 @@ describe.skipIf(reason !== undefined)(`on Windows, with Node ${reason === undefi
   test('processes find each other, and out who is gone', async () => {
     const { printed, code } = await windows(RUMOR, 'cluster', '--code', 'solutions', '--nodes', '4', '--rounds', '25', '--script', 'kill 3@4; write 0=a@2', '--plain');
     expect(printed).toContain('(member 3 is killed)\n');
-    expect(printed).toContain('end: every living member believes the truth, and knows every write.\n');
+    expect(printed).toContain('end: converged; every live member has the correct membership list and every write.\n');
     expect(code).toBe(0);
   });
 
@@ -99,7 +99,7 @@ describe.skipIf(reason !== undefined)(`on Windows, with Node ${reason === undefi
 
   test('one that nobody else may write to is named in a sentence, and nothing is lost', async () => {
     const { printed } = await windows('test/windows/programs/held.mjs', 'alone');
-    expect(printed).toMatch(/^exit code 2\nnothing was changed: steps\/01-peer-selection\/select-peers\.ts cannot be written: .*another program holds it \((EPERM|EACCES|EBUSY)\)\n/);
+    expect(printed).toMatch(/^exit code 2\nnothing was changed: steps\/01-peer-selection\/select-peers\.ts cannot be written: .*locked by another program \((EPERM|EACCES|EBUSY)\)\n/);
     expect(printed).toContain('the file: // mine\n\ndrafts: 0\n');
   });
 

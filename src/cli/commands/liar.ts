@@ -114,7 +114,7 @@ function judge(said: string, step: Step, number: number, asked: Liar): Line[] {
       : [[], line(`The next one is harder: node rumor liar ${step.number} ${number + 1}`)];
   return [
     line(`Correct. ${asked.is}`, 'good'),
-    ...(tempting === undefined ? [] : wrap(`Why this mistake is easy to make: ${tempting}`, COLUMNS).map((text) => line(text))),
+    ...(tempting === undefined ? [] : wrap(`Why it is tempting: ${tempting}`, COLUMNS).map((text) => line(text))),
     [],
     ...differingLines(ROOT, step, source),
     ...next,

@@ -61,7 +61,7 @@ async function openForAll(args: Arguments): Promise<number> {
   }
   const port = args.wholeNumber('port', 1, 65_534) ?? PORT;
   if (BLOCKED_PORTS.includes(port + 1)) {
-    throw new UsageError(`--port ${port}: the projector view would use port ${port + 1}, which browsers block; choose another`);
+    throw new UsageError(`--port ${port}: browsers block port ${port + 1}, used for the pages; choose another`);
   }
   const secret = args.text('secret') ?? makeSecret();
   if (/^(-|$)/.test(secret)) throw new UsageError('--secret must not be empty or start with a dash');

@@ -30,11 +30,11 @@ const LIARS: Readonly<Record<number, readonly Liar[]>> = {
     },
     { mistake: 'Asks for a peer more', is: 'It pushes to more peers than the fanout allows.', shows: '' },
     { mistake: 'Tells a rumor five times', is: 'It pushes a rumor five times, then stops.', shows: '--nodes 200' },
-    { mistake: 'Stops telling when', is: 'It stops pushing a rumor after receiving it a second time.', shows: '--nodes 200' },
+    { mistake: 'Stops telling when', is: 'It stops pushing a rumor once it hears it again.', shows: '--nodes 200' },
   ],
   3: [
     { mistake: 'Always says yes', is: 'The last update to arrive wins, regardless of version.', shows: '' },
-    { mistake: 'Compares the versions with `>`,', is: 'In a tie, each node keeps the value it received first.', shows: '' },
+    { mistake: 'Compares the versions with `>`,', is: 'In a tie, the first value received wins.', shows: '' },
     { mistake: 'Lets the smaller writer win', is: 'In a tie, the lower writer ID wins.', shows: '' },
     {
       mistake: 'Lets a greater writer win',

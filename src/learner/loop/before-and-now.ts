@@ -18,7 +18,7 @@ interface Shown {
 const SHOWN: Readonly<Record<number, Shown>> = {
   3: { what: 'distinct values at the end', of: ({ holders }) => holders.filter((count) => count > 0).length },
   4: { what: 'messages in 100 rounds', of: ({ total }) => total.sent },
-  5: { what: 'nodes that detected the failure', of: ({ opinions }) => Math.max(0, ...opinions.map(({ dead }) => dead)) },
+  5: { what: 'nodes aware of the failure', of: ({ opinions }) => Math.max(0, ...opinions.map(({ dead }) => dead)) },
   6: { what: 'live nodes declared dead', of: ({ wronged }) => wronged },
   7: { what: 'false positives at the end', of: ({ wrongPairs }) => wrongPairs },
 };

@@ -128,7 +128,7 @@ function curves(film: Film, position: number, about: NodeId | undefined, unicode
     const wrong: Series = { values: shown.map((frame) => frame.wrongPairs / top), style: 'dead', shape: 'line', sign: '!' };
     const suspected: Series = { values: shown.map((frame) => suspicions(frame) / top), style: 'suspect', shape: 'dots', sign: '?' };
     const title = join(
-      line(unicode ? '⠤⠤ false pos.' : '! false positives', 'dead'),
+      line(unicode ? '⠤⠤ false positives' : '! false positives', 'dead'),
       hasSuspects(film) ? line(unicode ? '  ⠂⠂ suspicions' : '  ? suspicions', 'suspect') : [],
     );
     return { title, series: hasSuspects(film) ? [suspected, wrong] : [wrong], axes: { ...roundAxes(film), top: String(top) } };

@@ -52,31 +52,31 @@ test('a machine on which everything is right is called ready', async () => {
 
 test.each([
   ['a Node that is too old', { node: '20.18.3' }, / NO {2}Node +v20\.18\.3\n +needs 24 or newer \(20\.19 and 22\.12 work too\): install/],
-  ['an npm that is not there', { env: {} }, / NO {2}npm +not found\n +it comes with Node/],
+  ['an npm that is not there', { env: {} }, / NO {2}npm +not found\n +npm comes with Node/],
   ['an npm that Yarn only guesses at', { env: { npm_config_user_agent: 'yarn/4.9.1 npm/?' } }, / NO {2}npm +not found/],
-  ["Yarn's Plug'n'Play", { pnp: '3' }, / NO {2}packages .*\n +Yarn keeps the packages/],
+  ["Yarn's Plug'n'Play", { pnp: '3' }, / NO {2}packages .*\n +Vite and tsx cannot find packages/],
   ['packages that are not installed', { root: 'EMPTY' }, / NO {2}packages +\d+ of \d+ missing: .*\n +run: node rumor start/],
   ['tools of another system', { loadTools: () => Promise.reject(new Error('You installed esbuild for another platform')) }, / NO {2}tools +You installed.*\n +run: npm(\.cmd)? ci/],
-  ['a path that no address can hold', { root: 'SHARP' }, / NO {2}path +not possible\n +The path of this folder holds a "#", and the tools cannot load a file from there: .+ Move the folder/],
+  ['a path that no address can hold', { root: 'SHARP' }, / NO {2}path +unsupported\n +The build tools cannot load files from a path that contains "#": .+ Move or rename the folder/],
   ['a folder that is a file', { root: 'FILE' }, / NO {2}writing +\w+\n +move the folder/],
-  ['a clock that stands at its beginning', { now: 0 }, / NO {2}clock +1970.*\n +set the clock/],
+  ['a clock that stands at its beginning', { now: 0 }, / NO {2}clock +1970.*\n +set the system clock/],
 ])('%s is red, with what to do about it, and exit code 1', async (_what, facts, line) => {
   const { code, text } = await told(withRoot(facts));
   expect(text).toMatch(line);
-  expect(text).toMatch(/\n\d things? (has|have) to be put right first\.\n$/);
+  expect(text).toMatch(/\nFix \d problems? before you start\.\n$/);
   expect(code).toBe(1);
 });
 
 test.each([
   ['a pipe', { screen: { isTTY: false } }, / -- {2}terminal +none/],
-  ['a small window', { screen: { ...HEALTHY.screen, columns: 60 } }, / -- {2}terminal +60 x 24\n +make the window at least 80 x 24/],
-  ['a terminal without colours', { screen: { ...HEALTHY.screen, getColorDepth: () => 1 } }, / -- {2}terminal +80 x 24, without colours/],
-  ['a firewall that lets nothing out', { sendDatagram: async () => 'EACCES' }, / -- {2}sockets +no datagrams on this machine \(EACCES\)\n +only for step 08: a firewall/],
-  ['macOS that was not asked yet', { platform: 'darwin', sendDatagram: onlyHere }, /none to the local .*\n +.*privacy/],
+  ['a small window', { screen: { ...HEALTHY.screen, columns: 60 } }, / -- {2}terminal +60 x 24\n +enlarge the window to at least 80 x 24/],
+  ['a terminal without colours', { screen: { ...HEALTHY.screen, getColorDepth: () => 1 } }, / -- {2}terminal +80 x 24, no color/],
+  ['a firewall that lets nothing out', { sendDatagram: async () => 'EACCES' }, / -- {2}sockets +cannot send UDP on this machine \(EACCES\)\n +only affects step 08: allow Node in your firewall/],
+  ['macOS that was not asked yet', { platform: 'darwin', sendDatagram: onlyHere }, /cannot send UDP to the local .*\n +.*privacy/],
   ['no Wi-Fi', { neighbour: null }, / -- {2}sockets +no local network/],
   ['Linux with a firewall', { platform: 'linux', sendDatagram: onlyHere }, /\(EHOSTUNREACH\)\n +.*firewall/],
-  ['WSL', { env: { ...HEALTHY.env, WSL_DISTRO_NAME: 'Debian' } }, / -- {2}sockets +by default, WSL carries no datagrams in/],
-  ['a code space', { env: { ...HEALTHY.env, CODESPACES: 'true' } }, / -- {2}sockets +a code space carries no datagrams in/],
+  ['WSL', { env: { ...HEALTHY.env, WSL_DISTRO_NAME: 'Debian' } }, / -- {2}sockets +by default, WSL cannot receive UDP/],
+  ['a code space', { env: { ...HEALTHY.env, CODESPACES: 'true' } }, / -- {2}sockets +a codespace cannot receive UDP/],
   ['little memory', { freeMemory: 2 ** 28 }, / -- {2}memory +256 MB free\n +close other programs/],
 ])('%s works, but not as well as it could', async (_what, facts, line) => {
   const { code, text } = await told(facts);
@@ -99,7 +99,7 @@ test.each([
   ['lightningcss/index.js', 'require("./lightningcss.node")', /NO {2}tools .*lightningcss.*\n.*security software/],
   ['tsx/esm/api.js', 'require("../dist/tsx.js")', /NO {2}tools .*tsx.*\n +run: npm(\.cmd)? ci/],
   ['typescript/bin/tsc', '', /NO {2}tools +tsc does not run\n +run: npm(\.cmd)? ci/],
-  ['typescript/bin/tsc', 'throw new Error("spawnSync tsc EACCES")', /tsc does not run\n +Something on this machine/],
+  ['typescript/bin/tsc', 'throw new Error("spawnSync tsc EACCES")', /tsc does not run\n +A program in node_modules was blocked/],
 ])('a tool that does not run is found: %s, %s', async (file, text, line) => {
   const { root } = withRoot({ root: 'EMPTY' }) as { root: string };
   const sound = { 'vite/index.js': '', 'lightningcss/index.js': '', 'tsx/esm/api.js': '' };
@@ -116,7 +116,7 @@ test('a port that is taken only matters for the slides', async () => {
   const { port } = server.address() as AddressInfo;
   const { code, text } = await told({ port });
   server.close();
-  expect(text).toContain(`port      ${port} is taken\n               the slides will take another one`);
+  expect(text).toContain(`port      ${port} is in use\n               the slides will use another port`);
   expect(code).toBe(0);
 });
 
@@ -129,7 +129,7 @@ test('--json prints the same findings for programs', async () => {
 
 test('a flag that does not exist is named, with those that do', () => {
   const { status, stderr } = spawnSync(process.execPath, [join(ROOT, 'rumor.js'), 'doctor', '--jsn'], { encoding: 'utf8' });
-  expect([status, stderr]).toEqual([2, 'doctor: unknown argument --jsn; allowed: --json, --network, --help\n']);
+  expect([status, stderr]).toEqual([2, 'doctor: unknown argument --jsn; valid flags: --json, --network, --help\n']);
 });
 
 /** A folder with a package.json and nothing else, or with a file where `.workshop` should be. */

@@ -29,7 +29,7 @@ test.each([
 ])('after %s became %s, our stand-in is not blamed on the learner', async (before, after) => {
   const root = begun(4, (text) => text.replace(before, after));
   const { stdout } = await rumor(['step', '4'], {}, root);
-  expect(stdout).toContain('TODO step 04: take updates in');
+  expect(stdout).toContain('TODO step 04: learn the updates and send feedback');
   expect(stdout).not.toContain('your code sent');
 });
 

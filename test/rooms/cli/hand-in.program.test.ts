@@ -19,14 +19,14 @@ test('hand-in tests what was begun, packs the steps into the folder where it is 
   expect([status, withoutBusy(stderr)]).toEqual([0, '']);
   expect(stdout).toMatch(/^01 {2}Peer selection {6}done\n02 {2}Push +not begun\n/);
   expect(stdout).toContain(`\n  steps/${first}\n`);
-  expect(stdout).toContain(`Hand in this file: ${join(cwd, 'Ann Müller.zip')}\n`);
+  expect(stdout).toContain(`Submit this file: ${join(cwd, 'Ann Müller.zip')}\n`);
   const [handedIn] = [...takeIn(join(cwd, 'Ann Müller.zip'))];
   expect(handedIn).toMatchObject({ name: 'Ann Müller' });
   expect([...handedIn!.files.keys()]).toEqual(STEPS.map(fileOf));
 });
 
 test.each([
-  [['../ann'], /^"\.\.\/ann" cannot be the name of a file everywhere; allowed: .*\n$/],
+  [['../ann'], /^"\.\.\/ann" cannot be the name of a file everywhere; expected .*\n$/],
   [['ann', 'miller'], /^hand-in takes one name; .*\n$/],
 ])('%j is refused in one sentence', async (names, says) => {
   expect(await rumorHere(['hand-in', ...names])).toEqual({ code: 2, stdout: '', stderr: expect.stringMatching(says) });

@@ -51,10 +51,10 @@ test('a lesson may show a conflict as an example, and a folder called Steps is n
   const refusal = async (): Promise<string> => (await rumor(['list'], npmThat(root, ''), root)).stderr;
   mkdirSync(join(root, 'steps', '03-merge'), { recursive: true });
   writeFileSync(join(root, 'steps', '03-merge', 'README.md'), '```\n<<<<<<< a\n=======\n>>>>>>> b\n```\n');
-  expect(await refusal()).toMatch(/^Setting up/);
+  expect(await refusal()).toMatch(/^First-time setup/);
   renameSync(join(root, 'steps'), join(root, 'Steps'));
   // Where letter case does not count, the folder is found.
-  if (!existsSync(join(root, 'steps'))) expect(await refusal()).toContain('Steps must be called steps');
+  if (!existsSync(join(root, 'steps'))) expect(await refusal()).toContain('Steps must be named steps');
 });
 
 test('a conflict that git has left in the settings is named in one sentence', async () => {
@@ -62,9 +62,9 @@ test('a conflict that git has left in the settings is named in one sentence', as
   writeFileSync(join(root, 'tsconfig.json'), '<<<<<<< HEAD\n{}\n=======\n{ }\n>>>>>>> main\n');
   cpSync(join(root, 'tsconfig.json'), join(root, 'solutions', '02-push', 'push.ts'));
   const { stderr } = await rumor(['list'], npmThat(root, ''), root);
-  expect(stderr).toMatch(/^Each of tsconfig.json:1, solutions.02-push.push.ts:1 has marks that git left .*\n$/);
+  expect(stderr).toMatch(/^Each of tsconfig.json:1, solutions.02-push.push.ts:1 has git merge conflict markers .*\n$/);
   expect((await rumor(['doctor'], {}, root)).stdout).toMatch(/NO {2}settings.*\n +Each of tsconfig.json:1/);
-  expect((await rumor(['doctor', '--help'], {}, root)).stdout).toMatch(/^Is this machine ready/);
+  expect((await rumor(['doctor', '--help'], {}, root)).stdout).toMatch(/^Check that this machine is ready/);
   rmSync(join(root, 'tsconfig.json'));
   expect((await rumor(['list'], npmThat(root, ''), root)).stderr).toMatch(/^tsconfig.json is missing/);
 });
@@ -76,7 +76,7 @@ test('a Node that is too old is told which one is needed, before anything is imp
   writeFileSync(join(root, 'rumor.js'), old + readFileSync(join(ROOT, 'rumor.js'), 'utf8').replace(/^#!.*\n/, ''));
   const { status, stdout, stderr } = spawnSync(process.execPath, ['rumor', 'play', '4'], { cwd: root, encoding: 'utf8' });
   expect([status, stdout]).toEqual([1, '']);
-  expect(stderr).toBe('Rumor Has It needs Node 20.19 or newer, and this is 18.20.8: install the LTS version from https://nodejs.org, and open a new terminal.\n');
+  expect(stderr).toBe('Rumor Has It needs Node 20.19 or newer, but found 18.20.8: install the LTS version from https://nodejs.org, then open a new terminal.\n');
 });
 
 test('it works from every folder, and needs no dashes', () => {
@@ -88,7 +88,7 @@ test('it works from every folder, and needs no dashes', () => {
 test('what is missing is installed from the lock file, said in one line, once', async () => {
   const root = freshClone();
   const { stderr } = await rumor(['list'], npmThat(root, INSTALLS), root);
-  expect(stderr).toContain('Setting up, once: npm installs the packages that the lock file names …\nThe packages are installed.\n');
+  expect(stderr).toContain('First-time setup: installing packages with npm …\nPackages installed.\n');
   expect(calls(root)).toEqual([expect.stringMatching(/^ci --include=optional /)]);
   await rumor(['list'], npmThat(root, INSTALLS), root);
   expect(calls(root)).toHaveLength(1);
@@ -103,7 +103,7 @@ test('the error of npm is understood when its settings ask for colour', async ()
   const { port } = registry.address() as AddressInfo;
   const local = { npm_config_registry: `http://127.0.0.1:${port}`, npm_config_noproxy: '127.0.0.1' };
   const env = { ...local, npm_config_color: 'always' };
-  expect((await rumor(['list'], env, root)).stderr).toContain('npm was turned away (E407');
+  expect((await rumor(['list'], env, root)).stderr).toContain("npm's request was rejected (E407");
 });
 
 test('without a network it tries what npm has kept, and then says what to do', async () => {
@@ -112,7 +112,7 @@ test('without a network it tries what npm has kept, and then says what to do', a
   const { code, stderr } = await rumor(['start'], env, root);
   expect(calls(root)).toEqual([expect.not.stringContaining('--offline'), expect.stringMatching(/--offline$/)]);
   expect(stderr.split('\n')[1]).toBe(
-    'npm could not reach its registry (ENOTFOUND: request to x failed). Connect to a network and run this again; without one, take the offline kit of the workshop, and the commands in its README.txt.',
+    'npm could not reach its registry (ENOTFOUND: request to x failed). Connect to a network and try again, or use the offline kit and follow its README.txt.',
   );
   expect(code).toBe(1);
 });
@@ -122,7 +122,7 @@ test('an install that was broken off is done again', async () => {
   await rumor(['list'], npmThat(root, `${INSTALLS}\nconsole.error('npm error code ENOSPC\\nnpm error no space left'); process.exitCode = 1;`), root);
   const { stderr } = await rumor(['list'], npmThat(root, INSTALLS), root);
   expect(calls(root)).toHaveLength(2);
-  expect(stderr).toContain('The packages are installed.');
+  expect(stderr).toContain('Packages installed.');
   expect(existsSync(join(root, '.workshop', 'installing'))).toBe(false);
 });
 
@@ -153,7 +153,7 @@ test('two windows do not install into each other', async () => {
     if (told.includes('waiting')) socket.end();
   }
   await first;
-  expect(told).toContain('Another window is setting up; waiting for it …\n');
+  expect(told).toContain('Waiting for setup to finish in another terminal …\n');
   expect(calls(root)).toHaveLength(1);
 });
 
@@ -162,27 +162,27 @@ test('a folder from which no file can be loaded is refused at once, with what to
   cpSync(freshClone(), root, { recursive: true });
   const { code, stderr } = await rumor(['start'], {}, root);
   expect([code, stderr.split('\n').length]).toEqual([1, 2]);
-  expect(stderr).toMatch(/^The path of this folder holds a "#", and the tools cannot load a file from there: .+c#\. Move the folder, or rename the part with the "#"\.$/m);
+  expect(stderr).toMatch(/^The build tools cannot load files from a path that contains "#": .+c#\. Move or rename the folder to remove the "#"\.$/m);
 });
 
 test('an install that ended well and has brought nothing is no success', async () => {
   const root = freshClone();
   const { code, stderr } = await rumor(['list'], npmThat(root, ''), root);
   expect(code).toBe(1);
-  expect(stderr).toMatch(/npm could not install the packages \(it ended well, but .*vitest.* are not there\)\. Put that right, and run this again\./);
+  expect(stderr).toMatch(/npm could not install the packages \(it reported success, but .*vitest.* are missing\)\. Fix the problem and try again\./);
 });
 
 test('Yarn that keeps packages elsewhere is told what to change', async () => {
   const root = freshClone();
   writeFileSync(join(root, '.pnp.cjs'), '');
   const { stderr } = await rumor(['start'], { ...npmThat(root, INSTALLS), npm_config_user_agent: 'yarn/4.9.1 npm/? node/v22' }, root);
-  expect(stderr).toMatch(/^Yarn keeps the packages where Vite and tsx do not look: write "nodeLinker: node-modules" into \.yarnrc\.yml/);
+  expect(stderr).toMatch(/^Vite and tsx cannot find packages under Yarn Plug'n'Play: add "nodeLinker: node-modules" to \.yarnrc\.yml/);
 });
 
 test('another package manager is left to do its own work', async () => {
   const root = freshClone();
   const { code, stderr } = await rumor(['start'], { ...npmThat(root, INSTALLS), npm_config_user_agent: 'pnpm/10.1.0 npm/? node/v22' }, root);
-  expect([code, stderr]).toEqual([1, 'Some packages are missing: run pnpm install, and then this again.\n']);
+  expect([code, stderr]).toEqual([1, 'Some packages are missing: run pnpm install and try again.\n']);
   expect(existsSync(join(root, 'calls.txt'))).toBe(false);
 });
 
@@ -206,14 +206,14 @@ test('a package that is missing further down gets a sentence', async () => {
   writeFileSync(join(root, 'node_modules', 'tsx', 'package.json'), JSON.stringify({ type: 'module', exports: { './esm/api': './api.js' } }));
   writeFileSync(join(root, 'node_modules', 'tsx', 'api.js'), "import 'get-tsconfig';");
   const { code, stderr } = await rumor(['hint', '1'], env, root);
-  expect([code, stderr]).toEqual([1, `The package get-tsconfig is missing: run ${NPM} ci, and then this again.\n`]);
+  expect([code, stderr]).toEqual([1, `The package get-tsconfig is missing: run ${NPM} ci and try again.\n`]);
 });
 
 test('package.json may begin with the mark that some editors put there', async () => {
   const root = freshClone();
   writeFileSync(join(root, 'package.json'), `\uFEFF${readFileSync(join(root, 'package.json'), 'utf8')}`);
   const { stderr } = await rumor(['list'], npmThat(root, INSTALLS), root);
-  expect(stderr).toContain('The packages are installed.');
+  expect(stderr).toContain('Packages installed.');
 });
 
 test('what nobody expected is shown, also while Vitest listens for it', () => {
@@ -239,7 +239,7 @@ test('a missing program is one sentence also where nobody waits for it, as in a 
   writeFileSync(join(tsx, 'api.mjs'), `Promise.reject(Error("Cannot find module 'a.node'")); await { then() {} };`);
   symlinkSync(join(ROOT, 'node_modules', 'esbuild'), join(root, 'node_modules', 'esbuild'), 'junction');
   const { stderr } = await rumor(['slides', 'build'], {}, root);
-  expect(stderr).toMatch(/^A program in the packages .*security software.*\n$/);
+  expect(stderr).toMatch(/^A binary in node_modules .*security software.*\n$/);
 });
 
 test('an npm that outlives an interrupted start is waited for', async () => {
@@ -253,7 +253,7 @@ test('an npm that outlives an interrupted start is waited for', async () => {
   const said = String(await once(next.stderr, 'data'));
   next.kill();
   await once(next, 'close');
-  expect(said).toContain('waiting for it');
+  expect(said).toContain('Waiting for setup to finish');
 });
 
 test('after an install by npm, Yarn still has its lock file, and is told what to change', async () => {
@@ -283,10 +283,10 @@ test.each(LISTS)('an install by hand counts, after ours has failed at a login pa
 test.each([
   [Buffer.from('{}', 'utf16le'), 'tsconfig.json cannot be read'],
   ['{ oops', 'tsconfig.json cannot be read'],
-  ['{\n"extends": ‘a’\n}', 'tsconfig.json cannot be read from line 2'],
-  ['{\n"a": "it\'s",\n"b": yes\n}', 'tsconfig.json cannot be read from line 3'],
-  ['{\n=======\n}', 'tsconfig.json:2 has marks that git left'],
-  ['\uFEFF{ "include": ["a/*/*.ts"], // mine\n}', 'Setting up'],
+  ['{\n"extends": ‘a’\n}', 'tsconfig.json is not valid JSON at line 2'],
+  ['{\n"a": "it\'s",\n"b": yes\n}', 'tsconfig.json is not valid JSON at line 3'],
+  ['{\n=======\n}', 'tsconfig.json:2 has git merge conflict markers'],
+  ['\uFEFF{ "include": ["a/*/*.ts"], // mine\n}', 'First-time setup'],
 ])('settings that no tool could read are named, and comments in them are fine: %#', async (text, said) => {
   const root = freshClone();
   writeFileSync(join(root, 'tsconfig.json'), text);
@@ -295,8 +295,8 @@ test.each([
 
 test.each([
   ['{ "dependencies": { "chai": "1" } }', '', 'chai is not there'],
-  ['{ "exports": { "./node": "./a.mjs" } }', 'export function cutShort() {', 'A file in node_modules is damaged'],
-  ['{ "exports": { "./node": "./a.mjs" } }', 'throw Error("Build failed with 1 error:\\na.ts")', 'a mistake: a.ts'],
+  ['{ "exports": { "./node": "./a.mjs" } }', 'export function cutShort() {', 'A file in node_modules is corrupted'],
+  ['{ "exports": { "./node": "./a.mjs" } }', 'throw Error("Build failed with 1 error:\\na.ts")', 'an error: a.ts'],
 ])('a package that is half there, or a build that fails, gets a sentence: %#', async (manifest, code, said) => {
   const root = freshClone();
   const writes = Object.entries({ 'package.json': manifest, 'a.mjs': code }).map(([name, text]) => `writeFileSync('node_modules/vitest/${name}', ${JSON.stringify(text)});`);
@@ -322,13 +322,13 @@ test('ui says that a step is in UTF-16', async () => {
   const root = workshopCopy();
   writeFileSync(join(root, 'steps/01-peer-selection/select-peers.ts'), '\uFEFFexport {};', 'utf16le');
   const { stdout, stderr } = await rumor(['ui', '--run', '--open=false', '01-peer'], { NO_COLOR: '1' }, root);
-  expect(stdout + stderr).toContain('select-peers.ts is saved in UTF-16');
+  expect(stdout + stderr).toContain('select-peers.ts is encoded as UTF-16');
 });
 
 test('an install in which a program did not arrive is no success, and is tried again', async () => {
   const root = freshClone();
   const env = npmThat(root, `${INSTALLS}\n(await import('node:fs')).rmSync('node_modules/@esbuild', { recursive: true });\nwriteFileSync('node_modules/.package-lock.json', '{}');`);
-  expect((await rumor(['list'], env, root)).stderr).toContain('did not arrive');
+  expect((await rumor(['list'], env, root)).stderr).toContain('was not downloaded');
   await rumor(['list'], env, root);
   expect(calls(root)).toHaveLength(2);
 });
@@ -345,14 +345,14 @@ test.runIf(process.platform === 'linux')('half a library is installed again, and
 test('packages that only NODE_PATH leads to, as under pnpm, do not count as installed', async () => {
   const root = freshClone();
   const { stderr } = await rumor(['list'], { ...npmThat(root, INSTALLS), NODE_PATH: join(ROOT, 'node_modules') }, root);
-  expect(stderr).toContain('The packages are installed.');
+  expect(stderr).toContain('Packages installed.');
 });
 
 test.skipIf(process.platform === 'win32')('npm test names an esbuild that may not run', async () => {
   const blocked = join(temporaryFolder(), 'esbuild');
   writeFileSync(blocked, '', { mode: 0o644 });
   const { stderr } = await rumor(['test', 'no-such-test'], { ESBUILD_BINARY_PATH: blocked });
-  expect(stderr).toMatch(/^Something on this machine keeps a program/);
+  expect(stderr).toMatch(/^A program in node_modules was blocked/);
 });
 
 test.skipIf(process.platform === 'win32')('so does a command whose own files are in the cache of tsx', async () => {
@@ -361,13 +361,13 @@ test.skipIf(process.platform === 'win32')('so does a command whose own files are
   writeFileSync(scenario, '{ "nodes": 5, }');
   const play = (env = {}) => rumor(['play', '2', '--scenario', scenario], env);
   expect((await play()).stderr).toContain('line 1');
-  expect((await play({ ESBUILD_BINARY_PATH: blocked })).stderr).toMatch(/^Something on this machine keeps a program/);
+  expect((await play({ ESBUILD_BINARY_PATH: blocked })).stderr).toMatch(/^A program in node_modules was blocked/);
 });
 
 test('packages are installed for this system, and also where the lock file is out of date', async () => {
   const root = freshClone();
   const refuses = "if (process.argv[2] === 'ci') { console.error('npm error code EUSAGE'); process.exit(1); }";
-  expect((await rumor(['list'], npmThat(root, `${refuses}\n${INSTALLS}`), root)).stderr).toContain('are installed');
+  expect((await rumor(['list'], npmThat(root, `${refuses}\n${INSTALLS}`), root)).stderr).toContain('Packages installed');
   expect(calls(root).at(-1)).toMatch(new RegExp(`^install .*--os=${process.platform} --cpu=${process.arch}`));
 });
 
@@ -405,14 +405,14 @@ test.skipIf(process.platform === 'win32')('bench names a blocked esbuild, also w
   writeFileSync(blocked, '', { mode: 0o644 });
   await rumor(['bench', '--help']);
   const { stderr } = await rumor(['bench', 'wire', '--datagrams', '10'], { ESBUILD_BINARY_PATH: blocked });
-  expect(stderr).toMatch(/^Something on this machine keeps a program.*\n$/);
+  expect(stderr).toMatch(/^A program in node_modules was blocked.*\n$/);
 });
 
 test.each(['verify', 'reset 2', 'slides build'])('without solutions, %s says whom to ask', async (command) => {
   const root = workshopCopy();
   rmSync(join(root, 'solutions'), { recursive: true });
   const { stderr } = await rumor(command.split(' '), {}, root);
-  expect(stderr).toMatch(/^solutions.* is not there, and this command needs it: ask your instructor for it\n$/);
+  expect(stderr).toMatch(/^this command needs solutions.*, which is missing: ask your instructor for it\n$/);
 });
 
 test.each([

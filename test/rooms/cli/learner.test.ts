@@ -10,7 +10,7 @@ test('in a pipe, a learner is told where they are, hinted, and brought back', as
 
   const start = await run('start');
   expect(start.code).toBe(0);
-  expect(start.stdout).toContain('Write selectPeers, in line');
+  expect(start.stdout).toContain('Implement selectPeers on line');
 
   expect((await run('list')).stdout).toMatch(/1.+Peer selection/);
   const [first, second] = [await run('hint', '2'), await run('hint', '2')];
@@ -21,9 +21,9 @@ test('in a pipe, a learner is told where they are, hinted, and brought back', as
   await run('catch-up', '2');
   await run('catch-up', '3');
   expect(loadProgress(join(root, STATE_FILE)).progress.current).toBe(3);
-  expect((await run('catch-up', '2')).stdout).toContain('holds the solution too: node rumor reset 2');
-  expect((await run('undo', '--list')).stdout).toMatch(/before catch-up to step 3 +<- the next undo\n +steps\/02-push[^]+before catch-up to step 2\n/);
-  expect((await run('undo')).stdout).toMatch(/02-push\/push\.ts is as in [^]+; node rumor undo \S+ brings it back\./);
+  expect((await run('catch-up', '2')).stdout).toContain('also contains the solution. Run node rumor reset 2');
+  expect((await run('undo', '--list')).stdout).toMatch(/before catch-up to step 3 +<- next undo\n +steps\/02-push[^]+before catch-up to step 2\n/);
+  expect((await run('undo')).stdout).toMatch(/02-push\/push\.ts is restored from [^]+; run node rumor undo \S+ to restore it\./);
   expect((await run('undo')).stdout).toContain('01-peer-selection/select-peers.ts is as in');
   expect((await run('undo')).stderr).toMatch(/every backup has been brought back already/);
 });

@@ -16,7 +16,7 @@ async function refusal(name: string, argv: readonly string[], kept: Record<strin
 }
 
 test.each([
-  ['undo --list', 'undo', [], { list: 'true' }, 'npm kept --list for itself, so undo was not run; write it without npm: node rumor undo --list'],
+  ['undo --list', 'undo', [], { list: 'true' }, 'npm did not pass on --list, so undo was not run; run it without npm: node rumor undo --list'],
   ['play 4 --kill 17@5 --plain', 'play', ['4', '17@5'], { kill: 'true', plain: 'true' }, 'node rumor play … --kill NODE@ROUND --plain'],
   ['play 4 --seed=7 --plain', 'play', ['4'], { seed: '7', plain: 'true' }, 'node rumor play 4 --seed 7 --plain'],
   ['play 4 --kill=17@5 --kill=18@6', 'play', ['4'], { kill: '17@5\n\n18@6' }, 'node rumor play 4 --kill 17@5 --kill 18@6'],
@@ -45,5 +45,5 @@ test('undo without its --list undoes nothing', async () => {
   vi.stubEnv('npm_lifecycle_event', 'undo');
   vi.stubEnv('npm_config_list', 'true');
   onTestFinished(() => void vi.unstubAllEnvs());
-  expect(await rumorHere(['undo'])).toEqual({ code: 2, stdout: '', stderr: 'npm kept --list for itself, so undo was not run; write it without npm: node rumor undo --list\n' });
+  expect(await rumorHere(['undo'])).toEqual({ code: 2, stdout: '', stderr: 'npm did not pass on --list, so undo was not run; run it without npm: node rumor undo --list\n' });
 });

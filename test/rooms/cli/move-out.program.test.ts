@@ -27,8 +27,8 @@ function start(home: string): { code: number | null; stdout: string; stderr: str
 test('who installs the workshop as a package gets it in a folder of its own, once', () => {
   const home = installed();
   const first = start(home);
-  expect(first.stderr).toMatch(/^The workshop is in .+rumor-has-it\. Type your next commands there: cd rumor-has-it/);
-  expect(first.stdout).toMatch(/^Is this machine ready/);
+  expect(first.stderr).toMatch(/^The workshop is in .+rumor-has-it\. Run your next commands there: cd rumor-has-it/);
+  expect(first.stdout).toMatch(/^Check that this machine is ready/);
   const file = join(home, 'rumor-has-it', 'steps', '02-push', 'push.ts');
   writeFileSync(file, '// mine');
   expect(start(home)).toEqual({ ...first, stderr: '' });
@@ -73,7 +73,7 @@ test('where no folder can be made, one sentence says so', () => {
   writeFileSync(join(home, 'rumor-has-it'), 'a file is in its place');
   const { code, stderr } = start(home);
   expect([code, stderr.split('\n').length]).toEqual([1, 2]);
-  expect(stderr).toMatch(/^The workshop cannot be written into .+rumor-has-it \(\w+\)\. Go to a folder that is /);
+  expect(stderr).toMatch(/^Cannot write the workshop to .+rumor-has-it \(\w+\)\. Try again in a writable folder /);
 });
 
 test('a file that is named is one of the folder where the command is typed', () => {
@@ -109,7 +109,7 @@ test('node rumor works in the folder where the package was installed', () => {
   const home = installed();
   start(home);
   const { stdout } = spawnSync(process.execPath, ['rumor', 'doctor', '--help'], { cwd: home, encoding: 'utf8' });
-  expect(stdout).toMatch(/^Is this machine ready/);
+  expect(stdout).toMatch(/^Check that this machine is ready/);
 });
 
 test('inside the workshop, the package makes no second one', () => {

@@ -29,7 +29,7 @@ test('you can test, get hints and hand in where the instructor holds the solutio
 
 test('update --from names a step that fails here, and does not replace it once it is done', async () => {
   const [old, fresh] = [workshopWith(`import 'only-installed-there';\n${OWN}${OLD_TODO}`), workshopWith('')];
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Step 1 does not pass here');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Step 1 fails here');
   writeFileSync(join(fresh, 'steps', FILE), OWN);
   expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('up to step 1 stays');
   expect(readFileSync(join(fresh, 'steps', FILE), 'utf8')).toBe(OWN);
@@ -54,7 +54,7 @@ test('update --from replaces a step that was caught up only with one that passes
 
 test('update --from judges a step as list does, which asks the grader', async () => {
   const [old, fresh] = [workshopWith(`import { tmpdir } from 'node:os';\n${OWN}tmpdir();\n`), workshopWith('')];
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toMatch(/Step 1 does not pass here.*be graded/);
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toMatch(/Step 1 fails here.*be graded/);
   expect((await rumor(['list'], {}, fresh)).stdout).toContain('fails in the grader');
   writeFileSync(join(fresh, 'steps', FILE), OWN);
   expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('up to step 1 stays');
@@ -76,7 +76,8 @@ test('update --from says so when a step from there needs the earlier step from t
   const [old, fresh] = [workshopWith(`${slow}export const help = () => 0;\n`), workshopWith(OWN, 2)];
   const push = readFileSync(join(ROOT, 'solutions/02-push/push.ts'), 'utf8');
   writeFileSync(join(old, 'steps/02-push/push.ts'), `import { help } from '../${FILE}';\n${push}help();\n`);
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('needs the earlier steps from there');
+  const updated = await rumor(['update', '--from', old], {}, fresh);
+  expect(updated.stdout).toContain('depends on the earlier steps in that folder');
 });
 
 test('update --from brings a step that is not begun here, although a later one is', async () => {
@@ -95,7 +96,7 @@ test('update says when it finds no folder, or no solutions, and blames no step t
   rmSync(join(fresh, 'solutions'), { recursive: true });
   const { stdout } = await rumor(['update', '--from', old], {}, fresh);
   expect(stdout).toContain('This copy lacks some solutions, so those steps cannot be updated');
-  expect(stdout).not.toContain('does not pass');
+  expect(stdout).not.toContain('fails here');
 });
 
 test('step names an earlier step that is wrong, so that right code is not blamed', async () => {
@@ -104,7 +105,7 @@ test('step names an earlier step that is wrong, so that right code is not blamed
   for (const file of ['02-push/push.ts', '03-merge/merge.ts']) {
     writeFileSync(join(root, 'steps', file), readFileSync(join(ROOT, 'solutions', file)));
   }
-  expect((await rumor(['step', '3'], {}, root)).stdout).toContain('Step 1 does not pass, and this step uses it');
+  expect((await rumor(['step', '3'], {}, root)).stdout).toContain('This step depends on step 1, which is failing');
 });
 
 test('a right step after one that is not begun waits for it, and is taken home', async () => {

@@ -16,12 +16,13 @@ test.each([
   'spawn C:\\ws\\node_modules\\@esbuild\\win32-x64\\esbuild.exe EPERM',
   'An Application Control policy has blocked this file.\nC:\\ws\\node_modules\\@rolldown\\binding\\rolldown.node',
 ])('a program that may not run is no package of another system: %s', (message) => {
-  expect(tellWhatIsMissing(new Error(message))).toMatch(/^Something on this machine keeps a program in node_modules/);
+  expect(tellWhatIsMissing(new Error(message))).toMatch(/^A program in node_modules was blocked/);
 });
 
 test('so it is where only the cause says it', () => {
   const cause = new Error('dlopen(/ws/node_modules/x.node): Operation not permitted');
-  expect(tellWhatIsMissing(new Error('Cannot find native binding', { cause }))).toMatch(/^Something on this machine/);
+  const message = tellWhatIsMissing(new Error('Cannot find native binding', { cause }));
+  expect(message).toMatch(/^A program in node_modules was blocked/);
 });
 
 test.each([
@@ -32,8 +33,8 @@ test.each([
   ["The requested module 'vitest/node' does not provide an export named 'createVitest'", 'vitest'],
   ['The service was stopped: write EPIPE', 'esbuild'],
 ])('a package that an install has left half-done is named: %s', (message, name) => {
-  const sentence = `A part of the package ${name} is missing or damaged: run ${NPM} ci, and then this again`;
-  const orElse = 'if that does not help, security software may be the cause: allow node_modules there';
+  const sentence = `The package ${name} is incomplete or corrupted: run ${NPM} ci and try again`;
+  const orElse = 'if that does not help, allow node_modules in your security software';
   expect(tellWhatIsMissing(new Error(message))).toBe(`${sentence}; ${orElse}.`);
 });
 
@@ -53,8 +54,8 @@ test.each([
 });
 
 test.each([
-  ['another platform: the "a" package is present but this platform\nneeds the "a" package', 'missing or damaged'],
-  ['Transform failed:\nsrc/a.ts:7:0: ERROR: Unexpected "<<"', 'src/a.ts:7 has marks that git left'],
+  ['another platform: the "a" package is present but this platform\nneeds the "a" package', 'missing or corrupted'],
+  ['Transform failed:\nsrc/a.ts:7:0: ERROR: Unexpected "<<"', 'src/a.ts:7 has git merge conflict markers'],
   ['Executable not found: tsc', 'security software'],
 ])('%j gets a sentence', (message, sentence) => {
   expect(tellWhatIsMissing(new Error(message))).toContain(sentence);
@@ -63,5 +64,5 @@ test.each([
 test('a library on a disk that runs no programs is blocked, however deep the cause lies', () => {
   const deepest = new Error('/ws/node_modules/x.node: failed to map segment from shared object');
   const error = new Error('Cannot find native binding', { cause: new Error('Cannot find module', { cause: deepest }) });
-  expect(tellWhatIsMissing(error)).toMatch(/^Something on this machine keeps a program/);
+  expect(tellWhatIsMissing(error)).toMatch(/^A program in node_modules was blocked/);
 });

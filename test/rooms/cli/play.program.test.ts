@@ -11,8 +11,8 @@ describe('play prints', () => {
     const first = await rumor(play);
     expect(first.code).toBe(0);
     expect(first.stdout).toMatch(/^round +1: 2 of 40 know/m);
-    expect(first.stdout).toMatch(/^end: everybody knew after round \d+/m);
-    expect(first.stdout).toMatch(/^over after round \d+: all who are up know the same\.$/m);
+    expect(first.stdout).toMatch(/^end: all nodes reached in round \d+/m);
+    expect(first.stdout).toMatch(/^finished after round \d+: all live nodes have converged\.$/m);
     expect(first.stdout).not.toContain('\x1b');
     expect(await rumorHere(play)).toEqual(first);
   });
@@ -51,20 +51,20 @@ describe('code that goes wrong gets a sentence that names step, node, round and 
   test('an answer that is none', async () => {
     const { code, stdout, stderr } = await rumorHere(['play', '2', '--code', inARound('return undefined as never;')]);
     expect(stdout).not.toMatch(/^ +at \w+ \(/m);
-    expect(stderr).toContain("step 02, node 0, round 1: handle({ type: 'round' }) returned undefined; it must return a list of effects");
+    expect(stderr).toContain("step 02, node 0, round 1: handle({ type: 'round' }) returned undefined; it must return an array of effects");
     expect(code).toBe(1);
   });
 
   test('a loop without end is stopped, and named', async () => {
     const { code, stderr } = await rumorHere(['play', '2', '--code', inARound('while (true);')]);
-    expect(stderr).toContain('step 02, node 0, round 1: handle did not come back within 2 s of processor time, and was stopped: a loop in it never ends');
+    expect(stderr).toContain('step 02, node 0, round 1: handle did not return within 2 s of CPU time and was stopped: this is probably an infinite loop');
     expect(code).toBe(1);
   });
 
   test('many calls that are slow together are no loop without end', async () => {
     const slow = inARound('for (let i = 0; i < 100_000; i++) JSON.stringify([i]);');
     const { stdout } = await rumorHere(['play', '2', '--nodes', '1000', '--code', slow]);
-    expect(stdout).toMatch(/round \d+ did not come back .* too slow for so many nodes/);
+    expect(stdout).toMatch(/round \d+ did not return .* too slow for this many nodes/);
   });
 
   test('a file that does not parse is named, with the line', async () => {
@@ -77,14 +77,14 @@ describe('code that goes wrong gets a sentence that names step, node, round and 
   test('ending the process is not a way out', async () => {
     const leaving = inARound("(globalThis as any).process.exit(0);");
     const { code, stderr } = await rumorHere(['play', '2', '--code', leaving]);
-    expect(stderr).toContain('in round 1 the code ended the process (exit code 0)');
+    expect(stderr).toContain('in round 1 the code terminated the process (exit code 0)');
     expect(code).toBe(1);
   });
 });
 
 test('a variant that is not written is said, beside the picture and in its title, and in a trace', async () => {
   const required = solutionsWith('04-rumor-decay/rumor-decay.ts', (code) => code.replace('  constructor(setup: NodeSetup) {', "  constructor(given: NodeSetup) {\n    const setup: NodeSetup = { ...given, decay: 'feedback-counter' };"));
-  const note = 'This code does not do blind-coin: it is a further task of step 04, and not written yet. What is played is feedback-counter.\n';
+  const note = 'This code does not implement blind-coin yet (a bonus task in step 04). Running feedback-counter instead.\n';
   const shown = await rumorHere(['play', '4', '--decay', 'blind-coin', '--code', required]);
   expect(shown.stdout).toMatch(/^Rumor decay, feedback-counter \(no blind-coin yet\): 40 nodes/);
   expect(shown).toMatchObject({ code: 0, stderr: note });
@@ -93,6 +93,6 @@ test('a variant that is not written is said, beside the picture and in its title
 
 test('a run that is over before all know the same says why', async () => {
   const plain = async (...args: string[]): Promise<string> => (await rumorHere(['play', ...args, '--code', 'solutions'])).stdout;
-  expect(await plain('2', '--rounds', '3')).toMatch(/^over after round 3: that was the last round; --rounds plays more\.$/m);
-  expect(await plain('4', '--kill', '0@2')).toMatch(/^over after round \d+: nobody has anything left to do\.$/m);
+  expect(await plain('2', '--rounds', '3')).toMatch(/^finished after round 3: round limit reached; raise it with --rounds\.$/m);
+  expect(await plain('4', '--kill', '0@2')).toMatch(/^finished after round \d+: all nodes are idle\.$/m);
 });

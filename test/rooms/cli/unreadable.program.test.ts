@@ -46,14 +46,14 @@ test('list names the file that has the marks of git, and not the step beside it'
   cpSync(join(root, 'solutions', file), join(root, 'steps', file));
   writeFileSync(join(root, 'test/01-peer-selection.test.ts'), '<<<<<<< ours\n=======\n>>>>>>> theirs\n');
   const { stdout } = await rumor(['list'], {}, root);
-  expect(stdout).toMatch(/git conflict\n[^]*01-peer-selection.test.ts.* has marks that git left/);
+  expect(stdout).toMatch(/git conflict\n[^]*01-peer-selection.test.ts.* has git merge conflict markers/);
 });
 
 test('list and take-home name a step in UTF-16, and one under a wrong name', async () => {
   const root = workshopCopy();
   const [first, second] = [join(root, 'steps/01-peer-selection/select-peers.ts'), join(root, 'steps/02-push/push.ts')];
   writeFileSync(first, `\uFEFF// mine\n${readFileSync(first, 'utf8')}`, 'utf16le');
-  expect((await rumor(['take-home', temporaryFolder()], {}, root)).stderr).toContain('is saved in UTF-16');
+  expect((await rumor(['take-home', temporaryFolder()], {}, root)).stderr).toContain('is encoded as UTF-16');
   renameSync(second, `${second}.txt`);
   expect((await rumor(['list'], {}, root)).stdout).toMatch(/saved in UTF-16.*\n.*found only 02-push.push.ts.txt/);
 });
@@ -73,9 +73,9 @@ test('a cluster whose step 08 is open says how to run the reference', async () =
 test.each(['select-peers.ts.txt', 'select-peers.txt'])('work that was saved as %s is named', async (name) => {
   const root = workshopCopy();
   cpSync(join(root, 'solutions/01-peer-selection/select-peers.ts'), join(root, 'steps/01-peer-selection', name));
-  expect((await rumor(['step', '1'], {}, root)).stdout).toContain(`${name} has more written`);
+  expect((await rumor(['step', '1'], {}, root)).stdout).toContain(`${name} has more gaps filled in`);
   expect((await rumor(['list'], {}, root)).stdout).toContain(`begun in ${name}`);
-  expect((await rumor(['play', '1'], {}, root)).stderr).toContain(`${name} has more written`);
+  expect((await rumor(['play', '1'], {}, root)).stderr).toContain(`${name} has more gaps filled in`);
 });
 
 test('list does not blame a step for a helper of an earlier one', async () => {
@@ -86,13 +86,14 @@ test('list does not blame a step for a helper of an earlier one', async () => {
   writeFileSync(join(root, 'steps', first), `import{a}from'./h.ts'; void a;\n${solved}`);
   cpSync(join(root, 'solutions', second), join(root, 'steps', second));
   expect((await rumor(['list'], {}, root)).stdout).toMatch(/saved in UTF-16.*\n.*waits for step 01/);
-  expect((await rumor(['take-home', temporaryFolder()], {}, root)).stderr).toContain('h.ts, which is saved in UTF-16');
+  const exported = await rumor(['take-home', temporaryFolder()], {}, root);
+  expect(exported.stderr).toContain('h.ts, which is encoded as UTF-16');
 });
 
 test('a folder for temporary files that cannot be used is named', async () => {
   const file = join(ROOT, 'package.json');
   const { stderr } = await rumor(['list'], { TMPDIR: file, TEMP: file });
-  expect(stderr).toMatch(/^The folder for temporary files, .* cannot be written to .*\n$/);
+  expect(stderr).toMatch(/^The temporary folder .* is not writable .*\n$/);
 });
 
 test('the slides are built from sources that are not in UTF-8, and a conflict in one is named', async () => {
@@ -103,12 +104,12 @@ test('the slides are built from sources that are not in UTF-8, and a conflict in
   writeFileSync(solution, `\uFEFF${readFileSync(solution, 'utf8')}`, 'utf16le');
   expect(await rumor(['slides', 'build'], {}, root)).toMatchObject({ code: 0, stderr: '' });
   appendFileSync(join(root, 'src/sim/simulate.ts'), '<<<<<<< HEAD\n=======\n>>>>>>> theirs\n');
-  expect((await rumor(['slides', 'build'], {}, root)).stderr).toMatch(/simulate.ts:\d+ has marks that git left/);
+  expect((await rumor(['slides', 'build'], {}, root)).stderr).toMatch(/simulate.ts:\d+ has git merge conflict markers/);
 });
 
 test('the grader names a test file in UTF-16', async () => {
   const root = workshopCopy();
   writeFileSync(join(root, 'test/03-merge.test.ts'), '\uFEFFexport {};', 'utf16le');
   const { stderr } = await rumor(['grade', 'solutions', '--steps', '3'], {}, root);
-  expect(stderr).toContain('03-merge.test.ts is saved in UTF-16');
+  expect(stderr).toContain('03-merge.test.ts is encoded as UTF-16');
 });

@@ -17,7 +17,7 @@ test('the compiler of a newer TypeScript is found too', async () => {
 
 test.skipIf(process.platform === 'win32').each([
   [0o644, /EACCES/],
-  [0o755, /the compiler is damaged.*security software/],
+  [0o755, /the TypeScript compiler is corrupted.*security software/],
 ])('a command that needs the compiler learns at once that it does not run (mode %i)', async (mode, why) => {
   const folder = temporaryFolder();
   mkdirSync(join(folder, 'lib'));

@@ -20,7 +20,7 @@ test('the zeros that a power cut leaves are called damaged, and update leaves th
   const [root, step] = [temporaryFolder(), STEPS[0]!];
   const file = join(root, 'steps', fileOf(step));
   replaceFile(file, Buffer.alloc(300));
-  expect(whyUnreadable(file)).toContain('damaged');
+  expect(whyUnreadable(file)).toContain('corrupted');
   await expect(update(root, [step], new Date(0))).rejects.toThrow('damaged');
   expect(readFileSync(file)).toHaveLength(300);
 });

@@ -15,5 +15,5 @@ test.each([
 
 test('lines that are not there, or not after the place before, are lost', () => {
   expect(() => applyEdit(CODE, ['-x'])).toThrow(LostLinesError);
-  expect(() => applyEdit(CODE, ['-d', '@@', '-a'])).toThrow('there is no "a"');
+  expect(() => applyEdit(CODE, ['-d', '@@', '-a'])).toThrow('cannot find the block that starts with "a"');
 });

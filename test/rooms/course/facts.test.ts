@@ -8,8 +8,8 @@ test.each([
   ['memberlist probes score + 1 times slower', 'steps/06-suspicion/README.md', /as many times slower/],
   ['memberlist has no key by default', 'slides/content/cluster.md', /\| memberlist \|(?!.*key).*AES/],
   ['several messages of S3 had a wrong bit', 'steps/03-merge/README.md', /^(?!.*messages).*\bbit\b.*\bS3\b/m],
-  ['Maelstrom passes arguments on', 'FURTHER.md', /program without arguments/],
-  ['challenge 3e has no partition', 'FURTHER.md', /--nemesis partition/],
+  ['Maelstrom passes arguments on', 'docs/next-steps.md', /program without arguments/],
+  ['challenge 3e has no partition', 'docs/next-steps.md', /--nemesis partition/],
   ['podman-compose names containers with underscores', 'src/cluster/containers/README.md', /podman kill \w+-/],
   ["Debian's docker-compose refuses a name at the top", 'src/cluster/containers/compose.yaml', /^name:/m],
 ])('%s: %s does not say otherwise', (_fact, file, mistake) => {

@@ -48,18 +48,18 @@ test.each<[string, Fault]>([
 });
 
 test.each([
-  ['--kill 17', '--kill 17: write it as NODE@ROUND, for example --kill 17@5'],
-  ['--restart x@3', '--restart x@3: write it as NODE@ROUND, for example --restart 17@5'],
-  ['--restart 40@3', '--restart 40@3: there is no node 40; allowed: 0 to 39'],
-  ['--partition 20@5-20:up', '--partition 20@5-20:up: write it as NODE@FROM-TO, for example --partition 20@3-8, or --partition 20@3-8:out'],
-  ['--partition 0@5-20', '--partition 0@5-20: allowed is a node from 1 to 39, so that both sides have somebody'],
-  ['--partition 20@5-5', '--partition 20@5-5: it ends in round 5; allowed: a round after 5, in which it begins'],
-  ['--slow 17@5', '--slow 17@5: write it as NODE@ROUND:MS, for example --slow 17@5:600'],
-  ['--slow 99@5:600', '--slow 99@5:600: there is no node 99; allowed: 0 to 39'],
-  ['--slow 17@5:0', '--slow 17@5:0: MS is 0; allowed: a whole number from 1 to 1000000'],
+  ['--kill 17', '--kill 17: expected NODE@ROUND, for example --kill 17@5'],
+  ['--restart x@3', '--restart x@3: expected NODE@ROUND, for example --restart 17@5'],
+  ['--restart 40@3', '--restart 40@3: there is no node 40; expected 0 to 39'],
+  ['--partition 20@5-20:up', '--partition 20@5-20:up: expected NODE@FROM-TO, for example --partition 20@3-8 or --partition 20@3-8:out'],
+  ['--partition 0@5-20', '--partition 0@5-20: expected a node from 1 to 39, so that neither side is empty'],
+  ['--partition 20@5-5', '--partition 20@5-5: the end round (5) must be after the start round (5)'],
+  ['--slow 17@5', '--slow 17@5: expected NODE@ROUND:MS, for example --slow 17@5:600'],
+  ['--slow 99@5:600', '--slow 99@5:600: there is no node 99; expected 0 to 39'],
+  ['--slow 17@5:0', '--slow 17@5:0: MS is 0; expected an integer from 1 to 1000000'],
   ['--slow 17@99:600', '--slow 17@99:600: this run has rounds 1 to 20'],
-  ['--budget none', '--budget none: that is not a number'],
-  ['--repair-every 0', 'repairEvery is 0; allowed: a whole number from 1 to 100000'],
+  ['--budget none', '--budget none: expected a number'],
+  ['--repair-every 0', 'repairEvery is 0; expected an integer from 1 to 100000'],
 ])('%s is refused', (flag, sentence) => {
   expect(() => read(...flag.split(' '))).toThrow(sentence);
 });

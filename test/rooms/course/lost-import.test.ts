@@ -3,7 +3,7 @@ import { lostImport } from '../../../src/course/lost-import.ts';
 
 test('a name that the starter imported is told with its import', () => {
   expect(lostImport('ReferenceError: selectPeers is not defined', 'steps/02-push/push.ts')).toEqual([
-    "The file began with its import, which an editor may have taken away on saving: import { selectPeers } from '../01-peer-selection/select-peers.ts';",
+    "Your editor may have removed this import on save. Add it back: import { selectPeers } from '../01-peer-selection/select-peers.ts';",
   ]);
   expect(lostImport("handle({ type: 'round' }) threw ReferenceError: createPushNode is not defined", '03-merge/merge.ts')[0]).toContain('createNode as createPushNode');
 });

@@ -13,6 +13,6 @@ test.each([
   const folder = temporaryFolder();
   mkdirSync(join(folder, 'sub'));
   writeFileSync(join(folder, 'sub', there), '');
-  expect(tellNearFile(join(folder, typed))).toBe(`that file is not there, but ${join(folder, 'sub', there)} is`);
+  expect(tellNearFile(join(folder, typed))).toBe(`no such file, but ${join(folder, 'sub', there)} exists`);
   expect(tellNearFile(join(folder, 'sub', 'other.json'))).toBeUndefined();
 });

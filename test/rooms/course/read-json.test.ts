@@ -20,15 +20,15 @@ test.each([
   ['a comma after a text with curly quotes', '{"a": "“b”",}', 'x.json, line 1: JSON does not support trailing commas'],
   ['a comment with # in line 1', '{ # mine\n}', 'x.json, line 1: JSON does not support comments'],
   ['a comment with #', '{\n"a": 1 # it’s small\n}', 'x.json, line 2: JSON does not support comments'],
-  ['curly quotes', '{\n“a”: 1 }', 'x.json, line 2: JSON wants straight quotes ("), and these are curly'],
-  ['a space from a web page', '{\n\u00a0"a": 1 }', 'x.json, line 2: there is a space of another kind'],
+  ['curly quotes', '{\n“a”: 1 }', 'x.json, line 2: JSON requires straight quotes ("), not curly ones'],
+  ['a space from a web page', '{\n\u00a0"a": 1 }', 'x.json, line 2: found a special space character'],
   ['nothing', '\ufeff\n', 'x.json: the file is empty'],
   ['an error below the line ends of an old Mac', '{\r"a": 1,\r}', 'x.json, line 2: JSON does not support'],
-  ['what is no JSON', 'nodes: 5', 'x.json: the file is not JSON, from line 1 on'],
-  ['a mark further down', '{\n<<<<<<< HEAD\n}', 'the marks, from line 2 on'],
-  ['a mark that was forgotten', '{\n=======\n}', 'the marks, from line 2 on'],
-  ['curly quotes between straight ones', '{"a”: “b", "c": 1}', 'these are curly'],
-  ['marks of git', '<<<<<<< HEAD\n{}\n=======\n[]\n>>>>>>> mine\n', 'x.json has marks that git left'],
+  ['what is no JSON', 'nodes: 5', 'x.json: the file is not valid JSON at line 1'],
+  ['a mark further down', '{\n<<<<<<< HEAD\n}', 'the markers, starting at line 2'],
+  ['a mark that was forgotten', '{\n=======\n}', 'the markers, starting at line 2'],
+  ['curly quotes between straight ones', '{"a”: “b", "c": 1}', 'not curly ones'],
+  ['marks of git', '<<<<<<< HEAD\n{}\n=======\n[]\n>>>>>>> mine\n', 'x.json has git merge conflict markers'],
 ])('%s is named, with its line', (_what, text, sentence) => {
   expect(() => jsonIn(Buffer.from(text), 'x.json')).toThrow(sentence);
 });

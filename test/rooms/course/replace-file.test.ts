@@ -73,16 +73,16 @@ describe('a file that another program holds', () => {
     const { disk, files } = heldDisk({ renames: Infinity, writing: true });
     const put = (): void => replaceFile('file', 'new', disk);
     expect(put).toThrow(FileTrouble);
-    expect(put).toThrow(/file cannot be written: that is not allowed here, or another program holds it \(EPERM\)$/);
+    expect(put).toThrow(/file cannot be written: permission denied, or locked by another program \(EPERM\)$/);
     expect([...files]).toEqual([['file', 'old']]);
   });
 });
 
 test.each([
   ['ENOSPC', 'the disk is full'],
-  ['EROFS', 'this disk can only be read'],
-  ['EBUSY', 'another program holds it'],
-  ['UNKNOWN', 'the file system refused'],
+  ['EROFS', 'the disk is read-only'],
+  ['EBUSY', 'locked by another program'],
+  ['UNKNOWN', 'file system error'],
 ])('a disk that answers %s is told in a sentence', (code, reason) => {
   const disk: Disk = {
     ...heldDisk({ renames: 0, writing: false }).disk,
@@ -103,7 +103,7 @@ test('what is in the way is told', () => {
 });
 
 test.each([
-  [Object.assign(new Error(), { code: 'ENOENT', syscall: 'open', path: join(ROOT, 'solutions', 'x.ts') }), 'solutions/x.ts: it is not there (ENOENT)'],
+  [Object.assign(new Error(), { code: 'ENOENT', syscall: 'open', path: join(ROOT, 'solutions', 'x.ts') }), 'solutions/x.ts: no such file or folder (ENOENT)'],
   // Programs, ports and streams fail with the same codes.
   [Object.assign(new Error(), { code: 'ENOENT', syscall: 'spawn git', path: 'git' }), undefined],
   [Object.assign(new Error(), { code: 'EACCES', syscall: 'listen' }), undefined],
@@ -111,7 +111,7 @@ test.each([
   // Once a file is open, Node does not name it.
   [Object.assign(new Error(), { code: 'ENOSPC', syscall: 'write' }), 'a file cannot be written: the disk is full (ENOSPC)'],
   [Object.assign(new Error(), { code: 'EISDIR', syscall: 'read' }), 'a file cannot be read: it is a folder (EISDIR)'],
-  [Object.assign(new Error(), { code: 'ENOENT', syscall: 'mkdir', path: join(ROOT, '.workshop', 'x') }), '.workshop/x: no folder can be made there (ENOENT)'],
+  [Object.assign(new Error(), { code: 'ENOENT', syscall: 'mkdir', path: join(ROOT, '.workshop', 'x') }), '.workshop/x: cannot create a folder there (ENOENT)'],
   [new Error('ENOENT'), undefined],
   ['ENOENT', undefined],
 ])('%o is told as %j', (error, expected) => {

@@ -32,7 +32,7 @@ const silent: GossipNode = { id: 7, handle: () => [], write: () => undefined, re
 test('whom a node may send to is up to the world, and may change', () => {
   const { caller, join, done } = smallWorld();
   const toNine: Effect[] = [{ type: 'send', to: 9, message: { type: 'push' } }];
-  expect(() => caller.carryOut(7, ROUND, toNine)).toThrow(new NodeFault(7, undefined, "handle({ type: 'round' }) returned a message to 9; allowed: one of 3"));
+  expect(() => caller.carryOut(7, ROUND, toNine)).toThrow(new NodeFault(7, undefined, "handle({ type: 'round' }) returned a message to 9; expected one of 3"));
   join(9);
   caller.carryOut(7, ROUND, toNine);
   expect(done).toEqual(['7 sends push to 9']);
@@ -40,20 +40,20 @@ test('whom a node may send to is up to the world, and may change', () => {
 
 test('where no rounds are counted, none is named', () => {
   const { caller } = smallWorld();
-  expect(() => caller.carryOut(7, ROUND, undefined as never)).toThrow(/^node 7: handle\(\{ type: 'round' \}\) returned undefined; it must return a list of effects/);
+  expect(() => caller.carryOut(7, ROUND, undefined as never)).toThrow(/^node 7: handle\(\{ type: 'round' \}\) returned undefined; it must return an array of effects/);
 });
 
 test('effects are carried out in their order, up to the first that is nonsense', () => {
   const { caller, done } = smallWorld();
   const effects = [{ type: 'timer', id: 'ack', after: 300 }, { type: 'send', to: 3, message: { type: 'ping' } }, { type: 'dance' }] as unknown as Effect[];
-  expect(() => caller.carryOut(7, ROUND, effects)).toThrow("returned { type: 'dance' } in its list of effects");
+  expect(() => caller.carryOut(7, ROUND, effects)).toThrow("returned { type: 'dance' } as an effect");
   expect(done).toEqual(['7 sets ack for 300', '7 sends ping to 3']);
 });
 
 test('a list of effects without end is refused before any of them is carried out', () => {
   const { caller, done } = smallWorld();
   const effects = new Array<Effect>(TOO_MANY_EFFECTS).fill({ type: 'timer', id: 'x', after: 1 });
-  expect(() => caller.carryOut(7, ROUND, effects)).toThrow('returned 1000 effects at once; fewer than 1000 are allowed');
+  expect(() => caller.carryOut(7, ROUND, effects)).toThrow('returned 1000 effects at once; expected fewer than 1000');
   expect(done).toEqual([]);
 });
 
@@ -62,7 +62,7 @@ test('the world may change the list of members, the code of a node may not', () 
   join(9);
   caller.carryOut(7, ROUND, []);
   (members.ids as NodeId[]).pop();
-  expect(() => caller.carryOut(7, ROUND, [])).toThrow('changed the list of members, which belongs to everybody');
+  expect(() => caller.carryOut(7, ROUND, [])).toThrow('modified the members array, which all nodes share');
 });
 
 test('code that throws is blamed with the call, and keeps its error as the cause', () => {
@@ -87,6 +87,6 @@ test('a node is its own under the id that it was given', () => {
   const { caller, members } = smallWorld();
   const setup = { id: 7, members: members.ids, random: new SeededRandom(1) } as never;
   expect(caller.create(() => silent, setup)).toBe(silent);
-  expect(() => caller.create(() => ({ ...silent, id: 3 }), setup)).toThrow('node 7: createNode(setup) returned a node with the id 3; it must be setup.id, 7');
-  expect(() => caller.create(() => 7 as never, setup)).toThrow('node 7: createNode(setup) returned 7; it must return a node, with a method handle');
+  expect(() => caller.create(() => ({ ...silent, id: 3 }), setup)).toThrow('node 7: createNode(setup) returned a node with id 3; expected setup.id (7)');
+  expect(() => caller.create(() => 7 as never, setup)).toThrow('node 7: createNode(setup) returned 7; it must return a node with a handle method');
 });

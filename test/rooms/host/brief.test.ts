@@ -43,6 +43,6 @@ describe('a value in a sentence', () => {
 
   it('never throws, whatever is looked at', () => {
     const touchy = { get value(): never { throw new Error('do not touch'); } };
-    expect(brief(touchy)).toBe('an object that throws when it is looked at');
+    expect(brief(touchy)).toBe('an object that throws when inspected');
   });
 });

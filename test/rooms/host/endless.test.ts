@@ -53,11 +53,11 @@ describe('code that does not come back', () => {
       stopIfEndless(60_000, () => undefined);
       for (;;);
     };
-    expect(() => stopIfEndless(LITTLE, around)).toThrow('did not come back within 0.2 s of processor time, and was stopped');
+    expect(() => stopIfEndless(LITTLE, around)).toThrow('did not return within 0.2 s of CPU time and was stopped');
   });
 
   test('is told to print too much where it does', () => {
-    expect(whyEndless(10)).toBe('a loop in it never ends');
-    expect(whyEndless(3_210_000)).toMatch(/^it printed 3.2 MB, .*remove console.log, in earlier steps too\. If that does not help, a loop never ends$/);
+    expect(whyEndless(10)).toBe('this is probably an infinite loop');
+    expect(whyEndless(3_210_000)).toMatch(/^it printed 3.2 MB, .*remove console.log calls, including those in earlier steps\. If that does not help, look for an infinite loop$/);
   });
 });

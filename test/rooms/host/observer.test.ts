@@ -150,8 +150,8 @@ describe('a look inside that fails', () => {
 
   it.each<[string, GossipNode, string]>([
     ['read throws', broken({ read: throws }), "node 3, round 7: read('rumor') threw RangeError: too deep"],
-    ['read returns the value alone', broken({ read: () => 'a' }), "node 3, round 7: read('rumor') returned 'a'; it must return an update, or undefined"],
-    ['read returns null', broken({ read: () => null }), "node 3, round 7: read('rumor') returned null; it must return an update, or undefined"],
+    ['read returns the value alone', broken({ read: () => 'a' }), "node 3, round 7: read('rumor') returned 'a'; it must return an update or undefined"],
+    ['read returns null', broken({ read: () => null }), "node 3, round 7: read('rumor') returned null; it must return an update or undefined"],
     ['isHot throws', broken({ read: () => A, isHot: throws }), "node 3, round 7: isHot('rumor') threw RangeError: too deep"],
     ['beliefs is a list', broken({ beliefs: [4] }), "node 3, round 7: beliefs is [4]; it must be a Map from peers to 'suspect' or 'dead'"],
   ])('is the fault of the node: %s', (_what, node, sentence) => {

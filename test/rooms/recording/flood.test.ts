@@ -19,7 +19,8 @@ test('messages that cause messages are stopped before they fill the memory', () 
   } catch (error) {
     fault = faultOf(error, simulation, 'steps');
   }
-  const sentence = 'round 1: more than 48000 messages were sent; messages that cause messages never end';
+  const sentence =
+    'round 1: more than 48000 messages were sent; nodes are probably replying to each other in an infinite loop';
   expect(fault).toEqual({ sentence, round: 1 });
 });
 
@@ -36,5 +37,5 @@ test('an answer to each rumor about a member is no flood', () => {
   const sent = { type: 'sent', round: 2, at: 0, from: 0, to: 1, message: { type: 'feedback' } } as const;
   const send = (count: number) => () => Array.from({ length: count }, () => listen(sent));
   expect(send(400 * 400)).not.toThrow();
-  expect(send(400 * 410)).toThrow('never end');
+  expect(send(400 * 410)).toThrow('infinite loop');
 });

@@ -16,18 +16,18 @@ test.each(['play 4', 'lab'])('%s tells only of the loop that never ends', async 
   const endless = (code: string): string => code.replace(/.*your code starts/, 'for (;;);$&');
   const folder = solutionsWith('01-peer-selection/select-peers.ts', endless);
   const { stdout, stderr } = await rumor([...line.split(' '), '--decay', 'blind-coin', '--code', folder]);
-  expect(stdout + stderr).toContain('handle did not come back');
+  expect(stdout + stderr).toContain('handle did not return');
   expect(stdout + stderr).not.toContain('setTimeout');
 });
 
 test('lab does not blame the loading of code that ends the process later', async () => {
   const exiting = (code: string): string => code.replace(/.*your code starts/, 'process.exit(0);$&');
   const { stderr } = await rumor(['lab', '--code', solutionsWith('03-merge/merge.ts', exiting)]);
-  expect(stderr).toContain('in round 1 the code ended the process');
+  expect(stderr).toContain('in round 1 the code terminated the process');
 });
 
 test('code that the system kills is not said to have ended the process', async () => {
   const killed = (code: string) => code.replace(/.*your code starts/, "process.kill(process.pid, 'SIGKILL');$&");
   const { stderr } = await rumor(['play', '3', '--code', solutionsWith('03-merge/merge.ts', killed)]);
-  expect(stderr).toMatch(process.platform === 'win32' ? 'exit code' : 'ran out of memory, it seems');
+  expect(stderr).toMatch(process.platform === 'win32' ? 'exit code' : 'probably ran out of memory');
 });

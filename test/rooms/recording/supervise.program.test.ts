@@ -23,7 +23,7 @@ function requestWith(statement: string, nodes = 40): RunRequest {
 describe('a run that does not come back', () => {
   test('is told with the time that it had, more where the group is large, and that it prints too much where it does', async () => {
     const { fault } = await record(requestWith("while (true) console.log('x'.repeat(1000));", 10_000));
-    expect(fault?.sentence).toMatch(/while .+push\.ts was loading the code did not come back within 2\.5 s of processor time, and was stopped: it printed [\d.]+ MB, .*a loop never ends/);
+    expect(fault?.sentence).toMatch(/while .+push\.ts was loading the code did not return within 2\.5 s of CPU time and was stopped: it printed [\d.]+ MB, .*look for an infinite loop/);
   });
 
   test('is stopped after the time for one call, where a round has half a minute', async () => {
@@ -32,13 +32,13 @@ describe('a run that does not come back', () => {
     const [first] = request.scenario.writes;
     const writes = [first!, ...Array.from({ length: 5000 }, (_, i) => ({ ...first!, key: `${i}`, round: 30 }))];
     const { fault } = await record({ ...request, scenario: { ...request.scenario, writes } });
-    expect(fault?.sentence).toContain('node 0, round 1: handle did not come back within 3 s of processor time');
+    expect(fault?.sentence).toContain('node 0, round 1: handle did not return within 3 s of CPU time');
   });
 
   // That a promise alone is waited for as long is tested with the runner, which has the same watch.
   test('is not told to loop where it waits for a timer without end', async () => {
     const { fault } = await record(requestWith('await new Promise(() => setInterval(() => undefined, 10));'));
-    expect(fault?.sentence).toMatch(/while .+push\.ts was loading the code was stopped: it waits for something that does not come/);
+    expect(fault?.sentence).toMatch(/while .+push\.ts was loading the code was stopped: it was waiting for something that never happened/);
   });
 
   test('is ended when nobody waits for it any more', async () => {

@@ -7,7 +7,7 @@ import { refuseIfTooLarge } from '../../../src/recording/too-large.ts';
 import { toggleCut } from '../../../src/sim/changes.ts';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 
-const STOPPED = { fault: { sentence: 'handle did not come back within 3 s of processor time', round: 1 } };
+const STOPPED = { fault: { sentence: 'handle did not return within 3 s of CPU time', round: 1 } };
 const LARGE = { step: 4, code: 'mine', scenario: defineScenario({ nodes: 20_000 }), trace: false };
 
 test('code that runs out of time only in a large group is called slow, and not endless', async () => {
@@ -25,7 +25,7 @@ test('a small run with very long values may be too large, too', async () => {
 
 test('a run in which the reference is stopped too is refused, with the limit', async () => {
   const refusal = refuseIfTooLarge(LARGE, STOPPED, async ({ scenario }) => (scenario.nodes > 40 ? STOPPED : {}));
-  await expect(refusal).rejects.toThrow('too large even for the reference (did not come back within 3 s');
+  await expect(refusal).rejects.toThrow('too large even for the reference solution (did not return within 3 s');
 });
 
 test('nobody waits for the reference to play a whole large run after code was stopped', async () => {
@@ -44,7 +44,7 @@ test('nobody waits for the reference to play a whole large run after code was st
 test('a key of the viewer cannot start a run that the command line would refuse', async () => {
   const { scenario } = toggleCut(defineScenario({ nodes: 2000 }), 4);
   const film = rerun({ ...LARGE, step: 5, scenario }, new AbortController().signal);
-  await expect(film).rejects.toThrow(/too many rumors .* at most \d+ nodes/);
+  await expect(film).rejects.toThrow(/too many membership updates; .* at most \d+ nodes/);
 });
 
 test('a long run of any size says now and then how far it is', () => {
@@ -57,7 +57,7 @@ test('a long run of any size says now and then how far it is', () => {
     for (const tell of tellers) tell({ type: 'playing', round });
   }
   expect(write.mock.calls).toEqual([
-    ['This run takes a while: round 3 of at most 30. Ctrl-C ends it.\n'],
+    ['Still running: round 3 of at most 30. Press Ctrl-C to stop.\n'],
     [expect.stringContaining('round 3 of at most 500')],
   ]);
 });

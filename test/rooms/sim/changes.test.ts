@@ -11,7 +11,7 @@ const calm = defineScenario({ rounds: 20 });
 describe('a node', () => {
   it('goes down from a round on, and comes back from another', () => {
     const killed = toggleNode(calm, 17, 5);
-    expect(killed.said).toBe('node 17 goes down from round 5 on');
+    expect(killed.said).toBe('node 17 goes down in round 5');
     expect(killed.scenario.faults).toEqual([{ type: 'crash', node: 17, at: 5 }]);
     const revived = toggleNode(killed.scenario, 17, 8).scenario;
     expect([4, 5, 7, 8].map((round) => isDownIn(revived, 17, round))).toEqual([false, true, true, false]);
@@ -49,7 +49,7 @@ describe('a cut between two groups', () => {
   it('takes the place of every other, past and scripted', () => {
     const scripted = defineScenario({ rounds: 20, faults: [{ type: 'link', from: [0], to: 'all', loss: 1, at: 9 }] });
     const { scenario, said } = cutBetween(toggleCut(scripted, 3).scenario, [[0, 1], [2, 3, 4]], 5);
-    expect(said).toBe('2 nodes are cut off from the other 3 from round 5 on');
+    expect(said).toBe('2 nodes are partitioned from the other 3 starting in round 5');
     expect(scenario.faults).toMatchObject([{ at: 3, until: 5 }, { from: [0, 1], to: [2, 3, 4], loss: 1, at: 5 }]);
     expect(() => defineScenario(scenario)).not.toThrow();
   });
@@ -58,7 +58,7 @@ describe('a cut between two groups', () => {
 describe('a write', () => {
   it('is newer than all before it, or the first once more', () => {
     const newer = writeAt(calm, 7, 4);
-    expect(newer.said).toBe('node 7 is told “b” in round 4');
+    expect(newer.said).toBe('a client writes “b” to node 7 in round 4');
     expect(newer.scenario.writes.at(-1)).toEqual({ round: 4, node: 7, key: 'rumor', value: 'b', version: 2 });
     expect(writeAt(calm, 7, 4, true).scenario.writes.at(-1)).toEqual({ round: 4, node: 7, key: 'rumor', value: 'a', version: 1 });
     const first = writeAt({ ...calm, writes: [] }, 3, 1, true);

@@ -62,11 +62,11 @@ test('a node is set up with what the scenario says, and with nothing that is onl
 });
 
 test.each([
-  [{ suspicionTimeout: 0 }, 'suspicionTimeout is 0; allowed: a whole number from 1 to 1000000'],
-  [{ repairEvery: 0 }, 'repairEvery is 0; allowed: a whole number from 1 to 100000'],
-  [{ graceRounds: 2.5 }, 'graceRounds is 2.5; allowed: a whole number from 1 to 100000'],
-  [{ budget: 0 }, 'budget is 0; allowed: a whole number of at least 1, or unlimited'],
-  [{ budget: null as never }, 'budget is null; allowed: a whole number of at least 1, or unlimited'],
+  [{ suspicionTimeout: 0 }, 'suspicionTimeout is 0; expected an integer from 1 to 1000000'],
+  [{ repairEvery: 0 }, 'repairEvery is 0; expected an integer from 1 to 100000'],
+  [{ graceRounds: 2.5 }, 'graceRounds is 2.5; expected an integer from 1 to 100000'],
+  [{ budget: 0 }, 'budget is 0; expected an integer of at least 1, or unlimited'],
+  [{ budget: null as never }, 'budget is null; expected an integer of at least 1, or unlimited'],
 ])('%j is refused', (wanted, sentence) => {
   expect(() => defineScenario(wanted)).toThrow(sentence);
 });

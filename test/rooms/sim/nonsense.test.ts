@@ -16,9 +16,9 @@ function play(effects: unknown, id?: number): void {
 }
 
 test.each([
-  ['updates that are no list', [{ type: 'send', to: 2, message: { type: 'push', updates: 'all' } }], "a message whose updates are 'all'; allowed: a list of updates"],
+  ['updates that are no list', [{ type: 'send', to: 2, message: { type: 'push', updates: 'all' } }], "a message whose updates are 'all'; expected an array of updates"],
   ['an update that is none', [{ type: 'send', to: 2, message: { type: 'push', updates: [null] } }], 'a message with the update null'],
-  ['a timer without a name', [{ type: 'timer', after: 5 }], 'a timer with id: undefined; allowed: a text'],
+  ['a timer without a name', [{ type: 'timer', after: 5 }], 'a timer with id: undefined; expected a string'],
   ['a timer that does not move time', [{ type: 'timer', id: 'x', after: 1e-20 }], 'at least 0.001'],
 ])('%s is refused by name', (_what, effects, sentence) => {
   expect(() => play(effects)).toThrow(NodeFault);
@@ -26,7 +26,7 @@ test.each([
 });
 
 test('a node under another name is refused', () => {
-  expect(() => play([], 1)).toThrow('createNode(setup) returned a node with the id 1; it must be setup.id, 0');
+  expect(() => play([], 1)).toThrow('createNode(setup) returned a node with id 1; expected setup.id (0)');
 });
 
 /** Plays nodes that do nothing but what `extra` adds. */
@@ -65,7 +65,7 @@ test.each([
   ['turned around', (list: NodeId[]) => void list.reverse()],
   ['shortened', (list: NodeId[]) => void list.pop()],
 ])('a list of members that was %s is noticed at once', (_what, change) => {
-  const sentence = 'changed the list of members, which belongs to everybody; work on a copy';
+  const sentence = 'modified the members array, which all nodes share; work on a copy';
   const inHandle = (setup: NodeSetup): Partial<GossipNode> => ({
     handle: () => {
       if (setup.id === 2) change(setup.members as NodeId[]);

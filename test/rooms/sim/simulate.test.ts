@@ -220,25 +220,25 @@ describe('nonsense from a node', () => {
   const CALL = "node 1, round 1: handle({ type: 'round' })";
 
   it.each<[CreateNode<never>, string]>([
-    [round(undefined), `${CALL} returned undefined; it must return a list of effects, an empty one when there is nothing to do`],
-    [round(Promise.resolve([])), `${CALL} returned a Promise; it must return a list of effects, an empty one when there is nothing to do`],
-    [round({ type: 'send' }), `${CALL} returned { type: 'send' }; it must return a list of effects, an empty one when there is nothing to do`],
-    [round(new Array(TOO_MANY_EFFECTS).fill(0)), `${CALL} returned 1000 effects at once; fewer than 1000 are allowed`],
-    [effect(undefined), `${CALL} returned undefined in its list of effects; allowed: { type: 'send', … } and { type: 'timer', … }`],
-    [effect(7), `${CALL} returned 7 in its list of effects; allowed: { type: 'send', … } and { type: 'timer', … }`],
-    [effect({ type: 'shout' }), `${CALL} returned { type: 'shout' } in its list of effects; allowed: { type: 'send', … } and { type: 'timer', … }`],
+    [round(undefined), `${CALL} returned undefined; it must return an array of effects, or [] when there is nothing to do`],
+    [round(Promise.resolve([])), `${CALL} returned a Promise; it must return an array of effects, or [] when there is nothing to do`],
+    [round({ type: 'send' }), `${CALL} returned { type: 'send' }; it must return an array of effects, or [] when there is nothing to do`],
+    [round(new Array(TOO_MANY_EFFECTS).fill(0)), `${CALL} returned 1000 effects at once; expected fewer than 1000`],
+    [effect(undefined), `${CALL} returned undefined as an effect; expected { type: 'send', … } or { type: 'timer', … }`],
+    [effect(7), `${CALL} returned 7 as an effect; expected { type: 'send', … } or { type: 'timer', … }`],
+    [effect({ type: 'shout' }), `${CALL} returned { type: 'shout' } as an effect; expected { type: 'send', … } or { type: 'timer', … }`],
     ...[40, -1, 1.5, NaN, '2', undefined, 1].map((to): [CreateNode<never>, string] => [
       effect({ type: 'send', to, message }),
-      `${CALL} returned a message to ${typeof to === 'string' ? `'${to}'` : to}; allowed: another node, from 0 to 39`,
+      `${CALL} returned a message to ${typeof to === 'string' ? `'${to}'` : to}; expected another node, from 0 to 39`,
     ]),
     [effect({ type: 'send', to: 2 }), `${CALL} returned a message without a type: undefined`],
     [effect({ type: 'send', to: 2, message: { updates: [] } }), `${CALL} returned a message without a type: { updates: [] }`],
     ...[0, -5, NaN, Infinity, undefined].map((after): [CreateNode<never>, string] => [
       effect({ type: 'timer', id: 't', after }),
-      `${CALL} returned a timer with after: ${after}; allowed: a number of milliseconds, at least 0.001`,
+      `${CALL} returned a timer with after: ${after}; expected a number of milliseconds, at least 0.001`,
     ]),
     [nodes(() => { throw new RangeError('deep'); }), "node 0, round 1: handle({ type: 'round' }) threw RangeError: deep"],
-    [(() => undefined) as never, 'node 0, round 0: createNode(setup) returned undefined; it must return a node, with a method handle'],
+    [(() => undefined) as never, 'node 0, round 0: createNode(setup) returned undefined; it must return a node with a handle method'],
     [(() => { throw 'no'; }) as never, "node 0, round 0: createNode(setup) threw 'no'"],
   ])('is a fault of that node, in a sentence', (createNode, sentence) => {
     let fault: unknown;

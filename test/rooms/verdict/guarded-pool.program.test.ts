@@ -35,5 +35,5 @@ test('Vitest by itself comes back from a file that loops while it loads, and say
   const code = solutionsWith('01-peer-selection/select-peers.ts', (source) => `${source}\nwhile (true);\n`);
   const { passed, errors } = await plainVitest(code);
   expect(passed).toBe(0);
-  expect(errors).toEqual([expect.stringMatching(/^steps\/01-peer-selection\/select-peers\.ts, or a file it imports, did not finish loading within 0\.7 s of processor time, and was stopped\.\nA loop in it never ends/)]);
+  expect(errors).toEqual([expect.stringMatching(/^steps\/01-peer-selection\/select-peers\.ts, or a file it imports, did not finish loading within 0\.7 s of CPU time and was stopped\.\nThis is probably an infinite loop/)]);
 });

@@ -67,29 +67,29 @@ describe('whatever the code does, there is a verdict', () => {
     const outcome = await inBody('if (fanout === 100) while (true);', { patience: SOON });
     const [first, ...rest] = outcome.tests.filter((each) => !each.passed);
     expect(outcome.tests[0]!.passed).toBe(true);
-    expect(first!.message).toContain('did not come back within 0.7 s of processor time, and was stopped');
+    expect(first!.message).toContain('did not return within 0.7 s of CPU time and was stopped');
     for (const { message } of rest) expect(message).toContain('was not tried again here');
   });
 
   test('an endless loop while the file loads is stopped from outside', async () => {
     const outcome = await atTop('while (true);', { patience: SOON });
-    expect(outcome.trouble?.message).toContain('did not finish loading within 0.7 s of processor time, and was stopped.\nA loop in it never ends');
+    expect(outcome.trouble?.message).toContain('did not finish loading within 0.7 s of CPU time and was stopped.\nThis is probably an infinite loop');
   });
 
   test('an endless loop of promises is stopped from outside, and the test is named', async () => {
     const outcome = await inBody('void (async () => { for (;;) await null; })();', { patience: SOON });
-    expect(outcome.trouble?.message).toMatch(/the test ".+" did not come back within 0\.7 s/);
+    expect(outcome.trouble?.message).toMatch(/the test ".+" did not finish within 0\.7 s/);
   });
 
   // That a timer does not hide this, and that a file may print as it loops, is tested with recorded runs, which have the same watch.
   test('a file that waits for a promise that nobody resolves is not told that it loops', async () => {
     const outcome = await atTop('await new Promise(() => undefined);', { patience: SOON });
-    expect(outcome.trouble?.message).toMatch(/did not finish loading, and was stopped\.\nIt does not loop, it waits/);
+    expect(outcome.trouble?.message).toMatch(/did not finish loading and was stopped\.\nThe code is idle, not looping/);
   });
 
   test('a call that waits is not told that it loops', async () => {
     const outcome = await inBody('if (fanout === 100) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);', { patience: SOON });
-    expect(outcome.trouble?.message).toMatch(/the test ".+" did not come back, and was stopped\.\nIt does not loop, it waits/);
+    expect(outcome.trouble?.message).toMatch(/the test ".+" did not finish and was stopped\.\nThe code is idle, not looping/);
   });
 
   test('a loop that prints is told so', async () => {
@@ -98,7 +98,7 @@ describe('whatever the code does, there is a verdict', () => {
   });
 
   test.each([
-    ['a loop', 'void (async () => { for (;;) await null; })();', 'did not come back within 0.7 s of processor time'],
+    ['a loop', 'void (async () => { for (;;) await null; })();', 'did not return within 0.7 s of CPU time'],
     ['the end of the process', "(globalThis as any).process.kill((globalThis as any).process.pid, 'SIGKILL');", 'The code stopped'],
   ])('%s in a further task leaves the step done', async (_what, statement, message) => {
     const outcome = await inBody(`if (members.length === 10_000) ${statement}`, { patience: SOON });
@@ -123,7 +123,7 @@ describe('whatever the code does, there is a verdict', () => {
     expect(isDone(outcome)).toBe(false);
     const messages = outcome.tests.map(({ message }) => message);
     // Vitest makes a text of null.
-    for (const thrown of ["'oops'", "'null'", '{ code: 7 }']) expect(messages).toContain(`the code threw ${thrown}, which is no error`);
+    for (const thrown of ["'oops'", "'null'", '{ code: 7 }']) expect(messages).toContain(`the code threw ${thrown}, which is not an Error`);
   });
 
   test('an error in a node that is simulated is told with its line', () => expectLineInSimulatedNode(runner));
@@ -147,7 +147,7 @@ describe('whatever the code does, there is a verdict', () => {
 
   test('a file that does not parse is told with its line', async () => {
     const outcome = await with01(SOLUTION.replace(BODY, 'const others = ;'));
-    expect(outcome.trouble?.message).toMatch(/^The file does not parse: (Unexpected token|Expected)[^\x1b\n]*$/);
+    expect(outcome.trouble?.message).toMatch(/^Syntax error: (Unexpected token|Expected)[^\x1b\n]*$/);
     expect(outcome.trouble?.place).toEqual({ file: `solutions/${FILE}`, line: LINE });
   });
 
@@ -160,7 +160,7 @@ describe('whatever the code does, there is a verdict', () => {
   test('an empty file is told', async () => {
     const outcome = await with01('');
     expect(isDone(outcome)).toBe(false);
-    expect(outcome.trouble).toEqual({ message: `solutions/${FILE} must export a function selectPeers, and it does not. The tests call it.`, reset: true });
+    expect(outcome.trouble).toEqual({ message: `solutions/${FILE} must export a function named selectPeers, because the tests call it.`, reset: true });
   });
 
   test('ten megabytes of output are cut, not lost', async () => {
@@ -178,7 +178,7 @@ describe('whatever the code does, there is a verdict', () => {
 
   test('code that runs out of memory is told as that', async () => {
     const outcome = await inBody('const hoard: number[][] = []; for (;;) hoard.push(Array.from({ length: 1e6 }, (_, i) => i * 1.5));');
-    expect(JSON.stringify(outcome)).toMatch(/ran out of memory|did not come back/);
+    expect(JSON.stringify(outcome)).toMatch(/ran out of memory|did not return/);
   });
 });
 
@@ -201,7 +201,7 @@ describe('a step that is written in part', () => {
     const { outcome, failures } = await withFirstGap((code) => code);
     expect([holds(outcome), isDone(outcome), failures]).toEqual([true, false, []]);
     expect(outcome.gaps?.open.map(({ name }) => name)).toEqual(['merge']);
-    expect(verdictLines(outcome).map(textOf).join('\n')).toMatch(/isNewer passes\. Next: merge[^]*our solution fills them in/);
+    expect(verdictLines(outcome).map(textOf).join('\n')).toMatch(/isNewer passes\. Next: merge[^]*reference solution fills in the other gaps/);
   });
 
   test('fails for what is written, and never for what is open', async () => {

@@ -137,11 +137,11 @@ describe('a film', () => {
     // What everybody says of itself from the start is no denial, and neither is what others hear.
     expect(film.denials).toEqual([{ round: 2, node: 2, incarnation: 1 }]);
     expect(topicNamed('beliefs').nodeWords(film, film.frames[2]!, 2)).toEqual([
-      'node 2: up, in incarnation 1, believes everybody alive',
-      'has been accused by 0',
+      'node 2: up, incarnation 1, considers all peers alive',
+      'suspected by 0',
     ]);
-    expect(topicNamed('beliefs').story(film, film.frames[2]!)).toContain('denied by 2');
-    expect(topicNamed('beliefs').figures(film, 2, 2).at(1)!.words).toContain('denied 1');
+    expect(topicNamed('beliefs').story(film, film.frames[2]!)).toContain('refuted by 2');
+    expect(topicNamed('beliefs').figures(film, 2, 2).at(1)!.words).toContain('refuted 1');
     expect(topicNamed('beliefs').figures(film, 1, 2).at(1)!.words).toContain('denied 0');
   });
 

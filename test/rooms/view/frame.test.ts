@@ -77,15 +77,15 @@ describe('a frame', () => {
     maker.listen({ type: 'believes', round: 1, at: 1000, node: 2, peer: 3, belief: 'suspect' });
     const suspicious = drawFrame(maker.finish(), 1, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n');
     expect(suspicious).toMatch(/\? suspects it +1/);
-    expect(suspicious).toContain('node 3 is up   0 believe it dead   1 suspect it   3 believe it alive');
+    expect(suspicious).toContain('node 3 is up   0 consider it dead   1 suspect it   3 consider it alive');
     expect(text('detection', 5, 80, 24)).not.toContain('suspect');
   });
 
   it('says who is wrong about somebody who lives', () => {
     const film = replay('detection', { ...filmOf('detection').scenario, nodes: 20, rounds: 14, faults: [cutAt(4)] });
-    expect(drawFrame(film, 14, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toMatch(/^ whole group: \d+ wrong beliefs that a living node is dead/m);
-    expect(drawFrame(film, 14, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toContain('⠤⠤ wrong beliefs');
-    expect(text('detection', 5, 80, 24)).toContain('node 17 is DOWN   10 believe it dead');
+    expect(drawFrame(film, 14, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toMatch(/^ \d+ false positives across the cluster/m);
+    expect(drawFrame(film, 14, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toContain('⠤⠤ false positives');
+    expect(text('detection', 5, 80, 24)).toContain('node 17 is DOWN   10 consider it dead');
   });
 
   it('says nothing of nodes that are accused later, and keeps their rows free', () => {
@@ -132,7 +132,7 @@ describe('a frame', () => {
     }
     const film = maker.finish();
     const lines = drawFrame(film, 1, { columns: 80, rows: 24 }, OPTIONS).map(textOf);
-    expect(lines.join('\n')).toContain('1-9 tenths know');
+    expect(lines.join('\n')).toContain('. none reached   1-9 tenths');
     expect(lines.filter((row) => /^ [.1-9#o]{70,} *$/.test(row)).length).toBeGreaterThan(5);
   });
 
@@ -149,21 +149,21 @@ describe('a frame', () => {
 describe('news', () => {
   it('comes first: who told whom something new; all else is counted', () => {
     const drawn = text('decay', 5, 80, 24);
-    expect(drawn).toContain(' told  4>26 17>25 21>39');
-    expect(drawn).toContain(' also  63 duplicates, 66 answers');
+    expect(drawn).toContain(' new   4>26 17>25 21>39');
+    expect(drawn).toContain(' also  63 redundant, 66 responses');
     expect(drawn).not.toContain('0=1');
   });
 
   it('is one part of a list of every message, where that is wanted', () => {
     const drawn = text('decay', 5, 80, 24, { messages: true });
-    expect(drawn).toContain(' every message of the round (> new  = duplicate  ! lost)');
+    expect(drawn).toContain(' all messages this round (> new  = redundant  ! lost)');
     expect(drawn).toContain(' 0=1 0=4 1=8');
-    expect(drawn).not.toContain('round by round');
+    expect(drawn).not.toContain('nodes by round');
   });
 
   it('is at most as wide as it is told, whole words only, with the rest counted', () => {
     const drawn = text('push', 4, 40, 12);
-    expect(drawn).toMatch(/^ told  [\d> ]+ {2}\+\d+ more$/m);
+    expect(drawn).toMatch(/^ new   [\d> ]+ {2}\+\d+ more$/m);
   });
 });
 

@@ -19,12 +19,12 @@ function seen(columns = 80): string {
 test('who has not come yet is neither drawn nor counted', () => {
   expect(seen()).toContain(' 7.');
   expect(seen()).not.toContain(' 8.');
-  expect(seen()).toMatch(/node 2 is DOWN +0 believe it dead +7 believe it alive/);
+  expect(seen()).toMatch(/node 2 is DOWN +0 consider it dead +7 consider it alive/);
 });
 
 test('who goes down without a script is said to be down', () => {
-  expect(seen()).not.toContain('nobody is down');
-  expect(seen()).toMatch(/x down \(the truth\) +1/);
+  expect(seen()).not.toContain('no nodes down');
+  expect(seen()).toMatch(/x actually down +1/);
 });
 
 test('beside the title stand the facts that it is given, in place of the numbers of a run', () => {

@@ -29,8 +29,8 @@ describe('plain text', () => {
   it('says that messages arrive twice only where they do', () => {
     const [title, ...lines] = plainLines(filmOf('push', { duplicate: 0.1 }));
     expect(title).toContain(', loss 0%, duplicate 10%, seed ');
-    expect(lines.join('\n')).toMatch(/ sent, \d+ doubled, \d+ duplicate/);
-    expect(plainLines(filmOf('push')).join('\n')).not.toMatch(/doubled|duplicate \d/);
+    expect(lines.join('\n')).toMatch(/ sent, \d+ duplicated, \d+ redundant/);
+    expect(plainLines(filmOf('push')).join('\n')).not.toMatch(/duplicated|duplicate \d/);
   });
 
   it('tells when the world changed', () => {
@@ -45,10 +45,10 @@ describe('plain text', () => {
       }),
     );
     expect(text[2]).toContain('node 5 went down');
-    expect(text[3]).toContain('node 5 came back');
+    expect(text[3]).toContain('node 5 recovered');
     expect(text[4]).toContain('loss is 50%');
     expect(text[5]).not.toContain('loss is');
-    expect(text[6]).toContain('the network is cut');
+    expect(text[6]).toContain('the network is partitioned');
   });
 
   it('says of beliefs who has heard last of what was written, and of its delete', () => {
@@ -73,10 +73,10 @@ describe('plain text', () => {
   });
 
   it('points to a round and a node', () => {
-    expect(plainSpot(filmOf('push'), 3, 17)).toEqual(['look at round 3: node 17: infective, heard it in round 2, via 0 > 27 > 17; it was first to tell 5 21.']);
-    expect(plainSpot(filmOf('detection'), 8, 9)).toEqual(['look at round 8: node 9: up, believes node 17 dead (on its own, round 4); it passed news on to 5, 2.']);
-    expect(plainSpot(filmOf('detection'), 8, 8)).toEqual(['look at round 8: node 8: up, believes everybody alive; it has told nobody anything new.']);
-    expect(plainSpot(filmOf('push'), 99, undefined)).toEqual(['look at round 10 above.']);
+    expect(plainSpot(filmOf('push'), 3, 17)).toEqual(['see round 3: node 17: infective, heard it in round 2, via 0 > 27 > 17; informed 5 21.']);
+    expect(plainSpot(filmOf('detection'), 8, 9)).toEqual(['see round 8: node 9: up, considers node 17 dead (detected locally, round 4); informed 5, 2.']);
+    expect(plainSpot(filmOf('detection'), 8, 8)).toEqual(['see round 8: node 8: up, considers all peers alive; has not informed any peers.']);
+    expect(plainSpot(filmOf('push'), 99, undefined)).toEqual(['see round 10 above.']);
     expect(plainSpot(filmOf('push'), undefined, undefined)).toEqual([]);
   });
 });

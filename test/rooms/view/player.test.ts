@@ -61,7 +61,7 @@ describe('without keys', () => {
     await playFilm(film, world.io, { plain, keys: true });
     expect(world.stdout.text).not.toContain('\x1b');
     const lines = world.stdout.text.trimEnd().split('\n');
-    expect(lines.filter((each) => each.startsWith('round '))).toHaveLength(10);
+    expect(lines.filter((each) => /^round +\d+:/.test(each))).toHaveLength(10);
     // A terminal would break them in the middle of a word, a pipe leaves them whole.
     expect(lines.some((each) => each.length > 80)).toBe(!tty);
   });
@@ -124,14 +124,14 @@ describe('with keys', () => {
     grant();
     await settled();
     await settled();
-    expect((await drive(world)).join('\n')).toContain('loss is 20% from round 4 on');
+    expect((await drive(world)).join('\n')).toContain('loss is 20% starting in round 4');
     await drive(world, 'q');
   });
 
   it('says why a changed world could not be played, and goes on', async () => {
     const world = new FakeWorld();
-    void playFilm(film, world.io, { keys: true, round: 3, rerun: () => Promise.reject(new Error('a loop in it never ends')) });
-    expect((await drive(world, 'c')).join('\n')).toContain('a loop in it never ends');
+    void playFilm(film, world.io, { keys: true, round: 3, rerun: () => Promise.reject(new Error('this is probably an infinite loop')) });
+    expect((await drive(world, 'c')).join('\n')).toContain('this is probably an infinite loop');
     expect((await drive(world, '\x1b[C'))[0]).toContain('round  4/10');
     await drive(world, 'q');
   });

@@ -136,8 +136,8 @@ describe('the raster in plain text', () => {
   it('is the very same, below a sentence that says it in words', () => {
     const film = filmOf('push');
     const lines = plainLines(film);
-    const at = lines.findIndex((row) => row.startsWith('raster: '));
-    expect(lines[at]).toContain('In words: the first knew in round 1, half after round 3, nine tenths after round 4, the last of 40 after round 6.');
+    const at = lines.findIndex((row) => row.startsWith('timeline: '));
+    expect(lines[at]).toContain('The first node was reached in round 1, half by round 3, 90% by round 4, the last of 40 by round 6.');
     const drawn = drawRaster(film, film.frames.length - 1, planRaster(film, 'heard', 79, 99)!, NOBODY).map(textOf);
     expect(lines.slice(at + 1)).toEqual(drawn);
   });
@@ -147,7 +147,7 @@ describe('the raster in plain text', () => {
     const long = filmOf('push', { rounds: 130 });
     for (const each of [film, long]) {
       const lines = plainLines(each);
-      const rows = lines.slice(lines.findIndex((row) => row.startsWith('raster: ')) + 1);
+      const rows = lines.slice(lines.findIndex((row) => row.startsWith('timeline: ')) + 1);
       expect(rows.length).toBeLessThanOrEqual(61);
       for (const row of rows) expect(row.length).toBeLessThanOrEqual(79);
       expect(rows.at(-1)).toMatch(new RegExp(`^ *${each.frames.length - 1} `));

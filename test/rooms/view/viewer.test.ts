@@ -68,13 +68,13 @@ describe('the viewer', () => {
     expect(press(open(3), '1', '7').mark).toBe(17);
     expect(press(open(3), '1', '7', '2').mark).toBe(2);
     expect(press(open(3), '1', 'right', '7').mark).toBe(7);
-    expect(press(open(3), '9', '9')).toMatchObject({ mark: undefined, typed: '', notice: 'there is no node 99: they are 0 to 39' });
+    expect(press(open(3), '9', '9')).toMatchObject({ mark: undefined, typed: '', notice: 'there is no node 99; IDs are 0 to 39' });
     expect(press(open(3), '1', 'escape').mark).toBeUndefined();
   });
 
   it('lists every message in place of the raster, and back', () => {
     expect(press(open(3), 'm').messages).toBe(true);
-    expect(keysOf(press(open(3), 'm'))).toContain('m raster');
+    expect(keysOf(press(open(3), 'm'))).toContain('m timeline');
     expect(press(open(3), 'm', 'm')).toEqual(open(3));
   });
 
@@ -96,7 +96,7 @@ describe('the viewer', () => {
 });
 
 it('tells why a node believes what it does, and goes back with any key', () => {
-  expect(press(open(3), 'w').notice).toContain('which node?');
+  expect(press(open(3), 'w').notice).toContain('select a node');
   const asked = press(open(3), '1', '7', 'w');
   expect(asked).toMatchObject({ why: true, mark: 17 });
   expect(advance(press(open(), 'tab', 'w'), { type: 'tick' }).position).toBe(0);
@@ -127,8 +127,8 @@ describe('the help', () => {
     const named = ['space', 'left', 'right', 'home', 'end', '+', '-', 'tab', 'shift-tab', 'down', 'up', 'number', 'escape', 'w', 'm', 'o', 'n', 'k', 'c', 'l', 'L', '?', 'h', 'q'];
     for (const key of named) expect(page).toMatch(new RegExp(` ${key.replace(/[?+]/, '\\$&')} `));
     expect(page).toContain('theory is the mean-field curve');
-    expect(page).toContain('nobody lost interest (no decay).');
-    expect(page).toContain('? goes back to the picture');
+    expect(page).toContain('rumor never cools (no decay).');
+    expect(page).toContain('press ? to close help');
     expect(text(80, 24, 0, false)).not.toContain('kill');
   });
 
@@ -159,7 +159,7 @@ describe('a change of the world', () => {
     expect(asked.wanted!.scenario.faults).toEqual([{ type: 'crash', node: 17, at: 4 }]);
     expect(statusOf(asked)).toBe('RECORDING');
     const viewer = grant(asked);
-    expect(viewer).toMatchObject({ position: 3, playing: false, wanted: undefined, notice: 'node 17 goes down from round 4 on (space plays on)' });
+    expect(viewer).toMatchObject({ position: 3, playing: false, wanted: undefined, notice: 'node 17 goes down in round 4 (space to resume)' });
     expect(viewer.film.frames[4]!.crashed).toBe(1);
     expect(viewer.film.frames.slice(0, 4)).toEqual(film.frames.slice(0, 4));
     expect(keysOf(viewer)).toContain('k revive');
@@ -172,7 +172,7 @@ describe('a change of the world', () => {
   });
 
   it('needs a node to kill', () => {
-    expect(press(open(3), 'k')).toMatchObject({ wanted: undefined, notice: 'which node? choose one with tab, or type its number; then k' });
+    expect(press(open(3), 'k')).toMatchObject({ wanted: undefined, notice: 'select a node with tab or type its ID, then press k' });
   });
 
   it('raises and lowers the loss', () => {
@@ -190,7 +190,7 @@ describe('a change of the world', () => {
 
   it('to the next seed stays paused in the same round', () => {
     const viewer = grant(press(open(3), 'n'));
-    expect(viewer).toMatchObject({ position: 3, playing: false, notice: 'seed 8 (space plays on)' });
+    expect(viewer).toMatchObject({ position: 3, playing: false, notice: 'seed 8 (space to resume)' });
     expect(viewer.film.scenario.seed).toBe(film.scenario.seed + 1);
   });
 
@@ -218,15 +218,15 @@ describe('a change of the world', () => {
 
   it('that fails leaves the film as it is, and says why', () => {
     const asked = press(open(3), 'c');
-    const viewer = advance(asked, { type: 'refused', of: asked.wanted!, sentence: 'a loop in it never ends' });
-    expect(viewer).toMatchObject({ film, position: 3, wanted: undefined, notice: 'a loop in it never ends' });
+    const viewer = advance(asked, { type: 'refused', of: asked.wanted!, sentence: 'this is probably an infinite loop' });
+    expect(viewer).toMatchObject({ film, position: 3, wanted: undefined, notice: 'this is probably an infinite loop' });
     expect(press(viewer, 'right').notice).toBeUndefined();
   });
 
   it('is not offered where the run cannot be played again', () => {
     const viewer = openViewer(film, { round: 3, canRerun: false });
     expect(keysOf(viewer)).not.toContain('n next seed');
-    expect(press(viewer, 'n')).toMatchObject({ wanted: undefined, notice: 'this run cannot be played again from here' });
+    expect(press(viewer, 'n')).toMatchObject({ wanted: undefined, notice: 'this run cannot be changed here' });
   });
 });
 

@@ -43,8 +43,8 @@ describe('an editor is chosen', () => {
   });
 
   test.each([
-    ['vim "', /has a quote that is not closed/],
-    ["code 'a b", /has a quote that is not closed/],
+    ['vim "', /unclosed quote/],
+    ["code 'a b", /unclosed quote/],
     ['  ', /is empty/],
   ])('a command that makes no sense, %j, is told', (command, expected) => {
     expect(() => commandWords(command)).toThrow(expected);

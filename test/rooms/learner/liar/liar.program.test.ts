@@ -4,7 +4,7 @@ import { rumorHere } from '../../support/cli.ts';
 test('a liar runs beside right nodes, in the run that was asked for', async () => {
   const { code, stdout } = await rumorHere(['liar', '3', '3', '--nodes', '30']);
   expect(code).toBe(0);
-  expect(stdout).toMatch(/right nodes +this liar/);
+  expect(stdout).toMatch(/reference +liar/);
   expect(stdout).toMatch(/end with "a" +0 +30\n.*end with "b" +30 +0\n/);
   expect(stdout).toContain('node rumor play 3 --code .workshop/liar --nodes 30');
 });

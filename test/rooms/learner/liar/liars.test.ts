@@ -16,9 +16,9 @@ test('who is right sees the lines, and who is wrong where to look', async () => 
   const step = STEPS[3]!;
   const letter = choicesOf(step).find(({ liar }) => liar === liarsOf(step)[2])!.letter;
   const right = await rumorHere(['liar', '4', '3', '--say', letter]);
-  expect(right.stdout).toContain('Yes. It tells the second caller');
+  expect(right.stdout).toContain('Correct. It tells the second sender');
   expect(right.stdout).toMatch(/\n- .*\n\+ .*\n/);
   const wrong = await rumorHere(['liar', '4', '3', '--say', letter === 'a' ? 'b' : 'a']);
-  expect(wrong.stdout).toContain('No, that is another one');
+  expect(wrong.stdout).toContain('No, that describes a different liar');
   expect(wrong.stdout).toContain('node rumor liar 4 3 --nodes 1000 --k 1');
 });

@@ -15,14 +15,14 @@ describe('my code and the reference', () => {
     expect(text(MINE, 80)).toBe(
       [
         '  first: first task',
-        '  the reference:',
+        '  reference solution:',
         '    const a = 1;',
         '    return a;',
-        '  yours:',
+        '  your code:',
         '    return 1;',
         '',
         '  second: second task',
-        '  yours is the reference, word for word',
+        '  your code is identical to the reference solution',
       ].join('\n'),
     );
   });
@@ -34,7 +34,7 @@ describe('my code and the reference', () => {
   });
 
   test('are whole files when the marks are gone', () => {
-    expect(text('export const mine = 1;\n', 80)).toMatch(/marks around your code are gone[^]*the reference:[^]*two\(\);[^]*export const mine = 1;/);
+    expect(text('export const mine = 1;\n', 80)).toMatch(/markers around your code are missing[^]*reference solution:[^]*two\(\);[^]*export const mine = 1;/);
   });
 
   test('an empty gap is shown as that', () => {

@@ -88,24 +88,24 @@ describe('the screen', () => {
 
   test('says that the verdict below is older while the tests run, in words', () => {
     const { outcome: _none, film: _no, ...fresh } = STATE;
-    expect(text({ ...STATE, testing: true }, 80, 24).split('\n')[0]).toContain('testing …; below: the save before');
-    expect(text({ ...fresh, testing: true }, 80, 24).split('\n')[0]).not.toContain('below');
+    expect(text({ ...STATE, testing: true }, 80, 24).split('\n')[0]).toContain('testing …; showing last result');
+    expect(text({ ...fresh, testing: true }, 80, 24).split('\n')[0]).not.toContain('last result');
     const early = { ...STATE, testing: true, early: FAILED.tests[1]! };
-    expect(text(early, 80, 24)).not.toContain('below');
-    expect(text({ ...early, panel: 'tests' }, 80, 24)).toContain('fails; testing the rest …; below: the save before');
+    expect(text(early, 80, 24)).not.toContain('last result');
+    expect(text({ ...early, panel: 'tests' }, 80, 24)).toContain('failing; still testing …; showing last result');
   });
 
   test('says that the machine is busy, while that holds up a verdict or a picture', () => {
     const { film: _none, ...unpictured } = STATE;
     expect(text({ ...STATE, testing: true, busy: true }, 80, 24)).toContain('testing …; this machine is busy');
-    expect(text({ ...STATE, testing: true, busy: true, early: FAILED.tests[1]! }, 100, 24)).toContain('fails; testing the rest …; this machine is busy');
-    expect(text({ ...unpictured, recording: true, busy: true }, 80, 40)).toContain('recording the spread through this code … this machine is busy');
+    expect(text({ ...STATE, testing: true, busy: true, early: FAILED.tests[1]! }, 100, 24)).toContain('failing; still testing …; this machine is busy');
+    expect(text({ ...unpictured, recording: true, busy: true }, 80, 40)).toContain('simulating your code … this machine is busy');
   });
 
   test('does not count tests as passing that came before a stop', () => {
-    const stopped = text({ ...STATE, outcome: { ...GREEN, trouble: { message: 'It does not loop, it waits.', stopped: true } } }, 80, 24);
+    const stopped = text({ ...STATE, outcome: { ...GREEN, trouble: { message: 'The code is idle, not looping.', stopped: true } } }, 80, 24);
     expect(stopped).toContain('was stopped');
-    expect(stopped).toContain('3 of 3 tests had passed by then');
+    expect(stopped).toContain('3 of 3 tests had passed before the run was stopped');
     expect(stopped).not.toMatch(/tests pass|all \d+ pass/);
   });
 
@@ -130,21 +130,21 @@ describe('the screen', () => {
   });
 
   test('asks before it resets, in place of the menu', () => {
-    expect(text({ ...STATE, question: { ask: 'reset' } }, 80, 24)).toMatch(/ Put 01-peer-selection\/select-peers\.ts back [^]* no$/);
+    expect(text({ ...STATE, question: { ask: 'reset' } }, 80, 24)).toMatch(/ Reset 01-peer-selection\/select-peers\.ts to the starter[^]* \[y\/N\]$/);
   });
 
   test('asks before it shows a solution, and names the further tasks that it would give away', () => {
     const asked = (outcome: StepOutcome): string => text({ ...STATE, outcome, question: { ask: 'compare' } }, 80, 24).replaceAll(/\s+/g, ' ');
-    expect(asked(FAILED)).toMatch(/The tests do not pass yet\. Show the solution all the same\? y yes \/ any other key no$/);
+    expect(asked(FAILED)).toMatch(/The tests do not pass yet\. Show the solution anyway\? \[y\/N\]$/);
     const titles = ['blind: counts contacts', 'blind: sends no answers', 'coin: tosses', 'coin: is fair'];
     const open = { ...GREEN, tests: [...GREEN.tests, ...titles.map((title) => ({ title, further: true, passed: title === 'coin: tosses' }))] };
-    expect(asked(open)).toMatch(/The solution also gives away further tasks that you have not done: blind, coin\. Show the solution all the same\?/);
+    expect(asked(open)).toMatch(/The solution also reveals bonus tasks that you have not finished: blind, coin\. Show the solution anyway\?/);
   });
 
   test.each([40, 80])('cuts nothing off a question, a sentence, or why a run broke off (%i columns)', (columns) => {
     const long = `${'several words and '.repeat(8)}the end`;
     const said = (state: LoopState): string => text(state, columns, 40).replaceAll(/\s+/g, ' ');
-    expect(said({ ...STATE, question: { ask: 'catch up' } })).toMatch(/Catch up to which step\?.*Any other key: none$/);
+    expect(said({ ...STATE, question: { ask: 'catch up' } })).toMatch(/Catch up to which step \(2 to 8\)\?.*Any other key cancels\.$/);
     expect(said({ ...STATE, notice: long })).toContain(long);
     const { film: _film, ...without } = STATE;
     expect(said({ ...without, fault: { sentence: long, round: 1 } })).toContain(long);
@@ -190,11 +190,11 @@ describe('the screen', () => {
     const further = Array.from({ length: 14 }, (_, i) => ({ title: `task ${i >> 1}: more ${i}`, further: true, passed: i < 2, message: 'a failure\nof some lines' }));
     const with14 = (outcome: StepOutcome): LoopState => ({ ...STATE, outcome: { ...outcome, printed: '', tests: [...outcome.tests.filter((each) => !each.further), ...further] } });
     const green = text(with14(GREEN), 80, 24);
-    expect(green.match(/urther/g)).toHaveLength(1);
-    expect(green).toContain('Further tasks: 1 of 7 done (t shows them)');
+    expect(green.match(/onus/g)).toHaveLength(1);
+    expect(green).toContain('Bonus tasks: 1 of 7 done (press t to list them)');
     expect(green).toContain('round 3/3');
-    expect(text(with14(FAILED), 80, 24)).not.toMatch(/urther/);
-    expect(text({ ...with14(FAILED), panel: 'tests' }, 80, 40)).toContain('Further tasks: 14, when the tests above pass');
+    expect(text(with14(FAILED), 80, 24)).not.toMatch(/onus/);
+    expect(text({ ...with14(FAILED), panel: 'tests' }, 80, 40)).toContain('Bonus tasks: 14 (shown once the tests above pass)');
     expect(text({ ...with14(GREEN), panel: 'tests' }, 80, 60)).toMatch(/ok task 0: more 1\n {2}\. {2}task 1: more 2\n {4}a failure/);
   });
 
@@ -203,18 +203,18 @@ describe('the screen', () => {
     const outcome = { ...FAILED, printed: '', tests: [{ title: 'long', further: false, passed: false, message }] };
     const { types: _types, ...state } = { ...STATE, outcome };
     for (const rows of [20, 24, 32]) expect(text(state, 80, rows)).toContain('round 3/3');
-    expect(text(state, 80, 24)).toContain('… t shows the rest, v the run');
+    expect(text(state, 80, 24)).toContain('… press t for more, v to replay');
   });
 
   test('says that v opens the run that a failure names', () => {
     const outcome = { ...FAILED, tests: [{ title: 'short', further: false, passed: false, message: 'your code  no\nexpected   yes\nbecause    of that\nreplay     node rumor play 1 --seed 3' }] };
-    expect(text({ ...STATE, outcome }, 80, 24)).toContain('replay     press v; elsewhere: node rumor play 1 --seed 3');
+    expect(text({ ...STATE, outcome }, 80, 24)).toContain('replay     press v, or run: node rumor play 1 --seed 3');
   });
 
   test('shows no picture of other code while the one of this code is being made', () => {
     const { film: _film, ...without } = STATE;
     const screen = text({ ...without, recording: true }, 80, 24);
-    expect(screen).toContain('recording the spread through this code');
+    expect(screen).toContain('simulating your code');
     expect(screen).not.toContain('round 3/3');
   });
 
@@ -239,7 +239,7 @@ describe('the screen', () => {
   test('says that an earlier step is broken, for what fails may be its fault', () => {
     const later = { ...FAILED, step: 2 };
     const at2 = (passed: boolean): LoopState => ({ ...STATE, outcome: later, progress: { ...STATE.progress, current: 2, tested: { 1: { of: 'one', passed } } } });
-    const sentence = 'Step 1 does not pass, and this step uses it: look there first.';
+    const sentence = 'This step depends on step 1, which is failing. Fix that first.';
     expect(text(at2(false), 80, 24)).toContain(sentence);
     expect(text(at2(true), 80, 24)).not.toContain(sentence);
     // In the smallest terminal too, below what failed; and no path is broken.
@@ -267,7 +267,7 @@ describe('the screen', () => {
 
   test('a failure is shown while the other tests still run', () => {
     const screen = text({ ...STATE, testing: true, early: FAILED.tests.find(({ passed }) => !passed)! }, 80, 24);
-    expect(screen).toContain('fails; testing the rest');
+    expect(screen).toContain('failing; still testing');
     expect(screen).toContain(FAILED.tests.find(({ passed }) => !passed)!.title);
     expect(screen).not.toContain('tests pass');
   });
@@ -278,12 +278,12 @@ describe('the screen', () => {
     const own = ['one', 'two', 'three', 'four'].map((fingerprint): Written => ({ fingerprint, file: 'own', allReference: false }));
     const all = (passed: boolean): LoopState['progress']['tested'] => Object.fromEntries(own.map(({ fingerprint }, i) => [i + 1, { of: fingerprint, passed }]));
     const changed = list(own, { ...all(true), 1: { of: 'before', passed: true } });
-    expect(changed).toMatch(/1 {2}not tested {2}Peer selection\n {2}2 {2}done/);
-    expect(changed).toContain('not tested: it, or a step before it, has changed since. The tests follow by');
+    expect(changed).toMatch(/1 {2}not tested {3}Peer selection\n {2}2 {2}done/);
+    expect(changed).toContain('not tested: this step or an earlier one has changed. Its tests will rerun');
     const undone = list([{ ...own[0]!, file: 'starter' }, ...own.slice(1)], all(false));
     expect(undone).toMatch(/1 {2}not begun {3}Peer selection\n {2}2 {2}not done {4}Push/);
     expect(undone).toContain('and step 1 is not');
-    expect(list(own, { ...all(true), 4: { of: 'four', passed: false } })).not.toContain('Each step uses');
+    expect(list(own, { ...all(true), 4: { of: 'four', passed: false } })).not.toContain('Each step builds');
   });
 
   test('says that an error comes from an earlier step', () => {
@@ -293,23 +293,23 @@ describe('the screen', () => {
       outcome: { step: 4, printed: '', tests: [{ title: 'one', further: false, passed: false, message, place: { file, line: 12 } }] },
     });
     const first = 'steps/01-peer-selection/select-peers.ts';
-    expect(text(failed('TODO step 01: choose the peers to call', first), 80, 24)).toContain(`    at ${first}:12\n    This comes from step 1, which is not done: each step uses those before it.`);
+    expect(text(failed('TODO step 01: choose the peers to call', first), 80, 24)).toContain(`    at ${first}:12\n    This comes from step 1, which is unfinished. This step depends on it.`);
     expect(text(failed('TypeError: no', first), 80, 24)).toContain('This line is in step 1, which step 4 uses.');
     const own = 'steps/04-rumor-decay/rumor-decay.ts';
     for (const message of ['TODO step 04: tell', 'TypeError: no']) expect(text(failed(message, own), 80, 24)).not.toMatch(/comes from|is in step/);
     const { outcome: _outcome, ...running } = failed('', own);
-    expect(text({ ...running, testing: true, early: { title: 'one', further: false, passed: false, message: 'TODO step 01: choose' } }, 80, 24)).toContain('This comes from step 1, which is not done');
+    expect(text({ ...running, testing: true, early: { title: 'one', further: false, passed: false, message: 'TODO step 01: choose' } }, 80, 24)).toContain('This comes from step 1, which is unfinished');
   });
 
   test('names the key that mends what stopped the tests', () => {
     const outcome: StepOutcome = { step: 1, tests: [], printed: '', trouble: { message: 'it is not there.', reset: true } };
-    expect(text({ ...STATE, outcome }, 80, 24)).toContain('it is not there.\n    Press x to bring back what it started with.');
+    expect(text({ ...STATE, outcome }, 80, 24)).toContain('it is not there.\n    Press x to restore the starter.');
   });
 
   test('says what stopped the tests', () => {
     const outcome: StepOutcome = { step: 1, tests: [], printed: '', trouble: { message: 'SyntaxError: Unexpected token', place: { file: 'steps/x.ts', line: 3 } } };
     const screen = text({ ...STATE, outcome }, 80, 24);
-    expect(screen).toContain('does not run');
+    expect(screen).toContain('failed to run');
     expect(screen).toContain('SyntaxError: Unexpected token');
     expect(screen).toContain('at steps/x.ts:3');
   });
@@ -320,12 +320,12 @@ test('a small world that does not fit keeps its last arrows, and what was expect
   const smallWorld = ['node 0', ...arrows, '', '    your code  this', '    expected   that', '    because    why'].map((text) => line(text));
   const state = { ...firstState(AT_THE_START, 'steps'), files: FILES, testing: false, outcome: FAILED, failingWorld: smallWorld };
   const screen = drawLoop(state, { columns: 80, rows: 30 }, true).map(textOf).join('\n');
-  expect(screen).toMatch(/w shows all of it\.\nnode 0\n(arrow \d+\n)+arrow 9\n +your code +this\n +expected +that\n---/);
+  expect(screen).toMatch(/Press w to see it in full\.\nnode 0\n(arrow \d+\n)+arrow 9\n +your code +this\n +expected +that\n---/);
 });
 
 test('a search that found nothing is not shown as a run that fails', () => {
   const red = { ...firstState(AT_THE_START, 'steps'), files: FILES, testing: false, outcome: FAILED };
   const { state } = reduce(red, { type: 'small world', lines: [line('No bug found')], open: true });
   const screen = drawLoop({ ...state, panel: 'verdict' }, { columns: 80, rows: 30 }, true).map(textOf).join('\n');
-  expect(screen).not.toContain('also fails');
+  expect(screen).not.toContain('counterexample');
 });

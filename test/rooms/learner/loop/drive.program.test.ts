@@ -32,12 +32,12 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     const save = (file: string, text: string): void => writeFileSync(join(root, file), text);
     const loop = drive(root, ['start', '--no-open']);
 
-    const first = await loop.shows('Write selectPeers, in line');
+    const first = await loop.shows('Implement selectPeers on line');
     expect(first).toMatch(/Step 1 of \d: Peer selection/);
     expect(first).toContain(`${STEP_1}:`);
 
     save(STEP_1, WRITTEN_BY_A_LEARNER.replace('members.filter((member) => member !== self)', '[...members]'));
-    expect(await loop.shows('x never returns the caller itself')).toMatch(/because +a call to yourself/);
+    expect(await loop.shows('x never returns self')).toMatch(/because +a message to yourself/);
 
     save('steps/helper.ts', "throw new Error('as it was');");
     save(STEP_1, `import '../helper.ts';${WRITTEN_BY_A_LEARNER}`);
@@ -46,7 +46,7 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     await loop.shows('saved again');
 
     save(STEP_1, 'while (true);');
-    await loop.shows('A loop in it never ends');
+    await loop.shows('This is probably an infinite loop');
 
     save(STEP_1, WRITTEN_BY_A_LEARNER);
     const green = await loop.shows(/all \d+ pass/);
@@ -55,7 +55,7 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     await loop.shows(/round +3\/20/);
 
     loop.press('n');
-    await loop.shows('Write push, in line');
+    await loop.shows('Implement push on line');
     loop.press('h');
     await loop.shows(/Hint 1 of \d/);
     loop.press('h');
@@ -65,13 +65,13 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     loop.press('l');
     await loop.shows('<- you are here');
     loop.press('?');
-    await loop.shows('Nothing is lost');
+    await loop.shows('Catch-up and reset back up');
     loop.press('?');
-    await loop.shows('Write push, in line');
+    await loop.shows('Implement push on line');
     loop.press('q');
 
     expect(await loop.ended).toBe(0);
-    expect(loop.raw()).toMatch(/\x1b\[\?1049lnpm start brings you back\.\r\n$/);
+    expect(loop.raw()).toMatch(/\x1b\[\?1049lRun npm start to resume\.\r\n$/);
     expect(JSON.parse(readFileSync(join(root, '.workshop', 'state.json'), 'utf8'))).toMatchObject({ current: 2, done: [1], hints: { 2: 2 } });
   });
 
@@ -84,9 +84,9 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     // As long as the lesson's question stands there, c answers it.
     await loop.shows('Guess first');
     loop.press('b');
-    await loop.shows('Your guess is b.');
+    await loop.shows('You guessed b.');
     loop.press('c');
-    await loop.shows('Catch up to which step?');
+    await loop.shows('Catch up to which step');
     loop.press('3');
     await loop.shows('Caught up: step 1, 2.');
     const caughtUp = await loop.shows(/Step 3 of \d: Merge +0 of \d written/);
@@ -100,7 +100,7 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     expect(loadProgress(join(root, STATE_FILE)).progress.current).toBe(4);
 
     loop.press('l');
-    expect((await loop.shows('Press the number of a step')).match(/^ +\d +caught up /gm)).toHaveLength(3);
+    expect((await loop.shows('Press a step number')).match(/^ +\d +caught up /gm)).toHaveLength(3);
     loop.press('2');
     await loop.shows(/Step 2 of \d: Push +all \d+ pass/);
     await loop.shows(/round +\d+\//);
@@ -113,7 +113,7 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     await loop.shows('n next step');
 
     loop.press('x');
-    await loop.shows('back to how it started?');
+    await loop.shows('to the starter?');
     loop.press('n');
     expect(await loop.shows('Nothing was changed.')).toMatch(/h why.*q quit/);
 
@@ -122,7 +122,7 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     // From the viewer too, Ctrl-C leaves at once.
     loop.press('\x03');
     expect(await loop.ended).toBe(0);
-    expect(loop.raw()).toMatch(/npm start brings you back\.\r\n$/);
+    expect(loop.raw()).toMatch(/Run npm start to resume\.\r\n$/);
 
     rumor('undo');
     rumor('undo');
@@ -138,7 +138,7 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     loop.press('l2');
     await loop.shows(`you edit ${join(root, STEP_2)}`);
     loop.press('// by hand\r');
-    await loop.shows('Write push, in line');
+    await loop.shows('Implement push on line');
     expect(readFileSync(join(root, STEP_2), 'utf8')).toMatch(/^\/\/ by hand$/m);
     loop.signal('SIGHUP');
     expect(await loop.ended).toBe(129);
@@ -153,9 +153,9 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     writeFileSync(join(root, 'steps/05-failure-detection/failure-detection.ts'), `${old}const timerId = String;\n`);
     moveTo(join(root, STATE_FILE), 6);
     const loop = drive(root, ['start', '--no-open']);
-    await loop.shows('y yes');
+    await loop.shows('[y/N]');
     loop.press('y');
-    expect(await loop.shows('Your step 5 was not changed')).not.toContain('y yes');
+    expect(await loop.shows('Your step 5 was not changed')).not.toContain('[y/N]');
   });
 
   test('gives the terminal back on SIGTERM', async () => {

@@ -36,7 +36,7 @@ function said(...events: LoopEvent[]): string[][] {
 const key = (name: string): LoopEvent => ({ type: 'key', name });
 
 test('the start names the step, the lesson and the keys', () => {
-  expect(said()[0]!.join('\n')).toMatch(/Step 1 of \d: Peer selection\nThe lesson: steps\/01-peer-selection\/README\.md\n.*h hint/);
+  expect(said()[0]!.join('\n')).toMatch(/Step 1 of \d: Peer selection\nLesson: steps\/01-peer-selection\/README\.md\n.*h hint/);
 });
 
 test('a verdict is said once, with what the code printed', () => {
@@ -55,7 +55,7 @@ test('that an earlier step is broken is said when it is known, and once', () => 
     { type: 'tick' },
   );
   expect(verdict!.join()).not.toContain('Step 1');
-  expect(survey).toEqual(['  Step 1 does not pass, and this step uses it: look there first.']);
+  expect(survey).toEqual(['  This step depends on step 1, which is failing. Fix that first.']);
   expect(tick).toEqual([]);
 });
 
@@ -67,16 +67,16 @@ test('each hint is said when it is asked for', () => {
 
 test('help is about keys that do something here', () => {
   const help = said(key('?'))[1]!.join('\n');
-  expect(help).toContain('v  print a run round by round');
-  expect(help).not.toMatch(/screen|closes a page|scroll/);
+  expect(help).toContain('v  print the failing run');
+  expect(help).not.toMatch(/screen|close a page|scroll/i);
 });
 
 test('on the last step nothing offers another one', () => {
   const last = { ...START, progress: { ...AT_THE_START, current: STEPS.length } };
   const green = reduce(last, { type: 'tested', outcome: { step: STEPS.length, printed: '', tests: [{ title: 'one', further: false, passed: true }] } }).state;
   const spoken = [...sayLoop(undefined, last), ...sayLoop(last, green)].map(textOf).join('\n');
-  expect(spoken).toContain('It was the last one');
-  expect(spoken).not.toMatch(/n next|n goes on/);
+  expect(spoken).toContain('it was the last one');
+  expect(spoken).not.toMatch(/n next|Press n/);
 });
 
 test('lines end at blanks, not in the middle of a word', () => {
@@ -88,6 +88,6 @@ test('lines end at blanks, not in the middle of a word', () => {
 
 test('a question and its answer are said', () => {
   const [, question, answer] = said(key('x'), key('n'));
-  expect(question!.join('\n')).toContain('back to how it started?');
+  expect(question!.join('\n')).toContain('to the starter?');
   expect(answer).toEqual(['Nothing was changed.']);
 });

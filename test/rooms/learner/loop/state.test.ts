@@ -108,7 +108,7 @@ describe('a notice', () => {
   const said = after(START, tested(RED), 'n').state;
 
   test('is gone with the next key', () => {
-    expect(said.notice).toContain('Not yet');
+    expect(said.notice).toContain('not passing yet');
     expect(after(said, 't').state.notice).toBeUndefined();
   });
 
@@ -117,13 +117,13 @@ describe('a notice', () => {
   });
 
   test('stays while the tests run for a reason that is not a save: they do after a catch-up', () => {
-    expect(after(said, { ...SAVED, saved: false }, tested(RED)).state.notice).toContain('Not yet');
+    expect(after(said, { ...SAVED, saved: false }, tested(RED)).state.notice).toContain('not passing yet');
   });
 });
 
 describe('going on', () => {
   test('n goes to the next step only when this one is done', () => {
-    expect(after(START, tested(RED), 'n')).toMatchObject({ todo: [], state: { notice: expect.stringContaining('Not yet') } });
+    expect(after(START, tested(RED), 'n')).toMatchObject({ todo: [], state: { notice: expect.stringContaining('not passing yet') } });
     expect(after(START, tested(GREEN), 'n').todo).toEqual([{ do: 'go to', step: 2 }]);
   });
 
@@ -144,7 +144,7 @@ describe('going on', () => {
   test('l lists the steps, and a number jumps to one', () => {
     expect(after(START, 'l').state.panel).toBe('steps');
     expect(after(START, 'l', '4').todo).toEqual([{ do: 'go to', step: 4 }]);
-    expect(after(START, 'l', '9')).toMatchObject({ todo: [], state: { notice: `There are ${STEPS.length} steps.` } });
+    expect(after(START, 'l', '9')).toMatchObject({ todo: [], state: { notice: `There are only ${STEPS.length} steps.` } });
     expect(after(START, '4').todo).toEqual([]);
   });
 
@@ -189,7 +189,7 @@ describe('what cannot be taken back is asked first', () => {
     const asked = reduce(START, { type: 'outdated' }).state;
     expect(asked.question).toEqual({ ask: 'update' });
     expect(after(asked, 'y').todo).toEqual([{ do: 'update' }]);
-    expect(after(asked, 'n')).toMatchObject({ todo: [], state: { notice: 'Nothing was changed. node rumor update does it later.' } });
+    expect(after(asked, 'n')).toMatchObject({ todo: [], state: { notice: 'Nothing was changed. You can run node rumor update later.' } });
   });
 
   test.each([['3', [{ do: 'catch up', step: 3 }]], ['1', []], [String(STEPS.length + 1), []], ['y', []]])('catch up: %s', (key, todo) => {
@@ -200,7 +200,7 @@ describe('what cannot be taken back is asked first', () => {
     expect(after(START, tested(GREEN), 'd').todo).toEqual([{ do: 'read both' }]);
     expect(after(START, tested(RED), 'd')).toMatchObject({ todo: [], state: { question: { ask: 'compare' } } });
     expect(after(START, tested(RED), 'd', 'y').todo).toEqual([{ do: 'read both' }]);
-    expect(after(START, tested(RED), 'd', 'q')).toMatchObject({ todo: [], state: { notice: 'The solution stays covered.' } });
+    expect(after(START, tested(RED), 'd', 'q')).toMatchObject({ todo: [], state: { notice: 'The solution stays hidden.' } });
   });
 
   test('the solution of further tasks that are open is shown after a yes', () => {
@@ -281,7 +281,7 @@ describe('the picture', () => {
   test('v asks for the viewer', () => {
     expect(after(START, 'v').todo).toEqual([{ do: 'view' }]);
     const waiting = after(after(START, 'v').state, 'h');
-    expect(waiting).toMatchObject({ todo: [], state: { panel: START.panel, progress: START.progress, notice: 'One moment: the run is still being recorded. q quits.' } });
+    expect(waiting).toMatchObject({ todo: [], state: { panel: START.panel, progress: START.progress, notice: 'The run is still being recorded. Wait a moment, or press q to quit.' } });
     expect(after(waiting.state, 'v').todo).toEqual([]);
     expect(after(waiting.state, 'q').todo).toEqual([{ do: 'quit' }]);
     const back = reduce(waiting.state, { type: 'viewed', text: '' }).state;
@@ -301,7 +301,7 @@ describe('what a step asks before the first line is written', () => {
     const begun = after(START, entered()).state;
     expect(asked(begun)).toMatch(/From last time: When did it stop\?\n {4}a {2}soon\n/);
     const recalled = after(begun, 'a').state;
-    expect(asked(recalled)).toMatch(/It is b\. It took long\.[^]*Guess first: And now\?/);
+    expect(asked(recalled)).toMatch(/The answer is b\. It took long\.[^]*Guess first: And now\?/);
     const { state, todo } = after(recalled, 'c');
     expect([state.progress.guesses, asked(state), todo]).toEqual([{ 1: 'c' }, '', [{ do: 'remember' }]]);
   });
@@ -326,9 +326,9 @@ describe('what a step asks before the first line is written', () => {
     const told = (state: LoopState): string[] => guessLines(state).map(textOf);
     const guessed = after(START, entered(), 'escape', 'a').state;
     expect(told(after(guessed, tested(RED)).state)).toEqual([]);
-    expect(told(after(guessed, tested(GREEN)).state)).toEqual(['  you guessed: a) at once', '  It is b. So it is.']);
+    expect(told(after(guessed, tested(GREEN)).state)).toEqual(['  you guessed: a) at once', '  The answer is b. So it is.']);
     const right = after(START, entered(), 'escape', 'b', tested(GREEN)).state;
-    expect(told(right)[1]).toBe('  That is right. So it is.');
+    expect(told(right)[1]).toBe('  Correct. So it is.');
     expect(told(after(START, entered(), 'escape', tested(GREEN)).state)).toEqual(["  The answer to the lesson's question: So it is."]);
     const before = { ...right, progress: { ...right.progress, guesses: { 1: 'About 12' } } };
     expect(told(before)[0]).toBe('  you guessed: About 12');
@@ -343,14 +343,14 @@ describe('a step that is written in part', () => {
 
   test('is at the next gap when what is written holds, and else at the last one written', () => {
     const begun = { ...START, shuffled };
-    expect(titles(after(begun, tested({ ...GREEN, gaps })).state)).toEqual(['First', 'Second', 'The lines of two, out of order']);
-    expect(titles(after(begun, tested({ ...RED, gaps })).state).at(-1)).toBe('The lines of one, out of order');
-    expect(titles(after(begun, tested(RED)).state).at(-1)).toBe('The lines of three, out of order');
+    expect(titles(after(begun, tested({ ...GREEN, gaps })).state)).toEqual(['First', 'Second', 'The lines of two, shuffled']);
+    expect(titles(after(begun, tested({ ...RED, gaps })).state).at(-1)).toBe('The lines of one, shuffled');
+    expect(titles(after(begun, tested(RED)).state).at(-1)).toBe('The lines of three, shuffled');
   });
 
   test('is not done, whatever passes', () => {
     const { state } = after(START, tested({ ...GREEN, gaps }), 'n');
-    expect(state).toMatchObject({ progress: { tested: { 1: { passed: false } } }, notice: expect.stringContaining('Not yet') });
+    expect(state).toMatchObject({ progress: { tested: { 1: { passed: false } } }, notice: expect.stringContaining('not passing yet') });
   });
 });
 
@@ -364,8 +364,8 @@ describe('after the last step', () => {
     const ended = after(green, { type: 'ended', written: 61 }).state;
     const page = endLines(ended).map(textOf).join('\n');
     expect(page).toContain(`You built: ${STEPS.at(-1)!.title.toLowerCase()}.`);
-    expect(page).toContain('61 lines of yours, 1 tests passed, 40 rounds played.');
-    expect(page).toContain('FURTHER.md');
+    expect(page).toContain('61 lines written, 1 tests passed, 40 rounds simulated.');
+    expect(page).toContain('docs/next-steps.md');
     expect(after(ended, 'n').state.panel).toBe('verdict');
   });
 
@@ -393,7 +393,7 @@ describe('a step that turns green', () => {
   test('is doubted if a small world fails, until the next verdict', () => {
     const found: LoopEvent = { type: 'small world', lines: [], open: false };
     const told = (...events: LoopEvent[]): string => doubtLines(after(START, ...events).state).map(textOf).join();
-    expect(told(green!, found)).toContain('a case that the tests miss: w shows it');
+    expect(told(green!, found)).toContain('a case that the tests miss. Press w to see it');
     expect([told(red!, found), told(green!, found, green!), told(green!, { ...found, open: true })]).toEqual(['', '', '']);
   });
 });

@@ -28,7 +28,7 @@ test.each(['process', 'document', 'setTimeout'])('a name of Node or of a browser
     setTimeout: '',
   }[name];
   const { first } = errorsIn(`steps/02-push/push.ts(3,1): error TS2591: Cannot find name '${name}'.${advice}\n`);
-  expect(first).toBe(`steps/02-push/push.ts:3  There is no '${name}' here: protocol code has no Node and no browser, only what it is given.`);
+  expect(first).toBe(`steps/02-push/push.ts:3  '${name}' is not available: protocol code cannot use Node or browser APIs.`);
 });
 
 test('a name that is only misspelt is told as TypeScript tells it', () => {
