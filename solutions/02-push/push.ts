@@ -1,8 +1,8 @@
 /**
- * Step 02: a node that pushes what it knows.
+ * Step 02: push gossip.
  *
- * Once a round it calls a few peers and tells them everything it knows. What it hears, it
- * remembers, and tells from the next round on.
+ * Once per round, a node pushes every update it knows to a few peers. It stores the updates it receives and passes
+ * them on from the next round.
  */
 import type { Effect, GossipEvent, GossipNode, Merge, NodeId, NodeSetup, Update } from '../../src/gossip/types.ts';
 import { selectPeers } from '../01-peer-selection/select-peers.ts';
@@ -10,7 +10,7 @@ import { selectPeers } from '../01-peer-selection/select-peers.ts';
 export type Push = { readonly type: 'push'; readonly updates: readonly Update[] };
 
 /**
- * Sends `updates` to `setup.fanout` peers, in one message each. A receiver may change what it gets, so give each
+ * Send `updates` to `setup.fanout` peers, one message per peer. A receiver may modify what it gets, so give each
  * message its own copy of every update. If there are no updates, send nothing.
  */
 export function push(setup: NodeSetup, updates: readonly Update[]): Effect<Push>[] {
@@ -20,7 +20,7 @@ export function push(setup: NodeSetup, updates: readonly Update[]): Effect<Push>
   return peers.map((to) => ({
     type: 'send',
     to,
-    // Field by field: V8 takes several times as long over { ...update }.
+    // Copying field by field is several times faster in V8 than { ...update }.
     message: { type: 'push', updates: updates.map(({ key, value, version, writer }) => ({ key, value, version, writer })) },
   }));
   // --- your code ends here ---
@@ -39,12 +39,12 @@ class PushNode implements GossipNode<Push> {
   }
 
   /**
-   * Something has happened. When a round begins, tell peers all that you know. When a message comes, take its
-   * updates in: `merge` decides what to believe. You tell them in the next round, and not before.
-   * Timers are for later steps.
+   * Handle one event. At the start of a round, push every update you know. When a message arrives, pass its updates to
+   * `this.merge`, which decides which ones to store. Don't forward them until the next round. Ignore timers: they are
+   * for later steps.
    */
   handle(event: GossipEvent<Push>): Effect<Push>[] {
-    // --- your code starts here: push in a round, remember what a message brings ---
+    // --- your code starts here: push each round, and merge incoming updates ---
     switch (event.type) {
       case 'round':
         return push(this.setup, [...this.known.values()]);
@@ -74,7 +74,7 @@ class PushNode implements GossipNode<Push> {
   }
 }
 
-/** Believes whatever it hears first. Step 03 shows why that is not enough, and puts yours in its place. */
+/** Keeps the first update it receives for each key. Step 03 shows why that isn't enough, and replaces it. */
 export const firstHeard: Merge = (known, incoming) => {
   const news = incoming.filter((update) => !known.has(update.key));
   for (const update of news) known.set(update.key, update);

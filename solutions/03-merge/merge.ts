@@ -1,15 +1,15 @@
 /**
- * Step 03: two writers, one truth.
+ * Step 03: last-writer-wins.
  *
- * Nodes hear the same updates in different orders, some of them twice. They must agree all the
- * same, so what wins may depend on the updates alone.
+ * Replicas receive the same updates in different orders, and some of them twice. To converge anyway, they must pick
+ * the winner from the updates alone.
  */
 import type { GossipNode, Merge, NodeSetup, Update } from '../../src/gossip/types.ts';
 import { createNode as createPushNode, type Push } from '../02-push/push.ts';
 
 /**
- * Does `update` replace `current`, which is about the same key? The greater version wins, and between equal versions
- * the greater writer. Nothing else counts, so that all nodes decide alike. The same update once more is not newer.
+ * Should `update` replace `current`, which has the same key? The higher version wins, and the higher writer ID breaks
+ * a tie. Compare nothing else, so that every replica picks the same winner. A duplicate is not newer.
  */
 export function isNewer(update: Update, current: Update | undefined): boolean {
   // --- your code starts here: decide which of two updates is newer ---
@@ -20,11 +20,11 @@ export function isNewer(update: Update, current: Update | undefined): boolean {
 }
 
 /**
- * Takes into `known` what is newer, and returns what was news, in the order in which it came. Two updates of the
- * same key may come in one list. Others use `incoming` and its updates too, so leave them as they are.
+ * Store each newer update in `known`, and return the ones you stored, in arrival order. `incoming` may hold several
+ * updates for the same key. The array and its updates are shared, so don't modify them.
  */
 export const merge: Merge = (known, incoming) => {
-  // --- your code starts here: take in what is newer, and return it ---
+  // --- your code starts here: store the newer updates and return them ---
   const news: Update[] = [];
   for (const update of incoming) {
     if (!isNewer(update, known.get(update.key))) continue;
@@ -35,7 +35,7 @@ export const merge: Merge = (known, incoming) => {
   // --- your code ends here ---
 };
 
-/** Your node of step 02, with your merge in place of "believe what you heard first". */
+/** Your node from step 02, using your `merge` instead of "first update wins". */
 export function createNode(setup: NodeSetup): GossipNode<Push> {
   return createPushNode(setup, merge);
 }

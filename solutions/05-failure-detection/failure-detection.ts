@@ -1,24 +1,24 @@
 /**
- * Step 05: who is dead?
+ * Step 05: failure detection.
  *
- * Once a round a node pings one peer. No ack in time: it asks others to ping for it. Still no ack by
- * the next round: the peer is dead, and that verdict spreads as a rumor through your step 04.
+ * Each round, a node probes one peer with a ping. If the ack is late, it tries an indirect probe through proxies. With
+ * no ack by the next round, it declares the peer dead and spreads that as a rumor, using your step 04.
  */
 import type { Belief, Effect, GossipEvent, NodeId, NodeSetup, Random, StoringNode, Update } from '../../src/gossip/types.ts';
 import { selectPeers } from '../01-peer-selection/select-peers.ts';
 import type { Push } from '../02-push/push.ts';
 import { createNode as createRumorNode, type Feedback } from '../04-rumor-decay/rumor-decay.ts';
 
-/** `seq` numbers the ping. `origin` is the node that started the probe, also when a helper sends the ping. */
+/** `seq` is the probe's sequence number. `origin` is the node that started it, even when a proxy sends the ping. */
 export type Ping = { readonly type: 'ping'; readonly seq: number; readonly origin: NodeId };
 export type PingReq = { readonly type: 'ping-req'; readonly seq: number; readonly target: NodeId };
 export type Ack = { readonly type: 'ack'; readonly seq: number; readonly origin: NodeId };
 export type DetectorMessage = Ping | PingReq | Ack | Push | Feedback;
 
-/** What to do about a peer that has not answered, in place of `declareDead`. Step 06 brings its own. */
+/** Handles a failed probe instead of `declareDead`. Step 06 supplies one. */
 export type OnSilence = (peer: NodeId) => Effect<DetectorMessage>[];
 
-/** The node of this step. Step 06 decides itself whom it calls. */
+/** This step's node. Step 06 uses `bury` and `welcome` to manage its live list. */
 export interface Detector extends StoringNode<DetectorMessage> {
   bury(peer: NodeId): void;
   welcome(peer: NodeId): void;
@@ -28,15 +28,15 @@ class DetectorNode implements Detector {
   readonly id: NodeId;
   readonly beliefs = new Map<NodeId, Belief>();
   private readonly setup: NodeSetup;
-  /** Everybody this node believes alive, itself included. The rumor node calls nobody else either. */
+  /** The live list: every member this node considers alive, including itself. Rumors go only to these members. */
   private readonly alive: NodeId[];
   private readonly rumors: StoringNode<Push | Feedback>;
   private readonly onSilence: OnSilence | undefined;
-  /** The number of the last ping. Count up, so that each ping has its own. */
+  /** The sequence number of the latest probe. Increment it for each new one. */
   private seq = 0;
-  /** The peer that was pinged last; undefined once it has answered. */
+  /** The probe in progress; undefined once its ack has arrived. */
   private probe: { readonly target: NodeId; readonly seq: number } | undefined;
-  /** Who is still to be pinged before everybody's turn comes again. */
+  /** The peers still to be probed in this pass. */
   private turns: NodeId[] = [];
 
   constructor(setup: NodeSetup, onSilence?: OnSilence) {
@@ -59,8 +59,8 @@ class DetectorNode implements Detector {
   }
 
   /**
-   * A round begins: ping the peer whose turn it is. If no ack comes within `setup.pingTimeout`, you want to notice, so
-   * set a timer, named by `timerId`. An ack to an earlier ping must not count for this one.
+   * Start this round's probe: ping the next target. Set a timer for `setup.pingTimeout`, named with `timerId`, so you
+   * notice if no ack arrives. An ack for an earlier probe must not count for this one.
    */
   private startProbe(): Effect<DetectorMessage>[] {
     // --- your code starts here: ping the next peer, and set a timer ---
@@ -76,13 +76,13 @@ class DetectorNode implements Detector {
   }
 
   /**
-   * Whose turn is it? Go through all peers in a random order, one per call. When you are through, shuffle again. Skip
-   * peers that you believe dead, and return undefined if nobody is left.
+   * Return the next peer to probe. Go through all peers in random order, one per call, and reshuffle after each pass.
+   * Skip peers you consider dead, and return undefined if none are left.
    *
-   * If `setup.probeOrder` is `'random'`, there are no turns: pick any living peer each time.
+   * If `setup.probeOrder` is `'random'`, there are no passes: pick a random live peer each time.
    */
   private nextTarget(): NodeId | undefined {
-    // --- your code starts here: say whose turn it is ---
+    // --- your code starts here: pick the next peer to probe ---
     if (this.setup.probeOrder === 'random') {
       return selectPeers(this.id, this.alive, 1, this.setup.random)[0];
     }
@@ -95,11 +95,11 @@ class DetectorNode implements Detector {
   }
 
   /**
-   * Somebody pings you, asks you to ping for them, or sends an ack. An ack goes back the way the ping came, and ends
-   * the probe that it belongs to. As a helper you store nothing: `seq` and `origin` tell you all you need.
+   * Handle a ping, a ping-req (a request to ping a peer as a proxy) or an ack. An ack retraces the path of its ping
+   * and ends the matching probe. A proxy stores nothing: `seq` and `origin` tell it all it needs.
    */
   private answer(from: NodeId, message: Ping | PingReq | Ack): Effect<DetectorMessage>[] {
-    // --- your code starts here: answer pings, help others, take acks ---
+    // --- your code starts here: handle pings, ping-reqs and acks ---
     switch (message.type) {
       case 'ping':
         return [{ type: 'send', to: from, message: { ...message, type: 'ack' } }];
@@ -114,11 +114,11 @@ class DetectorNode implements Detector {
   }
 
   /**
-   * A timer went off. If its ping is still waiting for an ack, perhaps only your link to that peer is bad. Ask
-   * `setup.proxies` other nodes, picked at random, to try.
+   * A timer has fired. If its probe still has no ack, the problem may be just your link to that peer. Start an
+   * indirect probe: send a ping-req to `setup.proxies` other nodes, picked at random.
    */
   private askOthers(timer: string): Effect<DetectorMessage>[] {
-    // --- your code starts here: ask others to ping a silent peer ---
+    // --- your code starts here: start an indirect probe ---
     if (this.probe === undefined || timer !== timerId(this.probe.seq)) return [];
     const { target, seq } = this.probe;
     const others = this.alive.filter((peer) => peer !== target);
@@ -130,15 +130,15 @@ class DetectorNode implements Detector {
     // --- your code ends here ---
   }
 
-  /** The round is over, and nobody has reached this peer. Believe that it is dead, and let everybody know. */
+  /** The round ended with no ack from this peer, direct or indirect. Mark it dead, and spread that as a rumor. */
   private declareDead(peer: NodeId): void {
-    // --- your code starts here: believe the peer dead, and write a rumor that says so ---
+    // --- your code starts here: declare the peer dead and spread the update ---
     this.bury(peer);
     this.rumors.write(verdictOn(peer));
     // --- your code ends here ---
   }
 
-  /** The period is over. Whoever has not answered by now never will. */
+  /** Ends the previous round's probe. If it still has no ack, it has failed. */
   private endProbe(): Effect<DetectorMessage>[] {
     const silent = this.probe?.target;
     if (silent === undefined) return [];
@@ -153,7 +153,7 @@ class DetectorNode implements Detector {
     return this.answer(from, message);
   }
 
-  /** Rumors go through your step 04. A verdict among them is believed. */
+  /** Passes rumors to your step 04, and applies any membership updates among them. */
   private gossip(from: NodeId, message: Push | Feedback): Effect<DetectorMessage>[] {
     const effects = this.rumors.handle({ type: 'message', from, message });
     if (message.type !== 'push' || this.onSilence !== undefined) return effects;
@@ -164,7 +164,7 @@ class DetectorNode implements Detector {
     return effects;
   }
 
-  /** Believes `peer` dead: it is not called any more. */
+  /** Marks `peer` dead and removes it from the live list, so it gets no more probes or rumors. */
   bury(peer: NodeId): void {
     const at = this.alive.indexOf(peer);
     if (at === -1 || peer === this.id) return;
@@ -172,7 +172,7 @@ class DetectorNode implements Detector {
     this.beliefs.set(peer, 'dead');
   }
 
-  /** Believes `peer` alive, whoever it is: it is called like the others. */
+  /** Marks `peer` alive and adds it to the live list, even if it was unknown until now. */
   welcome(peer: NodeId): void {
     this.beliefs.delete(peer);
     if (!this.alive.includes(peer)) this.alive.push(peer);
@@ -199,12 +199,12 @@ class DetectorNode implements Detector {
   }
 }
 
-/** The name of the timer that is set for the ping with this number. */
+/** The timer ID for the probe with this sequence number. */
 function timerId(seq: number): string {
   return `ping ${seq}`;
 }
 
-/** The rumor that `peer` is dead. Every node that finds out writes exactly the same update. */
+/** The membership update that declares `peer` dead. It is identical no matter which node detects the failure. */
 function verdictOn(peer: NodeId): Update {
   return { key: `dead/${peer}`, value: 'dead', version: 1, writer: peer };
 }
@@ -213,7 +213,7 @@ function accusedBy(key: string): NodeId | undefined {
   return key.startsWith('dead/') ? Number(key.slice('dead/'.length)) : undefined;
 }
 
-/** A copy of `list` in random order (Fisher and Yates). */
+/** A copy of `list` in random order (Fisher-Yates shuffle). */
 function shuffled(list: readonly NodeId[], random: Random): NodeId[] {
   const copy = [...list];
   for (let last = copy.length - 1; last > 0; last--) {

@@ -1,13 +1,14 @@
 /**
  * A solution marks what the learner writes:
  *
- *     // --- your code starts here: choose the peers to call ---
+ *     // --- your code starts here: pick random peers ---
  *     …
  *     // --- your code ends here ---
  *
  * What the learner starts from is the solution with a TODO in each gap. It is derived, so the two
  * cannot drift apart, and a step can be reset without git.
  */
+import { RENAMED_TASKS } from './renamed-tasks.ts';
 import { withoutComments } from './without-comments.ts';
 
 const START = /^(\s*)\/\/ --- your code starts here(?:: ?)?(.*?) *-*\s*$/;
@@ -15,8 +16,10 @@ const END = /^\s*\/\/ --- your code ends here/;
 
 /** The part of a file between two marks. */
 export interface Gap {
-  /** What is to be written there, as its mark says. */
+  /** What to write there, in the current wording. This identifies the gap across versions of the workshop. */
   readonly task: string;
+  /** The task as this file's marker words it. */
+  readonly wording: string;
   readonly lines: readonly string[];
   /** The number of its first line in the file. */
   readonly from: number;
@@ -28,12 +31,12 @@ export interface Gap {
 
 /** The gaps of a file, in their order; none when the marks are gone. Learners edit these files, so the marks may be odd. */
 export function gapsIn(code: string): Gap[] {
-  const gaps: { task: string; lines: string[]; from: number; indent: string; closed: boolean }[] = [];
+  const gaps: { task: string; wording: string; lines: string[]; from: number; indent: string; closed: boolean }[] = [];
   let inside = false;
   for (const [i, text] of code.split(/\r?\n/).entries()) {
-    const [, indent, task] = START.exec(text) ?? [];
-    if (indent !== undefined && task !== undefined) {
-      gaps.push({ task, lines: [], from: i + 2, indent, closed: false });
+    const [, indent, wording] = START.exec(text) ?? [];
+    if (indent !== undefined && wording !== undefined) {
+      gaps.push({ task: RENAMED_TASKS.get(wording) ?? wording, wording, lines: [], from: i + 2, indent, closed: false });
       inside = true;
     } else if (END.test(text)) {
       if (inside) gaps.at(-1)!.closed = true;
@@ -59,14 +62,23 @@ export function withoutMarks(code: string): string {
   return code.split('\n').filter((text) => !START.test(text) && !END.test(text)).join('\n');
 }
 
+/** The file with the current wording in its markers and TODOs, including TODOs whose markers were deleted. */
+export function withCurrentTasks(code: string): string {
+  return code.replace(/^.+$/gm, (line) => {
+    const wording = START.exec(line)?.[2] ?? /TODO step \d\d: ([^'"]*)/.exec(line)?.[1] ?? '';
+    const task = RENAMED_TASKS.get(wording);
+    return task === undefined ? line : line.replace(wording, () => task);
+  });
+}
+
 /** The sentences that an untouched step throws, in the order of its gaps. */
 export function todosOf(solution: string, step: number): string[] {
-  return gapsIn(solution).map(({ task }) => todo(step, task));
+  return gapsIn(solution).map(({ wording }) => todo(step, wording));
 }
 
 /** What the learner starts from. With `only`, one gap is open, counted from 0, and the others are filled. */
 export function starterOf(solution: string, step: number, only?: number): string {
-  return fillGaps(solution, ({ indent, task }, index) => (only === undefined || only === index ? [`${indent}throw new Error('${todo(step, task)}');`] : undefined));
+  return fillGaps(solution, ({ indent, wording }, index) => (only === undefined || only === index ? [`${indent}throw new Error('${todo(step, wording)}');`] : undefined));
 }
 
 const TODO = 'TODO step ';

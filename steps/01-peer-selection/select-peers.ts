@@ -1,24 +1,24 @@
 /**
- * Step 01: whom to call.
+ * Step 01: peer selection.
  *
- * In every round, a node calls a few others. Chance decides who they are.
+ * In every round, a node picks a few peers at random to gossip with.
  */
 import type { NodeId, SelectPeers } from '../../src/gossip/types.ts';
 
 /**
- * Chooses `fanout` members, or all others if there are not that many. Never `self`, nobody twice, and each choice is
- * equally likely, in any order. `members` includes `self`. The whole node uses that list, so leave it as it is.
- * Chance comes from `random` alone.
+ * Return `fanout` distinct members, never `self`, in any order, or all the others if there are too few. Every choice
+ * must be equally likely. `members` includes `self` and is shared, so don't modify it. Use `random.int(n)`, which
+ * returns an integer from 0 to n - 1, instead of `Math.random`. That makes runs reproducible.
  *
- * Further task: be as quick in a group of 4,000 as in one of 40.
+ * Bonus task: make it as fast with 4,000 members as with 40.
  */
 export const selectPeers: SelectPeers = (self, members, fanout, random) => {
-  // --- your code starts here: choose the peers to call ---
-  throw new Error('TODO step 01: choose the peers to call');
+  // --- your code starts here: pick random peers ---
+  throw new Error('TODO step 01: pick random peers');
   // --- your code ends here ---
 };
 
-/** Indexes the members without `self`, and copies nothing. `index` goes from 0 to `members.length - 2`. */
+/** Indexes into the members other than `self`, without copying. `index` runs from 0 to `members.length - 2`. */
 function otherAt(index: number, self: NodeId, members: readonly NodeId[]): NodeId {
   const member = members[index]!;
   return member === self ? members[members.length - 1]! : member;

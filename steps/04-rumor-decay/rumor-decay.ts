@@ -1,14 +1,14 @@
 /**
- * Step 04: rumors that cool.
+ * Step 04: rumor mongering.
  *
- * A node spreads an update while it is hot. Whoever is told answers whether it was news, and a node
- * that brings no news `k` times in a row loses interest: it still knows, but no longer calls.
+ * A node spreads a rumor only while it is hot. Each receiver replies whether it was news. After `k` redundant pushes
+ * in a row, the rumor cools: the node keeps the update but stops spreading it.
  */
 import type { Effect, GossipEvent, NodeId, NodeSetup, StoringNode, Update } from '../../src/gossip/types.ts';
 import { push, type Push } from '../02-push/push.ts';
 import { merge } from '../03-merge/merge.ts';
 
-/** The answer to one update of a push: was it news to you? */
+/** The reply to one update in a push: was it news to the receiver? */
 export type Feedback = {
   readonly type: 'feedback';
   readonly key: string;
@@ -17,12 +17,12 @@ export type Feedback = {
   readonly news: boolean;
 };
 
-/** An update that this node still spreads. */
+/** An update that this node is still spreading. */
 interface Rumor {
   readonly update: Update;
-  /** How many contacts in a row were unnecessary. */
+  /** The number of redundant pushes in a row. */
   unnecessary: number;
-  /** Was it learned in this round? */
+  /** True during the round in which this node learned the update. */
   fresh: boolean;
 }
 
@@ -52,52 +52,52 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * A round begins. Send each peer that you choose one message with all that is hot: your `push` of step 02 does that.
+   * At the start of a round, send each chosen peer one message with all hot updates. Use your `push` from step 02.
    *
-   * Further task: with a blind `setup.decay` no answers come, so each call counts as unnecessary once it is made.
+   * Bonus task: a blind `setup.decay` has no feedback, so count each push as redundant as soon as you send it.
    */
   private spread(): Effect<Push>[] {
-    // --- your code starts here: tell peers what is hot ---
-    throw new Error('TODO step 04: tell peers what is hot');
+    // --- your code starts here: push the hot rumors ---
+    throw new Error('TODO step 04: push the hot rumors');
     // --- your code ends here ---
   }
 
   /**
-   * A push has come. Learn its updates, and send one `Feedback` for each. An update is news as long as your rumor
-   * about it is `fresh`, so two callers in one round can both be told "news".
+   * A push has arrived. Learn its updates, and reply with one `Feedback` for each. An update counts as news while your
+   * rumor for it is `fresh`, so two senders in the same round can both be told "news".
    *
-   * Further task: with a blind `setup.decay`, nobody answers.
+   * Bonus task: with a blind `setup.decay`, send no feedback.
    */
   private hear(from: NodeId, updates: readonly Update[]): Effect<Feedback>[] {
-    // --- your code starts here: take updates in, and answer which were news ---
-    throw new Error('TODO step 04: take updates in, and answer which were news');
+    // --- your code starts here: learn the updates and send feedback ---
+    throw new Error('TODO step 04: learn the updates and send feedback');
     // --- your code ends here ---
   }
 
   /**
-   * A peer answers your push. If it was news, reset that rumor's count. If not, ask `losesInterest` whether to stop
-   * spreading the rumor. Ignore late answers about rumors that are no longer hot.
+   * A peer has replied to your push. If it was news, reset that rumor's counter. Otherwise, ask `losesInterest`
+   * whether to stop spreading the rumor. Ignore late feedback for rumors that are no longer hot.
    *
-   * Further task: with a blind `setup.decay`, ignore all answers.
+   * Bonus task: with a blind `setup.decay`, ignore all feedback.
    */
   private judge(feedback: Feedback): void {
-    // --- your code starts here: count the answers, and drop what has cooled ---
-    throw new Error('TODO step 04: count the answers, and drop what has cooled');
+    // --- your code starts here: handle feedback and drop cooled rumors ---
+    throw new Error('TODO step 04: handle feedback and drop cooled rumors');
     // --- your code ends here ---
   }
 
   /**
-   * One more unnecessary call for this rumor. Count it, and return true once there are `setup.k` in a row.
+   * Count one more redundant push of this rumor, and return true once there have been `setup.k` in a row.
    *
-   * Further task: with a coin in `setup.decay` nothing is counted, and each call ends it with probability 1/k.
+   * Bonus task: if `setup.decay` is a coin variant, don't count. Return true with probability 1/k instead.
    */
   private losesInterest(rumor: Rumor): boolean {
-    // --- your code starts here: decide whether one more unnecessary contact ends it ---
-    throw new Error('TODO step 04: decide whether one more unnecessary contact ends it');
+    // --- your code starts here: decide whether the rumor cools ---
+    throw new Error('TODO step 04: decide whether the rumor cools');
     // --- your code ends here ---
   }
 
-  /** Merges with your step 03. What is news becomes hot, in place of older rumors about the same key. */
+  /** Merges using your step 03. Each new update becomes hot, replacing any older rumor for the same key. */
   private learn(updates: readonly Update[]): void {
     for (const update of merge(this.known, updates)) {
       const others = this.hot.filter((rumor) => rumor.update.key !== update.key);

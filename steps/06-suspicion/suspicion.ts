@@ -1,30 +1,30 @@
 /**
- * Step 06: suspect first.
+ * Step 06: suspicion.
  *
- * A silent peer is suspect, and may deny it in time. What is said about a member is an ordinary update,
- * so your merge of step 03 decides which of two statements holds, and your step 04 spreads it.
+ * A peer that fails a probe becomes suspect and has time to refute that. Membership updates are ordinary updates, so
+ * your `merge` from step 03 picks the winner and your step 04 spreads it.
  */
 import type { Belief, Effect, GossipEvent, NodeId, NodeSetup, StoringNode, Update } from '../../src/gossip/types.ts';
 import { createNode as createDetector, type Detector, type DetectorMessage } from '../05-failure-detection/failure-detection.ts';
 
-/** Pings and acks may bring a statement along. */
+/** Pings and acks can piggyback a membership update. */
 export type SuspicionMessage = DetectorMessage & { readonly updates?: readonly Update[] };
 
-/** What can be said about a member. Within one incarnation, the later one in this list wins. */
+/** A member's possible states. Within one incarnation, later entries override earlier ones. */
 const STATES = ['alive', 'suspect', 'dead'] as const;
 export type State = (typeof STATES)[number];
 
-/** Numbers are exact up to 2^53 only. Nobody could deny what is said in a greater incarnation than this. */
+/** Caps incarnations so that versions stay exact (below 2^53). Otherwise a suspicion could be irrefutable. */
 const MOST_INCARNATIONS = 2 ** 50;
 
 /**
- * The update that says that `member` is alive, suspect or dead. In incarnation 0, these have the versions 1, 2 and 3.
- * In incarnation 1 they have 4, 5 and 6, and so on. The writer is always `member`, so two nodes that make the same
- * accusation write the same update.
+ * Build the membership update that marks `member` alive, suspect or dead. In incarnation 0, those states have versions
+ * 1, 2 and 3. In incarnation 1 they have 4, 5 and 6, and so on. The writer is always `member`, so two nodes that
+ * suspect the same peer write the same update.
  */
 export function statement(member: NodeId, incarnation: number, state: State): Update {
-  // --- your code starts here: make a statement about a member ---
-  throw new Error('TODO step 06: make a statement about a member');
+  // --- your code starts here: build a membership update ---
+  throw new Error('TODO step 06: build a membership update');
   // --- your code ends here ---
 }
 
@@ -32,9 +32,9 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   readonly id: NodeId;
   readonly beliefs = new Map<NodeId, Belief>();
   private readonly setup: NodeSetup;
-  /** Your node of step 05. It probes, and calls everybody but those that it was told to bury. */
+  /** Your node from step 05. It probes and gossips with every peer that `bury` has not removed. */
   private readonly detector: Detector;
-  /** `write` cannot return effects, so they wait here until `handle` returns. */
+  /** `write` can't return effects, so they are queued here until `handle` returns. */
   private readonly waiting: Effect<SuspicionMessage>[] = [];
 
   constructor(setup: NodeSetup) {
@@ -53,48 +53,48 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 
   /**
-   * `peer` has not answered a probe, so it is now suspect in its current incarnation. Everybody should learn that,
-   * and the peer first of all: that is what `pingOnce` is for, even if the peer was suspect before.
+   * `peer` has failed a probe. Mark it suspect in its current incarnation. Every node should hear that, especially the
+   * peer itself: notify it with `pingOnce`, even if it was already suspect.
    *
-   * `this.write` stores a statement, spreads it, and calls `hear` for you.
+   * `this.write` stores a membership update, spreads it, and calls `hear` for you.
    */
   private suspect(peer: NodeId): Effect<SuspicionMessage>[] {
-    // --- your code starts here: suspect a silent peer, and let it know ---
-    throw new Error('TODO step 06: suspect a silent peer, and let it know');
+    // --- your code starts here: suspect the peer and notify it ---
+    throw new Error('TODO step 06: suspect the peer and notify it');
     // --- your code ends here ---
   }
 
   /**
-   * A suspect's time to deny is over. `version` is the version of the statement that made `peer` suspect. The peer is
-   * now dead, unless that suspicion is out of date.
+   * The suspicion timeout has expired. `version` is the version of the update that made `peer` suspect. Declare the
+   * peer dead, unless a newer update has replaced that one.
    */
   private condemn(peer: NodeId, version: number): Effect<SuspicionMessage>[] {
-    // --- your code starts here: declare dead who has not denied ---
-    throw new Error('TODO step 06: declare dead who has not denied');
+    // --- your code starts here: declare the suspect dead unless it has refuted ---
+    throw new Error('TODO step 06: declare the suspect dead unless it has refuted');
     // --- your code ends here ---
   }
 
   /**
-   * There is a new statement about `member`. If it calls you suspect or dead, deny it.
+   * A new update about `member` has been stored. If it says that you are suspect or dead, refute it.
    *
    * If it is about a peer, update `beliefs`, which lists only suspect and dead peers. Your `detector` must keep
-   * calling everybody but the dead: see its `bury` and `welcome`.
+   * contacting every peer that isn't dead: see its `bury` and `welcome`.
    *
-   * A suspect has `setup.suspicionTimeout` to deny. Set a timer named by `timerId`: it will call `condemn`.
+   * A suspect has `setup.suspicionTimeout` to refute. Set a timer named with `timerId`: it will call `condemn`.
    */
   private hear(member: NodeId): Effect<SuspicionMessage>[] {
-    // --- your code starts here: believe what holds about a member, or deny it ---
-    throw new Error('TODO step 06: believe what holds about a member, or deny it');
+    // --- your code starts here: apply or refute a membership update ---
+    throw new Error('TODO step 06: apply or refute a membership update');
     // --- your code ends here ---
   }
 
   /**
-   * You are about to send a ping or an ack to the node `to`, and can attach one statement. A ping carries the newest
-   * one about its receiver. An ack carries the newest one about you. There may be none.
+   * Return the membership update to piggyback on a ping or ack to node `to`. A ping carries the latest update about
+   * its receiver, and an ack the latest one about you. Return undefined if there is none.
    */
   private alongWith(type: 'ping' | 'ack', to: NodeId): Update | undefined {
-    // --- your code starts here: say what travels with a ping, and with an ack ---
-    throw new Error('TODO step 06: say what travels with a ping, and with an ack');
+    // --- your code starts here: pick the update to piggyback ---
+    throw new Error('TODO step 06: pick the update to piggyback');
     // --- your code ends here ---
   }
 
@@ -104,7 +104,7 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
     return peer === undefined ? this.detector.handle(event) : this.condemn(Number(peer), Number(version));
   }
 
-  /** Drops invalid statements, and merges the others. */
+  /** Drops invalid membership updates and merges the rest. */
   private receive(from: NodeId, message: SuspicionMessage): Effect<SuspicionMessage>[] {
     if (message.updates === undefined) return this.detector.handle({ type: 'message', from, message });
     const sound = message.updates.filter(isSound);
@@ -116,7 +116,7 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
     return this.detector.handle({ type: 'message', from, message: bare });
   }
 
-  /** Merges `updates`, and then calls `hear` once for each member whose statement has changed. */
+  /** Merges `updates`, then calls `hear` once for each member whose stored update has changed. */
   private hearing(updates: readonly Update[], takeIn: () => Effect<SuspicionMessage>[]): Effect<SuspicionMessage>[] {
     const members = new Set(updates.flatMap((update) => memberIn(update) ?? []));
     const before = new Map([...members].map((member) => [member, this.read(keyOf(member))?.version]));
@@ -125,12 +125,12 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
     return effects;
   }
 
-  /** A ping that waits for no ack: no probe has its number. */
+  /** A ping whose ack is ignored, because no probe uses its sequence number. */
   private pingOnce(to: NodeId): Effect<SuspicionMessage> {
     return { type: 'send', to, message: { type: 'ping', seq: -1, origin: this.id } };
   }
 
-  /** The state of `member`. Without any statement, it is alive in incarnation 0. */
+  /** The state of `member`. With no update on record, it is alive in incarnation 0. */
   private stateOf(member: NodeId): State {
     return (this.read(keyOf(member))?.value ?? 'alive') as State;
   }
@@ -169,7 +169,7 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 }
 
-/** The timer of a suspicion. It names the statement that it was set for. */
+/** The timer ID for a suspicion. It identifies the update that started the timeout. */
 function timerId(member: NodeId, version: number): string {
   return `suspect ${member} ${version}`;
 }
@@ -182,18 +182,18 @@ function keyOf(member: NodeId): string {
 
 const MEMBER = /^member\/(0|[1-9]\d*)$/;
 
-/** Whom an update is about; undefined if it is no statement about a member. */
+/** The member that an update is about; undefined if it isn't a membership update. */
 export function memberIn({ key }: Update): NodeId | undefined {
   const id = MEMBER.exec(key)?.[1];
   return id === undefined ? undefined : Number(id);
 }
 
-/** The versions of incarnation 0 are 1, 2 and 3, those of incarnation 1 are 4, 5 and 6, and so on. */
+/** Incarnation 0 has versions 1, 2 and 3, incarnation 1 has 4, 5 and 6, and so on. */
 function incarnationIn(version: number): number {
   return Math.floor((version - 1) / 3);
 }
 
-/** A statement whose parts contradict each other, or that nobody could deny any more, is not believed. */
+/** Rejects a membership update whose fields are inconsistent or whose incarnation is too high to refute. */
 function isSound(update: Update): boolean {
   const member = memberIn(update);
   if (member === undefined) return true;

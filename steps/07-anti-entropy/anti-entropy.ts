@@ -1,8 +1,8 @@
 /**
- * Step 07: nothing is missed for ever.
+ * Step 07: anti-entropy.
  *
- * Now and then a node compares all that it knows with one peer, and both end up with the newer updates. This is
- * anti-entropy: it finds what rumors have missed.
+ * Every few rounds, a node syncs its whole state with one peer, and both end up with the newer updates. This repairs
+ * whatever rumor mongering missed.
  */
 import type { Belief, Effect, GossipEvent, NodeId, NodeSetup, StoringNode, Update } from '../../src/gossip/types.ts';
 import { selectPeers } from '../01-peer-selection/select-peers.ts';
@@ -17,17 +17,17 @@ export type Digest = { readonly type: 'digest'; readonly versions: readonly Vers
 export type Delta = { readonly type: 'delta'; readonly updates: readonly Update[]; readonly wanted: readonly string[] };
 export type RepairMessage = SuspicionMessage | Digest | Delta;
 
-/** The value of a death certificate: the update that deletes a key. */
+/** The value of a tombstone: an update that marks its key as deleted. */
 const DELETED = '';
 
 class RepairNode implements StoringNode<RepairMessage> {
   readonly id: NodeId;
   private readonly setup: NodeSetup;
-  /** Your node of step 06. Its `write` merges an update, acts on it, and spreads it if it is news. */
+  /** Your node from step 06. Its `write` merges an update, acts on it, and spreads it if it is new. */
   private readonly node: StoringNode<SuspicionMessage>;
-  /** The number of the present round. */
+  /** The current round number. */
   private round = 0;
-  /** The rounds in which this node got to know of death certificates. */
+  /** The round in which this node first saw each tombstone. */
   private readonly since = new WeakMap<Update, number>();
 
   constructor(setup: NodeSetup) {
@@ -50,55 +50,55 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * The updates that you compare with a peer: all that this node knows.
+   * Return the updates to offer in a sync: everything this node knows.
    *
-   * Further task: an update with the value `DELETED` marks its key as deleted, and is called a death certificate.
-   * Leave it out once its `ageOf` is more than `setup.graceRounds`.
+   * Bonus task: an update with the value `DELETED` is a tombstone, which marks its key as deleted. Leave it out once
+   * its `ageOf` exceeds `setup.graceRounds`.
    */
   private offered(): Update[] {
-    // --- your code starts here: say what takes part in a comparison ---
-    throw new Error('TODO step 07: say what takes part in a comparison');
+    // --- your code starts here: list the updates to sync ---
+    throw new Error('TODO step 07: list the updates to sync');
     // --- your code ends here ---
   }
 
   /**
-   * A round has begun. Every `setup.repairEvery` rounds, send a digest of `offered()` to one random peer. Choose from
-   * `everybody()`, which includes the peers that you believe dead.
+   * This runs once per round. Every `setup.repairEvery` rounds, send a digest of `offered()` to one random peer. Pick
+   * from `everybody()`, which includes peers you consider dead.
    */
   private repair(): Effect<RepairMessage>[] {
-    // --- your code starts here: send a digest when it is time ---
-    throw new Error('TODO step 07: send a digest when it is time');
+    // --- your code starts here: send a digest when a sync is due ---
+    throw new Error('TODO step 07: send a digest when a sync is due');
     // --- your code ends here ---
   }
 
   /**
-   * Compares a peer's digest with what you know. `updates` are those of `offered()` where the peer is behind you.
-   * `wanted` are the keys where you are behind the peer. Not having a key at all counts as being behind.
+   * Compare a peer's digest with your own state. `updates` are the entries of `offered()` where the peer is behind.
+   * `wanted` are the keys where you are behind. A missing key counts as being behind.
    */
   private compare(versions: readonly Version[]): { readonly updates: Update[]; readonly wanted: string[] } {
-    // --- your code starts here: find what is newer here, and what is newer there ---
-    throw new Error('TODO step 07: find what is newer here, and what is newer there');
+    // --- your code starts here: find where each replica is behind ---
+    throw new Error('TODO step 07: find where each replica is behind');
     // --- your code ends here ---
   }
 
   /**
-   * Answer a digest with a `delta` of what `compare` finds. When you get a delta, take its updates in first, then
-   * send the ones it wants. Ask for nothing in return, so that the exchange ends.
+   * Reply to a digest with a `delta` of what `compare` finds. When you receive a delta, write its updates first, then
+   * send the ones it wants. Request nothing in return, so that the sync ends.
    */
   private answer(from: NodeId, message: Digest | Delta): Effect<RepairMessage>[] {
-    // --- your code starts here: answer a digest, take a delta in ---
-    throw new Error('TODO step 07: answer a digest, take a delta in');
+    // --- your code starts here: reply to a digest, or apply a delta ---
+    throw new Error('TODO step 07: reply to a digest, or apply a delta');
     // --- your code ends here ---
   }
 
   /**
-   * Sends one delta, with copies of the updates. If both lists are empty, sends nothing.
+   * Send one delta containing copies of the updates. If both arrays are empty, send nothing.
    *
-   * Further task: only `setup.budget` updates fit. Send those with the lowest versions.
+   * Bonus task: only `setup.budget` updates fit in a message. Send those with the lowest versions.
    */
   private delta(to: NodeId, updates: readonly Update[], wanted: readonly string[]): Effect<RepairMessage>[] {
-    // --- your code starts here: send what there is to say ---
-    throw new Error('TODO step 07: send what there is to say');
+    // --- your code starts here: send a delta unless it is empty ---
+    throw new Error('TODO step 07: send a delta unless it is empty');
     // --- your code ends here ---
   }
 
@@ -107,19 +107,19 @@ class RepairNode implements StoringNode<RepairMessage> {
     return this.node.handle({ type: 'message', from, message });
   }
 
-  /** All members that this node has heard of: itself, the living and the dead. */
+  /** Every member this node has heard of, alive or dead, including itself. */
   private everybody(): NodeId[] {
     return [...new Set([...this.setup.members, ...this.node.readAll().flatMap((update) => memberIn(update) ?? [])])];
   }
 
-  /** For how many rounds this node has known a death certificate. */
+  /** How many rounds this node has held a tombstone. */
   private ageOf(certificate: Update): number {
     return this.round - (this.since.get(certificate) ?? this.round);
   }
 
   /**
-   * Forgets a death certificate after twice `setup.graceRounds`. If we forgot it sooner, peers that still offer it
-   * would send it back to us.
+   * Drops a tombstone after twice `setup.graceRounds`. If we dropped it sooner, peers that still offer it would send
+   * it straight back.
    */
   private forgetTheOld(): void {
     for (const update of this.node.readAll()) {
@@ -154,7 +154,7 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 }
 
-/** Your `isNewer` of step 03, for versions without their values: it does not look at those. */
+/** Your `isNewer` from step 03, for digest entries. It ignores values, so empty ones will do. */
 function newer(one: Version, other: Version | undefined): boolean {
   return isNewer({ ...one, value: '' }, other && { ...other, value: '' });
 }

@@ -1,46 +1,46 @@
 /**
- * Step 08: a node in the world.
+ * Step 08: a real cluster.
  *
- * Nobody simulates your node any more. It is given a world in which it can send bytes, be called back,
- * and hear. What is left is yours: read what strangers send, play rounds, join, leave.
+ * Your node leaves the simulator. A `World` lets it send and receive datagrams and set timers. The rest is up to you:
+ * validate untrusted input, schedule rounds, join and leave.
  */
 import type { GossipEvent, NodeId, NodeSetup, StoringNode, World } from '../../src/gossip/types.ts';
 import { selectPeers } from '../01-peer-selection/select-peers.ts';
 import { memberIn, statement } from '../06-suspicion/suspicion.ts';
 import { createNode as createRepairNode, type RepairMessage } from '../07-anti-entropy/anti-entropy.ts';
 
-/** A node that is told what happens, and tells the world what it wants. */
+/** A running cluster member. It feeds events to a node and carries out the node's effects. */
 export interface Member {
-  /** Joins a cluster. `seeds` are addresses of its members. */
+  /** Joins a cluster. `seeds` are the addresses of seed nodes: members that are already in it. */
   join(seeds: readonly string[]): void;
-  /** Tells some others that this node goes, and falls silent for good. */
+  /** Leaves gracefully: notifies a few peers, then stops for good. */
   leave(): void;
 }
 
-/** A round, in milliseconds. */
+/** The length of a round, in milliseconds. */
 const ROUND = 1_000;
-/** How many peers a node tells when it leaves. */
+/** How many peers a node notifies when it leaves. */
 const TOLD = 3;
 
-/** A message as bytes: JSON, in UTF-8. */
+/** Encodes a message as UTF-8 JSON. */
 export function encode(message: RepairMessage): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(message));
 }
 
 /**
- * Turns bytes back into a message, or returns undefined if they are not a valid one. Expect anything, even invalid
- * UTF-8, and never throw. A valid message has a `type`, plus `exactly` the fields that `SHAPES` lists for it.
+ * Decode a datagram, or return undefined if it isn't a valid message. Expect any input, even invalid UTF-8, and never
+ * throw. A valid message has a `type`, plus `exactly` the fields that `SHAPES` lists for it.
  */
 export function decode(bytes: Uint8Array): RepairMessage | undefined {
-  // --- your code starts here: read a message, and take nothing else ---
-  throw new Error('TODO step 08: read a message, and take nothing else');
+  // --- your code starts here: parse and validate a datagram ---
+  throw new Error('TODO step 08: parse and validate a datagram');
   // --- your code ends here ---
 }
 
 class ClusterMember implements Member {
   private readonly node: StoringNode<RepairMessage>;
   private readonly world: World;
-  /** Has anybody else been heard? */
+  /** True once a valid message from another node has arrived. */
   private answered = false;
   private left = false;
 
@@ -52,22 +52,22 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Waits, lets a round `happen`, and then waits again. Each wait is a random time between 0.9 and 1.1 times `ROUND`,
-   * so that nodes do not all speak at once. Stop once you have `left`.
+   * Wait, pass a round event to `happen`, and repeat. Each wait is a random time between 0.9 and 1.1 times `ROUND`.
+   * This jitter keeps nodes from all sending at once. Stop once you have `left`.
    */
   private waitForRound(): void {
-    // --- your code starts here: play a round when it is time, and wait for the next one ---
-    throw new Error('TODO step 08: play a round when it is time, and wait for the next one');
+    // --- your code starts here: schedule the next round ---
+    throw new Error('TODO step 08: schedule the next round');
     // --- your code ends here ---
   }
 
   /**
-   * Hands an event to your node, and carries out its effects with `this.world`. A timer that goes off is another
+   * Pass an event to your node, and carry out its effects with `this.world`. When a timer fires, that is another
    * event. Once you have `left`, do nothing.
    */
   private happen(event: GossipEvent<RepairMessage>): void {
-    // --- your code starts here: hand the node what happens, and carry out its effects ---
-    throw new Error('TODO step 08: hand the node what happens, and carry out its effects');
+    // --- your code starts here: dispatch the event and carry out its effects ---
+    throw new Error('TODO step 08: dispatch the event and carry out its effects');
     // --- your code ends here ---
   }
 
@@ -79,33 +79,33 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Make yourself known. Store a `statement` that you are alive, in incarnation 0, and send a digest to the first
-   * address in `seeds` at once. Then try one per round, in order, each with a new digest, and keep cycling until
-   * somebody has `answered` or you have `left`. The list may be empty.
+   * Announce yourself. Store a `statement` that you are alive in incarnation 0, and immediately send a digest to the
+   * first address in `seeds`. Then try one seed node per round, in order, each with a new digest. Keep cycling until a
+   * peer has `answered` or you have `left`. The array may be empty.
    */
   join(seeds: readonly string[]): void {
-    // --- your code starts here: announce yourself, and ask one seed after the other until somebody answers ---
-    throw new Error('TODO step 08: announce yourself, and ask one seed after the other until somebody answers');
+    // --- your code starts here: announce yourself and contact the seed nodes ---
+    throw new Error('TODO step 08: announce yourself and contact the seed nodes');
     // --- your code ends here ---
   }
 
   /**
-   * Say goodbye, so that nobody has to suspect you. Send a push to `TOLD` of the `living()`, picked at random. It
-   * says that you are dead, in your current `incarnation()`. Then be silent.
+   * Leave gracefully, so peers don't have to detect a failure. Push to `TOLD` random peers from `living()`, with an
+   * update that declares you dead in your current `incarnation()`. Then stop sending.
    */
   leave(): void {
-    // --- your code starts here: tell some others that you are gone, and stop ---
-    throw new Error('TODO step 08: tell some others that you are gone, and stop');
+    // --- your code starts here: notify a few peers and stop ---
+    throw new Error('TODO step 08: notify a few peers and stop');
     // --- your code ends here ---
   }
 
-  /** The incarnation in which this node is known. */
+  /** This node's current incarnation. */
   private incarnation(): number {
     const { version = 1 } = this.node.read(`member/${this.node.id}`) ?? {};
     return Math.floor((version - 1) / 3);
   }
 
-  /** Everybody this node has heard of and does not believe dead, itself included. */
+  /** Every member this node has heard of and doesn't consider dead, including itself. */
   private living(): NodeId[] {
     const heardOf = this.node.readAll().flatMap((update) => memberIn(update) ?? []);
     return [...new Set([this.node.id, ...heardOf])].filter((member) => this.node.beliefs?.get(member) !== 'dead');
@@ -122,7 +122,7 @@ const isVersion: Check = (value) => isNumber(value) && (value as number) >= 1;
 const isYesOrNo: Check = (value) => typeof value === 'boolean';
 const listOf = (is: Check): Check => (value) => Array.isArray(value) && value.every(is);
 const perhaps = (is: Check): Check => (value) => value === undefined || is(value);
-/** An object with these fields, and no others. */
+/** Checks that a value is an object with these fields and no others. */
 const exactly = (shape: Shape): Check => (value) => {
   if (typeof value !== 'object' || value === null) return false;
   const fields = new Map<string, unknown>(Object.entries(value));
@@ -132,7 +132,7 @@ const exactly = (shape: Shape): Check => (value) => {
 const VERSION: Shape = { key: isText, version: isVersion, writer: isId };
 const updates = listOf(exactly({ ...VERSION, value: isText }));
 
-/** What each kind of message holds beside its type. */
+/** The fields of each message type, apart from `type`. */
 const SHAPES: ReadonlyMap<unknown, Shape> = new Map<unknown, Shape>([
   ['push', { updates }],
   ['feedback', { ...VERSION, news: isYesOrNo }],
@@ -143,12 +143,12 @@ const SHAPES: ReadonlyMap<unknown, Shape> = new Map<unknown, Shape>([
   ['delta', { updates, wanted: listOf(isText) }],
 ]);
 
-/** Your node of step 07. In the world it knows nobody but itself at first: `setup.members` holds its own id. */
+/** Your node from step 07. In a real cluster it starts with no peers: `setup.members` holds only its own ID. */
 export function createNode(setup: NodeSetup): StoringNode<RepairMessage> {
   return createRepairNode(setup);
 }
 
-/** Runs `node` in `world` from now on. */
+/** Starts running `node` in `world`. */
 export function run(node: StoringNode<RepairMessage>, world: World): Member {
   return new ClusterMember(node, world);
 }

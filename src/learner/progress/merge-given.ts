@@ -1,5 +1,5 @@
 import { diff3Merge } from 'node-diff3';
-import { fillGaps, gapsIn, type Gap } from '../../course/gaps.ts';
+import { fillGaps, gapsIn, withCurrentTasks, type Gap } from '../../course/gaps.ts';
 import { withPlainImports } from '../../course/origin.ts';
 import { reword } from './reword.ts';
 import { settle, TODO, type Conflict } from './settle.ts';
@@ -21,6 +21,11 @@ export interface Left {
  * or added stays, unless the given code has changed at the same place: then that wins, but for their gaps.
  */
 export function mergeGiven(mine: string, before: string, now: string): Merged {
+  // A reworded marker is adjacent to the learner's code, so a line-based merge would see a conflict in every gap.
+  return mergeLines(withCurrentTasks(mine), withCurrentTasks(before), withCurrentTasks(now));
+}
+
+function mergeLines(mine: string, before: string, now: string): Merged {
   const linesOf = (text: string): string[] => withPlainImports(text).split('\n');
   const regions = diff3Merge(...reword(linesOf(mine), linesOf(before), linesOf(now)), linesOf(now));
   const merged = regions.flatMap(({ ok, conflict }) => ok ?? settle(conflict!)).join('\n');
@@ -80,7 +85,7 @@ function nameOf(imported: string): string {
 }
 
 function asComment({ task, lines }: Left): string {
-  const place = task === undefined ? 'given code that has changed:' : `a gap that there is no more: ${task}`;
-  const comments = [`What stood in ${place}`, ...lines];
+  const place = task === undefined ? 'provided code that has changed:' : `a gap that no longer exists: ${task}`;
+  const comments = [`Your lines from ${place}`, ...lines];
   return ['', ...comments.map((line) => `// ${line}`.trimEnd()), ''].join('\n');
 }

@@ -29,7 +29,7 @@ test('when every TODO is gone, or the marks are, there is none', () => {
 });
 
 test('a gap has its task, its lines and its place', () => {
-  expect(gapsIn(CODE.join('\n'))[1]).toEqual({ task: 'two', lines: ["  throw new Error('TODO step 02: two');"], from: 6, indent: '  ', closed: true });
+  expect(gapsIn(CODE.join('\n'))[1]).toEqual({ task: 'two', wording: 'two', lines: ["  throw new Error('TODO step 02: two');"], from: 6, indent: '  ', closed: true });
 });
 
 test('marks that a learner has touched are read all the same', () => {
