@@ -42,24 +42,24 @@ const NAMES = EXPERIMENTS.map(({ name }) => name).join(', ');
  */
 export const lab: Command = {
   name: 'lab',
-  summary: 'Put your code beside what was published or worked out: step 04 and the tables of 1987, or another table.',
+  summary: 'Run an experiment on your code. By default, compare step 04 with Demers et al. (1987).',
   usage: `[${EXPERIMENTS.map(({ name }) => name).join(' | ')}] [flags]`,
   flags: {
     code: codeFlag,
-    trials: { type: 'string', value: 'N', help: `how many runs each row is the mean of (default ${TRIALS}; ${EXPERIMENTS.map(({ name, trials }) => `${name} ${trials}`).join(', ')})` },
-    seed: { type: 'string', value: 'N', help: 'the seed of the first run; each further one adds 1 (default 1)' },
-    decay: { type: 'string', value: 'KIND', help: `of the tables of 1987 only this variant: ${DECAYS.join(', ')}` },
-    plain: { type: 'boolean', help: 'print a sentence a row, in place of tables' },
-    json: { type: 'boolean', help: 'print one JSON object with all figures' },
+    trials: { type: 'string', value: 'N', help: `runs to average per row (default ${TRIALS}; ${EXPERIMENTS.map(({ name, trials }) => `${name} ${trials}`).join(', ')})` },
+    seed: { type: 'string', value: 'N', help: 'seed of the first run; each later run adds 1 (default 1)' },
+    decay: { type: 'string', value: 'KIND', help: `measure only this decay variant: ${DECAYS.join(', ')}` },
+    plain: { type: 'boolean', help: 'print one sentence per row instead of tables' },
+    json: { type: 'boolean', help: 'print the results as JSON' },
   },
-  examples: ['node rumor lab', 'node rumor lab --code solutions --trials 1000', 'node rumor lab --decay blind-counter', 'node rumor lab wrong-pairs'],
+  examples: ['node rumor lab', 'node rumor lab --code solutions --trials 1000', 'node rumor lab --decay blind-counter', 'node rumor lab push-pull'],
   async run(args) {
     const [name, ...more] = args.positionals;
-    if (args.on('json') && args.on('plain')) throw new UsageError('--json and --plain are two ways to print one thing; give one of them');
+    if (args.on('json') && args.on('plain')) throw new UsageError('--json and --plain cannot be used together');
     if (name === undefined) return tablesOf1987(args);
     const experiment = EXPERIMENTS.find((each) => each.name === name);
-    if (experiment === undefined || more.length > 0) throw new UsageError(`lab takes no ${JSON.stringify(experiment === undefined ? name : more[0])}; allowed: one of ${NAMES}, or nothing for the tables of 1987`);
-    if (args.text('decay') !== undefined) throw new UsageError(`--decay is for the tables of 1987, and not for ${name}`);
+    if (experiment === undefined || more.length > 0) throw new UsageError(`unexpected argument ${JSON.stringify(experiment === undefined ? name : more[0])}; choose one of ${NAMES}, or omit it to compare with the 1987 paper`);
+    if (args.text('decay') !== undefined) throw new UsageError(`--decay applies only to the default experiment, not to ${name}`);
     return askTheCode(args, experiment);
   },
 };
@@ -98,8 +98,8 @@ async function askTheCode(args: Arguments, experiment: Experiment): Promise<numb
 }
 
 function tellSlow(time: string): void {
-  const advice = 'To make it quicker, take fewer --trials, remove any console.log, or do the further task of step 01.';
-  process.stderr.write(`This takes ${time} more; Ctrl-C ends it. ${advice}\n`);
+  const advice = 'To speed it up, lower --trials, remove any console.log, or do the bonus task of step 01.';
+  process.stderr.write(`This takes ${time} longer; press Ctrl-C to cancel. ${advice}\n`);
 }
 
 function runsOf(args: Arguments, usual: number): { readonly trials: number; readonly seed: number } {
@@ -110,7 +110,7 @@ function runsOf(args: Arguments, usual: number): { readonly trials: number; read
 }
 
 function measuredLine(code: string, nodes: number, trials: number, seed: number): string {
-  return `Measured: ${nameOf(code)}, ${nodes} nodes, the mean of ${trials} ${trials === 1 ? 'run' : 'runs'} per row, seeds from ${seed}.`;
+  return `Measured: ${nameOf(code)}, ${nodes} nodes, mean of ${trials} ${trials === 1 ? 'run' : 'runs'} per row, starting at seed ${seed}.`;
 }
 
 function isPlain(args: Arguments): boolean {

@@ -74,13 +74,13 @@ function playTrial(code: string, createNode: CreateNode, decay: Decay, k: number
         return playing.isOver;
       });
       if (playing.outcome.traffic > MOST_PUSHES * round) {
-        return { sentence: `round ${round}: a node should push once a round, and yours push all the time`, round };
+        return { sentence: `round ${round}: a node should push once per round, but yours push continuously`, round };
       }
       if (!isOver) continue;
       const { residue, traffic, lastHeard } = playing.outcome;
       return { s: residue, m: traffic, t_last: lastHeard };
     }
-    const sentence = `with ${decay}, k ${k} and seed ${seed}, the rumor is still spread after ${scenario.rounds} rounds: it never cools`;
+    const sentence = `with ${decay}, k ${k} and seed ${seed}, the rumor is still hot after ${scenario.rounds} rounds: it never cools`;
     return { sentence, round: scenario.rounds };
   } catch (error) {
     return faultOf(error, trial?.simulation, code);

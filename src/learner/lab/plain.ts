@@ -6,7 +6,7 @@ import { FIGURES, figuresOf, type Figure } from './tables.ts';
 /** A table as sentences, one a row and figure, for who does not see columns. */
 export function plainTable(table: LabTable): string[] {
   const { number, title, decay, written, rows } = table;
-  if (!written) return [`${headingOf(number, title)}.`, `Your step 04 does not do this variant (decay ${decay}): it is a further task, and not written yet. So there is nothing to measure.`];
+  if (!written) return [`${headingOf(number, title)}.`, `Your step 04 does not implement ${decay} decay yet (a bonus task), so there is nothing to measure.`];
   const figures = figuresOf(rows);
   return [
     `${headingOf(number, title)}.`,
@@ -28,5 +28,5 @@ function figureSentence(figure: Figure, k: number, { paper, measured, standardEr
 
 function exponentSentence({ k, figures: { s, m }, exponent }: LabRow): string {
   const paper = s?.paper === undefined || m?.paper === undefined ? null : exponentOf(s.paper, m.paper);
-  return `exponent at k ${k}: ${exponent === null ? 'no number, for nobody was left out' : `measured ${exponent.toFixed(3)}`}${paper === null ? '' : `, paper ${paper.toFixed(2)}`}.`;
+  return `exponent at k ${k}: ${exponent === null ? 'undefined, because no node was missed' : `measured ${exponent.toFixed(3)}`}${paper === null ? '' : `, paper ${paper.toFixed(2)}`}.`;
 }

@@ -15,8 +15,8 @@ function unwrittenTable({ number, title, decay }: LabTable): string[] {
   return [
     headingOf(number, title),
     '',
-    ` Your step 04 does not do this variant (decay ${decay}): it is a further`,
-    ' task, and not written yet. So there is nothing to measure.',
+    ` Your step 04 does not implement ${decay} decay yet (a bonus task),`,
+    ' so there is nothing to measure.',
   ];
 }
 
@@ -33,7 +33,7 @@ function measuredTable(table: LabTable): string[] {
 }
 
 export function headingOf(number: number | null, title: string): string {
-  return `${number === null ? 'No table of the paper' : `Table ${number}`}: ${title}`;
+  return `${number === null ? 'Not in the paper' : `Table ${number}`}: ${title}`;
 }
 
 function figureLine(k: number, { paper, measured, standardError, deviation }: Compared): string {

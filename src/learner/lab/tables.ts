@@ -4,7 +4,7 @@ import type { Decay } from '../../gossip/types.ts';
 export type Figure = 's' | 'm' | 't_last';
 
 export const FIGURES: Readonly<Record<Figure, string>> = {
-  s: 'residue: the share of nodes that never hear it',
+  s: 'residue: the fraction of nodes that never hear the rumor',
   m: 'traffic: pushes sent, divided by the number of nodes',
   t_last: 'delay: rounds until the last node hears it',
 };

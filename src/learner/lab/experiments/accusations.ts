@@ -25,8 +25,8 @@ function* countSilences(createNode: CreateDetector, proxies: number, seed: numbe
     };
     const { nodes } = yield* play(() => new Simulation<Message>(scenario, (setup) => createNode(setup, onSilence)), ROUNDS);
     if (nodes.some((node) => (node.beliefs?.size ?? 0) > 0)) {
-      const advice = 'if the code around your gaps is of an earlier version, `node rumor update` brings it up to date';
-      throw new Unfit(`it declares silent peers dead, whatever it is handed as \`onSilence\`: ${advice}`);
+      const advice = 'if your file is from an earlier version of the workshop, `node rumor update` brings it up to date';
+      throw new Unfit(`the node ignores \`onSilence\` and declares unresponsive peers dead: ${advice}`);
     }
     shares.push(silences / PROBES);
   }
@@ -35,7 +35,7 @@ function* countSilences(createNode: CreateDetector, proxies: number, seed: numbe
 
 function withHelpers(proxies: number): Block {
   return {
-    title: `with ${proxies} ${proxies === 1 ? 'helper' : 'helpers'}: false accusations a probe`,
+    title: `with ${proxies} ${proxies === 1 ? 'proxy' : 'proxies'}: false positives per probe`,
     rowsAre: 'loss',
     rows: LOSSES.map((loss) => `${loss * 100} %`),
     theory: { label: 'formula', values: LOSSES.map((loss) => falseAccusations(loss, proxies)) },
@@ -45,14 +45,14 @@ function withHelpers(proxies: number): Block {
 
 export const ACCUSATIONS: Experiment = {
   name: 'accusations',
-  title: 'How often a loss takes the living for dead',
+  title: 'False positives caused by packet loss',
   about: [
-    `Your step 05 among ${NODES} nodes, none of which is ever down: ${PROBES.toLocaleString('en')} probes a run and row.`,
-    'formula: (1 − (1−p)²) · (1 − (1−p)⁴)^helpers at a loss of p. Ping or ack is lost,',
-    'and for each helper one of the four messages of its way.',
+    `Your step 05 on ${NODES} healthy nodes: ${PROBES.toLocaleString('en')} probes per run and row.`,
+    'formula: (1 − (1−p)²) · (1 − (1−p)⁴)^proxies at loss rate p. A probe fails if',
+    'the ping or ack is lost, and so is one of the four messages via each proxy.',
   ],
   nodes: NODES,
   trials: 50,
   blocks: [withHelpers(0), withHelpers(1), withHelpers(3)],
-  notes: [`Times ${PROBES.toLocaleString('en')}, it is how often somebody alive is accused in 30 rounds of ${NODES} nodes.`],
+  notes: [`Multiply by ${PROBES.toLocaleString('en')} for the false positives among ${NODES} nodes in 30 rounds.`],
 };

@@ -81,7 +81,7 @@ export function* broadcastRun(createNode: CreateNode, { round, knobs }: Pace, cu
 /** Rumors that never cool pile up, and the rest of the run would take minutes. */
 function expectCooled(simulation: Simulation<Message>, { node, key }: Write): void {
   if (!simulation.nodes[node]!.isHot(key)) return;
-  throw new Unfit(`the first rumor is still spread after ${simulation.round} rounds: it never cools`);
+  throw new Unfit(`the first rumor is still hot after ${simulation.round} rounds: it never cools`);
 }
 
 /** A simulation that notes down when a message has told a node a value. */

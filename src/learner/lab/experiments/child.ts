@@ -50,7 +50,7 @@ async function playColumn({ code: folder, trials, seed }: Request, { nodes, keys
   try {
     const createNode = code.get(column.step) ?? (await loadGuarded(folder, STEPS[column.step - 1]!, nodes));
     code.set(column.step, createNode);
-    if (column.decay !== undefined && !hasDecay(createNode, column.decay)) return { why: `step 0${column.step} does not do the decay ${column.decay}: it is a further task of step 04, and not written yet` };
+    if (column.decay !== undefined && !hasDecay(createNode, column.decay)) return { why: `step 0${column.step} does not implement ${column.decay} decay yet; that is a bonus task of step 04` };
     const outcomes: (readonly number[])[] = [];
     for (let trial = 0; trial < trials; trial++) {
       const result = playTrial(folder, { nodes, keys }, column, createNode, seed + trial);

@@ -65,15 +65,15 @@ function byWay(way: Way, rounds: number, title: string): Block {
 
 export const REPAIR: Experiment = {
   name: 'repair',
-  title: 'How fast comparisons find what rumors have missed',
+  title: 'How fast anti-entropy repairs what rumors missed',
   about: [
-    `Your step 07 among ${NODES.toLocaleString('en')} nodes, of which ${MISSED} have missed an update: p = 0.1.`,
-    'Each compares with one other a round, and rumors are taken out. A row: p after it.',
-    'recurrence (what the odds predict): p′ = p² by pull, and by push',
-    'p′ = p·(1−1/n)^(n(1−p)); both ways p² times that power.',
+    `Your step 07 on ${NODES.toLocaleString('en')} nodes, of which ${MISSED} missed an update: p = 0.1.`,
+    'Each syncs with one peer per round, with rumors off. Rows show p after a round.',
+    'recurrence (the predicted value): p′ = p² for pull, p′ = p·(1−1/n)^(n(1−p))',
+    'for push, and p′ = p²·(1−1/n)^(n(1−p)) for push-pull.',
   ],
   nodes: NODES,
   trials: 10,
-  blocks: [byWay('pull', 2, 'pull: who begins asks for what is newer there'), byWay('push', 3, 'push: who begins gives what is newer here'), byWay('both', 2, 'both ways, as you have written it')],
-  notes: ['Where less than one node in 1,000 is left to find, chance decides.'],
+  blocks: [byWay('pull', 2, "pull: the initiator fetches the peer's newer updates"), byWay('push', 3, 'push: the initiator sends its own newer updates'), byWay('both', 2, 'push-pull: both directions, as in your step 07')],
+  notes: ['Below one node in 1,000, the measurement is mostly noise.'],
 };

@@ -40,14 +40,14 @@ function world(title: string, faults: readonly Fault[], rounds: readonly number[
 
 export const WRONG_PAIRS: Experiment = {
   name: 'wrong-pairs',
-  title: 'Wrong pairs: somebody believes somebody dead who lives',
-  about: ['Your steps 05, 06 and 07 in the same worlds of 40 nodes, at the end of each round.'],
+  title: 'False positives: pairs in which one node considers a live peer dead',
+  about: ['Your steps 05, 06 and 07 in the same 40-node scenarios, counted after each round.'],
   nodes: 40,
   trials: 20,
   blocks: [
-    world('one slow node: messages of and to node 17 take 600 ms, from round 5 on', SLOW, [10, 20, 30, 40]),
-    world('a cut: 0 to 19 and 20 to 39 cannot reach each other, from round 5 to 20', CUT, [19, 20, 25, 30, 35, 40, 45]),
-    world('a return: node 17 is away from round 5 to 15', AWAY, [14, 15, 20, 25, 30, 40]),
+    world('slow node: from round 5, messages to and from node 17 take 600 ms', SLOW, [10, 20, 30, 40]),
+    world('partition: nodes 0 to 19 cannot reach nodes 20 to 39 from round 5 to 20', CUT, [19, 20, 25, 30, 35, 40, 45]),
+    world('outage: node 17 is down from round 5 to 15', AWAY, [14, 15, 20, 25, 30, 40]),
   ],
   notes: [],
 };

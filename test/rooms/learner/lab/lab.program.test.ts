@@ -52,22 +52,22 @@ test('a rumor that never cools is told so, and not measured for ever', async () 
   const folder = solutionsWith(FILE, (text) => text.replace('return rumor.unnecessary >= this.setup.k;', 'return false;'));
   const { code, stderr } = await rumorHere(['lab', '--code', folder, '--trials', '1']);
   expect(code).toBe(1);
-  expect(stderr).toContain('with feedback-counter, k 1 and seed 1, the rumor is still spread after 300 rounds: it never cools');
+  expect(stderr).toContain('with feedback-counter, k 1 and seed 1, the rumor is still hot after 300 rounds: it never cools');
 });
 
 test('pushes that answer pushes are not taken for an endless loop', async () => {
   const answer = 'this.learn(updates);\n    return push(this.setup, updates);\n    if (this.setup.decay';
   const folder = solutionsWith(FILE, (text) => text.replace('this.learn(updates);\n    if (this.setup.decay', answer));
   const { stderr } = await rumorHere(['lab', '--code', folder, '--trials', '1']);
-  expect(stderr).toContain('a node should push once a round');
+  expect(stderr).toContain('a node should push once per round');
 });
 
 test.each([
-  [['--trials', '0'], '--trials 0; allowed: a whole number from 1 to 100000'],
-  [['--seed', 'x'], '--seed x; allowed: a whole number from 0'],
+  [['--trials', '0'], '--trials 0: expected an integer from 1 to 100000'],
+  [['--seed', 'x'], '--seed x: expected an integer from 0'],
   [['--decay', 'slow'], '--decay slow; allowed: one of feedback-counter'],
-  [['--code', 'nowhere'], '--code nowhere: there is no such folder'],
-  [['4'], 'lab takes no "4"'],
+  [['--code', 'nowhere'], '--code nowhere: no such folder'],
+  [['4'], 'unexpected argument "4"'],
 ])('%j is refused in one sentence', async (args, sentence) => {
   const { code, stdout, stderr } = await rumorHere(['lab', ...args]);
   expect([code, stdout]).toEqual([2, '']);

@@ -22,7 +22,7 @@ test('a table puts paper and measured side by side', async () => {
 
 test('a variant that is not written says so in a sentence, and is measured nowhere', () => {
   const lines = renderTable({ number: 2, title: 'push, blind and coin', decay: 'blind-coin', written: false, rows: [] });
-  expect(lines.slice(0, 4).join('\n')).toContain('Your step 04 does not do this variant (decay blind-coin)');
+  expect(lines.slice(0, 4).join('\n')).toContain('Your step 04 does not implement blind-coin decay');
   expect(lines).toHaveLength(4);
   expect(lines.join('\n')).not.toContain('%');
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThan(80);
@@ -55,6 +55,6 @@ test('the plain form has a sentence for each row, and says all that the table sa
   // Three figures and the exponent, for two rows.
   expect(rows).toHaveLength(8);
   expect(rows[0]).toBe('s at k 1: measured 0.180, standard error 0.010, paper 0.18, deviation 0.0 %.');
-  expect(rows.at(-1)).toBe('exponent at k 5: no number, for nobody was left out, paper 1.00.');
-  expect(plainTable({ number: 2, title: 'push, blind and coin', decay: 'blind-coin', written: false, rows: [] }).join('\n')).toContain('not written yet');
+  expect(rows.at(-1)).toBe('exponent at k 5: undefined, because no node was missed, paper 1.00.');
+  expect(plainTable({ number: 2, title: 'push, blind and coin', decay: 'blind-coin', written: false, rows: [] }).join('\n')).toContain('nothing to measure');
 });

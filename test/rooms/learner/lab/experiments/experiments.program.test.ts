@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { starterOf } from '../../../../../src/course/gaps.ts';
 import { fileOf, STEPS } from '../../../../../src/course/steps.ts';
+import { SeededRandom } from '../../../../../src/host/random.ts';
+import { roundsToReachAll } from '../../../../../src/sim/exchange.ts';
 import { successBounds } from '../../../../support/chernoff.ts';
 import { ROOT, rumorHere } from '../../../support/cli.ts';
 import { solutionsWith } from '../../../support/code-folder.ts';
@@ -27,6 +29,17 @@ async function rowsOf(...args: string[]): Promise<Row[][]> {
 function without(step: number): string {
   return solutionsWith(fileOf(STEPS[step - 1]!), (code) => starterOf(code, step));
 }
+
+test('push, pull and push-pull take as many rounds as the random phone call model', async () => {
+  const [rows] = await rowsOf('push-pull', '--code', 'solutions', '--trials', '20');
+  const { measured } = rows!.find(({ row }) => row === 'rounds to reach all')!;
+  for (const style of ['push', 'pull', 'push-pull'] as const) {
+    const runs = Array.from({ length: 100 }, (_, seed) => roundsToReachAll(style, 1000, new SeededRandom(seed)));
+    const model = runs.reduce((sum, rounds) => sum + rounds) / runs.length;
+    // The styles are more than four rounds apart, and the standard error is about 0.3.
+    expect(Math.abs(measured[style]!.measured - model), style).toBeLessThan(1);
+  }
+});
 
 test('false accusations are as many as the formula says', async () => {
   // 6,000 probes a row, each of which is unanswered with the probability of the formula, apart from all others.
@@ -86,9 +99,9 @@ test('a further task that is not written is told, and not measured', async () =>
   const feedbackOnly = solutionsWith(fileOf(STEPS[3]!), (code) => code.replaceAll("this.setup.decay.startsWith('blind')", 'false'));
   const { code, stdout } = await rumorHere(['lab', 'glomers', '--code', feedbackOnly, '--trials', '1', '--plain']);
   expect(code).toBe(0);
-  expect(stdout).toMatch(/^messages an operation, feedback: measured \d+/m);
-  expect(stdout).toContain('messages an operation, blind: not written.');
-  expect(stdout).toContain('step 04 does not do the decay blind-counter');
+  expect(stdout).toMatch(/^messages per operation, feedback: measured \d+/m);
+  expect(stdout).toContain('messages per operation, blind: not written.');
+  expect(stdout).toContain('step 04 does not implement blind-counter decay');
 });
 
 test('given code of an earlier version is told, for it cannot be measured', async () => {
@@ -99,10 +112,10 @@ test('given code of an earlier version is told, for it cannot be measured', asyn
 });
 
 test.each([
-  [['4'], 'lab takes no "4"; allowed: one of accusations, repair, wrong-pairs, glomers, or nothing for the tables of 1987'],
-  [['glomers', 'twice'], 'lab takes no "twice"'],
-  [['repair', '--decay', 'blind-coin'], '--decay is for the tables of 1987, and not for repair'],
-  [['wrong-pairs', '--trials', '0'], '--trials 0; allowed: a whole number from 1 to 100000'],
+  [['4'], 'unexpected argument "4"; choose one of push-pull, accusations, repair, wrong-pairs, glomers, or omit it'],
+  [['glomers', 'twice'], 'unexpected argument "twice"'],
+  [['repair', '--decay', 'blind-coin'], '--decay applies only to the default experiment, not to repair'],
+  [['wrong-pairs', '--trials', '0'], '--trials 0: expected an integer from 1 to 100000'],
   [['glomers', '--code', 'test/earlier'], '--code test/earlier: that folder has no 07-anti-entropy/anti-entropy.ts'],
 ])('%j is refused in one sentence', async (args, sentence) => {
   const { code, stdout, stderr } = await rumorHere(['lab', ...args]);
