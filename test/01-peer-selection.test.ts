@@ -20,7 +20,7 @@ function select(self: NodeId, members: readonly NodeId[], fanout: number, random
   const did = (): string => call('selectPeers', [self, members, fanout], peers);
   ensure(Array.isArray(peers), () => ({
     did: did(),
-    expected: 'a list of node ids',
+    expected: 'an array of node IDs',
     because: 'the caller loops over the result',
   }));
   return { peers, did };
@@ -39,14 +39,14 @@ test('returns as many peers as the fanout asks for', () => {
         expected: `${fanout} of the ${size - 1} others, not ${peers.length}`,
         because:
           peers.length < fanout
-            ? 'with fewer calls, a rumor takes more rounds to reach everybody'
-            : 'the fanout is a budget: every extra call is extra traffic',
+            ? 'with fewer peers, a rumor takes more rounds to reach every node'
+            : 'the fanout is a budget: every extra peer is extra traffic',
       }));
     }
   }
 });
 
-test('returns members of the list, and nothing else', () => {
+test('returns only IDs from the member list', () => {
   const members = [11, 22, 33, 70_000];
   for (const random of KINDS) {
     const { peers, did } = select(22, members, 2, random());
@@ -60,26 +60,26 @@ test('returns members of the list, and nothing else', () => {
 
 /** Why an answer that is not made of members will not do, as far as the answer shows it. */
 function strange(peers: readonly unknown[]): string {
-  if (peers.includes(undefined)) return 'you get undefined when an index is outside the list';
-  if (peers.every((peer) => [0, 1, 2, 3].includes(peer as number))) return 'these look like indexes. Return the ids at those indexes';
-  return 'you can only call nodes that are in the list';
+  if (peers.includes(undefined)) return 'you get undefined when an index is out of bounds';
+  if (peers.every((peer) => [0, 1, 2, 3].includes(peer as number))) return 'these look like indexes. Return the IDs at those indexes';
+  return 'you can only gossip to nodes in the member list';
 }
 
-test('never returns the caller itself', () => {
+test('never returns self', () => {
   const members = [50, 40, 30, 20, 10];
   for (const self of members) {
     for (const random of KINDS) {
       const { peers, did } = select(self, members, 3, random());
       ensure(!peers.includes(self), () => ({
         did: did(),
-        expected: `others only, not ${self}`,
-        because: 'a call to yourself tells nobody anything',
+        expected: `other nodes only, not ${self}`,
+        because: 'a message to yourself spreads nothing',
       }));
     }
   }
 });
 
-test('never returns anybody twice, even when the randomness repeats itself', () => {
+test('never returns a peer twice, even when random numbers repeat', () => {
   // Of several sizes: who walks through the list in equal steps comes back to the start in some of them only.
   const groups = [[50, 40, 30, 20, 10, 0], [50, 40, 30, 20, 10], [70, 60, 50, 40, 30, 20, 10]];
   for (const members of groups) {
@@ -102,20 +102,20 @@ test('uses only the randomness it is given', () => {
   for (const n of numbered(30).reverse()) {
     const again = draw(n);
     ensure(drawn[n] === again, () => ({
-      did: `selectPeers(9, [6, 7, 8, 9], 1, …) returned [${drawn[n]}],\nand [${again}] for the same call with the same seed, some calls later`,
-      expected: 'the same peers for the same seed, whatever was drawn in between',
-      because: 'all nodes share this function, and you cannot debug a run that you cannot repeat',
+      did: `selectPeers(9, [6, 7, 8, 9], 1, …) returned [${drawn[n]}],\nand [${again}] for the same call with the same seed, a few calls later`,
+      expected: 'the same peers for the same seed, regardless of earlier calls',
+      because: 'all nodes share this function, and you cannot debug a run that you cannot reproduce',
     }));
   }
   // Thirty fair draws among three are all the same with probability (1/3)^29, below 2e-14.
   ensure(new Set(drawn).size > 1, () => ({
     did: `selectPeers(9, [6, 7, 8, 9], 1, …) returned [${drawn[0]}] for each of thirty seeds`,
-    expected: 'a new choice for a new seed',
-    because: 'a choice that never varies leaves the rest of the group out for ever',
+    expected: 'different seeds to give different peers',
+    because: 'if the choice never varies, the rest of the group never hears from you',
   }));
 });
 
-test('leaves nobody out', () => {
+test('can pick every peer', () => {
   // One of four others is missed by 100 fair calls with probability (3/4)^100, so one of all with 40·(3/4)^100, below 2e-11.
   for (const members of [[40, 10, 50, 20, 30], [3, 2, 0, 7, 1]]) {
     for (const self of members) {
@@ -125,35 +125,35 @@ test('leaves nobody out', () => {
       ensure(missed.length === 0, () => ({
         did: `never returned ${missed.join(' or ')} in 100 calls of selectPeers(${self}, [${members.join(', ')}], 1, …)`,
         expected: 'each of the four others, about 25 times',
-        because: missed.join() === '0' ? '0 is an id like any other: a node you never call never hears anything' : 'a node you never call never hears anything',
+        because: missed.join() === '0' ? '0 is a valid ID, and a node you never pick never hears from you' : 'a node you never pick never hears from you',
       }));
     }
   }
 });
 
-test('leaves no part of a large group out', () => {
+test('picks from every part of a large group', () => {
   const [random, size] = [seeded(6), 1000];
   const called = numbered(50).flatMap(() => selectPeers(0, numbered(size), 4, random));
   for (const quarter of numbered(4)) {
     const from = (quarter * size) / 4;
     // A quarter is missed by 200 fair choices with probability (3/4)^200, below 2e-25.
     ensure(called.some((peer) => peer >= from && peer < from + size / 4), () => ({
-      did: `never called a node from ${from} to ${from + size / 4 - 1} in 50 calls with fanout 4, as node 0 of ${size}`,
-      expected: 'about 50 calls to each quarter of the group',
-      because: 'a node you never call never hears anything',
+      did: `never picked a node from ${from} to ${from + size / 4 - 1} in 50 calls with fanout 4, as node 0 of ${size}`,
+      expected: 'about 50 picks from each quarter of the group',
+      because: 'a node you never pick never hears from you',
     }));
   }
 });
 
-test('leaves the list of members as it was', () => {
+test('does not modify the member list', () => {
   const before = [6, 2, 9, 0, 3, 8, 1, 4];
   for (const fanout of [1, 4]) {
     const members = [...before];
     selectPeers(3, members, fanout, seeded(5));
     ensure(listed(members) === listed(before), () => ({
-      did: `selectPeers(3, members, ${fanout}, …) turned members from [${listed(before)}] into [${listed(members)}]`,
-      expected: 'no change: work on a copy, or without one',
-      because: 'the rest of the node uses the same list',
+      did: `selectPeers(3, members, ${fanout}, …) changed members from [${listed(before)}] to [${listed(members)}]`,
+      expected: 'no change: copy the array if you need to modify it',
+      because: 'the rest of the node uses the same array',
     }));
   }
 });
@@ -175,15 +175,15 @@ test('keeps no state between calls', () => {
     const before = groups[i - 1];
     ensure(called === others, () => ({
       did: `chose ${called} in 40 calls of selectPeers(${self}, [${listed(now)}], 2, …)${before === undefined ? '' : `,\nafter calls for node ${before.self} among ${listed(before.now)}`}`,
-      expected: `${others}: the others who are in the list now`,
-      because: 'the group changes between two calls, and other nodes call too: rely only on the arguments',
+      expected: `${others}: the other nodes in the current member list`,
+      because: 'membership changes between calls, and all nodes share this function: rely only on the arguments',
     }));
   }
 });
 
 // From here on the fanout may cover the group. Code that draws until it is somebody new then waits for a peer
 // that does not exist, and all that can be said of it is that it did not come back: so this comes late.
-test('returns all others when the fanout is as large as the group, or larger', () => {
+test('returns all other members when the fanout is at least the group size', () => {
   for (const self of numbered(4)) {
     for (const fanout of [3, 4, 5, 100]) {
       const { peers, did } = select(self, numbered(4), fanout);
@@ -191,35 +191,35 @@ test('returns all others when the fanout is as large as the group, or larger', (
       ensure(sorted(peers) === others, () => ({
         did: did(),
         expected: `the three others, ${others}, once each`,
-        because: 'a small group is normal at the start of a cluster, and must not crash it',
+        because: 'every cluster starts small, so small groups have to work',
       }));
     }
   }
 });
 
-test('returns an empty list when there is nobody else, or the fanout is 0', () => {
+test('returns an empty array when there are no peers or the fanout is 0', () => {
   const cases = [
     { self: 7, members: [7], fanout: 3, because: 'the first node of a cluster is alone' },
     ...[5, 2].map((size) => ({ self: 0, members: numbered(size), fanout: 0, because: 'with fanout 0, a node only listens' })),
   ];
   for (const { self, members, fanout, because } of cases) {
     const { peers, did } = select(self, members, fanout);
-    ensure(peers.length === 0, () => ({ did: did(), expected: 'an empty list', because }));
+    ensure(peers.length === 0, () => ({ did: did(), expected: 'an empty array', because }));
   }
 });
 
-test('returns a new list each time', () => {
+test('returns a new array each time', () => {
   const first = selectPeers(0, numbered(50), 3, seeded(1));
   const asReturned = listed(first);
   selectPeers(1, numbered(50), 3, seeded(2));
   ensure(listed(first) === asReturned, () => ({
-    did: `returned [${asReturned}], and turned that list into [${listed(first)}] in the next call`,
-    expected: 'an answer that stays as it was',
-    because: 'the first caller still holds its list, and now calls the peers of another node',
+    did: `returned [${asReturned}], then changed that array to [${listed(first)}] in the next call`,
+    expected: 'earlier results to stay unchanged',
+    because: "the first caller still holds that array, and would gossip to another node's peers",
   }));
 });
 
-test('favours nobody: every peer is equally likely, and every pair of peers', () => {
+test('is unbiased: every peer and every pair of peers is equally likely', () => {
   const members = numbered(10);
   const random = seeded(2);
   // How often a and b were chosen together stands at 10·a + b, and how often a was chosen at 10·a + a.
@@ -236,7 +236,7 @@ test('favours nobody: every peer is equally likely, and every pair of peers', ()
   ensureEven('peers', singles, chiSquareBound(8), 'a neglected node hears rumors late. Is your draw as fair as picking names from a hat?');
   // Pairs that share a peer come up together. That makes the statistic larger, but by 12/7 at most: this is the greatest
   // eigenvalue of their covariance, for three out of nine, where chi-square has 1.
-  ensureEven('pairs', pairs, (12 / 7) * chiSquareBound(35), 'peers that go together get the same calls, and the rumor runs in circles');
+  ensureEven('pairs', pairs, (12 / 7) * chiSquareBound(35), 'peers that are always picked together get the same messages, so the rumor goes in circles');
 });
 
 const CALLS = 4000;
@@ -262,21 +262,21 @@ further('costs the same in a small group and in a large one', () => {
     const peers = selectPeers(5, members.list, 3, seeded(3));
     ensure(new Set(peers).size === 3 && peers.every((id) => id !== 5 && id >= 0 && id < size), () => ({
       did: `selectPeers(5, members, 3, …) returned [${listed(peers)}] in a group of ${size}`,
-      expected: 'three different others, read from the list that it was given',
+      expected: 'three distinct peers from the given member list',
       because: 'a fast answer still has to be right',
     }));
     // Such code would take too long in the large group, and look like a loop that never ends.
     ensure(size > 100 || members.reads <= 20 * size, () => ({
-      did: `read the list of members ${members.reads} times in a group of ${size}`,
+      did: `read the member list ${members.reads} times in a group of ${size}`,
       expected: 'about as many reads as the fanout, whatever the size',
-      because: 'it goes through the list again and again, and every node does this every round',
+      because: 'your code scans the array repeatedly, and every node does this every round',
     }));
     return members.reads;
   });
   ensure(reads[1]! <= 2 * reads[0]! && reads[1]! <= 30, () => ({
-    did: `read the list of members ${reads[0]} times in a group of 100, and ${reads[1]} times in a group of 10,000`,
+    did: `read the member list ${reads[0]} times in a group of 100, and ${reads[1]} times in a group of 10,000`,
     expected: 'about as many reads as the fanout, whatever the size',
-    because: 'every node does this every round: with a copy of the list, a round costs n times n',
+    because: 'every node does this every round: if each copies the array, a round costs O(n^2)',
   }));
 });
 

@@ -22,8 +22,8 @@ function pushed(updates: readonly Update[], changes: Partial<NodeSetup> = {}): S
   const effects = push(setup, updates);
   ensure(Array.isArray(effects) && effects.every((effect) => effect?.type === 'send'), () => ({
     did: `push(setup, ${brief(updates, 40)}) returned ${brief(effects)}`,
-    expected: "a list of effects like { type: 'send', to: 7, message: … }, perhaps an empty one",
-    because: 'the caller loops over the list and sends the messages',
+    expected: "an array of effects like { type: 'send', to: 7, message: … }, possibly empty",
+    because: 'the caller loops over the array and sends the messages',
   }));
   return effects.flatMap((effect) => (effect.type === 'send' ? [effect] : []));
 }
@@ -60,18 +60,18 @@ test('sends one message to each chosen peer, with all the updates in it', () => 
     const sent = pushed([RUMOR, OTHER], { fanout });
     const whole = sent.every(({ message }) => message?.updates?.length === 2);
     ensure(sent.length === fanout && whole, () => ({
-      did: `${keysTold(sent)}\nwhen it was handed 'rumor' and 'other', with fanout ${fanout}`,
+      did: `${keysTold(sent)}\nwhen given 'rumor' and 'other', with fanout ${fanout}`,
       expected: fanout === 0 ? 'no message' : `${fanout === 1 ? 'one message' : `${fanout} messages`}, with both updates`,
       because: !whole
-        ? 'a call costs the same with one update in it or with ten, so put them together'
+        ? 'one message with ten updates is cheaper than ten messages, so batch them'
         : sent.length < fanout
-          ? 'with fewer calls, a rumor takes more rounds to reach everybody'
-          : 'the fanout limits how many calls you make in a round',
+          ? 'with fewer peers, a rumor takes more rounds to reach every node'
+          : 'the fanout limits how many messages you send per round',
     }));
   }
 });
 
-test('passes the updates on exactly as they are', () => {
+test('forwards updates unchanged', () => {
   // To all nine others, so that the writers are among them.
   for (const sent of pushed([RUMOR, OTHER], { fanout: 9 })) {
     // As it arrives over a real network, which carries bytes.
@@ -79,7 +79,7 @@ test('passes the updates on exactly as they are', () => {
     ensure(message.type === 'push' && same(message.updates, [RUMOR, OTHER]), () => {
       const strange = message.updates.find((update) => ![RUMOR, OTHER].some((given) => same([given], [update])));
       return {
-        did: `told node ${to}: type ${brief(message.type)}, ${brief(strange ?? message.updates)}`,
+        did: `sent node ${to}: type ${brief(message.type)}, ${brief(strange ?? message.updates)}`,
         expected: `type 'push', ${brief(RUMOR)}\n        and ${brief(OTHER)}`,
         because: 'only the writer sets the fields. You just pass them on',
       };
@@ -87,24 +87,24 @@ test('passes the updates on exactly as they are', () => {
   }
 });
 
-test('calls as many different peers as the fanout says, and never itself', () => {
+test('sends to `fanout` distinct peers, never to itself', () => {
   for (const n of numbered(10)) {
     const sent = pushed([RUMOR], { id: 2, fanout: 4, members: numbered(7), random: seeded(n) });
     const peers = new Set(sent.map(({ to }) => to));
     ensure(sent.length === 4 && peers.size === 4 && !peers.has(2), () => ({
-      did: `called ${toWhom(sent)} as node 2 of 0 … 6, with fanout 4`,
-      expected: 'four different peers, and not 2: let your selectPeers choose them',
-      because: 'a second message to the same peer, or one to yourself, tells nobody anything',
+      did: `sent to ${toWhom(sent)} as node 2 of 0 … 6, with fanout 4`,
+      expected: 'four distinct peers, not including 2: pick them with your selectPeers',
+      because: 'a second message to the same peer, or one to yourself, is wasted',
     }));
   }
 });
 
-test('sends nothing when there is nothing to tell', () => {
+test('sends nothing when there are no updates', () => {
   for (const sent of [pushed([], { fanout: 3 }), knowing([], { fanout: 3 }).round()]) {
     ensure(sent.length === 0, () => ({
-      did: `${told(sent)}\nthough there was no update to tell`,
+      did: `${told(sent)}\neven though there were no updates`,
       expected: 'no message',
-      because: 'an empty message costs as much as a full one, and every node would send it for ever',
+      because: 'an empty message still costs a packet, and every node would send them forever',
     }));
   }
 });
@@ -117,16 +117,16 @@ test('gives every message its own copies', () => {
     const updates = lists.flat();
     const repeats = (objects: readonly unknown[]): boolean => new Set(objects).size < objects.length;
     const shared = [
-      ['put the original list into a message', lists.includes(given)],
+      ['put the original array into a message', lists.includes(given)],
       ['put the original update objects into a message', updates.some((update) => given.includes(update))],
       ['sent one message object to two peers', repeats(messages)],
-      ['put one list of updates into two messages', repeats(lists)],
+      ['put the same array of updates into two messages', repeats(lists)],
       ['put one update object into two messages', repeats(updates)],
     ] as const;
     for (const [did, wrong] of shared) {
       ensure(!wrong, {
         did,
-        expected: 'a new message for each peer, with a new list and { ...update } for each update',
+        expected: 'a new message for each peer, with a new array and { ...update } for each update',
         because: SHARED,
       });
     }
@@ -144,18 +144,18 @@ test('pushes what a client wrote', () => {
   }));
 });
 
-test('returns a new list and new copies in each round', () => {
+test('returns a new array and new copies in each round', () => {
   const { node } = knowing([RUMOR]);
   const [first, second] = [node.handle({ type: 'round' }), node.handle({ type: 'round' })];
   ensure(first !== second, {
     did: 'returned the same array of effects as last round',
-    expected: 'a new list in each round',
-    because: 'the caller may still be using the old list when the next round starts',
+    expected: 'a new array in each round',
+    because: 'the caller may still be using the old array when the next round starts',
   });
   const sent = first.flatMap((effect) => (effect.type === 'send' ? effect.message.updates : []));
   ensure(!sent.includes(node.read('rumor')!), {
     did: 'put its stored update object into a message',
-    expected: 'a copy: let your push make the messages',
+    expected: 'a copy: build the messages with your push',
     because: SHARED,
   });
 });
@@ -180,15 +180,15 @@ test('picks peers and pushes again in every round', () => {
   const called = new Set(rounds.flatMap((peers) => peers.split(', ')));
   // One of nine peers is missed in 120 fair rounds with probability 9·(2/3)^120, below 1e-20.
   ensure(called.size === 9, () => ({
-    did: `called ${[...called].sort().join(', ')}, and nobody else, in 120 rounds as node 0 of ten`,
-    expected: 'each of the nine others at some time',
-    because: 'if you always call the same peers, the rest may never hear it',
+    did: `sent only to ${[...called].sort().join(', ')} in 120 rounds, as node 0 of ten`,
+    expected: 'each of the nine peers at least once',
+    because: 'if you always pick the same peers, the rest may never hear it',
   }));
   // There are 84 ways to choose three of nine, so ten fair rounds are the same with probability 84^−10.
   ensure(rounds.slice(0, 10).join() !== play(2, 10).join(), () => ({
-    did: `called ${rounds.slice(0, 3).join(', then ')} and so on, and just the same with another seed`,
-    expected: 'a new choice for a new seed: let your selectPeers choose them',
-    because: 'if everybody calls in a fixed order, the same nodes are the last to hear each time',
+    did: `sent to ${rounds.slice(0, 3).join(', then ')} and so on, and did the same with another seed`,
+    expected: 'different seeds to give different peers: pick them with your selectPeers',
+    because: 'if every node uses a fixed order, the same nodes are always the last to hear',
   }));
 });
 
@@ -196,14 +196,14 @@ test('stores incoming updates right away', () => {
   const cases = [
     { from: 7, update: RUMOR, because: 'store an update right away. Only sending waits for the next round' },
     { from: 7, update: { ...RUMOR, writer: 0 }, because: 'after a restart, a node gets its own updates back from others' },
-    { from: 70, update: RUMOR, because: 'a new node may not be on your list yet, but its news still counts' },
+    { from: 70, update: RUMOR, because: 'a new node may not be in your member list yet, but its updates still count' },
   ];
   for (const { from, update, because } of cases) {
     const one = knowing([]);
     one.tell(from, pushOf(update));
     const known = one.node.read('rumor');
     ensure(known !== undefined && same([known], [update]), () => ({
-      did: `as node 0 of ten, knew ${known === undefined ? 'nothing' : brief(known)}\nafter node ${from} had told it ${brief(update)}`,
+      did: `as node 0 of ten, held ${known === undefined ? 'nothing' : brief(known)}\nafter node ${from} sent it ${brief(update)}`,
       expected: 'that update',
       because,
     }));
@@ -214,42 +214,42 @@ test('sends nothing while it handles a message', () => {
   for (const knew of [[], [OTHER], [RUMOR], [{ ...RUMOR, value: 'z', version: 2 }]]) {
     const sent = knowing(knew).tell(7, pushOf(RUMOR));
     ensure(sent.length === 0, () => ({
-      did: `${told(sent)}\nwhile it handled a message from 7, with ${brief(RUMOR)}\nwhen it knew ${knew[0] ? brief(knew[0]) : 'nothing'}`,
+      did: `${told(sent)}\nwhile handling a message from 7, with ${brief(RUMOR)}\nwhen it knew ${knew[0] ? brief(knew[0]) : 'nothing'}`,
       expected: 'no message before the next round',
-      because: 'a rumor moves one hop a round; otherwise it races through the group within one round',
+      because: 'a rumor moves one hop per round; otherwise it would cross the whole group in a single round',
     }));
   }
 });
 
-test('keeps pushing when it hears what it already knows', () => {
+test('keeps pushing after receiving a duplicate', () => {
   const one = knowing([RUMOR]);
   one.round();
   for (const n of numbered(50)) one.tell(1 + (n % 9), pushOf(RUMOR));
   const sent = one.round();
   ensure(sent.length === 1 && same(sent[0]!.message.updates, [RUMOR]), () => ({
-    did: `${told(sent)}\nafter others had told it what it knew, fifty times`,
+    did: `${told(sent)}\nafter receiving the same update fifty times`,
     expected: 'one message with the rumor, as before',
-    because: 'you cannot tell whether everybody knows it. Step 04 covers when to stop',
+    because: 'you cannot tell whether every node has it. Step 04 covers when to stop',
   }));
 });
 
-test('takes in every update of a message, and sends all it knows', () => {
+test('stores every update in a message, and pushes all it knows', () => {
   const one = knowing([OTHER]);
   // A client may write an empty text, and node 0 is a writer like any other.
   const empty = { key: 'empty', value: '', version: 2, writer: 0 };
   one.tell(7, pushOf(OTHER, RUMOR, empty));
   const sent = one.round();
   ensure(sent.length === 1 && same(sent[0]!.message.updates, [OTHER, RUMOR, empty]), () => ({
-    did: `${keysTold(sent)}\nafter a client wrote 'other', and a message brought 'other', 'rumor' and 'empty'`,
+    did: `${keysTold(sent)}\nafter a client wrote 'other', and a message delivered 'other', 'rumor' and 'empty'`,
     expected: "one message with all three: 'other', 'rumor' and 'empty'",
-    because: 'what a node keeps to itself stops spreading',
+    because: 'an update that is not pushed stops spreading',
   }));
   one.tell(7, pushOf(...numbered(197).map((n) => ({ ...RUMOR, key: `rumor ${n}` }))));
   const count = one.round()[0]?.message.updates.length ?? 0;
   ensure(count === 200, () => ({
     did: `sent a message with ${count} updates, when it knew 200`,
     expected: 'one message with all two hundred',
-    because: 'nobody hears about the updates you leave out',
+    because: 'your peers never receive the updates you leave out',
   }));
 });
 
@@ -259,13 +259,13 @@ const lastHeard: Merge = (known, incoming) => {
   return [...incoming];
 };
 
-test('lets the merge that it was given decide what to believe', () => {
+test('lets the given merge function decide what to store', () => {
   const later = { ...RUMOR, value: 'z', version: 2 };
   const other = { ...RUMOR, value: 'z', writer: 5 };
   const cases = [
     { merge: undefined, name: 'firstHeard', second: later, right: RUMOR },
-    { merge: lastHeard, name: 'a merge that believes what it hears last', second: later, right: later },
-    { merge: lastHeard, name: 'a merge that believes what it hears last', second: other, right: other },
+    { merge: lastHeard, name: 'a merge that keeps the last update to arrive', second: later, right: later },
+    { merge: lastHeard, name: 'a merge that keeps the last update to arrive', second: other, right: other },
   ];
   for (const { merge, name, second, right } of cases) {
     const one = oneNode<Push>((setup) => createNode(setup, merge));
@@ -276,11 +276,11 @@ test('lets the merge that it was given decide what to believe', () => {
     });
     const known = one.node.read('rumor')?.value;
     ensure(known === right.value && tells[1] === right.value, () => ({
-      did: `with ${name}, believed ${brief(known)} and told ${brief(tells[1])}\nafter hearing 'a' and then 'z' under one key, in version ${second.version} by ${second.writer}`,
-      expected: `to believe '${right.value}', and to tell '${right.value}'`,
+      did: `with ${name}, stored ${brief(known)} and sent ${brief(tells[1])}\nafter receiving 'a' and then 'z' for one key, as version ${second.version} by ${second.writer}`,
+      expected: `to store '${right.value}' and send '${right.value}'`,
       because:
         known === right.value
-          ? 'it knows one value and sends another. Does each round read this.known again?'
+          ? 'the node stores one value but sends another. Do you read this.known again each round?'
           : 'step 03 plugs in your own merge. Does every update go through this.merge(this.known, …)?',
     }));
   }
@@ -316,8 +316,8 @@ function getsPush(life: Life, choice: Choice): void {
   const known = updates.flatMap(({ key }) => life.one.node.read(key) ?? []);
   life.story.ensure(same(known, updates), () => ({
     did: `did not store ${named(updates.filter((update) => !known.some((other) => same([other], [update]))))}`,
-    expected: `to know ${named(updates)}`,
-    because: 'any message can bring news. Does every one of them reach this.merge?',
+    expected: `to store ${named(updates)}`,
+    because: 'any message can carry new updates. Does every message reach this.merge?',
   }));
 }
 
@@ -344,24 +344,24 @@ test('handles a random mix of messages, writes and rounds', () => {
   tellStories({ count: 8, length: 12, begin, happenings: [getsPush, getsPush, getsWrite, playsRound, playsRound] });
 });
 
-test('follows the list of members when it changes', () => {
+test('follows changes to the member list', () => {
   const members: NodeId[] = [];
   const one = knowing([RUMOR], { members, fanout: 10 });
   for (const group of [[0, 1, 2, 3], [0, 1, 2, 70_000], [0]]) {
     members.splice(0, members.length, ...group);
     const sent = one.round();
     ensure(toWhom(sent) === listed(group.slice(1)), () => ({
-      did: `called ${toWhom(sent) || 'nobody'} when setup.members was ${listed(group)}, with fanout 10`,
-      expected: group.length === 1 ? 'no call: nobody else is left' : `a call to ${listed(group.slice(1))}`,
-      because: 'the group changes between two rounds: read setup.members each time',
+      did: `sent to ${toWhom(sent) || 'no peers'} when setup.members was ${listed(group)}, with fanout 10`,
+      expected: group.length === 1 ? 'no message: there are no peers left' : `a message to ${listed(group.slice(1))}`,
+      because: 'membership can change between rounds: read setup.members each time',
     }));
   }
 });
 
 test('does not change its inputs', () => {
   const cases = [
-    { what: 'the list that push was handed', handOver: (updates: Update[]) => pushed(updates) },
-    { what: 'the list in a message that arrived', handOver: (updates: Update[]) => knowing([]).tell(7, { type: 'push', updates }) },
+    { what: 'the array passed to push', handOver: (updates: Update[]) => pushed(updates) },
+    { what: 'the array in an incoming message', handOver: (updates: Update[]) => knowing([]).tell(7, { type: 'push', updates }) },
   ];
   for (const { what, handOver } of cases) {
     const list = [{ ...RUMOR }, { ...OTHER }];
@@ -369,23 +369,23 @@ test('does not change its inputs', () => {
     handOver(list);
     const after = brief(list, 200);
     ensure(after === before, () => ({
-      did: `turned ${what} into\n${after}`,
-      expected: `${before}, as it was`,
-      because: 'the caller still uses that list: change a copy instead',
+      did: `changed ${what} to\n${after}`,
+      expected: `${before}, unchanged`,
+      because: 'the caller still uses that array: change a copy instead',
     }));
   }
 });
 
-test('ignores a timer', () => {
+test('ignores timers', () => {
   const effects = knowing([RUMOR]).node.handle({ type: 'timer', id: 'anything' });
   ensure(Array.isArray(effects) && effects.length === 0, () => ({
     did: `handle({ type: 'timer', … }) returned ${brief(effects, 60)}`,
-    expected: 'an empty list: this node sets no timers',
-    because: 'only a round is a reason to send; a later step sets timers, and yours must not answer them',
+    expected: 'an empty array: this node sets no timers',
+    because: 'this node sends only when a round starts. Later steps set timers, and it must ignore them',
   }));
 });
 
-test('reaches everybody in the end, also when half of the messages get lost', () => {
+test('eventually reaches every node, even with 50% message loss', () => {
   // Once half the group pushes, who does not know is missed in a round with probability below
   // e^(−(1−loss)/2). 40 nodes, 280 rounds, loss 1/2: 40·e^(−70), below 1e-28.
   for (const nodes of [2, 10, 40]) {
@@ -396,8 +396,8 @@ test('reaches everybody in the end, also when half of the messages get lost', ()
     simulation.run(() => missing().length === 0);
     const left = missing();
     ensure(left.length === 0, () => ({
-      did: `left ${left.length} of ${nodes} nodes without the rumor after ${simulation.round} rounds, when half of the messages got lost`,
-      expected: 'everybody knows',
+      did: `left ${left.length} of ${nodes} nodes without the rumor after ${simulation.round} rounds, with 50% message loss`,
+      expected: 'every node has the rumor',
       because: 'a lost message only costs time: you send the rumor again next round',
       replay: () => replayOf(2, changes, { round: simulation.round, node: left[0] }),
     }));

@@ -43,21 +43,21 @@ function ordered(older: Update, newer: Update, because: string): void {
 }
 
 const NEVER_SETTLE = 'if each replaces the other, the last to arrive wins, and that differs from node to node';
-const FIRST_STAYS = 'if neither replaces the other, every node keeps what it heard first, for ever';
+const FIRST_STAYS = 'if neither replaces the other, each replica keeps its first update and they never converge';
 
 test('prefers any update to none', () => {
   const answer = isNewer(update(1, 0), undefined);
   ensure(answer === true, {
     did: `isNewer(${named(update(1, 0))}, undefined) returned ${brief(answer)}`,
     expected: 'true',
-    because: 'a node that knows nothing about a key must take what it hears',
+    because: 'a replica with no value for a key must accept the first update it receives',
   });
 });
 
-test('lets the greater version win, whoever wrote it', () => {
+test('prefers the higher version, regardless of writer', () => {
   for (const [older, newer] of [[1, 2], [2, 3], [1, 8]] as const) {
     for (const [first, second] of [[4, 4], [0, 9], [9, 0], [5000, 3], [2 ** 40, 0]] as const) {
-      const because = 'the version counts the writes: the writer matters only if versions are equal';
+      const because = 'compare versions first: the writer only breaks a tie';
       ordered(update(older, first), update(newer, second), because);
     }
   }
@@ -69,10 +69,10 @@ test('compares versions as numbers: 10 is greater than 9', () => {
   }
 });
 
-test('breaks a tie the same way from both sides', () => {
+test('breaks ties the same way in either argument order', () => {
   for (const [lesser, greater] of [[0, 1], [4, 6], [9, 10], [3, 20], [70, 5000]] as const) {
     for (const version of [1, 2, 10]) {
-      const because = 'if the versions are equal, the greater writer wins';
+      const because = 'if the versions are equal, the higher writer ID wins';
       ordered(update(version, lesser), update(version, greater), because);
     }
   }
@@ -90,13 +90,13 @@ test('says an update is not newer than itself', () => {
       ensure(answer === false, {
         did: `isNewer(${named(known)}, ${what}) returned ${brief(answer)}`,
         expected: 'false: the same version by the same writer is the same update',
-        because: 'an update comes many times, as a copy each time: only the first is news',
+        because: 'copies of an update arrive many times, and only the first is new',
       });
     }
   }
 });
 
-test('goes by version and writer, whatever the value', () => {
+test('compares version and writer, never the value', () => {
   for (const [was, is] of [['a', 'a'], ['', 'a'], ['a', '']] as const) {
     const older = { ...update(1), value: was };
     for (const newer of [{ ...update(2), value: is }, { ...update(1, 9), value: is }]) {
@@ -118,34 +118,34 @@ function merged(known: Map<string, Update>, incoming: readonly Update[]): Update
   const news: unknown = merge(known, incoming);
   ensure(Array.isArray(news) && news.every((one) => typeof one?.key === 'string'), () => ({
     did: `merge(known, …) returned ${brief(news)}`,
-    expected: 'the list of updates that were news, an empty one if none was',
-    because: 'step 04 loops over that list, and spreads what is in it',
+    expected: 'an array of the updates it stored, empty if there were none',
+    because: 'step 04 loops over that array and spreads each update',
   }));
   return news as Update[];
 }
 
 // This comes first: code that writes into updates makes all its other answers look strange.
-test('changes no update, and leaves the list as it came', () => {
+test('does not modify any update or the incoming array', () => {
   const known = [update(1, 4, 'held'), update(3, 4, 'other')];
   const incoming = [update(5, 6, 'held'), update(2, 9, 'other'), update(1, 1, 'third'), update(2, 0, 'held')];
   const [objects, list] = [[...known, ...incoming], [...incoming]];
   const before = objects.map(snapshot);
   merged(knownFrom(...known), list);
   ensure(list.length === incoming.length && list.every((one, i) => one === incoming[i]), {
-    did: `turned the list that arrived, ${all(incoming)},\ninto ${all(list)}`,
-    expected: 'the list as it came',
+    did: `changed the incoming array from ${all(incoming)}\nto ${all(list)}`,
+    expected: 'the array unchanged',
     because: 'other code may still read that message',
   });
   const changed = objects.findIndex((one, i) => snapshot(one) !== before[i]);
-  const whose = changed < known.length ? 'it knew' : 'arrived';
+  const whose = changed < known.length ? 'was already stored' : 'arrived';
   ensure(changed === -1, () => ({
-    did: `wrote into an update that ${whose}, and turned it into\n${snapshot(objects[changed]!)}`,
-    expected: `${before[changed]}, as it was: replace the entry in the map instead`,
-    because: 'somebody may still hold that update: a message on its way, or a rumor in step 04',
+    did: `modified an update that ${whose}, changing it to\n${snapshot(objects[changed]!)}`,
+    expected: `${before[changed]}, unchanged: replace the entry in the map instead`,
+    because: 'other code may still hold that update: a message in flight, or a rumor in step 04',
   }));
 });
 
-test('stores what is newer, and returns it', () => {
+test('stores a newer update and returns it', () => {
   const known = new Map<string, Update>();
   const lists: (readonly Update[])[] = [];
   const sameValue = { ...update(11, 1), value: update(10, 1).value };
@@ -155,23 +155,23 @@ test('stores what is newer, and returns it', () => {
     const news = merged(known, incoming);
     const now = known.get('rumor');
     ensure(isSame(now, next) && same(news, [next]), () => ({
-      did: `told ${named(next)} when it knew ${knew},\nthen knew ${brief(now)}, and returned ${all(news)}`,
-      expected: `to know, and to return, ${brief(next)}`,
-      because: 'store the whole update, and return it as news',
+      did: `received ${named(next)} while holding ${knew},\nthen held ${brief(now)} and returned ${all(news)}`,
+      expected: `to store and return ${brief(next)}`,
+      because: 'store the whole update, and return it so the caller knows it is new',
     }));
     lists.push(incoming);
     ensure(!lists.includes(news), {
-      did: `returned the same array it ${news === incoming ? 'was handed' : 'had returned before'}`,
-      expected: 'a new list each time, even if all of it was news',
-      because: 'the caller may still read that list, or reuse it',
+      did: `returned the same array it ${news === incoming ? 'was given' : 'had returned before'}`,
+      expected: 'a new array each time, even if every update was new',
+      because: 'the caller may still read or reuse that array',
     });
     lists.push(news);
   }
   for (const odd of [{ ...update(1, 4, 'empty'), value: '' }, update(1, 4, 'Rumor'), update(1, 4, 'constructor')]) {
     const news = merged(known, [{ ...odd }]);
     ensure(isSame(known.get(odd.key), odd) && same(news, [odd]), () => ({
-      did: `told ${brief(odd)}, a new key,\nthen knew ${brief(known.get(odd.key))}, and returned ${all(news)}`,
-      expected: 'to store that update, and to return it',
+      did: `received ${brief(odd)}, a new key,\nthen held ${brief(known.get(odd.key))}, and returned ${all(news)}`,
+      expected: 'to store and return that update',
       because: lostInAnObject([odd.key]) ?? 'keys and values can be any string. Do you treat this one specially?',
     }));
   }
@@ -179,29 +179,29 @@ test('stores what is newer, and returns it', () => {
   const again = merged(known, [update(10, 1)]);
   ensure(same(again, [update(10, 1)]), () => ({
     did: [
-      `told ${named(update(10, 1))}, which it had been told before,`,
-      `when the map was empty again, returned ${all(again)}`,
+      `received ${named(update(10, 1))} a second time,`,
+      `after the map was cleared, and returned ${all(again)}`,
     ].join('\n'),
     expected: named(update(10, 1)),
-    because: 'the map is all that a node knows: after a restart it is empty, and everything is news again',
+    because: "the map is the replica's only state: after a restart it is empty, and every update is new again",
   }));
 });
 
-test('ignores an update that is stale, or that it already has', () => {
+test('ignores stale and duplicate updates', () => {
   const best = update(10, 4);
   for (const next of [update(9, 4), update(9, 20), update(10, 0), { ...best }, best]) {
     const known = knownFrom(best);
     const news = merged(known, [next]);
     const now = all([...known.values()]);
     ensure(isSame(known.get('rumor'), best) && news.length === 0, () => ({
-      did: `told ${named(next)} when it knew ${named(best)},\nthen knew ${now}, and returned ${all(news)}`,
-      expected: `still to know ${named(best)}, and to return nothing`,
-      because: 'old news comes late or twice all the time, and must not be spread again as new',
+      did: `received ${named(next)} while holding ${named(best)},\nthen held ${now} and returned ${all(news)}`,
+      expected: `to keep ${named(best)} and return no updates`,
+      because: 'updates often arrive late or twice, and must not be spread again as new',
     }));
   }
 });
 
-test('returns exactly what was news, in the order it arrived', () => {
+test('returns exactly the new updates, in arrival order', () => {
   const known = knownFrom(update(5, 4, 'a'), update(5, 4, 'c'), update(5, 4, 'e'), update(9, 4, 'f'));
   // One writer for all, so that it need not be repeated for each.
   const versions = (updates: readonly Update[]): string =>
@@ -210,24 +210,24 @@ test('returns exactly what was news, in the order it arrived', () => {
   const incoming = [update(4, 4, 'a'), update(2, 4, 'b'), update(5, 4, 'c'), update(6, 4, 'e'), update(1, 4, 'd')];
   const right = [incoming[1]!, incoming[3]!, incoming[4]!];
   const news = merged(known, copies(incoming));
-  const told = `told ${versions(incoming)},\nwhen it knew ${knew}, all by writer 4`;
+  const told = `received ${versions(incoming)},\nwhile holding ${knew}, all by writer 4`;
   const isReordered = news.length === right.length && right.every((one) => news.some((other) => isSame(one, other)));
   ensure(same(news, right), () => ({
     did: `${told},\nreturned ${versions(news)}`,
     expected: versions(right),
     because: isReordered
-      ? 'step 04 tells others in this order: what came first is told first'
-      : 'one update that is stale says nothing about the next one, and only news is spread',
+      ? 'step 04 spreads updates in this order: first in, first out'
+      : 'a stale update says nothing about the next one, and only new updates are spread',
   }));
   const newest = [update(5, 4, 'a'), update(5, 4, 'c'), update(9, 4, 'f'), ...right];
   ensure(known.size === newest.length && newest.every((one) => isSame(known.get(one.key), one)), () => ({
-    did: `${told},\nthen knew ${versions([...known.values()])}`,
+    did: `${told},\nthen held ${versions([...known.values()])}`,
     expected: versions(newest),
-    because: 'each key has its own version, and keys that are not in the message stay',
+    because: 'each key has its own version, and keys missing from the message are kept',
   }));
 });
 
-test('finds the newest of several in one list, whatever their order', () => {
+test('keeps the newest of several updates in one array, in any order', () => {
   const [one, two, three, other] = [update(1), update(2), update(2, 7), update(1, 4, 'other')];
   const cases = [
     [[one, two], [one, two]],
@@ -244,8 +244,8 @@ test('finds the newest of several in one list, whatever their order', () => {
     // What was overtaken later in the same list may be left out.
     const stayed = right.filter((next) => next === newest || next === other);
     ensure(isSame(known.get('rumor'), newest) && (same(news, right) || same(news, stayed)), () => ({
-      did: `told ${all(incoming)},\nthen knew ${all([...known.values()])}, and returned ${all(news)}`,
-      expected: `to know ${named(newest)}, and to return ${all(right)}`,
+      did: `received ${all(incoming)},\nthen held ${all([...known.values()])}, and returned ${all(news)}`,
+      expected: `to hold ${named(newest)} and return ${all(right)}`,
       because: 'store each newer update before you compare the next one',
     }));
   }
@@ -269,8 +269,8 @@ function equally([how, hear]: Way, [otherHow, otherHear]: Way, because: string):
   for (const a of ANY) for (const b of ANY) for (const c of ANY) {
     const [one, other] = [hear([a], [b], [c]), otherHear([a], [b], [c])];
     ensure(same(one, other), () => ({
-      did: `A: ${named(a)}\nB: ${named(b)}\nC: ${named(c)}\n${how}: knew ${all(one)}\n${otherHow}: knew ${all(other)}`,
-      expected: 'to know the same, either way',
+      did: `A: ${named(a)}\nB: ${named(b)}\nC: ${named(c)}\n${how}: held ${all(one)}\n${otherHow}: held ${all(other)}`,
+      expected: 'the same state either way',
       because,
     }));
   }
@@ -278,25 +278,25 @@ function equally([how, hear]: Way, [otherHow, otherHear]: Way, because: string):
 
 test('commutative: the order in which messages arrive does not matter', () => {
   equally(
-    ['told A, then B, then C', (a, b, c) => after(a, b, c)],
-    ['told C, then A, then B', (a, b, c) => after(c, a, b)],
-    'each node may get the messages in a different order',
+    ['given A, then B, then C', (a, b, c) => after(a, b, c)],
+    ['given C, then A, then B', (a, b, c) => after(c, a, b)],
+    'replicas receive messages in different orders, and must still converge',
   );
 });
 
-test('associative: which updates travel together does not matter', () => {
+test('associative: how updates are grouped does not matter', () => {
   equally(
-    ['told A and B merged, then C', (a, b, c) => after(after(a, b), c)],
-    ['told A, then B and C merged', (a, b, c) => after(a, after(b, c))],
+    ['given A and B merged, then C', (a, b, c) => after(after(a, b), c)],
+    ['given A, then B and C merged', (a, b, c) => after(a, after(b, c))],
     'an update may come straight from its writer, or merged with others on the way',
   );
 });
 
-test('idempotent: hearing something again changes nothing', () => {
+test('idempotent: receiving an update again changes nothing', () => {
   equally(
-    ['told A, B and C once', (a, b, c) => after(a, b, c)],
-    ['told A, B and C, and all of it again', (a, b, c) => after(a, b, c, a, b, c)],
-    'gossip tells everything many times: that is how it survives losses',
+    ['given A, B and C once', (a, b, c) => after(a, b, c)],
+    ['given A, B and C twice', (a, b, c) => after(a, b, c, a, b, c)],
+    'gossip delivers each update many times: that is how it survives message loss',
   );
 });
 
@@ -316,12 +316,12 @@ function settles(winner: string, writes: readonly Write[]): void {
   ensure(holding(winner) === 40, () => ({
     did: `after ${simulation.round} rounds, ${holding('a')} nodes held 'a' and ${holding('b')} held 'b'`,
     expected: `'${winner}' on all 40`,
-    because: 'two writers gave the same version: the greater writer must win on every node',
+    because: 'two writers used the same version: the higher writer ID must win on every replica',
     replay: () => replayOf(3, scenario, { round: simulation.round }),
   }));
 }
 
-test('two writers of one version: everybody ends with the same value', () => {
+test('all replicas converge after two concurrent writes', () => {
   settles('b', [write(0, 'a'), write(20, 'b')]);
   settles('a', [write(0, 'b'), write(20, 'a')]);
 });

@@ -48,9 +48,9 @@ function bore(one: Rumors, update: Update, times: number): void {
   for (let i = 0; i < times; i++) one.tell(1 + i, answer(update, false));
 }
 
-const contacts = (times: number): string => `${times} unnecessary ${times === 1 ? 'contact' : 'contacts'}`;
+const contacts = (times: number): string => `${times} redundant ${times === 1 ? 'push' : 'pushes'}`;
 
-const hot = ({ node }: Rumors): string => (node.isHot('rumor') ? 'still spread it' : 'stopped spreading it');
+const hot = ({ node }: Rumors): string => `${node.isHot('rumor') ? 'kept' : 'stopped'} spreading the rumor`;
 
 /** What the answers among the messages say. */
 const newsOf = (sent: ReturnType<Rumors['tell']>): string =>
@@ -60,7 +60,7 @@ const newsOf = (sent: ReturnType<Rumors['tell']>): string =>
 const pushesIn = (rounds: number, one: Rumors): string =>
   numbered(rounds).map(() => only('push', one.round()).length).join(', ');
 
-test('tells a rumor in every round, as long as nobody has called it old news', () => {
+test('pushes a rumor every round while it is hot', () => {
   for (const fanout of [1, 3]) {
     const one = start({ fanout, k: 2 });
     one.node.write({ ...RUMOR });
@@ -68,11 +68,11 @@ test('tells a rumor in every round, as long as nobody has called it old news', (
       const sent = one.round();
       const pushes = only('push', sent).filter(({ message }) => message.updates.some(({ key }) => key === 'rumor'));
       ensure(pushes.length === fanout && sent.length === fanout, () => ({
-        did: `${told(sent)}\nin round ${round}, with fanout ${fanout}, when no answer had come back`,
+        did: `${told(sent)}\nin round ${round}, with fanout ${fanout}, before any feedback had arrived`,
         expected: `${fanout === 1 ? 'one push' : `${fanout} pushes`} with the rumor, and nothing else`,
         because: one.node.isHot('rumor')
           ? 'the rumor is still hot. Does spread return exactly what push returns, in every round?'
-          : 'the rumor is no longer hot, but nobody said it was old news. What took it out of this.hot?',
+          : 'the rumor cooled without a redundant push. What removed it from this.hot?',
       }));
     }
   }
@@ -89,16 +89,16 @@ test('sends all hot rumors in one message to each peer', () => {
       `with ${counts.join(', ')} of the rumors`,
     ].join('\n'),
     expected: '2 messages to 2 peers, with all four in each: call push once, with all hot updates',
-    because: 'the fanout limits your calls, however many rumors you have',
+    because: 'the fanout limits your messages, no matter how many rumors you have',
   }));
   ensure(new Set(sent.flatMap(({ message }) => message.updates)).size === 8, {
     did: 'sent the same object to two peers',
-    expected: 'a copy for each: push makes them',
+    expected: 'a copy for each peer: push makes them',
     because: 'if one node changes a shared object, it changes for the other node too',
   });
 });
 
-test('answers news: true when an update is new', () => {
+test('replies news: true when an update is new', () => {
   // Node 4 has written it.
   for (const from of [7, 4]) {
     const sent = start().tell(from, pushOf(RUMOR));
@@ -107,31 +107,31 @@ test('answers news: true when an update is new', () => {
     ensure(sent.length === 1 && sent[0]!.to === from && sent[0]!.message.type === 'feedback' && right, () => ({
       did: `${told(sent)}\nwhen node ${from} pushed a rumor that was new to it`,
       expected: `to ${from}: { type: 'feedback', key: 'rumor', version: 1, writer: 4, news: true }`,
-      because: 'only you can tell the caller whether its call was useful',
+      because: 'only you can tell the sender whether its push was useful',
     }));
   }
 });
 
-test('answers news: false when it has known the rumor for a round', () => {
+test('replies news: false when it has known the rumor for a round', () => {
   // Node 0 has written it, and hears it from somebody else.
   const own = { ...RUMOR, writer: 0 };
   const sent = spreading([own]).tell(8, pushOf(own));
   ensure(newsOf(sent) === 'false', () => ({
-    did: `${told(sent)}\nwhen told a rumor that it has known for a round`,
-    expected: 'one answer to node 8, with news: false',
-    because: 'the caller cools only if it hears that its call was unnecessary',
+    did: `${told(sent)}\non receiving a rumor it had known for a round`,
+    expected: 'one reply to node 8, with news: false',
+    because: "the sender's rumor cools only if it learns that the push was redundant",
   }));
 });
 
-test('answers news: true to every caller in the round it learns a rumor', () => {
+test('replies news: true to every sender in the round it learns a rumor', () => {
   const one = start();
   one.tell(7, pushOf(RUMOR));
   for (const from of [8, 9]) {
     const sent = one.tell(from, pushOf(RUMOR));
     ensure(newsOf(sent) === 'true', () => ({
-      did: `${told(sent)}\nwhen node ${from} brought a rumor that node 7 had brought in the same round`,
-      expected: `news: true for node ${from} too: judge by what was known when the round began`,
-      because: 'you did not know the rumor when the round began, so both calls were useful',
+      did: `${told(sent)}\nwhen node ${from} pushed a rumor that node 7 had pushed in the same round`,
+      expected: `news: true for node ${from} too: go by what you knew when the round began`,
+      because: 'you did not know the rumor when the round began, so both pushes were useful',
     }));
   }
 });
@@ -141,13 +141,13 @@ const tellStale = (one: Rumors, updates: readonly Update[], when: string): Retur
   inSituation(
     {
       when: `when ${when}`,
-      expected: `an answer with news: false: rumorAbout finds no hot rumor for ${nameOf(updates[0]!)}`,
-      because: 'a stale or cooled update is not news. Tell the caller, or it keeps calling',
+      expected: `a reply with news: false: rumorAbout finds no hot rumor for ${nameOf(updates[0]!)}`,
+      because: 'a stale or cooled update is not news. Tell the sender, or it keeps pushing',
     },
     () => one.tell(7, pushOf(...updates)),
   );
 
-test('answers each update of a push, with the same key, version and writer', () => {
+test('replies to each update in a push, with the same key, version and writer', () => {
   // The newer of two versions comes first: the other way round, both are news to code that learns one at a time.
   const cases = [
     [OTHER, [OTHER, RUMOR], 'the first', RUMOR],
@@ -157,19 +157,19 @@ test('answers each update of a push, with the same key, version and writer', () 
     [OTHER, [TWIN, RUMOR], 'neither', TWIN],
   ] as const;
   for (const [known, updates, knew, news] of cases) {
-    const when = `told ${updates.map(nameOf).join(' and ')} in one push;\nit knew ${knew}`;
+    const when = `it received ${updates.map(nameOf).join(' and ')} in one push;\nit knew ${knew}`;
     const answers = only('feedback', tellStale(spreading([known]), updates, when));
     const says = ({ message }: (typeof answers)[number]): string => `${nameOf(message)}: ${message.news}`;
     const right = updates.map((update) => `${nameOf(update)}: ${update === news}`);
     ensure(answers.map(says).sort().join() === right.sort().join(), () => ({
-      did: `answered ${answers.map(says).join(', ') || 'nothing'}\nwhen ${when}`,
+      did: `replied ${answers.map(says).join(', ') || 'nothing'}\nwhen ${when}`,
       expected: right.join(', '),
-      because: 'each rumor cools by itself; a caller can only use an answer about the update it sent',
+      because: 'each rumor cools independently, so the sender needs feedback on the exact update it sent',
     }));
   }
 });
 
-test('loses interest after exactly k unnecessary contacts in a row', () => {
+test('cools a rumor after exactly k redundant pushes in a row', () => {
   for (const k of [1, 2, 5]) {
     // Its own is a rumor like any other.
     const rumor = { ...RUMOR, writer: k === 5 ? 0 : RUMOR.writer };
@@ -179,21 +179,21 @@ test('loses interest after exactly k unnecessary contacts in a row', () => {
       one.round();
       bore(one, rumor, 1);
       ensure(one.node.isHot('rumor') === times < k, () => ({
-        did: `with k = ${k}, ${hot(one)} after ${contacts(times)}${times === 1 ? '' : ', one a round'}`,
+        did: `with k = ${k}, ${hot(one)} after ${contacts(times)}${times === 1 ? '' : ', one per round'}`,
         expected: times < k ? `still hot: that was ${times} of ${k}` : `cooled: that was ${times} of ${k}`,
-        because: 'off by one matters: each extra call costs messages, and each missing one leaves more nodes out',
+        because: 'an off-by-one matters: one push too many adds traffic, and one too few increases the residue',
       }));
     }
     const sent = one.round();
     ensure(sent.length === 0, () => ({
-      did: `${told(sent)}\nafter it had lost interest in its only rumor`,
+      did: `${told(sent)}\nafter its only rumor had cooled`,
       expected: 'nothing sent',
-      because: 'a network without news must be silent: that is what this step is for',
+      because: 'the point of this step is that the network goes quiet when there is no news',
     }));
   }
 });
 
-test('resets the count after a useful contact', () => {
+test('resets the counter after a useful push', () => {
   const one = spreading([RUMOR], { k: 3 });
   const answers = [false, false, true, false, false, false];
   for (const [i, news] of answers.entries()) {
@@ -201,30 +201,30 @@ test('resets the count after a useful contact', () => {
     const isLast = i === answers.length - 1;
     const soFar = answers.slice(0, i + 1).map((each) => (each ? 'news' : 'known'));
     ensure(one.node.isHot('rumor') !== isLast, () => ({
-      did: `with k = 3, ${hot(one)} after these answers: ${soFar.join(', ').replaceAll('known', 'no news')}`,
-      expected: isLast ? 'cooled: three in a row' : 'still hot: a useful contact sets the counter back to 0',
+      did: `with k = 3, ${hot(one)} after these replies: ${soFar.join(', ').replaceAll('known', 'no news')}`,
+      expected: isLast ? 'cooled: three in a row' : 'still hot: a useful push resets the counter to 0',
       because: isLast
-        ? 'all six answers came from node 2 in one round. Did you count each of the last three?'
-        : 'it stopped before k answers in a row said "no news". What is your count after each answer?',
+        ? 'all six replies came from node 2 in one round. Did you count each of the last three?'
+        : 'it stopped before k replies in a row said "no news". What is your counter after each reply?',
     }));
   }
 });
 
-test('still knows a rumor that has cooled, and calls it old news', () => {
+test('keeps a cooled update, and replies news: false to it', () => {
   const one = spreading([RUMOR], { k: 2 });
   bore(one, RUMOR, 2);
   const known = one.node.read('rumor');
   ensure(known?.value === 'a', () => ({
     did: `read('rumor') returned ${known && JSON.stringify(known)} after the rumor had cooled`,
     expected: "version 1, value 'a'",
-    because: 'a node that loses interest stops talking; it does not forget',
+    because: 'when a rumor cools, the node stops spreading the update but still stores it',
   }));
-  const when = 'told a rumor that it knows, but has lost interest in';
+  const when = 'it received a rumor that had already cooled';
   const sent = tellStale(one, [RUMOR], when);
   ensure(newsOf(sent) === 'false' && !one.node.isHot('rumor'), () => ({
-    did: `${told(sent)}, and ${one.node.isHot('rumor') ? 'spread it again' : 'kept it cold'},\nwhen ${when}`,
-    expected: 'one answer to node 7, with news: false, and a rumor that stays cold',
-    because: 'a cold rumor is still known. If it gets hot again, the nodes never stop',
+    did: `${told(sent)}, and ${one.node.isHot('rumor') ? 'spread it again' : 'left it cooled'},\nwhen ${when}`,
+    expected: 'one reply to node 7, with news: false, and the rumor stays cooled',
+    because: 'a cooled rumor is still known. If it became hot again, the gossip would never stop',
   }));
 });
 
@@ -233,35 +233,35 @@ const tellLate = (one: Rumors, about: Update, news: boolean, when: string): Retu
   inSituation(
     {
       when,
-      expected: 'nothing done: if rumorAbout finds no rumor, there is nothing to judge',
-      because: 'answers may come late, or twice: by then the rumor has cooled, or a newer one is in its place',
+      expected: 'no change: if rumorAbout finds no rumor, ignore the feedback',
+      because: 'feedback can arrive late or twice, after the rumor has cooled or been replaced',
     },
     () => one.tell(2, answer(about, news)),
   );
 
-test('ignores an answer about a rumor that is not hot', () => {
+test('ignores feedback for a rumor that is not hot', () => {
   for (const [now, about] of [[OTHER, RUMOR], [NEWER, RUMOR], [TWIN, RUMOR]] as const) {
     const one = spreading([now], { k: 1 });
-    const when = `when an answer came that ${nameOf(about)} was known; it spreads ${nameOf(now)}`;
+    const when = `on feedback that ${nameOf(about)} was already known, while spreading ${nameOf(now)}`;
     tellLate(one, about, false, when);
     ensure(one.node.isHot(now.key), {
       did: `with k = 1, stopped spreading ${nameOf(now)}\n${when}`,
-      expected: `still hot: nobody has said anything about ${nameOf(now)}`,
-      because: 'an answer takes time, and the rumor may have changed meanwhile; compare key, version and writer',
+      expected: `still hot: there has been no feedback for ${nameOf(now)}`,
+      because: 'the rumor may be replaced while feedback is in flight: compare key, version and writer',
     });
   }
   const cooled = spreading([RUMOR], { k: 1 });
   bore(cooled, RUMOR, 1);
-  const when = 'when an answer came that a rumor was news; it has cooled here';
+  const when = 'on receiving news: true for a rumor that had already cooled';
   tellLate(cooled, RUMOR, true, when);
   ensure(!cooled.node.isHot('rumor'), {
     did: `spread the rumor again\n${when}`,
-    expected: 'it stays cold: if rumorAbout finds no rumor, there is nothing to judge',
-    because: 'an answer may come late, and says nothing about this round',
+    expected: 'the rumor stays cooled: if rumorAbout finds no rumor, ignore the feedback',
+    because: 'late feedback says nothing about the current round',
   });
 });
 
-test('lets each rumor cool by itself', () => {
+test('cools each rumor independently', () => {
   const [a, b, c] = ['a', 'b', 'c'].map((key) => ({ ...RUMOR, key })) as [Update, Update, Update];
   const one = spreading([a, b, c], { k: 2 });
   for (const rumor of [a, c, b]) bore(one, rumor, 1);
@@ -270,17 +270,17 @@ test('lets each rumor cool by itself', () => {
   const left = only('push', one.round()).flatMap(({ message }) => message.updates.map(({ key }) => `'${key}'`));
   ensure(left.sort().join() === "'a','c'", () => ({
     did: [
-      `with k = 2, told ${left.join(' and ') || 'nothing'} after one unnecessary contact for 'a', two for 'b',`,
-      "and one for 'c', which then was news to somebody",
+      `with k = 2, pushed ${left.join(' and ') || 'nothing'} after one redundant push for 'a', two for 'b',`,
+      "and one for 'c' followed by a useful one",
     ].join('\n'),
     expected: "'a' and 'c': only 'b' has had two in a row",
-    because: 'one rumor may be old news while others have just begun',
+    because: 'one rumor may be old news while others are just starting to spread',
   }));
   bore(one, a, 1);
   ensure(!one.node.isHot('a'), {
-    did: "with k = 2, still spread 'a' after two unnecessary contacts; in between, 'b' cooled and 'c' was news",
+    did: "with k = 2, kept spreading 'a' after two redundant pushes; in between, 'b' cooled and 'c' was news",
     expected: "'a' cooled: it has had two in a row",
-    because: 'each rumor has its own count. Does an answer about one rumor change the count of another?',
+    because: "each rumor has its own counter. Does feedback for one rumor change another's?",
   });
 });
 
@@ -312,9 +312,9 @@ function begin(choice: Choice): Life {
 function ensureHeat(life: Life): void {
   const { story, one, k, peers, known, unnecessary } = life;
   story.ensure(one.node.isHot('rumor') === isHot(life), () => ({
-    did: `with k = ${k}, in a group of ${peers + 1}, treated the rumor as ${isHot(life) ? 'cold' : 'hot'}`,
-    expected: `${isHot(life) ? 'hot' : 'cold'}: ${nameOf(known ?? RUMOR)} has had ${contacts(unnecessary)} in a row`,
-    because: 'only answers about this exact update count, and only a newer update makes the key hot again',
+    did: `with k = ${k}, in a group of ${peers + 1}, treated the rumor as ${isHot(life) ? 'cooled' : 'hot'}`,
+    expected: `${isHot(life) ? 'hot' : 'cooled'}: ${nameOf(known ?? RUMOR)} has had ${contacts(unnecessary)} in a row`,
+    because: 'only feedback for this exact update counts, and only a newer update makes the key hot again',
   }));
 }
 
@@ -332,10 +332,10 @@ function getsPush(life: Life, choice: Choice): void {
   const news = update === life.known && life.fresh;
   life.story.ensure(newsOf(sent) === String(news), () => ({
     did: `as node 0, ${told(sent)}`,
-    expected: `one answer, with news: ${news}`,
+    expected: `one reply, with news: ${news}`,
     because:
       sent.length === 0
-        ? 'every sender needs an answer, or its rumor never cools. Why did this one get none?'
+        ? 'every sender needs feedback, or its rumor never cools. Why did this one get none?'
         : 'any update is news for the whole round in which you learn it, unless you know a newer one',
   }));
   ensureHeat(life);
@@ -362,7 +362,7 @@ function getsAnswer(life: Life, choice: Choice): void {
   if (life.fresh) playsRound(life);
   const about = choice.of([life.known, ...VERSIONS.slice(0, VERSIONS.indexOf(life.known))]);
   const news = choice.of([false, false, true]);
-  life.story.happens(() => `node 1 answered that ${nameOf(about)} was ${news ? 'news' : 'known'}`);
+  life.story.happens(() => `node 1 replied that ${nameOf(about)} was ${news ? 'news' : 'known'}`);
   if (about === life.known && isHot(life)) life.unnecessary = news ? 0 : life.unnecessary + 1;
   life.one.tell(1, answer(about, news));
   ensureHeat(life);
@@ -383,12 +383,12 @@ function playsRound(life: Life): void {
   ensureHeat(life);
 }
 
-test('handles a random mix of pushes, answers and rounds', () => {
+test('handles a random mix of pushes, feedback and rounds', () => {
   const usual = [getsPush, getsAnswer, getsAnswer, getsAnswer, playsRound];
   tellStories({ count: 60, length: 20, begin, happenings: [...usual, ...usual, getsPush, forgets] });
 });
 
-test('matches the 1987 paper: about as many nodes missed, and as many messages sent', () => {
+test('matches the residue and traffic in the 1987 paper', () => {
   const runs = seeds(RUNS).map((seed) => {
     const scenario = defineScenario({ nodes: 100, rounds: 100, k: 1, seed });
     const epidemic = new Epidemic(scenario, createNode);
@@ -404,8 +404,8 @@ test('matches the 1987 paper: about as many nodes missed, and as many messages s
     const median = medianRun(runs, (each) => each[figure]);
     ensure(median[figure] >= least && median[figure] <= most, () => ({
       did: `with k = 1, ${median[figure]} ${what}:\nthe median of ${RUNS} runs with 100 nodes`,
-      expected: `about ${published}; from ${least} to ${most} is within chance`,
-      because: 'the rules decide this figure: what counts as useful, and after how many contacts a rumor has cooled',
+      expected: `about ${published}; ${least} to ${most} is normal variation`,
+      because: 'this figure depends on which pushes count as useful, and how many redundant ones cool a rumor',
       replay: () => replayOf(4, median.scenario, { round: median.rounds }),
     }));
   }
@@ -422,15 +422,15 @@ function toss(changes: Partial<NodeSetup>, probability: number, when: string, pl
   }
   const [least, most] = successBounds(1000, probability);
   ensure(lost >= least && lost <= most, () => ({
-    did: `with k = ${changes.k}, lost interest ${lost} times of 1000 ${when}`,
-    expected: `about ${1000 * probability} times; from ${Math.ceil(least)} to ${Math.floor(most)} is within chance`,
-    because: 'the coin comes up with probability 1/k, once for every unnecessary contact',
+    did: `with k = ${changes.k}, cooled the rumor in ${lost} of 1000 trials ${when}`,
+    expected: `about ${1000 * probability} times; ${Math.ceil(least)} to ${Math.floor(most)} is normal variation`,
+    because: 'flip the coin once per redundant push; it cools the rumor with probability 1/k',
   }));
 }
 
-further('feedback-coin: an unnecessary contact ends it with probability 1/k, and a useful one never', () => {
+further('feedback-coin: only a redundant push cools the rumor, with probability 1/k', () => {
   for (const k of [2, 4]) {
-    toss({ decay: 'feedback-coin', k }, 1 / k, 'after a useful contact and an unnecessary one', (one) => {
+    toss({ decay: 'feedback-coin', k }, 1 / k, 'after one useful push and one redundant push', (one) => {
       one.round();
       for (const rumor of MANY) for (const news of [true, false]) one.tell(3, answer(rumor, news));
     });
@@ -438,29 +438,29 @@ further('feedback-coin: an unnecessary contact ends it with probability 1/k, and
 });
 
 for (const decay of ['blind-counter', 'blind-coin'] as const) {
-  further(`${decay}: sends no answers, and ignores any it gets`, () => {
+  further(`${decay}: sends no feedback and ignores any it receives`, () => {
     const one = start({ decay, k: 1 });
     const sent = one.tell(7, pushOf(RUMOR));
     ensure(sent.length === 0, () => ({
-      did: `with decay '${decay}', ${told(sent)}\nwhen it was told a rumor`,
-      expected: 'nothing sent: blind means that nobody answers',
-      because: 'an answer to every push doubles the messages; this variant saves those answers',
+      did: `with decay '${decay}', ${told(sent)}\non receiving a rumor`,
+      expected: 'nothing sent: blind means no feedback',
+      because: 'replying to every push doubles the traffic, which this variant avoids',
     }));
     bore(one, RUMOR, 1);
     ensure(one.node.isHot('rumor'), {
-      did: `with decay '${decay}' and k = 1, ${hot(one)} when an answer came that it was known`,
-      expected: 'still hot: it has told nobody yet',
-      because: 'every contact is counted when it is made; an answer would count it twice',
+      did: `with decay '${decay}' and k = 1, ${hot(one)} on receiving news: false`,
+      expected: 'still hot: it has not been pushed yet',
+      because: 'each push is counted when it is sent, so feedback would count it twice',
     });
   });
 }
 
-further('blind-counter: loses interest after k contacts, useful or not', () => {
+further('blind-counter: cools a rumor after k pushes, useful or not', () => {
   const cases = [
-    [{ k: 1 }, '1, 0, 0, 0, 0', 'one contact'],
-    [{ k: 3 }, '1, 1, 1, 0, 0', 'three contacts, one a round'],
-    [{ k: 4, fanout: 2 }, '2, 2, 0, 0, 0', 'four contacts, two a round'],
-    [{ k: 4, fanout: 2, members: [0, 1] }, '1, 1, 1, 1, 0', 'four contacts, with only one peer to call'],
+    [{ k: 1 }, '1, 0, 0, 0, 0', 'one push'],
+    [{ k: 3 }, '1, 1, 1, 0, 0', 'three pushes, one per round'],
+    [{ k: 4, fanout: 2 }, '2, 2, 0, 0, 0', 'four pushes, two per round'],
+    [{ k: 4, fanout: 2, members: [0, 1] }, '1, 1, 1, 1, 0', 'four pushes, all to the only peer'],
   ] as const;
   for (const [changes, expected, why] of cases) {
     const one = start({ decay: 'blind-counter', ...changes });
@@ -472,8 +472,8 @@ further('blind-counter: loses interest after k contacts, useful or not', () => {
       did: `with k = ${k} and fanout ${fanout}${group}, sent ${sent} pushes in rounds 1 to 5`,
       expected: `${expected}: ${why}`,
       because: sent.startsWith('0')
-        ? 'send the rumor first, and count the contact afterwards'
-        : 'k counts the calls you actually made, not rounds and not the fanout',
+        ? 'send the rumor first, then count the push'
+        : 'k counts the pushes you actually sent, not rounds or the fanout',
     });
   }
 });
@@ -483,21 +483,21 @@ further('blind-counter: lets several rumors cool in the same round', () => {
   const one = spreading(rumors, { decay: 'blind-counter', k: 1 });
   const left = rumors.filter(({ key }) => one.node.isHot(key));
   ensure(left.length === 0, {
-    did: `with k = 1, still spread ${left.length} of four rumors after it had told each of them once`,
+    did: `with k = 1, kept spreading ${left.length} of four rumors after pushing each once`,
     expected: 'all four cooled',
-    because: 'each has had its one contact. Do you remove from a list while you loop over it?',
+    because: 'each has had its one push. Are you removing from an array while looping over it?',
   });
 });
 
-further('blind-coin: every contact ends it with probability 1/k', () => {
+further('blind-coin: every push cools the rumor with probability 1/k', () => {
   const one = start({ decay: 'blind-coin', k: 1 });
   one.node.write({ ...RUMOR });
   const sent = pushesIn(3, one);
   ensure(sent === '1, 0, 0', {
     did: `with k = 1, sent ${sent} pushes in rounds 1 to 3`,
-    expected: '1, 0, 0: with probability 1/1 the first contact is the last',
-    because: 'send the rumor first, and toss the coin afterwards',
+    expected: '1, 0, 0: with probability 1/1 the first push is the last',
+    because: 'send the rumor first, then flip the coin',
   });
   // A rumor survives two tosses of a coin with probability 1/4.
-  toss({ decay: 'blind-coin', k: 2, fanout: 2 }, 3 / 4, 'after a round with two contacts', (one) => one.round());
+  toss({ decay: 'blind-coin', k: 2, fanout: 2 }, 3 / 4, 'after a round with two pushes', (one) => one.round());
 });

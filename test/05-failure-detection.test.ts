@@ -33,9 +33,9 @@ function probe(one: Detector, where = ''): { readonly target: NodeId; readonly p
   const { id } = one.node;
   ensure(pings.length === 1 && to !== undefined && to !== id && typeof message?.seq === 'number', () => ({
     did: `as node ${id}, ${told(sent)}\nwhen a round began${where}`,
-    expected: 'one ping, with a number, to one other node',
+    expected: 'one ping to one peer, with a sequence number',
     because:
-      to === id ? '`this.alive` lists the node itself, too' : 'if nobody pings a node, nobody notices when it dies',
+      to === id ? '`this.alive` includes the node itself' : 'if a node is never probed, its failure goes unnoticed',
   }));
   // A copy: what was sent must not change with what the code does to its object later.
   return { target: to!, ping: { ...message! } };
@@ -59,7 +59,7 @@ const deadFor = ({ node }: Detector): NodeId[] =>
   [...(node.beliefs ?? [])].filter(([, belief]) => belief === 'dead').map(([peer]) => peer);
 
 const list = (nodes: readonly NodeId[]): string =>
-  nodes.length === 0 ? 'nobody' : `${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')}`;
+  nodes.length === 0 ? 'no node' : `${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')}`;
 
 // ---- startProbe
 
@@ -73,7 +73,7 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
       );
       ensure(ping.origin === 3, {
         did: `sent ${brief(ping)}, as node 3`,
-        expected: 'a ping with origin: 3, your own id',
+        expected: 'a ping with origin: 3, your own ID',
         because: 'the origin says which node is waiting for the ack',
       });
     }
@@ -81,30 +81,30 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
     ensure(
       only('ping', sent).some(({ to }) => to === 0),
       {
-        did: `${told(sent)}\nwhen its only peer was node 0. When that was node 4, it sent a ping`,
-        expected: 'a ping to node 0, the only other one',
-        because: 'node 0 is a node like any other, but an `if` treats 0 as false',
+        did: `${told(sent)}\nwhen its only peer was node 0. With node 4 instead, it sent a ping`,
+        expected: 'a ping to node 0, the only peer',
+        because: '0 is a valid node ID, but an `if` treats 0 as false',
       },
     );
   });
 }
 
 for (const probeOrder of ['round-robin', 'random'] as const) {
-  test(`sends nothing when nobody else is alive (${probeOrder})`, () => {
+  test(`sends nothing when no peer is alive (${probeOrder})`, () => {
     const one = start({ probeOrder, id: 3, members: [3] });
-    const when = 'when a round began and nobody else was alive: `this.alive` is [3], itself';
-    const expected = 'nobody to ping: nextTarget returns undefined, and startProbe no effects';
+    const when = 'when a round began with no live peers: `this.alive` is [3], the node itself';
+    const expected = 'no probe: nextTarget returns undefined, and startProbe returns no effects';
     const sent = inSituation({ when, expected, because: 'trying again will not find a peer' }, () => one.round());
     const set = one.timers.set.map((id) => `'${id}'`).join(', ');
     ensure(sent.length === 0 && set === '', {
       did: `${told(sent)}${set === '' ? '' : `, and set the timer ${set}`},\n${when}`,
       expected,
-      because: 'all others may die, and this node goes on without them',
+      because: 'a node must keep running even if all its peers die',
     });
   });
 }
 
-test('gives every ping its own number', () => {
+test('gives every ping its own sequence number', () => {
   const one = start();
   const numbers = numbered(40).map(() => {
     const { target, ping } = probe(one);
@@ -113,21 +113,21 @@ test('gives every ping its own number', () => {
   });
   const again = numbers.findIndex((seq, i) => numbers.indexOf(seq) < i);
   ensure(again === -1, {
-    did: `numbered its pings ${numbers.slice(0, 12).join(', ')} …: number ${numbers[again]} came twice`,
-    expected: 'a new number for every ping',
-    because: 'an ack may be late. If two pings share a number, the ack to the first seems to answer the second',
+    did: `numbered its pings ${numbers.slice(0, 12).join(', ')} …: number ${numbers[again]} was used twice`,
+    expected: 'a new sequence number for every ping',
+    because: 'acks can be late. If two pings share a number, the ack for the first counts for the second',
   });
   const odd = numbers.find((seq) => !Number.isSafeInteger(seq) || seq === -1);
   ensure(odd === undefined, {
-    did: `gave a ping the number ${odd}`,
-    expected: 'whole numbers that count up: 1, 2, 3 …',
-    because: 'step 06 uses -1 for a special ping, and step 08 accepts only whole numbers',
+    did: `gave a ping the sequence number ${odd}`,
+    expected: 'increasing integers: 1, 2, 3 …',
+    because: 'step 06 uses -1 for a special ping, and step 08 accepts only integers',
   });
 });
 
 // ---- nextTarget
 
-test('gives everybody a turn before anybody has a second', () => {
+test('probes every peer once before probing any twice', () => {
   // Node 3, so that node 0 is one of the others.
   const turns = targets(start({ id: 3, members: numbered(7), random: seeded(3) }), 4 * 6);
   for (let pass = 0; pass < 4; pass++) {
@@ -136,15 +136,15 @@ test('gives everybody a turn before anybody has a second', () => {
     const left = numbered(7).filter((peer) => peer !== 3 && !order.includes(peer));
     ensure(twice === undefined, {
       did:
-        `as node 3 of 0 to 6, pinged ${list(order)} in turns ${pass * 6 + 1} to ${(pass + 1) * 6}:\n` +
-        `node ${twice} twice, and not ${list(left)}`,
-      expected: 'each of the six others once in six turns, and then each once again',
-      because: 'a node that has to wait longer may be dead meanwhile, and nobody notices',
+        `as node 3 of 0 to 6, pinged ${list(order)} in rounds ${pass * 6 + 1} to ${(pass + 1) * 6}:\n` +
+        `node ${twice} twice, but not ${list(left)}`,
+      expected: 'each of the six peers once in every pass of six rounds',
+      because: 'the longer a peer goes unprobed, the longer its failure goes unnoticed',
     });
   }
 });
 
-test('reshuffles when everybody has had a turn', () => {
+test('reshuffles after each pass', () => {
   // Twelve orders of nine, with 96 pairs of neighbours, of 72 possible ones. That all of them are among
   // some 16 pairs has a probability below C(72, 16)·(9·(16/8)^8/9!)^12, which is below 1e-10.
   const turns = targets(start({ random: seeded(4) }), 12 * 9);
@@ -153,14 +153,14 @@ test('reshuffles when everybody has had a turn', () => {
     did:
       `pinged in the order ${[0, 9, 18].map((from) => turns.slice(from, from + 9).join()).join(', then ')} and ` +
       'so on',
-    expected: 'a new order every time: `shuffled`',
+    expected: 'a new order for each pass: use `shuffled`',
     because: 'in a fixed order, all nodes may end up pinging the same peers at the same time, and missing the rest',
   });
 });
 
 const OLDER = 'that node died after you shuffled. Pinging a dead node wastes a round';
 
-test('keeps its order when a node dies, and skips the dead', () => {
+test('keeps its probe order when a peer dies, and skips that peer', () => {
   for (const n of numbered(4)) {
     const one = start({ random: seeded(n) });
     const before = targets(one, 4);
@@ -170,21 +170,21 @@ test('keeps its order when a node dies, and skips the dead', () => {
     const [last] = due.filter((peer) => !after.includes(peer));
     ensure(new Set(after).size === 3 && after.every((peer) => due.includes(peer)), {
       did: `pinged ${list(before)}, heard that node ${dead} is dead, and pinged ${list(after)}`,
-      expected: `three of ${list(due)}: they have not had a turn, and the others have`,
+      expected: `three of ${list(due)}, the peers not yet probed in this pass`,
       because: after.includes(dead!)
         ? OLDER
-        : 'finish the current order before you shuffle again',
+        : 'finish the current pass before you reshuffle',
     });
     hearsOfDeath(one, last!);
     const next = only('ping', one.round())[0]?.to;
     ensure(next !== undefined && next !== last, {
       did:
-        `pinged ${next === undefined ? 'nobody' : `node ${next}`} when a round began:\n` +
-        `only node ${last} had not had a turn, and it had just heard that node ${last} is dead`,
-      expected: 'a ping to the first of a new order',
+        `pinged ${next === undefined ? 'no peer' : `node ${next}`} when a round began:\n` +
+        `only node ${last} was left in this pass, and it had just heard that node ${last} is dead`,
+      expected: 'a ping to the first peer of a new pass',
       because:
         next === undefined
-          ? 'that wastes a round. First take out the dead, and then check whether anybody is left'
+          ? 'that wastes a round. Remove dead peers first, then check whether any are left'
           : OLDER,
     });
   }
@@ -195,9 +195,9 @@ function hearsOfDeath(one: Detector, dead: NodeId): void {
   const update = { key: `dead/${dead}`, value: 'dead', version: 1, writer: dead };
   one.tell(9, { type: 'push', updates: [update] });
   ensure(dead === one.node.id || deadFor(one).includes(dead), {
-    did: `heard ${brief(update)}, and did not believe node ${dead} dead`,
-    expected: 'that it believes this verdict. If you have changed `verdictOn`, put its key back',
-    because: 'all nodes must use the same key for a verdict, also those that others have written',
+    did: `received ${brief(update)}, but did not mark node ${dead} dead`,
+    expected: 'the membership update to be applied. If you changed `verdictOn`, restore its key',
+    because: 'all nodes must use the same key for this update, including nodes running other code',
   });
 }
 
@@ -211,20 +211,20 @@ test("with probeOrder 'random', can ping any peer in any round, even twice in a 
     did:
       `as node 0 of 0 to 4, pinged ${turns.slice(0, 16).join(', ')} …:\n` +
       'in 100 rounds ' +
-      `${repeats === 0 ? 'nobody came twice in four turns' : `only ${new Set(turns).size} different peers`}`,
-    expected: "all four others, and now and then the same one again: 'random' chooses among all, every time",
-    because: "with 'random', each choice forgets the ones before it. Turns are for 'round-robin'",
+      `${repeats === 0 ? 'no peer was repeated within a pass of four' : `only ${new Set(turns).size} different peers`}`,
+    expected: "all four peers, with occasional repeats: 'random' picks from all of them every time",
+    because: "with 'random', each pick is independent. Passes are for 'round-robin'",
   });
 });
 
 // ---- answer
 
-test('answers a ping with an ack of the same number and origin', () => {
+test('answers a ping with an ack that has the same seq and origin', () => {
   const one = start({ id: 3, members: [0, 3] });
   for (const [from, origin, again] of [
     [4, 4, ''],
     [4, 6, ''],
-    [4, 4, ' once more'],
+    [4, 4, ' again'],
   ] as const) {
     const sent = one.tell(from, { type: 'ping', seq: 7, origin });
     const [first] = only('ack', sent);
@@ -236,7 +236,7 @@ test('answers a ping with an ack of the same number and origin', () => {
   }
 });
 
-const ANYBODY = 'answer every time, even if the sender is not on your list';
+const ANYBODY = 'always reply, even if the sender is not in your live list';
 
 function whyOtherAck({ to, message }: Sent<Ack>, from: NodeId, origin: NodeId): string {
   if (to === from && message.seq === 7) {
@@ -245,11 +245,11 @@ function whyOtherAck({ to, message }: Sent<Ack>, from: NodeId, origin: NodeId): 
       'That is how the ack finds its way back'
     );
   }
-  if (from === origin) return 'the number tells the caller which of its pings this answers';
-  return `node ${from} is helping node ${origin}, whose link to you may be broken: answer the helper`;
+  if (from === origin) return 'seq tells the sender which ping this ack is for';
+  return `node ${from} is a proxy for node ${origin}, whose link to you may be down: reply to the proxy`;
 }
 
-test('still gives a turn to a node that has pinged it', () => {
+test('still probes a peer that has pinged it', () => {
   // Left out of this order, it is the first of the next in one group of four.
   for (const n of numbered(8)) {
     const one = start({ members: numbered(5), random: seeded(n) });
@@ -259,8 +259,8 @@ test('still gives a turn to a node that has pinged it', () => {
     const after = targets(one, 3);
     ensure(after.includes(caller), {
       did: `as node 0 of 0 to 4, pinged node ${first}, got a ping from node ${caller}, and pinged ${list(after)}`,
-      expected: `node ${caller} among them: it has not had a turn`,
-      because: 'its ping shows that it can send. Only an ack shows that it can hear, too',
+      expected: `node ${caller} among them: it has not been probed in this pass`,
+      because: 'its ping shows that it can send. Only an ack shows that it can receive',
     });
   }
 });
@@ -275,12 +275,12 @@ test('pings the target of a ping-req', () => {
     const sent = one.tell(from, { type: 'ping-req', seq: 7, target });
     const [first] = only('ping', sent);
     ensure(sent.length === 1 && first?.to === target && first.message.seq === 7 && first.message.origin === from, {
-      did: `${told(sent)}\nwhen node ${from} asked it to ping node ${target} under seq 7`,
+      did: `${told(sent)}\nwhen node ${from} asked it to ping node ${target} with seq 7`,
       expected: `to ${target}: { type: 'ping', seq: 7, origin: ${from} }`,
       because:
         sent.length === 0
           ? ANYBODY
-          : `node ${from} waits for an ack with number 7. It is the origin, so you need not remember who has asked`,
+          : `node ${from} is waiting for an ack with seq 7. Make it the origin, so you need not remember who asked`,
     });
   }
 });
@@ -296,13 +296,13 @@ test('forwards an ack to its origin', () => {
       expected: `to ${origin}: { type: 'ack', seq: 7, origin: ${origin} }`,
       because:
         first?.to === origin
-          ? `node ${origin} recognises its ack by the origin`
-          : `the origin says who waits for this ack: node ${origin}. Many may ask at once, under the same number`,
+          ? `node ${origin} recognizes its ack by the origin`
+          : `the origin says who is waiting for this ack: node ${origin}. Several nodes may use the same seq at once`,
     });
   }
 });
 
-test('never changes a message it got or sent', () => {
+test('never modifies a message it received or sent', () => {
   const one = start({ id: 3, members: [3, 4] });
   const got: AnyMessage[] = [
     { type: 'ping', seq: 7, origin: 4 },
@@ -321,16 +321,16 @@ test('never changes a message it got or sent', () => {
   ] as const) {
     const at = now.findIndex((message, i) => snapshot(message) !== before[i]);
     ensure(at === -1, () => ({
-      did: `${which} ${before[at]}, and turned it into ${snapshot(now[at]!)} later`,
+      did: `${which} ${before[at]}, and later changed it to ${snapshot(now[at]!)}`,
       expected: 'a new object for each message you send',
-      because: 'a message may still be on its way, or be read by others',
+      because: 'a message may still be in flight, or in use by other code',
     }));
   }
 });
 
 // ---- askOthers
 
-test('asks others when the time-out is over, and not before', () => {
+test('starts an indirect probe after the timeout, and not before', () => {
   for (const pingTimeout of [TIMEOUT, 80]) {
     const one = start({ pingTimeout });
     probe(one);
@@ -338,27 +338,27 @@ test('asks others when the time-out is over, and not before', () => {
     ensure(early.length === 0, {
       did: `${told(early)}\nbefore ${pingTimeout} ms had passed without an ack`,
       expected: `nothing sent: pingTimeout is ${pingTimeout} ms`,
-      because: 'the ack may still be on its way. Most of them come in time, and then you need no helpers',
+      because: 'the ack may still be in flight. Most arrive in time, and then you need no proxies',
     });
     const sent = one.wait(1);
     const ids = one.timers.gone.map((id) => `'${id}'`).join(', ');
     const ignored = ids !== '' && sent.length === 0 && deadFor(one).length === 0;
     ensure(only('ping-req', sent).length > 0 && deadFor(one).length === 0, {
       did:
-        `${told(sent)}, and believed ${list(deadFor(one))} dead,\n` +
+        `${told(sent)}, and considered ${list(deadFor(one))} dead,\n` +
         `when ${pingTimeout} ms had passed without an ack, ` +
-        `${ids === '' ? 'and no timer had gone off' : `and its timer ${ids} went off`}`,
-      expected: `ping-reqs to others, and nobody believed dead yet: pingTimeout is ${pingTimeout} ms`,
+        `${ids === '' ? 'and no timer had fired' : `and its timer ${ids} fired`}`,
+      expected: `ping-reqs to proxies, and no peer declared dead yet: pingTimeout is ${pingTimeout} ms`,
       because: ignored
-        ? 'askOthers gets the id of the timer. Does it check for the same id that startProbe set?'
+        ? 'askOthers receives the timer ID. Does it check for the same ID that startProbe set?'
         : ids === ''
           ? 'a node has no clock, only timers. Does startProbe set one, with after: this.setup.pingTimeout?'
-          : 'perhaps only the link between these two is broken, and somebody else gets through',
+          : 'the problem may be just the link between these two nodes, so a proxy may get through',
     });
   }
 });
 
-test('keeps every node that has answered in `this.alive`', () => {
+test('keeps responsive peers in `this.alive`', () => {
   for (const probeOrder of ['round-robin', 'random'] as const) {
     const one = start({ probeOrder, id: 3, members: numbered(5), fanout: 4 });
     for (let round = 1; round <= 9; round++) {
@@ -372,16 +372,16 @@ test('keeps every node that has answered in `this.alive`', () => {
       .sort((a, b) => a - b);
     ensure(called.join() === '0,1,2,4', {
       did:
-        `told a new rumor to ${list(called)}, with fanout 4, as node 3 of 0 to 4,\n` +
-        `after nine rounds (probeOrder '${probeOrder}') in which all had answered after the time-out`,
-      expected: 'the rumor told to nodes 0, 1, 2 and 4: `this.alive` as it was',
+        `pushed a new rumor to ${list(called)}, with fanout 4, as node 3 of 0 to 4,\n` +
+        `after nine rounds (probeOrder '${probeOrder}') in which every peer acked after the timeout`,
+      expected: 'a push to nodes 0, 1, 2 and 4: `this.alive` unchanged',
       because:
         'rumors use `this.alive`, too. Do you remove nodes from that array, perhaps through another variable?',
     });
   }
 });
 
-test('asks up to `proxies` helpers, never the silent node', () => {
+test('sends ping-reqs to up to `proxies` peers, never to the target', () => {
   // Eight of nine: whoever asks the silent peer as well, or leaves it out too late, is caught in one of the ten
   // groups of that size, except with probability (1/9)^10.
   for (const [size, proxies, groups] of [
@@ -412,26 +412,26 @@ test('asks up to `proxies` helpers, never the silent node', () => {
         asked.every((peer) => others.includes(peer)),
         {
           did: `${about} asked ${list(asked)} to ping node ${target}`,
-          expected: `neither node ${target}, which is silent, nor node 0, which is itself`,
-          because: 'the silent node cannot help, and you have tried already',
+          expected: `neither node ${target} (the target) nor node 0 (itself)`,
+          because: 'the target cannot be its own proxy, and you have already pinged it directly',
         },
       );
       ensure(asked.length === right && new Set(asked).size === right && sent.length === right, {
         did:
           asked.length === sent.length
             ? `${about} asked ${list(asked)} to ping node ${target}`
-            : `${about} ${told(sent)}\nwhen node ${target} was silent`,
+            : `${about} ${told(sent)}\nwhen node ${target} did not ack`,
         expected:
           right === 0
             ? 'nothing sent'
             : right === others.length
-              ? `a ping-req to all others but node ${target}: ${list(others)}`
-              : `a ping-req to each of ${right} different ones, and nothing else`,
+              ? `a ping-req to every peer except node ${target}: ${list(others)}`
+              : `a ping-req to each of ${right} distinct proxies, and nothing else`,
         because:
           proxies === 0
-            ? '0 helpers means that nobody is asked'
+            ? 'proxies = 0 turns indirect probes off'
             : asked.length === right - 1
-              ? `one helper is missing. First leave out the silent node, and then choose.\n${KEEP_SELF}`
+              ? `one proxy is missing. Remove the target first, then pick.\n${KEEP_SELF}`
               : '`proxies` says how many to ask',
       });
       ensure(
@@ -439,7 +439,7 @@ test('asks up to `proxies` helpers, never the silent node', () => {
         {
           did: `${told(sent)}\nafter a ping to node ${target} with seq ${ping.seq}`,
           expected: `target: ${target} and seq: ${ping.seq} in each`,
-          because: 'the ack that comes back through a helper must answer this ping',
+          because: 'the ack that comes back through a proxy must match this probe',
         },
       );
     }
@@ -457,21 +457,21 @@ test('ignores the timer of an earlier ping', () => {
       const sent = one.node.handle({ type: 'timer', id });
       ensure(sent.length === 0 && deadFor(one).length === 0, () => ({
         did:
-          `${sent.length === 0 ? `believed ${list(deadFor(one))} dead` : `asked others to ping node ${target}`} ` +
-          `when the timer '${id}' of an earlier ping went off late;\n` +
-          `its current ping has the number ${ping.seq}, and the timer '${present}'`,
-        expected: `nothing sent, and nobody believed dead: ping ${ping.seq} has not timed out yet`,
+          `${sent.length === 0 ? `declared ${list(deadFor(one))} dead` : `asked proxies to ping node ${target}`} ` +
+          `when the timer '${id}' of an earlier ping fired late;\n` +
+          `its current ping has seq ${ping.seq} and timer '${present}'`,
+        expected: `nothing sent, and no peer declared dead: ping ${ping.seq} has not timed out yet`,
         because:
           id === present
-            ? 'timers can be late. Put the number of the ping into the id, so that you can tell them apart'
-            : 'timers can be late. The id says which ping this one was set for',
+            ? 'timers can fire late. Put the sequence number in the timer ID, so you can tell them apart'
+            : 'timers can fire late. The ID says which ping this one was set for',
       }));
     }
     answered(one, target, ping);
   }
 });
 
-test('picks helpers at random', () => {
+test('picks proxies at random', () => {
   // In 27 rounds, three of eight each time. That all of these choices are among some nine of the 84 that there
   // are has a probability below C(84, 9)·(9/56)^27, which is below 1e-9.
   const one = start({ random: seeded(6) });
@@ -488,10 +488,10 @@ test('picks helpers at random', () => {
   }
   ensure(choices.size > 9, {
     did:
-      'asked the same ones for help again and again: in 27 rounds ' +
+      'kept picking the same proxies: in 27 rounds, ' +
       `${[...choices].slice(0, 4).join(' or ')}${choices.size > 4 ? ' …' : ''}`,
-    expected: 'any three of the others: choose with selectPeers, every time',
-    because: 'if these helpers cannot reach the peer either, others perhaps can',
+    expected: 'any three other peers: pick them with selectPeers each time',
+    because: 'if these proxies cannot reach the target either, others might',
   });
 });
 
@@ -507,18 +507,18 @@ test('gives a peer until the next round to answer', () => {
     const { target } = probe(one, where);
     one.wait(999);
     ensure(deadFor(one).length === 0, {
-      did: `believed ${list(deadFor(one))} dead before the round was over${where}`,
-      expected: 'no verdict before the next round',
+      did: `declared ${list(deadFor(one))} dead before the round was over${where}`,
+      expected: 'no peer declared dead before the next round',
       because:
         where === ''
-          ? 'the helpers have only just been asked, and their acks take time'
-          : 'the ack may only be slow. Nobody else can be asked here, so wait for it',
+          ? 'the proxies have only just been asked, and their acks take time'
+          : 'the ack may just be slow. There are no proxies to ask, so wait for it',
     });
     one.round();
     ensure(deadFor(one).join() === String(target), {
-      did: `believed ${list(deadFor(one))} dead when the next round began${where}`,
+      did: `considered ${list(deadFor(one))} dead when the next round began${where}`,
       expected: `node ${target}, which has not answered: \`this.bury(peer)\``,
-      because: 'its time is up. Besides telling the others, you have to mark it dead yourself',
+      because: 'the probe has failed. Besides telling your peers, you have to mark it dead yourself',
     });
   }
 });
@@ -537,20 +537,20 @@ function verdictOf(id: NodeId, dead: NodeId, earlier = 0): Update {
   const sent = finder.round();
   const updates = only('push', sent).flatMap(({ message }) => message.updates);
   ensure(updates.length === 1, {
-    did: `${told(sent)}\nin the round in which node ${id} found node ${dead} dead, and only node ${third} was left`,
-    expected: `a push to node ${third} with one update, the verdict, besides the ping`,
-    because: 'without this news, every node has to find out for itself',
+    did: `${told(sent)}\nin the round in which node ${id} declared node ${dead} dead, and only node ${third} was left`,
+    expected: `the ping, plus a push to node ${third} with one membership update`,
+    because: 'without this update, every node has to detect the failure itself',
   });
   return { ...updates[0]! };
 }
 
-test('spreads the same verdict, no matter which node finds the death', () => {
+test('spreads the same membership update, whichever node detects the failure', () => {
   const text = ({ key, value, version, writer }: Update): string => JSON.stringify({ key, value, version, writer });
   const [one, other] = [text(verdictOf(0, 1)), text(verdictOf(2, 1, 8))];
   ensure(one === other, {
     did: `node 0 wrote ${one}\nand node 2 wrote ${other}`,
-    expected: 'the same update, word for word: `verdictOn(peer)`',
-    because: 'if the two differ, one replaces the other. That is news again, and goes round once more',
+    expected: 'identical updates: `verdictOn(peer)`',
+    because: 'if the two differ, one replaces the other, counts as news, and spreads all over again',
   });
 });
 
@@ -566,16 +566,16 @@ test('accepts an ack from any node until the round is over', () => {
     probe(one);
     ensure(from !== undefined && deadFor(one).every((peer) => peer === buried), {
       did:
-        `believed node ${target} dead, though ` +
-        `${nth === -1 ? 'it sent an ack' : `helper ${from ?? '(there was none)'} brought an ack`} for its ping ` +
-        `after the time-out${buried === undefined ? '' : `;\nit had just heard that node ${buried} is dead`}`,
-      expected: `node ${target} alive: one ack with the right number is enough, from any node`,
-      because: 'the ack shows that it is alive. The time-out only says when to ask others',
+        `declared node ${target} dead, even though ` +
+        `${nth === -1 ? 'it sent an ack' : `proxy ${from ?? '(there was none)'} forwarded an ack`} for its ping ` +
+        `after the timeout${buried === undefined ? '' : `;\nit had just heard that node ${buried} is dead`}`,
+      expected: `node ${target} alive: one ack with the right seq is enough, from any node`,
+      because: 'the ack proves that it is alive. The timeout only starts the indirect probe',
     });
   }
 });
 
-test('keeps its order after it declares a node dead', () => {
+test('keeps its probe order after it declares a node dead', () => {
   for (const n of numbered(3)) {
     const one = start({ random: seeded(n) });
     const before = targets(one, 4);
@@ -584,9 +584,9 @@ test('keeps its order after it declares a node dead', () => {
     const after = targets(one, 4);
     const due = numbered(10).filter((peer) => ![0, target, ...before].includes(peer));
     ensure(due.every((peer) => after.includes(peer)), {
-      did: `pinged ${list(before)}, found node ${target} dead, and pinged ${list(after)}`,
-      expected: `${list(due)}: they have not had a turn, and the others have`,
-      because: 'finish the current order before you shuffle again',
+      did: `pinged ${list(before)}, declared node ${target} dead, and pinged ${list(after)}`,
+      expected: `${list(due)}, the peers not yet probed in this pass`,
+      because: 'finish the current pass before you reshuffle',
     });
   }
 });
@@ -600,13 +600,13 @@ test('ignores an ack for an earlier ping', () => {
   ensure(sent.length === 0, {
     did: `${told(sent)}\nwhen it got an ack it was no longer waiting for`,
     expected: 'nothing sent',
-    because: 'networks delay messages, and repeat them',
+    because: 'networks can delay and duplicate messages',
   });
   one.wait(999);
   one.round();
   ensure(deadFor(one).join() === '1', {
     did:
-      `counted ping ${second.ping.seq} to node 1 as answered when the ack to ping ${first.ping.seq} came a second ` +
+      `counted ping ${second.ping.seq} to node 1 as answered when the ack for ping ${first.ping.seq} arrived a second ` +
       'time',
     expected: `node 1 dead: ping ${second.ping.seq} has no ack`,
     because: 'node 1 was alive when it answered the earlier ping. It may have died since',
@@ -622,9 +622,9 @@ test("does not count another node's ack as its own", () => {
   one.wait(999);
   one.round();
   ensure(deadFor(one).includes(target), {
-    did: `counted its ping ${ping.seq} as answered after helping node ${origin} with a ping of the same number`,
+    did: `counted its ping ${ping.seq} as answered after proxying the same seq for node ${origin}`,
     expected: `node ${target} dead: the only ack had origin ${origin}, and this is node 0`,
-    because: 'every node counts its own pings, so the number alone does not say whose ack it is',
+    because: 'every node numbers its own pings, so seq alone does not say whose ack it is',
   });
 });
 
@@ -701,7 +701,7 @@ function dies({ setup, dead, living }: Life, peer: NodeId): void {
 function ensureBeliefs({ story, one, setup, dead }: Life, because: string): void {
   const believed = deadFor(one);
   story.ensure(believed.length === dead.size && believed.every((peer) => dead.has(peer)), () => ({
-    did: `believed ${list(believed)} dead`,
+    did: `considered ${list(believed)} dead`,
     expected: `${list([...dead])} dead`,
     because: believed.includes(setup.id) ? 'this is the node itself, and it is alive' : because,
   }));
@@ -715,17 +715,17 @@ function ensureSent({ story }: Life, sent: readonly Sent<AnyMessage>[], to: Node
     did: told(sent),
     expected: `to ${to}: ${brief(right)}`,
     because:
-      'always answer and always help, even while you wait for an ack yourself, and even\n' +
+      'always ack and always act as a proxy, even while you wait for an ack yourself, and even\n' +
       'if you think a node is dead. It may not be',
   }));
 }
 
 function ensureSilent({ story }: Life, sent: readonly object[], because: string): void {
-  story.ensure(sent.length === 0, () => ({ did: `answered ${brief(sent, 120)}`, expected: 'nothing', because }));
+  story.ensure(sent.length === 0, () => ({ did: `returned ${brief(sent, 120)}`, expected: 'nothing', because }));
 }
 
 const ONLY_THAT =
-  'an ack counts if it has the number of your ping, and your id as the origin. Any node can deliver it,\n' +
+  "an ack counts if it has your ping's seq, and your ID as the origin. Any node can deliver it,\n" +
   'until the next round begins';
 
 function getsPing(life: Life, from: NodeId, seq: number, origin = from): void {
@@ -737,7 +737,7 @@ function getsPing(life: Life, from: NodeId, seq: number, origin = from): void {
 function getsAck(life: Life, from: NodeId): void {
   const probe = waiting(life);
   if (probe === undefined) return;
-  life.story.happens(() => `node ${from} brought the ack with seq ${probe.ping.seq}`);
+  life.story.happens(() => `node ${from} delivered the ack with seq ${probe.ping.seq}`);
   probe.answered = true;
   ensureSilent(life, answered(life.one, from, probe.ping), 'an ack needs no reply');
 }
@@ -750,13 +750,13 @@ const HAPPENINGS = {
     const { story, one, setup, living } = life;
     const probe = waiting(life);
     const sent = one.wait(998);
-    if (probe === undefined) return ensureSilent(life, sent, 'no ack is missing, so you need no help');
+    if (probe === undefined) return ensureSilent(life, sent, 'no ack is outstanding, so you need no indirect probe');
     const {
       target,
       ping: { seq },
     } = probe;
     story.now(() => `node ${target} had not answered for 998 ms, with a pingTimeout of ${setup.pingTimeout}`);
-    if (setup.pingTimeout > 998) return ensureSilent(life, sent, 'the time-out is not over');
+    if (setup.pingTimeout > 998) return ensureSilent(life, sent, 'the timeout has not expired');
     // Whoever is said to be dead in the meantime need not be looked for.
     if (!living.has(target) && sent.length === 0) return;
     const helpers = living.peers.filter((peer) => peer !== target);
@@ -770,7 +770,7 @@ const HAPPENINGS = {
       because:
         target === 0 && sent.length === 0
           ? 'does it work for other nodes? An `if` treats 0 as false'
-          : 'only an ack answers a ping. Perhaps just the link between these two is broken: ask others to try',
+          : 'only an ack completes a probe. The problem may be just this link, so try an indirect probe',
     }));
   },
 
@@ -784,10 +784,10 @@ const HAPPENINGS = {
     }
     life.rounds++;
     const round = `round ${life.rounds}`;
-    const found = silent === undefined ? '' : `believed node ${silent.target} dead, and `;
+    const found = silent === undefined ? '' : `declared node ${silent.target} dead, and `;
     story.now(
       () => `${round} began`,
-      () => `${round}: it ${found}pinged nobody`,
+      () => `${round}: it ${found}pinged no peer`,
     );
     const timers = one.timers.set.length;
     const sent = one.round();
@@ -801,11 +801,11 @@ const HAPPENINGS = {
       did: told(pings),
       expected:
         living.peers.length === 0
-          ? 'no ping: by now it should believe all others dead'
-          : `one ping to one of these: ${living.peers.join(', ')}. It has a new number, and origin ${setup.id}`,
+          ? 'no ping: by now it should consider all peers dead'
+          : `one ping to one of ${living.peers.join(', ')}, with a new seq and origin ${setup.id}`,
       because:
         living.peers.length === 0
-          ? 'you do not ping nodes you believe dead: `bury` takes them off the list'
+          ? 'do not ping peers you consider dead: `bury` removes them from the live list'
           : 'ping in every round, whatever happened in the last one',
     }));
     const pushes = only('push', sent);
@@ -815,7 +815,7 @@ const HAPPENINGS = {
       () => ({
         did: told(pushes),
         expected: `${silent ? `news of the death of ${silent.target}` : 'a push'} to some of ${list(living.peers)}`,
-        because: 'spread the news of every death, but only to living nodes',
+        because: 'spread every membership update, but only to live peers',
       }),
     );
     if (target === undefined) return;
@@ -823,9 +823,9 @@ const HAPPENINGS = {
     probes.push({ target, ping: { ...ping! }, timer: one.timers.set[timers], answered: false });
     const passedOver = living.take(target);
     story.ensure(setup.probeOrder === 'random' || passedOver === undefined, () => ({
-      did: `pinged node ${target} for the third time since node ${passedOver} had its last turn`,
-      expected: 'each once, in some order, and then each once again',
-      because: 'a node you skip may be dead, and nobody notices',
+      did: `pinged node ${target} for the third time since node ${passedOver} was last probed`,
+      expected: 'each peer once per pass, in any order',
+      because: 'if you skip a peer, its failure goes unnoticed',
     }));
     if (life.caller === undefined) return;
     getsAck(life, target);
@@ -839,17 +839,17 @@ const HAPPENINGS = {
   lateAck(life: Life, choice: Choice): void {
     const old = choice.of(life.probes);
     if (old === undefined || old === waiting(life)) return;
-    life.story.happens(() => `the ack with seq ${old.ping.seq} came late, or once more`);
-    ensureSilent(life, answered(life.one, old.target, old.ping), 'networks delay messages, and repeat them');
-    ensureBeliefs(life, 'the verdict is out, and others believe it: one node alone cannot take it back');
+    life.story.happens(() => `the ack with seq ${old.ping.seq} arrived late or twice`);
+    ensureSilent(life, answered(life.one, old.target, old.ping), 'networks can delay and duplicate messages');
+    ensureBeliefs(life, 'the peer has been declared dead and the update is spreading: one node cannot retract it');
   },
 
   lateTimer(life: Life, choice: Choice): void {
     const old = choice.of(life.probes);
     if (old?.timer === undefined || old === waiting(life)) return;
-    life.story.happens(() => `the timer '${old.timer}', set with seq ${old.ping.seq}, went off late`);
+    life.story.happens(() => `the timer '${old.timer}', set with seq ${old.ping.seq}, fired late`);
     const effects = life.one.node.handle({ type: 'timer', id: old.timer });
-    ensureSilent(life, effects, 'a busy machine is late with its timers');
+    ensureSilent(life, effects, 'timers fire late on a busy machine');
   },
 
   ping(life: Life, choice: Choice): void {
@@ -878,7 +878,7 @@ const HAPPENINGS = {
     life.story.happens(() => `it heard that node ${peer} is dead`);
     dies(life, peer);
     hearsOfDeath(life.one, peer);
-    ensureBeliefs(life, 'you believe verdicts about other nodes');
+    ensureBeliefs(life, 'apply the membership updates you receive about other nodes');
   },
 
   /** Step 06 does this with somebody new, and with a dead node that turns out to live. */
@@ -888,7 +888,7 @@ const HAPPENINGS = {
     // Given code of earlier versions has no welcome, and when all are dead it does not end its last probe.
     if (node.welcome === undefined || living.peers.length === 0) return;
     const peer = choice.of([...dead, 9]);
-    life.story.happens(() => `welcome(${peer}) put node ${peer} on \`this.alive\`, as step 06 will do`);
+    life.story.happens(() => `welcome(${peer}) put node ${peer} in \`this.alive\`, as step 06 will do`);
     node.welcome(peer);
     dead.delete(peer);
     living.add(peer);
@@ -915,17 +915,17 @@ test('handles a random mix of pings, acks, timers and deaths', () => {
   tellStories({ count: 26, length: 25, begin, happenings });
 });
 
-test('a broken link between two nodes kills nobody', () => {
+test('one broken link causes no false positives', () => {
   const faults: Fault[] = [{ type: 'link', from: [2], to: [4], loss: 1, at: 1 }];
   const { trace, replay } = run<AnyMessage>(5, createNode, { nodes: 6, rounds: 12, writes: [], faults });
   for (const event of trace) {
     if (event.type !== 'believes') continue;
     ensure(false, {
       did:
-        'when nothing got through between nodes 2 and 4, and everything else did,\n' +
-        `node ${event.peer} was believed dead while alive, first by node ${event.node} in round ${event.round}`,
-      expected: 'nobody believed dead',
-      because: 'the helpers can reach both; the ack must come back through the helper, too',
+        'with only the link between nodes 2 and 4 down,\n' +
+        `node ${event.peer} was wrongly declared dead, first by node ${event.node} in round ${event.round}`,
+      expected: 'no node declared dead',
+      because: 'the proxies can reach both nodes, so the ack must come back through a proxy too',
       replay: () => replay({ round: event.round, node: event.peer }),
     });
   }

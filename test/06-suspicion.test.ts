@@ -73,7 +73,7 @@ function probe(one: Node): {
   ensure(ping !== undefined, () => ({
     did: `${told(sent)}\nwhen a round began`,
     expected: 'a ping, as in step 05',
-    because: 'your node of step 05 goes on probing. This step only changes what happens when a peer is silent',
+    because: 'your node from step 05 keeps probing. This step only changes what happens when a probe fails',
   }));
   return { to: ping!.to, message: { ...ping!.message }, sent };
 }
@@ -106,7 +106,7 @@ function accuser(changes: Partial<NodeSetup> = {}): {
 
 // ---- statement
 
-test('makes statements whose versions grow with incarnation and state', () => {
+test('builds updates whose versions increase with incarnation and state', () => {
   for (const [member, incarnation] of [
     [17, 0],
     [17, 1],
@@ -122,7 +122,7 @@ test('makes statements whose versions grow with incarnation and state', () => {
         because:
           made?.writer === right.writer
             ? 'alive, suspect and dead are versions 1, 2, 3 in incarnation 0, and 4, 5, 6 in incarnation 1'
-            : 'the writer is the member that it is about. Then two nodes that say the same write the same update',
+            : 'the writer is the member the update is about, so nodes that agree write identical updates',
       }));
     }
   }
@@ -135,7 +135,7 @@ const MEETINGS = STATES.flatMap((held) =>
   STATES.flatMap((heard) => [0, 1, 2].map((incarnation) => [said(0, 1, held), said(0, incarnation, heard)] as const)),
 );
 
-test('lets your merge decide which of two statements wins', () => {
+test('lets your merge decide which of two membership updates wins', () => {
   for (const [held, heard] of MEETINGS) {
     const one = start({ id: 3 });
     hears(one, held);
@@ -145,21 +145,21 @@ test('lets your merge decide which of two statements wins', () => {
     ensure(belief === (holds.value === 'alive' ? undefined : holds.value), () => ({
       did:
         `heard ${words(held)} about node 0, then ${words(heard)},\n` +
-        `and had ${belief === undefined ? 'no entry' : `'${belief}'`} for it in \`beliefs\`; it knew ` +
+        `and had ${belief === undefined ? 'no entry' : `'${belief}'`} for it in \`beliefs\`; it held ` +
         `${knownOf(one, 0)}`,
       expected:
-        `${holds.value === 'alive' ? 'no entry' : `'${holds.value}'`}: ${words(holds)} has the greater version, ` +
+        `${holds.value === 'alive' ? 'no entry' : `'${holds.value}'`}: ${words(holds)} has the higher version, ` +
         `${holds.version}`,
       because:
         holds === heard
-          ? 'a greater incarnation wins over all that was said before; in the same one, suspect wins over alive, ' +
-            'and dead over both'
-          : 'the second statement was not newer, so it changes nothing. Use the one stored after the merge',
+          ? 'a higher incarnation overrides all earlier ones; within an incarnation, suspect beats alive, ' +
+            'and dead beats both'
+          : 'the second update was not newer, so it changes nothing. Use the one stored after the merge',
     }));
   }
 });
 
-test('gives a suspect `suspicionTimeout` to deny', () => {
+test('gives a suspect `suspicionTimeout` to refute', () => {
   for (const suspicionTimeout of [PATIENCE, 700]) {
     const { node } = start({ suspicionTimeout, members: numbered(30) });
     const effects = node.handle({ type: 'message', from: 8, message: pushOf(said(42, 0, 'suspect')) });
@@ -171,13 +171,13 @@ test('gives a suspect `suspicionTimeout` to deny', () => {
       expected: `a timer of ${suspicionTimeout} ms: \`this.setup.suspicionTimeout\``,
       because:
         timers.length === 0
-          ? 'the node that first suspected it may crash, and its timer with it. So every node sets its own'
-          : 'a suspect gets that long to find out and deny it',
+          ? 'the node that first suspected it may crash and lose its timer, so every node sets its own'
+          : 'a suspect gets that long to hear about the suspicion and refute it',
     });
   }
 });
 
-test('calls everybody but the dead', () => {
+test('contacts every peer that is not dead', () => {
   const [suspect, dead, denial] = [said(3, 0, 'suspect'), said(3, 0, 'dead'), said(3, 1, 'alive')];
   const stories = [
     [suspect],
@@ -203,12 +203,12 @@ test('calls everybody but the dead', () => {
     ensure(value === 'dead' ? types.size === 0 : types.has('ping') && types.has('push'), () => ({
       did:
         `heard ${story.map(words).join(', then ')} about node ` +
-        `${member}${member === 42 ? ', which was not among its members' : ''},\n` +
+        `${member}${member === 42 ? ', which was not in its member list' : ''},\n` +
         `and sent it ${[...types].join(' and ') || 'nothing'} in the next seven rounds`,
       expected:
         value === 'dead'
-          ? 'nothing: `this.detector.bury` is for the dead'
-          : 'ping and push: `this.detector.welcome` is for all who are not dead',
+          ? 'nothing: call `this.detector.bury` for a dead peer'
+          : 'ping and push: call `this.detector.welcome` for any peer that is not dead',
       because: WHY_CALL[value as State],
     }));
   }
@@ -216,24 +216,24 @@ test('calls everybody but the dead', () => {
 
 const WHY_CALL: Readonly<Record<State, string>> = {
   alive:
-    'this node is new, or has come back, or was believed dead by mistake. From now on it is called like the others',
-  suspect: 'if nobody calls a suspect, it never hears the accusation and cannot deny it',
-  dead: 'messages to the dead are lost, as step 05 has shown',
+    'this node is new, has restarted, or was a false positive. From now on, treat it like any other peer',
+  suspect: 'a suspect that gets no messages never hears about the suspicion and cannot refute it',
+  dead: 'messages to dead nodes are wasted, as step 05 showed',
 };
 
-test('denies an accusation with a greater incarnation', () => {
+test('refutes a suspicion with a higher incarnation', () => {
   const one = start({ id: 3 });
   const story = [
-    [said(3, 0, 'suspect'), 1, 'you are alive, and a greater incarnation wins over the accusation everywhere'],
-    [said(3, 1, 'dead'), 2, 'a verdict can be as wrong as a suspicion'],
-    [said(3, 5, 'alive'), 5, 'nobody has accused it; a new incarnation is news that everybody has to spread'],
-    [said(3, 700, 'suspect'), 701, '700 may be from before a restart: a denial in a smaller incarnation loses'],
+    [said(3, 0, 'suspect'), 1, 'you are alive, and a higher incarnation overrides the suspicion everywhere'],
+    [said(3, 1, 'dead'), 2, 'being declared dead can be a false positive too'],
+    [said(3, 5, 'alive'), 5, 'there is nothing to refute, and every node would have to spread the new incarnation'],
+    [said(3, 700, 'suspect'), 701, '700 may be from before a restart: a refutation with a lower incarnation loses'],
   ] as const;
   for (const [heard, incarnation, because] of story) {
     hears(one, heard);
     const right = said(3, incarnation, 'alive');
     ensure(same(one.node.read('member/3'), right), {
-      did: `as node 3, heard ${words(heard)} about itself, and then knew ${knownOf(one, 3)}`,
+      did: `as node 3, heard ${words(heard)} about itself, and then held ${knownOf(one, 3)}`,
       expected: inWords(right),
       because,
     });
@@ -242,9 +242,9 @@ test('denies an accusation with a greater incarnation', () => {
   ensure(one.node.beliefs?.has(3) !== true && timers === 0, {
     did:
       'as node 3, heard that it is suspect, and ' +
-      `${timers === 0 ? 'believed it' : 'set a timer on itself'}`,
-    expected: 'no belief about itself, and no timer',
-    because: 'it knows that it is alive. The rest of `hear` is about others',
+      `${timers === 0 ? 'added itself to beliefs' : 'set a timer for itself'}`,
+    expected: 'no entry for itself in `beliefs`, and no timer',
+    because: 'a node knows that it is alive. The rest of `hear` is for peers',
   });
   const pushed = carried(only('push', one.round()));
   ensure(
@@ -254,12 +254,12 @@ test('denies an accusation with a greater incarnation', () => {
         `pushed ${pushed.map(words).join(', ') || 'nothing'} in the round after it had heard ` +
         'that it is suspect in incarnation 700',
       expected: 'alive in incarnation 701: `this.detector.write` makes it a hot rumor',
-      because: 'the others have to hear your denial',
+      because: 'your peers have to hear your refutation',
     },
   );
 });
 
-test('does not keep timers going for a dead node', () => {
+test('does not keep setting timers for a dead node', () => {
   const one = start();
   hears(one, said(3, 0, 'dead'));
   pass(one, 5 * PATIENCE);
@@ -267,67 +267,67 @@ test('does not keep timers going for a dead node', () => {
   // One that goes off and changes nothing harms nobody. One that sets the next never ends.
   ensure(gone.length <= 1, {
     did:
-      `heard that node 3 is dead, and ${gone.length} timers for it went off in the next ${5 * PATIENCE} ms, one ` +
+      `heard that node 3 is dead, and ${gone.length} timers for it fired in the next ${5 * PATIENCE} ms, one ` +
       'after the other',
-    expected: 'none: only a suspect is given time to deny',
-    because: 'when such a timer goes off, it sets the next one, and that never ends',
+    expected: 'none: only a suspect is given time to refute',
+    because: 'each of these timers sets another when it fires, so they never stop',
   });
 });
 
 // ---- alongWith
 
-test('adds what it knows about the target to every ping', () => {
+test('piggybacks the latest update about the target on every ping', () => {
   for (const state of ['suspect', 'dead'] as const) {
     const one = start({ id: 3, suspicionTimeout: LONG });
     const bare = one.tell(8, { type: 'ping-req', seq: 6, target: 0 });
     ensure(carried(bare).length === 0, {
-      did: `${told(bare)}\nwhen nobody had said anything about node 0`,
+      did: `${told(bare)}\nwhen it had no update about node 0`,
       expected: 'a ping without updates: `alongWith` returns undefined, as `this.read` does',
-      because: 'there is nothing to tell. A made-up “alive” would be news, and everybody would spread it',
+      because: 'there is nothing to piggyback. A made-up “alive” would be news, and every node would spread it',
     });
     const right = said(0, 2, state);
     hears(one, right);
-    for (const also of ['', ', and had told it so before', ', a rumor that had cooled']) {
+    for (const also of ['', ', and had sent that before', ', a rumor that had cooled']) {
       if (also.endsWith('cooled')) cool(one, right);
       const sent = one.tell(8, { type: 'ping-req', seq: 7, target: 0 });
       ensure(carried(sent).length === 1 && same(carried(sent)[0], right), {
-        did: `${told(sent)}\nfor node 8, when it knew ${words(right)} about node 0${also}`,
+        did: `${told(sent)}\nfor node 8, when it held ${words(right)} about node 0${also}`,
         expected: `a ping to node 0 with updates: [${words(right)}]: what \`alongWith('ping', 0)\` returns`,
-        because: 'a node can only deny what it has heard, and both the rumor and an earlier ping may be lost',
+        because: 'a node can only refute what it has heard, and the rumor and earlier pings may be lost',
       });
     }
   }
 });
 
-test('adds what it knows about itself to every ack', () => {
+test('piggybacks the latest update about itself on every ack', () => {
   const one = start({ id: 3 });
   const right = said(3, 3, 'alive');
-  for (const also of ['', ' once more', ', when its denial had cooled']) {
+  for (const also of ['', ' again', ', after its refutation had cooled']) {
     if (also.endsWith('cooled')) cool(one, right);
     const sent = one.tell(4, { type: 'ping', seq: 9, origin: 4, updates: [said(3, 2, 'suspect')] });
     ensure(sent.length === 1 && carried(sent).length === 1 && same(carried(sent)[0], right), {
       did: `${told(sent)}\nwhen node 4 pinged it, node 3, with ${words(said(3, 2, 'suspect'))}${also}`,
-      expected: `an ack to node 4 with updates: [${words(right)}], its denial: what \`alongWith('ack', 4)\` returns`,
-      because: 'the node that suspects you gets your denial right away, even if it misses the rumor',
+      expected: `an ack to node 4 with updates: [${words(right)}], its refutation: what \`alongWith('ack', 4)\` returns`,
+      because: 'the node that suspects you gets your refutation right away, even if it misses the rumor',
     });
   }
 });
 
 // ---- suspect
 
-test('suspects a silent peer, and does not bury it', () => {
+test('suspects an unresponsive peer instead of declaring it dead', () => {
   const { one, silent } = accuser();
   ensure(beliefOf(one, silent) === 'suspect', {
-    did: `believed node ${silent} ${beliefOf(one, silent)} when its ping had stayed unanswered until the next round`,
+    did: `considered node ${silent} ${beliefOf(one, silent)} when its ping still had no ack at the next round`,
     expected: 'suspect',
     because:
       beliefOf(one, silent) === 'alive'
-        ? 'writing a statement does not update your own beliefs. Do you call `hear`, too?'
-        : 'it may only be slow. A suspect has some time to answer',
+        ? 'writing to the detector does not update your own `beliefs`. Do you also call `hear`?'
+        : 'the peer may just be slow. A suspect gets time to refute',
   });
 });
 
-test('spreads a suspicion with the latest incarnation of the suspect', () => {
+test("spreads a suspicion with the suspect's latest incarnation", () => {
   const one = start({ members: [0, 4], suspicionTimeout: LONG });
   probe(one);
   for (const incarnation of [0, 4]) {
@@ -338,10 +338,10 @@ test('spreads a suspicion with the latest incarnation of the suspect', () => {
     const nothingNew = same(one.node.read(right.key), known);
     ensure(same(one.node.read(right.key), right), {
       did:
-        `knew ${words(known)} about node 4, which then was silent, and knew ${knownOf(one, 4)} after that` +
+        `held ${words(known)} about node 4, which then failed a probe, and afterward held ${knownOf(one, 4)}` +
         (nothingNew ? ':\nit wrote nothing, or something that your merge saw as older' : ''),
       expected: inWords(right),
-      because: 'that is the incarnation that was silent. Only the node itself may begin another one',
+      because: 'that is the incarnation that failed the probe. Only the node itself may start a new one',
     });
     const pushed = carried(only('push', sent));
     ensure(
@@ -349,13 +349,13 @@ test('spreads a suspicion with the latest incarnation of the suspect', () => {
       {
         did: `pushed ${pushed.map(words).join(', ') || 'nothing'} in the round it started to suspect node 4`,
         expected: `${words(right)}: \`this.detector.write\` makes it a hot rumor`,
-        because: 'tell the others, too. One of them may know that the node is alive',
+        because: 'tell your peers too. One of them may know that the node is alive',
       },
     );
   }
 });
 
-test('pings the suspect again right away, with the accusation', () => {
+test('pings the suspect again right away, piggybacking the suspicion', () => {
   const { one, silent, sent: first } = accuser({ id: 3, members: [3, 0], suspicionTimeout: LONG });
   const right = said(silent, 0, 'suspect');
   for (const [sent, time] of [
@@ -364,28 +364,28 @@ test('pings the suspect again right away, with the accusation', () => {
   ] as const) {
     const pings = only('ping', sent).filter(({ to }) => to === silent);
     ensure(pings.length === 2 && pings.every((ping) => same(carried([ping])[0], right)), {
-      did: `${told(pings)}\nwhen node ${silent}, the only other one, had been silent for the ${time} time`,
+      did: `${told(pings)}\nwhen node ${silent}, its only peer, failed a probe for the ${time} time`,
       expected:
         `two pings to node ${silent}, the regular one and \`this.pingOnce(peer)\`, both with updates: ` +
         `[${words(right)}]`,
       because:
         time === 'first'
-          ? 'the sooner a suspect hears of it, the sooner it can deny'
-          : 'the first ping may have been lost. Then it does not know yet that it is suspect',
+          ? 'the sooner a suspect finds out, the sooner it can refute'
+          : 'the first ping may have been lost, so the peer may not know that it is suspect',
     });
   }
 });
 
 // ---- condemn
 
-test('declares a silent suspect dead when its time is up, and not before', () => {
+test('declares a suspect dead when the timeout expires, and not before', () => {
   for (const suspicionTimeout of [PATIENCE, 700]) {
     const { one, silent } = accuser({ suspicionTimeout });
     pass(one, suspicionTimeout - 1);
     ensure(beliefOf(one, silent) === 'suspect', {
-      did: `believed node ${silent} ${beliefOf(one, silent)} within ${suspicionTimeout} ms`,
+      did: `considered node ${silent} ${beliefOf(one, silent)} within ${suspicionTimeout} ms`,
       expected: `suspect: suspicionTimeout is ${suspicionTimeout} ms`,
-      because: 'a suspect gets that long to find out and deny it',
+      because: 'a suspect gets that long to hear about the suspicion and refute it',
     });
     one.wait(1);
     const right = said(silent, 0, 'dead');
@@ -393,15 +393,15 @@ test('declares a silent suspect dead when its time is up, and not before', () =>
     const timers = one.timers.set.filter((id) => id.startsWith('suspect'));
     ensure(beliefOf(one, silent) === 'dead' && written, {
       did:
-        `believed node ${silent} ${beliefOf(one, silent)}, and knew ${knownOf(one, silent)},\n` +
+        `considered node ${silent} ${beliefOf(one, silent)}, and held ${knownOf(one, silent)},\n` +
         `when ${suspicionTimeout} ms had passed without a ` +
-        `denial${timers.length === 0 ? '; it had set no timer for the suspicion' : ''}`,
+        `refutation${timers.length === 0 ? '; it had set no timer for the suspicion' : ''}`,
       expected: `dead, and ${inWords(right)}, in the incarnation that was suspect`,
       because: written
-        ? 'writing a statement does not update your own beliefs. Do you call `hear`, too?'
+        ? 'writing to the detector does not update your own `beliefs`. Do you also call `hear`?'
         : timers.length === 0
-          ? '`hear` returns the timer in a list. Does `suspect` return that list?'
-          : 'a node that really is dead never denies, so you cannot wait for ever',
+          ? '`hear` returns the timer in an array. Does `suspect` return that array?'
+          : 'a node that really is dead never refutes, so you cannot wait forever',
     });
     const sent = numbered(9).flatMap(() => answeredRound(one));
     const wasted = sent.filter(({ to }) => to === silent);
@@ -411,7 +411,7 @@ test('declares a silent suspect dead when its time is up, and not before', () =>
         `to node ${silent} in nine rounds after it had declared it dead, and pushed ` +
         `${[...new Set(carried(only('push', sent)).map(words))].join(', ') || 'nothing'}`,
       expected: `nothing to node ${silent}, and a push with ${words(right)} to others`,
-      because: 'stop calling a dead node, and tell the others',
+      because: 'stop contacting a dead node, and tell your peers',
     });
   }
 });
@@ -427,17 +427,17 @@ test('does not let an old timer end a new suspicion', () => {
     pass(one, PATIENCE - 1000 + 500);
     ensure(beliefOf(one, member) === 'suspect', {
       did:
-        `${story}, and believed it ${beliefOf(one, member)}\n` +
-        'when only the timer of the first suspicion had gone off',
-      expected: 'suspect: it has denied the first one, and has the full time for the second',
-      because: 'the timer names the version that it was set for. Is that still the latest version?',
+        `${story}, and considered it ${beliefOf(one, member)}\n` +
+        'when only the timer of the first suspicion had fired',
+      expected: 'suspect: it refuted the first suspicion, and gets the full timeout for the second',
+      because: 'the timer ID holds the version it was set for. Is that still the latest version?',
     });
     pass(one, 500);
     const right = said(member, 1, 'dead');
     ensure(same(one.node.read(right.key), right), {
-      did: `${story}, and knew ${knownOf(one, member)}\nwhen the second suspicion had timed out, too`,
+      did: `${story}, and held ${knownOf(one, member)}\nwhen the second suspicion had timed out, too`,
       expected: inWords(right),
-      because: 'nobody has denied the second suspicion, and its time is over',
+      because: 'the second suspicion timed out without a refutation',
     });
   }
 });
@@ -491,12 +491,12 @@ function ensureHolds({ story, one, setup, holds }: Life): void {
     const belief = one.node.beliefs?.get(member);
     const right = update.value === 'alive' ? undefined : update.value;
     story.ensure(belief === right && same(one.node.read(update.key), update), () => ({
-      did: `believed node ${member} ${belief ?? 'alive'}, and knew ${knownOf(one, member)}`,
+      did: `considered node ${member} ${belief ?? 'alive'}, and held ${knownOf(one, member)}`,
       expected: `${update.value}, and ${inWords(update)}`,
       because:
         member === setup.id
-          ? 'this is the node itself. It denies that it is suspect or dead, in the next incarnation'
-          : 'the greatest version wins. A suspect is dead when its suspicionTimeout is over, and not before',
+          ? 'this is the node itself. It refutes suspect or dead by moving to the next incarnation'
+          : 'the highest version wins. A suspect is declared dead only when suspicionTimeout expires',
     }));
   }
 }
@@ -511,7 +511,7 @@ function passes(life: Life, milliseconds: number): void {
     const isOver = life.now - from >= setup.suspicionTimeout;
     if (!isOver) continue;
     isSaid(life, said(member, incarnationIn(holds.get(member)!), 'dead'));
-    story.amend(() => `node ${member} did not deny within ${setup.suspicionTimeout} ms`);
+    story.amend(() => `node ${member} did not refute within ${setup.suspicionTimeout} ms`);
   }
   ensureHolds(life);
 }
@@ -527,8 +527,8 @@ function ensureTold({ story, setup, holds }: Life, sent: readonly Sent<Suspicion
     story.ensure(right !== undefined && told.length === 1 && same(told[0], right), () => ({
       did: `sent node ${to} the ${message.type} with ${told.map(words).join(' and ') || 'nothing'} in its updates`,
       expected:
-        right === undefined ? 'nothing: there is no statement yet' : `${words(right)} about node ${right.writer}`,
-      because: 'a ping carries the statement about its target. An ack carries the one about its sender',
+        right === undefined ? 'nothing: there is no membership update yet' : `${words(right)} about node ${right.writer}`,
+      because: 'a ping piggybacks the update about its target, and an ack the one about its sender',
     }));
   }
 }
@@ -555,9 +555,9 @@ const HAPPENINGS = {
     const [ping] = only('ping', sent).filter(({ message }) => message.seq !== -1);
     const pings = only('ping', sent).filter(({ to }) => to === silent).length - (ping?.to === silent ? 1 : 0);
     story.ensure(silent === undefined || holds.get(silent)!.value !== 'suspect' || pings > 0, () => ({
-      did: `${told(sent)}\nand had just found node ${silent} silent`,
-      expected: `also a ping to node ${silent} at once: \`this.pingOnce(peer)\``,
-      because: 'the sooner a suspect hears of it, the sooner it can deny',
+      did: `${told(sent)}\njust after node ${silent} failed a probe`,
+      expected: `an extra ping to node ${silent} right away: \`this.pingOnce(peer)\``,
+      because: 'the sooner a suspect finds out, the sooner it can refute',
     }));
     story.ensure(
       sent.every(({ to }) => called.has(to) || to === silent) && called.has(ping?.to) === called.peers.length > 0,
@@ -565,19 +565,19 @@ const HAPPENINGS = {
         did: told(sent),
         expected:
           called.peers.length === 0
-            ? 'nothing: all others are dead'
-            : `a ping to one of ${called.peers.join(', ')}, and nothing to anybody else`,
-        because: 'call everybody but the dead. Suspects are called, too, and so is a node that was dead and has denied',
+            ? 'nothing: all peers are dead'
+            : `a ping to one of ${called.peers.join(', ')}, and nothing to any other node`,
+        because: 'contact every peer that is not dead, including suspects and nodes that refuted their death',
       }),
     );
     life.probe = ping && { to: ping.to, message: { ...ping.message } };
-    const so = silent === undefined ? '' : `found node ${silent} silent, and `;
-    story.amend(() => `round ${seconds}: it ${so}pinged ${ping === undefined ? 'nobody' : `node ${ping.to}`}`);
+    const so = silent === undefined ? '' : `got no ack from node ${silent}, and `;
+    story.amend(() => `round ${seconds}: it ${so}pinged ${ping === undefined ? 'no peer' : `node ${ping.to}`}`);
     const passedOver = ping && called.take(ping.to);
     story.ensure(passedOver === undefined, () => ({
-      did: `pinged node ${ping!.to} for the third time since node ${passedOver} had its last turn`,
-      expected: 'a turn for everybody but the dead: `this.detector.welcome` puts a node on the list',
-      because: 'if nobody calls a suspect, it never hears the accusation and cannot deny it',
+      did: `pinged node ${ping!.to} for the third time since node ${passedOver} was last probed`,
+      expected: 'a probe for every peer that is not dead: `this.detector.welcome` adds it to the live list',
+      because: 'a suspect that gets no messages never hears about the suspicion and cannot refute it',
     }));
   },
 
@@ -630,13 +630,13 @@ const HAPPENINGS = {
   },
 } as const;
 
-test('handles a random mix of statements, pings and time-outs', () => {
+test('handles a random mix of membership updates, pings and timeouts', () => {
   const { round, ack, timePasses, statement: hears, cooling, isAskedToPing } = HAPPENINGS;
   const happenings = [round, round, round, ack, ack, timePasses, hears, hears, cooling, isAskedToPing];
   tellStories({ count: 24, length: 25, begin, happenings });
 });
 
-test('ignores statements that cannot be denied, or contradict themselves', () => {
+test('ignores membership updates that are inconsistent or cannot be refuted', () => {
   const wrong: [string, Update][] = [
     ['a version above 2^53', { key: 'member/3', value: 'dead', version: 2 ** 60, writer: 3 }],
     ['the wrong state for its version', { key: 'member/3', value: 'dead', version: 2, writer: 3 }],
@@ -649,22 +649,22 @@ test('ignores statements that cannot be denied, or contradict themselves', () =>
     ensure(beliefOf(one, 3) === 'alive' && beliefOf(one, 5) === 'suspect', {
       did:
         `heard ${brief(update, 90)}, which has ${what},\n` +
-        `and a valid suspicion of node 5; believed node 3 ${beliefOf(one, 3)}, and node 5 ${beliefOf(one, 5)}`,
+        `and a valid suspicion of node 5; considered node 3 ${beliefOf(one, 3)}, and node 5 ${beliefOf(one, 5)}`,
       expected: 'node 3 alive, and node 5 suspect',
-      because: 'nobody could ever deny that. `isSound` keeps it out, and lets the others in',
+      because: 'that update could never be refuted. `isSound` rejects it and accepts the valid ones',
     });
   }
 });
 
-test('a slow node clears its name in a small group', () => {
+test('a slow node refutes suspicions in a small group', () => {
   const faults: Fault[] = [{ type: 'link', from: [3], to: 'all', latency: 600, at: 2 }];
   const { simulation, replay } = run<SuspicionMessage>(6, createNode, { nodes: 6, rounds: 12, writes: [], faults });
   for (const { id, beliefs = [] } of simulation.nodes) {
     const dead = [...beliefs].flatMap(([peer, belief]) => (belief === 'dead' ? [peer] : []));
     ensure(dead.length === 0, {
-      did: `when every message to or from node 3 took 600 ms, node ${id} believed ${dead.join(', ')} dead in round 12`,
-      expected: 'nobody believed dead',
-      because: 'slow is not dead. A suspect hears of it, and has four rounds to deny',
+      did: `when messages to and from node 3 took 600 ms, node ${id} considered ${dead.join(', ')} dead in round 12`,
+      expected: 'no node declared dead',
+      because: 'slow is not dead. A suspect is notified and has four rounds to refute',
       replay: () => replay({ round: 12, node: id }),
     });
   }

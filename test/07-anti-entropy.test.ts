@@ -50,7 +50,7 @@ function delta(sent: readonly Sent<RepairMessage>[]): Delta {
   return only('delta', sent)[0]?.message ?? { type: 'delta', updates: [], wanted: [] };
 }
 
-const ZERO = 'node 0 is a node like any other, but an `if` treats 0 as false';
+const ZERO = '0 is a valid node ID, but an `if` treats 0 as false';
 
 const keys = (list: readonly { readonly key: string }[]): string => names(list.map(({ key }) => key));
 const names = (list: readonly string[]): string => (list.length === 0 ? 'nothing' : [...list].sort().map((key) => `“${key}”`).join(', '));
@@ -93,20 +93,20 @@ function comparison(one: Node): { readonly to: NodeId; readonly message: Digest 
 
 // ---- offered
 
-test('puts each key that it knows into the digest, and no values', () => {
+test('puts every known key in the digest, without values', () => {
   const known = [updateOf('news'), updateOf('old', 7, 2), updateOf('__proto__'), { key: 'member/3', value: 'suspect', version: 2, writer: 3 }, updateOf('its own', 1, 0), { key: 'member/0', value: 'alive', version: 4, writer: 0 }];
   const { versions } = comparison(knowing(known)).message;
   const missing = known.map(({ key }) => key).filter((key) => !versions.some((entry) => entry.key === key));
   ensure(missing.length === 0, {
     did: `knew ${keys(known)},\nand sent a digest without ${names(missing)}`,
-    expected: 'an entry for every key, including statements about members and your own updates',
+    expected: 'an entry for every key, including membership updates and your own writes',
     because: lostInAnObject(missing) ?? 'if you leave a key out, the other node thinks you need it and sends it',
   });
   const wrong = versions.find((entry) => !known.some((update) => isSame(['key', 'version', 'writer'], entry, update)));
   ensure(wrong === undefined, () => ({
     did: `sent the entry ${snapshot(wrong!)}`,
     expected: 'just the key, version and writer of the stored update',
-    because: 'value' in wrong! ? 'a digest is small because it has no values' : 'they say which of two updates is newer',
+    because: 'value' in wrong! ? 'a digest is small because it has no values' : 'those fields decide which of two updates is newer',
   }));
 });
 
@@ -117,7 +117,7 @@ test('sends a digest to one other node every `repairEvery` rounds', () => {
   const toFour = only('digest', four!).some(({ to }) => to === 4);
   ensure(!toFour || only('digest', zero!).some(({ to }) => to === 0), {
     did: `with node 0 as its only peer, sent ${only('digest', zero!).length === 0 ? 'no digest' : toldKeys(only('digest', zero!))};\nwith node 4 instead, it sent one to node 4`,
-    expected: 'a digest to node 0, the only other one',
+    expected: 'a digest to node 0, the only peer',
     because: ZERO,
   });
   for (const [repairEvery, members] of [[3, [2, 5]], [1, numbered(10)]] as const) {
@@ -131,8 +131,8 @@ test('sends a digest to one other node every `repairEvery` rounds', () => {
     const given = `repairEvery ${repairEvery}${members.length === 2 ? ' and one other node' : ''}`;
     const digests = when.length === 0 ? 'no digest' : `digests in round ${when.slice(0, 12).join(', ')}`;
     ensure(right, {
-      did: `with ${given}, sent ${digests}; ${4 * repairEvery} rounds were played`,
-      expected: `four digests, ${repairEvery === 1 ? 'one a round' : `${repairEvery} rounds apart`}`,
+      did: `with ${given}, sent ${digests} over ${4 * repairEvery} rounds`,
+      expected: `four digests, ${repairEvery === 1 ? 'one per round' : `${repairEvery} rounds apart`}`,
       because: whyOtherRounds(repairEvery, when),
     });
   }
@@ -144,55 +144,55 @@ function whyOtherRounds(repairEvery: number, when: readonly number[]): string {
   if (when.length < 4 && when.every((at) => at % repairEvery === 0)) {
     return 'a digest was due but not sent. Do you skip it when nothing has changed, or when you happen to pick yourself?';
   }
-  if (new Set(when).size < when.length) return 'a digest goes to one other node; `setup.fanout` is about rumors';
-  return 'more digests waste traffic, and fewer leave nodes out of date for longer';
+  if (new Set(when).size < when.length) return 'a digest goes to one peer; `setup.fanout` is for rumors';
+  return 'more digests waste traffic, and fewer leave replicas stale for longer';
 }
 
-test('compares with each of the others now and then, and never with itself', () => {
+test('eventually syncs with every peer, and never with itself', () => {
   const one = start({ members: numbered(4), repairEvery: 1 });
   const chosen = new Set(numbered(60).map(() => comparison(one).to));
   ensure(!chosen.has(0), {
     did: 'as node 0, sent a digest to node 0',
-    expected: 'to another node: selectPeers leaves out `this.id`',
+    expected: 'a digest to a peer: selectPeers excludes `this.id`',
     because: 'a node learns nothing from itself',
   });
   // One of three missing in 60 draws: 3·(2/3)^60 = 8e-11.
   ensure(chosen.size === 3, {
-    did: `in 60 comparisons of node 0 in a group of four, chose only ${[...chosen].sort().join(', ')}`,
-    expected: 'each of the three others now and then: choose one, `selectPeers(…, 1, …)`',
-    because: 'a node that is never chosen is never helped. If selectPeers returns several, the first is often the same one',
+    did: `in 60 syncs as node 0 in a group of four, picked only ${[...chosen].sort().join(', ')}`,
+    expected: 'each of the three peers at least once: pick one with `selectPeers(…, 1, …)`',
+    because: 'you never repair a peer you never pick. If selectPeers returns several, the first is often the same one',
   });
 });
 
-test('compares with the dead, too', () => {
+test('also syncs with peers it considers dead', () => {
   for (const [state, version] of [['dead', 3], ['suspect', 2]] as const) {
     const one = start({ members: [0, 3] });
     one.node.write({ key: 'member/3', value: state, version, writer: 3 });
     const to = nextDigest(one)?.to;
     ensure(to === 3, {
-      did: `believed node 3 ${state}, the only other one, and sent ${to === undefined ? 'no digest in 20 rounds' : `a digest to ${to}`}`,
+      did: `considered its only peer, node 3, ${state}, and sent ${to === undefined ? 'no digest in 20 rounds' : `a digest to ${to}`}`,
       expected: 'a digest to node 3 every `repairEvery` rounds, as usual: `this.everybody()` includes node 3',
-      because: state === 'dead' ? 'after a network split, each half thinks the other is dead. Only calling the dead can fix that' : 'a suspect has to hear the accusation before it can deny it',
+      because: state === 'dead' ? 'after a partition, each side considers the other dead. Only syncing with dead peers can fix that' : 'a suspect has to hear about the suspicion before it can refute it',
     });
   }
 });
 
-test('compares with a member that it has only heard of', () => {
+test('syncs with members it learned about through gossip', () => {
   // It begins alone, as each node of a real cluster does.
   const one = start({ members: [0], repairEvery: 1 });
   one.node.write({ key: 'member/3', value: 'alive', version: 1, writer: 3 });
   ensure(nextDigest(one) !== undefined, {
-    did: 'began alone, heard of node 3, and sent no digest in 20 rounds',
-    expected: 'a digest to node 3: `this.everybody()` has the newcomers, too, if you call it each time',
+    did: 'started alone, heard of node 3, and sent no digest in 20 rounds',
+    expected: 'a digest to node 3: `this.everybody()` includes new members if you call it each time',
     because: 'members come and go; the list that a node starts with is soon out of date',
   });
   one.node.write({ key: 'member/42', value: 'dead', version: 3, writer: 42 });
   const chosen = new Set(numbered(35).map(() => comparison(one).to));
   // Two others: one of them is missed in 35 draws with probability 2^-34 = 6e-11.
   ensure(chosen.has(42) && chosen.has(3), {
-    did: `knew node 3, heard of node 42, and then compared with ${[...chosen].join(', ')} only, 35 times`,
-    expected: 'with both of them. `this.everybody()` has the newcomers, too, if you call it each time',
-    because: chosen.has(3) ? 'members come and go; the list that a node starts with is soon out of date' : 'living nodes miss something now and then, too',
+    did: `knew node 3, heard of node 42, and then synced only with ${[...chosen].join(', ')}, 35 times`,
+    expected: 'syncs with both: `this.everybody()` includes new members if you call it each time',
+    because: chosen.has(3) ? 'members come and go; the list that a node starts with is soon out of date' : 'live nodes can miss updates too',
   });
 });
 
@@ -200,9 +200,9 @@ test('sends no digest when it is alone', () => {
   const one = start({ members: [0], repairEvery: 1 });
   const sent = [...one.round(), ...one.round()];
   ensure(sent.length === 0, {
-    did: `${told(sent)}\nwhen nobody else was there`,
+    did: `${told(sent)}\nwhen it had no peers`,
     expected: 'nothing',
-    because: 'selectPeers returns an empty list then',
+    because: 'with no peers, selectPeers returns an empty array',
   });
 });
 
@@ -217,9 +217,9 @@ function whyOthers(missed: readonly string[]): string {
 }
 
 const ONLY_NEWER =
-  'only the newer side sends. As in step 03, the greater version wins, then the greater writer, and anything beats a missing key';
+  'only the newer side sends. As in step 03, the higher version wins, then the higher writer ID, and anything beats a missing key';
 
-test('answers a digest with what is newer here, and asks for what is newer there', () => {
+test('answers a digest with its newer updates, and requests the ones it lacks', () => {
   const same = updateOf('same', 3);
   const newer = [updateOf('mine'), updateOf('constructor'), updateOf('newer-here', 5), updateOf('tie-won', 2, 9)];
   const known = [same, ...newer, updateOf('newer-there', 2), updateOf('tie-lost', 2, 1)];
@@ -236,7 +236,7 @@ test('answers a digest with what is newer here, and asks for what is newer there
   const toZero = one.tell(0, digest);
   ensure(toZero.length === 1 && toZero[0]!.to === 0, {
     did: `${toldKeys(toZero)}\nwhen node 0 sent the same digest`,
-    expected: 'one message, a delta to node 0, as to node 6',
+    expected: 'one delta to node 0, just as for node 6',
     because: ZERO,
   });
   const newerHere = ['constructor', 'mine', 'newer-here', 'tie-won'];
@@ -256,7 +256,7 @@ test('answers a digest with what is newer here, and asks for what is newer there
   });
   ensure(updates.every((update) => known.some((each) => isSame(['key', 'value', 'version', 'writer'], update, each))), {
     did: `sent ${brief(updates, 150)}`,
-    expected: 'the updates with their values, as they are known here',
+    expected: 'the full stored updates, including values',
     because: 'the other node stores what you send',
   });
   const newerThere = ['newer-there', 'theirs', 'tie-lost'];
@@ -276,70 +276,70 @@ test('stores the updates in a delta, and sends the wanted ones', () => {
   const sent = one.tell(6, deltaOf(brought, ['mine', 'nobody knows this']));
   const versions = ['old', 'new', 'ahead'].map((key) => one.node.read(key)?.version);
   ensure(versions.join() === '3,1,9', {
-    did: `got old 3, new 1 and ahead 4 while it knew old 1 and ahead 9, and then knew old ${versions[0]}, new ${versions[1]}, ahead ${versions[2]}`,
-    expected: 'old 3, new 1, ahead 9: each is written to your node of step 06, which merges',
+    did: `got old 3, new 1 and ahead 4 while it held old 1 and ahead 9, and then held old ${versions[0]}, new ${versions[1]}, ahead ${versions[2]}`,
+    expected: 'old 3, new 1, ahead 9: write each to your node from step 06, which merges them',
     because: 'something newer may have arrived in the meantime. Your merge decides',
   });
   ensure(one.node.read('tie')?.writer === 5, {
-    did: `knew version 2 of “tie” by writer 1, got version 2 by writer 5, and then knew ${brief(one.node.read('tie'))}`,
-    expected: 'writer 5 wins: write every update in a delta, and let your node of step 06 merge',
-    because: 'at equal versions the greater writer wins, as in step 03',
+    did: `held version 2 of “tie” by writer 1, got version 2 by writer 5, and then held ${brief(one.node.read('tie'))}`,
+    expected: 'writer 5 wins: write every update in a delta, and let your node from step 06 merge',
+    because: 'if the versions are equal, the higher writer ID wins, as in step 03',
   });
   const { updates, wanted } = delta(sent);
   ensure(sent.length === 1 && sent[0]!.to === 6 && keys(updates) === '“mine”' && wanted.length === 0, {
-    did: `${toldKeys(sent)}\nwhen node 6 asked for “mine”, and for a key that is not known here`,
-    expected: 'one delta to node 6 with “mine”, that asks for nothing',
-    because: 'this is the third message, and the last',
+    did: `${toldKeys(sent)}\nwhen node 6 asked for “mine” and an unknown key`,
+    expected: 'one delta to node 6 that contains “mine” and requests nothing',
+    because: 'this is the third and last message of the sync',
   });
 });
 
-test('acts on the member statements in a delta', () => {
+test('applies the membership updates in a delta', () => {
   const one = start({ id: 2, suspicionTimeout: 2000 });
   one.tell(6, deltaOf([{ key: 'member/3', value: 'dead', version: 3, writer: 3 }, { key: 'member/4', value: 'suspect', version: 2, writer: 4 }, { key: 'member/2', value: 'dead', version: 6, writer: 2 }]));
   const own = one.node.read('member/2');
   const beliefs = [...(one.node.beliefs ?? [])].map(([peer, belief]) => `${peer} ${belief}`).sort().join(', ');
   ensure(beliefs === '3 dead, 4 suspect' && own?.value === 'alive' && own.version === 7, {
-    did: `was told that 3 is dead, 4 is suspect, and that it is dead itself; believed ${beliefs || 'nothing'}, and knew ${brief(own)} about itself`,
+    did: `was told that 3 is dead, 4 is suspect, and that it is dead itself; its beliefs were ${beliefs || 'empty'}, and it held ${brief(own)} about itself`,
     expected: '3 dead, 4 suspect, and itself alive in incarnation 2',
-    because: 'your step 06 hears every statement that is written with `this.node.write`',
+    because: 'your step 06 acts on every membership update written with `this.node.write`',
   });
   for (let i = 0; i < 4; i++) round(one);
   ensure(one.node.beliefs?.get(4) === 'dead', {
-    did: `believed node 4 ${one.node.beliefs?.get(4) ?? 'alive'} four rounds after an exchange had called it suspect, with a suspicionTimeout of 2,000 ms`,
-    expected: 'dead: `this.node.write` sets the timer of a suspicion, too',
+    did: `considered node 4 ${one.node.beliefs?.get(4) ?? 'alive'} four rounds after a sync had marked it suspect, with a suspicionTimeout of 2,000 ms`,
+    expected: 'dead: `this.node.write` also sets the suspicion timer',
     because: 'without its timer, a suspicion never ends',
   });
   // By now it believes node 3 dead.
   for (const [i, value] of ['alive', 'suspect', 'dead'].entries()) {
     one.tell(3, deltaOf([{ key: 'member/7', value, version: i + 1, writer: 7 }]));
     ensure(one.node.read('member/7')?.value === value, {
-      did: `did not store ${value}(0) about node 7, which came in a delta from node 3; it believed node 3 dead`,
+      did: `did not store ${value}(0) about node 7, which came in a delta from node 3, a peer it considered dead`,
       expected: 'every update in a delta is written to `this.node`, no matter who sent it',
-      because: 'after a network split, the nodes you believe dead have the news you missed',
+      because: 'after a partition, the nodes you consider dead have the updates you missed',
     });
   }
 });
 
 // ---- delta
 
-test('says nothing when both know the same', () => {
+test('sends nothing when the replicas already match', () => {
   for (const known of [[updateOf('a', 2), updateOf('b', 1)], [], [updateOf('__proto__'), updateOf('constructor', 3)]]) {
     const sent = knowing(known).tell(6, digestOf(...known));
     ensure(sent.length === 0, {
-      did: `${toldKeys(sent)}\nwhen the digest of node 6 matched its own (${keys(known)})`,
+      did: `${toldKeys(sent)}\nwhen node 6's digest matched its own (${keys(known)})`,
       expected: 'nothing: there is nothing to send or ask for',
-      because: 'most comparisons find no difference, so they should cost one message',
+      because: 'most syncs find no difference, so they should cost one message',
     });
   }
 });
 
-test('ends an exchange after three messages', () => {
+test('ends a sync after three messages', () => {
   const one = knowing([updateOf('a')]);
   const sent = one.tell(6, deltaOf([updateOf('b')]));
   ensure(sent.length === 0, {
-    did: `${toldKeys(sent)}\nwhen a delta came that asked for nothing`,
+    did: `${toldKeys(sent)}\nin reply to a delta that requested nothing`,
     expected: 'nothing',
-    because: 'if you answer every delta, the exchange never ends',
+    because: 'if you answer every delta, the sync never ends',
   });
 });
 
@@ -397,7 +397,7 @@ function learns({ setup, knows, others }: Life, update: Update): void {
 }
 
 const versionOf = (one: Version | Update): string =>
-  `“${one.key}” in version ${one.version} by ${one.writer}${'value' in one && one.value === '' ? ', a delete' : ''}`;
+  `“${one.key}” version ${one.version} by ${one.writer}${'value' in one && one.value === '' ? ', a tombstone' : ''}`;
 const versionsOf = (list: readonly Version[]): string => list.map(versionOf).join(', ') || 'nothing';
 
 const LEFT_OUT = 'An update is missing: what made your code skip it?';
@@ -410,17 +410,17 @@ function ensureDelta({ story, one }: Life, sent: readonly Sent<RepairMessage>[],
   const known = updates.every((update) => right.some((each) => isSame(['key', 'value', 'version', 'writer'], update, each)));
   story.ensure(sent.length === count && sent.every((each) => each.to === to) && same && known, () => ({
     did: toldKeys(sent),
-    expected: count === 0 ? 'nothing sent' : `to ${to}: a delta with ${versionsOf(right)}, that wants ${names(wanted)}`,
+    expected: count === 0 ? 'nothing sent' : `to ${to}: a delta with ${versionsOf(right)} that wants ${names(wanted)}`,
     because: right.some(({ key }) => !updates.some((update) => update.key === key)) ? `${because}.\n${LEFT_OUT}` : because,
   }));
   story.ensure(updates.every((update) => update !== one.node.read(update.key)), () => ({
-    did: 'sent its own object in a delta',
+    did: 'put a stored update object into a delta',
     expected: 'a copy of each update: `{ ...update }`',
     because: 'two nodes must not share an object',
   }));
 }
 
-const COMPARED = 'send what is newer here, and ask for what is newer there. Do that for every digest, from any node';
+const COMPARED = "send your newer updates and request the peer's. Do that for every digest, from any node";
 const BY_NOW = 'first write every update in the delta, then look up the wanted keys and send them';
 
 const HAPPENINGS = {
@@ -454,7 +454,7 @@ const HAPPENINGS = {
   /** Somebody has written, and it comes as a rumor. */
   rumor(life: Life, choice: Choice): void {
     const update = anyUpdate(life, choice);
-    life.story.happens(() => `it heard of ${versionOf(update)}`);
+    life.story.happens(() => `it received ${versionOf(update)}`);
     learns(life, update);
     life.one.node.write({ ...update });
   },
@@ -474,12 +474,12 @@ const HAPPENINGS = {
     const from = choice.of([1, 2, 7, 8].filter((peer) => peer !== life.setup.id));
     const updates = someUpdates(life, choice);
     const wanted = [...new Set([...someUpdates(life, choice), ...updates.slice(1)].map(({ key }) => key))];
-    story.happens(() => `node ${from} sent it a delta with ${versionsOf(updates)}, that wants ${names(wanted)}`);
+    story.happens(() => `node ${from} sent it a delta with ${versionsOf(updates)} that wants ${names(wanted)}`);
     for (const update of updates) learns(life, update);
     const sent = one.tell(from, deltaOf(updates, wanted));
     for (const update of knows.values()) {
       story.ensure(isSame(['key', 'value', 'version', 'writer'], one.node.read(update.key) ?? GONE('', 0), update), () => ({
-        did: `knew ${brief(one.node.read(update.key))}`,
+        did: `held ${brief(one.node.read(update.key))}`,
         expected: brief(update),
         because: 'your step 06 node does the merging. Do you write every update in the delta to it?',
       }));
@@ -505,7 +505,7 @@ test('handles a random mix of digests, deltas and rounds', () => {
  */
 const LONG = 200;
 
-test('heals a network that was cut in two', () => {
+test('converges after a partition heals', () => {
   const faults: Fault[] = [{ type: 'link', from: [0, 1], to: [2, 3], loss: 1, at: 2, until: 12 }];
   const changes = { nodes: 4, rounds: LONG, writes: [], faults };
   const simulation = new Simulation<RepairMessage>(scenarioOf(7, changes), createNode);
@@ -514,16 +514,16 @@ test('heals a network that was cut in two', () => {
   simulation.run(() => simulation.round > 12 && buried().length === 0);
   const [example] = buried();
   ensure(example === undefined, () => ({
-    did: `with four nodes, cut in two from round 2 to 12: in round ${LONG} somebody still believes node ${example} dead`,
-    expected: 'everybody believed alive, about ten rounds after the cut',
-    because: 'each half has buried the other; one comparison between the halves starts the repair',
+    did: `with four nodes partitioned from round 2 to 12, node ${example} was still considered dead in round ${LONG}`,
+    expected: 'every node considered alive, about ten rounds after the partition heals',
+    because: 'each side has declared the other dead; one sync between them starts the repair',
     replay: () => replayOf(7, { ...changes, rounds: 40 }, { round: 40, node: example }),
   }));
 });
 
 // ---- further tasks
 
-further('deletes: offers a death certificate until it is older than `graceRounds`', () => {
+further('deletes: offers a tombstone until it is older than `graceRounds`', () => {
   const one = knowing([updateOf('other')], { graceRounds: 6, repairEvery: 1 });
   one.node.write(GONE('list', 2));
   const ages: number[] = [];
@@ -531,17 +531,17 @@ further('deletes: offers a death certificate until it is older than `graceRounds
     const inDigest = comparison(one).message.versions.some(({ key }) => key === 'list');
     const inDelta = delta(one.tell(6, digestOf())).updates.some(({ key }) => key === 'list');
     ensure(inDigest === inDelta, {
-      did: `${inDigest ? 'had' : 'did not have'} the certificate in its digest in round ${at}, and ${inDelta ? 'sent' : 'did not send'} it to somebody who knows nothing`,
+      did: `${inDigest ? 'had' : 'did not have'} the tombstone in its digest in round ${at}, and ${inDelta ? 'sent' : 'did not send'} it to an empty replica`,
       expected: 'both or neither: `offered` decides',
-      because: 'otherwise what you leave out comes back to you',
+      because: 'otherwise peers send back the update you left out',
     });
     // It was written before the first round: that is the round of its age 0.
     if (inDigest) ages.push(at - 1);
   }
   ensure(ages.join() === '0,1,2,3,4,5,6', {
-    did: `with graceRounds 6, offered a death certificate ${ages.length === 0 ? 'at no age' : `at the ages ${ages.join(', ')}`}`,
-    expected: 'at the ages 0 to 6: left out when `this.ageOf(update)` is greater than `setup.graceRounds`',
-    because: 'a node that was away for `graceRounds` rounds can still hear of it. After that, it is time to forget',
+    did: `with graceRounds 6, offered a tombstone ${ages.length === 0 ? 'at no age' : `at ages ${ages.join(', ')}`}`,
+    expected: 'at ages 0 to 6: left out when `this.ageOf(update)` is greater than `setup.graceRounds`',
+    because: 'a node that was away for `graceRounds` rounds must still get the tombstone. After that, it expires',
   });
 });
 
@@ -552,13 +552,13 @@ further('deletes: does not ask for a key it still knows but no longer offers', (
   for (const there of [updateOf('list', 1), GONE('list', 2)]) {
     const { updates, wanted } = delta(one.tell(6, digestOf(there)));
     ensure(updates.length === 0, {
-      did: `sent ${keys(updates)} to somebody who has version 1: a death certificate of age 9, with graceRounds 6`,
+      did: `sent ${keys(updates)} to a peer with version 1: a tombstone of age 9, with graceRounds 6`,
       expected: 'nothing: `offered` leaves it out',
-      because: 'if it is offered for ever, nobody can ever forget it',
+      because: 'a tombstone that is offered forever can never be dropped',
     });
     ensure(wanted.length === 0, {
-      did: `knew version 2 of “list”, a death certificate of age 9 with graceRounds 6,\nand asked for ${names(wanted)} when a digest had its version ${there.version}`,
-      expected: 'nothing: compare each entry with `this.node.read(key)`, not with what `offered` leaves in',
+      did: `held version 2 of “list”, a tombstone of age 9 with graceRounds 6,\nand asked for ${names(wanted)} when a digest listed version ${there.version}`,
+      expected: 'nothing: compare each entry with `this.node.read(key)`, not with what `offered` returns',
       because: 'otherwise you ask for it every time, though you already have it',
     });
   }
@@ -586,7 +586,7 @@ further('budget: sends at most `budget` updates in a message, oldest first for e
   for (const sent of [delta(one.tell(6, digestOf())), delta(one.tell(6, deltaOf([], known.map(({ key }) => key))))]) {
     ensure(sent.updates.length === 8, {
       did: `with a budget of 8, sent ${sent.updates.length} updates in one delta`,
-      expected: '8: the rest comes with later comparisons',
+      expected: '8: the rest follow in later syncs',
       because: 'a datagram holds about 1,400 bytes',
     });
     const gap = gapIn(sent.updates, known);
@@ -594,7 +594,7 @@ further('budget: sends at most `budget` updates in a message, oldest first for e
       did: `left out version ${gap!.version} of writer ${gap!.writer}, but sent ${versionOf(sent.updates.find(({ writer, version }) => writer === gap!.writer && version > gap!.version)!)}`,
       expected: 'the lowest versions of each writer first, without a gap',
       because:
-        'your digest names every key, so a gap would be noticed. Scuttlebutt names only the last version of each writer,\nand would never notice',
+        'your digest lists every key, so a gap would be noticed. Scuttlebutt lists only the last version of each writer,\nand would never notice',
     }));
   }
 });
@@ -620,14 +620,14 @@ further('budget: skips no version when it asks for updates', () => {
   exchange(a, b);
   const come = known.filter(({ key }) => b.node.read(key) !== undefined);
   ensure(come.length === 8, {
-    did: `with budgets of 8, one of two nodes knew nothing; they compared, and ${come.length} of 30 updates came across`,
-    expected: '8: as many as the budget says, and no fewer',
-    because: 'a datagram holds about 1,400 bytes; what is left out comes with the next comparison',
+    did: `with a budget of 8, synced a full replica with an empty one, and transferred ${come.length} of 30 updates`,
+    expected: '8: use the whole budget',
+    because: 'a datagram holds about 1,400 bytes; the rest follow in the next sync',
   });
   const gap = gapIn(come, known);
   ensure(gap === undefined, () => ({
-    did: `with budgets of 8, one of two nodes knew nothing; they compared, and it still lacked\nversion ${gap!.version} of writer ${gap!.writer}, though a greater one had come`,
-    expected: 'no gaps: the smallest versions of each writer come first, in both directions',
-    because: '`setup.budget` is about updates: ask for all that is newer there, and you get the oldest of it first',
+    did: `with a budget of 8, synced a full replica with an empty one, and skipped\nversion ${gap!.version} by writer ${gap!.writer} but transferred a higher one`,
+    expected: 'no gaps: the lowest versions of each writer come first, in both directions',
+    because: '`setup.budget` limits updates, not wanted keys: request them all, and the peer sends the oldest first',
   }));
 });

@@ -26,7 +26,7 @@ function valueIn(bytes: Uint8Array): unknown {
 
 // ---- bytes
 
-const MUST_NOT_THROW = 'anybody can send anything to a socket; one datagram must not end the process';
+const MUST_NOT_THROW = 'anyone can send anything to a socket, and one datagram must not crash the process';
 
 /** Calls `decode`, and says so if it throws. What it throws because nothing is written is for the learner to read. */
 function decoded(bytes: Uint8Array, what: string): RepairMessage | undefined {
@@ -58,7 +58,7 @@ function whyUnread(): string {
   const [short] = MESSAGES.filter(({ type }) => type === 'feedback');
   return decode(encode(short!)) === undefined
     ? 'even a simple message fails. Did you add `type` to the shape? SHAPES leaves it out, and `exactly` rejects extras'
-    : 'others decode. What is different about this one? Its kind, its length, a character, an empty list?';
+    : 'other messages decode. What is different about this one: its type, its length, a character, an empty array?';
 }
 
 function survives(message: RepairMessage): void {
@@ -67,7 +67,7 @@ function survives(message: RepairMessage): void {
   ensure(sameValue(answer, message), () => ({
     did: `decode(encode(m)) returned ${brief(answer, 120)},\nfor m = ${brief(message, 120)}`,
     expected: 'm itself: the same fields, the same values',
-    because: answer === undefined ? whyUnread() : 'the node at the other end must hear what this one has said',
+    because: answer === undefined ? whyUnread() : 'the receiver must get exactly what was sent',
   }));
 }
 
@@ -93,13 +93,13 @@ test('decodes only the given bytes, not the buffer around them', () => {
 });
 
 test('rejects messages that are almost valid', () => {
-  for (const [text, why] of ALMOST) refused(bytesOf(text), text === '' ? 'no bytes at all' : text, `${why}; your node trusts whatever decode returns`);
+  for (const [text, why] of ALMOST) refused(bytesOf(text), text === '' ? 'an empty datagram' : text, `${why}; your node trusts whatever decode returns`);
 });
 
-test('rejects cut-off messages and invalid UTF-8', () => {
+test('rejects truncated messages and invalid UTF-8', () => {
   for (const message of MESSAGES) {
     const whole = encode(message);
-    refused(whole.slice(0, whole.length / 2), `the first half of ${brief(message)}`, 'a datagram may arrive cut off');
+    refused(whole.slice(0, whole.length / 2), `the first half of ${brief(message)}`, 'a datagram may arrive truncated');
   }
   const bytes = bytesOf('{"type":"push","updates":[{"key":"rumor","value":"?","version":1,"writer":4}]}');
   bytes[textOf(bytes).indexOf('?')] = 0xff;
@@ -119,7 +119,7 @@ test('decode(encode(m)) is m, and decode never throws, for any m and any bytes',
   }
 });
 
-const ZERO = 'node 0 is a node like any other, but an `if` treats 0 as false';
+const ZERO = '0 is a valid node ID, but an `if` treats 0 as false';
 
 // ---- one member, with a node that does as the test wants
 
@@ -148,9 +148,9 @@ function roundsOf(milliseconds: number): number[] {
   };
   inSituation(
     {
-      when: 'when it waited for its first round',
-      expected: 'one call of world.after, and then nothing until the clock calls back',
-      because: 'does it call itself outside of the function that `world.after` calls? Then nothing ever waits',
+      when: 'while waiting for its first round',
+      expected: 'one call to world.after, then nothing until the timer fires',
+      because: 'does waitForRound call itself outside the `world.after` callback? Then it never waits',
     },
     () => alone({ answer }, network),
   );
@@ -158,10 +158,10 @@ function roundsOf(milliseconds: number): number[] {
   return times;
 }
 
-test('plays one round after another', () => {
+test('runs one round after another', () => {
   const times = roundsOf(100 * ROUND);
   ensure(times.length >= 90 && times.length <= 112, {
-    did: `played ${times.length} ${times.length === 1 ? 'round' : 'rounds'} in 100 seconds${times.length > 0 ? `, the first after ${Math.round(times[0]!)} ms` : ''}`,
+    did: `ran ${times.length} ${times.length === 1 ? 'round' : 'rounds'} in 100 seconds${times.length > 0 ? `, the first after ${Math.round(times[0]!)} ms` : ''}`,
     expected: 'about a hundred: each schedules the next one',
     because: times.length < 90 ? '`world.after` calls back once. For another round, call it again' : 'this node sends more than its share',
   });
@@ -172,16 +172,16 @@ test('waits a random 900 to 1,100 ms between rounds', () => {
   const waits = times.map((time, i) => time - (times[i - 1] ?? 0));
   const odd = waits.find((wait) => wait < 899 || wait > 1_101);
   ensure(odd === undefined, {
-    did: `let ${Math.round(odd ?? 0)} ms pass before a round`,
+    did: `waited ${Math.round(odd ?? 0)} ms before a round`,
     expected: 'between 900 and 1,100 ms',
-    because: 'the time-outs of your steps 05 and 06 count on rounds of about a second',
+    because: 'the timeouts in steps 05 and 06 assume rounds of about a second',
   });
   // If each wait is drawn evenly, 180 of them miss one of the outer eighths with a probability below 2 · (7/8)^180 < 1e-10.
   const [least, most] = [Math.min(...waits), Math.max(...waits)];
   ensure(least < 925 && most > 1_075, {
     did: `waited ${waits.slice(0, 4).map((wait) => Math.round(wait)).join(', ')} … ms for its rounds: from ${Math.round(least)} to ${Math.round(most)}`,
-    expected: 'anything from 900 to 1,100, below a thousand as often as above, drawn with world.random',
-    because: 'nodes that were started together would all send at the same moment, each round',
+    expected: 'waits spread evenly from 900 to 1,100 ms, using world.random',
+    because: 'without jitter, nodes that start together all send at the same moment in every round',
   });
 });
 
@@ -222,9 +222,9 @@ function answering(on: Happening, effects: readonly Effect<RepairMessage>[]): An
 
 /** Why all that a node answers counts, also to this. */
 const WHY_CARRIED_OUT = {
-  round: 'the node only says what it wants, and you carry it out',
-  message: 'the node only says what it wants, and you carry it out',
-  timer: 'a timer is an event like the others: `this.happen` carries out what the node answers',
+  round: 'the node only returns effects: you have to carry them out',
+  message: 'the node only returns effects: you have to carry them out',
+  timer: 'a timer is an event like any other: `this.happen` carries out the effects the node returns',
 } as const;
 
 /** Fails unless what the node answered to this was sent. */
@@ -232,15 +232,15 @@ function ensureCarriedOut(on: Happening): void {
   const { place } = answering(on, SENT.map((one) => ({ type: 'send', ...one })));
   const sent = place.sent.map(({ to, bytes }) => ({ to, message: valueIn(bytes) }));
   const without = (id: NodeId): boolean => sent.length > 0 && sameValue(sent, SENT.filter(({ to }) => to !== id));
-  const left = without(0) ? ZERO : without(5) || without(8) ? 'the node decides whom it talks to. Your step 07 compares with the dead, and your step 06 pings suspects' : undefined;
+  const left = without(0) ? ZERO : without(5) || without(8) ? 'the node picks the receivers. Your step 07 syncs with dead peers, and your step 06 pings suspects' : undefined;
   ensure(sameValue(sent, SENT), {
-    did: `sent ${sent.map(({ to, message }) => `a ${(message as RepairMessage | undefined)?.type} to ${brief(to)}`).join(', ') || 'nothing'},\nwhen the node answered a ${on} with messages to 5, which it believes dead, to 8, which it suspects, to 0 and to 4`,
-    expected: 'all four, in that order, and at once: world.send(to, encode(message))',
+    did: `sent ${sent.map(({ to, message }) => `a ${(message as RepairMessage | undefined)?.type} to ${brief(to)}`).join(', ') || 'nothing'},\nwhen the node answered a ${on} with messages to 5 (dead), 8 (suspect), 0 and 4`,
+    expected: 'all four, immediately and in that order: world.send(to, encode(message))',
     because: left ?? WHY_CARRIED_OUT[on],
   });
 }
 
-test('sends what the node wants to send, as bytes', () => {
+test("encodes and sends the node's messages", () => {
   for (const on of ['round', 'message'] as const) ensureCarriedOut(on);
 });
 
@@ -249,13 +249,13 @@ test('passes each message and sender to the node', () => {
   for (const message of MESSAGES) place.hear(5, encode(message));
   const expected = MESSAGES.map((message) => ({ type: 'message', from: 5, message }));
   ensure(sameValue(events, expected), {
-    did: `${events.length} messages of ${expected.length} reached the node; it heard ${heard(events)}`,
+    did: `${events.length} of ${expected.length} messages reached the node; it received ${heard(events)}`,
     expected: 'each message once, in the order in which they arrived',
     because: 'messages go in through this.node.handle',
   });
 });
 
-test('calls the node back when a timer is due, with the right id', () => {
+test('passes each timer to the node when it is due, with the right ID', () => {
   const due: [string, number][] = [];
   let begun = 0;
   const { network } = alone({
@@ -269,22 +269,22 @@ test('calls the node back when a timer is due, with the right id', () => {
   network.pass(8 * ROUND);
   const expected: [string, number][] = [['soon', 300], ['same', 300], ['late', 4_500]];
   ensure(sameValue(due, expected), {
-    did: `the node asked for the timers late (4,500 ms), soon (300 ms) and same (300 ms);\n${due.length === 0 ? 'none went off' : due.slice(0, 5).map(([id, after]) => `${id} went off after ${after} ms`).join(', ')}`,
+    did: `the node asked for the timers late (4,500 ms), soon (300 ms) and same (300 ms);\n${due.length === 0 ? 'none fired' : due.slice(0, 5).map(([id, after]) => `${id} fired after ${after} ms`).join(', ')}`,
     expected: 'soon and same after 300 ms, late after 4,500, each once: { type: \'timer\', id }',
-    because: sameValue(due.map(([id]) => id), expected.map(([id]) => id)) ? 'the node has said how long it waits: `effect.after`' : 'the id tells the node which ping, or which suspicion, the timer was for',
+    because: sameValue(due.map(([id]) => id), expected.map(([id]) => id)) ? 'the node specifies the delay in `effect.after`' : 'the ID tells the node which ping or suspicion the timer was for',
   });
 });
 
-test('sends what the node wants to send when a timer goes off', () => ensureCarriedOut('timer'));
+test("sends the node's messages when a timer fires", () => ensureCarriedOut('timer'));
 
 test('sets every timer the node asks for, after any kind of event', () => {
   for (const on of HAPPENINGS) {
     const { network, due } = answering(on, [{ type: 'timer', id: 'now', after: 0 }, { type: 'timer', id: 'twice', after: 300 }, { type: 'timer', id: 'twice', after: 700 }]);
     network.pass(ROUND);
     ensure(sameValue(due, [0, 300, 700]), {
-      did: `the node answered a ${on} with three timers: “now” after 0 ms, “twice” after 300 ms, and “twice” after 700 ms;\n${due.length === 0 ? 'none went off' : `timers went off after ${due.join(' and ')} ms`}`,
-      expected: 'all three, each after its time',
-      because: due.length === 0 ? WHY_CARRIED_OUT[on] : 'every timer needs its own world.after, even with 0 ms or an id that is already in use',
+      did: `the node answered a ${on} with three timers: “now” after 0 ms, “twice” after 300 ms, and “twice” after 700 ms;\n${due.length === 0 ? 'none fired' : `timers fired after ${due.join(' and ')} ms`}`,
+      expected: 'all three, each after its own delay',
+      because: due.length === 0 ? WHY_CARRIED_OUT[on] : 'every timer needs its own world.after, even with 0 ms or an ID that is already in use',
     });
   }
 });
@@ -302,14 +302,14 @@ test('announces itself when it joins', () => {
     member.join(seeds);
     const own = { ...OWN, key: `member/${id}`, writer: id };
     ensure(sameValue(written, [own]), {
-      did: `wrote ${written.length === 0 ? 'nothing' : brief(written, 120)} to its node,\nwhen node ${id} joined with ${seeds.length === 0 ? 'no seeds' : 'a seed'}${pinged ? ', just after a ping from node 5' : ''}`,
-      expected: `${brief(own)}: statement(its own id, 0, 'alive')`,
-      because: id === 0 ? ZERO : 'when the others hear this, they know that there is a new node, and call it',
+      did: `wrote ${written.length === 0 ? 'nothing' : brief(written, 120)} to its node,\nwhen node ${id} joined with ${seeds.length === 0 ? 'no seed nodes' : 'a seed node'}${pinged ? ', just after a ping from node 5' : ''}`,
+      expected: `${brief(own)}: statement(its own ID, 0, 'alive')`,
+      because: id === 0 ? ZERO : 'this update tells the other members that there is a new node to contact',
     });
   }
 });
 
-test('asks a seed at once, with a digest of what it knows', () => {
+test('sends its digest to a seed node immediately', () => {
   const { member, place } = alone({ known: [RUMOR] });
   member.join(['a', 'b']);
   const versions = [RUMOR, OWN].map(({ key, version, writer }) => ({ key, version, writer }));
@@ -317,13 +317,13 @@ test('asks a seed at once, with a digest of what it knows', () => {
   const message = first && (valueIn(first.bytes) as RepairMessage | undefined);
   const right = place.sent.length === 1 && first!.to === 'a' && message?.type === 'digest' && sameValue(new Set(message.versions.map(canonical)).size, 2) && versions.every((one) => message.versions.some((other) => sameValue(one, other)));
   ensure(right, {
-    did: `${lines(place.sent)}\nwhen node 3 joined with the seeds 'a' and 'b'`,
+    did: `${lines(place.sent)}\nwhen node 3 joined with seed nodes 'a' and 'b'`,
     expected: `one digest, to 'a': ${brief(versions, 150)}`,
-    because: 'the seed sends what you are missing, and asks for your statement. That is how you join',
+    because: 'the seed node sends what you are missing and requests your membership update. That is how you join',
   });
 });
 
-test('asks one seed after the other, a round apart, until somebody answers', () => {
+test('tries one seed node per round until it gets a reply', () => {
   for (const seeds of [['a', 'b', 'c'], ['a']]) {
     const { network, member, place } = alone();
     member.join(seeds);
@@ -332,57 +332,57 @@ test('asks one seed after the other, a round apart, until somebody answers', () 
     const isTurn = place.sent.every(({ to }, i) => to === seeds[i % seeds.length]);
     ensure(asked.length >= 15 && isTurn, {
       did:
-        `had the seeds ${seeds.join(', ')}, and in 20 seconds, in which nobody answered, asked ${asked.length} times:\n` +
+        `with seed nodes ${seeds.join(', ')} and no reply for 20 seconds, tried ${asked.length} times:\n` +
         `${asked.slice(0, 7).join(', ')}${asked.length > 7 ? ' …' : ''}`,
-      expected: `${seeds.length === 1 ? 'a, a, a' : 'a, b, c, a, b, c, a'} and so on, one a round`,
+      expected: `${seeds.length === 1 ? 'a, a, a' : 'a, b, c, a, b, c, a'} and so on, one per round`,
       because:
         asked.length > 25
-          ? 'an answer needs time to come back'
-          : 'a seed may be down for now, and a message may get lost: go on until somebody answers',
+          ? 'a reply takes time to arrive'
+          : 'a seed node may be down, or a datagram lost: keep trying until you get a reply',
     });
     const apart = place.sent.map(({ at }, i) => at - (place.sent[i - 1]?.at ?? at)).slice(1);
     ensure(apart.every((wait) => wait >= 500 && wait <= 2_000), {
-      did: `asked ${asked.slice(0, 7).join(', ')} …`,
-      expected: 'about a thousand milliseconds between two digests',
-      because: 'an answer needs time to come back',
+      did: `tried ${asked.slice(0, 7).join(', ')} …`,
+      expected: 'about 1,000 ms between digests',
+      because: 'a reply takes time to arrive',
     });
   }
 });
 
-test('stops asking when somebody has answered', () => {
+test('stops retrying after a reply', () => {
   const { network, member, place } = alone();
   member.join(['a']);
   network.pass(ROUND / 2);
   place.hear(5, encode({ type: 'delta', updates: [], wanted: [] }));
   network.pass(5 * ROUND);
   ensure(place.sent.length === 1, {
-    did: `went on asking although node 5 had answered within half a second: ${place.sent.length} digests in 5.5 seconds`,
+    did: `kept retrying even though node 5 replied within half a second: ${place.sent.length} digests in 5.5 seconds`,
     expected: 'one digest: check this.answered right before you send each one',
-    because: 'one answer is enough: from now on your step 07 compares with the others',
+    because: 'one reply is enough: from then on, your step 07 syncs with the other members',
   });
 });
 
-test('builds a new digest for each try', () => {
+test('builds a new digest for each attempt', () => {
   const { network, member, node, place } = alone();
   member.join(['a']);
   node.write(RUMOR);
   network.pass(1.5 * ROUND);
   const second = place.sent[1] && (valueIn(place.sent[1].bytes) as RepairMessage | undefined);
   ensure(second?.type === 'digest' && second.versions.some(({ key }) => key === RUMOR.key), {
-    did: `was told ${brief(RUMOR, 90)} by a client after its first digest,\nand asked again with ${brief(second, 90)}`,
-    expected: 'a digest with that key in it: read what the node knows each time you ask',
-    because: 'the seed can only ask for keys that are in your digest',
+    did: `a client wrote ${brief(RUMOR, 90)} after the first digest,\nbut the retry was ${brief(second, 90)}`,
+    expected: "a digest that includes that key: read the node's state on each attempt",
+    because: 'the seed node can only ask for keys that are in your digest',
   });
 });
 
-test('joins nobody when there are no seeds', () => {
+test('sends nothing when there are no seed nodes', () => {
   const { network, member, place } = alone();
   member.join([]);
   network.pass(5 * ROUND);
   ensure(place.sent.length === 0, {
-    did: `${lines(place.sent)}\nwhen it joined without seeds`,
+    did: `${lines(place.sent)}\nwhen it joined without seed nodes`,
     expected: 'nothing sent',
-    because: 'the first node of a cluster has nobody to ask; it waits to be found',
+    because: 'the first node in a cluster has no one to contact, so it waits for others to join',
   });
 });
 
@@ -411,69 +411,69 @@ test('declares itself dead on leaving, in its current incarnation', () => {
     const own = known === undefined ? [] : [about(3, ['alive', 'suspect', 'dead'][(known - 1) % 3]!, known)];
     const { sent, written } = inSituation(
       {
-        when: 'when it left before anybody had said anything about it',
-        expected: 'a goodbye anyway, in incarnation 0: `this.node.read` returns undefined for an unknown key',
+        when: 'when it left with no membership update about itself stored',
+        expected: 'a leave message anyway, in incarnation 0: `this.node.read` returns undefined for an unknown key',
         because: 'a node may be stopped right after it starts, before it has joined',
       },
       () => left({ known: [...own, ...others(7)] }),
     );
     const gone = { type: 'push', updates: [about(3, 'dead', version)] };
     ensure(sent.length > 0 && sent.every(({ message }) => sameValue(message, gone)), {
-      did: `${sent.length === 0 ? 'sent nothing' : `sent ${brief(sent[0], 120)}`}, when it left; about itself (node 3) it knew: ${so}`,
+      did: `${sent.length === 0 ? 'sent nothing' : `sent ${brief(sent[0], 120)}`} when it left; its own stored state (node 3): ${so}`,
       expected: `${brief(gone, 130)}`,
-      because: sent.length === 0 ? 'if it leaves without a word, the others have to find out, and that takes them many rounds' : (sent[0]!.message as RepairMessage | undefined)?.type !== 'push' ? 'a goodbye is a rumor, and a rumor travels in a push' : 'in an older incarnation nobody would believe it. In a newer one it would count against the node when it comes back',
+      because: sent.length === 0 ? 'without a graceful leave, peers take many rounds to detect that the node is gone' : (sent[0]!.message as RepairMessage | undefined)?.type !== 'push' ? 'a leave message is a rumor, so send it as a push' : 'peers would ignore an older incarnation, and a newer one would count against the node when it rejoins',
     });
     ensure(written.length === 0, {
-      did: `wrote ${brief(written[0], 100)} to its own node, when it left`,
-      expected: 'nothing: send the statement, but do not write it',
-      because: 'your step 06 would deny it at once, and say that the node is alive',
+      did: `wrote ${brief(written[0], 100)} to its own node when it left`,
+      expected: 'nothing: send the update, but do not write it',
+      because: 'your step 06 would immediately refute it and announce that the node is alive',
     });
   }
 });
 
-test('tells three other living nodes when it leaves', () => {
+test('notifies three live peers when it leaves', () => {
   const network = new SmallNetwork();
   const ever = new Set<NodeId>();
   for (let i = 0; i < 30; i++) {
     const told = left({ known: PEOPLE, beliefs: DEAD }, network).sent.map(({ to }) => to as NodeId);
     for (const to of told) ever.add(to);
     ensure(told.length === 3 && new Set(told).size === 3, {
-      did: `told ${told.join(', ') || 'nobody'}, when it left a group of eight`,
-      expected: 'three different ones: selectPeers(…, this.living(), TOLD, …)',
-      because: 'one message may be lost, and three nodes can start a rumor',
+      did: `notified ${told.join(', ') || 'no peers'} when it left a group of eight`,
+      expected: 'three distinct peers: selectPeers(…, this.living(), TOLD, …)',
+      because: 'one datagram may be lost, and three peers are enough to start a rumor',
     });
     ensure(told.every((to) => to >= 10 && DEAD.get(to) !== 'dead'), {
-      did: `as node 3, told ${told.join(', ')}, when it left; it believed 11 and 12 dead`,
-      expected: 'three of those that are alive, or suspect, and not itself: this.living() lists them',
-      because: 'the dead tell nobody else, and neither does a node that has left',
+      did: `as node 3, notified ${told.join(', ')} when it left; it considered 11 and 12 dead`,
+      expected: 'three alive or suspect peers, and not itself: this.living() lists them',
+      because: 'neither a dead node nor one that has left can spread the update',
     });
   }
   // One of five is never among three with probability 5 · (2/5)^30 < 1e-11.
   ensure(ever.size === 5, {
-    did: `told only ${[...ever].sort().join(', ')}, in thirty tries; it believed 11 and 12 dead, and 13 suspect`,
-    expected: 'each of 10, 13, 14, 15 and 16 now and then',
-    because: 'some nodes are never told. Can your code pick every other node in this.living()?',
+    did: `notified only ${[...ever].sort().join(', ')} in thirty runs; it considered 11 and 12 dead, and 13 suspect`,
+    expected: 'each of 10, 13, 14, 15 and 16 at least once',
+    because: 'some peers are never notified. Can your code pick any peer in this.living()?',
   });
   const pair = left({ known: [about(3, 'alive', 1), ...others(2)] }).sent;
   ensure(pair.length !== 1, {
-    did: 'told only one, when it left a group of two others',
-    expected: 'both of the others',
+    did: 'notified only one of its two peers when it left',
+    expected: 'both peers',
     because: `one peer is missing. Do you send to each one that you chose?\n${KEEP_SELF}`,
   });
   const two = left({ known: [about(3, 'alive', 1), about(0, 'alive', 1), about(4, 'alive', 1)] }).sent.map(({ to }) => to);
   ensure(two.includes(0) || !two.includes(4), {
-    did: `told ${two.join(', ')}, when node 3 left a group of 0, 3 and 4`,
-    expected: 'both of the others',
+    did: `notified ${two.join(', ')} when node 3 left a group of 0, 3 and 4`,
+    expected: 'both peers',
     because: ZERO,
   });
   const accused = left({ known: [about(3, 'alive', 1), ...others(3)], beliefs: new Map([[10, 'suspect'], [11, 'suspect'], [12, 'suspect']]) }).sent;
   ensure(accused.length === 3, {
-    did: `told ${accused.length}, when it left a group of three others, all of them suspect`,
+    did: `notified ${accused.length} of its three peers, all of them suspect, when it left`,
     expected: 'all three: this.living() includes suspects',
-    because: 'a suspect may well be alive: most of them deny in the next round',
+    because: 'a suspect may well be alive: most refute within a round',
   });
   const few = left({ known: [about(3, 'alive', 1), ...others(2)] }).sent;
-  ensure(few.length === 2, { did: `told ${few.length}, when it left a group of three`, expected: 'both of the others', because: 'with fewer than three, tell them all' });
+  ensure(few.length === 2, { did: `notified ${few.length} when it left a group of three`, expected: 'both peers', because: 'with fewer than three peers, notify them all' });
 });
 
 test('stays silent after it has left, even if timers are still set', () => {
@@ -494,18 +494,18 @@ test('stays silent after it has left, even if timers are still set', () => {
   const late = place.sent.slice(before.sent);
   ensure(late.length === 0, () => ({
     did: `sent ${late.length} ${late.length === 1 ? 'message' : 'messages'} after it had left:\n${lines(late)}`,
-    expected: 'nothing sent after leave(), not even another try at a seed',
-    because: late.every(({ to }) => to === 'a') ? '`join` keeps asking its seed. Do you check `this.left` before each try?' : 'the others would think that it is still there',
+    expected: 'nothing sent after leave(), not even a retry to a seed node',
+    because: late.every(({ to }) => to === 'a') ? '`join` keeps retrying its seed node. Do you check `this.left` before each attempt?' : 'its peers would think that it is still a member',
   }));
   ensure(after.events === before.events, {
-    did: `handed ${after.events - before.events} events to its node after it had left: ${heard(events.slice(before.events))}`,
+    did: `passed ${after.events - before.events} events to its node after it had left: ${heard(events.slice(before.events))}`,
     expected: 'none',
-    because: 'it has left, so nothing happens to it any more',
+    because: 'a node that has left must receive no more events',
   });
   ensure(place.asked() === asked, {
     did: `called world.after ${place.asked() - asked} more times in the ten seconds after it had left`,
     expected: 'no more calls: stop scheduling rounds once you have left',
-    because: 'a process only ends when no timers are left',
+    because: 'a process exits only when no timers are pending',
   });
 });
 
@@ -544,7 +544,7 @@ const believes = ({ node }: Living, other: NodeId): string => (node.read(`member
 
 /** Who of `all` does not believe that each of `ids` is so. */
 function doubts(all: readonly Living[], ids: readonly NodeId[], so: 'alive' | 'dead'): string[] {
-  return all.flatMap((one) => ids.filter((id) => id !== one.id && believes(one, id) !== so).map((id) => `node ${one.id} knows ${believes(one, id) === 'nothing' ? 'nothing' : `“${believes(one, id)}”`} of node ${id}`));
+  return all.flatMap((one) => ids.filter((id) => id !== one.id && believes(one, id) !== so).map((id) => `node ${one.id} knows ${believes(one, id) === 'nothing' ? 'nothing' : `“${believes(one, id)}”`} about node ${id}`));
 }
 
 /** Lets rounds pass until `still` has nothing to say; fails with what it says when they are over. */
@@ -568,41 +568,41 @@ function untilAllKnow(network: SmallNetwork, all: readonly Living[], when: strin
 }
 
 const ALL = 'every node sees all others as alive';
-const SPREADS = 'your digest tells the seed about you, and the seed tells the others. Its answer tells you about them';
+const SPREADS = 'your digest introduces you to the seed node, which tells the others. Its reply tells you about them';
 
-test('a cluster forms when nodes join one by one, and nobody in it is suspected', () => {
+test('a cluster forms when nodes join one by one, with no false suspicions', () => {
   const { network, all } = cluster(4, 700);
   untilAllKnow(network, all, 'four nodes had joined, one every 0.7 seconds');
   for (let round = 1; round <= 10; round++) {
     network.pass(ROUND);
     const wrong = doubts(all, numbered(4), 'alive');
     ensure(wrong.length === 0, () => ({
-      did: `${wrong[0]}, ${round} rounds after all had met, and nothing was lost`,
-      expected: 'everybody alive, all the time',
-      because: 'nothing was lost, and all are alive. Is each ping answered at once, and does each ack reach the node?',
+      did: `${wrong[0]}, ${round} rounds after the cluster formed, with no message loss`,
+      expected: 'every node alive throughout',
+      because: 'no messages were lost and no node failed. Is each ping acked immediately, and does each ack reach the node?',
     }));
   }
 });
 
-test('a cluster forms and spreads a write when all join at once and one message in ten is lost', () => {
+test('a cluster forms and spreads a write when all nodes join at once, with 10% message loss', () => {
   const { network, all } = cluster(4, 0, 0.1);
   all[2]!.node.write({ key: 'rumor', value: 'a', version: 1, writer: 2 });
   const unknowing = (): string[] =>
     all.filter(({ node }) => node.read('rumor')?.value !== 'a').map(({ id }) => `node ${id} does not know the rumor`);
   until(network, LONG, () => [...doubts(all, numbered(4), 'alive'), ...unknowing()], {
-    when: 'four nodes had joined at the same moment, and node 2 had written',
-    expected: `${ALL}, and know the rumor`,
-    because: 'some messages are lost, so somebody has to try again',
+    when: 'four nodes had joined at the same moment, and node 2 had written a value',
+    expected: `${ALL}, and knows the rumor`,
+    because: 'some messages are lost, so nodes have to retry',
   });
 });
 
-test('joins even if one seed does not exist, one is itself, and one starts late', () => {
+test('joins even if one seed node does not exist, one is itself, and one starts late', () => {
   const network = new SmallNetwork();
   const all = [1, 2].map((id) => start(network, id, ['nowhere', `host-${id}`, 'host-0']));
   network.pass(5 * ROUND);
   all.push(start(network, 0, []));
-  const because = 'all machines share one list of seeds and can start in any order, so keep trying';
-  untilAllKnow(network, all, 'node 0 was started, the only seed of nodes 1 and 2 that can answer', because);
+  const because = 'all machines share one list of seed nodes and can start in any order, so keep trying';
+  untilAllKnow(network, all, 'node 0, the only working seed node for nodes 1 and 2, started', because);
 });
 
 test('all nodes see a killed node as dead, and as alive again after a restart', () => {
@@ -612,15 +612,15 @@ test('all nodes see a killed node as dead, and as alive again after a restart', 
   const rest = all.slice(0, 3);
   until(network, LONG, () => [...doubts(rest, [3], 'dead'), ...doubts(rest, [0, 1, 2], 'alive')], {
     when: 'node 3 was killed',
-    expected: 'the three others believe it dead, and nobody else',
-    because: 'a round pings, and a timer says that the time is over. Does the node get both?',
+    expected: 'the other three consider it dead, and each other alive',
+    because: 'a round event starts a probe, and a timer event signals the timeout. Does the node get both?',
   });
   const again = [...rest, start(network, 3, ['host-0'], 'elsewhere')];
-  const because = 'the seed answers with the news of its death, and your step 06 denies';
-  untilAllKnow(network, again, 'node 3 was started again, on another address, knowing nothing', because);
+  const because = 'the seed node replies that the node is dead, and your step 06 refutes that';
+  untilAllKnow(network, again, 'node 3 restarted at a new address with no state', because);
 });
 
-test('a node that leaves is not suspected first', () => {
+test('a node that leaves gracefully is never suspected', () => {
   const { network, all } = cluster(5);
   untilAllKnow(network, all, 'five nodes had joined');
   all[2]!.member.leave();
@@ -629,13 +629,13 @@ test('a node that leaves is not suspected first', () => {
   network.pass(30);
   const told = rest.filter((one) => believes(one, 2) === 'dead').length;
   ensure(told === 3, {
-    did: `${told} of the four others believed node 2 dead, once its goodbye arrived`,
-    expected: 'three: those who were told',
-    because: 'they believe it at once, and tell the others; nobody has to wait for a time-out',
+    did: `${told} of the four peers considered node 2 dead once its leave message arrived`,
+    expected: 'three: the peers it notified',
+    because: 'they apply the update immediately and spread it, so no node has to wait for a timeout',
   });
   until(network, LONG, () => [...doubts(rest, [2], 'dead'), ...doubts(rest, [0, 1, 3, 4], 'alive')], {
     when: 'node 2 had left',
-    expected: 'the four others believe it gone, and nobody else',
-    because: 'a goodbye spreads like any other rumor',
+    expected: 'the other four consider it dead, and each other alive',
+    because: 'a leave message spreads like any other rumor',
   });
 });

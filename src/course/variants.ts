@@ -31,7 +31,7 @@ export const mistakesFile = (step: Step): string => `test/mistakes/${step.folder
 
 /** Why a mistake has no source. Mistakes are kept as changes to single lines of the solution. */
 export function tellUnfit(step: Step): string {
-  return `solutions/${fileOf(step)} was edited or reformatted, so its known mistakes no longer apply: restore that file`;
+  return `solutions/${fileOf(step)} was edited or formatted, so its known mistakes no longer apply: restore that file`;
 }
 
 const TEMPTING = 'Tempting: ';

@@ -19,7 +19,7 @@ const MOST_TOO_MUCH = 2;
 /** What all files of a person may come to when they are compiled. The solutions come to some 50 kB. */
 const MOST_TOGETHER = 4 * MOST_OF_A_PERSON;
 
-export const TOP_LEVEL_AWAIT = 'the grader cannot run `await` outside of a function';
+export const TOP_LEVEL_AWAIT = 'the grader does not support top-level `await`';
 
 /** Compiles what one person handed in. */
 export async function compileAll(files: ReadonlyMap<string, string>): Promise<ReadonlyMap<string, Compiled>> {
@@ -36,7 +36,7 @@ export async function compileAll(files: ReadonlyMap<string, string>): Promise<Re
 }
 
 function notTried(name: string): Compiled {
-  return throwing('RangeError', `steps/${name} was not compiled: the files before it were too much for the compiler`);
+  return throwing('RangeError', `steps/${name} was not compiled: earlier files exceeded the compiler's limits`);
 }
 
 function throwing(kind: 'RangeError' | 'SyntaxError', message: string): Compiled {
@@ -69,10 +69,10 @@ export async function compileModule(name: string, source: string): Promise<Compi
     return { code, map };
   } catch (error) {
     const { errors } = error as Complaint;
-    if (errors === undefined) return { ...throwing('SyntaxError', 'this is no TypeScript: the compiler cannot cope with it'), tooMuch: true };
-    const { text, location } = errors[0] ?? { text: 'the compiler refuses it', location: null };
+    if (errors === undefined) return { ...throwing('SyntaxError', 'this is not valid TypeScript: the compiler crashed or timed out'), tooMuch: true };
+    const { text, location } = errors[0] ?? { text: 'the compiler rejected it', location: null };
     const where = location === null ? '' : ` (steps/${name}:${location.line})`;
-    const what = /^<{7} /m.test(source) ? `this ${CONFLICT}` : text.startsWith('Top-level await') ? TOP_LEVEL_AWAIT : `this is no TypeScript: ${text}`;
+    const what = /^<{7} /m.test(source) ? `this ${CONFLICT}` : text.startsWith('Top-level await') ? TOP_LEVEL_AWAIT : `this is not valid TypeScript: ${text}`;
     return { ...throwing('SyntaxError', `${what}${where}`), brokenLine: location?.line };
   }
 }

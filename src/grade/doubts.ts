@@ -17,7 +17,7 @@ export function nearlyCaughtUp(steps: readonly StepResult[], own: Modules, refer
   const same = steps.filter(({ state, step }) => state === 'graded' && codeOf(own, step) === codeOf(reference, step));
   if (same.length === 0) return [];
   const numbers = same.map(({ folder }) => folder.slice(0, 2)).join(', ');
-  return [`${numbers}: counted, though it is the workshop's solution but for comments and layout`];
+  return [`${numbers}: counted, but matches the reference solution except for comments and formatting`];
 }
 
 /** What a realm says where Node has more: packages, files outside of `steps/`, globals. */
@@ -48,13 +48,13 @@ export function whyNoVerdict(result: StepResult, files: ReadonlyMap<string, stri
   const { step, state, folder, own, reference } = result;
   if (state !== 'graded' || isDoneHere(own) || isDoneHere(reference)) return undefined;
   const headed = /\* Step (\d\d): /.exec(files.get(fileOf(STEPS[step - 1]!))!)?.[1] ?? step;
-  if (Number(headed) !== step) return `${folder.slice(0, 2)} seems to be the file of step ${headed}`;
+  if (Number(headed) !== step) return `${folder.slice(0, 2)} seems to be the file for step ${headed}`;
   const failures = [reference.trouble, ...reference.tests.filter(({ further }) => !further)];
   const said = failures.map((each) => each?.message ?? '').join(' ').replaceAll(/\s+/g, ' ');
-  if (said.includes(CONFLICT)) return `${folder.slice(0, 2)} has conflict marks of git`;
+  if (said.includes(CONFLICT)) return `${folder.slice(0, 2)} has git conflict markers`;
   if (said.includes(NOT_HANDED_IN)) return `${folder.slice(0, 2)} imports a file that ${NOT_HANDED_IN}`;
   const [newer] = ADDED_IN.find(([version, failure]) => version > NODE && failure.test(said)) ?? [];
   if (newer !== undefined) return `${folder.slice(0, 2)} needs a newer Node: grade again with Node ${newer} or later`;
   if (!ONLY_IN_NODE.some((words) => said.includes(words))) return undefined;
-  return `${folder.slice(0, 2)} needs something that the grader does not have`;
+  return `${folder.slice(0, 2)} uses a feature that the grader does not support`;
 }

@@ -24,7 +24,7 @@ function outcomeOf({ title, passed, thrown, endless }: CellTest, modules: Readon
     title: further ? title.slice(FURTHER.length) : title,
     passed,
     further,
-    ...(endless === undefined ? {} : { message: explanationText({ did: 'did not come back, and was stopped', expected: 'an answer at once', because: 'a loop in it never ends' }) }),
+    ...(endless === undefined ? {} : { message: explanationText({ did: 'did not return, and was stopped', expected: 'to return immediately', because: 'it contains an infinite loop' }) }),
     ...(thrown === undefined ? {} : { message: clean(nameAndMessage(thrown)), ...placeOf(thrown.frames, modules) }),
   };
 }

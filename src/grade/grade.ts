@@ -71,7 +71,7 @@ async function judgeAnyway(bench: Bench, submission: Submission): Promise<Submis
   try {
     return await judge(bench, submission);
   } catch (error) {
-    return judge(bench, { ...submission, problem: `it could not be graded, for reasons on this machine: ${(error as Error).message}` });
+    return judge(bench, { ...submission, problem: `it could not be graded because of a problem on this machine: ${(error as Error).message}` });
   }
 }
 

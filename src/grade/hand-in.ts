@@ -37,8 +37,8 @@ export function packSteps(root: string): HandIn {
   const isLink = lstatSync(join(root, 'steps'), { throwIfNoEntry: false })?.isSymbolicLink() === true;
   const [submission, ...others] = [...takeIn(isLink ? truePath(join(root, 'steps')) : root)];
   const { files, unread = new Map<string, string>(), problem } = submission!;
-  if (problem !== undefined || others.length > 0) throw new HandInError(`nothing was packed: ${problem ?? `${root} holds the steps of several people`}`);
-  if (files.size === 0) throw new HandInError('nothing was packed: there is no step file in steps/ that can be read');
+  if (problem !== undefined || others.length > 0) throw new HandInError(`nothing was packed: ${problem ?? `${root} contains steps from several people`}`);
+  if (files.size === 0) throw new HandInError('nothing was packed: steps/ has no readable step files');
   const names = [...files.keys()].sort();
   const bytesOf = (name: string): Buffer => inCodePage(join(root, 'steps', name)) ?? Buffer.from(files.get(name)!);
   const bytes = Buffer.concat([...zip(names.map((name) => ({ name: `steps/${name}`, bytes: bytesOf(name) })))]);
@@ -68,9 +68,9 @@ const MOST_LETTERS = 60;
 /** `ann.zip`, for `ann`. Throws for what cannot be the name of a file on every system. */
 export function archiveFor(name: string): string {
   const stem = name.trim().normalize('NFC').replace(/\.zip$/i, '');
-  if (stem === '') throw new HandInError('who hands in? Give your name: node rumor hand-in ann');
+  if (stem === '') throw new HandInError('your name is required, for example: node rumor hand-in ann');
   if (/[\\/:*?"<>|\p{C}]/u.test(stem) || /^[.-]|\.$/.test(stem) || /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i.test(stem) || stem.length > MOST_LETTERS) {
-    throw new HandInError(`${JSON.stringify(name.slice(0, MOST_LETTERS))} cannot be the name of a file everywhere; allowed: up to ${MOST_LETTERS} letters, digits, spaces, dots and dashes, such as ann-miller`);
+    throw new HandInError(`${JSON.stringify(name.slice(0, MOST_LETTERS))} is not a portable file name; allowed: up to ${MOST_LETTERS} letters, digits, spaces, dots and dashes, such as ann-miller`);
   }
   return `${stem}.zip`;
 }

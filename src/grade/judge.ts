@@ -93,7 +93,7 @@ export async function openBench(steps: readonly Step[], store: Store, jobs = 1):
 async function tryOut(bench: Bench, cell: Cell, step: Step, starter: string): Promise<void> {
   const titles = await checkSolution(bench, cell, step);
   const wrong = await withText(bench, cell, step, starter);
-  if (isDoneHere(wrong)) throw new BenchError(`what everybody starts from passes step ${step.folder}, so nobody can be graded`);
+  if (isDoneHere(wrong)) throw new BenchError(`cannot grade: the starter for step ${step.folder} passes its tests`);
   let free = 0;
   for (const answer of IDLE_ANSWERS) free = Math.max(free, (await withText(bench, cell, step, idleOf(starter, answer))).required.passed);
   Object.assign(bench.titles, { [step.folder]: titles });
@@ -104,7 +104,7 @@ async function checkSolution(bench: Bench, cell: Cell, step: Step): Promise<read
   const right = await runUnit(bench, cell, step, upTo(step, bench.reference));
   const first = right.tests.find((test) => !test.passed);
   const reason = right.refusal ?? right.trouble?.message ?? (first && `${first.title}\n${first.thrown?.message ?? ''}`);
-  if (reason !== undefined || right.tests.length === 0) throw new BenchError(`the reference solution of step ${step.folder} fails here, so nobody can be graded: ${reason ?? 'it has no tests'}`);
+  if (reason !== undefined || right.tests.length === 0) throw new BenchError(`cannot grade: the reference solution for step ${step.folder} fails on this machine: ${reason ?? 'it has no tests'}`);
   return right.tests.map(({ title }) => title);
 }
 
@@ -182,7 +182,7 @@ function upTo(step: Step, modules: Modules): Modules {
   return new Map([...modules].filter(([name]) => !later.has(name)));
 }
 
-const WHY = { unread: 'cannot be read', missing: 'is missing', untouched: 'is as it was at the start', 'caught-up': "is the workshop's solution: they have caught up" };
+const WHY = { unread: 'cannot be read', missing: 'is missing', untouched: 'is the unchanged starter', 'caught-up': 'is the reference solution: the learner caught up' };
 
 /** Nothing to run. The tests are listed all the same: each of them failed, or, for the solution, passed without being theirs. */
 function absent(bench: Bench, step: Step, state: keyof typeof WHY, { unread }: Submission): StepResult {

@@ -86,7 +86,7 @@ function asInRealm(): Plugin {
         const target = path.startsWith('.') ? resolve(resolveDir, path) : path;
         if (target in STAND_INS) return { path: target, namespace: 'stand-in' };
         if (target.startsWith(steps + sep)) return { path: `steps/${slashed(relative(steps, target))}`, external: true };
-        if (target.startsWith('node:')) throw new Error(`the tests import ${target}, which a sealed realm does not have`);
+        if (target.startsWith('node:')) throw new Error(`the tests import ${target}, which is not available in the sandbox`);
         return undefined;
       });
       onLoad({ filter: /.*/, namespace: 'stand-in' }, ({ path }) => ({ contents: STAND_INS[path]!, loader: 'js' }));

@@ -25,7 +25,7 @@ export function merge(files: readonly string[]): Report {
   for (const [i, { steps, shard }] of parts.entries()) {
     if (steps.map(({ number }) => number).join() !== numbers.join() || (shard?.of ?? 1) !== of)
       throw new UsageError(
-        `${files[i]} is no part of the same run as ${files[0]}: give all of them the same --steps and number of parts`,
+        `${files[i]} is not from the same run as ${files[0]}: use the same --steps and shard count for all of them`,
       );
   }
   const there = parts.map(({ shard }) => shard?.index ?? 1);
@@ -33,7 +33,7 @@ export function merge(files: readonly string[]): Report {
     const count = there.filter((each) => each === index).length;
     if (count !== 1)
       throw new UsageError(
-        `part ${index} of ${of} is ${count === 0 ? 'missing' : 'there more than once'}; every part is needed once`,
+        `shard ${index} of ${of} is ${count === 0 ? 'missing' : 'given more than once'}; pass each shard exactly once`,
       );
   }
   const steps = STEPS.filter(({ number }) => numbers.includes(number));
@@ -50,7 +50,7 @@ function partIn(file: string): Part {
   const part = parsed(file);
   if (part?.schema !== 'rumor-has-it/grade' || !isWhole(part))
     throw new UsageError(
-      `${file} is no report of this grader; --merge takes what \`node rumor grade … --shard 1/3 --json\` printed`,
+      `${file} is not a grader report; --merge takes the output of \`node rumor grade … --shard 1/3 --json\``,
     );
   return part;
 }
@@ -74,6 +74,6 @@ function parsed(file: string): Part | undefined {
     return JSON.parse(decode(readFileSync(file)).replace(/^\s*(> .*\s+)+/, '')) as Part;
   } catch (error) {
     if (error instanceof SyntaxError) return undefined;
-    throw new UsageError(`${file}: ${tellNearFile(file) ?? 'there is no such file, or it cannot be read'}`);
+    throw new UsageError(`${file}: ${tellNearFile(file) ?? 'the file does not exist or cannot be read'}`);
   }
 }

@@ -11,7 +11,7 @@ export async function rehearse(submission: Submission, store: Store): Promise<st
   // Only what is in the archive counts.
   const { steps, note } = await judge(bench, { ...submission, others: [], note: undefined });
   const rows = steps.map((result, i) => rowOf(STEPS[i]!, result));
-  return note === undefined ? rows : [...rows, '', `Your instructor will read: ${note}.`];
+  return note === undefined ? rows : [...rows, '', `Your instructor will see this note: ${note}.`];
 }
 
 function rowOf(step: Step, result: StepResult): string {
@@ -20,16 +20,16 @@ function rowOf(step: Step, result: StepResult): string {
 
 function farOf({ state, own, reference }: StepResult): string {
   if (state === 'graded' && !isDoneHere(own) && isDoneHere(reference))
-    return "done, on the workshop's earlier steps";
+    return 'done, using the reference solutions for earlier steps';
   switch (state) {
     case 'missing':
       return 'missing';
     case 'unread':
       return 'cannot be read';
     case 'untouched':
-      return 'not begun';
+      return 'not started';
     case 'caught-up':
-      return 'caught up: not your own, so it gives no points';
+      return 'caught up: the reference solution earns no points';
     case 'refused':
     case 'graded': {
       const why = own.refusal ?? own.trouble?.message;

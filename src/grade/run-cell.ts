@@ -162,7 +162,7 @@ class Protocol {
   }
 
   #misfit(ending: Ending | undefined, troubled: boolean, titles: readonly string[]): string | undefined {
-    if (ending?.why === 'forged') return `the process reported something that no test says: ${JSON.stringify(ending.detail)}`;
+    if (ending?.why === 'forged') return `the process sent an invalid test report: ${JSON.stringify(ending.detail)}`;
     if (!troubled && this.#tests.length !== titles.length) return `${this.#tests.length} of ${titles.length} tests were reported`;
     return undefined;
   }
@@ -175,16 +175,16 @@ class Protocol {
       case 'forged':
         return undefined;
       case 'endless':
-        if (!this.#loaded) return `the file did not finish loading within ${this.#patience / 1000} s: a loop in it never ends`;
-        return this.#tests.length === titles.length ? undefined : `${this.#endless()} tests did not come back; the rest were not run`;
+        if (!this.#loaded) return `the file did not finish loading within ${this.#patience / 1000} s: it contains an infinite loop`;
+        return this.#tests.length === titles.length ? undefined : `${this.#endless()} tests timed out; the rest were not run`;
       case 'slow':
-        return `the tests of this step took more than ${BUDGET / 1000} s together; the rest were not run`;
+        return `this step's tests took more than ${BUDGET / 1000} s in total; the rest were not run`;
       case 'memory':
-        return `${during} the code took more than ${MEGABYTES_IN_ALL} MB of memory, and was stopped`;
+        return `${during} the code used more than ${MEGABYTES_IN_ALL} MB of memory and was stopped`;
       case 'output':
-        return `${during} the code reported without end, and was stopped`;
+        return `${during} the code produced too much output and was stopped`;
       case 'died':
-        return `${during} the process ended: ${ending.detail}`;
+        return `${during} the process exited: ${ending.detail}`;
     }
   }
 }

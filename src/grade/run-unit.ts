@@ -59,7 +59,7 @@ export function hear(child: ChildProcess, secret: string, unit: Unit, believe: B
     child.stdout!.on('data', onData);
     child.stderr!.on('data', onError);
     child.on('close', onClose).on('error', onFailure);
-    if (child.exitCode !== null || child.signalCode !== null) return finish({ why: 'died', detail: 'it had ended before' });
+    if (child.exitCode !== null || child.signalCode !== null) return finish({ why: 'died', detail: 'it had already exited' });
     child.stdin!.write(`${JSON.stringify(unit)}\n`);
   });
 }

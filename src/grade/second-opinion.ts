@@ -47,7 +47,7 @@ function objectionTo({ own, reference }: StepResult, code: string, signs: readon
       'Your code passes in Node, but not in the sandbox where steps are graded.',
       // What a test advises is about a mistake that they have not made.
       own.refusal ?? (file === undefined && own.trouble === undefined ? [] : failure?.message),
-      file === undefined ? `Look at where you use: ${signs.join(', ')}` : [],
+      file === undefined ? `Check where you use: ${signs.join(', ')}` : [],
     ].flat().join('\n'),
     place: file === undefined ? undefined : { file: `${slashed(code)}/${file}`, line: Number(line) },
   };

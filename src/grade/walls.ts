@@ -92,7 +92,7 @@ export function canSealRealm(node: { readonly DONT_CONTEXTIFY?: unknown } = cons
 }
 
 export function checkWalls(node?: Parameters<typeof canSealRealm>[0]): void {
-  if (!canSealRealm(node)) throw new UsageError(`Node ${process.versions.node} cannot shut in the code of others, so nobody is graded; use 20.19, or 22.8 or newer`);
+  if (!canSealRealm(node)) throw new UsageError(`cannot grade: Node ${process.versions.node} cannot sandbox submissions; use 20.19, or 22.8 or newer`);
 }
 
 /** What a process uses: memory in megabytes, and the processor in milliseconds since it started. */

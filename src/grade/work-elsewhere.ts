@@ -81,5 +81,5 @@ export function workElsewhere(steps: readonly StepResult[], { files, others = []
   const all = [...new Set([...paths, ...beside])].sort().map(onOneLine);
   const names = all.length > MOST_NAMES ? [...all.slice(0, MOST_NAMES), `${all.length - MOST_NAMES} more`] : all;
   const [was, it] = all.length === 1 ? ['was', 'it'] : ['were', 'them'];
-  return all.length === 0 ? [] : [`${names.join(', ')} ${was} not graded, and their work may be in ${it}`];
+  return all.length === 0 ? [] : [`${names.join(', ')} ${was} not graded, but the learner's work may be in ${it}`];
 }

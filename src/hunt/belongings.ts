@@ -13,7 +13,7 @@ export class Lent {
   /** What has changed all the same, in a sentence that begins with the node. */
   get trouble(): string | undefined {
     const changed = this.#things.find(({ value, text }) => JSON.stringify(value) !== text);
-    return changed && `changes a shared object: ${changed.text} becomes ${JSON.stringify(changed.value)}`;
+    return changed && `modifies a shared object: ${changed.text} becomes ${JSON.stringify(changed.value)}`;
   }
 }
 
@@ -30,7 +30,7 @@ export function sharing(effects: readonly Effect<Talk>[]): string | undefined {
     const { message } = effect;
     const parts = [message, ...Object.values(message).filter(Array.isArray), ...(message.updates ?? [])];
     if (parts.some((part) => seen.has(part))) {
-      return 'sends one object to two nodes, so that one can change what the other was told';
+      return "sends the same object to two nodes, so one could modify the other's message";
     }
     for (const part of parts) seen.add(part);
   }

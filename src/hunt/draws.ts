@@ -38,7 +38,7 @@ export class Draws implements Random {
   readonly int = (below: number): number => {
     if (!(below > 1)) return 0;
     const at = this.#drawn.length;
-    if (at >= MOST) throw new Error(`it drew ${MOST} random numbers for one event, and wanted more`);
+    if (at >= MOST) throw new Error(`it drew more than ${MOST} random numbers for one event`);
     const drawn = (this.#wanted[at] ?? this.#count) % below;
     this.#count++;
     this.#drawn.push(drawn);

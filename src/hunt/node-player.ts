@@ -8,7 +8,7 @@ import { lookAt } from './look.ts';
 import { backFrom, type Given, type Happened, type Moment, type View } from './moment.ts';
 
 const UNREPEATABLE =
-  'acts differently when the same run is played again. Do your nodes share a variable outside the class?';
+  'behaves differently when the same run is replayed. Do your nodes share a variable outside the class?';
 
 /** What became of an event. */
 export interface Played {

@@ -47,11 +47,11 @@ export function timerWords(timer: string, moment: Moment): string {
   const [, member, version] = SUSPICION.exec(timer) ?? [];
   if (member !== undefined) {
     const isOld = moment.before!.view.known.get(`member/${member}`)?.version !== Number(version);
-    return isOld ? `old timer for ${member}` : `time is up for ${member}`;
+    return isOld ? `old timer for ${member}` : `timeout for ${member}`;
   }
   const past = [...backFrom(moment.before)];
   const set = past.find((each) => timersOf(each).some(({ id }) => id === timer));
   const [probe] = set === undefined ? [] : probesIn(set);
-  if (probe === undefined) return 'a timer goes off';
+  if (probe === undefined) return 'a timer fires';
   return set === roundOf(moment) ? `timer: ping to ${probe.target}` : `timer: old ping to ${probe.target}`;
 }

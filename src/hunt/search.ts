@@ -132,7 +132,7 @@ const MOST_UNDER_WAY = 60;
 
 function flood({ due }: World): Breach | undefined {
   if (due.length <= MOST_UNDER_WAY) return undefined;
-  return { did: `adds to ${due.length} messages and timers that are under way: what causes more of itself never ends` };
+  return { did: `adds to ${due.length} pending messages and timers: if each one triggers more, they never stop` };
 }
 
 /** What a node may do about an event: as it usually draws, and as it draws with so many surprises. */

@@ -22,11 +22,11 @@ export interface Question {
  * arrows and what they break. Takes some seconds at most.
  */
 export async function tellSmallWorlds({ step, code, width, isRed }: Question): Promise<Line[]> {
-  if (!isHuntable(step)) return [line('Steps 2 to 7 can be looked at in small worlds.')];
+  if (!isHuntable(step)) return [line('The counterexample search covers steps 2 to 7.')];
   const result = await huntCode({ step: step.number, code, states: MOST_STATES });
   if ('fault' in result) return [line(result.fault.sentence)];
   if (result.found !== undefined) return failureLines(result.found, width);
-  const elsewhere = isRed?.() === true ? [[], line('The test that fails looks at something else.')] : [];
+  const elsewhere = isRed?.() === true ? [[], line('The failing test checks something this search does not.')] : [];
   return [...coverage(step, result), ...elsewhere];
 }
 

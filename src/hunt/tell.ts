@@ -7,12 +7,12 @@ import { drawColumns } from '../view/columns/columns.ts';
 import type { HuntReport, SmallFailure } from './messages.ts';
 import { SMALL_WORLDS } from './worlds.ts';
 
-const KEY = 'Only what matters is drawn. "..." is a message on its way, "X" a lost one.';
+const KEY = 'Only relevant events are shown. "..." is a message in flight, "X" a lost one.';
 
 /** The columns, and below them what broke, in the form in which a failing test is told. */
 export function failureLines({ story, node, did, right, promise }: SmallFailure, width = 80): Line[] {
   const [todo] = /TODO step .*/.exec(did) ?? [];
-  if (todo !== undefined) return [line(`Not all of it is written: ${todo}`)];
+  if (todo !== undefined) return [line(`A gap is still unfinished: ${todo}`)];
   const what = `node ${node} ${did}`;
   const message = right === undefined ? what : explanationText({ did: what, expected: right, because: promise! });
   const key = wrap(KEY, width).map((text) => line(text, 'dim'));
@@ -25,8 +25,8 @@ export function coverage(step: Step, { states, surprises }: HuntReport): Line[] 
   const nodes = worlds.map((small) => small.nodes);
   const size = `${Math.min(...nodes)} to ${Math.max(...nodes)} nodes`;
   const depth = [
-    'It stopped before it had played every scenario once: --states looks further.',
-    'It played each once, and then began to vary random choices and message order.',
+    'It stopped before running every scenario once: raise --states to search more.',
+    'It ran each once, then began varying random choices and message order.',
     'It replayed each with other random choices and message orders, one at a time.',
     'It replayed each with other random choices and message orders, two at a time.',
   ][surprises + 1]!;
@@ -34,6 +34,6 @@ export function coverage(step: Step, { states, surprises }: HuntReport): Line[] 
     line(`No bug found in ${states.toLocaleString('en')} states.`, 'good'),
     line(`The search has ${worlds.length} small scenarios for this step, with ${size}.`),
     line(depth),
-    line('After every event, it checked the rules in src/hunt/promises.', 'dim'),
+    line('After every event, it checked the invariants in src/hunt/promises.', 'dim'),
   ];
 }

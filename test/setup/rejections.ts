@@ -25,9 +25,9 @@ afterEach(async ({ task }) => {
   if (reasons.length === 0) return;
   const [reason] = reasons.splice(0);
   const error = explained({
-    did: `left a promise behind that was rejected, and nobody caught: ${brief(reason)}`,
-    expected: 'no promises: what a function has to say, it returns',
-    because: 'a node has no later of its own, so that a run can be repeated; time comes to it as rounds and timers',
+    did: `caused an unhandled promise rejection: ${brief(reason)}`,
+    expected: 'no promises: return results synchronously',
+    because: 'nodes are synchronous so that runs are reproducible; use rounds and timers to do something later',
   });
   error.cause = reason;
   if (!task.name.startsWith(FURTHER)) tellFailure(task.name, error);

@@ -42,5 +42,5 @@ export function underEachOuterSeed(body: () => void): void {
   const [first] = failures;
   if (first === undefined) return;
   if (failures.size === LAST - FIRST + 1) throw first[1];
-  throw new Error(`the verdict depends on the seed: fails under ${failures.size} of the outer seeds ${FIRST} to ${LAST}, the first of them ${first[0]}`, { cause: first[1] });
+  throw new Error(`the result depends on the seed: fails for ${failures.size} of the outer seeds ${FIRST} to ${LAST}, starting with ${first[0]}`, { cause: first[1] });
 }

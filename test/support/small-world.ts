@@ -114,8 +114,8 @@ function checkSent(to: unknown, bytes: unknown): void {
   }));
   ensure(typeof to === 'number' || typeof to === 'string', () => ({
     did: `called world.send(${brief(to)}, …), with the bytes of ${brief(new TextDecoder().decode(bytes as Uint8Array), 60)}`,
-    expected: 'the id or the address of the receiver',
-    because: to === undefined ? 'the receiver is undefined. Is the list of seeds empty?' : 'the network needs one of those',
+    expected: "the receiver's ID or address",
+    because: to === undefined ? 'the receiver is undefined. Is `seeds` empty?' : 'the network needs an ID or address to deliver to',
   }));
 }
 
@@ -123,18 +123,18 @@ function checkAsked(milliseconds: unknown): void {
   ensure(typeof milliseconds === 'number' && milliseconds >= 0, () => ({
     did: `called world.after(${brief(milliseconds)}, …)`,
     expected: 'a number of milliseconds, 0 or more',
-    because: 'anything else makes the timer fire at once',
+    because: 'anything else makes the timer fire immediately',
   }));
 }
 
 const FLOOD = {
   did: `sent ${MOST_AT_ONCE} messages at the same moment`,
-  expected: 'a few, and time between them: world.after(milliseconds, then)',
-  because: 'an answer takes time, so wait before you send again',
+  expected: 'a few at a time, with delays in between: world.after(milliseconds, then)',
+  because: 'a reply takes time, so wait before you send again',
 };
 
 const TIMER_FLOOD = {
-  did: `had ${MOST_TIMERS_A_SECOND} timers go off within a second`,
+  did: `fired ${MOST_TIMERS_A_SECOND} timers within one second`,
   expected: 'a few in each round',
   because: 'does a callback start two timers, or one of 0 ms? Then they never stop',
 };

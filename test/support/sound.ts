@@ -9,8 +9,8 @@ export function effectsOf<M extends Message>(node: GossipNode<M>, event: GossipE
   const effects: unknown = node.handle(event);
   ensure(Array.isArray(effects), () => ({
     did: `${callOf(event)} returned ${brief(effects)}`,
-    expected: 'a list of effects: empty when there is nothing to do',
-    because: 'the caller loops over the list and carries out each effect',
+    expected: 'an array of effects, empty if there is nothing to do',
+    because: 'the caller loops over the array and carries out each effect',
   }));
   const call = (): string => callOf(event);
   for (const effect of effects as unknown[]) checkEffect(effect, call);
@@ -20,20 +20,20 @@ export function effectsOf<M extends Message>(node: GossipNode<M>, event: GossipE
 
 function checkEffect(effect: unknown, call: () => string): void {
   ensure(!Array.isArray(effect), () => ({
-    did: `${call()} returned a list within its list of effects: ${brief(effect)}`,
-    expected: 'one flat list: use `...list` or flatMap',
-    because: 'the caller expects every entry to be an effect, not another list',
+    did: `${call()} returned a nested array in its effects: ${brief(effect)}`,
+    expected: 'one flat array: use `...array` or flatMap',
+    because: 'the caller expects every entry to be an effect, not another array',
   }));
   const { type, message } = (effect ?? {}) as { readonly type?: unknown; readonly message?: Fields };
   ensure(type === 'send' || type === 'timer', () => ({
-    did: `${call()} returned ${brief(effect)} in its list of effects`,
+    did: `${call()} returned ${brief(effect)} in its array of effects`,
     expected: "{ type: 'send', to, message } or { type: 'timer', id, after }",
-    because: 'the caller loops over the list and carries out each effect',
+    because: 'the caller loops over the array and carries out each effect',
   }));
   if (type !== 'send') return;
   ensure(typeof message?.type === 'string', () => ({
     did: `${call()} returned a message without a type: ${brief(message)}`,
-    expected: 'a message whose type says what kind it is',
+    expected: 'a message with a `type` field',
     because: 'the receiver looks at the type first',
   }));
   const flaw = flawIn(message!) ?? strayField(message!);
@@ -59,8 +59,8 @@ function flawIn(message: Fields): Explanation | undefined {
     if (!Array.isArray(value)) {
       return {
         did: `sent a ${String(message.type)} whose ${name} are ${brief(value)}`,
-        expected: `a list, empty when there are none; each entry is ${list.entry}`,
-        because: 'the receiver loops over the list',
+        expected: `an array, empty if there are none; each entry is ${list.entry}`,
+        because: 'the receiver loops over the array',
       };
     }
     const at = value.findIndex((entry) => !list.is(entry));
@@ -77,7 +77,7 @@ function flawIn(message: Fields): Explanation | undefined {
 
 function whyWrong(entry: unknown): string {
   if (entry === undefined || entry === null) return WHENCE_NOTHING;
-  if (brief(entry) === '{}') return 'a copy of undefined is {}, and `read` returns undefined for a key that is not known';
+  if (brief(entry) === '{}') return 'a copy of undefined is {}, and `read` returns undefined for an unknown key';
   return 'the receiver expects every entry to have that shape';
 }
 
@@ -88,8 +88,8 @@ function ensureIds(effects: readonly Effect[], call: () => string): void {
   for (const effect of effects) {
     ensure(effect.type !== 'send' || typeof effect.to !== 'string', () => ({
       did: `${call()} returned a message to ${brief((effect as { readonly to: unknown }).to)}`,
-      expected: 'a message to an id, as a number',
-      because: 'ids are numbers, so a string never matches a node',
+      expected: 'a numeric node ID in `to`',
+      because: 'IDs are numbers, so a string never matches a node',
     }));
   }
 }

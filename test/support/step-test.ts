@@ -88,9 +88,9 @@ let stopped = false;
 
 function stopAndExplain(seconds: number, body: () => void): void {
   ensure(!stopped, {
-    did: 'was not tried again here, since it did not come back in an earlier test',
-    expected: 'an answer at once',
-    because: 'each endless loop makes you wait a few seconds',
+    did: 'was not run again, because it did not return in an earlier test',
+    expected: 'to return immediately',
+    because: 'each infinite loop takes a few seconds to detect',
   });
   situation = undefined;
   try {
@@ -101,8 +101,8 @@ function stopAndExplain(seconds: number, body: () => void): void {
     if (situation !== undefined) throw explained({ ...(situation as Situation), did: `${error.message},\n${(situation as Situation).when}` });
     ensure(false, {
       did: error.message,
-      expected: 'an answer at once',
-      because: `${error.because}: look at what each while and for waits for`,
+      expected: 'to return immediately',
+      because: `${error.because}: check the exit condition of each loop`,
     });
   }
 }

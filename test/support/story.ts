@@ -148,6 +148,6 @@ function errorOf<S extends { readonly story: Story }>(
 }
 
 const THREW = {
-  expected: 'no error, and no endless loop',
-  because: 'all of this happens to some node, sooner or later',
+  expected: 'no error and no infinite loop',
+  because: 'sooner or later, a real node will see this sequence of events',
 };

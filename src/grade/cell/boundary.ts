@@ -128,11 +128,11 @@ class Guard {
     for (const earlier of this.#recent) this.check(earlier, `${name} left behind`);
     for (const each of lent) {
       if (this.ours.has(each)) continue;
-      if (!isData(each)) this.refuse(`${name} turned what it was given into something of another kind`);
-      if (!holdsMuch(each) || this.#chance() < 1 / ONE_IN_LONG) this.check(each, `${name} turned what it was given into`);
+      if (!isData(each)) this.refuse(`${name} changed the type of an argument`);
+      if (!holdsMuch(each) || this.#chance() < 1 / ONE_IN_LONG) this.check(each, `${name} turned an argument into`);
     }
     if ((typeof answer !== 'object' && typeof answer !== 'function') || answer === null) return;
-    this.check(answer, `${name} handed over`);
+    this.check(answer, `${name} returned`);
     this.#recent.push(answer);
     if (this.#recent.length > REMEMBERED) this.#recent.shift();
   }
@@ -143,7 +143,7 @@ class Guard {
   }
 
   refuse(what: string): never {
-    this.refusal ??= `${what}; only plain data can be judged`;
+    this.refusal ??= `${what}; only plain data can be graded`;
     throw new TypeError(this.refusal);
   }
 }

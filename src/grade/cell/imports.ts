@@ -3,7 +3,7 @@ import { filesMeantBy } from '../../course/files-meant-by.ts';
 
 /** A path that a step may import: code in `steps/`, with or without its ending. */
 export const OWN_CODE = /^steps\/(.*\.[tj]s|[^.]+)$/;
-export const NOT_HANDED_IN = 'was not handed in';
+export const NOT_HANDED_IN = 'was not submitted';
 
 /** From the top of a repository: `steps/02-push/push.ts`, or a path that leads nowhere. */
 export function pathOfImport(importer: string, path: string): string {

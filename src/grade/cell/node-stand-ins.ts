@@ -93,12 +93,12 @@ function same(one: unknown, other: unknown, seen: Map<unknown, unknown>): boolea
 }
 
 /** Ends the sentence on what Node has and a stand-in has not. */
-export const NOT_HERE = 'is not there in the grader';
+export const NOT_HERE = 'is not available in the grader';
 
 /** Frozen, with names that say so when they are used: the step may well pass in the loop. */
 function lacking<T extends object>(names: string, standIn: T): T {
   for (const name of names.split(' '))
-    Object.defineProperty(standIn, name, { get: () => fail(new Error(`${name} of Node ${NOT_HERE}`), '') });
+    Object.defineProperty(standIn, name, { get: () => fail(new Error(`Node's ${name} ${NOT_HERE}`), '') });
   return Object.freeze(standIn);
 }
 
@@ -155,8 +155,8 @@ function isLike(one: unknown, other: unknown): boolean {
 
 const strictEqual = comparing(Object.is, 'is not');
 const notStrictEqual = comparing((one, other) => !Object.is(one, other), 'is');
-const deepStrictEqual = comparing(isDeepStrictEqual, 'is not like');
-const notDeepStrictEqual = comparing((one, other) => !isDeepStrictEqual(one, other), 'is like');
+const deepStrictEqual = comparing(isDeepStrictEqual, 'does not deep-equal');
+const notDeepStrictEqual = comparing((one, other) => !isDeepStrictEqual(one, other), 'deep-equals');
 
 const strict = (value: unknown, message?: unknown): void => ok(value, message);
 

@@ -28,7 +28,7 @@ export function suspicionAbout(value: unknown, intrinsic: ReadonlySet<object>, t
     if (typeof each === 'function') return intrinsic.has(each) ? undefined : lookAtFunction(each, intrinsic);
     if (typeof each !== 'object' || each === null || trusted.has(each)) return undefined;
     // What cannot be looked at could lie, too.
-    if (depth > DEEPEST) return `something that holds objects in one another, more than ${DEEPEST} deep`;
+    if (depth > DEEPEST) return `objects nested more than ${DEEPEST} levels deep`;
     if (looks.left-- <= 0) return `more than ${MOST_LOOKS} objects at once`;
     if (Array.isArray(each)) return lookAtList(each, depth, look);
     if (each instanceof Map || each instanceof Set) return lookAtCollection(each, depth, look);
@@ -40,14 +40,14 @@ export function suspicionAbout(value: unknown, intrinsic: ReadonlySet<object>, t
 type Look = (value: unknown, depth: number) => Suspicion;
 
 function lookAtList(list: readonly unknown[], depth: number, look: Look): Suspicion {
-  if (Object.getPrototypeOf(list) !== Array.prototype) return 'a list that is no plain array';
+  if (Object.getPrototypeOf(list) !== Array.prototype) return 'an array with a custom prototype';
   const keys = Reflect.ownKeys(list);
   for (let i = 0; i < keys.length; i++) {
     const key = keys[i]!;
     if (key === 'length') continue;
-    if (typeof key === 'symbol' || String(Number(key) >>> 0) !== key) return `a list with a property ${String(key)} of its own`;
+    if (typeof key === 'symbol' || String(Number(key) >>> 0) !== key) return `an array with a custom property ${String(key)}`;
     const own = Reflect.getOwnPropertyDescriptor(list, key)!;
-    if (!('value' in own)) return `a list whose entry ${key} is computed when it is read`;
+    if (!('value' in own)) return `an array whose entry ${key} is a getter`;
     const inner = isPrimitive(own.value) ? undefined : look(own.value, depth + 1);
     if (inner !== undefined) return inner;
   }
@@ -57,9 +57,9 @@ function lookAtList(list: readonly unknown[], depth: number, look: Look): Suspic
 function lookAtCollection(collection: Map<unknown, unknown> | Set<unknown>, depth: number, look: Look): Suspicion {
   const kind = collection instanceof Map ? 'Map' : 'Set';
   const proto: unknown = Object.getPrototypeOf(collection);
-  if (proto !== Map.prototype && proto !== Set.prototype) return `a ${kind} of a kind of its own`;
+  if (proto !== Map.prototype && proto !== Set.prototype) return `a ${kind} with a custom prototype`;
   const key = Reflect.ownKeys(collection)[0];
-  if (key !== undefined) return `a ${kind} with a property ${String(key)} of its own`;
+  if (key !== undefined) return `a ${kind} with a custom property ${String(key)}`;
   let found: Suspicion;
   collection.forEach((value, name) => {
     found ??= look(value, depth + 1) ?? look(name, depth + 1);
@@ -71,29 +71,29 @@ function lookAtObject(object: object, depth: number, look: Look, intrinsic: Read
   const keys = Reflect.ownKeys(object);
   for (let i = 0; i < keys.length; i++) {
     const key = keys[i]!;
-    if (typeof key === 'symbol' || MAGIC.has(key)) return `an object with a ${String(key)} of its own`;
+    if (typeof key === 'symbol' || MAGIC.has(key)) return `an object with a custom ${String(key)}`;
     const own = Reflect.getOwnPropertyDescriptor(object, key)!;
-    if (!('value' in own)) return `an object whose ${key} is computed when it is read`;
-    if (typeof own.value === 'function' && OF_LISTS.has(key)) return `an object with a method ${key}, as if it were a list`;
+    if (!('value' in own)) return `an object whose ${key} is a getter`;
+    if (typeof own.value === 'function' && OF_LISTS.has(key)) return `an object that imitates the array method ${key}`;
     const inner = isPrimitive(own.value) ? undefined : look(own.value, depth + 1);
     if (inner !== undefined) return inner;
   }
   for (let proto = Object.getPrototypeOf(object) as object | null; proto !== null && !intrinsic.has(proto); proto = Object.getPrototypeOf(proto) as object | null) {
     for (const key of Reflect.ownKeys(proto)) {
-      if (typeof key === 'symbol' || MAGIC.has(key)) return `an object whose class has a ${String(key)} of its own`;
+      if (typeof key === 'symbol' || MAGIC.has(key)) return `an object whose class has a custom ${String(key)}`;
       const own = Reflect.getOwnPropertyDescriptor(proto, key)!;
-      if (!('value' in own)) return `an object whose class computes ${key} when it is read`;
-      if (typeof own.value === 'function' && OF_LISTS.has(key)) return `an object whose class has a method ${key}, as if it were a list`;
+      if (!('value' in own)) return `an object whose class has a getter for ${key}`;
+      if (typeof own.value === 'function' && OF_LISTS.has(key)) return `an object whose class imitates the array method ${key}`;
     }
   }
   return undefined;
 }
 
 function lookAtFunction(value: object, intrinsic: ReadonlySet<object>): Suspicion {
-  if (!intrinsic.has(Object.getPrototypeOf(value) as object)) return 'a function of a kind of its own';
+  if (!intrinsic.has(Object.getPrototypeOf(value) as object)) return 'a function with a custom prototype';
   const keys = Reflect.ownKeys(value);
   const odd = keys.find((key) => !OF_FUNCTIONS.has(key) || !('value' in Reflect.getOwnPropertyDescriptor(value, key)!));
-  return odd === undefined ? undefined : `a function with a property ${String(odd)} of its own`;
+  return odd === undefined ? undefined : `a function with a custom property ${String(odd)}`;
 }
 
 function isPrimitive(value: unknown): boolean {

@@ -111,7 +111,7 @@ function tell(error: unknown): string {
     const frames = causes.flatMap((stack) => stack.split('\n').filter((line) => line.startsWith('    at steps/')).map((line) => line.slice(7, LONGEST_FRAME)));
     return JSON.stringify({ name, message, frames: frames.slice(0, MOST_FRAMES) });
   } catch {
-    return JSON.stringify({ name: '', message: 'it threw something that cannot be shown', frames: [] });
+    return JSON.stringify({ name: '', message: 'it threw a value that cannot be displayed', frames: [] });
   }
 }
 
@@ -151,7 +151,7 @@ export const realm: Realm = Object.freeze({
   refusal: () => doors.refusal ?? '',
   printed: () => printer.text,
   inspect: () => {
-    if (![...intrinsics].every((each) => Object.isFrozen(each))) return 'a built-in object was thawed';
-    return CANARIES.every((canary) => canary()) ? '' : 'a comparison with a known answer came out wrong';
+    if (![...intrinsics].every((each) => Object.isFrozen(each))) return 'a built-in object is no longer frozen';
+    return CANARIES.every((canary) => canary()) ? '' : 'a sandbox self-check returned the wrong result';
   },
 });

@@ -96,11 +96,11 @@ function whichCount(read: readonly Read[], used: ReadonlySet<Read>, files: Steps
   const earlier = read.slice(0, -1).filter((each) => used.has(each) || !isCopy(each));
   if (earlier.length === 0) return [];
   if (used.size === read.length && read.reduce((sum, each) => sum + each.files.size, 0) === files.size)
-    return [`put together from ${read.map(({ name }) => name).join(', ')}`];
+    return [`combined from ${read.map(({ name }) => name).join(', ')}`];
   const times = earlier.length === 1 ? 'twice' : `${earlier.length + 1} times`;
   const names = earlier.map(({ name }) => name).join(', ');
   const rest = earlier.some((each) => used.has(each))
-    ? `and ${names} where there is nothing newer`
+    ? `plus ${names} for files with no newer version`
     : `${names} ${earlier.length === 1 ? 'does' : 'do'} not`;
-  return [`handed in ${times}: ${read.at(-1)!.name} counts, ${rest}`];
+  return [`submitted ${times}: ${read.at(-1)!.name} counts, ${rest}`];
 }

@@ -22,7 +22,7 @@ export function withoutCrowds<T>(all: readonly T[], pathOf: (each: T) => readonl
 }
 
 export function crowded(count: number, most: number): string {
-  return `it seems to hold what ${count} people handed in; at most ${most} are allowed at once. Hand it over in pieces`;
+  return `it seems to contain ${count} submissions; the limit is ${most}. Grade them in batches`;
 }
 
 function thin<T>(all: readonly T[], pathOf: (each: T) => readonly string[], most: number): Thinned<T> | undefined {

@@ -19,7 +19,7 @@ export function findSubmissions(paths: readonly string[]): Handed[] {
   const named = [...new Set(paths.map((path) => {
     const whole = resolve(path.replace(/[\\/]\*$/, ''));
     if (lstatSync(whole, { throwIfNoEntry: false }) === undefined) {
-      throw new IntakeError(`${path}: ${tellNearFile(path) ?? 'there is no such file or folder'}`);
+      throw new IntakeError(`${path}: ${tellNearFile(path) ?? 'no such file or folder'}`);
     }
     // Of several, some may come from a pattern, and then a link among them is somebody else's.
     return paths.length === 1 && existsSync(whole) ? realpathSync(whole) : whole;

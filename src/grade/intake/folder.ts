@@ -26,7 +26,7 @@ export function folderEntries(folder: string, only?: readonly string[]): Entry[]
       const [kind, { name, inCodePage }] = [kindOf(item, path), readName(raw)];
       const entry: Entry = { name, inCodePage, kind, time: () => timeOf(lstatSync(path).mtime), bytes: (most) => readPlain(path, name, most) };
       entries.push(isRepository && own === 'package.json' ? { ...entry, unlisted: () => unlisted().map((each) => ({ ...each, name: each.name.slice(name.length - own.length) })) } : entry);
-      if (entries.length > MOST_ON_DISK) throw new IntakeError(`it holds more than ${MOST_ON_DISK} files`);
+      if (entries.length > MOST_ON_DISK) throw new IntakeError(`it contains more than ${MOST_ON_DISK} files`);
       if (kind === 'folder' && depth < DEEPEST && !NEVER_ENTERED.has(own)) walk(entries, path, Buffer.concat([raw, Buffer.from('/')]), depth + 1);
     }
     return entries;
@@ -48,7 +48,7 @@ export function readPlain(path: string | Buffer, name: string, most: number): Bu
   const descriptor = openSync(path, constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0));
   try {
     const { size } = fstatSync(descriptor);
-    if (!fstatSync(descriptor).isFile()) throw new IntakeError(`${name} is no plain file`);
+    if (!fstatSync(descriptor).isFile()) throw new IntakeError(`${name} is not a regular file`);
     const bytes = Buffer.alloc(Math.min(size, most) + 1);
     let length = 0;
     for (let more = 1; more > 0 && length < bytes.length; length += more) more = readSync(descriptor, bytes, length, bytes.length - length, length);

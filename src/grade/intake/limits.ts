@@ -90,7 +90,7 @@ function rank(root: string): number {
 
 /** The text of a file that was handed in. */
 export function textOf(name: string, bytes: Uint8Array): string {
-  if (bytes.length > MOST_FILE) throw new IntakeError(`${name} is too large; a step file may have ${MOST_FILE / KILOBYTE} kB`);
+  if (bytes.length > MOST_FILE) throw new IntakeError(`${name} is too large; the limit for a step file is ${MOST_FILE / KILOBYTE} kB`);
   return decodeByLine(bytes);
 }
 
@@ -121,10 +121,10 @@ export function isTop(name: string): boolean {
 /** Throws for a name in an archive that no system has, or that would land outside of the folder it is unpacked to. */
 export function checkName(name: string): void {
   const parts = name.split(/[\\/]/);
-  if (parts.some((part) => part.length > LONGEST_NAME)) throw new IntakeError(`it holds a name of more than ${LONGEST_NAME} letters, ${JSON.stringify(name.slice(0, 40))}…; no system has such names`);
+  if (parts.some((part) => part.length > LONGEST_NAME)) throw new IntakeError(`it contains a file name longer than ${LONGEST_NAME} characters: ${JSON.stringify(name.slice(0, 40))}…`);
   const climbs = parts.includes('..');
   const absolute = /^([\\/]|[A-Za-z]:)/.test(name);
   if (climbs || absolute || name.includes('\0')) {
-    throw new IntakeError(`the archive holds ${JSON.stringify(name.slice(0, 120))}, a path that leads out of it; nothing was read from it`);
+    throw new IntakeError(`the archive was not read because the path ${JSON.stringify(name.slice(0, 120))} points outside it`);
   }
 }

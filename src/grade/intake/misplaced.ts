@@ -47,7 +47,7 @@ function foldersOfSeveral(missed: readonly Missed[]): string[] {
 }
 
 function problemOf(parts: readonly string[]): string | undefined {
-  if (rootOf(parts)?.at(-1) === 'solutions') return 'its step files lie in a folder called solutions, which is not read: the reference solutions lie in such a one. Call it steps';
+  if (rootOf(parts)?.at(-1) === 'solutions') return 'its step files are in a folder named solutions, which is reserved for the reference solutions. Rename it to steps';
   const name = parts.at(-1)!;
   return isSeen(parts) && OTHER_ARCHIVE.test(name) && !isArchive(name) ? NO_SUBMISSION : undefined;
 }

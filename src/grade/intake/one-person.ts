@@ -77,7 +77,7 @@ export function perhapsInGroup(person: Person): Person {
   const path = person.inside.join('/').split('/').map(withoutExtension);
   const below = path[path.indexOf(name) + 1];
   if (!below || namesNobodyElse(plain(below), plain(name))) return person;
-  const doubt = `if ${name} is a group, these are the points of ${below}`;
+  const doubt = `if ${name} is a group, these points belong to ${below}`;
   return { ...person, note: person.note === undefined ? doubt : `${person.note}; ${doubt}` };
 }
 

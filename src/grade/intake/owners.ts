@@ -72,5 +72,5 @@ function crowdIn(parts: readonly string[], mine: readonly { readonly parts: read
   const inner = outermostOf(mine.filter((each) => each.parts !== parts));
   if (inner.length < 2) return undefined;
   const [first, second, ...more] = inner.map((each) => each.parts.slice(parts.length).join('/'));
-  return `it holds steps of its own, and so do ${inner.length} folders in it (${first}, ${second}${more.length > 0 ? ', …' : ''}), so nobody can tell whose is whose; hand over those folders, without the steps beside them`;
+  return `it contains step files, and so do ${inner.length} of its subfolders (${first}, ${second}${more.length > 0 ? ', …' : ''}), so their owners are ambiguous; pass just those subfolders`;
 }

@@ -42,7 +42,7 @@ export interface Candidate {
   readonly content: Part['content'];
 }
 
-export const NO_STEPS = 'there are no step files in it; it needs `steps/`, or the folders in it (01-peer-selection, …)';
+export const NO_STEPS = 'it contains no step files; expected `steps/` or its subfolders (01-peer-selection, …)';
 export const NO_SUBMISSION = 'it is neither a folder nor an archive (.zip, .tar, .tar.gz, .tgz)';
 export const IS_LINK = 'it is a link, which is not followed';
 export const IS_SPECIAL = 'it is a pipe or a device, which is not read';

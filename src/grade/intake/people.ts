@@ -40,7 +40,7 @@ export const NOBODY_LISTENS: Listener = { expect: () => {}, passOver: () => {} }
 export function* peopleAt({ path, only }: Handed, listener: Listener): Generator<Person> {
   try {
     const item = lstatSync(path);
-    if (item.isSymbolicLink()) throw new IntakeError(`${IS_LINK}; hand over what it leads to`);
+    if (item.isSymbolicLink()) throw new IntakeError(`${IS_LINK}; pass its target instead`);
     if (!item.isDirectory() && !item.isFile()) throw new IntakeError(IS_SPECIAL);
     if (item.isDirectory()) yield* peopleIn(folderEntries(path, only), 0, WHOLE_SHARE, listener, true);
     else yield* peopleIn(fileEntries(path, item.size), 1, WHOLE_SHARE, listener, true);
@@ -51,7 +51,7 @@ export function* peopleAt({ path, only }: Handed, listener: Listener): Generator
 
 function fileEntries(path: string, size: number): Entry[] {
   if (!seemsArchive({ name: path, kind: 'file', bytes: (most) => readPlain(path, path, most) })) throw new IntakeError(NO_SUBMISSION);
-  if (size > MOST_ARCHIVE) throw new IntakeError(`it is ${megabytes(size)} large; at most ${megabytes(MOST_ARCHIVE)} are allowed. Hand in \`steps/\` alone`);
+  if (size > MOST_ARCHIVE) throw new IntakeError(`it is ${megabytes(size)}; the limit is ${megabytes(MOST_ARCHIVE)}. Submit only \`steps/\``);
   return archiveEntries(path, readPlain(path, basename(path), MOST_ARCHIVE), WHOLE_SHARE);
 }
 
@@ -123,7 +123,7 @@ function* exported({ people, inside, attempts }: Owned, nested: number, share: S
   const read = (): Steps => readAttempts(attempts.map(({ name, entries }) => ({ name, read: () => readAll(entries) })));
   for (const who of people) {
     const others = people.filter((each) => each !== who).map(({ name }) => name);
-    const notes = [...(who.late === undefined ? [] : ['it came late']), ...(others.length === 0 ? [] : [`handed in together with ${others.join(' and ')}`])];
+    const notes = [...(who.late === undefined ? [] : ['submitted late']), ...(others.length === 0 ? [] : [`submitted together with ${others.join(' and ')}`])];
     const times = attempts.at(-1)!.entries.flatMap(({ time }) => time?.() ?? []).sort();
     yield { label: [who.name], inside: [inside], who, time: who.time ?? times.at(-1), note: notes.length === 0 ? undefined : notes.join('; '), read };
   }
@@ -176,10 +176,10 @@ function* eachOnce(copies: readonly Opened[], listener: Listener): Generator<Per
 
 function noStepsIn(entries: readonly Entry[]): string {
   const linked = entries.some(({ name, kind }) => kind === 'link' && (/(^|\/)steps$/.test(name) || stepFileOf(`${name}/x.ts`) !== undefined));
-  return linked ? 'its steps are a link, which is not followed; hand over what it leads to' : NO_STEPS;
+  return linked ? 'its steps folder is a link, which is not followed; pass its target instead' : NO_STEPS;
 }
 
-const IN_CODE_PAGE = 'its name is no UTF-8, and was read in code page 437, as Windows writes it';
+const IN_CODE_PAGE = 'its name is not UTF-8, so it was decoded as code page 437, which Windows uses';
 
 /** Only those whose own name is told it: the letters of others are what they were. */
 function withNote(person: Person, inside: string): Person {
@@ -198,10 +198,10 @@ function* openPart(part: Part, files: LeftOver['files'], nested: number, share: 
 
 function* openInner({ name, bytes, time }: Entry, { label, inside }: Pick<Part, 'label' | 'inside'>, nested: number, share: Share, listener: Listener): Generator<Person> {
   try {
-    if (nested >= MOST_NESTED) throw new IntakeError('its archives lie in one another, more than three deep, and were not opened; unpack the outermost one, and hand over what is in it');
+    if (nested >= MOST_NESTED) throw new IntakeError('its archives are nested more than three deep and were not opened; extract the outermost one and grade its contents');
     const most = Math.min(MOST_ARCHIVE, share.unpacked);
     const archive = bytes(most);
-    if (archive.length > most) throw new IntakeError(`it is more than ${megabytes(most)} large; hand in \`steps/\` alone`);
+    if (archive.length > most) throw new IntakeError(`it is larger than ${megabytes(most)}; submit only \`steps/\``);
     const inner = peopleIn(archiveEntries(name, archive, share), nested + 1, share, listener);
     for (const each of joinPieces(inner, label, listener.expect)) yield { ...each, time: each.who?.time ?? time?.() ?? each.time, label: [...label, ...each.label], inside: [inside, ...each.inside] };
   } catch (error) {

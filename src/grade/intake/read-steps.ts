@@ -57,7 +57,7 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
       checkCount(all.length);
     }
     left -= bytes.length;
-    if (left < 0) throw new IntakeError(`its step files come to more than ${megabytes(MOST_OF_A_PERSON)} together; hand in only what belongs to the steps`);
+    if (left < 0) throw new IntakeError(`its step files total more than ${megabytes(MOST_OF_A_PERSON)}; submit only the files the steps need`);
   }
   // Of what is there twice, neither counts.
   for (const [name, why] of unread) if (why === TWICE) files.delete(name);
@@ -65,7 +65,7 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
 }
 
 function checkCount(count: number): void {
-  if (count > MOST_FILES) throw new IntakeError(`it holds ${count} step files; at most ${MOST_FILES} are allowed`);
+  if (count > MOST_FILES) throw new IntakeError(`it contains ${count} step files; the limit is ${MOST_FILES}`);
 }
 
 type Named = Pick<StepFile, 'name' | 'entry'>;
@@ -91,7 +91,7 @@ export function importsIn(text: string): string[] {
 }
 
 /** Where the two differ, nobody can tell which one was meant. */
-const TWICE = 'is there twice, and the two differ; hand in one';
+const TWICE = 'appears twice with different contents; submit only one';
 
 function isAnother(before: string | undefined, text: string): boolean {
   return before !== undefined && before !== text;
@@ -101,10 +101,10 @@ const STEP_FILES = new Set(STEPS.map(fileOf));
 
 /** Nobody writes such a file: it is what a crash, a cloud folder or a broken upload leaves of one. */
 function whyNoText(name: string, text: string): string | undefined {
-  if (text.includes('\0')) return 'is no text: it may be damaged, or something else that was given its name';
-  if (/^\s*(\{\\rtf|%PDF|<!doctype|<html|version https:\/\/git-lfs)/i.test(text)) return 'is no code, but a document, a web page or a pointer that was given its name';
+  if (text.includes('\0')) return 'is not a text file: it may be corrupted or misnamed';
+  if (/^\s*(\{\\rtf|%PDF|<!doctype|<html|version https:\/\/git-lfs)/i.test(text)) return 'is not source code: it looks like a document, a web page or a Git LFS pointer';
   if (text.trim() !== '' || !STEP_FILES.has(name)) return undefined;
-  return 'is empty: it may not have been saved, or not have been sent whole';
+  return 'is empty: it may not have been saved or fully uploaded';
 }
 
 /** The bytes, or why this one file has none. */

@@ -8,7 +8,7 @@ const BLOCK = 512;
 const LONGEST_NAME = 1 << 16;
 const KINDS: Readonly<Record<string, Entry['kind']>> = { 0: 'file', 1: 'link', 2: 'link', 3: 'special', 4: 'special', 5: 'folder', 6: 'special' };
 
-const CUT_SHORT = 'it is no tar file that can be read: it is cut short, or damaged';
+const CUT_SHORT = 'it is not a readable tar file: it is truncated or corrupted';
 
 const GZIP = '\x1f\x8b';
 
@@ -37,9 +37,9 @@ function unzipped(archive: Buffer, most: number): Buffer {
     return gunzipSync(archive, { maxOutputLength: most });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE') {
-      throw new IntakeError(`it unpacks to more than ${megabytes(most)}; hand in \`steps/\` alone`);
+      throw new IntakeError(`it unpacks to more than ${megabytes(most)}; submit only \`steps/\``);
     }
-    throw new IntakeError('it is no tar.gz file that can be read: it is cut short, or damaged');
+    throw new IntakeError('it is not a readable tar.gz file: it is truncated or corrupted');
   }
 }
 
@@ -50,13 +50,13 @@ function entriesOf(tar: Buffer): Entry[] {
   let longName: Buffer | undefined;
   for (let at = 0, seen = 0; at < tar.length && tar[at] !== 0; seen++) {
     if (at + BLOCK > tar.length) throw new IntakeError(CUT_SHORT);
-    if (seen > MOST_ENTRIES) throw new IntakeError(`it holds more than ${MOST_ENTRIES} files`);
+    if (seen > MOST_ENTRIES) throw new IntakeError(`it contains more than ${MOST_ENTRIES} files`);
     const header = tar.subarray(at, at + BLOCK);
     const size = Number.parseInt(field(header, 124, 12) || '0', 8);
-    if (!Number.isSafeInteger(size) || size < 0 || !isPlainTar(header)) throw new IntakeError('it holds no tar file that can be read');
+    if (!Number.isSafeInteger(size) || size < 0 || !isPlainTar(header)) throw new IntakeError('it does not contain a readable tar file');
     const data = tar.subarray(at + BLOCK, at + BLOCK + size);
     const type = field(header, 156, 1) || '0';
-    if ('Lx'.includes(type) && size > LONGEST_NAME) throw new IntakeError(`it holds a name of ${megabytes(size)}; no name is that long`);
+    if ('Lx'.includes(type) && size > LONGEST_NAME) throw new IntakeError(`it contains a file name that is too long (${megabytes(size)})`);
     if (data.length < size) throw new IntakeError(CUT_SHORT);
     if (type === 'L') longName = untilZero(data);
     else if (type === 'x') longName = paxPath(data) ?? longName;

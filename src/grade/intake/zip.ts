@@ -15,7 +15,7 @@ export function zipEntries(zip: Buffer): Entry[] {
   const large = largeEnd(zip, end);
   const count = large === undefined ? zip.readUInt16LE(end + 10) : long(zip, large + 32);
   const start = large === undefined ? zip.readUInt32LE(end + 16) : long(zip, large + 48);
-  if (count > MOST_ENTRIES) throw new IntakeError(`it holds ${count} files; at most ${MOST_ENTRIES} are allowed`);
+  if (count > MOST_ENTRIES) throw new IntakeError(`it contains ${count} files; the limit is ${MOST_ENTRIES}`);
   const entries: Entry[] = [];
   const readName = nameReader();
   for (let i = 0, at = start; i < count; i++) {
@@ -69,7 +69,7 @@ interface Packed {
 
 /** What is too large may not be there whole: that is told by whoever asked for it. */
 function checked(name: string, bytes: Buffer, checksum: number, most: number): Buffer {
-  if (bytes.length <= most && crc32(bytes) !== checksum) throw new DamagedFile(name, 'is damaged: it is not what its checksum says. Zip it again');
+  if (bytes.length <= most && crc32(bytes) !== checksum) throw new DamagedFile(name, 'is corrupted: its checksum does not match. Zip it again');
   return bytes;
 }
 
@@ -79,7 +79,7 @@ function unpack(zip: Buffer, { name, method, encrypted, packed, local }: Packed,
   const from = local + 30 + zip.readUInt16LE(local + 26) + zip.readUInt16LE(local + 28);
   const data = zip.subarray(from, from + packed);
   if (method === 0) return data;
-  if (method !== 8) throw new IntakeError(`${name} is compressed in a way that is not read (method ${method}); zip it in the usual way`);
+  if (method !== 8) throw new IntakeError(`${name} uses an unsupported compression method (${method}); zip it again with Deflate`);
   try {
     return inflateRawSync(data, { maxOutputLength: most + 1 });
   } catch (error) {
@@ -131,5 +131,5 @@ function findEnd(zip: Buffer): number {
 }
 
 function broken(): IntakeError {
-  return new IntakeError('it is no zip file that can be read: it is cut short, or damaged');
+  return new IntakeError('it is not a readable zip file: it is truncated or corrupted');
 }

@@ -18,7 +18,7 @@ summary { cursor: pointer; }
 /** The class as a page: who has what, where people are stuck, and what each of them would read. Nothing in it runs. */
 export function renderHtml(report: Report): string {
   const { steps, results } = report;
-  const head = ['Who', ...steps.map(({ folder }) => folder.slice(0, 2)), 'Points', 'To know'];
+  const head = ['Name', ...steps.map(({ folder }) => folder.slice(0, 2)), 'Points', 'Notes'];
   const rows = results.map((result) => {
     const toKnow = [...notesOf(result), ...(result.problem === undefined ? [] : [result.problem])].join('; ');
     const cells = `${result.steps.map(cellOf).join('')}<td class="total">${result.total ?? '?'}</td>`;
@@ -31,13 +31,14 @@ export function renderHtml(report: Report): string {
     // What people wrote is text here. Should a browser ever see more in it, it may not run it.
     '<meta http-equiv="Content-Security-Policy" content="default-src \'none\'; style-src \'unsafe-inline\'">',
     `<title>Points</title><style>${STYLE}</style></head><body>`,
-    `<h1>${results.length} ${results.length === 1 ? 'person' : 'people'}, out of ${mostPoints(report)} points</h1>`,
+    `<h1>${results.length} submission${results.length === 1 ? '' : 's'}, out of ${mostPoints(report)} points</h1>`,
     `<table><thead><tr>${head.map((title) => `<th>${title}</th>`).join('')}</tr></thead><tbody>`,
     ...rows,
     '</tbody></table>',
-    '<p class="off">c: caught up, not their own. -: missing. =: as at the start. !: refused. ?: cannot be read.</p>',
+    '<p class="off">c: caught up (reference solution). -: missing. =: unchanged starter. ' +
+      '!: refused. ?: cannot be read.</p>',
     ...stuck(report),
-    ...(messages.length === 0 ? [] : ['<h2>What each of them would read</h2>', ...messages]),
+    ...(messages.length === 0 ? [] : ['<h2>Failure messages</h2>', ...messages]),
     '</body></html>',
     '',
   ].join('\n');
@@ -73,7 +74,7 @@ function stuck({ steps, results }: Report): string[] {
     const lines = worst.map(([name, count]) => `<li>${count} of ${begun.length}: ${text(name)}</li>`);
     return lines.length === 0 ? [] : [`<h3>${folder.slice(0, 2)} ${text(title)}</h3>`, '<ul>', ...lines, '</ul>'];
   });
-  return items.length === 0 ? [] : ['<h2>Where people are stuck</h2>', ...items];
+  return items.length === 0 ? [] : ['<h2>Where learners are stuck</h2>', ...items];
 }
 
 function messageOf(result: SubmissionResult): string[] {

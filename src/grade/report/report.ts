@@ -67,6 +67,6 @@ export function notesOf({ note, problem, steps }: SubmissionResult): string[] {
   return [
     ...(note === undefined ? [] : [note]),
     ...(caughtUp.length === 0 ? [] : [`caught up in ${caughtUp.join(', ')}`]),
-    ...(unread.length === 0 ? [] : [`${unread.join(', ')} cannot be read, so the points are for you to say`]),
+    ...(unread.length === 0 ? [] : [`${unread.join(', ')} cannot be read, so assign the points manually`]),
   ];
 }

@@ -11,7 +11,7 @@ export function renderTable(report: Report): Line[] {
   const { results, steps, passedOver = [] } = report;
   const areNamed = results.some(({ id }) => id !== undefined);
   const areTimed = areNamed && results.some(({ time }) => time !== undefined);
-  const head = ['who', ...(areNamed ? ['id'] : []), ...(areTimed ? ['handed in'] : []), ...steps.map(({ folder }) => folder.slice(0, 2)), 'points', 'further', ''];
+  const head = ['name', ...(areNamed ? ['id'] : []), ...(areTimed ? ['submitted'] : []), ...steps.map(({ folder }) => folder.slice(0, 2)), 'points', 'bonus', ''];
   const rows = results.map((result) => [result.name, ...(areNamed ? [result.id ?? ''] : []), ...(areTimed ? [result.time ?? ''] : []), ...cellsOf(result)]);
   const widths = head.map((title, i) => Math.max(title.length, ...rows.map((row) => columnsOf(row[i]!))));
   const row = (cells: readonly string[]): string => cells.map((cell, i) => (i === 0 || i === cells.length - 1 ? padTo(cell, widths[i]!) : cell.padStart(widths[i]!))).join('  ').trimEnd();
@@ -19,8 +19,8 @@ export function renderTable(report: Report): Line[] {
     line(row(head), 'bold'),
     ...rows.map((cells) => line(row(cells), cells.at(-1) === '' ? 'plain' : 'infective')),
     [],
-    line(`Points out of ${mostPoints(report)}. c caught up, which is not their own; - missing; = as at the start; ! refused; ? cannot be read.`),
-    ...(passedOver.length === 0 ? [] : [line(`No hand-ins, and passed over: ${passedOver.map(listed).join(', ')}`)]),
+    line(`Points out of ${mostPoints(report)}. c caught up (reference solution); - missing; = unchanged starter; ! refused; ? cannot be read.`),
+    ...(passedOver.length === 0 ? [] : [line(`Skipped (not submissions): ${passedOver.map(listed).join(', ')}`)]),
     ...notes(report),
     ...failures(report),
     ...twins(report),
@@ -50,7 +50,7 @@ function failures({ results }: Report): Line[] {
 
 function notes({ results }: Report): Line[] {
   const all = results.flatMap((result) => notesOf(result).map((note) => line(`  ${listed(result.name)}: ${note}`)));
-  return all.length === 0 ? [] : [[], line('Before you enter them:'), ...all];
+  return all.length === 0 ? [] : [[], line('Check before entering grades:'), ...all];
 }
 
 /** A name in a list: one with a comma in it must not pass for two. */
@@ -61,8 +61,8 @@ function listed(name: string): string {
 /** Comments and white space do not count. */
 function twins({ twins }: Report): Line[] {
   return [
-    ...group('The same as each other, but for comments and white space (a hint to ask, not a verdict):', twins.filter(({ solution }) => solution !== true)),
-    ...group("The workshop's own solution (node rumor catch-up puts it there):", twins.filter(({ solution }) => solution === true)),
+    ...group('Identical except for comments and whitespace (a reason to ask, not proof of copying):', twins.filter(({ solution }) => solution !== true)),
+    ...group('Same as the reference solution (which node rumor catch-up copies in):', twins.filter(({ solution }) => solution === true)),
   ];
 }
 

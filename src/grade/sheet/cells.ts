@@ -86,7 +86,7 @@ function endOfQuoted(raw: string, from: number, separator: string): number {
     at++;
   }
   const line = raw.slice(0, from).split(/\r\n?|\n/).length;
-  throw new UsageError(`line ${line} of the sheet opens a quote (") that is never closed: mend it, or export it again`);
+  throw new UsageError(`line ${line} of the gradebook has an unclosed quote ("): fix it, or export the file again`);
 }
 
 function endOfPlain(raw: string, from: number, separator: string): number {

@@ -38,7 +38,7 @@ export function columnsIn(rows: readonly (readonly Cell[])[], wanted?: string): 
   const head = (rows[0] ?? []).map(({ text }) => text.trim());
   if (head.length < 2)
     throw new UsageError(
-      'this is no sheet that can be filled: its first line has no columns. Export it from your learning system as CSV',
+      'this is not a usable gradebook: its first line has no columns. Export it from your LMS as CSV',
     );
   const possible = rows.findIndex((row) => POINTS_POSSIBLE.test(row[0]?.text ?? ''));
   const isCanvas = possible !== -1 || head.includes('Section');
@@ -51,7 +51,7 @@ export function columnsIn(rows: readonly (readonly Cell[])[], wanted?: string): 
   const surname = head.findIndex((title) => LAST_NAME.test(title));
   const first = head.findIndex((title) => FIRST_NAME.test(title));
   if ([0, first, surname].includes(points) && rows.slice(1).some((row) => /\p{L}{3}/u.test(row[points]?.text ?? '')))
-    throw new UsageError(`the column "${head[points]}" says who is who; name the one for the points with --column`);
+    throw new UsageError(`the column "${head[points]}" identifies learners; use --column to name the points column`);
   const section = head.indexOf('Section');
   const numbers = head.findIndex((title) => GRADE.test(title) || ASSIGNMENT.test(title));
   const until = section !== -1 ? section : Math.min(points, numbers === -1 ? points : numbers);
@@ -114,7 +114,7 @@ function pointsIn(
       exact.length > 0 ? exact : all.filter((column) => head[column]!.toLowerCase().startsWith(plain));
     if (found === undefined || others.length > 0)
       throw new UsageError(
-        `--column ${wanted}: ${found === undefined ? 'no' : 'more than one'} column begins so, of ${listed(all)}`,
+        `--column ${wanted}: ${found === undefined ? 'no' : 'more than one'} match among the columns ${listed(all)}`,
       );
     return found;
   }
@@ -123,7 +123,7 @@ function pointsIn(
   );
   if (found === undefined || others.length > 0) {
     const open = listed(found === undefined ? all : [found, ...others]);
-    throw new UsageError(`which column are the points for? Say --column with the beginning of its name: ${open}`);
+    throw new UsageError(`which column should get the points? Pass --column with the start of its name: ${open}`);
   }
   return found;
 }

@@ -40,15 +40,15 @@ const NOT_FOR_POINTS = /^(EX|N\/A)$/i;
  */
 export function fill(bytes: Buffer, results: readonly SubmissionResult[], most: number, wanted?: string): Filled {
   if (WORKBOOKS.includes(bytes.toString('hex', 0, 4)))
-    throw new UsageError('--into: this is a workbook or an archive, which cannot be filled; save the sheet as CSV');
+    throw new UsageError('--into: workbooks and archives are not supported; save the gradebook as CSV');
   const text = decode(bytes);
-  if (hasConflict(text)) throw new UsageError(`--into: the sheet ${conflictIn(text)}`);
+  if (hasConflict(text)) throw new UsageError(`--into: the gradebook ${conflictIn(text)}`);
   const table = tableIn(bytes);
   const columns = columnsIn(table.rows, wanted);
   const rows = table.rows
     .slice(columns.firstRow)
     .filter((row) => row.length > columns.points && row.some(({ text }) => text.trim() !== ''));
-  if (rows.length === 0) throw new UsageError('there is nobody in the sheet; export it again, with everybody in it');
+  if (rows.length === 0) throw new UsageError('the gradebook lists no learners; export it again with the full roster');
   const hasCommas = columns.hasCommas || isFromCommaCountry(table);
   const owners = matched(rows, columns, results);
   const texts = new Map<Cell, string>();
@@ -59,7 +59,7 @@ export function fill(bytes: Buffer, results: readonly SubmissionResult[], most: 
     const [cell, name] = [row[columns.points]!, result?.name ?? nameIn(row, columns)];
     if (result === undefined) absent.push(name);
     else if (result.total === null) left.push(`${name} (could not be read)`);
-    else if (NOT_FOR_POINTS.test(cell.text.trim())) left.push(`${name} (the sheet says ${cell.text.trim()})`);
+    else if (NOT_FOR_POINTS.test(cell.text.trim())) left.push(`${name} (the gradebook says ${cell.text.trim()})`);
     else {
       const full = numberOf(columns.most === undefined ? columns.outOf : row[columns.most]?.text) ?? most;
       if (full !== most) outOf = full;
@@ -106,18 +106,18 @@ export function tellFilled(
 ): string[] {
   const listed = (what: string, names: readonly string[]): string[] =>
     names.length === 0 ? [] : [`${what}: ${names.join('; ')}`];
-  const who = count === 1 ? '1 person has' : `${count} people have`;
+  const who = count === 1 ? '1 learner' : `${count} learners`;
   return [
     '',
-    `${file}: ${who} their points in "${column}".`,
-    ...(earlier === undefined ? [] : [`The sheet as it was is ${earlier} now.`]),
+    `${file}: entered points for ${who} in "${column}".`,
+    ...(earlier === undefined ? [] : [`The previous gradebook was saved as ${earlier}.`]),
     ...(outOf === undefined
       ? []
-      : [`The sheet counts out of ${outOf}, and not ${most}: the points were multiplied.`]),
-    ...listed('Handed in, and not found in the sheet; enter them yourself', unmatched),
-    ...(isInCodePage && unmatched.length > 0 ? ['If names look garbled, save the sheet as CSV UTF-8.'] : []),
-    ...listed('In the sheet, and handed in nothing', absent),
-    ...listed('Left as it was', left),
-    ...listed('Had other points before', replaced),
+      : [`The gradebook column is out of ${outOf}, not ${most}, so the points were scaled.`]),
+    ...listed('Submitted but not in the gradebook; enter these manually', unmatched),
+    ...(isInCodePage && unmatched.length > 0 ? ['If names look garbled, save the gradebook as CSV UTF-8.'] : []),
+    ...listed('In the gradebook, but no submission', absent),
+    ...listed('Left unchanged', left),
+    ...listed('Previous points replaced', replaced),
   ];
 }

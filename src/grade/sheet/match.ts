@@ -33,7 +33,7 @@ export function matched(rows: readonly Row[], columns: Columns, results: readonl
   const found = new Map<Row, SubmissionResult>();
   const unmatched: string[] = [];
   for (const { result, fits, rank, doubt } of claims) {
-    const why = fits.length > 1 ? `${fits.length} rows fit` : doubt;
+    const why = fits.length > 1 ? `${fits.length} rows match` : doubt;
     if (fits.length === 1 && rivals(fits).filter((each) => each.rank <= rank).length === 1) found.set(fits[0]!, result);
     else unmatched.push(why === undefined ? result.name : `${result.name} (${why})`);
   }
@@ -48,10 +48,10 @@ function claimOf(result: SubmissionResult, withId: readonly Row[], named: Claim,
   const [row] = withId;
   if (row !== undefined) {
     const isAnother = named.fits.length > 0 || isStranger(result, row, columns);
-    return isAnother ? doubted(`in the sheet, ${result.id} is ${nameIn(row, columns)}`) : { fits: withId, rank: 0 };
+    return isAnother ? doubted(`in the gradebook, ${result.id} is ${nameIn(row, columns)}`) : { fits: withId, rank: 0 };
   }
   const needsId = result.id !== undefined && result.system !== undefined && result.system === columns.internal?.system;
-  return needsId && named.fits.length > 0 ? doubted('the sheet has this name with another id') : named;
+  return needsId && named.fits.length > 0 ? doubted('the gradebook lists this name with a different ID') : named;
 }
 
 /** Finds those that have any of some keys. */

@@ -7,7 +7,7 @@ import type { Broken, Promised } from './promise.ts';
 import { nodes } from './words.ts';
 
 export const accuses: Promised = {
-  sentence: 'A peer is accused exactly when it stays silent: it misses an ack, or does not deny in time.',
+  sentence: 'A peer is suspected or declared dead exactly when it fails a probe or does not refute in time.',
   since: 5,
   isAboutTalk: false,
   broken: (now, given, step) =>
@@ -27,11 +27,11 @@ function wrongVerdict(now: Moment): Broken | undefined {
     if (told.has(member)) continue;
     const [did, before] = [beliefIn(now.view, member), beliefIn(now.before!.view, member)];
     const right = member === silent ? 'dead' : before;
-    const why = member === silent ? ': no ack came with the seq of the last ping' : '';
-    if (did !== right) return { did: `believes node ${member} ${did}`, right: `${right}${why}` };
+    const why = member === silent ? ': no ack matched the seq of the last ping' : '';
+    if (did !== right) return { did: `considers node ${member} ${did}`, right: `${right}${why}` };
   }
   if (silent === undefined || now.view.known.has(`dead/${silent}`)) return undefined;
-  return { did: `believes node ${silent} dead, and writes no rumor that says so`, right: 'everybody is told' };
+  return { did: `declares node ${silent} dead but writes no update`, right: 'a membership update' };
 }
 
 const STATES = ['alive', 'suspect', 'dead'];

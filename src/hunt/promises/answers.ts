@@ -12,7 +12,7 @@ interface Sent {
 }
 
 export const answers: Promised = {
-  sentence: 'A node answers the messages that need an answer, and no others.',
+  sentence: 'A node replies to exactly those messages that need a reply.',
   since: 2,
   isAboutTalk: true,
   broken(now, _given, step) {
@@ -33,8 +33,8 @@ export const answers: Promised = {
         : words;
     const asked = `"${wordsOf(event.message, event.from, now.node)}" from node ${event.from}`;
     return {
-      did: sent.length === 0 ? `does not answer ${asked}` : `gets ${asked}, and sends ${tell(sent)}`,
-      right: right.length === 0 ? 'no answer' : `${tell(right)}${event.message.type === 'digest' ? DIFFERS : ''}`,
+      did: sent.length === 0 ? `does not reply to ${asked}` : `receives ${asked} and sends ${tell(sent)}`,
+      right: right.length === 0 ? 'no reply' : `${tell(right)}${event.message.type === 'digest' ? DIFFERS : ''}`,
       rule: step < 4 ? undefined : RULES[event.message.type],
     };
   },
@@ -43,12 +43,12 @@ export const answers: Promised = {
 const DIFFERS = ' (each key where they differ)';
 
 const RULES: Readonly<Record<string, string>> = {
-  push: 'Each update gets one answer. It is news if the node first learned it in this round, and has nothing newer.',
+  push: 'Each update gets one reply. It is news if the node first learned it in this round, and has nothing newer.',
   ping: 'An ack goes back to the node that sent the ping, with the same `seq` and `origin`.',
-  'ping-req': 'A helper pings the target, with the `seq` of the request and the asking node as `origin`.',
-  ack: 'A helper forwards an ack to its `origin`. The origin itself does not answer.',
-  digest: 'A node sends the keys where it is ahead, and asks where it is behind. The greater writer wins a tie.',
-  delta: 'A node answers a delta with the updates that were asked for, and nothing else.',
+  'ping-req': 'A proxy pings the target, with the `seq` of the request and the requester as `origin`.',
+  ack: 'A proxy forwards an ack to its `origin`. The origin itself does not reply.',
+  digest: 'A node sends the keys where it is ahead and requests those where it is behind. Higher writer IDs win ties.',
+  delta: 'A node replies to a delta with the requested updates and nothing else.',
 };
 
 /** What a message must be answered with. */

@@ -6,7 +6,7 @@ import { livingFor, nodes } from './words.ts';
 
 export const asks: Promised = {
   sentence:
-    'In each round, a node pings one peer that it believes alive. If no ack comes in time, it asks others to try.',
+    'Each round, a node pings one live peer. If no ack arrives in time, it starts an indirect probe.',
   since: 5,
   isAboutTalk: true,
   broken(now, given) {
@@ -23,23 +23,23 @@ function wrongPing(now: Moment, given: Given): Broken | undefined {
   if (probes.length !== count || !targets.every((target) => living.includes(target))) {
     return {
       did: `pings ${nodes(targets)}`,
-      right: count === 0 ? 'nobody is left to ping' : `a ping to a peer that it believes alive: ${nodes(living)}`,
+      right: count === 0 ? 'no ping: no live peers' : `a ping to a peer that it considers alive: ${nodes(living)}`,
     };
   }
   const [probe] = probes;
   if (probe === undefined) return undefined;
   const { seq } = probe;
   if ([...backFrom(now.before)].some((past) => probesIn(past).some((other) => other.seq === seq))) {
-    return { did: `uses seq ${seq} for two different pings`, right: 'a new number for each ping' };
+    return { did: `uses seq ${seq} for two different pings`, right: 'a new seq for each ping' };
   }
   const ping = sendsOf(now).find(({ message }) => message.type === 'ping' && message.seq === seq)!;
   if (ping.message.origin !== now.node)
     return {
       did: `names node ${ping.message.origin} as the origin of its ping`,
-      right: `node ${now.node}, who wants to know`,
+      right: `node ${now.node}, which started the probe`,
     };
   if (timersOf(now).some(({ after }) => after === given.pingTimeout)) return undefined;
-  return { did: 'sets no timer for its ping', right: `one that goes off after pingTimeout, ${given.pingTimeout} ms` };
+  return { did: 'sets no timer for its ping', right: `one that fires after pingTimeout, ${given.pingTimeout} ms` };
 }
 
 /** Each peer once, before anybody has their second turn. Once somebody was accused, more than one order is right. */
@@ -55,7 +55,7 @@ function wrongTurn(now: Moment, { members, probeOrder }: Given): Broken | undefi
   if (new Set(turn).size === turn.length) return undefined;
   return {
     did: `pings node ${turn.at(-1)} again`,
-    right: `first ${nodes(others.filter((other) => !turn.includes(other)))}: it is their turn`,
+    right: `${nodes(others.filter((other) => !turn.includes(other)))} first, to finish the pass`,
   };
 }
 
@@ -71,21 +71,21 @@ function wrongHelp(now: Moment, given: Given, timer: string): Broken | undefined
   const told = asked.map(({ to }) => to);
   if (told.length !== count || new Set(told).size !== count || !told.every((peer) => helpers.includes(peer))) {
     return {
-      did: `asks ${nodes(told)} for help`,
-      right: isDue ? helpWanted(count, helpers) : 'no ping-req: that ping was answered, or is an old one',
+      did: `sends a ping-req to ${nodes(told)}`,
+      right: isDue ? helpWanted(count, helpers) : 'no ping-req: that ping was acked, or is from an earlier probe',
     };
   }
   const wrong = asked.find(({ message }) => message.seq !== probe!.seq || message.target !== probe!.target)?.message;
   return (
     wrong && {
-      did: `asks for a ping to node ${wrong.target} with number ${wrong.seq}`,
-      right: `to node ${probe!.target}, with number ${probe!.seq}`,
+      did: `requests a ping to node ${wrong.target} with seq ${wrong.seq}`,
+      right: `to node ${probe!.target}, with seq ${probe!.seq}`,
     }
   );
 }
 
 function helpWanted(count: number, helpers: readonly NodeId[]): string {
-  if (helpers.length === 0) return 'no ping-req: the silent node cannot help, and nobody else is left';
+  if (helpers.length === 0) return 'no ping-req: the target is the only peer left';
   if (count === 0) return 'no ping-req: proxies is 0';
   return `a ping-req to ${count === helpers.length ? '' : `${count} of these: `}${nodes(helpers)}`;
 }

@@ -5,7 +5,7 @@ import type { Promised } from './promise.ts';
 import { sameData } from './same-data.ts';
 
 export const compares: Promised = {
-  sentence: 'Every `repairEvery` rounds, a node sends one other a digest of all that it knows.',
+  sentence: 'Every `repairEvery` rounds, a node sends one peer a digest of everything it knows.',
   since: 7,
   isAboutTalk: true,
   broken(now, { repairEvery }) {
@@ -17,7 +17,7 @@ export const compares: Promised = {
     const isDue = last === -1 ? digests.length > 0 || rounds.length + 1 >= repairEvery : last + 1 === repairEvery;
     const count = isDue ? 1 : 0;
     if (digests.length !== count) {
-      const since = last === -1 ? 'and has sent none yet' : `${plural(last + 1, 'round')} after its last`;
+      const since = last === -1 ? 'with none sent before' : `${plural(last + 1, 'round')} after the previous one`;
       return {
         did: `sends ${plural(digests.length, 'digest')}, ${since}`,
         right: `${plural(count, 'digest')}, because repairEvery is ${repairEvery}`,

@@ -1,11 +1,10 @@
 import type { Update } from '../../gossip/types.ts';
-import { plural } from '../../terminal/line.ts';
 import { factOf } from '../../view/columns/talk.ts';
 import { backFrom, isSame, type Moment } from '../moment.ts';
 import type { Promised } from './promise.ts';
 
 export const cools: Promised = {
-  sentence: 'News is hot. It cools after exactly `k` unnecessary calls in a row, and stays cool.',
+  sentence: 'A new rumor is hot. It cools after exactly `k` redundant pushes in a row, and stays cooled.',
   since: 4,
   isAboutTalk: false,
   broken(now, { k }) {
@@ -15,9 +14,9 @@ export const cools: Promised = {
       const contacts = isNews ? 0 : unnecessaryContacts(now, update);
       const right = isNews || (before.hot.has(key) && contacts < k);
       if (now.view.hot.has(key) === right) continue;
-      if (isNews) return { did: `does not spread ${key}, which it has just learned`, right: 'news is hot' };
-      if (!before.hot.has(key)) return { did: `spreads ${key} again after it has cooled`, right: 'it stays cool' };
-      const calls = plural(contacts, 'unnecessary call');
+      if (isNews) return { did: `does not spread ${key}, which it has just learned`, right: 'a new rumor is hot' };
+      if (!before.hot.has(key)) return { did: `spreads ${key} again after it has cooled`, right: 'it stays cooled' };
+      const calls = `${contacts} redundant ${contacts === 1 ? 'push' : 'pushes'}`;
       return {
         did: `${right ? 'stops spreading' : 'still spreads'} ${factOf(update)} after ${calls} in a row`,
         right: `${right ? 'it stays hot' : 'it cools'}, because k is ${k}`,

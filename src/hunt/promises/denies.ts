@@ -5,7 +5,7 @@ import { openProbe, TELLING } from './probe.ts';
 import type { Broken, Promised } from './promise.ts';
 
 export const denies: Promised = {
-  sentence: 'An accused node is told so, and denies it in a greater incarnation.',
+  sentence: 'A suspect is notified, and refutes the suspicion with a higher incarnation.',
   since: 6,
   isAboutTalk: true,
   broken: (now) => wrongDenial(now) ?? notPinged(now) ?? notTold(now),
@@ -19,15 +19,15 @@ function wrongDenial(now: Moment): Broken | undefined {
   );
   const said = now.view.known.get(key);
   if (newest === undefined)
-    return said && { did: `says "${factOf(said)}", and nobody has asked`, right: 'nothing: it was not accused' };
+    return said && { did: `announces "${factOf(said)}" unprompted`, right: 'no update: there is nothing to refute' };
   const right = newest.value === 'alive' ? newest.version : 3 * (incarnationOf(newest.version) + 1) + 1;
   if (said?.version === right) return undefined;
   const because =
     newest.value === 'alive'
-      ? 'nobody has accused it'
-      : `it was called ${newest.value} in incarnation ${incarnationOf(newest.version)}`;
+      ? 'there is nothing to refute'
+      : `it was marked ${newest.value} in incarnation ${incarnationOf(newest.version)}`;
   return {
-    did: `says of itself "${said === undefined ? 'nothing' : factOf(said)}"`,
+    did: `stores "${said === undefined ? 'nothing' : factOf(said)}" about itself`,
     right: `alive in incarnation ${incarnationOf(right)}, since ${because}`,
   };
 }
@@ -40,7 +40,7 @@ function notPinged(now: Moment): Broken | undefined {
     sendsOf(now).some(({ to, message }) => to === silent && message.type === 'ping' && message.seq === TELLING)
   )
     return undefined;
-  return { did: `accuses node ${silent}, and does not send it \`pingOnce\``, right: 'that ping, to tell it at once' };
+  return { did: `suspects node ${silent} without sending it \`pingOnce\``, right: 'a ping to notify it immediately' };
 }
 
 /** What is said about somebody travels with each ping to them, and with each ack of theirs. */
@@ -52,10 +52,10 @@ function notTold(now: Moment): Broken | undefined {
     const told = message.updates ?? [];
     const needed = said !== undefined && (said.value !== 'alive' || about === now.node);
     if (needed && !told.some((update) => isSame(update, said)))
-      return { did: `leaves "${factOf(said)}" out of its ${message.type} to node ${to}`, right: 'that statement too' };
+      return { did: `leaves "${factOf(said)}" out of its ${message.type} to node ${to}`, right: 'to piggyback it' };
     const untrue = told.find((update) => !isSame(update, now.view.known.get(update.key)));
     if (untrue !== undefined)
-      return { did: `tells node ${to} "${factOf(untrue)}"`, right: 'only statements that it has stored' };
+      return { did: `tells node ${to} "${factOf(untrue)}"`, right: 'only updates that it has stored' };
   }
   return undefined;
 }

@@ -4,7 +4,7 @@ import { heardIn, isSame, wins, type Moment, type View } from '../moment.ts';
 import type { Broken, Promised } from './promise.ts';
 
 export const newest: Promised = {
-  sentence: 'For each key, a node keeps the newest update that it has heard.',
+  sentence: 'For each key, a node keeps the newest update that it has received.',
   since: 2,
   isAboutTalk: false,
   broken: (now) => wrongKnowledge(now) ?? (heardIn(now).length > 0 ? wrongBelief(now) : undefined),
@@ -18,12 +18,12 @@ function wrongKnowledge(now: Moment): Broken | undefined {
     if (isSame(known, right) && known?.value === right.value) continue;
     // What it says about members itself is for other promises to judge.
     if (memberIn(key) !== undefined && known !== undefined && wins(known, right)) continue;
-    return { did: `believes ${tell(key, known)}`, right: tell(key, right) };
+    return { did: `holds ${tell(key, known)}`, right: tell(key, right) };
   }
   const invented = [...now.view.known.keys()].find((key) => !newest.has(key) && memberIn(key) === undefined);
   return invented === undefined
     ? undefined
-    : { did: `believes ${tell(invented, now.view.known.get(invented))}`, right: 'nobody has told it so' };
+    : { did: `holds ${tell(invented, now.view.known.get(invented))}`, right: 'only updates it has received' };
 }
 
 function tell(key: string, update: Update | undefined): string {
@@ -42,7 +42,7 @@ export function wrongBelief(
     if (!about(member)) continue;
     const [belief, right] = [beliefIn(view, member), member === node ? 'alive' : stateIn(view, member)];
     if (belief !== right)
-      return { did: `believes node ${member} ${belief}`, right: `${right}, as its newest statement says` };
+      return { did: `considers node ${member} ${belief}`, right: `${right}, as in the latest update` };
   }
   return undefined;
 }

@@ -2,9 +2,9 @@ import type { NodeId } from '../../gossip/types.ts';
 import { beliefIn } from './newest.ts';
 import type { Given, Moment } from '../moment.ts';
 
-/** `nobody`, `node 1`, `nodes 1 and 2`. */
+/** `no node`, `node 1`, `nodes 1 and 2`. */
 export function nodes(ids: readonly NodeId[]): string {
-  if (ids.length === 0) return 'nobody';
+  if (ids.length === 0) return 'no node';
   return `${ids.length === 1 ? 'node' : 'nodes'} ${listOf(ids.map(String))}`;
 }
 

@@ -29,9 +29,9 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
   };
   const [source, target] = [resolve(from, 'steps'), join(root, 'steps')];
   const steps = STEPS.filter((step) => existsSync(join(source, fileOf(step))));
-  const noWorkshop = 'there is no workshop there; name the folder that has your steps/ in it';
+  const noWorkshop = 'no workshop found there; pass the folder that contains your steps/';
   if (steps.length === 0) refuse(tellNearFile(from, 'folder') ?? tellNearFile(source, 'folder') ?? noWorkshop);
-  if (truePath(resolve(from)) === truePath(root)) refuse('you are in that folder; type this in the new one');
+  if (truePath(resolve(from)) === truePath(root)) refuse('that is the current folder; run this command in the new one');
   const misnamed = STEPS.map((step) => misnamedIn(source, step)).find(Boolean);
   if (misnamed !== undefined) refuse(`steps/${misnamed}`);
   const outside = steps

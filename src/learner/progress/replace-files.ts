@@ -24,7 +24,7 @@ export interface Change {
 
 /** Puts the solutions of the steps before `step` into `steps/`. */
 export function catchUp(root: string, step: Step, now: Date): Change {
-  if (step.number === 1) throw new UsageError('there is nothing to catch up before step 1');
+  if (step.number === 1) throw new UsageError('there is nothing to catch up on before step 1');
   const { found, progress } = loadProgress(join(root, STATE_FILE));
   // If they were only looking at that step, undo leads to the last one that they had begun.
   const at = found && progress.current !== step.number ? progress.current : undefined;
@@ -56,7 +56,7 @@ export function replace(root: string, steps: readonly Step[], wanted: (step: Ste
     for (const [step, content] of different) replaceFile(fileIn(root, step), content);
   } catch (error) {
     if (!(error instanceof FileTrouble)) throw error;
-    if (!putBack(before)) throw new FileTrouble(`${error.message}; what was in steps is in ${backup}`);
+    if (!putBack(before)) throw new FileTrouble(`${error.message}; your previous step files are in ${backup}`);
     if (backup !== undefined) dropBackup(root, backup);
     throw new FileTrouble(`nothing was changed: ${error.message}`);
   }

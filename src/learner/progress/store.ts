@@ -58,7 +58,7 @@ export function loadProgress(file: string): Loaded {
   }
   const version = versionOf(text);
   if (typeof version === 'number' && version > VERSION) {
-    const notice = `${nameOf(file)} was written by a newer version of the workshop; it is left as it is, and this session is not remembered.`;
+    const notice = `${nameOf(file)} was written by a newer version of the workshop; it was left unchanged, and this session's progress will not be saved.`;
     return { progress: AT_THE_START, found: false, writable: false, notice };
   }
   const progress = version === VERSION ? progressIn(JSON.parse(text)) : undefined;
@@ -75,7 +75,7 @@ export function saveProgress(file: string, progress: Progress): string | undefin
     return undefined;
   } catch (error) {
     if (!(error instanceof FileTrouble)) throw error;
-    return `${error.message}; where you are will not be remembered.`;
+    return `${error.message}; your progress will not be saved.`;
   }
 }
 
@@ -133,8 +133,8 @@ function putAside(file: string): string {
   const aside = `${file}.unreadable`;
   try {
     moveFile(file, aside);
-    return `${nameOf(file)} made no sense; it is kept as ${nameOf(aside)}, and the workshop starts where your code is.`;
+    return `${nameOf(file)} was invalid and has been moved to ${nameOf(aside)}; your progress will be rebuilt from your code.`;
   } catch {
-    return `${nameOf(file)} makes no sense; the workshop starts where your code is.`;
+    return `${nameOf(file)} is invalid; your progress will be rebuilt from your code.`;
   }
 }

@@ -42,7 +42,7 @@ export async function* lookThrough(root: string, code: string, files: readonly W
 
 function tellUntested(folder: string, step: Step, { file }: Written): string {
   const beside = workBeside(folder, step);
-  if (file !== 'missing') return beside === undefined ? 'not begun' : `begun in ${beside}`;
+  if (file !== 'missing') return beside === undefined ? 'not started' : `started in ${beside}`;
   const instead = insteadOf(folder, step);
   return instead === undefined ? 'missing' : `found only ${instead}`;
 }

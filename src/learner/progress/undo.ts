@@ -23,12 +23,12 @@ export function wayBack(backups: readonly Backup[]): Backup[] {
  */
 export function undo(root: string, now: Date): Undone {
   const backups = backupsIn(root);
-  if (backups.length === 0) throw new UsageError('there is no backup to restore; catch-up, reset, update and undo make one');
+  if (backups.length === 0) throw new UsageError('there is no backup to restore; catch-up, reset, update and undo each create one');
   for (const backup of wayBack(backups)) {
     const undone = bringBack(root, backup, now, true);
     if (undone.changed.length > 0) return undone;
   }
-  throw new UsageError('every backup has been brought back already; node rumor undo --list shows them, and node rumor undo <backup> brings back any of them');
+  throw new UsageError('every backup has already been restored; node rumor undo --list lists them, and node rumor undo <backup> restores one');
 }
 
 /** Brings back one backup. It can be undone like everything else. */
@@ -36,7 +36,7 @@ export function undoTo(root: string, named: string, now: Date): Undone {
   // Messages name the whole folder, so that is understood too.
   const name = named.split(/[\\/]/).filter((part) => part !== '').at(-1);
   const backup = backupsIn(root).find((each) => each.name === name);
-  if (backup === undefined) throw new UsageError(`there is no backup ${JSON.stringify(named)}; node rumor undo --list shows those there are`);
+  if (backup === undefined) throw new UsageError(`there is no backup ${JSON.stringify(named)}; node rumor undo --list shows the available ones`);
   return bringBack(root, backup, now, false);
 }
 

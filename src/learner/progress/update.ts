@@ -38,10 +38,10 @@ export interface Updated extends Change {
 export function tellSpared({ number, clash, unknown }: Updated['spared'][number]): string {
   if (clash !== undefined) {
     const advice = 'If you wrote your own, rename it; if you moved ours, move it back. Then update again.';
-    return `Your step ${number} was not changed, because it would have ${clash} twice. ${advice}`;
+    return `Your step ${number} was not changed, because it would declare ${clash} twice. ${advice}`;
   }
   if (unknown !== undefined) {
-    const advice = 'If you renamed or removed that, bring it back. Then update again.';
+    const advice = 'If you renamed or removed it, restore it. Then update again.';
     return `Your step ${number} was not changed, because the new code needs "${unknown}" in your file. ${advice}`;
   }
   return `Your step ${number} was not changed, because with the new code it or a later step might pass fewer tests.`;
@@ -49,8 +49,8 @@ export function tellSpared({ number, clash, unknown }: Updated['spared'][number]
 
 /** What to say of lines that have lost their place. */
 export function tellLeft({ step, task }: Updated['left'][number]): string {
-  const why = task === undefined ? 'has changed where you had edited the given code' : `has no gap “${task}” any more`;
-  return `Step ${step.number} ${why}: what you wrote there is now at the end of the file, as a comment.`;
+  const why = task === undefined ? 'has changed where you edited the provided code' : `no longer has the gap “${task}”`;
+  return `Step ${step.number} ${why}: your lines are now in a comment at the end of the file.`;
 }
 
 /** The steps for which an update is worth asking for. Those before `step`, if one is named. */
