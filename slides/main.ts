@@ -5,6 +5,7 @@ import 'reveal.js/reveal.css';
 import './theme.css';
 import { questions, repository } from 'virtual:course';
 import { GossipSim } from './element/gossip-sim.ts';
+import { GossipWalkthrough } from './element/gossip-walkthrough.ts';
 import { deckOf, pathIn } from './sections.ts';
 import { isExercise, minutesOf, textOf, type Slide } from './slides.ts';
 import { Countdown } from './stage/countdown.ts';
@@ -32,6 +33,7 @@ const tallies = new Map<Element, Tally>();
 const theme = new Theme();
 
 customElements.define('gossip-sim', GossipSim);
+customElements.define('gossip-walkthrough', GossipWalkthrough);
 const run = runIn(query);
 if (run === undefined) fill(document.querySelector('.slides')!);
 else document.querySelector('.slides')!.append(run);
@@ -56,7 +58,7 @@ const deck = new Reveal({
   keyboardCondition: (event: KeyboardEvent | Pick<KeyboardEvent, 'keyCode'>) => !(event.keyCode === SPACE && 'composedPath' in event && isPressable(event.composedPath()[0])),
 });
 
-deck.addKeyBinding({ keyCode: ENTER, key: 'Enter', description: 'Play or pause the picture, or the countdown' }, () => {
+deck.addKeyBinding({ keyCode: ENTER, key: 'Enter', description: 'Play or pause the simulation or countdown' }, () => {
   if (deck.isOverview()) return deck.toggleOverview(false);
   if (currentSims().length > 0) playOrPause();
   else countdowns.get(deck.getCurrentSlide())?.toggle();
@@ -66,15 +68,15 @@ document.querySelector('.slides')!.addEventListener('click', ({ target }) => {
 });
 ANSWERS.forEach((keyCode, answer) => {
   const key = 'abc'[answer]!;
-  deck.addKeyBinding({ keyCode, key, description: `On a question: one hand more for ${key}` }, () => {
+  deck.addKeyBinding({ keyCode, key, description: `On a question: add a vote for ${key}` }, () => {
     const tally = tallies.get(deck.getCurrentSlide());
     if (tally !== undefined && !deck.isPaused()) tally.raise(answer);
     else if (key === 'b') deck.togglePause();
   });
 });
-deck.addKeyBinding({ keyCode: BACKSPACE, key: 'Backspace', description: 'On a question: take the last hand back' }, () => tallies.get(deck.getCurrentSlide())?.takeBack());
-deck.addKeyBinding({ keyCode: 77, key: 'M', description: 'More controls for the picture' }, () => currentSims().forEach((sim) => sim.toggleAttribute('more')));
-deck.addKeyBinding({ keyCode: 84, key: 'T', description: 'Light, for a bright room, or dark' }, () => theme.toggle());
+deck.addKeyBinding({ keyCode: BACKSPACE, key: 'Backspace', description: 'On a question: undo the last vote' }, () => tallies.get(deck.getCurrentSlide())?.takeBack());
+deck.addKeyBinding({ keyCode: 77, key: 'M', description: 'Show more simulation controls' }, () => currentSims().forEach((sim) => sim.toggleAttribute('more')));
+deck.addKeyBinding({ keyCode: 84, key: 'T', description: 'Switch between the light and dark themes' }, () => theme.toggle());
 deck.on('ready', () => {
   // Reveal calls itself an application, which takes a screen reader's own keys away.
   deck.getRevealElement()?.removeAttribute('role');
@@ -88,7 +90,9 @@ deck.on('ready', () => {
   enter();
 });
 deck.on('slidechanged', enter);
+deck.on('fragmentshown', finishComparison);
 deck.on('pdf-ready', async () => {
+  await Promise.all([...document.querySelectorAll<GossipWalkthrough>('gossip-walkthrough')].map(({ ready }) => ready));
   await Promise.all([...document.querySelectorAll('gossip-sim')].map((sim) => standStill(sim as GossipSim)));
   requestAnimationFrame(() => {
     document.body.dataset['printable'] = 'yes';
@@ -129,7 +133,7 @@ function nameLandmarks(): void {
   document.querySelector('.aria-status')?.setAttribute('role', 'status');
   const number = document.querySelector('.slide-number')!;
   number.setAttribute('role', 'navigation');
-  number.setAttribute('aria-label', 'Number of the slide');
+  number.setAttribute('aria-label', 'Slide number');
 }
 
 function addCountdowns(): void {
@@ -155,6 +159,14 @@ function playOrPause(): void {
   const sims = currentSims();
   const playing = sims.some((sim) => sim.playing);
   for (const sim of sims) if (sim.playing === playing) sim.toggle();
+}
+
+/** A comparison's captions describe its last stop, so revealing them also moves both runs there. */
+function finishComparison(): void {
+  for (const sim of deck.getCurrentSlide()?.querySelectorAll<GossipSim>('.pair.current-fragment gossip-sim') ?? []) {
+    const last = sim.stops.at(-1);
+    if (last !== undefined) sim.seek(last.round);
+  }
 }
 
 function currentSims(): GossipSim[] {

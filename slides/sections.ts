@@ -42,7 +42,7 @@ export function deckOf(path: Path, texts: Readonly<Record<string, string>>): Sli
   const shown = all.filter(({ dayOnly }) => dayOnly !== true || path === 'day' || path === 'all');
   const slides = shown.flatMap(({ name }) => {
     const text = texts[name];
-    if (text === undefined) throw new Error(`slides/content/${name}.md is missing; it is a row in slides/sections.ts`);
+    if (text === undefined) throw new Error(`slides/content/${name}.md is missing, but slides/sections.ts lists it`);
     return slidesOf(name, text);
   });
   return slides.filter((slide) => minutesOf(slide, path) > 0);

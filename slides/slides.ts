@@ -39,7 +39,7 @@ export function slidesOf(section: string, text: string): Slide[] {
   const plain = text.replaceAll('\r\n', '\n').replace(/^(---|Note:|<!-- minutes=.*-->|\{question \d+\})[ \t]+$/gm, '$1');
   return cutAtRules(plain).map((part, index) => {
     const head = /^\s*<!-- minutes=(\d+)(?: short=(\d+))?(?: day=(\d+))?(?: class="([\w -]+)")? -->\n/.exec(part);
-    if (head === null) throw new Error(`${section}, slide ${index + 1}: the first line must be like <!-- minutes=4 short=2 day=5 class="step" -->`);
+    if (head === null) throw new Error(`${section}, slide ${index + 1}: the first line must look like <!-- minutes=4 short=2 day=5 class="step" -->`);
     const [line, minutes, short, day = minutes, classes = ''] = head;
     return { section, markdown: part.slice(line.length), classes, minutes: Number(minutes), short: short === undefined ? undefined : Number(short), day: Number(day) };
   });

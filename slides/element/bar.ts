@@ -38,7 +38,7 @@ export class Bar {
       this.#seed.value = String(run.settings.seed);
       used();
     });
-    this.element = el('div', { class: 'bar' }, this.#play, button('−1', () => step(-1), '', '−1: one round back'), button('+1', () => step(1), '', '+1: one round on'),
+    this.element = el('div', { class: 'bar' }, this.#play, button('−1', () => step(-1), '', '−1: previous round'), button('+1', () => step(1), '', '+1: next round'),
       this.#timeline, this.#round, button('Reset', reset), more);
     this.more = [el('label', {}, 'Speed', this.#speed), el('label', {}, 'Seed', this.#seed)];
   }

@@ -1,5 +1,5 @@
 import { BOTTOM, FONT, LEAST_HEIGHT, LEFT, RIGHT } from './chart.ts';
-import { BLUE, INK, MUTED } from './palette.ts';
+import { GRAY, INK, MUTED } from './palette.ts';
 
 export interface Bars {
   /** How often each node was called so far. */
@@ -9,6 +9,7 @@ export interface Bars {
 }
 
 const TOP = 42;
+const LABEL_WIDTH = 56;
 
 /** Draws how often each node was called, against what a fair choice would give. */
 export function paintBars(ctx: CanvasRenderingContext2D, width: number, height: number, { calls, fanout, rounds }: Bars): void {
@@ -19,7 +20,7 @@ export function paintBars(ctx: CanvasRenderingContext2D, width: number, height: 
   const most = Math.max(8, fair * 1.5, ...calls);
   const y = (count: number): number => TOP + (1 - count / most) * (height - TOP - BOTTOM);
   const step = (width - LEFT - RIGHT) / calls.length;
-  ctx.fillStyle = BLUE;
+  ctx.fillStyle = GRAY;
   calls.forEach((count, node) => ctx.fillRect(LEFT + node * step + step * 0.15, y(count), step * 0.7, y(0) - y(count)));
   ctx.strokeStyle = INK;
   ctx.setLineDash([7, 6]);
@@ -32,14 +33,14 @@ export function paintBars(ctx: CanvasRenderingContext2D, width: number, height: 
   ctx.fillStyle = INK;
   ctx.textBaseline = 'middle';
   ctx.textAlign = 'left';
-  ctx.fillText('calls received', LEFT, 15);
+  ctx.fillText('times picked', 0, 15);
   ctx.textAlign = 'right';
-  ctx.fillText(`fair: ${fair}`, width - RIGHT, 15);
+  ctx.fillText(`expected: ${fair}`, width - RIGHT, 15);
   ctx.fillStyle = MUTED;
   ctx.fillText('0', LEFT - 8, y(0));
   ctx.fillText(String(fair), LEFT - 8, y(fair));
   ctx.textAlign = 'center';
   calls.forEach((_, node) => {
-    if (calls.length <= 16 || node % 5 === 0) ctx.fillText(String(node), LEFT + (node + 0.5) * step, y(0) + 24);
+    if (calls.length <= 16 || node % (5 * Math.ceil(LABEL_WIDTH / (5 * step))) === 0) ctx.fillText(String(node), LEFT + (node + 0.5) * step, y(0) + 24);
   });
 }

@@ -94,7 +94,7 @@ function paintAxes(ctx: CanvasRenderingContext2D, width: number, { rounds, top }
     ctx.moveTo(LEFT, y(share));
     ctx.lineTo(width - RIGHT, y(share));
     ctx.stroke();
-    ctx.fillText(top === undefined ? `${share * 100} %` : String(Math.round(share * top)), LEFT - 8, y(share));
+    ctx.fillText(top === undefined ? `${share * 100}%` : String(Math.round(share * top)), LEFT - 8, y(share));
   }
   ctx.textAlign = 'center';
   const gap = GAPS.find((each) => x(each) - x(0) > LABEL) ?? rounds;
@@ -116,10 +116,10 @@ function paintPlayhead(ctx: CanvasRenderingContext2D, x: number, { y }: Scale): 
 
 /** Where the names of the lines stand above them, in as many rows as they need. */
 function placeKey(ctx: CanvasRenderingContext2D, width: number, lines: readonly Line[]): Place[] {
-  let [x, y] = [LEFT, 0];
+  let [x, y] = [0, 0];
   return lines.map((line) => {
     const needed = DASH + 6 + ctx.measureText(line.name).width;
-    if (x > LEFT && x + needed > width - RIGHT) [x, y] = [LEFT, y + 1];
+    if (x > 0 && x + needed > width - RIGHT) [x, y] = [0, y + 1];
     const place = { line, x, y };
     x += needed + GAP;
     return place;

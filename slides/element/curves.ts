@@ -4,7 +4,7 @@ import type { Totals } from '../model/frame.ts';
 import type { Run } from '../model/run.ts';
 import type { Settings, View } from '../model/settings.ts';
 import { valueLook } from './looks.ts';
-import { BLUE, INK, MUTED, ORANGE, PINK, VERMILLION } from './palette.ts';
+import { INK, MUTED, ORANGE, PINK, VERMILLION, VIOLET, YELLOW } from './palette.ts';
 
 export interface Line {
   readonly name: string;
@@ -39,9 +39,9 @@ interface Measure {
 
 const MEASURES: Readonly<Record<View, (run: Run) => Measure[]>> = {
   rumor: ({ settings }) => {
-    const knows: Measure = { name: 'knows', color: INK, share: ({ knowing }, { nodes }) => knowing / nodes, start: firstShare };
-    if (settings.step < FIRST_WITH_DECAY) return [{ ...knows, name: 'share that knows', color: ORANGE }];
-    return [knows, { name: settings.plain ? 'calls' : 'infective', color: ORANGE, share: ({ hot }, { nodes }) => hot / nodes, start: firstShare }];
+    const knows: Measure = { name: 'reached', color: VIOLET, share: ({ knowing }, { nodes }) => knowing / nodes, start: firstShare };
+    if (settings.step < FIRST_WITH_DECAY) return [{ ...knows, color: ORANGE }];
+    return [knows, { name: settings.plain ? 'sending' : 'infective', color: ORANGE, share: ({ hot }, { nodes }) => hot / nodes, start: firstShare }];
   },
   // The colour of each is that of its nodes.
   values: ({ film }) => {
@@ -54,8 +54,8 @@ const MEASURES: Readonly<Record<View, (run: Run) => Measure[]>> = {
   beliefs: (run) => {
     const { film, settings } = run;
     if (countsPairs(settings)) return pairsOf(run);
-    if (film !== undefined && hasCrash(film.scenario)) return [{ name: 'share that knows of the death', color: BLUE, share: ({ believers }, { nodes }) => believers / (nodes - 1) }];
-    return [{ name: 'share alive, called dead', color: VERMILLION, share: ({ accused }, { nodes }) => accused / nodes }];
+    if (film !== undefined && hasCrash(film.scenario)) return [{ name: 'aware of the crash', color: YELLOW, share: ({ believers }, { nodes }) => believers / (nodes - 1) }];
+    return [{ name: 'falsely declared dead', color: VERMILLION, share: ({ accused }, { nodes }) => accused / nodes }];
   },
   calls: () => [],
 };
@@ -63,7 +63,7 @@ const MEASURES: Readonly<Record<View, (run: Run) => Measure[]>> = {
 /** The wrong beliefs (somebody takes somebody for dead who lives) and the suspicions, as parts of the most that there is. */
 function pairsOf(run: Run): Measure[] {
   const top = topOf(run) ?? 1;
-  const wrong: Measure = { name: 'wrong beliefs', color: VERMILLION, share: ({ wrongPairs }) => wrongPairs / top };
+  const wrong: Measure = { name: 'false positives', color: VERMILLION, share: ({ wrongPairs }) => wrongPairs / top };
   if (run.settings.step < FIRST_WITH_SUSPICION) return [wrong];
   return [wrong, { name: 'suspicions', color: PINK, share: ({ suspicions }) => suspicions / top }];
 }
@@ -84,7 +84,7 @@ export function linesOf(run: Run, round: number): Line[] {
     lines.push({ name, shares: theoryOf(film.scenario), color: INK, width: 2, dash: [7, 6], grows: false });
   }
   const top = topOf(run) ?? 1;
-  if (earlier !== undefined) lines.push({ name: 'run before', shares: earlier.map((height) => height / top), color: MUTED, width: 2, dash: [2, 4], grows: false });
+  if (earlier !== undefined) lines.push({ name: 'previous run', shares: earlier.map((height) => height / top), color: MUTED, width: 2, dash: [2, 4], grows: false });
   return lines;
 }
 

@@ -7,19 +7,19 @@ export type Knob =
   | { readonly name: keyof Turnable; readonly label: string; readonly numeric?: true; readonly options: readonly (readonly [value: string, label: string])[] };
 
 const plain = String;
-const percent = (value: number): string => `${Math.round(value * 100)} %`;
+const percent = (value: number): string => `${Math.round(value * 100)}%`;
 
 /** How far each of them turns on a slide. `steps` are the steps that the step knob offers. */
 const KNOBS: Readonly<Record<string, (steps: readonly number[]) => Knob>> = {
   fanout: () => ({ name: 'fanout', label: 'Fanout', min: 1, max: 6, step: 1, format: plain }),
   k: () => ({ name: 'k', label: 'k', min: 1, max: 5, step: 1, format: plain }),
   loss: () => ({ name: 'loss', label: 'Loss', min: 0, max: 0.6, step: 0.05, format: percent }),
-  duplicate: () => ({ name: 'duplicate', label: 'Arrive twice', min: 0, max: 0.6, step: 0.05, format: percent }),
-  proxies: () => ({ name: 'proxies', label: 'Helpers asked', min: 0, max: 3, step: 1, format: plain }),
+  duplicate: () => ({ name: 'duplicate', label: 'Duplicates', min: 0, max: 0.6, step: 0.05, format: percent }),
+  proxies: () => ({ name: 'proxies', label: 'Proxies', min: 0, max: 3, step: 1, format: plain }),
   nodes: () => ({ name: 'nodes', label: 'Nodes', numeric: true, options: [20, 40, 100, 200, 1000, 2000].map((n) => [String(n), n.toLocaleString('en')]) }),
   step: (steps) => ({ name: 'step', label: 'Code', numeric: true, options: steps.map((step) => [String(step), STEP_NAMES[step] ?? `Step ${step}`]) }),
-  decay: () => ({ name: 'decay', label: 'Lose interest by', options: DECAYS_SHOWN }),
-  chooser: () => ({ name: 'chooser', label: 'Peers chosen by', options: [['step', 'step 01'], ['coin', 'sort() with a coin']] }),
+  decay: () => ({ name: 'decay', label: 'Decay rule', options: DECAYS_SHOWN }),
+  chooser: () => ({ name: 'chooser', label: 'Peer selection', options: [['step', 'step 01'], ['coin', 'random sort()']] }),
 };
 
 export const TURNED_ON_SLIDES: readonly string[] = Object.keys(KNOBS);
@@ -27,6 +27,6 @@ export const TURNED_ON_SLIDES: readonly string[] = Object.keys(KNOBS);
 /** The knob of that name. */
 export function knobOf(name: string, steps: readonly number[]): Knob {
   const knob = Object.hasOwn(KNOBS, name) ? KNOBS[name] : undefined;
-  if (knob === undefined) throw new Error(`<gossip-sim knobs="${name}">: allowed: ${TURNED_ON_SLIDES.join(', ')}`);
+  if (knob === undefined) throw new Error(`<gossip-sim knobs="${name}">: expected one of ${TURNED_ON_SLIDES.join(', ')}`);
   return knob(steps);
 }

@@ -58,7 +58,7 @@ export class Layout {
     });
     root.append(el('style', {}, STYLE), el('div', { class: 'frame' },
       el('div', { class: 'network' }, this.network.canvas, this.#fault),
-      el('div', { class: 'side' }, this.#legend.list, el('div', { class: 'chart' }, this.chart.canvas), this.#legend.counts,
+      el('div', { class: 'side' }, el('div', { class: 'key' }, this.#legend.list, this.#legend.counts), el('div', { class: 'chart' }, this.chart.canvas),
         el('div', { class: 'knobs' }, ...this.#knobs.map(({ element }) => element), ...(this.tools.cuts ? [this.tools.cut] : [])), this.#said, this.#note, this.#panel.element),
       this.#bar.element, el('div', { class: 'more' }, ...this.#bar.more, this.tools.element, this.#link, this.#command), this.#status));
   }
@@ -108,7 +108,7 @@ export class Layout {
     const { nodes } = run.settings;
     network.setAttribute('aria-label', `Network of ${nodes} nodes. ${countWords(picture, position)}`);
     const { calls = new Uint32Array(nodes) } = run.film?.frames[roundAt(position).round - 1]?.totals ?? {};
-    chart.setAttribute('aria-label', run.settings.view === 'calls' ? `Calls received, node by node: ${calls.join(', ')}` : picture.curveWords(position));
+    chart.setAttribute('aria-label', run.settings.view === 'calls' ? `Times picked, per node: ${calls.join(', ')}` : picture.curveWords(position));
   }
 }
 

@@ -20,8 +20,8 @@ const SHAPES: Readonly<Record<Shape, string>> = {
 };
 
 /** What travels, by its colour on the way. */
-const NEWS: Look = { word: 'news', shape: 'dot', color: ORANGE };
-const OLD_NEWS: Look = { word: 'old news', shape: 'dot', color: INK };
+const NEWS: Look = { word: 'new update', shape: 'dot', color: ORANGE };
+const OLD_NEWS: Look = { word: 'redundant', shape: 'dot', color: INK };
 const TALK: Look = { word: 'ping, ack', shape: 'dot', color: MUTED };
 
 /** What the signs mean, how many there are of each, and what was sent. */
@@ -60,16 +60,16 @@ export function countsOf(listed: readonly Look[], looks: readonly Look[]): numbe
 function sentWords(frame: Frame | undefined, { view, step, nodes }: Settings): string {
   const { sent, duplicates } = frame?.totals ?? { sent: 0, duplicates: 0 };
   const all = sent.toLocaleString('en');
-  if (view === 'calls') return `${all} calls`;
+  if (view === 'calls') return `${all} messages`;
   if (view === 'beliefs') return '';
-  if (step < FIRST_WITH_ANSWERS) return `${all} messages, ${duplicates.toLocaleString('en')} of them old news`;
-  return `${all} messages, ${(sent / nodes).toFixed(2)} a node`;
+  if (step < FIRST_WITH_ANSWERS) return `${all} messages\n${duplicates.toLocaleString('en')} redundant`;
+  return `${all} messages\n${(sent / nodes).toFixed(2)} per node`;
 }
 
 /** One line of the legend: shape, word, and a place for the count. */
 function legendLine({ shape, color, word }: Look): { item: HTMLLIElement; count: HTMLElement } {
   const count = el('b');
-  const item = el('li');
+  const item = el('li', shape === 'dot' ? { class: 'traffic' } : {});
   item.innerHTML = `<svg viewBox="0 0 18 18" aria-hidden="true" fill="${color}" stroke="${color}" stroke-width="0">${SHAPES[shape]}</svg>`;
   item.append(word, count);
   return { item, count };

@@ -1,6 +1,6 @@
 import type { Frame, NodeState } from '../model/frame.ts';
 import type { Settings, View } from '../model/settings.ts';
-import { BLUE, GREEN, MUTED, ORANGE, PINK, VERMILLION, YELLOW } from './palette.ts';
+import { BLUE, GRAY, GREEN, INK, MUTED, ORANGE, PINK, VERMILLION, VIOLET, YELLOW } from './palette.ts';
 
 export type Shape = 'ring' | 'disc' | 'square' | 'diamond' | 'triangle' | 'cross' | 'dot';
 
@@ -20,24 +20,24 @@ export interface Looks {
   of(state: NodeState, frame: Frame | undefined): Look;
 }
 
-const SUSCEPTIBLE: Look = { word: 'susceptible', shape: 'ring', color: MUTED };
+const SUSCEPTIBLE: Look = { word: 'susceptible', shape: 'ring', color: INK };
 const INFECTIVE: Look = { word: 'infective', shape: 'square', color: ORANGE };
 const REMOVED: Look = { word: 'removed', shape: 'disc', color: BLUE };
 /** The same three, before anybody has said what epidemics have to do with it. */
-const IN_PLAIN_WORDS = [{ ...SUSCEPTIBLE, word: 'does not know' }, { ...INFECTIVE, word: 'knows' }, { ...REMOVED, word: 'knows, calls no more' }] as const;
-const DEAD: Look = { word: 'dead', shape: 'cross', color: VERMILLION };
-const CALLED: Look = { word: 'called', shape: 'disc', color: BLUE };
-const UNCALLED: Look = { word: 'called by nobody', shape: 'ring', color: MUTED };
-const UNAWARE: Look = { word: 'believes all alive', shape: 'ring', color: MUTED };
-const AWARE: Look = { word: 'believes some dead', shape: 'disc', color: BLUE };
-const SUSPECTING: Look = { word: 'doubts somebody', shape: 'disc', color: BLUE };
-const SUSPECTED: Look = { word: 'alive, suspected', shape: 'triangle', color: PINK };
-const ACCUSED: Look = { word: 'alive, called dead', shape: 'diamond', color: VERMILLION };
-const NOTHING: Look = { word: 'knows nothing', shape: 'ring', color: MUTED };
+const IN_PLAIN_WORDS = [{ ...SUSCEPTIBLE, word: 'not reached' }, { ...INFECTIVE, word: 'reached' }, { ...REMOVED, word: 'done sending' }] as const;
+const DEAD: Look = { word: 'crashed', shape: 'cross', color: VERMILLION };
+const CALLED: Look = { word: 'picked', shape: 'disc', color: GRAY };
+const UNCALLED: Look = { word: 'missed', shape: 'ring', color: INK };
+const UNAWARE: Look = { word: 'sees all alive', shape: 'ring', color: MUTED };
+const AWARE: Look = { word: 'sees a failure', shape: 'disc', color: YELLOW };
+const SUSPECTING: Look = { ...AWARE, word: 'doubts a peer' };
+const SUSPECTED: Look = { word: 'suspected', shape: 'triangle', color: PINK };
+const ACCUSED: Look = { word: 'falsely dead', shape: 'diamond', color: VERMILLION };
+const NOTHING: Look = { word: 'no value', shape: 'ring', color: INK };
 const VALUES: readonly Look[] = [
   { word: 'a', shape: 'square', color: ORANGE },
-  { word: 'b', shape: 'disc', color: BLUE },
-  { word: 'c', shape: 'diamond', color: GREEN },
+  { word: 'b', shape: 'disc', color: GREEN },
+  { word: 'c', shape: 'diamond', color: VIOLET },
   { word: 'd', shape: 'triangle', color: YELLOW },
 ];
 /** Before these steps nobody is ever removed, and nobody only suspected. */
@@ -76,5 +76,5 @@ export function looksOf(settings: Settings, values: readonly string[]): Looks {
 /** How a node looks that holds the value with this index. */
 export function valueLook(index: number, values: readonly string[]): Look {
   const value = values[index] ?? '?';
-  return { ...VALUES[index % VALUES.length]!, word: value === '' ? 'heard it deleted' : `knows “${value}”` };
+  return { ...VALUES[index % VALUES.length]!, word: value === '' ? 'tombstone' : `holds “${value}”` };
 }

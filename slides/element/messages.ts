@@ -10,7 +10,7 @@ export interface MovingFlight {
   readonly progress: number;
 }
 
-/** Above this many nodes a node is a dot, and the lines between them would only be fog. */
+/** Above this many nodes the lines between them would hide the network. */
 export const CROWD = 300;
 
 /** Where a message is, between its two ends. One that is lost gets half-way. */

@@ -7,8 +7,8 @@ import { fade, paintChain } from './chain.ts';
 import type { Layer } from './layer.ts';
 import type { Look } from './looks.ts';
 import { CROWD, paintLines, paintLost, paintMessages, type MovingFlight } from './messages.ts';
-import { BLUE, INK, ORANGE, VERMILLION } from './palette.ts';
-import { paintDot, paintNumber, paintShape } from './shapes.ts';
+import { GREEN, INK, ORANGE, VERMILLION } from './palette.ts';
+import { paintNumber, paintShape } from './shapes.ts';
 import { choiceRadius, LEAST_NUMBERED, NUMBERED, toScreen, viewOf, type Viewport } from './viewport.ts';
 
 export interface Scene {
@@ -66,8 +66,7 @@ function paintNodes(ctx: CanvasRenderingContext2D, view: Viewport, { places, loo
     if (only?.has(node) === false) return;
     const { x, y } = toScreen(view, place);
     const look = looks[node]!;
-    if (places.length > CROWD) paintDot(ctx, look, x, y, view.radius);
-    else paintShape(ctx, look, x, y, view.radius);
+    paintShape(ctx, look, x, y, view.radius);
     if (!bare && places.length <= NUMBERED && view.radius > LEAST_NUMBERED) paintNumber(ctx, look, node, x, y, view.radius);
   });
 }
@@ -98,7 +97,7 @@ function paintChoice(ctx: CanvasRenderingContext2D, view: Viewport, place: Point
 function paintPending(ctx: CanvasRenderingContext2D, view: Viewport, place: Point, { what }: Pending): void {
   const { x, y } = toScreen(view, place);
   const size = Math.max(6, view.radius * 1.1);
-  ctx.strokeStyle = what === 'falls' ? VERMILLION : what === 'rises' ? BLUE : ORANGE;
+  ctx.strokeStyle = what === 'falls' ? VERMILLION : what === 'rises' ? GREEN : ORANGE;
   ctx.lineWidth = 3;
   ctx.beginPath();
   if (what === 'falls') {

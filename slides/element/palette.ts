@@ -4,7 +4,10 @@ export const MUTED = '#9fb0c0';
 export const FAINT = '#526172';
 export const GROUND = '#10171f';
 export const ORANGE = '#e69f00';
-export const BLUE = '#56b4e9';
+/** Reserved for removed nodes. It is dark so that the nodes a rumor missed stand out among them. */
+export const BLUE = '#0072b2';
+export const GRAY = '#74869a';
+export const VIOLET = '#b39dff';
 export const VERMILLION = '#d55e00';
 export const PINK = '#cc79a7';
 export const GREEN = '#2fb58c';

@@ -7,7 +7,7 @@ export class Panel {
   readonly element: HTMLElement;
   readonly #title = el('h3');
   readonly #lines = el('div', { class: 'answers' });
-  readonly #messages = el('select', { 'aria-label': 'Its messages in this round' });
+  readonly #messages = el('select', { 'aria-label': 'Messages in this round' });
   readonly #message = el('p', { class: 'message' });
   #shown = '';
 

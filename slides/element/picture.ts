@@ -92,9 +92,9 @@ export class Picture {
     const top = topOf(this.#run);
     const lines = linesOf(this.#run, round).map(({ name, shares, grows }) => {
       const share = shares[grows ? Math.min(round, shares.length - 1) : shares.length - 1] ?? 0;
-      return `${name} ${top === undefined ? `${Math.round(share * 100)} %` : Math.round(share * top)}${grows ? '' : ' at its end'}`;
+      return `${name} ${top === undefined ? `${Math.round(share * 100)}%` : Math.round(share * top)}${grows ? '' : ' at the end'}`;
     });
-    return `Curve over the rounds, up to round ${round}: ${lines.join(', ')}`;
+    return `Chart up to round ${round}: ${lines.join(', ')}`;
   }
 
   #looksAt(position: number): { readonly kinds: Looks; readonly looks: readonly Look[] } {

@@ -1,5 +1,5 @@
 import type { Look, Shape } from './looks.ts';
-import { INK } from './palette.ts';
+import { BLUE, INK } from './palette.ts';
 
 /** Puts one shape around `x`, `y` into the path. */
 function traceShape(ctx: CanvasRenderingContext2D, shape: Shape, x: number, y: number, radius: number): void {
@@ -36,24 +36,17 @@ function polygon(ctx: CanvasRenderingContext2D, corners: readonly (readonly [num
 export function paintShape(ctx: CanvasRenderingContext2D, { shape, color }: Pick<Look, 'shape' | 'color'>, x: number, y: number, radius: number): void {
   ctx.beginPath();
   traceShape(ctx, shape, x, y, radius);
-  ctx.lineWidth = Math.max(1, radius * (shape === 'cross' ? 0.42 : 0.18));
+  ctx.lineWidth = Math.max(Math.min(3, radius * 0.45), radius * (shape === 'cross' ? 0.42 : 0.18));
   ctx.strokeStyle = ctx.fillStyle = color;
   if (shape === 'ring' || shape === 'cross') ctx.stroke();
   else ctx.fill();
 }
 
-/** A node in a crowd, where there is no room for a shape. */
-export function paintDot(ctx: CanvasRenderingContext2D, { shape, color }: Look, x: number, y: number, radius: number): void {
-  ctx.fillStyle = color;
-  const half = shape === 'ring' ? radius * 0.6 : radius;
-  ctx.fillRect(x - half, y - half, 2 * half, 2 * half);
-}
-
-export function paintNumber(ctx: CanvasRenderingContext2D, { shape }: Look, node: number, x: number, y: number, radius: number): void {
+export function paintNumber(ctx: CanvasRenderingContext2D, { shape, color }: Look, node: number, x: number, y: number, radius: number): void {
   if (shape === 'cross') return;
   ctx.font = `600 ${Math.round(radius * 1.15)}px system-ui, sans-serif`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
-  ctx.fillStyle = shape === 'ring' ? INK : '#10171f';
+  ctx.fillStyle = shape === 'ring' || color === BLUE ? INK : '#10171f';
   ctx.fillText(String(node), x, y + radius * 0.06);
 }

@@ -6,7 +6,7 @@ const LEAST_PIXELS_PER_PIXEL = 0.25;
 
 /** A canvas that is as sharp as the slide is scaled. Measuring costs a layout, so it is done when something may have changed. */
 export class Surface {
-  readonly canvas: HTMLCanvasElement = el('canvas', { role: 'img', 'aria-label': 'A picture that is about to be drawn' });
+  readonly canvas: HTMLCanvasElement = el('canvas', { role: 'img', 'aria-label': 'Loading the visualization' });
   #stale = true;
   #width = 0;
   #height = 0;

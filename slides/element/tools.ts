@@ -17,7 +17,7 @@ export interface Deeds {
   used(): void;
 }
 
-const CLICKS: Readonly<Record<Click, string>> = { tell: 'tells it', kill: 'kills or revives it', ask: 'asks it' };
+const CLICKS: Readonly<Record<Click, string>> = { tell: 'start a rumor', kill: 'kill or revive', ask: 'inspect' };
 
 /** The controls that do to a node what the mouse does. */
 export class Tools {
@@ -39,13 +39,13 @@ export class Tools {
     this.#clicks = [...(['tell', 'kill'] as const).filter((name) => names.includes(name)), 'ask'];
     this.#choice = this.#clickChoice();
     this.#node.addEventListener('input', () => this.#withNode((node) => deeds.choose(node)));
-    this.#ask = button('Ask it', () => (run.asked === undefined ? this.#withNode(deeds.ask) : deeds.close()));
-    this.cut = button('Cut in two', deeds.cut);
+    this.#ask = button('Inspect', () => (run.asked === undefined ? this.#withNode(deeds.ask) : deeds.close()));
+    this.cut = button('Partition', deeds.cut);
     this.element = el('div', { class: 'tools' }, el('label', {}, 'Node', this.#node),
-      ...(names.includes('tell') ? [button('Tell it', () => this.#withNode(deeds.tell))] : []),
+      ...(names.includes('tell') ? [button('Start rumor', () => this.#withNode(deeds.tell))] : []),
       ...(names.includes('kill') ? [button('Kill or revive', () => this.#withNode(deeds.kill))] : []),
       this.#ask,
-      ...(this.#clicks.length > 1 ? [el('label', {}, 'A click', this.#choice)] : []));
+      ...(this.#clicks.length > 1 ? [el('label', {}, 'On click', this.#choice)] : []));
   }
 
   get cuts(): boolean {
@@ -55,7 +55,7 @@ export class Tools {
   /** What there is to do before anything has happened. */
   get hint(): string {
     if (this.#names.length === 0) return '';
-    return { tell: 'Click a node to tell it a rumor.', kill: 'Click a node to kill it.', ask: '' }[this.#click];
+    return { tell: 'Click a node to start a rumor there.', kill: 'Click a node to kill it.', ask: '' }[this.#click];
   }
 
   /** A click on `node`: does to it what a click does here. */
@@ -70,17 +70,17 @@ export class Tools {
   show(run: Run, round: number): void {
     this.#node.max = String(run.settings.nodes - 1);
     showValue(this.#node, String(run.chosen ?? 0));
-    setText(this.#ask, run.asked === undefined ? 'Ask it' : 'Close');
+    setText(this.#ask, run.asked === undefined ? 'Inspect' : 'Close');
     this.#ask.setAttribute('aria-expanded', String(run.asked !== undefined));
     this.#choice.value = this.#click;
-    setText(this.cut, run.isCut(round + 1) ? 'Heal the cut' : 'Cut in two');
+    setText(this.cut, run.isCut(round + 1) ? 'Heal partition' : 'Partition');
   }
 
   /** Does something with the node that the field names. A number that no node has is refused, and said. */
   #withNode(then: (node: NodeId) => void): void {
     const node = Number(this.#node.value);
     if (this.#node.value !== '' && Number.isInteger(node) && node >= 0 && node < this.#run.settings.nodes) return then(node);
-    this.#run.said = `There is no node ${this.#node.value === '' ? 'without a number' : this.#node.value}; there are 0 to ${this.#run.settings.nodes - 1}.`;
+    this.#run.said = `Enter a node ID from 0 to ${this.#run.settings.nodes - 1}.`;
     this.#deeds.used();
   }
 

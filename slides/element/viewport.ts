@@ -2,7 +2,7 @@ import { RING, type Point } from '../model/place.ts';
 
 /** Up to this many nodes there is room for numbers, if a node is as large as a number. */
 export const NUMBERED = 24;
-export const LEAST_NUMBERED = 20;
+export const LEAST_NUMBERED = 19;
 /** So much of a ring belongs to a node, in halves of it. */
 const APART = 2.5;
 

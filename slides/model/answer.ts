@@ -90,7 +90,7 @@ export class Answers {
   }
 }
 
-const OUTCOMES: Readonly<Record<Flight['outcome'], string>> = { news: 'news', known: 'known already', taken: 'arrived', lost: 'lost', 'under way': 'still under way' };
+const OUTCOMES: Readonly<Record<Flight['outcome'], string>> = { news: 'new update', known: 'redundant', taken: 'arrived', lost: 'lost', 'under way': 'in flight' };
 
 /** The messages of a node that are sent by `at`, and what has come of them by then. */
 function messagesOf(frame: Frame | undefined, node: NodeId, at: number): Choice[] {
@@ -112,16 +112,16 @@ function messageWords(frame: Frame | undefined, { message }: Asked, at: number):
   if (flight === undefined || flight.depart > at) return undefined;
   const { from, to, depart, arrive } = flight;
   const outcome = outcomeBy(flight, at);
-  const way = outcome === 'lost' ? 'was lost' : outcome === 'under way' || arrive >= ROUND ? 'is still under way' : `arrived at ${arrive} ms: ${OUTCOMES[outcome]}`;
+  const way = outcome === 'lost' ? 'was lost' : outcome === 'under way' || arrive >= ROUND ? 'is still in flight' : `arrived at ${arrive} ms: ${OUTCOMES[outcome]}`;
   return `${flight.message.type} from ${from} to ${to}, sent at ${depart} ms, ${way}. ${contentWords(flight.message)}`;
 }
 
 /** What a message carries: its updates, or whatever else stands in it. */
 function contentWords(message: Message): string {
   if (message.updates !== undefined) {
-    const updates = message.updates.map(({ key, value, version, writer }) => `${key} “${value}”, version ${version} of writer ${writer}`);
-    return updates.length === 0 ? 'It carries nothing.' : `It carries ${updates.join('; ')}.`;
+    const updates = message.updates.map(({ key, value, version, writer }) => `${key} “${value}”, version ${version}, writer ${writer}`);
+    return updates.length === 0 ? 'It carries no updates.' : `It carries ${updates.join('; ')}.`;
   }
   const fields = Object.entries(message).filter(([name]) => name !== 'type');
-  return fields.length === 0 ? '' : `It says ${fields.map(([name, value]) => `${name} ${String(value)}`).join(', ')}.`;
+  return fields.length === 0 ? '' : `Fields: ${fields.map(([name, value]) => `${name} ${String(value)}`).join(', ')}.`;
 }

@@ -17,5 +17,5 @@ export function chainTo(film: Film, node: NodeId, round: number): Chain {
   const [first] = arrows;
   if (first === undefined || !/^ping(?::|$)/.test(first.text)) return { arrows };
   const probe = `${first.from} pinged ${first.to} and got no ack`;
-  return { arrows, origin: `the arrows go back to round ${first.round}, when ${probe}` };
+  return { arrows, origin: `the arrows trace back to round ${first.round}, when ${probe}` };
 }

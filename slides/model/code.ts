@@ -25,8 +25,8 @@ const hasSteps = Object.keys(steps).length > 0;
 /** Whose code the address of the page asks for, as far as this deck has it, and what is to be said about that. */
 export function codeWanted(address: URLSearchParams): { readonly code: Code; readonly note: string } {
   if (address.get('code') !== 'steps') return { code: 'solutions', note: '' };
-  if (hasSteps) return { code: 'steps', note: 'Your own code, from steps/. Save to run it again.' };
-  return { code: 'solutions', note: 'This deck was built with the solutions. To run your own steps, start node rumor slides.' };
+  if (hasSteps) return { code: 'steps', note: 'Your own code from steps/. Save a file to rerun it.' };
+  return { code: 'solutions', note: 'This deck was built with the solutions. To use your own code, run node rumor slides.' };
 }
 
 /** Calls `listener` when the presenter saved a step. Answers how to stop that. */
@@ -50,8 +50,8 @@ export async function loadNode({ step, chooser, mistake }: Pick<Settings, 'step'
   const load = folder[`../../${where}`];
   if (load === undefined) {
     const instead = Object.keys(folder).find((path) => nearMiss(path.split('/')) === fileOf(given));
-    const advice = instead === undefined ? '' : `, but ${instead.replace('../../', '')} is: rename it`;
-    throw new Error(`${where} is not there${advice}.`);
+    const advice = instead === undefined ? '' : `; found ${instead.replace('../../', '')} instead, so rename that file`;
+    throw new Error(`${where} is missing${advice}.`);
   }
   const module = (await load().catch((error: unknown) => {
     unexplained = lastProblem === undefined;
@@ -63,14 +63,14 @@ export async function loadNode({ step, chooser, mistake }: Pick<Settings, 'step'
 /** The node of a step that somebody has got wrong, in a way that test/mistakes knows. */
 async function loadMistake(step: number, title: string): Promise<CreateNode> {
   const load = Object.hasOwn(mistakes, title) ? mistakes[title] : undefined;
-  if (load === undefined) throw new Error(`The mistake “${title}” cannot be played; node rumor check says why.`);
+  if (load === undefined) throw new Error(`Cannot simulate the mistake “${title}”. Run node rumor check for details.`);
   return nodeIn(await load(), step, title, 'step');
 }
 
 function nodeIn(module: unknown, step: number, where: string, chooser: Settings['chooser']): CreateNode {
   const { createNode, selectPeers } = module as { createNode?: CreateNode; selectPeers?: SelectPeers };
   if (step === 1 && selectPeers !== undefined) return callerNode(chooser === 'coin' ? sortedByCoin : selectPeers);
-  if (createNode === undefined) throw new Error(`${where} exports no createNode.`);
+  if (createNode === undefined) throw new Error(`${where} does not export createNode.`);
   return createNode;
 }
 

@@ -106,10 +106,10 @@ export class Diary {
 
   #probeWords(): string {
     const probe = this.#probe;
-    if (probe === undefined) return 'has probed nobody yet';
-    const asked = probe.helpers.length === 0 ? '' : `, silent, asked ${probe.helpers.join(' ')} to try`;
+    if (probe === undefined) return 'has not probed a peer yet';
+    const asked = probe.helpers.length === 0 ? '' : `, timed out, sent ping-req to ${probe.helpers.join(' ')}`;
     const { answered } = probe;
-    const end = answered === undefined ? ', no ack yet' : answered.from === probe.target ? ', acked' : `, acked by way of ${answered.from}`;
+    const end = answered === undefined ? ', no ack yet' : answered.from === probe.target ? ', acked' : `, acked via ${answered.from}`;
     return `probe: pinged ${probe.target} in round ${probe.round}${asked}${end}`;
   }
 }
@@ -117,9 +117,9 @@ export class Diary {
 /** `briefly`: among others, where there is no room to explain the counter each time. */
 function knownWords(known: Known, settings: Settings, briefly: boolean): string {
   const { update, round, from, cooled } = known;
-  const source = from === undefined ? 'by itself' : `from ${from}`;
+  const source = from === undefined ? 'written locally' : `from ${from}`;
   const what = `${update.key} “${update.value}”, version ${update.version} (${source}, round ${round})`;
-  if (cooled !== undefined) return `${what}, lost interest in round ${cooled}`;
+  if (cooled !== undefined) return `${what}, cooled in round ${cooled}`;
   if (settings.step < FIRST_WITH_DECAY) return `${what}, hot`;
   return `${what}, hot: ${briefly && settings.decay === 'feedback-counter' ? `counter ${known.unnecessary} of ${settings.k}` : counterWords(known, settings)}`;
 }
@@ -127,12 +127,12 @@ function knownWords(known: Known, settings: Settings, briefly: boolean): string 
 function counterWords({ unnecessary, told }: Known, { decay, k }: Settings): string {
   switch (decay) {
     case 'feedback-counter':
-      return `counter ${unnecessary} of ${k} calls in a row that were no news`;
+      return `counter ${unnecessary} of ${k} redundant pushes in a row`;
     case 'feedback-coin':
-      return `each call that is no news ends it with probability 1/${k}`;
+      return `each redundant push cools it with probability 1/${k}`;
     case 'blind-counter':
-      return `counter ${told} of ${k} calls`;
+      return `counter ${told} of ${k} pushes`;
     case 'blind-coin':
-      return `each call ends it with probability 1/${k}`;
+      return `each push cools it with probability 1/${k}`;
   }
 }

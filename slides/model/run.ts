@@ -112,7 +112,7 @@ export class Run {
     try {
       scenarioOf({ ...this.settings, [name]: value });
     } catch (error) {
-      this.said = `${sentenceOf(error)}. It stays as it was.`;
+      this.said = `${sentenceOf(error)}. The setting was not changed.`;
       return false;
     }
     const turned: Turnable = this.settings;
@@ -126,7 +126,7 @@ export class Run {
     if (this.#createNode === undefined) return;
     if (this.film !== undefined && this.head.position > 0) this.earlier = this.#heights(this);
     const handmade = this.film !== undefined && this.film.scenario.writes.length + this.film.scenario.faults.length > this.settings.writes.length + this.settings.faults.length;
-    if (handmade) this.said = 'It begins again, without what was done by hand.';
+    if (handmade) this.said = 'Restarted without your manual changes.';
     this.#newFilm(scenarioOf(this.settings), 0);
     this.cutLine = this.#scriptedCut();
     this.head = { position: 0, playing: this.head.playing };
@@ -200,9 +200,9 @@ export class Run {
     const again = this.settings.step < FIRST_WITH_MERGE;
     const next = this.now.round + 1;
     if (this.film?.scenario.writes.some((write) => write.node === node && write.round === next)) {
-      this.said = `Node ${node} is told in round ${next} already.`;
+      this.said = `Node ${node} already has a write scheduled for round ${next}.`;
     } else if (again && this.#knows(node)) {
-      this.said = `Node ${node} knows it already, and in step ${String(this.settings.step).padStart(2, '0')} nothing newer takes its place.`;
+      this.said = `Node ${node} already has a value, and step ${String(this.settings.step).padStart(2, '0')} never replaces one.`;
     } else {
       this.#change((scenario, round) => writeAt(scenario, node, round, again));
     }
@@ -218,7 +218,7 @@ export class Run {
     if (line === undefined && this.isCut(this.now.round + 1)) return this.#change((scenario, round) => mend(scenario, round));
     const groups = sides(this.places, ...(line ?? DOWN_THE_MIDDLE));
     if (groups === undefined) {
-      this.said = 'Nothing is cut: all nodes are on one side of that line.';
+      this.said = 'No partition: all nodes are on the same side of that line.';
       return;
     }
     this.cutLine = line ?? DOWN_THE_MIDDLE;

@@ -83,7 +83,7 @@ export function scenarioOf(settings: Settings): Scenario {
 
 function viewOf(name: string): View {
   const view = VIEWS.find((each) => each === name);
-  if (view === undefined) throw new Error(`<gossip-sim view="${name}">: allowed: ${VIEWS.join(', ')}`);
+  if (view === undefined) throw new Error(`<gossip-sim view="${name}">: expected one of ${VIEWS.join(', ')}`);
   return view;
 }
 
@@ -98,7 +98,7 @@ function readKnobs(element: Attributes): Knobs {
 }
 
 function numeric<T>(name: string, text: string, value: T): T {
-  if (Number.isNaN(value)) throw new Error(`<gossip-sim ${name}="${text}">: allowed: a number`);
+  if (Number.isNaN(value)) throw new Error(`<gossip-sim ${name}="${text}">: expected a number`);
   return value;
 }
 
@@ -116,7 +116,7 @@ function readWrites(text: string | null): readonly Write[] {
 function readStops(text: string | null): readonly Stop[] {
   return (text ?? '').split('|').filter((part) => part.trim() !== '').map((part) => {
     const [, round, words] = /^\s*(\d+):\s*(.*?)\s*$/s.exec(part) ?? [];
-    if (words === undefined) throw new Error(`<gossip-sim stops="${part}">: write it as ROUND: what there is to see`);
+    if (words === undefined) throw new Error(`<gossip-sim stops="${part}">: expected ROUND: caption`);
     return { round: Number(round), words };
   });
 }

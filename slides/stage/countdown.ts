@@ -82,7 +82,7 @@ export class Countdown implements Shared {
     const clock = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
     const runs = this.#state.since !== undefined;
     setText(this.#time, `${left < 0 ? '−' : ''}${clock}`);
-    setText(this.#key, runs ? 'Enter pauses' : 'Enter goes on');
+    setText(this.#key, runs ? 'Enter pauses' : 'Enter resumes');
     this.element.classList.toggle('over', left < 0);
   }
 }

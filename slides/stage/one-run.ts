@@ -11,7 +11,7 @@ export function runIn(address: URLSearchParams): HTMLElement | undefined {
   const asked = address.get('step');
   if (asked === null) return undefined;
   const step = STEPS.find(({ number }) => String(number) === asked);
-  if (step === undefined) return slide(`There is no step ${asked}. There are 1 to ${STEPS.length}.`);
+  if (step === undefined) return slide(`There is no step ${asked}. Choose a step from 1 to ${STEPS.length}.`);
   const shown = { step: asked, view: step.topic, tools: 'tell kill cut', knobs: knobsFor(step.number), speed: '1.6' };
   const sim = el('gossip-sim' as 'div', { ...attributesIn(address, step), ...shown });
   return slide(`Step 0${step.number}: ${step.title}`, el('div', { class: 'stage' }, sim));

@@ -33,6 +33,6 @@ export function layOutOverview(deck: RevealApi): void {
     const to = deck.getIndices().h + by;
     if (deck.isOverview() && to >= 0 && to < slides.length) deck.slide(to);
   };
-  deck.addKeyBinding({ keyCode: UP, key: '↑', description: 'In the overview: a row up' }, () => move(-columns));
-  deck.addKeyBinding({ keyCode: DOWN, key: '↓', description: 'In the overview: a row down' }, () => move(columns));
+  deck.addKeyBinding({ keyCode: UP, key: '↑', description: 'In the overview: move up' }, () => move(-columns));
+  deck.addKeyBinding({ keyCode: DOWN, key: '↓', description: 'In the overview: move down' }, () => move(columns));
 }

@@ -1,10 +1,10 @@
 const WORDS: readonly (readonly [selector: string, attributes: Readonly<Record<string, string>>])[] = [
-  ['#current-slide iframe', { title: 'The slide on the wall' }],
-  ['#upcoming-slide iframe', { title: 'The next slide' }],
+  ['#current-slide iframe', { title: 'Current slide' }],
+  ['#upcoming-slide iframe', { title: 'Next slide' }],
   ['#current-slide, #upcoming-slide, #speaker-layout', { role: 'region' }],
-  ['#current-slide', { 'aria-label': 'The slide on the wall' }],
-  ['#upcoming-slide', { 'aria-label': 'The next slide' }],
-  ['#speaker-layout', { 'aria-label': 'Layout of this window' }],
+  ['#current-slide', { 'aria-label': 'Current slide' }],
+  ['#upcoming-slide', { 'aria-label': 'Next slide' }],
+  ['#speaker-layout', { 'aria-label': 'Speaker view layout' }],
   ['.speaker-layout-dropdown', { 'aria-label': 'Layout' }],
   // It scrolls, and so it must take the focus. The labels in it are the headings of the page.
   ['#speaker-controls', { role: 'main', tabindex: '0', 'aria-label': 'Clock, pace and notes' }],

@@ -69,8 +69,8 @@ async function checkStep(runner: TestRunner, step: Step): Promise<StepCheck> {
   else if (right.tests.length === 0) problems.push('there are no tests');
   const red = await runner.run(step, { source: starter });
   const todo = red.tests.find((test) => !test.passed)?.message ?? red.trouble?.message ?? '';
-  if (isDone(red)) problems.push('the tests pass before anything is written');
-  else if (!todosOf(solution, step.number).some((each) => todo.includes(each))) problems.push(`what learners start from does not fail with its TODO, but with: ${todo}`);
+  if (isDone(red)) problems.push('the starter already passes the tests');
+  else if (!todosOf(solution, step.number).some((each) => todo.includes(each))) problems.push(`the starter should fail with its TODO, but fails with: ${todo}`);
   problems.push(...checkHandout(step, starter), ...(await checkRun(step)));
   return { step: step.number, folder: step.folder, seconds, passed: right.tests.filter((test) => test.passed).length, tests: right.tests.length, problems };
 }
@@ -78,7 +78,7 @@ async function checkStep(runner: TestRunner, step: Step): Promise<StepCheck> {
 function checkHandout(step: Step, starter: string): string[] {
   const problems: string[] = [];
   const read = (path: string): string | undefined => (existsSync(join(ROOT, path)) ? readFileSync(join(ROOT, path), 'utf8').replaceAll('\r\n', '\n') : undefined);
-  if (read(`steps/${fileOf(step)}`) !== starter) problems.push(`steps/${fileOf(step)} is not what learners start from; before you hand it out: node rumor reset ${step.number}`);
+  if (read(`steps/${fileOf(step)}`) !== starter) problems.push(`steps/${fileOf(step)} differs from the starter; before distributing it, run: node rumor reset ${step.number}`);
   for (const page of ['README.md', 'hints.md']) {
     const file = join(ROOT, 'steps', step.folder, page);
     if (!existsSync(file)) problems.push(tellMissingFile(ROOT, file));
@@ -88,6 +88,6 @@ function checkHandout(step: Step, starter: string): string[] {
 
 async function checkRun(step: Step): Promise<string[]> {
   const { film, fault } = await record({ step: step.number, code: join(ROOT, 'solutions'), scenario: standardScenario(step), trace: false });
-  if (fault !== undefined) return [`the run that is shown stops: ${fault.sentence}`];
-  return film === undefined || film.frames.length < 2 ? ['the run that is shown has no rounds'] : [];
+  if (fault !== undefined) return [`the step's simulation fails: ${fault.sentence}`];
+  return film === undefined || film.frames.length < 2 ? ["the step's simulation has no rounds"] : [];
 }

@@ -80,7 +80,7 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
     });
     born.on('close', (exitCode, signal) => {
       if (leaving || born !== child) return;
-      replace(fault ?? { sentence: `its process ended (${signal ?? `exit code ${exitCode}`})` });
+      replace(fault ?? { sentence: `its process exited (${signal ?? `exit code ${exitCode}`})` });
     });
     born.send({ birth } satisfies Order);
     return born;
@@ -99,7 +99,7 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
     failed.add(step);
     const where =
       line === undefined ? '' : ` (line ${line} of ${slashed(relative(ROOT, code))}/${fileOf(STEPS[step - 1]!)})`;
-    onChanged(`The reference now stands in for your step 0${step}: ${(unloadable ?? fault).sentence}${where}.`);
+    onChanged(`Switched to the reference solution for step 0${step}: ${(unloadable ?? fault).sentence}${where}.`);
     begin();
   };
 
@@ -112,7 +112,7 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
     const isFurther = changed.some((step) => !mixed.own.includes(step) && isWhole(code, step));
     if (leaving || (mended.length === 0 && !isFurther)) return;
     const old = child;
-    onChanged(`Your node begins a new life, with your code of ${begin().own.join(' ')}.`);
+    onChanged(`Your node restarted with your code for ${begin().own.join(' ')}.`);
     old.kill('SIGKILL');
   };
 

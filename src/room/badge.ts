@@ -21,9 +21,9 @@ export const WALL_NAME = 'the wall';
 /** Why a name cannot stand on the wall; undefined where it can. */
 export function whyNoName(text: string): string | undefined {
   const name = plainName(text);
-  if (name === '') return 'a name needs a letter or a digit';
+  if (name === '') return 'a name must contain a letter or a digit';
   if (text.length <= MOST_CHARACTERS && lettersOf(name) <= LONGEST_NAME) return undefined;
-  return `that name is too long for the wall; it has room for ${LONGEST_NAME} letters`;
+  return `that name is too long; the limit is ${LONGEST_NAME} characters`;
 }
 
 /**

@@ -4,7 +4,7 @@ import { badgeOf } from './badge.ts';
 import type { Dot } from './view-parts.ts';
 
 /** Who has told no name yet, or one that the instructor has hidden. */
-const NAMELESS = 'somebody';
+const NAMELESS = 'anonymous';
 /** Who has been believed dead for so long leaves the picture, in milliseconds. */
 const BURIED = 30_000;
 const MEMBER = /^member\/(\d+)$/;

@@ -17,7 +17,7 @@ export function adviceOn(addresses: readonly string[], secret: string): string[]
   if (addresses.every((address) => isHere(address))) {
     advice.push('Other machines cannot reach this address, so only this one can join.');
   }
-  if (others.length > 0) advice.push(`If nobody gets in, open the room with ${others.join(' or ')}.`);
-  if (!QUOTABLE.test(secret)) advice.push('Some shells will change this secret: letters and digits are safer.');
+  if (others.length > 0) advice.push(`If learners cannot connect, restart with ${others.join(' or ')}.`);
+  if (!QUOTABLE.test(secret)) advice.push('This secret contains characters that some shells interpret. Letters and digits are safer.');
   return advice;
 }

@@ -58,7 +58,7 @@ export function whyNotLoaded(from: string, step: Step): string | undefined {
   const own = isUtf16(file) ? undefined : whyUnreadable(file);
   const isOutside = (helper: string): boolean => ![from, join(ROOT, 'src')].some((it) => helper.startsWith(it + sep));
   const outside = helpersOf(from, step, dirname(from)).find(isOutside);
-  const moveIt = outside && `imports ${basename(outside)}, which is outside ${basename(from)}/: move it in there`;
+  const moveIt = outside && `imports ${basename(outside)}, which is outside ${basename(from)}/: move it inside`;
   const why = own ?? unreadableHelper(from, step) ?? moveIt;
   return why && `${fileOf(step)} ${why}`;
 }

@@ -23,7 +23,7 @@ export const MOST_IN_QR = VERSIONS.at(-1)![0] - HEAD;
 export function qrCode(text: string): boolean[][] {
   const bytes = new TextEncoder().encode(text);
   const version = 1 + VERSIONS.findIndex(([data]) => data >= bytes.length + HEAD);
-  if (version === 0) throw new RangeError(`${bytes.length} bytes are too many for a QR code; allowed: ${MOST_IN_QR}`);
+  if (version === 0) throw new RangeError(`${bytes.length} bytes do not fit in a QR code; the limit is ${MOST_IN_QR}`);
   const size = 17 + 4 * version;
   const [data, correcting] = VERSIONS[version - 1]!;
   const words = codewords(bytes, data);

@@ -91,7 +91,7 @@ function dieOf(error: unknown): void {
   const message = error instanceof Error ? error.message : `it threw ${brief(error, 300)}`;
   // esbuild names the room's copy of the file. The stack leads to the learner's own.
   const [, what] = /^Transform failed.*\n.*: ERROR: (.+)/.exec(message) ?? [];
-  const sentence = what === undefined ? message : `it does not parse: ${what}`;
+  const sentence = what === undefined ? message : `syntax error: ${what}`;
   die(error instanceof SocketError ? { sentence } : { sentence, stack: stacks.join('\n') });
 }
 

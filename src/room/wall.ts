@@ -10,9 +10,9 @@ import { FAULT_BEGINS, FAULT_LASTS, NOTICE, parts, RUMOR, type Notice } from './
 import { openGuest, type OpenGuest, type OpenGuestSetup } from './open-guest.ts';
 import type { View } from './view.ts';
 
-const IDLE = 'Each dot is one of you. The wall is a node like yours: it shows only what it has heard.';
-const CHOOSE_FIRST = 'Choose a dot first, with the arrows or with a click.';
-const BUSY = 'This machine is too busy: some only seem dead.';
+const IDLE = 'Each dot is one of you. The projector is a node too, so it shows only what it learns through gossip.';
+const CHOOSE_FIRST = 'Select a node first: click it or use the arrow keys.';
+const BUSY = 'This machine is overloaded, so live nodes may appear dead.';
 /** In milliseconds. */
 const HINT_LASTS = 4_000;
 const LETTERS = ['a', 'b', 'c'] as const;
@@ -121,7 +121,7 @@ export function openWall({ played, places, clock = machineClock, ...setup }: Wal
         asked: on?.begun && ACTS[on.act].question.split('. ').at(-1),
         guesses: on && (on.begun?.guesses ?? guessesOn(on)),
         hint: at < hinted + HINT_LASTS ? CHOOSE_FIRST : undefined,
-        note: `${played.length > 0 ? `Rehearsal: ${played.length} played members. ` : ''}${isBusy ? BUSY : ''}`.trim(),
+        note: `${played.length > 0 ? `Rehearsal: ${played.length} simulated nodes. ` : ''}${isBusy ? BUSY : ''}`.trim(),
       };
     },
     act(name) {

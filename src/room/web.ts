@@ -33,7 +33,7 @@ export async function openWeb(
   const server = createServer((request, response) => void answer(request, response, pages, routes));
   await new Promise<void>((done, fail) => {
     server.once('error', (error) =>
-      fail(new SocketError(`cannot serve the wall at ${host}:${port}: ${whyNotListening(error)}`)),
+      fail(new SocketError(`cannot serve the projector view at ${host}:${port}: ${whyNotListening(error)}`)),
     );
     server.listen({ host, port, exclusive: true }, done);
   });
@@ -80,7 +80,7 @@ async function answer(
     });
     return;
   }
-  if (method !== 'POST' || route?.take === undefined) return end(404, 'text/plain', 'There is nothing here.');
+  if (method !== 'POST' || route?.take === undefined) return end(404, 'text/plain', 'Not found.');
   const text = await textOf(request);
   end(text === undefined ? 413 : route.take(searchParams, text) ? 204 : 403);
 }

@@ -54,10 +54,10 @@ describe('the text of the deck', () => {
       return /\*\*Say\.\*\* Look\.\n\n\*\*Keys\.\*\* (.*)\n\n\*\*Question/.exec(textOf(slide!, 'half'))?.[1];
     };
     const picture = '<gossip-sim step="2" stops="4: Both. | 13: Two."></gossip-sim>';
-    expect(keys('step', picture)).toBe('Each Enter runs it on: to round 4, then 13.');
-    expect(keys('step', picture.replace('4: Both. | ', ''))).toBe('Enter runs it.');
+    expect(keys('step', picture)).toBe('Enter runs to the next stop: round 4, then 13.');
+    expect(keys('step', picture.replace('4: Both. | ', ''))).toBe('Enter runs the simulation.');
     expect(keys('look', `${picture}\n${picture}`)).toBe('Enter runs both.');
-    expect(keys('exercise', '## Write')).toBe('The time runs by itself. Enter pauses it.');
+    expect(keys('exercise', '## Write')).toBe('The countdown starts automatically. Enter pauses it.');
     expect(keys('title', picture.replace('step', 'autoplay step'))).toBeUndefined();
     expect(keys('step', '## Words only')).toBeUndefined();
   });
@@ -77,7 +77,7 @@ describe('the text of the deck', () => {
 
   test('every section is a file and a row', () => {
     expect(files.map((file) => file.replace(/\.md$/, '')).sort()).toEqual(SECTIONS.map(({ name }) => name).sort());
-    expect(() => deckOf('half', {})).toThrow('slides/content/opening.md is missing; it is a row in slides/sections.ts');
+    expect(() => deckOf('half', {})).toThrow('slides/content/opening.md is missing, but slides/sections.ts lists it');
   });
 
   test('what is said on one path only is said there only', () => {
@@ -107,6 +107,6 @@ describe('the text of the deck', () => {
   });
 
   test('a slide without its first line is refused by section and number', () => {
-    expect(() => slidesOf('03-push', '<!-- minutes=1 -->\n# A\n---\n# B\n')).toThrow('03-push, slide 2: the first line must be like');
+    expect(() => slidesOf('03-push', '<!-- minutes=1 -->\n# A\n---\n# B\n')).toThrow('03-push, slide 2: the first line must look like');
   });
 });

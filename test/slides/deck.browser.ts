@@ -98,7 +98,7 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
   test('says so when it is asked for code that it does not have', async () => {
     const page = await browser.newPage();
     await openDeck(page, `${url}?code=steps`);
-    await goTo(page, await slideCalled(page, 'Then let everybody tell everybody'));
+    await goTo(page, await slideCalled(page, 'All-to-all does not scale'));
     await expect.poll(() => page.locator('section.present gossip-sim .note').textContent()).toContain('built with the solutions');
     await page.close();
   });
@@ -129,7 +129,7 @@ function overflowing(): string[] {
       const style = getComputedStyle(child);
       if (style.display === 'none' || width === 0 || child.matches('.unseen, style, script, aside, select, input')) continue;
       const out = left < box.left - 1 || top < box.top - 1 || right > box.right + 1 || bottom > box.bottom + 1;
-      const clips = style.overflow !== 'visible' || child.matches('.side, .bar, .two, .two > div, .stage');
+      const clips = style.overflow !== 'visible' || child.matches('.side, .bar, .row, .two, .two > div, .stage');
       const hidden = clips && (child.scrollWidth > child.clientWidth + 2 || child.scrollHeight > child.clientHeight + 2);
       if (out || hidden) found.push(`${child.tagName} ${child.className} ${(child.textContent ?? '').trim().slice(0, 40)}`);
       visit(child);

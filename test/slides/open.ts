@@ -1,5 +1,6 @@
 import { chromium, type Browser, type Page } from 'playwright-core';
 import type { GossipSim } from '../../slides/element/gossip-sim.ts';
+import type { GossipWalkthrough } from '../../slides/element/gossip-walkthrough.ts';
 import { browserFlags, findBrowser } from '../../src/classroom/deck/browser.ts';
 
 const browserPath = findBrowser();
@@ -49,6 +50,7 @@ export async function goTo(page: Page, slide: number): Promise<void> {
 /** Waits until the pictures of the present slide are drawn. Words stand at once. */
 export async function settled(page: Page): Promise<void> {
   await page.evaluate(async () => {
+    await document.querySelector<GossipWalkthrough>('section.present gossip-walkthrough')?.ready;
     const sims = document.querySelectorAll<GossipSim>('section.present gossip-sim');
     if (sims.length === 0) return;
     await Promise.all([...sims].map((sim) => sim.ready));

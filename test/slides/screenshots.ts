@@ -1,7 +1,7 @@
 /**
  * Takes a picture of every slide, and lays nine on a sheet, to be looked at:
  *
- *     node --import tsx test/slides/screenshots.ts [width] [height] [from] [to] [90|half|day|all]
+ *     node --import tsx test/slides/screenshots.ts [width] [height] [from] [to] [90|half|day|all] [light]
  *
  * The pictures go to dist/slides/shots/. A simulation is shown at its poster round, a question also before it is answered.
  */
@@ -22,6 +22,7 @@ try {
   const page = await browser.newPage({ viewport: { width, height } });
   const url = `${pathToFileURL(await buildDeck()).href}?path=${minutes}`;
   await openDeck(page, url);
+  if (process.argv[7] === 'light') await page.keyboard.press('t');
   const count = await page.locator('.slides > section').count();
   const shots: string[] = [];
   for (let number = from; number <= Math.min(to, count); number++) {
@@ -35,6 +36,7 @@ try {
     }
     await page.evaluate(() => {
       for (const sim of document.querySelectorAll<HTMLElement & { showPoster(): void }>('section.present gossip-sim')) sim.showPoster();
+      for (const fragment of document.querySelectorAll('section.present .fragment')) fragment.classList.add('visible');
     });
     await settled(page);
     await page.screenshot({ path });

@@ -77,7 +77,7 @@ describe.skipIf(SKIP)('the served deck', () => {
     const { strangers } = watch(page, url);
     await prepare?.(page);
     await openDeck(page, `${url}?code=steps`);
-    await goTo(page, await slideCalled(page, 'Everybody knows. Who tells them to stop?'));
+    await goTo(page, await slideCalled(page, 'Push gossip never stops'));
     return { page, strangers };
   };
   /** To open it takes seconds, so tests share one that need nothing of their own. */
@@ -120,14 +120,14 @@ describe.skipIf(SKIP)('the served deck', () => {
       await writeFile(file, `\uFEFF${right}`, 'utf16le');
       await expect.poll(() => fault(page), PATIENT).toContain('is saved in UTF-16');
       await rename(file, `${file}.txt`);
-      await expect.poll(() => fault(page), PATIENT).toContain('push.ts.txt is: rename it');
+      await expect.poll(() => fault(page), PATIENT).toContain('push.ts.txt instead, so rename that file');
       await rm(`${file}.txt`);
     });
   });
 
   test('names a section that is saved with a wrong ending while it runs', async () => {
     await writeFile(join(folder, 'slides/content/late.md.txt'), '<!-- minutes=4 -->\n## Late\n');
-    await expect.poll(() => warnings, PATIENT).toContain('late.md.txt is left out');
+    await expect.poll(() => warnings, PATIENT).toContain('late.md.txt was skipped');
   });
 
   test('shows the second of two saves in quick succession', async () => {

@@ -29,7 +29,7 @@ describe.skipIf(SKIP)('a picture between other slides', () => {
   at('');
   const slideNumber = (): Promise<number> => page.evaluate(() => [...document.querySelectorAll('.slides > section')].findIndex((one) => one.classList.contains('present')));
   const show = async (): Promise<number> => {
-    await goTo(page, await slideCalled(page, 'Everybody knows. Who tells them to stop?'));
+    await goTo(page, await slideCalled(page, 'Push gossip never stops'));
     return slideNumber();
   };
 
@@ -90,7 +90,7 @@ describe.skipIf(SKIP)('a picture between other slides', () => {
   });
 
   test('plays together with the one beside it, by a click or Enter', async () => {
-    await goTo(page, await slideCalled(page, 'The same three rounds. Which one is yours?'));
+    await goTo(page, await slideCalled(page, 'Three rounds each. Why is one faster?'));
     const playing = () => sim.evaluateAll((both) => both.map((one) => (one as GossipSim).playing));
     await sim.first().click();
     expect(await playing()).toEqual([true, true]);
@@ -102,7 +102,7 @@ describe.skipIf(SKIP)('a picture between other slides', () => {
     await show();
     await ask((one) => one.seek(12));
     await page.keyboard.press('Enter');
-    await expect.poll(() => sim.locator('.said').textContent(), { timeout: 20_000 }).toBe('Everybody knows.');
+    await expect.poll(() => sim.locator('.said').textContent(), { timeout: 20_000 }).toBe('Now every node has the update.');
     expect(await ask((one) => [one.position, one.playing])).toEqual([13, false]);
     await page.keyboard.press('Enter');
     await expect.poll(() => ask((one) => one.position)).toBeGreaterThan(13);
@@ -122,10 +122,10 @@ describe.skipIf(SKIP)('a run that an address names', () => {
   });
 
   test('goes on and back by rounds with the keyboard, on the slider too', async () => {
-    await sim.getByRole('button', { name: '+1: one round on' }).focus();
+    await sim.getByRole('button', { name: '+1: next round' }).focus();
     for (let i = 0; i < 5; i++) await page.keyboard.press('Enter');
     expect(await sim.locator('.unseen').textContent()).toMatch(/^Round 5: \d+ susceptible, \d+ infective, \d+ removed\.$/);
-    await sim.getByRole('button', { name: '−1: one round back' }).focus();
+    await sim.getByRole('button', { name: '−1: previous round' }).focus();
     await page.keyboard.press('Space');
     expect(await ask((one) => one.position)).toBe(4);
     await sim.getByRole('slider', { name: 'Round' }).focus();
@@ -158,12 +158,12 @@ describe.skipIf(SKIP)('a run that an address names', () => {
     }, first);
     const [start, end] = [await placeOf(sim, from), await placeOf(sim, to)];
     await page.mouse.click(start.x + 0.4 * (end.x - start.x), start.y + 0.4 * (end.y - start.y));
-    const words = new RegExp(`^push from ${from} to ${to}, sent at 0 ms, arrived at 50 ms: news`);
+    const words = new RegExp(`^push from ${from} to ${to}, sent at 0 ms, arrived at 50 ms: new update`);
     expect(await sim.locator('.panel .message').textContent()).toMatch(words);
     await press('Close');
     await sim.getByRole('spinbutton', { name: 'Node' }).fill(String(to));
-    await press('Ask it');
-    const list = sim.getByRole('combobox', { name: 'Its messages in this round' });
+    await press('Inspect');
+    const list = sim.getByRole('combobox', { name: 'Messages in this round' });
     await list.focus();
     await page.keyboard.press('ArrowDown');
     await expect.poll(() => sim.locator('.panel .message').textContent()).toMatch(words);
@@ -176,11 +176,11 @@ describe.skipIf(SKIP)('a run that an address names', () => {
     const said = sim.locator('.said');
     await sim.getByLabel('Seed').fill('1e20');
     await page.keyboard.press('Enter');
-    expect(await said.textContent()).toBe('seed is 100000000000000000000; allowed: a whole number of at least 0. It stays as it was.');
+    expect(await said.textContent()).toBe('seed is 100000000000000000000; allowed: a whole number of at least 0. The setting was not changed.');
     expect(await sim.getByLabel('Seed').inputValue()).toBe('2');
     await sim.getByRole('spinbutton', { name: 'Node' }).fill('40');
-    await press('Tell it');
-    expect(await said.textContent()).toBe('There is no node 40; there are 0 to 39.');
+    await press('Start rumor');
+    expect(await said.textContent()).toBe('Enter a node ID from 0 to 39.');
     expect(await said.isVisible()).toBe(true);
     expect(complaints).toEqual([]);
     expect(await ask((one) => (one.seek(3), one.position))).toBe(3);
@@ -197,7 +197,7 @@ describe.skipIf(SKIP)('a run that an address names', () => {
     expect(counts(status!)).toEqual(legend!.match(/\d+/g));
     const labels = await ask((one) => [...one.shadowRoot!.querySelectorAll('canvas')].map((canvas) => canvas.getAttribute('aria-label')!));
     expect(labels[0]).toContain(`${counts(status!)[0]} susceptible`);
-    expect(labels[1]).toMatch(/^Curve over the rounds, up to round \d+: knows \d+ %, infective \d+ %$/);
+    expect(labels[1]).toMatch(/^Chart up to round \d+: reached \d+%, infective \d+%$/);
     expect(await sim.getByRole('slider', { name: 'Round' }).getAttribute('aria-valuetext')).toMatch(/^round \d+ of 30$/);
   });
 
@@ -217,9 +217,9 @@ describe.skipIf(SKIP)('a run that an address names', () => {
       return one.film!.frames.flatMap((frame) => frame.flights).filter(({ from, to, outcome }) => side.has(from) !== side.has(to) && outcome !== 'lost').length;
     });
     expect(reasons, 'messages that crossed the cut').toBe(0);
-    await sim.getByRole('button', { name: 'Heal the cut' }).click();
+    await sim.getByRole('button', { name: 'Heal partition' }).click();
     expect(await ask((one) => one.scenario!.faults[0])).toMatchObject({ at: 1, until: expect.any(Number) as number });
-    expect(await sim.getByRole('button', { name: 'Cut in two' }).isVisible()).toBe(true);
+    expect(await sim.getByRole('button', { name: 'Partition', exact: true }).isVisible()).toBe(true);
   });
 
   test('stands still within a round when the system asks for reduced motion', async () => {
@@ -316,7 +316,7 @@ describe.skipIf(SKIP)('a picture of who is believed dead', () => {
   beforeAll(() => page.keyboard.press('m'));
 
   test('kills the node that was clicked, in the next round, and revives it by keyboard', async () => {
-    await sim.getByLabel('A click').selectOption('kill');
+    await sim.getByLabel('On click').selectOption('kill');
     await ask((one) => one.seek(6));
     await clickNode(page, sim, 4);
     expect(await ask((one) => one.scenario!.faults.at(-1))).toEqual({ type: 'crash', node: 4, at: 7 });

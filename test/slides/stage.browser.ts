@@ -8,7 +8,7 @@ const PATIENT = { timeout: 20_000 };
 const url = inject('deck');
 const SANDBOX = 'What happens if …?';
 /** The first question, by its place: its heading is that of a lesson. */
-const GUESS = 8;
+const GUESS = 10;
 /** The hands come after the countdowns of steps 01 to 05, in what the windows have in common. */
 const FIRST_TALLY = 5;
 
@@ -73,6 +73,15 @@ describe.skipIf(SKIP)('the deck on stage', () => {
       await expect.poll(() => present(page), PATIENT).toBe(before);
     });
 
+    test('a walkthrough advances on the projector when the clicker is pressed in the speaker view', async () => {
+      await show(page, 'Push gossip, one message at a time');
+      await expect.poll(() => present(desk), PATIENT).toBe(await present(page));
+      for (const [key, rows] of [['PageDown', 1], ['PageDown', 2], ['PageUp', 1]] as const) {
+        await desk.page().keyboard.press(key);
+        for (const where of [page, desk]) await expect.poll(() => where.locator('section.present .row.visible').count(), PATIENT).toBe(rows);
+      }
+    });
+
     test('kill in either window, and both have the same run', async () => {
       await both(SANDBOX);
       for (const [where, node] of [[desk, '4'], [page, '9']] as const) {
@@ -100,14 +109,14 @@ describe.skipIf(SKIP)('the deck on stage', () => {
       await sim(desk).locator('[data-knob=step] select').selectOption('2');
       // Another step begins again, without what was done by hand.
       await expect.poll(() => ask(page, (one) => [one.state!.turned.step, one.position, one.scenario!.faults.length]), PATIENT).toEqual([2, 0, 1]);
-      await sim(page).getByLabel('A click').selectOption('ask');
-      await expect.poll(() => sim(desk).getByLabel('A click').inputValue(), PATIENT).toBe('ask');
-      await sim(page).getByRole('button', { name: 'Ask it' }).click();
+      await sim(page).getByLabel('On click').selectOption('ask');
+      await expect.poll(() => sim(desk).getByLabel('On click').inputValue(), PATIENT).toBe('ask');
+      await sim(page).getByRole('button', { name: 'Inspect' }).click();
       await expect.poll(() => sim(desk).locator('.panel').isVisible(), PATIENT).toBe(true);
       await sim(desk).getByRole('button', { name: 'Reset' }).click();
       await expect.poll(() => sim(page).locator('[data-knob=step] select').inputValue(), PATIENT).toBe('4');
       expect(await sim(page).locator('.panel').isVisible()).toBe(false);
-      expect(await sim(page).getByLabel('A click').inputValue()).toBe('tell');
+      expect(await sim(page).getByLabel('On click').inputValue()).toBe('tell');
       await expect.poll(() => state(desk), PATIENT).toBe(await state(page));
     });
 
@@ -166,13 +175,13 @@ describe.skipIf(SKIP)('the deck on stage', () => {
     });
 
     test('the countdown of the wall is paused from the speaker’s window, and stays so when the wall is reloaded', async () => {
-      await show(page, 'Any order, the same result');
+      await show(page, 'Last-writer-wins');
       const key = (where: Page | Frame) => where.locator('section.present .countdown small').textContent();
       await expect.poll(() => key(desk), PATIENT).toBe('Enter pauses');
       await desk.locator('section.present .countdown').click();
-      await expect.poll(() => key(page), PATIENT).toBe('Enter goes on');
+      await expect.poll(() => key(page), PATIENT).toBe('Enter resumes');
       await reload();
-      await expect.poll(() => key(page), PATIENT).toBe('Enter goes on');
+      await expect.poll(() => key(page), PATIENT).toBe('Enter resumes');
       expect(await page.locator('section.present .countdown').textContent()).toBe(await desk.locator('section.present .countdown').textContent());
     });
   });
@@ -183,7 +192,7 @@ describe.skipIf(SKIP)('the deck on stage', () => {
     await page.goto(url);
     await page.waitForFunction(() => document.querySelector('.reveal.ready') !== null);
     await page.clock.pauseAt(3_600_000);
-    const at = (await slideCalled(page, 'Choose whom to call')) - 1;
+    const at = (await slideCalled(page, 'Pick random peers')) - 1;
     await page.evaluate((to) => window.postMessage(JSON.stringify({ method: 'slide', args: [to] }), '*'), at);
     const countdown = page.locator('section.present .countdown');
     const left = () => countdown.locator('span').textContent();
@@ -265,7 +274,7 @@ describe.skipIf(SKIP)('the deck on stage', () => {
       await axeIn(page);
       await show(page, SANDBOX);
       await openMore(page);
-      await sim(page).getByRole('button', { name: 'Ask it' }).click();
+      await sim(page).getByRole('button', { name: 'Inspect' }).click();
       expect(await faultsIn(page)).toEqual([]);
     });
   });

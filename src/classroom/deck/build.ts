@@ -32,7 +32,7 @@ export async function buildDeck(): Promise<string> {
   const files = (Array.isArray(result) ? result : [result]).flatMap((one) => ('output' in one ? one.output : []));
   const script = files.find((file) => file.type === 'chunk');
   const styles = files.find((file) => file.type === 'asset' && file.fileName.endsWith('.css'));
-  if (script?.type !== 'chunk' || styles?.type !== 'asset') throw new Error('The build gave no script or no style sheet.');
+  if (script?.type !== 'chunk' || styles?.type !== 'asset') throw new Error('The build output is missing its script or style sheet.');
   const page = await readFile(join(config.root!, 'index.html'), 'utf8');
   const path = join(OUT, 'index.html');
   replaceFile(path, inline(page, script.code, String(styles.source)));

@@ -17,9 +17,9 @@ const BACKUP = /[~#]$|\.(bak|orig|old|save)$/i;
 const LARGEST_SECTION = 1_000_000;
 const CURLY_ATTRIBUTE = /<(?:!-- \.)?[a-z][^<>]*\w=[“”„‘’]/;
 const HEAD = /^[ \t]*<!--\s*minutes=/m;
-const ADDED = 'is added to the deck; if you do not want that, move it out of that folder';
-const SEPARATE = 'put a line --- between them, with no spaces before it';
-const WITHOUT_ROW = 'is left out: to show it, give it a row in slides/sections.ts, and minutes above 0';
+const ADDED = 'was added to the deck; to exclude it, move it out of that folder';
+const SEPARATE = 'separate them with an unindented --- line';
+const WITHOUT_ROW = 'was skipped: to include it, list it in slides/sections.ts and set its minutes above 0';
 
 /** The deck is put together in the browser. This refuses beforehand what would be wrong or missing there. */
 export async function checkSections(root: string, tell: Tell = print): Promise<void> {
@@ -32,11 +32,11 @@ export async function checkSections(root: string, tell: Tell = print): Promise<v
   const { minutesOf, PATHS, slidesOf } = await import('../../../slides/slides.ts');
   for (const { name } of SECTIONS) {
     if (!(name in texts) && name.endsWith('.md')) {
-      throw new DeckError(`slides/sections.ts has a row ${name}: leave out the .md`);
+      throw new DeckError(`slides/sections.ts lists ${name}: remove the .md extension`);
     }
     const instead = Object.keys(texts).find((each) => plainName(each) === plainName(name));
     if (name in texts || instead === undefined) continue;
-    throw new DeckError(`slides/sections.ts has a row ${name}, but the file is called ${instead}.md: rename one`);
+    throw new DeckError(`slides/sections.ts lists ${name}, but the file is named ${instead}.md: make the names match`);
   }
   try {
     for (const [name, text] of Object.entries(texts)) {
@@ -46,10 +46,10 @@ export async function checkSections(root: string, tell: Tell = print): Promise<v
         const slides = slidesOf(file, text);
         const isShown = slides.map((slide) => PATHS.some((path) => minutesOf(slide, path) > 0));
         const hidden = hasRow || isShown.includes(true) ? isShown.indexOf(false) : -1;
-        if (hidden >= 0) tell(`${file} has 0 minutes for slide ${hidden + 1}, so that slide is left out`);
+        if (hidden >= 0) tell(`${file} has 0 minutes for slide ${hidden + 1}, so that slide was skipped`);
         const joined = slides.findIndex(({ markdown }) => HEAD.test(withoutFences(markdown)));
         if (joined >= 0) tell(`${file} has another slide inside slide ${joined + 1}: ${SEPARATE}`);
-      } else tell(`${file} is left out: a slide begins with a line like <!-- minutes=4 -->`);
+      } else tell(`${file} was skipped: a slide must start with a line like <!-- minutes=4 -->`);
     }
     const shown = new Set(PATHS.flatMap((path) => deckOf(path, texts)).map(({ section }) => section));
     for (const [name, text] of Object.entries(texts)) {
@@ -69,7 +69,7 @@ function print(sentence: string): void {
 function tellOfStrays(root: string, tell: Tell): void {
   const files = filesBelow(join(root, 'slides')).filter((name) => !/(^|\/)(\.|node_modules\/)/.test(name));
   const below = files.filter((name) => /^content\/.+\/.*\.md$/.test(name));
-  for (const name of below) tell(`slides/${name} is left out, because it is in a subfolder`);
+  for (const name of below) tell(`slides/${name} was skipped because it is in a subfolder`);
   // What lies in content/ with an ending that we know has its own sentence.
   const isKnown = (name: string): boolean => /^content\/[^/]+$/.test(name) && ENDINGS.test(basename(name));
   const strays = files
@@ -77,7 +77,7 @@ function tellOfStrays(root: string, tell: Tell): void {
     .map((name) => `slides/${name}`)
     .filter((file) => statSync(join(root, file)).size < LARGEST_SECTION)
     .filter((file) => /^\s*<!--\s*minutes/.test(readText(root, file)));
-  for (const file of strays) tell(`${file} is left out: a section is a file slides/content/NAME.md`);
+  for (const file of strays) tell(`${file} was skipped: sections must be named slides/content/NAME.md`);
 }
 
 function sectionsIn(root: string, tell: Tell): Record<string, string> {
@@ -93,13 +93,13 @@ function sectionsIn(root: string, tell: Tell): Record<string, string> {
       if (/[#?]/.test(name)) throw new DeckError(`${file} cannot be loaded with # or ? in its name: rename it`);
       if (name.includes('%')) tell(`${file} has % in its name, which only slides build can load: rename it`);
       if (encodingOf(readFileSync(join(root, file))) === 'windows-1252' || text.includes('\0')) {
-        tell(`${file} is not all UTF-8, so some letters may look wrong: save it in UTF-8`);
+        tell(`${file} is not valid UTF-8, so some characters may look wrong: save it as UTF-8`);
       }
       const curly = prose.split('\n').findIndex((line) => CURLY_ATTRIBUTE.test(line));
-      if (curly >= 0) tell(`${file} has curly quotes in a tag, in line ${curly + 1}: type straight ones (")`);
+      if (curly >= 0) tell(`${file} has curly quotes in a tag on line ${curly + 1}: use straight quotes (")`);
       texts[name.replace(/\.md$/, '')] = text;
     } else if (!names.includes(meant) && (/\.(mdx?|markdown)\b/i.test(name) || /<!--\s*minutes/.test(text))) {
-      tell(`${file} is left out: if it is a section, rename it to ${meant}`);
+      tell(`${file} was skipped: if it is a section, rename it to ${meant}`);
     }
   }
   return texts;

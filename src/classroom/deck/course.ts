@@ -3,12 +3,13 @@ import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { decode, encodingOf } from '../../course/decode.ts';
 import { isFile } from '../../course/helpers.ts';
-import { filesIn, readText } from '../../course/material.ts';
+import { filesIn, hasSolutions, readText, solutionIfGiven } from '../../course/material.ts';
 import { questionsOf } from '../../course/questions.ts';
 import { fileOf, STEPS } from '../../course/steps.ts';
 import { mistakesOf } from '../../course/variants.ts';
 import { withImages } from './images.ts';
 import { originOf, repositoryOf } from './repository.ts';
+import { withSolutionExcerpts } from './solution-excerpts.ts';
 import { ROOT } from './vite-config.ts';
 
 /** What the deck imports, and what Vite calls a module that is no file. */
@@ -37,7 +38,9 @@ export function course(): Plugin {
       const section = SECTION.exec(id)?.[0];
       if (section !== undefined) {
         const warn = (sentence: string): void => void process.stderr.write(`${section}: ${sentence}\n`);
-        return `export default ${JSON.stringify(withImages(ROOT, readText(ROOT, section), warn))};`;
+        const markdown = withImages(ROOT, readText(ROOT, section), warn);
+        const expanded = withSolutionExcerpts(markdown, (step) => solutionIfGiven(ROOT, step), warn);
+        return `export default ${JSON.stringify(expanded)};`;
       }
       const [, file, place] = MISTAKE.exec(id) ?? [];
       if (file === undefined) return decodedSource(id);
@@ -59,7 +62,8 @@ function courseModule(): string {
   const sections = filesIn(ROOT, 'slides/content').filter((name) => /^[^.].*\.md$/.test(name));
   const slides = sections.map((name) => readText(ROOT, `slides/content/${name}`)).join('\n');
   const named = new Set([...slides.matchAll(/ mistake="([^"]+)"/g)].map(([, title]) => title));
-  const mistakes = STEPS.flatMap((step) => mistakesOf(ROOT, step).flatMap(({ title, source }, place) => {
+  const solved = STEPS.filter((step) => hasSolutions(ROOT, step.number));
+  const mistakes = solved.flatMap((step) => mistakesOf(ROOT, step).flatMap(({ title, source }, place) => {
     if (source === undefined || !named.has(title)) return [];
     const file = `${join(ROOT, 'solutions', fileOf(step))}?mistake=${place}`.replaceAll('\\', '/');
     return [`${JSON.stringify(title)}: () => import(${JSON.stringify(file)})`];

@@ -27,9 +27,9 @@ export async function withBrowser<T>(program: string, flags: readonly string[], 
   const ended = new Promise<never>((_, reject) => {
     const giveUp = (why: string): void =>
       reject(new BrowserTrouble(`${program} ${why}: set RUMOR_BROWSER to the path of another Chromium, Chrome or Edge.`));
-    child.once('error', ({ code }: NodeJS.ErrnoException) => giveUp(`does not start (${code})`));
-    child.once('exit', (code, signal) => giveUp(`ended by itself (${signal ?? `exit code ${code}`})`));
-    silence = setTimeout(() => giveUp('does not answer, perhaps because your administrator has turned remote debugging off'), patience);
+    child.once('error', ({ code }: NodeJS.ErrnoException) => giveUp(`failed to start (${code})`));
+    child.once('exit', (code, signal) => giveUp(`exited unexpectedly (${signal ?? `exit code ${code}`})`));
+    silence = setTimeout(() => giveUp('is not responding, possibly because your administrator has disabled remote debugging'), patience);
   });
   try {
     const ask = talkTo(child);

@@ -38,13 +38,13 @@ export function withImages(root: string, section: string, warn: (sentence: strin
     const name = unescape(path.replace(QUERY, '')).replaceAll('\\', '/');
     const type = TYPES[extname(name).slice(1).toLowerCase()];
     if (ON_THE_WEB.test(path)) {
-      if (type !== undefined) warn(`${path} needs a network: to show it offline, use a copy in slides/content`);
+      if (type !== undefined) warn(`${path} needs network access: to show it offline, use a copy in slides/content`);
       return path;
     }
     const file = placesOf(root, name).find(isFile);
     if (file !== undefined && type !== undefined) return `data:${type};base64,${readFileSync(file, 'base64')}`;
     const why = file === undefined ? tellMissing(root, name) : 'it is not an image';
-    warn(`${path} is left out of the built deck: ${why}`);
+    warn(`${path} was omitted from the built deck: ${why}`);
     return path;
   });
 }
@@ -60,5 +60,5 @@ function tellMissing(root: string, name: string): string {
   const stem = (path: string): string | undefined => basename(path).toLowerCase().split('.')[0];
   const files = filesBelow(join(root, 'slides/content'));
   const near = files.find((file) => stem(file) === stem(name) && !file.endsWith('.md'));
-  return near === undefined ? 'slides/content has no file of exactly that name' : `the file there is called ${near}`;
+  return near === undefined ? 'slides/content has no file with that exact name' : `the file is named ${near}`;
 }

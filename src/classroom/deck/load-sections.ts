@@ -4,7 +4,7 @@ import type * as Sections from '../../../slides/sections.ts';
 import { DeckError } from './deck-files.ts';
 
 const FILE = 'slides/sections.ts';
-const EXAMPLE = "a row looks like { name: 'push' }, with one comma after it";
+const EXAMPLE = "each entry must look like { name: 'push' }, followed by one comma";
 
 /** Loads the list of sections. Instructors edit it by hand, and nothing checks its types before it runs. */
 export async function loadSections(root: string): Promise<typeof Sections> {
@@ -13,9 +13,9 @@ export async function loadSections(root: string): Promise<typeof Sections> {
       ? new DeckError(`${FILE}: ${error.message}; ${EXAMPLE}`)
       : error;
   });
-  if (!Array.isArray(loaded.SECTIONS)) throw new DeckError(`${FILE} must export the list SECTIONS`);
+  if (!Array.isArray(loaded.SECTIONS)) throw new DeckError(`${FILE} must export a SECTIONS array`);
   const rows: readonly ({ name?: unknown } | undefined)[] = loaded.SECTIONS;
   const wrong = rows.findIndex((row) => typeof row?.name !== 'string');
-  if (wrong >= 0) throw new DeckError(`${FILE}, row ${wrong + 1} of SECTIONS: ${EXAMPLE}`);
+  if (wrong >= 0) throw new DeckError(`${FILE}, entry ${wrong + 1} of SECTIONS: ${EXAMPLE}`);
   return loaded;
 }

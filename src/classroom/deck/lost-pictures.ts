@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readText } from '../../course/material.ts';
+import { hasSolutions, readText } from '../../course/material.ts';
 import { tellMissingFile } from '../../course/missing-file.js';
 import { STEPS } from '../../course/steps.ts';
 import { mistakesFile, mistakesOf, tellUnfit } from '../../course/variants.ts';
@@ -13,13 +13,14 @@ export function lostPictures(root: string): string[] {
   const sentences = files.map((name) => `slides/content/${name}`).flatMap((file) => {
     const titles = [...withoutFences(readText(root, file)).matchAll(/<gossip-sim[^>]* mistake="([^"]+)"/g)];
     const reasons = titles.flatMap(([, title]) => whyLost(root, title!) ?? []);
-    return reasons.map((why) => `${file} has a picture that cannot play, because ${why}`);
+    return reasons.map((why) => `${file} has a simulation that cannot run because ${why}`);
   });
   return [...new Set(sentences)];
 }
 
 function whyLost(root: string, title: string): string | undefined {
   for (const step of STEPS) {
+    if (!hasSolutions(root, step.number)) return `the solution for step ${step.number} is missing`;
     const mistake = mistakesOf(root, step).find((each) => each.title === title);
     if (mistake !== undefined) return mistake.source === undefined ? tellUnfit(step) : undefined;
   }

@@ -53,29 +53,29 @@ class KitError extends Refusal {
 export async function makeKit({ root, file, say }: KitOptions): Promise<KitReport> {
   for (const name of ['package-lock.json', '.npmrc']) {
     if (existsSync(join(root, name))) continue;
-    throw new KitError(`the kit needs ${name}, which is not there: copy src/cli/left-out/${name}.txt to ${name}`);
+    throw new KitError(`the kit needs ${name}, which is missing: copy src/cli/left-out/${name}.txt to ${name}`);
   }
   const lock = jsonIn(readFileSync(join(root, 'package-lock.json')), 'package-lock.json') as Lockfile;
   const needed = neededPackages(lock);
   const folder = mkdtempSync(join(tmpdir(), 'rumor-kit-'));
   const cache = join(folder, CACHE);
   try {
-    say(`fetching ${needed.length} packages, for ${SYSTEMS.join(', ')} on ${PROCESSORS.join(' and ')}`);
+    say(`fetching ${needed.length} packages for ${SYSTEMS.join(', ')} on ${PROCESSORS.join(' and ')}`);
     // In the repository, because its .npmrc may name a registry.
     await npm(['cache', 'add', '--cache', cache, ...needed.map(({ name, version }) => `${name}@${version}`)], root);
     const lost = withoutCopy(cache, needed).map(({ name, version }) => `${name}@${version}`);
-    if (lost.length > 0) throw new KitError(`package-lock.json and the registry do not agree on ${lost.join(', ')}, so nobody could install the kit`);
+    if (lost.length > 0) throw new KitError(`package-lock.json does not match the registry for ${lost.join(', ')}, so the kit would fail to install`);
     dropAddresses(cache);
     const forNpm = new Map([
       ['package.json', readFileSync(join(root, 'package.json'), 'utf8')],
       ['package-lock.json', `${JSON.stringify(withAddresses(lock), null, 2)}\n`],
       ['.npmrc', `${readFileSync(join(root, '.npmrc'), 'utf8').trimEnd()}\n${ANY_REGISTRY}\n`],
     ]);
-    say('installing from it without a network');
+    say('testing an offline install');
     await rehearse(folder, cache, forNpm);
     say('packing');
     const { files, strangers } = repositoryFiles(root);
-    if (strangers.length > 0) say(`left out, for they are no part of the repository: ${strangers.slice(0, MOST_NAMES).join(', ')}${strangers.length > MOST_NAMES ? ` and ${strangers.length - MOST_NAMES} more` : ''}`);
+    if (strangers.length > 0) say(`skipped files that are not part of the repository: ${strangers.slice(0, MOST_NAMES).join(', ')}${strangers.length > MOST_NAMES ? ` and ${strangers.length - MOST_NAMES} more` : ''}`);
     const entries = [...contentsOf(root, files, forNpm), ...filesBelow(cache, `${TOP}/${CACHE}`), { name: `${TOP}/README.txt`, read: () => Buffer.from(KIT_README) }];
     await writeArchive(file, entries);
     return { file, megabytes: Math.ceil(statSync(file).size / 2 ** 20), packages: needed.length, files: entries.length };

@@ -21,7 +21,7 @@ function tellFailure(args: readonly string[], printed: string): string {
   const plain = stripVTControlCharacters(printed);
   const lines = plain.split('\n').flatMap((line) => /^npm (?:error|ERR!) (.+)/.exec(line)?.[1] ?? []);
   const why = lines.find((line) => !/^(code|errno|syscall)\b/.test(line)) ?? plain.trim().split('\n')[0];
-  const advice = args.includes('--offline') ? '' : '; it needs a network that reaches the registry';
+  const advice = args.includes('--offline') ? '' : '; it needs network access to the registry';
   return `npm ${args[0]} failed (${why})${advice}`;
 }
 
@@ -33,6 +33,6 @@ function npmProgram(): string {
   const places = folders.flatMap((each) => [program, join('..', 'lib', program), 'npm'].map((to) => join(each, to)));
   const there = [process.env.npm_execpath ?? [], places].flat().filter((path) => existsSync(path));
   const found = there.map((path) => realpathSync(path)).find((path) => path.endsWith('npm-cli.js'));
-  if (found === undefined) throw new NpmError('npm was not found; start this with: npm run kit');
+  if (found === undefined) throw new NpmError('npm was not found; run this command as: npm run kit');
   return found;
 }

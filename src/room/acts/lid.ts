@@ -7,8 +7,8 @@ const HEARD = 5_000;
 const BELIEFS: readonly Dot['belief'][] = ['alive', 'suspect', 'dead'];
 
 export const lid: Act = {
-  question: `Somebody closes a laptop for ${LID_CLOSED / 1_000} seconds. What is the worst that the wall says of it?`,
-  answers: ['alive', 'suspected', 'believed dead'],
+  question: `A laptop is closed for ${LID_CLOSED / 1_000} seconds. What is the worst status it gets on the projector?`,
+  answers: ['alive', 'suspected', 'declared dead'],
   begin({ dots: before, closed }) {
     const wasAlive = new Set(before.flatMap(({ id, belief }) => (belief === 'alive' ? [id] : [])));
     let worst = 0;
@@ -20,7 +20,7 @@ export const lid: Act = {
         if (belief <= worst || (closed === undefined ? !wasAlive.has(dot.id) : dot.id !== closed)) continue;
         [who, worst] = [dot, belief];
       }
-      if (who === undefined) return { say: 'One of you closes a laptop now, and opens it again after 10 seconds.' };
+      if (who === undefined) return { say: 'One volunteer: close your laptop, then reopen it after 10 seconds.' };
       who = dots.find(({ id }) => id === who!.id) ?? who;
       const isOpen = closed === undefined || at > LID_CLOSED + (worst === 0 ? HEARD : 0);
       const isOver = isOpen && who.belief === 'alive';
@@ -30,9 +30,9 @@ export const lid: Act = {
 };
 
 function sentence({ name, belief }: Dot, worst: number, isOver: boolean): string {
-  if (belief === 'suspect') return `The wall suspects ${name}. A closed laptop cannot deny it: what comes next?`;
-  if (belief === 'dead') return `The wall believes ${name} dead. What happens when the laptop opens again?`;
-  if (!isOver) return `The laptop of ${name} is closed. When does the wall notice?`;
-  if (worst === 0) return `The laptop of ${name} is open again, and the wall has not noticed anything.`;
-  return `The wall believes ${name} alive again. Who has told it?`;
+  if (belief === 'suspect') return `${name} is suspected, and a closed laptop cannot refute that. What happens next?`;
+  if (belief === 'dead') return `${name} has been declared dead. What happens when the laptop reopens?`;
+  if (!isOver) return `${name}'s laptop is closed. When will the projector node notice?`;
+  if (worst === 0) return `${name}'s laptop is open again, and the projector node never noticed.`;
+  return `${name} is alive again. How did the projector node find out?`;
 }

@@ -4,7 +4,7 @@ import type { Act } from './act.ts';
 const [SOON, LATE] = [5, 10];
 
 export const rumor: Act = {
-  question: 'The wall tells a rumor to two of you. How long until everybody knows it?',
+  question: 'The projector node pushes a rumor to two of you. How long until it reaches everyone?',
   answers: [`less than ${SOON} seconds`, `${SOON} to ${LATE} seconds`, `more than ${LATE} seconds`],
   begin({ dots: audience }) {
     let right: number | undefined;
@@ -18,8 +18,8 @@ export const rumor: Act = {
       }
       const say =
         right === undefined
-          ? 'On the wall, your dot turns into a square when you have heard the rumor.'
-          : 'Everybody has heard the rumor. Where is the curve steepest, and why there?';
+          ? 'Your dot on the projector turns into a square when your node hears the rumor.'
+          : 'The rumor has reached everyone. Where is the curve steepest, and why?';
       return { say, right, curve: { times, of: audience.length }, knowing: [...heard.keys()] };
     };
   },

@@ -98,13 +98,13 @@ function tellBeliefs(node: StoringNode): void {
   const others = node.readAll().filter(({ key }) => key.startsWith('member/')).length - 1;
   const beliefs = [...node.beliefs!.values()];
   const count = (wanted: string): number => beliefs.filter((belief) => belief === wanted).length;
-  const doubts = [`${count('suspect')} suspected`, `${count('dead')} believed dead`].filter(
+  const doubts = [`${count('suspect')} suspected`, `${count('dead')} declared dead`].filter(
     (each) => !each.startsWith('0'),
   );
   byId('said').textContent =
     others < 1
       ? 'Joining …'
-      : `You are a node. You have heard of ${others} others: ${doubts.join(', ') || 'all alive'}.`;
+      : `You are a node. Known peers: ${others} (${doubts.join(', ') || 'all alive'}).`;
 }
 
 function ask({ question }: Notice, guest: Guest): void {

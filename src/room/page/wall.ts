@@ -4,7 +4,7 @@ import { Layer } from '../../../slides/element/layer.ts';
 import { Legend } from '../../../slides/element/legend.ts';
 import type { Look } from '../../../slides/element/looks.ts';
 import { paintNetwork } from '../../../slides/element/network.ts';
-import { BLUE, ORANGE, PINK, VERMILLION } from '../../../slides/element/palette.ts';
+import { GREEN, ORANGE, PINK, VERMILLION } from '../../../slides/element/palette.ts';
 import { Surface } from '../../../slides/element/surface.ts';
 import { fromScreen, viewOf } from '../../../slides/element/viewport.ts';
 import { border, nearest, places, type Point } from '../../../slides/model/place.ts';
@@ -15,9 +15,9 @@ import { paintHeard } from './curve.ts';
 import { spotsAround, spotsBeside } from './labels.ts';
 
 const LOOKS: Readonly<Record<View['dots'][number]['belief'], Look>> = {
-  alive: { word: 'alive', shape: 'disc', color: BLUE },
+  alive: { word: 'alive', shape: 'disc', color: GREEN },
   suspect: { word: 'suspected', shape: 'triangle', color: PINK },
-  dead: { word: 'believed dead', shape: 'cross', color: VERMILLION },
+  dead: { word: 'declared dead', shape: 'cross', color: VERMILLION },
 };
 const KNOWS: Look = { word: 'knows', shape: 'square', color: ORANGE };
 const KINDS = { all: Object.values(LOOKS), rare: [], of: () => LOOKS.alive };
@@ -25,9 +25,9 @@ const KINDS = { all: Object.values(LOOKS), rare: [], of: () => LOOKS.alive };
 const NO_SETTINGS = { view: 'calls' } as Settings;
 const ACTS: Readonly<Record<ActName, readonly [key: string, label: string]>> = {
   rumor: ['r', 'Rumor'],
-  lid: ['l', 'Lid'],
-  cut: ['c', 'Cut'],
-  loss: ['x', 'Loss'],
+  lid: ['l', 'Close a laptop'],
+  cut: ['c', 'Partition'],
+  loss: ['x', 'Packet loss'],
 };
 
 const byId = (id: string): HTMLElement => document.getElementById(id)!;
@@ -46,11 +46,11 @@ const acts = Object.entries(ACTS).map(([act, [key, label]]) => {
   const control = button(`${label} (${key})`, () => tell({ do: 'act', act }));
   return [act, control] as const;
 });
-const over = button('Over (esc)', () => tell({ do: 'act' }));
+const over = button('Stop (esc)', () => tell({ do: 'act' }));
 const hide = button('Hide a name (h)', () => tell({ do: 'hide' }));
 
 ring.append(surface.canvas);
-byId('legend').append(legend.list, el('p', {}, '1–6: runs their own steps 1 to 6'));
+byId('legend').append(legend.list, el('p', {}, '1–6: running their own code for steps 1 to 6'));
 byId('acts').append(...acts.map(([, control]) => control), over, hide);
 
 function draw(): void {
@@ -173,6 +173,6 @@ events.onmessage = ({ data }) => {
 events.onerror = () => {
   view = undefined;
   document.body.classList.add('closed');
-  setText(byId('say'), 'The room is closed.');
+  setText(byId('say'), 'The classroom session has ended.');
   setText(byId('left'), '');
 };

@@ -35,7 +35,7 @@ test('check says for programs that nothing is wrong, and where a solution or a s
   const [first, second] = said.steps;
   expect(first!.passed).toBeLessThan(first!.tests);
   expect(first!.problems[0]).toMatch(/^the solution fails ".+": your code /);
-  expect(second!.problems).toContain('steps/02-push/push.ts is not what learners start from; before you hand it out: node rumor reset 2');
+  expect(second!.problems).toContain('steps/02-push/push.ts differs from the starter; before distributing it, run: node rumor reset 2');
 });
 
 test('check is not ready while the slides cannot be shown', async () => {

@@ -5,9 +5,9 @@ import { withBrowser } from '../../../src/classroom/deck/devtools.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
 
 test.skipIf(process.platform === 'win32').each([
-  ['ended by itself (exit code 1)', 'exit 1', 0o755, undefined],
-  ['does not start (EACCES)', '', 0o644, undefined],
-  ['does not answer', 'exec sleep 60', 0o755, 1],
+  ['exited unexpectedly (exit code 1)', 'exit 1', 0o755, undefined],
+  ['failed to start (EACCES)', '', 0o644, undefined],
+  ['is not responding', 'exec sleep 60', 0o755, 1],
 ])('a browser is named if it %s', async (why, line, mode, patience) => {
   const program = join(temporaryFolder(), 'browser');
   writeFileSync(program, `#!/bin/sh\n${line}\n`, { mode });

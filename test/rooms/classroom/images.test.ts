@@ -12,11 +12,11 @@ test('the images of a section go into the deck', () => {
   expect(withImages(root, '![](a.svg) <img src="b%20c.JPG"> ![](gone.png) a.svg ', warn)).toBe(
     '![](data:image/svg+xml;base64,YWJj) <img src="data:image/jpeg;base64,YWJj"> ![](gone.png) a.svg ',
   );
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('gone.png is left out')]]);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('gone.png was omitted')]]);
   withImages(root, '![](B%20c.png)', warn);
-  expect(warn).toHaveBeenLastCalledWith(expect.stringContaining('is called b c.JPG'));
+  expect(warn).toHaveBeenLastCalledWith(expect.stringContaining('is named b c.JPG'));
   withImages(root, '<video src="demo.mp4">', warn);
-  expect(warn).toHaveBeenLastCalledWith(expect.stringContaining('demo.mp4 is left out'));
+  expect(warn).toHaveBeenLastCalledWith(expect.stringContaining('demo.mp4 was omitted'));
 });
 
 test.each(['![](<@>)', '[a](b) ![](@ "title")', '[logo]: @', '<img src="@">'])('so does a screenshot in %s', (form) => {
@@ -51,8 +51,8 @@ test('an image in a block of code, or in backticks, stays text', () => {
   expect(warn).not.toHaveBeenCalled();
 });
 
-test('an image on the web is named, since it needs a network; a link is not', () => {
+test('an image on the web is named, since it needs network access; a link is not', () => {
   const [section, warn] = ['![](http://localhost/a.png)\n[paper]: http://localhost/a.pdf', vi.fn()];
   expect(withImages(temporaryFolder(), section, warn)).toBe(section);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('a.png needs a network')]]);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('a.png needs network access')]]);
 });

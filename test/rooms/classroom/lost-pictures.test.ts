@@ -32,6 +32,6 @@ test('after a formatter has run over a solution, the slides and liar name that f
 test('a file of mistakes with another ending is named', () => {
   const root = copy();
   renameSync(join(root, 'test/mistakes/03-merge.md'), join(root, 'test/mistakes/03-merge.txt'));
-  expect(lostPictures(root)).toEqual([expect.stringContaining('but test/mistakes/03-merge.txt is')]);
+  expect(lostPictures(root)).toEqual([expect.stringContaining('but test/mistakes/03-merge.txt exists')]);
   expect(() => mistakeOf(root, STEPS[2]!, liarsOf(STEPS[2]!)[0]!)).toThrow('03-merge.txt');
 });

@@ -13,5 +13,5 @@ test('an npm without a network gets one sentence', async () => {
   onTestFinished(() => void vi.unstubAllEnvs());
   const error = await npm(['cache', 'add'], folder).catch((thrown) => thrown);
   expect(error).toBeInstanceOf(Refusal);
-  expect(error.message).toMatch(/^npm cache failed \(request failed\); it needs a network.*$/);
+  expect(error.message).toMatch(/^npm cache failed \(request failed\); it needs network access.*$/);
 });

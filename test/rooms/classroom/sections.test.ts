@@ -26,23 +26,23 @@ function checkWith(files: Record<string, string | Buffer>): Promise<void> {
 }
 
 test.each([
-  ['content/push.md', 'has marks that git left', inUtf16(SLIDE + MARKS)],
-  ['sections.ts', 'has marks that git left', MARKS],
-  ['model/address.ts', 'has marks that git left', MARKS],
-  ['theme.css', 'has marks that git left', MARKS],
-  ['sections.ts', 'save it in UTF-8', inUtf16('export {};')],
-  ['sections.ts', 'line 1: this is not UTF-8', Buffer.from('// Grüße', 'latin1')],
-  ['index.html', 'line 1: this is not UTF-8', Buffer.from('Gerücht', 'latin1')],
-  ['theme.css', 'line 2: this is not UTF-8', 'a {}\nb\0{\0}\0'],
+  ['content/push.md', 'has git merge conflict markers', inUtf16(SLIDE + MARKS)],
+  ['sections.ts', 'has git merge conflict markers', MARKS],
+  ['model/address.ts', 'has git merge conflict markers', MARKS],
+  ['theme.css', 'has git merge conflict markers', MARKS],
+  ['sections.ts', 'save it as UTF-8', inUtf16('export {};')],
+  ['sections.ts', 'line 1: invalid UTF-8', Buffer.from('// Grüße', 'latin1')],
+  ['index.html', 'line 1: invalid UTF-8', Buffer.from('Gerücht', 'latin1')],
+  ['theme.css', 'line 2: invalid UTF-8', 'a {}\nb\0{\0}\0'],
   ['content/C#.md', 'rename it', SLIDE],
   ['content/spaces.md', 'slide 2: the first line', '<!-- minutes=4 --> \n--- \n## More'],
   ['sections.ts', 'line 2', 'const rows = [{}\n{}];'],
-  ['sections.ts', 'row 2 of SECTIONS', "export const SECTIONS = [{ name: 'push' }, 'mine'];"],
-  ['sections.ts', 'row 2 of SECTIONS', "export const SECTIONS = [{ name: 'push' },, { name: 'merge' }];"],
+  ['sections.ts', 'entry 2 of SECTIONS', "export const SECTIONS = [{ name: 'push' }, 'mine'];"],
+  ['sections.ts', 'entry 2 of SECTIONS', "export const SECTIONS = [{ name: 'push' },, { name: 'merge' }];"],
   ['sections.ts', 'mine is not defined', 'export const SECTIONS = [{ name: mine }];'],
-  ['sections.ts', 'leave out the .md', "export const SECTIONS = [{ name: 'push.md' }];"],
+  ['sections.ts', 'remove the .md', "export const SECTIONS = [{ name: 'push.md' }];"],
   ['sections.ts', 'must export', 'const SECTIONS = [];'],
-  ['content/own.md', 'slide 2: the first line must be', `${SLIDE}---\n## More\n`],
+  ['content/own.md', 'slide 2: the first line must look', `${SLIDE}---\n## More\n`],
 ])('slides/%s is refused in one sentence: %s', async (name, words, text) => {
   const checked = checkWith({ [name]: text });
   await expect(checked).rejects.toThrow(Refusal);
@@ -54,21 +54,21 @@ test.each([
   ['own', 'rename it to own.md', SLIDE],
   ['own.md.rtf', 'rename it to own.md', SLIDE],
   ['own.mdx', 'rename it to own.md', SLIDE],
-  ['01. Intro', 'is left out', SLIDE],
+  ['01. Intro', 'was skipped', SLIDE],
   ['own.MD', 'rename it to own.md', SLIDE],
   ['own.txt', 'rename it to own.md', SLIDE],
-  ['push.md', 'curly quotes in a tag, in line 3', `${SLIDE}<gossip-sim step=“4”></gossip-sim>`],
-  ['own.md', 'is left out: to show it', SLIDE.replace('4', '0')],
-  ['push.md', 'is not all UTF-8', Buffer.from(`${SLIDE}Grüße`, 'latin1')],
+  ['push.md', 'curly quotes in a tag on line 3', `${SLIDE}<gossip-sim step=“4”></gossip-sim>`],
+  ['own.md', 'was skipped: to include it', SLIDE.replace('4', '0')],
+  ['push.md', 'is not valid UTF-8', Buffer.from(`${SLIDE}Grüße`, 'latin1')],
   ['push.md', 'another slide inside slide 1', `${SLIDE}----\n${SLIDE}`],
   ['push.md', 'another slide inside slide 1', `${SLIDE} ---\n ${SLIDE}`],
-  ['brief.md', 'is added to the deck', SLIDE.replace('4', '0 short=5')],
+  ['brief.md', 'was added to the deck', SLIDE.replace('4', '0 short=5')],
   ['own.txt', 'rename it to own.md', '<!--minutes=3-->\n# Mine\n'],
   ['push.md', '0 minutes for slide 2', `${SLIDE}\n---\n${SLIDE.replace('4', '0')}`],
   ['push.md', '0 minutes for slide 1', SLIDE.replace('4', '0')],
   ['own.txt', 'rename it to own.md', ` ${SLIDE}`],
-  ['merge copy.md', 'is added to the deck', SLIDE],
-  ['example.md', 'is added to the deck', `${SLIDE}\`\`\`text\n${MARKS}\`\`\`\n`],
+  ['merge copy.md', 'was added to the deck', SLIDE],
+  ['example.md', 'was added to the deck', `${SLIDE}\`\`\`text\n${MARKS}\`\`\`\n`],
 ])('slides/content/%s is named, and the deck is built: %s', async (name, words, text) => {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   onTestFinished(() => write.mockRestore());
@@ -88,10 +88,10 @@ test('sections.ts exports nothing that an instructor’s own older copy would la
 });
 
 test.each([
-  ['content/push.md', 'content/Push.md', 'has a row push, but the file is called Push.md'],
-  ['sections.ts', 'sections.ts.txt', 'slides/sections.ts is not there, but slides/sections.ts.txt is'],
-  ['theme.css', 'theme.txt', 'but slides/theme.txt is'],
-  ['index.html', 'index.htm', 'but slides/index.htm is'],
+  ['content/push.md', 'content/Push.md', 'lists push, but the file is named Push.md'],
+  ['sections.ts', 'sections.ts.txt', 'slides/sections.ts is missing, but slides/sections.ts.txt exists'],
+  ['theme.css', 'theme.txt', 'but slides/theme.txt exists'],
+  ['index.html', 'index.htm', 'but slides/index.htm exists'],
   ['theme.css', 'ours.css', 'slides/theme.css is missing'],
 ])('when %s is called %s, that is said', async (name, instead, words) => {
   const root = copyOfSlides();
@@ -119,6 +119,6 @@ test.each(['mine/k.md', 'content/sub/j.md', 'content/sub/j.md.txt', 'content/sub
     const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
     onTestFinished(() => write.mockRestore());
     await checkWith({ [name]: SLIDE });
-    expect(write.mock.calls).toEqual([[expect.stringContaining(`slides/${name} is left out`)]]);
+    expect(write.mock.calls).toEqual([[expect.stringContaining(`slides/${name} was skipped`)]]);
   },
 );

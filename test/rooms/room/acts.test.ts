@@ -3,7 +3,7 @@ import type { Now, Scene } from '../../../src/room/acts/act.ts';
 import { ACTS, type ActName } from '../../../src/room/acts/acts.ts';
 import type { Dot } from '../../../src/room/view-parts.ts';
 
-/** One letter is one member: alive, suspected or dead. */
+/** One letter is one member: suspected or dead. */
 const dotsOf = (beliefs: string): Dot[] =>
   beliefs.split('').map((letter, id) => ({
     ...{ id, name: `Ann ${id}` },
@@ -18,11 +18,11 @@ function begin(act: ActName, closed?: number): (seconds: number, beliefs: string
 
 test('a cut says what is so now, for how long, and then which answer was right', () => {
   const now = begin('cut');
-  expect(now(0.1, 'aaaa')).toMatchObject({ say: 'The network is about to be cut in two.', left: 5, right: undefined });
-  expect(now(15, 'aasd')).toMatchObject({ say: expect.stringMatching(/^Cut in two/), left: 20, right: undefined });
+  expect(now(0.1, 'aaaa')).toMatchObject({ say: 'The network is about to be partitioned.', left: 5, right: undefined });
+  expect(now(15, 'aasd')).toMatchObject({ say: expect.stringMatching(/^The network is partitioned, but/), left: 20, right: undefined });
   expect(now(34.9, 'dadd')).toMatchObject({ left: 1, right: undefined });
   const after = now(36, 'aaaa');
-  expect(after).toMatchObject({ say: 'Together again. Who is still believed dead?', right: 2 });
+  expect(after).toMatchObject({ say: 'The partition has healed. Which nodes are still considered dead?', right: 2 });
   expect(after).not.toHaveProperty('left');
 });
 
@@ -55,9 +55,9 @@ test('the curve counts those who were there, and nobody waits for the dead', () 
 
 test('where nobody says whose laptop is closed, it is who comes to be doubted', () => {
   const now = begin('lid');
-  expect(now(1, 'aaaa').say).toMatch(/^One of you closes a laptop now/);
-  expect(now(4, 'asaa').say).toMatch(/^The wall suspects Ann 1\./);
+  expect(now(1, 'aaaa').say).toMatch(/^One volunteer: close your laptop/);
+  expect(now(4, 'asaa').say).toMatch(/^Ann 1 is suspected,/);
   expect(now(5, 'aasa')).toMatchObject({ right: 1 });
-  expect(now(9, 'aada').say).toMatch(/^The wall believes Ann 2 dead\./);
-  expect(now(12, 'aaaa')).toEqual({ say: 'The wall believes Ann 2 alive again. Who has told it?', right: 2 });
+  expect(now(9, 'aada').say).toMatch(/^Ann 2 has been declared dead\./);
+  expect(now(12, 'aaaa')).toEqual({ say: 'Ann 2 is alive again. How did the projector node find out?', right: 2 });
 });

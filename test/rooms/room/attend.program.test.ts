@@ -26,9 +26,9 @@ function codeWith(line: string, files = {} as Record<string, string | Buffer>): 
 
 test.each<[string, string, string, Record<string, string | Buffer>?]>([
   ['throws', `if (event.type === 'round') throw new TypeError('no such peer');`, 'no such peer'],
-  ['has a typo', 'const = 1;', 'your step 04: it does not parse: Expected identifier but found "=" (line '],
+  ['has a typo', 'const = 1;', 'step 04: syntax error: Expected identifier but found "=" (line '],
   ['never comes back', `if (event.type === 'round') for (;;);`, 'a loop in it never ends'],
-  ['has a conflict', '<<<<<<< HEAD', 'rumor-decay.ts has marks that git left'],
+  ['has a conflict', '<<<<<<< HEAD', 'rumor-decay.ts has git merge conflict markers'],
   ['has a helper in UTF-16', '', 'util.ts, which is saved in UTF-16', { 'util.ts': Buffer.from('\uFEFF;', 'utf16le') }],
   ['has a helper outside', '', 'imports util.ts, which is outside steps/', { '../../util.ts': '' }],
 ])('where step 04 %s, its owner is told, and goes on with the reference', async (_what, line, why, files) => {
@@ -50,6 +50,6 @@ test.each<[string, string, string, Record<string, string | Buffer>?]>([
     onTestFinished(() => attending.leave());
   });
   expect(changes).toHaveLength(1);
-  expect(changes[0]).toContain('The reference now stands in for your step 04: ');
+  expect(changes[0]).toContain('Switched to the reference solution for step 04: ');
   expect(changes[0]).toContain(why);
 });

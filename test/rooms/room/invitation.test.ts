@@ -17,5 +17,5 @@ test('the instructor hears why others may not get in', () => {
 test('a port that is taken is said in words', async () => {
   const first = await openRelay({ host: '127.0.0.1', port: 0 });
   const second = openRelay({ host: '127.0.0.1', port: first.port }).finally(() => first.close());
-  await expect(second).rejects.toThrow('another program has this port');
+  await expect(second).rejects.toThrow('the port is in use');
 });

@@ -35,5 +35,5 @@ test('a longer text makes a larger code, up to what fits', () => {
   expect([17, 18, 33, 54, 79, MOST_IN_QR].map((length) => qrCode('x'.repeat(length)).length)).toEqual([
     21, 25, 29, 33, 37, 37,
   ]);
-  expect(() => qrCode('x'.repeat(MOST_IN_QR + 1))).toThrow('107 bytes are too many for a QR code; allowed: 106');
+  expect(() => qrCode('x'.repeat(MOST_IN_QR + 1))).toThrow('107 bytes do not fit in a QR code; the limit is 106');
 });

@@ -75,7 +75,7 @@ async function openPage(ask: Ask, url: string): Promise<Page> {
   };
 }
 
-/** So many are alive, suspected and believed dead on the wall. */
+/** So many are suspected and believed dead on the wall. */
 const COUNTS = `[...document.querySelectorAll('.legend b')].map((count) => Number(count.textContent))`;
 const press = (key: string): string => `dispatchEvent(new KeyboardEvent('keydown', { key: '${key}' })); true`;
 
@@ -107,7 +107,7 @@ test.skipIf(notHere !== undefined)('thirty join by UDP, relay and phone, and pla
       `(([alive]) => alive >= ${least} && alive <= ${most})(${COUNTS})`;
     await wall.until(`${COUNTS}.reduce((sum, count) => sum + count, 0) === 30`);
     // Names travel as updates, too, and some come later than their owners.
-    await wall.until(`!document.getElementById('ring').textContent.includes('somebody')`);
+    await wall.until(`!document.getElementById('ring').textContent.includes('anonymous')`);
     const names = String(await wall.evaluate(`document.getElementById('ring').textContent`));
     for (const name of ['Laptop 1', `Laptop ${BY_UDP + BY_RELAY}`, `Phone ${PHONES}`]) expect(names).toContain(name);
 
@@ -136,6 +136,6 @@ test.skipIf(notHere !== undefined)('thirty join by UDP, relay and phone, and pla
     await wall.until(alive(MOST));
 
     program.kill('SIGTERM');
-    await wall.until(`document.getElementById('say').textContent === 'The room is closed.'`);
+    await wall.until(`document.getElementById('say').textContent === 'The classroom session has ended.'`);
   });
 });

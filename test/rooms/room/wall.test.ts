@@ -6,7 +6,7 @@ const doubted = ({ dots }: View): string[] => dots.flatMap(({ name, belief }) =>
 
 test('the chosen member of a class that is only played closes its lid, and is believed alive again', async () => {
   const { wall, pass } = await openVirtualWall(8);
-  expect(wall.view().note).toBe('Rehearsal: 8 played members.');
+  expect(wall.view().note).toBe('Rehearsal: 8 simulated nodes.');
   wall.step(1);
   wall.step(1);
   wall.act('lid');
@@ -14,10 +14,10 @@ test('the chosen member of a class that is only played closes its lid, and is be
   wall.act('lid');
   const views = pass(25);
   expect([...new Set(views.map(({ say }) => say))]).toEqual([
-    'The laptop of Ben is closed. When does the wall notice?',
-    'The wall suspects Ben. A closed laptop cannot deny it: what comes next?',
-    'The wall believes Ben dead. What happens when the laptop opens again?',
-    'The wall believes Ben alive again. Who has told it?',
+    "Ben's laptop is closed. When will the projector node notice?",
+    'Ben is suspected, and a closed laptop cannot refute that. What happens next?',
+    'Ben has been declared dead. What happens when the laptop reopens?',
+    'Ben is alive again. How did the projector node find out?',
   ]);
   // A sleeping laptop accuses nobody, and neither does one that has woken.
   expect(new Set(views.flatMap(doubted))).toEqual(new Set(['Ben']));
@@ -30,14 +30,14 @@ test('the chosen member of a class that is only played closes its lid, and is be
 test('without a chosen dot, the wall says what h needs; an act shows only its own things', async () => {
   const { wall, pass } = await openVirtualWall(4);
   wall.hide();
-  expect(wall.view().hint).toMatch(/^Choose a dot first/);
+  expect(wall.view().hint).toMatch(/^Select a node first/);
   wall.step(-1);
   wall.hide();
   expect(wall.view()).toMatchObject({ hint: undefined, chosen: 104 });
-  expect(wall.view().dots.map(({ name }) => name)).toEqual(['Ann', 'Ben', 'Chloé', 'somebody']);
+  expect(wall.view().dots.map(({ name }) => name)).toEqual(['Ann', 'Ben', 'Chloé', 'anonymous']);
   wall.act('rumor');
   wall.act('rumor');
-  expect(pass(6).at(-1)).toMatchObject({ right: 0, curve: { of: 4 }, asked: 'How long until everybody knows it?' });
+  expect(pass(6).at(-1)).toMatchObject({ right: 0, curve: { of: 4 }, asked: 'How long until it reaches everyone?' });
   expect(wall.view().knowing).toEqual(expect.arrayContaining([101, 102, 103, 104]));
   wall.act('cut');
   expect([wall.view().asked, wall.view().knowing]).toEqual([undefined, undefined]);

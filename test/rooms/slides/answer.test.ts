@@ -49,8 +49,8 @@ test('it says what is hot, and how its counter stands', () => {
     run.seek(round);
     return answers.to(run)!.lines.at(-1);
   });
-  expect(lines[0]).toBe('Knows rumor “a”, version 1 (by itself, round 1), hot: counter 0 of 3 calls in a row that were no news.');
-  expect(lines[2]).toMatch(/^Knows rumor “a”, version 1 \(by itself, round 1\), lost interest in round \d+\.$/);
+  expect(lines[0]).toBe('Knows rumor “a”, version 1 (written locally, round 1), hot: counter 0 of 3 redundant pushes in a row.');
+  expect(lines[2]).toMatch(/^Knows rumor “a”, version 1 \(written locally, round 1\), cooled in round \d+\.$/);
 });
 
 test('the counter is that of the node itself, in every round', () => {
@@ -64,7 +64,7 @@ test('the counter is that of the node itself, in every round', () => {
       const state = run.film!.frames[round - 1]!.changes.findLast((change) => change.node === node)?.state ?? run.film!.frames[round - 1]!.start[node]!;
       const line = answers.to(run)!.lines.at(-1)!;
       if (state.value >= 0 && state.hot) expect(line).toMatch(/hot: counter [0-3] of 4/);
-      else if (state.value >= 0) expect(line).toContain('lost interest in round');
+      else if (state.value >= 0) expect(line).toContain('cooled in round');
     }
   }
 });
@@ -76,7 +76,7 @@ test('it says whom it probes, whom it asked to help, and what came of it', () =>
   const finders = run.film!.frames[2]!.flights.filter(({ to, message, outcome }) => message.type === 'ping' && to === 17 && outcome === 'lost').map(({ from }) => from);
   const [finder] = finders.filter((node) => run.film!.frames[2]!.flights.some(({ from, message }) => from === node && message.type === 'ping-req'));
   run.ask(finder);
-  expect(answers.to(run)!.lines.at(-1)).toMatch(/^Probe: pinged 17 in round 3, silent, asked \d+ \d+ \d+ to try, no ack yet\.$/);
+  expect(answers.to(run)!.lines.at(-1)).toMatch(/^Probe: pinged 17 in round 3, timed out, sent ping-req to \d+ \d+ \d+, no ack yet\.$/);
   run.seek(2);
   expect(answers.to(run)!.lines.at(-1)).toMatch(/^Probe: pinged \d+ in round 2, acked\.$/);
 });
@@ -86,9 +86,9 @@ test('its messages of the round can be asked one by one', () => {
   run.seek(4);
   run.ask(0);
   const { messages } = new Answers().to(run)!;
-  expect(messages.map(({ words }) => words)).toContainEqual(expect.stringMatching(/^push to \d+: (news|known already)$/));
+  expect(messages.map(({ words }) => words)).toContainEqual(expect.stringMatching(/^push to \d+: (new update|redundant)$/));
   run.ask(0, messages[0]!.index);
-  expect(new Answers().to(run)!.message).toMatch(/^push from 0 to \d+, sent at 0 ms, arrived at 50 ms: (news|known already)\. It carries rumor “a”, version 1 of writer 0\.$/);
+  expect(new Answers().to(run)!.message).toMatch(/^push from 0 to \d+, sent at 0 ms, arrived at 50 ms: (new update|redundant)\. It carries rumor “a”, version 1, writer 0\.$/);
 });
 
 test('what becomes of a message is not told before it has arrived', () => {
@@ -98,8 +98,8 @@ test('what becomes of a message is not told before it has arrived', () => {
     run.ask(0);
     return new Answers().to(run)!.messages.map((message) => message.words);
   };
-  expect(words(3.1)).toEqual([expect.stringMatching(/^push to \d+: still under way$/)]);
-  expect(words(3.6)).toEqual([expect.stringMatching(/^push to \d+: (news|known already)$/), expect.stringMatching(/^feedback from \d+: still under way$/)]);
+  expect(words(3.1)).toEqual([expect.stringMatching(/^push to \d+: in flight$/)]);
+  expect(words(3.6)).toEqual([expect.stringMatching(/^push to \d+: (new update|redundant)$/), expect.stringMatching(/^feedback from \d+: in flight$/)]);
 });
 
 test('in the middle of a round it is what it was at the end of the last one', () => {
@@ -136,6 +136,6 @@ test('of many things that it knows, what is hot comes first, and the rest is cou
   const line = new Answers().to(run)!.lines.find((each) => each.startsWith('Knows '))!;
   expect(line.match(/dead\/\d+ “dead”/g)).toHaveLength(3);
   expect(line).toMatch(/; and 2 more\.$/);
-  const hot = [...line.matchAll(/hot: counter|lost interest/g)].map(([found]) => found);
+  const hot = [...line.matchAll(/hot: counter|cooled/g)].map(([found]) => found);
   expect([...hot].sort()).toEqual(hot);
 });

@@ -10,9 +10,9 @@ const lines = (run: ReturnType<typeof runOf>) => linesOf(run, run.now.round);
 
 describe('the curve of who is wrong about whom', () => {
   test('counts wrong pairs where nobody has to die for it, and suspicions as soon as there are any', () => {
-    expect(lines(runOf({ ...SLOW, step: '5' })).map(({ name }) => name)).toEqual(['wrong beliefs']);
-    expect(lines(runOf({ ...SLOW, step: '6' })).map(({ name }) => name)).toEqual(['wrong beliefs', 'suspicions']);
-    expect(lines(runOf({ ...SLOW, step: '5', slow: '', kill: '7@2' })).map(({ name }) => name)).toEqual(['share that knows of the death']);
+    expect(lines(runOf({ ...SLOW, step: '5' })).map(({ name }) => name)).toEqual(['false positives']);
+    expect(lines(runOf({ ...SLOW, step: '6' })).map(({ name }) => name)).toEqual(['false positives', 'suspicions']);
+    expect(lines(runOf({ ...SLOW, step: '5', slow: '', kill: '7@2' })).map(({ name }) => name)).toEqual(['aware of the crash']);
   });
 
   test('keeps the height of the run before, when the next one reaches lower', () => {
@@ -23,7 +23,7 @@ describe('the curve of who is wrong about whom', () => {
     run.turn('seed', 2);
     run.restart();
     const earlier = lines(run).at(-1)!;
-    expect(earlier.name).toBe('run before');
+    expect(earlier.name).toBe('previous run');
     expect(earlier.shares.at(-1)! * topOf(run)!).toBeCloseTo(before);
   });
 });

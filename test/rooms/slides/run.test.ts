@@ -54,7 +54,7 @@ describe('a node that is told something', () => {
     run.seek(12);
     const before = run.frame!.totals.knowing;
     run.tell(10);
-    expect(run.said).toBe('Node 10 knows it already, and in step 02 nothing newer takes its place.');
+    expect(run.said).toBe('Node 10 already has a value, and step 02 never replaces one.');
     run.step(1);
     expect(run.frame!.totals.knowing).toBeGreaterThanOrEqual(before);
   });
@@ -63,9 +63,9 @@ describe('a node that is told something', () => {
     const run = picture('sandbox');
     run.seek(20);
     run.tell(7);
-    expect(run.said).toBe('Node 7 is told “b” in round 15.');
+    expect(run.said).toBe('A client writes “b” to node 7 in round 15.');
     run.tell(7);
-    expect(run.said).toBe('Node 7 is told in round 15 already.');
+    expect(run.said).toBe('Node 7 already has a write scheduled for round 15.');
     expect(endOf(run).holders[1]).toBeGreaterThan(90);
   });
 
@@ -86,10 +86,10 @@ describe('a change while the picture stands', () => {
     const run = picture('kill');
     run.seek(6);
     run.kill(4);
-    expect(run.said).toBe('Node 4 goes down from round 7 on.');
+    expect(run.said).toBe('Node 4 goes down in round 7.');
     expect(run.pending).toEqual([{ node: 4, what: 'falls' }]);
     run.kill(4);
-    expect(run.said).toBe('Node 4 is up from round 7 on.');
+    expect(run.said).toBe('Node 4 recovers in round 7.');
     expect(run.film!.scenario.faults).toEqual([{ type: 'crash', node: 17, at: 3 }]);
     expect(run.pending).toEqual([]);
   });
@@ -104,10 +104,10 @@ describe('a change while the picture stands', () => {
   test('that cannot be is refused aloud: a line that parts nobody, a seed that is none, a knob turned too far', () => {
     const run = picture('sandbox');
     run.cut([{ x: 5, y: 5 }, { x: 5, y: 6 }]);
-    expect(run.said).toBe('Nothing is cut: all nodes are on one side of that line.');
+    expect(run.said).toBe('No partition: all nodes are on the same side of that line.');
     for (const seed of [1e20, -3, 2.5, NaN]) {
       expect(run.turn('seed', seed)).toBe(false);
-      expect(run.said).toMatch(/^seed is .*; allowed: a whole number of at least 0\. It stays as it was\.$/);
+      expect(run.said).toMatch(/^seed is .*; allowed: a whole number of at least 0\. The setting was not changed\.$/);
     }
     expect(run.settings.seed).toBe(1);
   });
@@ -117,26 +117,26 @@ describe('a change while the picture stands', () => {
     run.kill(4);
     run.turn('loss', 0.1);
     run.restart();
-    expect(run.said).toBe('It begins again, without what was done by hand.');
+    expect(run.said).toBe('Restarted without your manual changes.');
   });
 });
 
 describe('a curve', () => {
   test('of theory stands only where somebody has guessed, and says “no decay” only where there is decay', () => {
     const names = (picked: PictureName) => linesOf(picture(picked), 0).map(({ name }) => name);
-    expect(names('tell')).toEqual(['share that knows']);
-    expect(names('push')).toEqual(['share that knows', 'theory']);
-    expect(names('decay')).toEqual(['knows', 'infective', 'theory, no decay']);
+    expect(names('tell')).toEqual(['reached']);
+    expect(names('push')).toEqual(['reached', 'theory']);
+    expect(names('decay')).toEqual(['reached', 'infective', 'theory, no decay']);
   });
 
   test.each<[PictureName, Record<string, string>]>([
-    ['push', { 'share that knows': 'infective' }],
+    ['push', { 'reached': 'infective' }],
     ['decay', { infective: 'infective' }],
-    ['values', { 'knows “a”': 'knows “a”', 'knows “b”': 'knows “b”' }],
-    ['kill', { 'share that knows of the death': 'believes some dead' }],
-    ['lossy', { 'share alive, called dead': 'alive, called dead' }],
-    ['slow', { 'wrong beliefs': 'alive, called dead', suspicions: 'alive, suspected' }],
-    ['deleted', { 'knows “a”': 'knows “a”', 'heard it deleted': 'heard it deleted' }],
+    ['values', { 'holds “a”': 'holds “a”', 'holds “b”': 'holds “b”' }],
+    ['kill', { 'aware of the crash': 'sees a failure' }],
+    ['lossy', { 'falsely declared dead': 'falsely dead' }],
+    ['slow', { 'false positives': 'falsely dead', suspicions: 'suspected' }],
+    ['deleted', { 'holds “a”': 'holds “a”', 'tombstone': 'tombstone' }],
   ])('of “%s” has the colour of the nodes that it counts, and of no others', (picked, same) => {
     const run = picture(picked);
     const { all } = looksOf(run.settings, run.film!.values.map(({ value }) => value));
@@ -184,7 +184,7 @@ describe('a picture that stops by itself', () => {
   });
 
   test('does not take a stop without a round', () => {
-    expect(() => picture('kill', { stops: 'All know.' })).toThrow('<gossip-sim stops="All know.">: write it as ROUND: what there is to see');
+    expect(() => picture('kill', { stops: 'All know.' })).toThrow('<gossip-sim stops="All know.">: expected ROUND: caption');
   });
 });
 
@@ -213,7 +213,7 @@ describe('what comes of a run', () => {
     expect(endOf(run).knowing).toBeLessThanOrEqual(50);
     const cut = run.frame!.totals.knowing;
     run.cut();
-    expect(run.said).toContain('whole again');
+    expect(run.said).toContain('The partition heals');
     expect(endOf(run).knowing).toBe(cut);
 
     const push = picture('sandbox', { step: '2' });

@@ -34,8 +34,8 @@ test('every knob of a run is an attribute', () => {
 });
 
 test('an attribute that cannot be read is named', () => {
-  expect(() => readSettings(picture({ fanout: 'two' }))).toThrow('<gossip-sim fanout="two">: allowed: a number');
-  expect(() => readSettings(picture({ kill: '17' }))).toThrow('--kill 17: write it as NODE@ROUND');
+  expect(() => readSettings(picture({ fanout: 'two' }))).toThrow('<gossip-sim fanout="two">: expected a number');
+  expect(() => readSettings(picture({ kill: '17' }))).toThrow('--kill 17: expected NODE@ROUND');
 });
 
 test('the README of the deck lists every attribute, and what can be turned', () => {

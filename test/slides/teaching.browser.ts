@@ -1,0 +1,85 @@
+import { execFile } from 'node:child_process';
+import { cp, mkdtemp, rm, symlink } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from 'vitest';
+import type { GossipSim } from '../../slides/element/gossip-sim.ts';
+import { ROOT } from '../../src/course/root.ts';
+import { goTo, openBrowser, openDeck, settled, SIZES, SKIP, slideCalled } from './open.ts';
+
+const PROBE = 'An indirect probe gets a second opinion';
+let browser: Browser;
+let page: Page;
+
+async function show(heading: string, url: string = inject('deck')): Promise<void> {
+  await openDeck(page, url);
+  await goTo(page, await slideCalled(page, heading));
+}
+
+function visible(selector: string): Promise<string[]> {
+  return page.locator(`section.present ${selector}:visible`).allTextContents();
+}
+
+describe.skipIf(SKIP)('explanatory slides', () => {
+  beforeAll(async () => {
+    browser = await openBrowser(inject('browser'));
+    page = await browser.newPage({ viewport: SIZES[0], reducedMotion: 'reduce' });
+  });
+  afterAll(() => browser?.close());
+
+  test('a clicker steps through a walkthrough in both directions, then leaves the slide', async () => {
+    await show(PROBE);
+    expect(await visible('.label')).toEqual([]);
+    for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown');
+    expect(await visible('.label')).toEqual(['ping', 'timer', 'ping-req: node 2']);
+    await page.keyboard.press('PageUp');
+    expect(await visible('.label')).toEqual(['ping', 'timer']);
+    for (let i = 0; i < 5; i++) await page.keyboard.press('PageDown');
+    expect(await visible('h2')).toEqual(['Detect crashed peers']);
+  });
+
+  test('a comparison hides its answer until the next key press', async () => {
+    await show('Three rounds each. Why is one faster?');
+    await page.locator('section.present gossip-sim').first().evaluate((sim) => (sim as GossipSim).seek(3));
+    expect(await visible('.said')).toEqual([]);
+    await page.keyboard.press('PageDown');
+    expect(await visible('.said')).toEqual([expect.stringContaining('29 nodes'), expect.stringContaining('8 nodes')]);
+    await page.keyboard.press('PageUp');
+    expect(await visible('.said')).toEqual([]);
+  });
+
+  test('the print view shows every row and answer, and no legend squeezes a chart', async () => {
+    await page.goto(`${inject('deck')}?view=print&path=all`);
+    await page.waitForSelector('body[data-printable]');
+    await settled(page);
+    expect(await page.locator('gossip-walkthrough .head').count()).toBe(7);
+    for (const selector of ['.row .lanes', '.pair .said']) {
+      expect(await page.locator(`${selector}:visible`).count()).toBe(await page.locator(selector).count());
+    }
+    const heights = await page.locator('.stage .chart').evaluateAll((all) => all.map((chart) => chart.clientHeight));
+    expect(heights.length).toBeGreaterThan(10);
+    expect(Math.min(...heights)).toBeGreaterThan(280);
+  });
+
+  test('the deck still builds and presents when the solutions are withheld', async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'rumor-withheld-'));
+    onTestFinished(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }));
+    const files = ['package.json', 'tsconfig.json'];
+    for (const name of ['slides', 'src', 'steps', 'test/mistakes', ...files]) {
+      await cp(join(ROOT, name), join(folder, name), { recursive: true });
+    }
+    await symlink(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
+    const build = "import('./src/classroom/deck/build.ts').then(({ buildDeck }) => buildDeck())";
+    await promisify(execFile)(process.execPath, ['--import', 'tsx', '--eval', build], { cwd: folder });
+
+    await show(PROBE, pathToFileURL(join(folder, 'dist/slides/index.html')).href);
+    await page.keyboard.press('PageDown');
+    expect(await visible('[role=alert]')).toEqual([expect.stringContaining('failure-detection.ts is missing')]);
+    expect(await visible('.row')).toEqual([expect.stringContaining('Node 0 probes node 2')]);
+    await goTo(page, await slideCalled(page, 'Events in, effects out'));
+    expect(await visible('blockquote')).toEqual([expect.stringContaining('their solution')]);
+  });
+});
