@@ -5,7 +5,7 @@ import { solutionIfGiven } from '../course/material.ts';
 import { ROOT } from '../course/root.ts';
 import { STEPS } from '../course/steps.ts';
 import { attend, type Attending } from '../room/attend.ts';
-import { LONGEST_NAME, plainName, whyNoName } from '../room/badge.ts';
+import { plainName, whyNoName } from '../room/badge.ts';
 import { isWhole, whyOverlooked } from '../room/mixed-code.ts';
 import { FAULT_LASTS, type Notice, type Question } from '../room/notice.ts';
 import { PORT } from '../room/invitation.ts';
@@ -80,7 +80,7 @@ async function nameOf(args: Arguments): Promise<string | undefined> {
       const typed = (await reader.question(`Your name on the projector (default: ${printableName(usual)}): `)).trim();
       const why = typed === '' ? undefined : whyNoName(typed);
       if (why === undefined) return typed === '' ? usual : plainName(typed);
-      process.stdout.write(`${why}; at most ${LONGEST_NAME} characters.\n`);
+      process.stdout.write(`${why}.\n`);
     }
   } catch (error) {
     if ((error as Error).name === 'AbortError') return undefined;

@@ -87,7 +87,7 @@ describe.skipIf(reason !== undefined)(`on Windows, with Node ${reason === undefi
   test('a member stands still, is taken for dead, and goes on', async () => {
     const flags = ['--code', 'solutions', '--nodes', '3', '--rounds', '45', '--script', 'stop 1@6-20', '--json'];
     const { printed, code } = await windows(RUMOR, 'cluster', ...flags);
-    expect(printed).toMatch(/believes 1 (suspect|dead), but it is alive/);
+    expect(printed).toMatch(/considers member 1 (suspect|dead), but it is alive/);
     expect(code).toBe(0);
   });
 

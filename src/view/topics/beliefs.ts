@@ -129,7 +129,7 @@ function curves(film: Film, position: number, about: NodeId | undefined, unicode
     const suspected: Series = { values: shown.map((frame) => suspicions(frame) / top), style: 'suspect', shape: 'dots', sign: '?' };
     const title = join(
       line(unicode ? '⠤⠤ false positives' : '! false positives', 'dead'),
-      hasSuspects(film) ? line(unicode ? '  ⠂⠂ suspicions' : '  ? suspicions', 'suspect') : [],
+      hasSuspects(film) ? line(unicode ? '  ⠂ suspicions' : '  ? suspicions', 'suspect') : [],
     );
     return { title, series: hasSuspects(film) ? [suspected, wrong] : [wrong], axes: { ...roundAxes(film), top: String(top) } };
   }

@@ -281,8 +281,8 @@ test.each(LISTS)('an install by hand counts, after ours has failed at a login pa
 });
 
 test.each([
-  [Buffer.from('{}', 'utf16le'), 'tsconfig.json cannot be read'],
-  ['{ oops', 'tsconfig.json cannot be read'],
+  [Buffer.from('{}', 'utf16le'), 'tsconfig.json is not valid JSON'],
+  ['{ oops', 'tsconfig.json is not valid JSON'],
   ['{\n"extends": ‘a’\n}', 'tsconfig.json is not valid JSON at line 2'],
   ['{\n"a": "it\'s",\n"b": yes\n}', 'tsconfig.json is not valid JSON at line 3'],
   ['{\n=======\n}', 'tsconfig.json:2 has git merge conflict markers'],
@@ -294,7 +294,7 @@ test.each([
 });
 
 test.each([
-  ['{ "dependencies": { "chai": "1" } }', '', 'chai is not there'],
+  ['{ "dependencies": { "chai": "1" } }', '', 'chai is missing'],
   ['{ "exports": { "./node": "./a.mjs" } }', 'export function cutShort() {', 'A file in node_modules is corrupted'],
   ['{ "exports": { "./node": "./a.mjs" } }', 'throw Error("Build failed with 1 error:\\na.ts")', 'an error: a.ts'],
 ])('a package that is half there, or a build that fails, gets a sentence: %#', async (manifest, code, said) => {
@@ -416,8 +416,8 @@ test.each(['verify', 'reset 2', 'slides build'])('without solutions, %s says who
 });
 
 test.each([
-  ['package.json', 'package.json.txt', 'list', 'but package.json.txt is: rename it'],
-  ['solutions/02-push/push.ts', 'solutions/02-push/push.txt', 'reset 2', 'but solutions/02-push/push.txt is'],
+  ['package.json', 'package.json.txt', 'list', 'but package.json.txt exists: rename it'],
+  ['solutions/02-push/push.ts', 'solutions/02-push/push.txt', 'reset 2', 'but solutions/02-push/push.txt exists'],
   ['src/course/steps.ts', 'gone', 'list', 'src/course/steps.ts is missing'],
   ['src', 'gone', 'list', 'unpack or download the whole workshop again'],
 ])('when %s has become %s, %s says so in one sentence', async (name, instead, command, words) => {
@@ -431,7 +431,7 @@ test('step and grade name the tests when those have another ending', async () =>
   const root = workshopCopy();
   renameSync(join(root, 'test/01-peer-selection.test.ts'), join(root, 'test/01-peer-selection.test.ts.txt'));
   expect((await rumor(['step', '1'], {}, root)).stdout).toMatch(/test.ts.txt\s+is:\s+rename\s+it/);
-  expect((await rumor(['grade', 'steps'], {}, root)).stderr).toMatch(/test.ts.txt is: rename it\n$/);
+  expect((await rumor(['grade', 'steps'], {}, root)).stderr).toMatch(/test.ts.txt exists: rename it\n$/);
 });
 
 test('typecheck does without the solutions, and names the settings of the steps when they are gone', async () => {
@@ -446,6 +446,6 @@ test('typecheck does without the solutions, and names the settings of the steps 
 test.each(['merge.ts', '02-push/merge.ts'])('a step that was moved to %s is named', async (moved) => {
   const root = workshopCopy();
   renameSync(join(root, 'steps', '03-merge', 'merge.ts'), join(root, 'steps', moved));
-  expect((await rumor(['step', '3'], {}, root)).stderr).toContain(`it has ${moved}`);
-  expect((await rumor(['reset', '3'], {}, root)).stderr).toContain(`but ${moved} is: move it back`);
+  expect((await rumor(['step', '3'], {}, root)).stderr).toContain(`found ${moved}`);
+  expect((await rumor(['reset', '3'], {}, root)).stderr).toContain(`but ${moved} exists: move it back`);
 });

@@ -126,7 +126,7 @@ test('from above a folder that has the name of the workshop, it is found, or one
   spawnSync(process.execPath, [join(home, PUT_AWAY, 'rumor.js'), 'doctor', '--help'], { cwd: named });
   expect(start(home)).toMatchObject({ code: 0, stderr: '' });
   renameSync(join(named, 'rumor-has-it'), join(named, 'gossip'));
-  expect(start(home).stderr).toMatch(/^.* is no workshop: .*\n$/);
+  expect(start(home).stderr).toMatch(/^.* is not a workshop folder: .*\n$/);
 });
 
 test('under yarn dlx, the workshop goes on in a process that Yarn has not hooked into', () => {

@@ -31,7 +31,7 @@ test('update --from names a step that fails here, and does not replace it once i
   const [old, fresh] = [workshopWith(`import 'only-installed-there';\n${OWN}${OLD_TODO}`), workshopWith('')];
   expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Step 1 fails here');
   writeFileSync(join(fresh, 'steps', FILE), OWN);
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('up to step 1 stays');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept your work here up to step 1,');
   expect(readFileSync(join(fresh, 'steps', FILE), 'utf8')).toBe(OWN);
 });
 
@@ -46,7 +46,7 @@ test('update --from brings a step together with what it imports from the step be
 test('update --from replaces a step that was caught up only with one that passes', async () => {
   const solution = readFileSync(join(ROOT, 'solutions', FILE), 'utf8');
   const [old, fresh] = [workshopWith(OWN.replace('return mine;', 'return [];')), workshopWith(solution)];
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('up to step 1 stays');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept your work here up to step 1,');
   writeFileSync(join(old, 'steps', FILE), OWN);
   await rumor(['update', '--from', old], {}, fresh);
   expect(readFileSync(join(fresh, 'steps', FILE), 'utf8')).toBe(OWN);
@@ -57,7 +57,7 @@ test('update --from judges a step as list does, which asks the grader', async ()
   expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toMatch(/Step 1 fails here.*be graded/);
   expect((await rumor(['list'], {}, fresh)).stdout).toContain('fails in the grader');
   writeFileSync(join(fresh, 'steps', FILE), OWN);
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('up to step 1 stays');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept your work here up to step 1,');
 });
 
 test('update --from does not mix two folders so that a finished step fails', async () => {
@@ -68,7 +68,7 @@ test('update --from does not mix two folders so that a finished step fails', asy
   writeFileSync(join(old, 'steps', push), `import { help } from '../${FILE}';\n${solution(push)}help();\n`);
   writeFileSync(join(old, 'steps', merge), `${solution(merge)}export const mine = 1;\n`);
   writeFileSync(join(fresh, 'steps', push), `${solution(push)}export const mine = 1;\n`);
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('up to step 2 stays');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept your work here up to step 2,');
 });
 
 test('update --from says so when a step from there needs the earlier step from there', async () => {
@@ -85,13 +85,13 @@ test('update --from brings a step that is not begun here, although a later one i
   await rumor(['reset', 'all'], {}, fresh);
   const merge = readFileSync(join(ROOT, 'solutions/03-merge/merge.ts'), 'utf8');
   writeFileSync(join(fresh, 'steps/03-merge/merge.ts'), `${merge}export const mine = 1;\n`);
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('up to step 3 stays');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept your work here up to step 3,');
   expect(readFileSync(join(fresh, 'steps', FILE), 'utf8')).toBe(OWN);
 });
 
 test('update says when it finds no folder, or no solutions, and blames no step that is not begun', async () => {
   const [old, fresh] = [workshopWith(OWN), workshopWith('')];
-  expect((await rumor(['update', 'old-folder'], {}, fresh)).stderr).toContain('there is no workshop there');
+  expect((await rumor(['update', 'old-folder'], {}, fresh)).stderr).toContain('no workshop found there');
   await rumor(['reset', 'all'], {}, fresh);
   rmSync(join(fresh, 'solutions'), { recursive: true });
   const { stdout } = await rumor(['update', '--from', old], {}, fresh);
@@ -136,7 +136,7 @@ test('update --from keeps a finished step although the one before it is open aga
   const [old, fresh] = [workshopWith(OWN), workshopWith(starterOf(OWN, 1), 2)];
   writeFileSync(join(old, 'steps/02-push/push.ts'), starterOf(push, 2, 0));
   writeFileSync(join(fresh, 'steps/02-push/push.ts'), `${push}// mine\n`);
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('up to step 2 stays');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept your work here up to step 2,');
   expect(readFileSync(join(fresh, 'steps/02-push/push.ts'), 'utf8')).toContain('// mine');
 });
 

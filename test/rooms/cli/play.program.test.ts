@@ -31,7 +31,7 @@ describe('play prints', () => {
     const [svg, cast] = [join(folder, 'run.svg'), join(folder, 'deep', 'run.cast')];
     const { code, stdout } = await rumorHere(['play', '4', '--code', 'solutions', '--svg', svg, '--animate', '--cast', cast]);
     expect(code).toBe(0);
-    expect(stdout).toBe(`${svg} is written.\n${cast} is written.\n`);
+    expect(stdout).toBe(`Wrote ${svg}.\nWrote ${cast}.\n`);
     expect(readFileSync(svg, 'utf8')).toMatch(/^<svg [^]*@keyframes [^]*<\/svg>\n$/);
     expect(readFileSync(cast, 'utf8')).toMatch(/^{"version":2,/);
     rmSync(folder, { recursive: true });
@@ -39,7 +39,7 @@ describe('play prints', () => {
 
   test('what two writers leave behind, which is another picture than that of a rumor', async () => {
     const { stdout } = await rumorHere(['play', '2', '--write', '0=a@1', '--write', '20=b@1', '--code', 'solutions']);
-    expect(stdout).toMatch(/^end: they differ: \d+ hold "a", \d+ hold "b"\./m);
+    expect(stdout).toMatch(/^end: not converged: \d+ hold "a", \d+ hold "b"\./m);
   });
 });
 

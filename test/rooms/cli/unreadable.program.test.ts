@@ -8,8 +8,8 @@ import { workshopCopy } from '../support/terminal.ts';
 test('a file that does not parse gets one sentence, once', async () => {
   const code = solutionsWith('02-push/push.ts', (text) => `const a = (;\n${text}`);
   const [bench, step] = await Promise.all([rumor(['maelstrom', '--code', code]), rumor(['step', '2', '--code', code])]);
-  expect(bench).toMatchObject({ code: 2, stderr: '02-push/push.ts:1 does not parse: Unexpected ";"\n' });
-  expect(step.stdout).toContain('does not parse');
+  expect(bench).toMatchObject({ code: 2, stderr: '02-push/push.ts:1 has a syntax error: Unexpected ";"\n' });
+  expect(step.stdout).toContain('has a syntax error');
   expect(step.stderr).toBe('');
 });
 

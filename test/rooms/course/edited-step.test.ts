@@ -21,7 +21,7 @@ test('the zeros that a power cut leaves are called damaged, and update leaves th
   const file = join(root, 'steps', fileOf(step));
   replaceFile(file, Buffer.alloc(300));
   expect(whyUnreadable(file)).toContain('corrupted');
-  await expect(update(root, [step], new Date(0))).rejects.toThrow('damaged');
+  await expect(update(root, [step], new Date(0))).rejects.toThrow('corrupted');
   expect(readFileSync(file)).toHaveLength(300);
 });
 

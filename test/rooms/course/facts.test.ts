@@ -10,7 +10,7 @@ test.each([
   ['several messages of S3 had a wrong bit', 'steps/03-merge/README.md', /^(?!.*messages).*\bbit\b.*\bS3\b/m],
   ['Maelstrom passes arguments on', 'docs/next-steps.md', /program without arguments/],
   ['challenge 3e has no partition', 'docs/next-steps.md', /--nemesis partition/],
-  ['podman-compose names containers with underscores', 'src/cluster/containers/README.md', /podman kill \w+-/],
+  ['podman-compose names containers with underscores', 'docs/clusters.md', /podman kill \w+-/],
   ["Debian's docker-compose refuses a name at the top", 'src/cluster/containers/compose.yaml', /^name:/m],
 ])('%s: %s does not say otherwise', (_fact, file, mistake) => {
   expect(readText(ROOT, file)).not.toMatch(mistake);

@@ -103,7 +103,7 @@ test('step 02, a rumor that stops short of some: all 300 rounds, and somebody wh
     'this.merge(this.known, event.message.updates);',
     'if (this.setup.members.length < 40 || this.id < 35) this.merge(this.known, event.message.updates);',
   );
-  const { message, recording, spot, last } = await replayOf(PUSH, forgetful, /when half of the messages get lost/);
+  const { message, recording, spot, last } = await replayOf(PUSH, forgetful, /even with 50% message loss/);
   expect(message).toContain('left 5 of 40 nodes without the rumor after 300 rounds');
   expect(last).toBe(300);
   expect(spot).toEqual({ round: 300, node: 35 });
@@ -111,27 +111,27 @@ test('step 02, a rumor that stops short of some: all 300 rounds, and somebody wh
 });
 
 test('step 02, a rumor that is not told for long enough', async () => {
-  const { recording, last } = await replayOf(PUSH, mistaken(PUSH, 'Tells a rumor five times'), /when half of the messages get lost/);
+  const { recording, last } = await replayOf(PUSH, mistaken(PUSH, 'Tells a rumor five times'), /even with 50% message loss/);
   expect(last).toBe(300);
   expect(recording.film!.frames.at(-1)!.knowing).toBeLessThan(40);
 });
 
 test('step 03, values that never agree: all rounds, also those in which nothing is learned', async () => {
-  const { message, spot, last } = await replayOf(MERGE, mistaken(MERGE, 'Compares the versions with `>`'), /two writers of one version/);
+  const { message, spot, last } = await replayOf(MERGE, mistaken(MERGE, 'Compares the versions with `>`'), /two concurrent writes/);
   expect(message).toContain(`after ${last} rounds`);
   expect(spot).toEqual({ round: 150 });
 });
 
 test('step 04, a residue that is off: the run in the middle, at its end', async () => {
-  const { message, recording, spot, last } = await replayOf(DECAY, mistaken(DECAY, 'Needs one contact too many'), /^matches the 1987/);
+  const { message, recording, spot, last } = await replayOf(DECAY, mistaken(DECAY, 'Needs one contact too many'), /^matches the residue and traffic/);
   const left = 100 - recording.film!.frames.at(-1)!.knowing;
   expect(message).toContain(`${left / 100} of the nodes never heard the rumor`);
   expect(spot).toEqual({ round: last });
 });
 
 test('step 05, somebody living who is believed dead: that node, in that round', async () => {
-  const { message, recording, spot } = await replayOf(DETECTION, mistaken(DETECTION, 'The ack goes straight to the origin'), /a broken link/);
-  expect(message).toContain(`node ${spot.node} was believed dead while alive, first by node`);
+  const { message, recording, spot } = await replayOf(DETECTION, mistaken(DETECTION, 'The ack goes straight to the origin'), /one broken link/);
+  expect(message).toContain(`node ${spot.node} was wrongly declared dead, first by node`);
   expect(recording.film!.frames[spot.round!]!.wronged).toBeGreaterThan(0);
   expect(recording.film!.frames[spot.round! - 1]!.wronged).toBe(0);
 });

@@ -68,7 +68,7 @@ describe('whatever the code does, there is a verdict', () => {
     const [first, ...rest] = outcome.tests.filter((each) => !each.passed);
     expect(outcome.tests[0]!.passed).toBe(true);
     expect(first!.message).toContain('did not return within 0.7 s of CPU time and was stopped');
-    for (const { message } of rest) expect(message).toContain('was not tried again here');
+    for (const { message } of rest) expect(message).toContain('was not run again');
   });
 
   test('an endless loop while the file loads is stopped from outside', async () => {
@@ -94,11 +94,11 @@ describe('whatever the code does, there is a verdict', () => {
 
   test('a loop that prints is told so', async () => {
     const outcome = await inBody("if (fanout === 100) while (true) console.log('x'.repeat(1000));", { patience: SOON });
-    expect(JSON.stringify(outcome)).toMatch(/it printed [\d.]+ MB, .*remove console.log.*: look at what each while and for waits for/i);
+    expect(JSON.stringify(outcome)).toMatch(/it printed [\d.]+ MB, .*remove console.log.*: check the exit condition of each while and for loop/i);
   });
 
   test.each([
-    ['a loop', 'void (async () => { for (;;) await null; })();', 'did not return within 0.7 s of CPU time'],
+    ['a loop', 'void (async () => { for (;;) await null; })();', 'did not finish within 0.7 s of CPU time'],
     ['the end of the process', "(globalThis as any).process.kill((globalThis as any).process.pid, 'SIGKILL');", 'The code stopped'],
   ])('%s in a further task leaves the step done', async (_what, statement, message) => {
     const outcome = await inBody(`if (members.length === 10_000) ${statement}`, { patience: SOON });
@@ -132,9 +132,9 @@ describe('whatever the code does, there is a verdict', () => {
     const { outcome, passes } = await toldOf("if (fanout === 100) void Promise.reject(new Error('nobody waits for me'));");
     expect(outcome.trouble).toBe(undefined);
     const failed = outcome.tests.filter((test) => !test.passed);
-    expect(failed[0]!.title).toBe('returns all others when the fanout is as large as the group, or larger');
+    expect(failed[0]!.title).toBe('returns all other members when the fanout is at least the group size');
     expect(failed.every(({ title }) => /fanout/.test(title))).toBe(true);
-    expect(failed[0]!.message).toMatch(/^your code  left a promise behind that was rejected, and nobody caught: .*nobody waits for me/);
+    expect(failed[0]!.message).toMatch(/^your code  caused an unhandled promise rejection: .*nobody waits for me/);
     expect(failed[0]!.place).toEqual({ file: `solutions/${FILE}`, line: LINE });
     expect(passes).toEqual([]);
   });
@@ -142,7 +142,7 @@ describe('whatever the code does, there is a verdict', () => {
   test('rejections by the thousand hold up nobody', async () => {
     const outcome = await inBody("void Promise.reject('x');");
     expect(outcome.trouble).toBe(undefined);
-    expect(outcome.tests[0]!.message).toContain("nobody caught: 'x'");
+    expect(outcome.tests[0]!.message).toContain("unhandled promise rejection: 'x'");
   });
 
   test('a file that does not parse is told with its line', async () => {
@@ -154,7 +154,7 @@ describe('whatever the code does, there is a verdict', () => {
   test('a file that is not there is told', async () => {
     const empty = await TestRunner.open({ root: ROOT, code: temporaryFolder() });
     const outcome = await empty.run(STEP).finally(() => empty.close());
-    expect(outcome.trouble?.message).toContain(`${FILE} is not there.`);
+    expect(outcome.trouble?.message).toContain(`${FILE} is missing.`);
   });
 
   test('an empty file is told', async () => {

@@ -142,7 +142,7 @@ describe('a film', () => {
     ]);
     expect(topicNamed('beliefs').story(film, film.frames[2]!)).toContain('refuted by 2');
     expect(topicNamed('beliefs').figures(film, 2, 2).at(1)!.words).toContain('refuted 1');
-    expect(topicNamed('beliefs').figures(film, 1, 2).at(1)!.words).toContain('denied 0');
+    expect(topicNamed('beliefs').figures(film, 1, 2).at(1)!.words).toContain('refuted 0');
   });
 
   it('counts a node that comes back, and is still believed dead', () => {

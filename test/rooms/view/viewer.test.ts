@@ -126,7 +126,7 @@ describe('the help', () => {
     const page = text(80, 24).replaceAll(/\s+/g, ' ');
     const named = ['space', 'left', 'right', 'home', 'end', '+', '-', 'tab', 'shift-tab', 'down', 'up', 'number', 'escape', 'w', 'm', 'o', 'n', 'k', 'c', 'l', 'L', '?', 'h', 'q'];
     for (const key of named) expect(page).toMatch(new RegExp(` ${key.replace(/[?+]/, '\\$&')} `));
-    expect(page).toContain('theory is the mean-field curve');
+    expect(page).toContain('"theory" is the mean-field curve');
     expect(page).toContain('rumor never cools (no decay).');
     expect(page).toContain('press ? to close help');
     expect(text(80, 24, 0, false)).not.toContain('kill');

@@ -281,8 +281,8 @@ describe('the screen', () => {
     expect(changed).toMatch(/1 {2}not tested {3}Peer selection\n {2}2 {2}done/);
     expect(changed).toContain('not tested: this step or an earlier one has changed. Its tests will rerun');
     const undone = list([{ ...own[0]!, file: 'starter' }, ...own.slice(1)], all(false));
-    expect(undone).toMatch(/1 {2}not begun {3}Peer selection\n {2}2 {2}not done {4}Push/);
-    expect(undone).toContain('and step 1 is not');
+    expect(undone).toMatch(/1 {2}not started {2}Peer selection\n {2}2 {2}not done {5}Push/);
+    expect(undone).toMatch(/and step 1\s+is\s+unfinished/);
     expect(list(own, { ...all(true), 4: { of: 'four', passed: false } })).not.toContain('Each step builds');
   });
 
@@ -294,7 +294,7 @@ describe('the screen', () => {
     });
     const first = 'steps/01-peer-selection/select-peers.ts';
     expect(text(failed('TODO step 01: choose the peers to call', first), 80, 24)).toContain(`    at ${first}:12\n    This comes from step 1, which is unfinished. This step depends on it.`);
-    expect(text(failed('TypeError: no', first), 80, 24)).toContain('This line is in step 1, which step 4 uses.');
+    expect(text(failed('TypeError: no', first), 80, 24)).toContain('This line is in step 1, which step 4 depends on.');
     const own = 'steps/04-rumor-decay/rumor-decay.ts';
     for (const message of ['TODO step 04: tell', 'TypeError: no']) expect(text(failed(message, own), 80, 24)).not.toMatch(/comes from|is in step/);
     const { outcome: _outcome, ...running } = failed('', own);
