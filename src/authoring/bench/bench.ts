@@ -17,7 +17,7 @@ const MEASURED: readonly MeasuredStep[] = [2, 4];
 
 /** After so many milliseconds, silence looks like a hang. */
 const LONG = 30_000;
-const IF_SLOW = 'If selectPeers reads all members, it can be hours: see the further task of step 01. Ctrl-C ends it.';
+const IF_SLOW = 'If selectPeers scans all members, this can take hours: see the bonus task of step 01. Ctrl-C cancels.';
 
 /**
  * A large young generation, for most of what a run allocates is dead at once. The old one may grow
@@ -72,7 +72,7 @@ async function measureApart(task: Task): Promise<Measured> {
   child.send(task);
   const notice = setTimeout(() => process.stderr.write(`${task.nodes} nodes take a while. ${IF_SLOW}\n`), LONG);
   const [code, signal] = await once(child, 'close').finally(() => clearTimeout(notice));
-  const answer = answers[0] ?? { fault: `the process that measured ended without an answer (${signal ?? `exit code ${code}`})` };
+  const answer = answers[0] ?? { fault: `the benchmark process exited without a result (${signal ?? `exit code ${code}`})` };
   if ('fault' in answer) throw new Error(`step ${task.step}, ${task.nodes} nodes: ${answer.fault}`);
   return answer.measured;
 }

@@ -32,7 +32,7 @@ export async function measureAllFrames(code: string): Promise<MeasuredFrames[]> 
 async function filmOf(code: string, nodes: number): Promise<Film> {
   const step = STEPS[3]!;
   const { film, fault } = await record({ step: step.number, code, scenario: { ...standardScenario(step), nodes }, trace: false });
-  if (film === undefined || fault !== undefined) throw new Error(fault?.sentence ?? 'the run left nothing to draw');
+  if (film === undefined || fault !== undefined) throw new Error(fault?.sentence ?? 'the run produced no frames');
   return film;
 }
 
@@ -47,8 +47,9 @@ export function renderFrames(measured: readonly MeasuredFrames[]): string {
     milliseconds.toFixed(2),
     mostMilliseconds.toFixed(2),
   ]);
-  const lines = [['terminal', 'nodes', 'frames', 'bytes/frame', 'at most', 'ms/frame', 'at most'], ...rows];
+  const lines = [['terminal', 'nodes', 'frames', 'bytes/frame', 'max', 'ms/frame', 'max'], ...rows];
   return `${lines.map((cells) => cells.map((cell, i) => cell.padStart(i === 0 ? 8 : 12)).join('')).join('\n')}
-Medians over the frames of step 04, from start to end, each as the difference to the one before.
+
+Medians over all frames of step 04, each drawn as a diff against the previous frame.
 `;
 }

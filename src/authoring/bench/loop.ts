@@ -79,7 +79,7 @@ async function race(saves: number, text: string, right: boolean, ours: Candidate
     for (const [name, [answerer, file]] of [['ours', ours], ['vitest', vitest]] as const) {
       await sleep(PAUSE);
       const { milliseconds, passed } = await answerTo(answerer, file, `${text}\n// save ${i}\n`);
-      if (passed !== right) throw new Error(`the tests ${passed ? 'pass a starter' : 'do not pass, and what is measured is right code'} (${file})`);
+      if (passed !== right) throw new Error(`the tests ${passed ? 'passed on a starter' : 'failed, but this benchmark needs correct code'} (${file})`);
       if (i >= 0) times[name].push(milliseconds);
     }
   }
@@ -90,7 +90,7 @@ async function race(saves: number, text: string, right: boolean, ours: Candidate
 async function measureEndless(ours: Answerer, file: string, text: string): Promise<{ verdict: number; next: number }> {
   await sleep(PAUSE);
   const { milliseconds: verdict, passed } = await answerTo(ours, file, 'while (true);\n');
-  if (passed) throw new Error('an endless loop passed the tests');
+  if (passed) throw new Error('an infinite loop passed the tests');
   await sleep(PAUSE);
   const { milliseconds: next } = await answerTo(ours, file, text);
   return { verdict, next };
@@ -115,13 +115,13 @@ export function renderLoop({ step, saves, right, wrong, endless }: MeasuredLoop)
   const row = (name: string, cells: readonly string[]): string => name.padEnd(16) + cells.map((cell) => cell.padStart(10)).join('');
   const ms = (time: number): string => `${time.toFixed(0)} ms`;
   const cells = ({ median, least, most }: Latency): string[] => [median, least, most].map(ms);
-  const rows = ({ ours, vitest, factor }: Race): string => `${row('our loop', cells(ours))}\n${row('vitest --watch', [...cells(vitest), `${factor.toFixed(1)}x`])}`;
-  return `${row('save to verdict', ['median', 'least', 'most'])}
-right code, until the step is known to be done
+  const rows = ({ ours, vitest, factor }: Race): string => `${row('watch mode', cells(ours))}\n${row('vitest --watch', [...cells(vitest), `${factor.toFixed(1)}x`])}`;
+  return `${row('save to result', ['median', 'min', 'max'])}
+correct code, until the step passes
 ${rows(right)}
-a starter, to the first failure
+a starter, until the first failure
 ${rows(wrong)}
-an endless loop: ${ms(endless.verdict)}, and the save after it ${ms(endless.next)} (vitest --watch never comes back)
-Step ${String(step).padStart(2, '0')}, ${saves} saves each, in turn; the tests themselves included.
+an infinite loop: ${ms(endless.verdict)}, and the next save ${ms(endless.next)} (vitest --watch hangs)
+Step ${String(step).padStart(2, '0')}, ${saves} saves each, alternating; includes the time the tests take.
 `;
 }

@@ -84,7 +84,7 @@ export function feed(name: string, times: number, seed: number): Fed {
       fed.read++;
     } catch (error) {
       if (!(error instanceof Refusal) || error.message.includes('\n')) {
-        throw new Error(`the reader of ${name} threw at ${bytes.toString('base64')}`, { cause: error });
+        throw new Error(`the ${name} parser threw on ${bytes.toString('base64')}`, { cause: error });
       }
       fed.refused++;
     }
@@ -125,7 +125,7 @@ export function renderFeast({ seed, seconds, fed, heap }: Feast): string {
   );
   const [early, late] = heap.map((bytes) => (bytes / 2 ** 20).toFixed(1));
   return `${['damaged files          read   refused', ...rows].join('\n')}
-Seed ${seed}, ${seconds} s: nothing else was thrown. Heap: ${early} MB after the first round, ${late} MB at the end.
+Seed ${seed}, ${seconds} s: no unexpected exceptions. Heap: ${early} MB after the first round, ${late} MB at the end.
 `;
 }
 

@@ -90,12 +90,12 @@ export function renderSiege({ datagrams, seed, dropped, unfit, reached, sent, ke
   const reasons = Object.entries(dropped).map(([why, count]) => `${why} ${count}`).join(', ');
   const [early, late] = heap.map((bytes) => (bytes / MEGABYTE).toFixed(1));
   return [
-    `${datagrams} datagrams of garbage, seed ${seed}, in ${seconds.toFixed(1)} s: nothing was thrown.`,
-    `dropped by the world: ${reasons}`,
-    `reached the code of step 08: ${reached} messages; of ${unfit}, the guard left something out`,
-    `the member has sent ${sent} datagrams, and knows ${keys} keys`,
-    `heap: ${early} MB after a tenth, ${late} MB at the end`,
-    answers ? 'a ping is answered at the end.' : 'A PING IS NOT ANSWERED at the end.',
+    `${datagrams} fuzzed datagrams, seed ${seed}, in ${seconds.toFixed(1)} s: no exceptions.`,
+    `dropped by the transport: ${reasons}`,
+    `reached step 08: ${reached} messages, of which ${unfit} had invalid parts removed`,
+    `the member sent ${sent} datagrams and holds ${keys} keys`,
+    `heap: ${early} MB after 10% of the run, ${late} MB at the end`,
+    answers ? 'the member still answers pings.' : 'THE MEMBER NO LONGER ANSWERS PINGS.',
     '',
   ].join('\n');
 }

@@ -6,11 +6,11 @@ const COLUMNS = [16, 10, 12, 10, 14, 14, 8, 12, 9];
 export const HEADER = line(['', 'nodes', 'contacts', 'time', 'contacts/s', 'bare loop', 'factor', 'bytes/node', 'peak']);
 /** What the columns mean, for below the table. */
 export const LEGEND = `
-time: of a run, by the clock; contacts/s: of processor time, garbage collection included
-bare loop: the same rules as a loop over typed arrays; factor: how many times as fast that is
-bytes/node: what the heap holds at the end of a run; peak: the most memory the process had
-Medians of 9 runs (5 above 10,000 nodes, 3 above 100,000), simulator and loop in turn.
-Step 02 runs until everybody knows, step 04 with k = 2 until nobody is infective. Node ${process.version}.`;
+time: wall-clock time per run; contacts/s: per second of CPU time, including garbage collection
+bare loop: the same rules as a loop over typed arrays; factor: how much faster that loop is
+bytes/node: live heap at the end of a run; peak: maximum memory of the process
+Medians of 9 runs (5 above 10,000 nodes, 3 above 100,000), alternating simulator and bare loop.
+Step 02 runs until every node has the rumor, step 04 (k = 2) until none is infective. Node ${process.version}.`;
 
 /** A result as a line under {@link HEADER}. */
 export function renderRow({ step, nodes, ...measured }: MeasuredGroup): string {

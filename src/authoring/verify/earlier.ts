@@ -16,7 +16,7 @@ const LIST = 'test/earlier/today.txt';
 /** Has a solution changed since the list was written? */
 export function checkEarlier(root: string, step: Step): Finding[] {
   if (idsIn(root).get(step.folder) === idOf(root, step)) return [];
-  const problem = 'has changed: run node rumor verify --update, which keeps the version before for update and grade';
+  const problem = 'has changed: run node rumor verify --update to archive the previous version for update and grade';
   return [{ where: `solutions/${fileOf(step)}`, problem }];
 }
 

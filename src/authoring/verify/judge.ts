@@ -7,7 +7,7 @@ import { messageProblems } from './message-rules.ts';
 export function judgeStarter(outcome: StepOutcome, todos: readonly string[]): string[] {
   if (outcome.trouble !== undefined) return [`does not run with the starter: ${oneLine(outcome.trouble.message)}`];
   return outcome.tests.flatMap(({ title, passed, message = '' }) => {
-    if (passed) return [`passes the test “${title}” although nothing is written`];
+    if (passed) return [`passes the test “${title}” with empty gaps`];
     if (todos.some((todo) => message.includes(todo))) return [];
     return [`fails the test “${title}” with ${JSON.stringify(oneLine(message))}, not with a TODO of its step`];
   });
@@ -20,7 +20,7 @@ export function judgeGap(outcome: StepOutcome, todo: string): string[] {
   if (failed.length === 0) return [`passes every test with the gap ${JSON.stringify(todo)} open`];
   return failed
     .filter(({ message = '' }) => !message.includes(todo))
-    .map(({ title }) => `with the gap ${JSON.stringify(todo)} open, fails the test “${title}” without saying so`);
+    .map(({ title }) => `with the gap ${JSON.stringify(todo)} open, fails the test “${title}” without reporting its TODO`);
 }
 
 /**
@@ -31,8 +31,8 @@ export function judgeRight(outcome: StepOutcome, further: boolean): string[] {
   if (outcome.trouble !== undefined) return [`does not run: ${oneLine(outcome.trouble.message)}`];
   const failed = outcome.tests.filter((test) => !test.passed && (further || !test.further));
   const unearned = further ? [] : outcome.tests.filter((test) => test.passed && test.further);
-  if (failed.length === 0 && isDone(outcome)) return unearned.map(({ title }) => `passes the further test “${title}” without claiming the further tasks`);
-  if (failed.length === 0) return ['ran no test'];
+  if (failed.length === 0 && isDone(outcome)) return unearned.map(({ title }) => `passes the bonus test “${title}” without claiming the bonus tasks`);
+  if (failed.length === 0) return ['ran no tests'];
   return failed.map((test) => `fails the test “${test.title}”: ${oneLine(test.message)}`);
 }
 
@@ -50,12 +50,12 @@ export function judgeMistake(mistake: Mistake, outcome: StepOutcome, reads: read
 }
 
 function compareReads({ reads }: Mistake, now: readonly string[]): string[] {
-  if (reads === undefined) return [`has no message yet; run with --update, and read what it adds`];
+  if (reads === undefined) return [`has no recorded message; run with --update and review the result`];
   const line = now.findIndex((text, i) => text !== reads.lines[i]);
   if (line === -1 && reads.lines.length === now.length) return [];
   const at = line === -1 ? now.length : line;
   const quoted = (text = ''): string => JSON.stringify(text.trim());
-  return [`is told otherwise now: it was ${quoted(reads.lines[at])} and is ${quoted(now[at])}; if that is right, run with --update`];
+  return [`has a different message: it was ${quoted(reads.lines[at])} and is now ${quoted(now[at])}; if that is intended, run with --update`];
 }
 
 function oneLine(text = ''): string {

@@ -7,18 +7,19 @@ import type { Finding } from './finding.ts';
 /** What a lesson has, in this order. */
 const PARTS = [
   PLACES.last.heading,
-  'What is wrong',
+  'The problem',
   PLACES.guess.heading,
   'The idea',
   'Your task',
   'What you should see',
   'Now break it',
   'In the wild',
-  'Further',
+  'Bonus tasks',
+  'Recap',
 ];
 const NOT_ALWAYS = ['In the wild'];
 /** A lesson is read in five minutes. */
-const MOST_WORDS = 900;
+const MOST_WORDS = 1100;
 
 const numberOf = (step: Step): string => String(step.number).padStart(2, '0');
 
@@ -40,9 +41,9 @@ function checkParts(step: Step, { where, headings }: Document): Finding[] {
   const wrong = names.findIndex((name, i) => name !== expected[i]);
   if (wrong !== -1) {
     const instead = expected[wrong] === undefined ? 'nothing' : `“## ${expected[wrong]}”`;
-    return [{ where: `${where}:${found[wrong]!.line}`, problem: `“## ${names[wrong]}” stands where ${instead} should` }];
+    return [{ where: `${where}:${found[wrong]!.line}`, problem: `has “## ${names[wrong]}” where ${instead} is expected` }];
   }
-  return expected.slice(names.length).map((part) => ({ where, problem: `has no part “## ${part}”` }));
+  return expected.slice(names.length).map((part) => ({ where, problem: `has no section “## ${part}”` }));
 }
 
 function checkQuestions(step: Step, lesson: Document): Finding[] {
@@ -52,8 +53,8 @@ function checkQuestions(step: Step, lesson: Document): Finding[] {
     .map((place) => {
       const { heading, summary } = PLACES[place];
       const problem =
-        `should ask something under “## ${heading}”, with the answers “a) …”, “b) …” and “c) …” in a line each, ` +
-        `and unfold the right one under “${summary}”, as in “**c)** Round 6”`;
+        `needs a question under “## ${heading}”, with the options “a) …”, “b) …” and “c) …” on one line each, ` +
+        `and the correct one collapsed under “${summary}”, as in “**c)** Round 6”`;
       return { where: lesson.where, problem };
     });
 }
@@ -62,7 +63,7 @@ function checkQuestions(step: Step, lesson: Document): Finding[] {
 function checkLength({ where, prose, fences }: Document): Finding[] {
   const lines = [...prose.map(({ text }) => text), ...fences.flatMap(({ lines }) => ['```', ...lines, '```'])];
   const words = lines.join('\n').split(/\s+/).filter((word) => word !== '').length;
-  return words <= MOST_WORDS ? [] : [{ where, problem: `has ${words} words; ${MOST_WORDS} are the most` }];
+  return words <= MOST_WORDS ? [] : [{ where, problem: `has ${words} words; the limit is ${MOST_WORDS}` }];
 }
 
 export function checkHints(step: Step, hints: Document): Finding[] {
@@ -70,7 +71,7 @@ export function checkHints(step: Step, hints: Document): Finding[] {
   const all = hints.headings.filter(({ level }) => level === 2);
   const parts = all.filter(({ text }) => text !== WHY);
   if (all.at(-1)?.text !== WHY) {
-    const problem = 'should end with “## Why”: why the reference does it so, and a mistake that looks as good';
+    const problem = 'should end with “## Why”: the reasoning behind the reference solution, and one tempting mistake';
     findings.push({ where: hints.where, problem });
   }
   if (parts.length === 0) findings.push({ where: hints.where, problem: 'has no hints' });

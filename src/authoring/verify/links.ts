@@ -55,13 +55,13 @@ function shellLines({ fences }: Document): Mention[] {
 }
 
 function linkProblem(root: string, document: Document, target: string): string | undefined {
-  if (/^[a-z]+:/.test(target)) return URL.canParse(target) ? undefined : `links to ${target}, which is no address`;
+  if (/^[a-z]+:/.test(target)) return URL.canParse(target) ? undefined : `links to ${target}, which is not a valid URL`;
   const [path, anchor] = target.split('#') as [string, string | undefined];
   const file = path === '' ? document.where : posix.normalize(posix.join(dirname(document.where).replaceAll('\\', '/'), path));
-  if (!existsSync(join(root, file))) return `links to ${target}, and there is no ${file}`;
+  if (!existsSync(join(root, file))) return `links to ${target}, but ${file} does not exist`;
   if (anchor === undefined || !file.endsWith('.md')) return undefined;
   const known = readDocument(root, file).headings.map(anchorOf);
-  return known.includes(anchor) ? undefined : `links to ${target}, and ${file} has no such heading`;
+  return known.includes(anchor) ? undefined : `links to ${target}, but ${file} has no such heading`;
 }
 
 function pathProblem(root: string, path: string): string | undefined {
@@ -72,13 +72,13 @@ async function commandProblem(text: string, scripts: Scripts, commands: Commands
   const line = readCommandLine(text);
   if (line === undefined) return undefined;
   const script = Object.hasOwn(scripts, line.name) ? scripts[line.name] : undefined;
-  if (line.script !== undefined && script === undefined) return `names \`${text}\`, and package.json has no script ${JSON.stringify(line.script)}`;
+  if (line.script !== undefined && script === undefined) return `names \`${text}\`, but package.json has no script ${JSON.stringify(line.script)}`;
   if (line.script !== undefined && !SHORT.includes(line.script) && script!.startsWith('node rumor ')) {
-    return `names \`${text}\`; what works in every shell is \`${[script, ...line.args].join(' ')}\``;
+    return `names \`${text}\`; use \`${[script, ...line.args].join(' ')}\`, which works in every shell`;
   }
   if (line.name === 'help') return undefined;
   const load = Object.hasOwn(commands, line.name) ? commands[line.name] : undefined;
-  if (load === undefined) return script === undefined ? `names \`${text}\`, and there is no command ${JSON.stringify(line.name)}` : undefined;
+  if (load === undefined) return script === undefined ? `names \`${text}\`, but there is no command ${JSON.stringify(line.name)}` : undefined;
   try {
     parse(await load(), line.args.filter((word) => word !== '--help'));
     return undefined;

@@ -15,7 +15,7 @@ export function messageProblems({ message = '', place }: TestOutcome): string[] 
   if (lines.length > MOST_LINES) problems.push(`is ${lines.length} lines long; ${MOST_LINES} are allowed`);
   if (longest > LONGEST_LINE) problems.push(`has a line of ${longest} characters; ${LONGEST_LINE} are allowed`);
   if (STACK_FRAME.test(message)) problems.push('has a stack frame in it');
-  if (library !== undefined) problems.push(`names ${JSON.stringify(library)}, which is no business of the learner`);
-  if (explanationIn(message) === undefined && place === undefined) problems.push('neither says what the code did, what was expected and why, nor points to a line of it');
+  if (library !== undefined) problems.push(`mentions ${JSON.stringify(library)}, an implementation detail of the tests`);
+  if (explanationIn(message) === undefined && place === undefined) problems.push('has neither a "your code / expected / because" explanation nor a source location');
   return problems;
 }

@@ -11,7 +11,7 @@ export type Reads = readonly string[];
 /** A failure as it is kept beside the mistake. The line that threw is quoted and not counted: its number may change. */
 export function readsOf(root: string, step: Step, source: string, test: TestOutcome): Reads {
   const { title, further, message = '', place } = test;
-  const about = `${further ? 'further: ' : ''}${title}`;
+  const about = `${further ? 'bonus: ' : ''}${title}`;
   const text = place?.file === `solutions/${fileOf(step)}` ? source : place && readText(root, place.file);
   const threw = text === undefined ? [] : [`at         ${text.split('\n')[place!.line - 1]?.trim()}`];
   return [about, ...[...message.split('\n'), ...threw].map((line) => `  ${line}`.trimEnd())];

@@ -17,7 +17,7 @@ const SHOWN = { step: 4, seed: 8, round: 7 };
 async function drawPicture(root: string): Promise<string> {
   const step = STEPS.find(({ number }) => number === SHOWN.step)!;
   const { film, fault } = await record({ step: step.number, code: join(root, 'solutions'), scenario: { ...standardScenario(step), seed: SHOWN.seed }, trace: false });
-  if (film === undefined || fault !== undefined) throw new Error(fault?.sentence ?? 'the run that is shown left nothing to show');
+  if (film === undefined || fault !== undefined) throw new Error(fault?.sentence ?? 'the run produced no frames');
   return movingSvg(film, { round: SHOWN.round });
 }
 
@@ -27,5 +27,5 @@ export async function checkPicture(root: string, update: boolean): Promise<Findi
   if (update) replaceFile(join(root, PICTURE), now);
   if (!existsSync(join(root, PICTURE))) return [{ where: PICTURE, problem: 'does not exist; run with --update' }];
   if (readText(root, PICTURE) === now) return [];
-  return [{ where: PICTURE, problem: 'is not what the program draws now; if the new picture is right, run with --update, and look at it' }];
+  return [{ where: PICTURE, problem: 'is out of date; run with --update and review the new image' }];
 }

@@ -4,10 +4,10 @@ import type { Report } from './verify.ts';
 /** A report as a person reads it: a line, and one more for each finding. */
 export function tellReport({ step, findings, checked, caught = [] }: Report, details: boolean): string {
   const name = step === undefined ? 'Documents' : `${String(step.number).padStart(2, '0')}  ${step.title}`;
-  const verdict = findings.length === 0 ? 'holds' : `${findings.length} wrong`;
+  const verdict = findings.length === 0 ? 'ok' : `${findings.length} failed`;
   const lines = [
     `${name.padEnd(22)}  ${verdict.padEnd(8)}  ${checked.join(', ')}`,
-    ...(details ? caught.map((mistake) => `      “${mistake.name}” is caught by “${mistake.by}”${mistake.small ? ', and in a small world' : ''}`) : []),
+    ...(details ? caught.map((mistake) => `      “${mistake.name}” is caught by “${mistake.by}”${mistake.small ? ', and by hunt' : ''}`) : []),
     ...findings.map((finding) => `    x ${tellFinding(finding)}`),
   ];
   return `${lines.join('\n')}\n`;

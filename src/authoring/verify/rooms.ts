@@ -55,12 +55,12 @@ function roomOf(where: string): string | undefined {
 function wrongArrows({ where, imports }: Module): Finding[] {
   const room = roomOf(where);
   const allowed = room === undefined ? undefined : ROOMS[room];
-  if (room === undefined || allowed === undefined) return [{ where, problem: `is in no room; the rooms of src are ${Object.keys(ROOMS).join(', ')}` }];
+  if (room === undefined || allowed === undefined) return [{ where, problem: `is outside the modules of src: ${Object.keys(ROOMS).join(', ')}` }];
   return imports.flatMap(({ target, line }): Finding[] => {
-    if (/^(steps|solutions)\//.test(target)) return [{ where: `${where}:${line}`, problem: `imports ${target}; code of the steps is loaded by folder, never by name` }];
+    if (/^(steps|solutions)\//.test(target)) return [{ where: `${where}:${line}`, problem: `imports ${target}; step code must be loaded by folder, not imported` }];
     const other = roomOf(target);
     if (other === undefined || other === room || allowed.includes(other)) return [];
-    return [{ where: `${where}:${line}`, problem: `imports ${target}; ${room} stands on ${allowed.length === 0 ? 'no other room' : allowed.join(', ')}` }];
+    return [{ where: `${where}:${line}`, problem: `imports ${target}; ${room} may import ${allowed.length === 0 ? 'no other module' : allowed.join(', ')}` }];
   });
 }
 
@@ -86,16 +86,16 @@ function circles(modules: readonly Module[]): Finding[] {
 function circle(files: readonly string[]): Finding {
   const first = files.indexOf([...files].sort()[0]!);
   const [where, ...others] = [...files.slice(first), ...files.slice(0, first)];
-  return { where: where!, problem: others.length === 0 ? 'imports itself' : `imports itself by way of ${others.join(' and ')}` };
+  return { where: where!, problem: others.length === 0 ? 'imports itself' : `is in an import cycle with ${others.join(' and ')}` };
 }
 
 function strayEscapeCodes({ where, text, imports }: Module): Finding[] {
   if (roomOf(where) === KNOWS_ESCAPE_CODES) return [];
   const colours = imports
     .filter(({ target }) => target === 'chalk')
-    .map(({ line }) => ({ where: `${where}:${line}`, problem: 'imports chalk; colours are written in src/terminal' }));
+    .map(({ line }) => ({ where: `${where}:${line}`, problem: 'imports chalk; only src/terminal may write colors' }));
   const lines = text.split('\n').flatMap((each, i) => (ESCAPES.some((escape) => each.toLowerCase().includes(`\\${escape}`)) ? [i + 1] : []));
-  return [...colours, ...lines.map((line) => ({ where: `${where}:${line}`, problem: 'holds an escape code; only src/terminal writes them' }))];
+  return [...colours, ...lines.map((line) => ({ where: `${where}:${line}`, problem: 'contains an escape code; only src/terminal may write them' }))];
 }
 
 /** The shape of something that is exported may be exported with it, without being imported. */
@@ -112,7 +112,7 @@ function unusedExports(inside: readonly Module[], outside: readonly Module[]): F
     const isShape = ({ name, type }: Export): boolean => type && text.split(new RegExp(`\\b${name}\\b`)).length > 2;
     return exports
       .filter((each) => taken?.has(each.name) !== true && !isShape(each))
-      .map(({ name, line }) => ({ where: `${where}:${line}`, problem: `exports ${name}, and nobody imports it` }));
+      .map(({ name, line }) => ({ where: `${where}:${line}`, problem: `exports ${name}, which is never imported` }));
   });
 }
 
@@ -123,6 +123,6 @@ function wrongStepImports({ where, imports }: Module): Finding[] {
   return imports.flatMap(({ target, line }) => {
     const earlier = new RegExp(`^${folder}/(\\d\\d)`).exec(target)?.[1];
     if (target.startsWith('src/gossip/') || (earlier !== undefined && earlier < step)) return [];
-    return [{ where: `${where}:${line}`, problem: `imports ${target}; a step imports src/gossip and the steps before it` }];
+    return [{ where: `${where}:${line}`, problem: `imports ${target}; a step may import only src/gossip and earlier steps` }];
   });
 }

@@ -66,7 +66,7 @@ export async function runStep(root: string, step: Step, runners: Runners, option
 
   const runVariant = async (variant: Variant, trial: Trial, judge: (outcome: StepOutcome, source: string) => string[]): Promise<Finding[]> => {
     const { source } = variant;
-    if (source === undefined) return [{ where: variant.where, problem: `changes what the solution does not have: ${variant.lost}` }];
+    if (source === undefined) return [{ where: variant.where, problem: `changes a line that is not in the solution: ${variant.lost}` }];
     return run(variant.where, { ...trial, source }, (outcome) => judge(outcome, source));
   };
 
@@ -108,5 +108,5 @@ export async function runSolution(step: Step, runners: Runners, outerSeed: numbe
 
 /** An alternative says so when it does the further tasks too. */
 function claimsFurther({ title }: Variant): boolean {
-  return /the further tasks? too$/.test(title);
+  return /the (bonus|further) tasks? too$/.test(title);
 }

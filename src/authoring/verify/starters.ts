@@ -22,7 +22,7 @@ export function checkDerivation(root: string, step: Step): Finding[] {
   if (marks.length > 0) return marks.map((problem) => ({ where, problem }));
   if (new Set(todos).size !== todos.length) problems.push('has two gaps with the same task, so that their failures cannot be told apart');
   for (const todo of todos) {
-    if (/['\\]/.test(todo)) problems.push(`has the task ${JSON.stringify(todo)}, and a quote or a backslash does not survive in the starter`);
+    if (/['\\]/.test(todo)) problems.push(`has the task ${JSON.stringify(todo)}; a task cannot contain quotes or backslashes`);
     if (!starter.includes(`throw new Error('${todo}');`)) problems.push(`has a gap whose starter does not throw ${JSON.stringify(todo)}`);
   }
   if (withoutGaps(starter) !== withoutGaps(solution)) problems.push('differs from its starter outside the gaps');
@@ -39,8 +39,8 @@ export function compareStarter(root: string, step: Step): Finding[] {
   const line = found.findIndex((text, i) => text !== starter[i]);
   if (line === -1 && found.length === starter.length) return [];
   const at = line === -1 ? found.length : line;
-  const expected = starter[at] === undefined ? 'its end' : JSON.stringify(starter[at]);
-  return [{ where: `${where}:${at + 1}`, problem: `is not the starter that the solution gives: it should have ${expected} here` }];
+  const expected = starter[at] === undefined ? 'the end of the file' : JSON.stringify(starter[at]);
+  return [{ where: `${where}:${at + 1}`, problem: `differs from the starter derived from the solution: expected ${expected} here` }];
 }
 
 /** Writes what the learner should start from, unless somebody has written in the gaps. */
@@ -53,7 +53,7 @@ export function updateStarter(root: string, step: Step): void {
   // It may be the starter of a solution that was never committed, or have somebody's work beside its gaps.
   if (![starter, ...earlier].includes(readText(root, where))) {
     backUp(root, [step], new Date(), { why: 'verify --update' });
-    process.stderr.write(`${where} is the starter again; node rumor undo brings the old file back.\n`);
+    process.stderr.write(`${where} was reset to the starter; node rumor undo restores the old file.\n`);
   }
   replaceFile(join(root, where), starter!);
 }
@@ -85,7 +85,7 @@ function wrongMarks(solution: string): string[] {
     .filter(({ task, closed }) => !closed || task === '')
     .map(({ from, closed }) => `begins a gap in line ${from - 1} that has no ${closed ? 'task' : 'end'}; each needs both`);
   const ends = solution.split(ENDS).length - 1;
-  return wrong.length > 0 || ends === gaps.length ? wrong : [`ends ${ends} gaps and begins ${gaps.length}`];
+  return wrong.length > 0 || ends === gaps.length ? wrong : [`has ${ends} end markers and ${gaps.length} start markers`];
 }
 
 function withoutGaps(code: string): string {

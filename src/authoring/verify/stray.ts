@@ -10,7 +10,7 @@ export function findStray(root: string, step: Step, options: { readonly inSteps:
   const inSteps: Content = [`steps/${step.folder}`, ['README.md', 'hints.md', step.file, 'tsconfig.json']];
   const expected: readonly Content[] = [[`solutions/${step.folder}`, [step.file]], ...(options.inSteps ? [inSteps] : [])];
   const mutants = `test/mutants/${step.folder}`;
-  const problem = `is no longer read: write this mistake into test/mistakes/${step.folder}.md, as CONTRIBUTING.md shows`;
+  const problem = `is not read: move this mistake into test/mistakes/${step.folder}.md (see docs/authoring.md)`;
   const unread = filesIn(root, mutants).map((name) => ({ where: `${mutants}/${name}`, problem }));
   const misplaced = expected.flatMap(([folder, names]) => [
     ...filesIn(root, folder).filter((name) => !names.includes(name)).map((name) => stray(`${folder}/${name}`, names.join(', '))),
@@ -37,5 +37,5 @@ export function findStrayFolders(root: string, steps: readonly Step[], options: 
 }
 
 function stray(where: string, allowed: string): Finding {
-  return { where, problem: `is a stray file; what belongs there: ${allowed}` };
+  return { where, problem: `is a stray file; expected only: ${allowed}` };
 }

@@ -1,8 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readDocument, type Document } from '../../course/markdown.ts';
+import { filesIn } from '../../course/material.ts';
 import type { Step } from '../../course/steps.ts';
 import type { Commands } from '../../terminal/usage.ts';
+import { checkCommandReference } from './command-reference.ts';
 import { checkEarlier, keepEarlier } from './earlier.ts';
 import type { Finding } from './finding.ts';
 import { checkHints, checkLesson } from './lessons.ts';
@@ -58,7 +60,7 @@ export interface Caught {
   readonly small: boolean;
 }
 
-const DOCUMENTS = ['README.md', 'CONTRIBUTING.md', 'WORKSHOP.md', 'FURTHER.md', 'AGENTS.md', 'src/grade/README.md', 'src/cluster/containers/README.md'];
+const DOCUMENTS = ['README.md', 'CONTRIBUTING.md', 'WORKSHOP.md', 'AGENTS.md'];
 
 /** Whom all parts of the work share. */
 interface Staff {
@@ -125,7 +127,7 @@ async function verifyTests(step: Step, { runners, smallWorlds }: Staff, options:
     checked: [
       `${runs.tests} tests`,
       `${runs.gaps} ${runs.gaps === 1 ? 'gap' : 'gaps'}`,
-      `${runs.mistakes} mistakes${found === 0 ? '' : `, ${found} of them also in small worlds`}`,
+      `${runs.mistakes} mistakes${found === 0 ? '' : `, ${found} also found by hunt`}`,
       `${runs.alternatives} alternatives`,
       ...(outerSeeds === 0 ? [] : [`${outerSeeds} more seeds`]),
     ],
@@ -148,17 +150,20 @@ async function verifyLesson(step: Step, { printer }: Staff, { root, quotes, comm
 
 async function verifyWhole({ inSteps, printer }: Staff, { root, steps, quotes, commands, update }: VerifyOptions): Promise<Report> {
   const failing = update && quotes ? await updateSnapshots(root) : [];
-  const documents = await readDocuments(DOCUMENTS, root, update && quotes ? printer : undefined);
+  const reference = await checkCommandReference(root, commands, update);
+  const manual = filesIn(root, 'docs').filter((name) => name.endsWith('.md')).map((name) => `docs/${name}`);
+  const documents = await readDocuments([...DOCUMENTS, ...manual], root, update && quotes ? printer : undefined);
   const findings = await Promise.all([
     ...documents.map((document) => checkLinks(root, document, commands)),
     failing,
+    reference,
     steps.flatMap((step) => checkEarlier(root, step)),
     findStrayFolders(root, steps, { inSteps }),
     checkRooms(root, { inSteps }),
     ...(quotes ? [...documents.map((document) => checkQuotes(document, printer)), checkPicture(root, update)] : []),
   ]);
   const count = documents.reduce((sum, document) => sum + countLinks(document), 0);
-  const checked = [documents.map(({ where }) => where).join(', '), `${count} links`, 'the rooms of src', ...(quotes ? ['1 picture'] : [])];
+  const checked = [`${documents.length} documents`, `${count} links`, 'the layers of src', ...(quotes ? ['1 image'] : [])];
   return { findings: findings.flat(), checked };
 }
 

@@ -46,7 +46,7 @@ function outcomeOf({ name }: Task, errors: readonly [error?: unknown], root: str
   if (errors.length === 0) return { ...about, passed: true };
   const [error] = errors;
   // Vitest has words of its own for what is no error.
-  if (!(error instanceof Error)) throw new TypeError('something was thrown that is no error');
+  if (!(error instanceof Error)) throw new TypeError('a value other than an Error was thrown');
   const place = [...causes(error as VitestError)]
     .map(({ stack = '' }) => placeIn(stack, join(root, 'solutions'), root))
     .find((found) => found !== undefined);

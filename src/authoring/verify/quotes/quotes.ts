@@ -47,7 +47,7 @@ async function checkQuote(file: string, quote: Fence, printer: Printer): Promise
   const [first = '', ...lines] = quote.lines;
   const output = await printedFor(quote, printer);
   if (output === undefined) {
-    const problem = 'a console block begins with `$ ` and a command of this workshop';
+    const problem = 'a console block must start with `$ ` and a workshop command';
     return [{ where: `${file}:${quote.line + 1}`, problem }];
   }
   const mismatch = compareQuote(lines, output);

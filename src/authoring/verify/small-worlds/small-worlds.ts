@@ -33,13 +33,13 @@ export async function searchSmallWorlds(root: string, steps: readonly Step[]): P
   const { last, epitaph } = await supervise<Report>(join(import.meta.dirname, 'child.ts'), request, about);
   if (last?.type !== 'done') {
     const { where } = ways[last?.round ?? 0]!;
-    return { findings: [{ where, problem: `ends the search in small worlds: ${epitaph}` }], shown: new Set() };
+    return { findings: [{ where, problem: `crashed the counterexample search: ${epitaph}` }], shown: new Set() };
   }
   const broken = ways.map((way, i) => ({ ...way, did: last.broken[i] })).filter(({ did }) => did !== undefined);
   return {
     findings: broken
       .filter(({ isRight }) => isRight)
-      .map(({ where, did }) => ({ where, problem: `is right, and fails in a small world: a node ${did}` })),
+      .map(({ where, did }) => ({ where, problem: `should be correct, but violates an invariant: a node ${did}` })),
     shown: new Set(broken.filter(({ isRight }) => !isRight).map(({ source }) => source)),
   };
 }

@@ -28,11 +28,11 @@ test('a result is a line whose cells stand below the names of their columns', ()
 });
 
 test.each([
-  [['bench', 'network'], 'bench network; allowed: sim, frames, loop, wire, readers, or nothing for all'],
-  [['bench', 'sim', '--nodes', '1'], `--nodes 1; allowed: a whole number from 2 to ${MOST_NODES}`],
-  [['bench', 'sim', '--nodes', '1e5'], `--nodes 1e5; allowed: a whole number from 2 to ${MOST_NODES}`],
-  [['bench', 'sim', '--nodes', String(MOST_NODES + 1)], `--nodes ${MOST_NODES + 1}; allowed: a whole number from 2 to ${MOST_NODES}`],
-  [['bench', '--code', 'elsewhere'], '--code elsewhere: there is no such folder'],
+  [['bench', 'network'], 'bench network: expected sim, frames, loop, wire, readers, or no argument to run them all'],
+  [['bench', 'sim', '--nodes', '1'], `--nodes 1: expected an integer from 2 to ${MOST_NODES}`],
+  [['bench', 'sim', '--nodes', '1e5'], `--nodes 1e5: expected an integer from 2 to ${MOST_NODES}`],
+  [['bench', 'sim', '--nodes', String(MOST_NODES + 1)], `--nodes ${MOST_NODES + 1}: expected an integer from 2 to ${MOST_NODES}`],
+  [['bench', '--code', 'elsewhere'], '--code elsewhere: no such folder'],
 ])('rumor %j is answered with one sentence', async (args, sentence) => {
   const { code, stdout, stderr } = await rumorHere(args);
   expect({ code, stdout, lines: stderr.trimEnd().split('\n').length }).toEqual({ code: 2, stdout: '', lines: 1 });

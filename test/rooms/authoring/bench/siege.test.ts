@@ -15,7 +15,7 @@ test.each([1, 2, 3])('a thousand datagrams of garbage neither end a member nor f
   expect(siege.unfit).toBeGreaterThan(0);
   expect(siege.keys).toBeLessThanOrEqual(MOST_KEYS);
   expect(siege.heap[1] - siege.heap[0]).toBeLessThan(16 * MEGABYTE);
-  expect(renderSiege(siege)).toContain('a ping is answered at the end.');
+  expect(renderSiege(siege)).toContain('the member still answers pings.');
 });
 
 test('one seed is one siege, and code that trusts what it reads does not live through it', () => {

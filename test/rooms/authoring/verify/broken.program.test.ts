@@ -39,14 +39,14 @@ test('a broken solution is found', async () => {
 
 test('a broken starter, a quote that the program does not print and a link that leads nowhere are found', async () => {
   const root = treeWith(
-    ['steps/01-peer-selection/select-peers.ts', 'Step 01: whom to call.', 'Step 01: whom to ring.'],
-    ['steps/01-peer-selection/README.md', '1560 calls from 40 nodes', '1561 calls from 40 nodes'],
+    ['steps/01-peer-selection/select-peers.ts', 'Step 01: peer selection.', 'Step 01: whom to ring.'],
+    ['steps/01-peer-selection/README.md', '1560 messages from 40 nodes', '1561 messages from 40 nodes'],
     ['steps/01-peer-selection/README.md', '](select-peers.ts)', '](select-nobody.ts)'],
   );
   expect(await problemsIn(root, { quotes: true, runners: 0 })).toEqual([
-    'steps/01-peer-selection/select-peers.ts:2: is not the starter that the solution gives: it should have " * Step 01: whom to call." here',
-    expect.stringMatching(/^steps\/01-peer-selection\/README\.md:\d+: links to select-nobody\.ts, and there is no /),
-    expect.stringMatching(/^steps\/01-peer-selection\/README\.md:\d+: quotes "round 1: 1561 calls .+ prints "round 1: 1560 calls /),
+    'steps/01-peer-selection/select-peers.ts:2: differs from the starter derived from the solution: expected " * Step 01: peer selection." here',
+    expect.stringMatching(/^steps\/01-peer-selection\/README\.md:\d+: links to select-nobody\.ts, but \S+ does not exist/),
+    expect.stringMatching(/^steps\/01-peer-selection\/README\.md:\d+: quotes "round 1: 1561 messages .+ prints "round 1: 1560 messages /),
   ]);
 });
 
@@ -75,7 +75,7 @@ test('a mistake whose lines are not there is found; --update mends one that is t
   const root = treeWith();
   writeFileSync(join(root, MISTAKES), TWO);
   expect(await problemsIn(root, { mistakes: true, update: true })).toEqual([
-    expect.stringMatching(/:\d+: changes what the solution does not have: there is no " {2}nowhere to be found" with the lines that follow it$/),
+    expect.stringMatching(/:\d+: changes a line that is not in the solution: cannot find the block that starts with " {2}nowhere to be found"$/),
   ]);
-  expect(readFileSync(join(root, MISTAKES), 'utf8')).toContain('```text\nnever returns the caller itself\n  your code  ');
+  expect(readFileSync(join(root, MISTAKES), 'utf8')).toContain('```text\nnever returns self\n  your code  ');
 });

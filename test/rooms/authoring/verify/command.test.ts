@@ -5,9 +5,9 @@ import { rumorHere } from '../../support/cli.ts';
 
 test.each([
   [['--step', '99'], 'there is no step "99"'],
-  [['--seeds', 'many'], '--seeds many; allowed: a whole number from 1 to 99999'],
-  [['--soak', '0'], '--soak 0; allowed: a whole number from 1 to 99999'],
-  [['--soak', '2', '--update'], '--soak runs the solutions only; give it without --update and --seeds'],
+  [['--seeds', 'many'], '--seeds many: expected an integer from 1 to 99999'],
+  [['--soak', '0'], '--soak 0: expected an integer from 1 to 99999'],
+  [['--soak', '2', '--update'], '--soak cannot be combined with --update or --seeds'],
 ])('verify %j is refused with a sentence', async (flags, sentence) => {
   await expect(verify.run(parse(verify, flags), {})).rejects.toThrow(sentence);
 });
@@ -24,6 +24,6 @@ test('verify can say what it found as JSON', async () => {
 
 test('verify prints a line a step', async () => {
   const { code, stdout } = await rumorHere(['verify', '--step', '1', '--soak', '1']);
-  expect(stdout).toMatch(/^01 {2}Peer selection +holds +solution passed 1 of 1 runs\n\nAll of it holds \(\d+(\.\d)? s\)\.\n$/);
+  expect(stdout).toMatch(/^01 {2}Peer selection +ok +solution passed 1 of 1 runs\n\nAll checks passed \(\d+(\.\d)? s\)\.\n$/);
   expect(code).toBe(0);
 });

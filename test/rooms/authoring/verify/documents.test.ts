@@ -28,7 +28,7 @@ function put(root: string, where: string, text: string): void {
   writeFileSync(join(root, where), text);
 }
 
-const PARTS = ['What is wrong', 'Guess first', 'The idea', 'Your task', 'What you should see', 'Now break it', 'In the wild', 'Further'];
+const PARTS = ['The problem', 'Guess first', 'The idea', 'Your task', 'What you should see', 'Now break it', 'In the wild', 'Bonus tasks', 'Recap'];
 const QUESTION = ['How many?', 'a) one', 'b) two', 'c) three', '<details>', '<summary>Was your guess right?</summary>', '', '**b)** Two.', '', '</details>'];
 const lesson = (parts: readonly string[], question = QUESTION): string =>
   ['# Step 01: Peer selection', ...parts.flatMap((part) => [`## ${part}`, ...(part === 'Guess first' ? question : [])])].join('\n');
@@ -37,11 +37,11 @@ const checked = (text: string, step = STEP): string[] => checkLesson(step, docum
 test('a lesson has its parts in the fixed order, and “In the wild” where it is worth it', () => {
   expect(checked(lesson(PARTS))).toEqual([]);
   expect(checked(lesson(PARTS.filter((part) => part !== 'In the wild')))).toEqual([]);
-  expect(checked(lesson(PARTS.slice(0, 7)))).toEqual(['steps/01-peer-selection/README.md: has no part “## Further”']);
-  expect(checked(lesson(['The idea', 'What is wrong', 'Guess first', ...PARTS.slice(3)]))).toEqual([
-    'steps/01-peer-selection/README.md:2: “## The idea” stands where “## What is wrong” should',
+  expect(checked(lesson(PARTS.slice(0, -1)))).toEqual(['steps/01-peer-selection/README.md: has no section “## Recap”']);
+  expect(checked(lesson(['The idea', 'The problem', 'Guess first', ...PARTS.slice(3)]))).toEqual([
+    'steps/01-peer-selection/README.md:2: has “## The idea” where “## The problem” is expected',
   ]);
-  expect(checked(lesson([...PARTS, 'More']))).toEqual(['steps/01-peer-selection/README.md:20: “## More” stands where nothing should']);
+  expect(checked(lesson([...PARTS, 'More']))).toEqual(['steps/01-peer-selection/README.md:21: has “## More” where nothing is expected']);
 });
 
 test('a lesson has the title of its step', () => {
@@ -51,7 +51,7 @@ test('a lesson has the title of its step', () => {
 });
 
 test('a lesson asks something, and from the second on also about the step before', () => {
-  const asks = (heading: string): unknown => expect.stringContaining(`README.md: should ask something under “## ${heading}”`);
+  const asks = (heading: string): unknown => expect.stringContaining(`README.md: needs a question under “## ${heading}”`);
   expect(checked(lesson(PARTS, QUESTION.filter((line) => line !== 'c) three')))).toEqual([asks('Guess first')]);
   const second = lesson(['From last time', ...PARTS]).replace('01: Peer selection', '02: Push');
   expect(checked(second, STEPS[1])).toEqual([asks('From last time')]);
@@ -60,8 +60,8 @@ test('a lesson asks something, and from the second on also about the step before
 test('a lesson has 900 words at most, code included', () => {
   const words = lesson(PARTS).split(/\s+/).length;
   const long = (more: number): string => `${lesson(PARTS)}\n\`\`\`text\n${'word '.repeat(more - 2)}\n\`\`\``;
-  expect(checked(long(900 - words))).toEqual([]);
-  expect(checked(long(901 - words))).toEqual(['steps/01-peer-selection/README.md: has 901 words; 900 are the most']);
+  expect(checked(long(1100 - words))).toEqual([]);
+  expect(checked(long(1101 - words))).toEqual(['steps/01-peer-selection/README.md: has 1101 words; the limit is 1100']);
 });
 
 test('hints are numbered and titled, as many as help, and then come answer and why', () => {
@@ -69,12 +69,12 @@ test('hints are numbered and titled, as many as help, and then come answer and w
   expect(check('## 1. A\n## 2. B\n## 3. C\n## Why')).toEqual([]);
   expect(check('## 1. A\n## 2. B\n## 3. C\n## 4. D\n## Why')).toEqual([]);
   expect(check('## Why')).toEqual(['hints.md: has no hints']);
-  expect(check('## 1. A\n## 2. B\n## 3. C')).toEqual(['hints.md: should end with “## Why”: why the reference does it so, and a mistake that looks as good']);
+  expect(check('## 1. A\n## 2. B\n## 3. C')).toEqual(['hints.md: should end with “## Why”: the reasoning behind the reference solution, and one tempting mistake']);
   expect(check('## 1. A\n## B\n## 3. \n## Why')).toEqual(['hints.md:3: “## B” should be “## 2. ” and a title', 'hints.md:4: “## 3.” should be “## 3. ” and a title']);
 });
 
 test('the last lesson says where to go from there', () => {
-  expect(readDocument(ROOT, `steps/${STEPS.at(-1)!.folder}/README.md`).prose.map(({ text }) => text).join('\n')).toContain('(../../FURTHER.md)');
+  expect(readDocument(ROOT, `steps/${STEPS.at(-1)!.folder}/README.md`).prose.map(({ text }) => text).join('\n')).toContain('(../../docs/next-steps.md)');
 });
 
 test('a heading in a code block is not a heading', () => {
@@ -99,14 +99,14 @@ test('links, paths, scripts, commands and flags must exist', async () => {
   const found = (await checkLinks(root, document, COMMANDS)).map(tellFinding);
   const at = 'steps/01-peer-selection/README.md';
   expect(found).toEqual([
-    `${at}:2: links to README.md#nowhere, and steps/01-peer-selection/README.md has no such heading`,
-    `${at}:2: links to gone.md, and there is no steps/01-peer-selection/gone.md`,
+    `${at}:2: links to README.md#nowhere, but steps/01-peer-selection/README.md has no such heading`,
+    `${at}:2: links to gone.md, but steps/01-peer-selection/gone.md does not exist`,
     `${at}:3: names \`steps/09-nothing\`, which does not exist`,
-    expect.stringContaining(`${at}:4: names \`node rumor play 4 --loud\`, but play has no flag --loud; it takes --`),
-    `${at}:4: names \`npm run fly\`, and package.json has no script "fly"`,
-    `${at}:4: names \`node rumor sing\`, and there is no command "sing"`,
-    `${at}:5: names \`npm run play -- 4 --plain\`; what works in every shell is \`node rumor play 4 --plain\``,
-    `${at}:5: names \`npm run slides:build\`; what works in every shell is \`node rumor slides build\``,
+    expect.stringContaining(`${at}:4: names \`node rumor play 4 --loud\`, but play has no flag --loud; valid flags: --`),
+    `${at}:4: names \`npm run fly\`, but package.json has no script "fly"`,
+    `${at}:4: names \`node rumor sing\`, but there is no command "sing"`,
+    `${at}:5: names \`npm run play -- 4 --plain\`; use \`node rumor play 4 --plain\`, which works in every shell`,
+    `${at}:5: names \`npm run slides:build\`; use \`node rumor slides build\`, which works in every shell`,
     expect.stringContaining(`${at}:8: names \`node rumor play 1 --fan 2\`, but play has no flag --fan`),
   ]);
 });
@@ -168,7 +168,7 @@ test('files that belong to nothing are found', () => {
   ]);
   expect(findStray(root, STEP, { inSteps: false }).map(({ where }) => where)).toEqual([]);
   expect(findStrayFolders(root, [STEP], { inSteps: false }).map(tellFinding)).toEqual([
-    'test/mistakes/09-nothing.md: is a stray file; what belongs there: 01-peer-selection.md',
+    'test/mistakes/09-nothing.md: is a stray file; expected only: 01-peer-selection.md',
   ]);
 });
 

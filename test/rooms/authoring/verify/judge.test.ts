@@ -16,7 +16,7 @@ const TODO = 'TODO step 01: do it';
 
 test('a starter that passes a test, or fails for another reason, is found', () => {
   expect(judgeStarter(outcome(failed(TODO), failed(`node 3 threw: ${TODO}`)), [TODO])).toEqual([]);
-  expect(judgeStarter(outcome({}, failed(TODO)), [TODO])).toEqual(['passes the test “test 0” although nothing is written']);
+  expect(judgeStarter(outcome({}, failed(TODO)), [TODO])).toEqual(['passes the test “test 0” with empty gaps']);
   expect(judgeStarter(outcome(failed('TypeError: no')), [TODO])).toEqual(['fails the test “test 0” with "TypeError: no", not with a TODO of its step']);
   expect(judgeStarter({ ...outcome(), trouble: { message: 'does not load' } }, [TODO])).toEqual(['does not run with the starter: does not load']);
 });
@@ -24,16 +24,16 @@ test('a starter that passes a test, or fails for another reason, is found', () =
 test('a gap that no test notices is found', () => {
   expect(judgeGap(outcome({}, failed(TODO)), TODO)).toEqual([]);
   expect(judgeGap(outcome({}), TODO)).toEqual([`passes every test with the gap ${JSON.stringify(TODO)} open`]);
-  expect(judgeGap(outcome(failed()), TODO)).toEqual([`with the gap ${JSON.stringify(TODO)} open, fails the test “test 0” without saying so`]);
+  expect(judgeGap(outcome(failed()), TODO)).toEqual([`with the gap ${JSON.stringify(TODO)} open, fails the test “test 0” without reporting its TODO`]);
 });
 
 test('a right solution need not do the further tasks, unless it says that it does', () => {
   const open = outcome({}, failed(EXPLAINED, { further: true }));
   expect(judgeRight(open, false)).toEqual([]);
   expect(judgeRight(open, true)).toEqual(['fails the test “test 1”: your code did this expected that because of it']);
-  expect(judgeRight(outcome(), false)).toEqual(['ran no test']);
+  expect(judgeRight(outcome(), false)).toEqual(['ran no tests']);
   // It would be counted as done before anything was done for it.
-  expect(judgeRight(outcome({}, { further: true }), false)).toEqual(['passes the further test “test 1” without claiming the further tasks']);
+  expect(judgeRight(outcome({}, { further: true }), false)).toEqual(['passes the bonus test “test 1” without claiming the bonus tasks']);
   expect(judgeRight(outcome({}, { further: true }), true)).toEqual([]);
 });
 
@@ -47,9 +47,9 @@ test('a mistake must be caught, and told in the words that are kept', () => {
   const reads = ['test 1', '  your code  did this'];
   expect(judgeMistake(mistake(...reads), caught, reads)).toEqual([]);
   expect(judgeMistake(mistake('test 1', '  your code  did that'), caught, reads)).toEqual([
-    'is told otherwise now: it was "your code  did that" and is "your code  did this"; if that is right, run with --update',
+    'has a different message: it was "your code  did that" and is now "your code  did this"; if that is intended, run with --update',
   ]);
-  expect(judgeMistake({ ...mistake(), reads: undefined }, caught, reads)).toEqual(['has no message yet; run with --update, and read what it adds']);
+  expect(judgeMistake({ ...mistake(), reads: undefined }, caught, reads)).toEqual(['has no recorded message; run with --update and review the result']);
   expect(judgeMistake(mistake(...reads), outcome({}, {}), [])).toEqual(['is not caught: all 2 tests pass']);
 });
 
@@ -64,8 +64,8 @@ test.each([
   ['is too long', `${EXPLAINED}\n${'more\n'.repeat(8)}`, ['is 12 lines long; 10 are allowed']],
   ['dumps a list', `${EXPLAINED} [${'1, '.repeat(1000)}]`, ['has a line of 3019 characters; 240 are allowed']],
   ['has a stack', `${EXPLAINED}\n    at push (src/a.ts:3:4)`, ['has a stack frame in it']],
-  ['names a library', `${EXPLAINED} says chai`, ['names "chai", which is no business of the learner']],
-  ['says nothing', 'wrong', ['neither says what the code did, what was expected and why, nor points to a line of it']],
+  ['names a library', `${EXPLAINED} says chai`, ['mentions "chai", an implementation detail of the tests']],
+  ['says nothing', 'wrong', ['has neither a "your code / expected / because" explanation nor a source location']],
 ])('a message that %s', (_what, message, problems) => {
   expect(messageProblems({ title: 't', further: false, passed: false, message })).toEqual(problems);
 });

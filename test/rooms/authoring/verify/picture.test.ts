@@ -10,7 +10,7 @@ import { treeWith } from './copied-tree.ts';
 test('a picture that the program does not draw any more is found, and --update mends it', async () => {
   const root = treeWith([PICTURE, '33 of 40', '34 of 40']);
   expect((await checkPicture(root, false)).map(tellFinding)).toEqual([
-    `${PICTURE}: is not what the program draws now; if the new picture is right, run with --update, and look at it`,
+    `${PICTURE}: is out of date; run with --update and review the new image`,
   ]);
   expect(await checkPicture(root, true)).toEqual([]);
   expect(readFileSync(join(root, PICTURE), 'utf8')).toBe(readFileSync(join(ROOT, PICTURE), 'utf8'));

@@ -36,14 +36,14 @@ test.each([
   ['passed on', "export { draw } from '../view/frame.ts';\n"],
 ])('an import that goes up is found: %s', (_kind, text) => {
   expect(problemsIn({ 'src/view/frame.ts': 'export const draw = 1;\n', 'src/sim/network.ts': `\n${text}` })).toEqual([
-    'src/sim/network.ts:2: imports src/view/frame.ts; sim stands on gossip, host',
+    'src/sim/network.ts:2: imports src/view/frame.ts; sim may import gossip, host',
   ]);
 });
 
 test('a file that is loaded by its address counts as imported', () => {
   const child = { 'src/sim/child.ts': 'export const a = 1;\n' };
   expect(problemsIn({ ...child, 'src/sim/parent.ts': "fork(join(import.meta.dirname, 'child.ts'));\n" })).toEqual([]);
-  expect(problemsIn(child)).toEqual(['src/sim/child.ts:1: exports a, and nobody imports it']);
+  expect(problemsIn(child)).toEqual(['src/sim/child.ts:1: exports a, which is never imported']);
 });
 
 test('an import in a comment is none', () => {
@@ -51,12 +51,12 @@ test('an import in a comment is none', () => {
 });
 
 test('a room that is not on the list is found', () => {
-  expect(problemsIn({ 'src/loft/box.ts': '' })).toEqual([expect.stringMatching(/^src\/loft\/box\.ts: is in no room; the rooms of src are gossip, host, sim, /)]);
+  expect(problemsIn({ 'src/loft/box.ts': '' })).toEqual([expect.stringMatching(/^src\/loft\/box\.ts: is outside the modules of src: gossip, host, sim, /)]);
 });
 
 test('code of a step that is imported by name is found', () => {
   expect(problemsIn({ 'src/sim/network.ts': "import { merge } from '../../steps/03-merge/merge.ts';\n" })).toEqual([
-    'src/sim/network.ts:1: imports steps/03-merge/merge.ts; code of the steps is loaded by folder, never by name',
+    'src/sim/network.ts:1: imports steps/03-merge/merge.ts; step code must be loaded by folder, not imported',
   ]);
 });
 
@@ -66,7 +66,7 @@ test('a circle of files is found once', () => {
     'src/sim/b.ts': "import { c } from './c.ts';\nexport const b = 1;\n",
     'src/sim/c.ts': "import type { a } from './a.ts';\nexport const c = 1;\n",
   };
-  expect(problemsIn(files)).toEqual(['src/sim/a.ts: imports itself by way of src/sim/b.ts and src/sim/c.ts']);
+  expect(problemsIn(files)).toEqual(['src/sim/a.ts: is in an import cycle with src/sim/b.ts and src/sim/c.ts']);
 });
 
 test('a circle of rooms cannot be: one of its arrows goes up', () => {
@@ -76,23 +76,23 @@ test('a circle of rooms cannot be: one of its arrows goes up', () => {
     'src/host/c.ts': 'export const c = 1;\n',
     'test/a.test.ts': "import { a } from '../src/host/a.ts';\n",
   };
-  expect(problemsIn(files)).toEqual(['src/host/a.ts:1: imports src/sim/b.ts; host stands on gossip']);
+  expect(problemsIn(files)).toEqual(['src/host/a.ts:1: imports src/sim/b.ts; host may import gossip']);
 });
 
 test('escape codes and colours outside of the terminal are found', () => {
   const text = "import { Chalk } from 'chalk';\nconst reset = '\\x1b[0m';\nconst clear = '\\u001B[2J';\n";
   expect(problemsIn({ 'src/view/frame.ts': text, 'src/terminal/screen.ts': text })).toEqual([
-    'src/view/frame.ts:1: imports chalk; colours are written in src/terminal',
-    'src/view/frame.ts:2: holds an escape code; only src/terminal writes them',
-    'src/view/frame.ts:3: holds an escape code; only src/terminal writes them',
+    'src/view/frame.ts:1: imports chalk; only src/terminal may write colors',
+    'src/view/frame.ts:2: contains an escape code; only src/terminal may write them',
+    'src/view/frame.ts:3: contains an escape code; only src/terminal may write them',
   ]);
 });
 
 test('an export that nobody imports is found, and a shape that goes with another is not', () => {
   const text = 'export interface Size {}\nexport interface Shape {}\nexport const used = (size: Size) => size;\nexport const forgotten = 1;\n';
   expect(problemsIn({ 'src/view/frame.ts': text, 'test/frame.test.ts': "import { used } from '../src/view/frame.ts';\n" })).toEqual([
-    'src/view/frame.ts:2: exports Shape, and nobody imports it',
-    'src/view/frame.ts:4: exports forgotten, and nobody imports it',
+    'src/view/frame.ts:2: exports Shape, which is never imported',
+    'src/view/frame.ts:4: exports forgotten, which is never imported',
   ]);
 });
 
@@ -101,8 +101,8 @@ test('a step that imports a later one, or more than the words, is found', () => 
   const files = { 'src/sim/network.ts': 'export const d = 1;\n', 'src/gossip/types.ts': 'export type A = 1;\n', 'solutions/03-merge/merge.ts': text, 'steps/03-merge/merge.ts': text };
   expect(problemsIn(files)).toEqual(
     ['steps', 'solutions'].flatMap((folder) => [
-      `${folder}/03-merge/merge.ts:3: imports ${folder}/04-rumor-decay/rumor-decay.ts; a step imports src/gossip and the steps before it`,
-      `${folder}/03-merge/merge.ts:4: imports src/sim/network.ts; a step imports src/gossip and the steps before it`,
+      `${folder}/03-merge/merge.ts:3: imports ${folder}/04-rumor-decay/rumor-decay.ts; a step may import only src/gossip and earlier steps`,
+      `${folder}/03-merge/merge.ts:4: imports src/sim/network.ts; a step may import only src/gossip and earlier steps`,
     ]),
   );
 });

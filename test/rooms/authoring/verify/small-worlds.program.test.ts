@@ -12,7 +12,7 @@ test('small worlds show known mistakes, and accuse a solution that is broken', a
   const { findings, shown } = await searchSmallWorlds(root, [STEPS[0]!, STEPS[2]!]);
   expect(findings).toContainEqual({
     where: 'solutions/03-merge/merge.ts',
-    problem: expect.stringContaining('is right, and fails in a small world: a node believes door = green'),
+    problem: expect.stringContaining('should be correct, but violates an invariant: a node holds door = green'),
   });
   expect(shown.size).toBeGreaterThan(0);
 });

@@ -21,12 +21,12 @@ test.each([
     'begins a gap in line 4 that has no end; each needs both',
   ]],
   ['a gap without a task', `${START} ---\n${END}\n`, ['begins a gap in line 1 that has no task; each needs both']],
-  ['an end too many', `${START} do it ---\n${END}\n${END}\n`, ['ends 2 gaps and begins 1']],
+  ['an end too many', `${START} do it ---\n${END}\n${END}\n`, ['has 2 end markers and 1 start markers']],
   ['two gaps that cannot be told apart', `${START} do it ---\n${END}\n${START} do it ---\n${END}\n`, [
     'has two gaps with the same task, so that their failures cannot be told apart',
   ]],
   ['a task that breaks the text it is put into', `${START} do what's due ---\n${END}\n`, [
-    expect.stringContaining('and a quote or a backslash does not survive in the starter'),
+    expect.stringContaining('a task cannot contain quotes or backslashes'),
   ]],
   ['something left to do', `a\n// TODO: later\n${START} do it ---\n${END}\n`, ['has a TODO left in line 2']],
 ])('a solution with %s', (_what, solution, problems) => {
