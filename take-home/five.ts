@@ -21,7 +21,7 @@ async function watch(): Promise<void> {
   const beliefs = new Map(NAMES.map((who) => [who, '']));
   const members = NAMES.map((who) => fork(program!, [who]).on('message', (state) => beliefs.set(who, state as string)));
   const print = (...cells: string[]) => console.log(cells.map((cell) => cell.padEnd(9)).join(''));
-  console.log(`What does each of them believe about ${VICTIM}?\n`);
+  console.log(`Each member's view of ${VICTIM}:\n`);
   print('second', ...NAMES);
   for (let second = 1; [...beliefs.values()].some((state) => !['dead', 'killed'].includes(state)); second++) {
     await sleep(1000);

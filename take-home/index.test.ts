@@ -17,12 +17,12 @@ async function start(t: TestContext, name: string, seeds: string[] = []): Promis
 /** Gossip takes as long as it takes: wait until it is so, but not for ever. */
 async function until(isSo: () => boolean): Promise<void> {
   for (let i = 0; i < 400 && !isSo(); i++) await sleep(50);
-  assert.ok(isSo(), 'it was not so for 20 seconds');
+  assert.ok(isSo(), 'timed out after 20 seconds');
 }
 
 const stateOf = (member: Gossip, name: string) => member.members().find((peer) => peer.name === name)?.state;
 
-await test('a value reaches everybody, and the last write wins', async (t) => {
+await test('a value reaches every member, and the last writer wins', async (t) => {
   const anna = await start(t, 'anna');
   const [ben, cleo] = [await start(t, 'ben', [anna.address]), await start(t, 'cleo', [anna.address])];
   ben.set('colour', 'red');
@@ -31,7 +31,7 @@ await test('a value reaches everybody, and the last write wins', async (t) => {
   await until(() => anna.get('colour') === 'blue' && ben.get('colour') === 'blue');
 });
 
-await test('who was killed is dead, and who has said goodbye has left', async (t) => {
+await test('a killed member is reported as dead, and a graceful leave as left', async (t) => {
   const anna = await start(t, 'anna');
   const options = JSON.stringify({ name: 'dan', seeds: [anna.address], secret: 'for tests', round });
   const program = `import { join } from ${JSON.stringify(import.meta.resolve('./index.js'))}; await join(${options})`;

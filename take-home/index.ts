@@ -76,10 +76,10 @@ function split(bytes: Uint8Array): Uint8Array[] {
 
 /** Comes back when a seed has answered, or when all were asked in vain: then you are alone so far. */
 export async function join({ name, secret, seeds = [], host = '127.0.0.1', round = 1000 }: Options): Promise<Gossip> {
-  if (!name || !secret) throw new TypeError('join needs a name that nobody else has, and a secret that all know');
+  if (!name || !secret) throw new TypeError('join needs a unique name and a shared secret');
   const addresses = seeds.map((seed) => seed.replace(/^localhost:/, '127.0.0.1:'));
   const wrong = addresses.find((seed) => !/^[^/:\s]+:\d+$/.test(seed));
-  if (wrong !== undefined) throw new TypeError(`a seed is an address and a port, such as 127.0.0.1:7001; not ${wrong}`);
+  if (wrong !== undefined) throw new TypeError(`invalid seed ${wrong}: expected host:port, such as 127.0.0.1:7001`);
   const ports = addresses.filter((seed) => seed.startsWith(`${host}:`)).map((seed) => Number(seed.split(':')[1]));
 
   // Your steps know members by numbers.
@@ -144,10 +144,10 @@ export async function join({ name, secret, seeds = [], host = '127.0.0.1', round
     members: () => everybody().map(peer),
     get: (key: string) => node.read(key)?.value || undefined,
     set(key: string, value: string) {
-      if (typeof value !== 'string') throw new TypeError(`${key}: a value is a text; use JSON.stringify`);
+      if (typeof value !== 'string') throw new TypeError(`${key}: the value must be a string; use JSON.stringify`);
       if (key.length > 200) throw new RangeError(`${key}: a key has at most 200 characters`);
       if (value.length > 1000) throw new RangeError(`${key}: a value has at most 1,000 characters`);
-      if (OWN.test(key)) throw new RangeError(`${key}: only members themselves say this`);
+      if (OWN.test(key)) throw new RangeError(`${key}: this key is reserved for membership`);
       // Versions are times, so what is set after a restart is newer than what was set before.
       write(key, value, Math.max(Date.now(), (node.read(key)?.version ?? 0) + 1));
     },

@@ -59,12 +59,12 @@ export async function openWire({ id, secret, host, ports, life }: WireOptions) {
     if (opened === undefined) {
       // They cannot read the answer either, so they are warned, too.
       const nothing = { from: id, to: ANYBODY, life, number: 0, part: 0, parts: 0, bytes: Buffer.alloc(0) };
-      if (warnOnce(`${address} has another secret or version: you do not hear it`)) post(seal(nothing), address);
+      if (warnOnce(`ignoring ${address}: it uses a different secret or version`)) post(seal(nothing), address);
       return;
     }
     const { from, to, life: born, number: count, part, parts, bytes } = opened;
     if (from === id) {
-      if (warnOnce('two members have the same name, and only the later one is heard')) post(datagram, address);
+      if (warnOnce('two members have the same name; the earlier one is ignored')) post(datagram, address);
       return;
     }
     if ((to !== id && to !== ANYBODY) || part >= parts || parts > MOST_PARTS) return;

@@ -12,7 +12,7 @@ class CodeError extends Refusal {
 
 /** Older bundles than these are removed: nobody starts a member of them any more. */
 const KEPT = 40;
-const TORN = 'git has left a conflict here: keep one side, and delete the marks';
+const TORN = 'unresolved git conflict: keep one side and delete the conflict markers';
 
 /**
  * Puts a module and all that it imports into one file of JavaScript in `folder`, and answers with its

@@ -133,7 +133,7 @@ export class Cluster {
     if ('id' in deed && deed.do !== 'start') {
       const state = this.#members.get(deed.id)?.state;
       if (state === undefined) return `there is no member ${deed.id}`;
-      if (state === 'gone' || state === 'starting') return `member ${deed.id} is ${state === 'gone' ? 'gone' : 'only starting'}`;
+      if (state === 'gone' || state === 'starting') return `member ${deed.id} is ${state === 'gone' ? 'down' : 'still starting'}`;
     }
     switch (deed.do) {
       case 'kill':
@@ -254,7 +254,7 @@ export class Cluster {
 
   #start(id: NodeId): string | undefined {
     const state = this.#members.get(id)?.state;
-    if (state !== undefined && state !== 'gone') return `member ${id} runs already`;
+    if (state !== undefined && state !== 'gone') return `member ${id} is already running`;
     this.#tell({ type: state === undefined ? 'recovered' : 'restarted', node: id });
     void this.#bear(id).then(() => this.#join(this.#members.get(id)!));
     return undefined;

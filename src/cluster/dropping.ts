@@ -1,16 +1,16 @@
 import type { Dropping } from './words.ts';
 
 const REASONS: Readonly<Record<Dropping['why'], string | undefined>> = {
-  key: 'it was sealed with another secret or label, or altered on the way',
-  version: 'it was sealed in a way of another version of this workshop, or is no datagram of ours',
-  short: 'it is no datagram of ours',
-  large: 'it is larger than any datagram of ours',
-  form: 'it was sealed by a member, and makes no sense',
-  flood: 'there are too many from there',
-  update: 'an update in it is larger than any of ours',
-  badge: 'a badge in it is too long, or was written by somebody else than who wears it',
-  keys: 'there are more keys than a member can bear',
-  members: 'there are more members than a member can bear',
+  key: 'authentication failed (different secret or label, or corrupted in transit)',
+  version: 'unknown format (a different workshop version, or another program)',
+  short: 'the datagram is too short',
+  large: 'the datagram is too large',
+  form: 'the datagram is authentic but malformed',
+  flood: 'rate limit exceeded',
+  update: 'an update exceeds the size limit',
+  badge: 'a badge is too long, or was not written by its owner',
+  keys: 'the key limit has been reached',
+  members: 'the member limit has been reached',
   // Nothing is wrong: a node has moved, and somebody has not heard of it yet.
   other: undefined,
 };
@@ -18,5 +18,5 @@ const REASONS: Readonly<Record<Dropping['why'], string | undefined>> = {
 /** Says it for people; undefined for what need not be told. */
 export function tellDropping(member: number, { why, from }: Dropping): string | undefined {
   const reason = REASONS[why];
-  return reason === undefined ? undefined : `member ${member} drops what comes from ${typeof from === 'number' ? `node ${from}` : from}: ${reason}. It is counted, and told once.`;
+  return reason === undefined ? undefined : `member ${member} is dropping data from ${typeof from === 'number' ? `node ${from}` : from}: ${reason}. Further drops are only counted.`;
 }

@@ -38,7 +38,7 @@ export const invitationInLines: typeof invitation = (addresses, ...rest) => {
   const others = addresses.slice(1).map((address) => `--join ${quoted(address)}`);
   const first = invitation(addresses.slice(0, 1), ...rest);
   const lines = [first.length > FITS_A_LINE ? `${first}\ntype all of this as one line` : first];
-  return [...lines, ...(others.length === 0 ? [] : [`if nobody answers, add: ${others.join(' ')}`])].join('\n');
+  return [...lines, ...(others.length === 0 ? [] : [`if there is no response, add: ${others.join(' ')}`])].join('\n');
 };
 
 /** What bash, zsh, PowerShell and cmd.exe all leave alone between double quotes. For the rest they share no quotes. */

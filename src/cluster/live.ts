@@ -15,11 +15,11 @@ import { Reporter, type RoundReport } from './report.ts';
 import type { Deed } from './script.ts';
 import type { Told } from './told.ts';
 
-const KEYS = ['k kill', '0-9 choose', '? help', 's pause', 'b restart', 'w write', 'c cut', 'l loss', 'n add'];
+const KEYS = ['k kill', '0-9 select', '? help', 's pause', 'b restart', 'w write', 'c partition', 'l loss', 'n add'];
 const HELP = [
-  'Choose a node with its number or the arrows. k kills it, b restarts it.',
-  's pauses it or lets it go on. w writes a value on it. n adds a node.',
-  'c cuts the network in two or heals it. l makes it lose messages.',
+  'Select a node by number or with the arrow keys. k kills it, b restarts it.',
+  's pauses or resumes it. w writes a value on it. n adds a node.',
+  'c partitions the network or heals it. l changes the packet loss.',
 ].join('\n');
 const LOSSES = [0, 0.1, 0.3, 0.5];
 const PORTS = /:\d+\b/g;
@@ -112,7 +112,7 @@ class Hand {
     const { id, round } = this.#killed;
     this.#killed = undefined;
     if (report.up === 0 || this.#options.cluster.members[id]?.state !== 'gone') return;
-    this.hear(`After ${plural(report.round - round, 'round')}, all others know that node ${id} is dead. b restarts it.`);
+    this.hear(`After ${plural(report.round - round, 'round')}, every peer has declared node ${id} dead. b restarts it.`);
   }
 
   /** What was done is told for a round or two. */
@@ -138,13 +138,13 @@ class Hand {
   told(): Omit<FrameOptions, 'unicode'> {
     const { round, invite, inLoop } = this.#options;
     const keys = [...(invite === undefined ? KEYS : KEYS.toSpliced(2, 0, 'j join')), inLoop ? 'q back' : 'q quit'];
-    return { mark: this.#mark, status: 'LIVE', speed: `${round} ms a round`, facts: this.#facts(), keys, caption: this.#said ?? this.#prompt() };
+    return { mark: this.#mark, status: 'LIVE', speed: `${round} ms/round`, facts: this.#facts(), keys, caption: this.#said ?? this.#prompt() };
   }
 
   /** What to do first, or what to wait for. */
   #prompt(): string {
     const { cluster, inLoop } = this.#options;
-    if (this.#killed !== undefined) return `Node ${this.#killed.id} is killed, and nobody was told. Watch the others find out.`;
+    if (this.#killed !== undefined) return `Node ${this.#killed.id} was killed without warning. Watch its peers detect the failure.`;
     if (this.#hasActed) return '';
     return `${inLoop ? 'Step 8 is done! ' : ''}Each of these ${cluster.members.length} nodes is a real process. k kills node ${this.#mark}.`;
   }
@@ -162,7 +162,7 @@ class Hand {
     else if (key === 'c') this.#cutOrHeal();
     else if (key === 'l') this.#lose();
     else if (key === 'n') this.#startOneMore();
-    else if (key === 'j') this.hear(this.#invite() ?? 'others can join a cluster that was started with --open');
+    else if (key === 'j') this.hear(this.#invite() ?? 'start the cluster with --open to let other machines join');
     else this.#toMember(key, members[this.#mark]?.state);
   }
 
@@ -170,42 +170,42 @@ class Hand {
   #choose(digit: string, count: number): void {
     this.#typed = Number(this.#typed + digit) < count ? this.#typed + digit : digit;
     if (Number(this.#typed) < count) this.#mark = Number(this.#typed);
-    else return this.#say(`there is no node ${this.#typed}: they are 0 to ${count - 1}`);
+    else return this.#say(`there is no node ${this.#typed}: choose 0 to ${count - 1}`);
   }
 
   #invite(): string | undefined {
     if (this.#options.invite === undefined) return undefined;
     const invitation = this.#options.invite();
-    return invitation === undefined ? 'no node is up here, so nobody can join; b restarts one' : `join: ${invitation}`;
+    return invitation === undefined ? 'no local node is up to accept joins; b restarts one' : `join: ${invitation}`;
   }
 
   #toMember(key: string, state: string | undefined): void {
     const [id, round] = [this.#mark, this.#options.cluster.round];
     const isDoor = id === 0 && this.#options.invite !== undefined;
-    if (key === 'k') this.#perform({ do: 'kill', id, round }, `node ${id} was killed${isDoor ? '; j shows how to join now' : ''}`);
-    if (key === 's' && state === 'stopped') this.#perform({ do: 'go', id, round }, `node ${id} goes on`);
-    else if (key === 's') this.#perform({ do: 'stop', id, round }, `node ${id} is paused; s lets it go on`);
-    if (key === 'b') this.#perform({ do: 'start', id, round }, `node ${id} was restarted, with an empty memory`);
-    if (key === 'w') this.#perform({ do: 'write', id, value: String.fromCharCode(97 + (this.#writes++ % 26)), round }, `node ${id} has written`);
+    if (key === 'k') this.#perform({ do: 'kill', id, round }, `node ${id} was killed${isDoor ? '; j shows the new join command' : ''}`);
+    if (key === 's' && state === 'stopped') this.#perform({ do: 'go', id, round }, `node ${id} resumed`);
+    else if (key === 's') this.#perform({ do: 'stop', id, round }, `node ${id} is paused; s resumes it`);
+    if (key === 'b') this.#perform({ do: 'start', id, round }, `node ${id} restarted with empty state`);
+    if (key === 'w') this.#perform({ do: 'write', id, value: String.fromCharCode(97 + (this.#writes++ % 26)), round }, `node ${id} wrote a value`);
   }
 
   #startOneMore(): void {
     const { cluster, capacity } = this.#options;
     const id = cluster.members.length;
-    if (id < capacity) this.#perform({ do: 'start', id, round: cluster.round }, `node ${id} was started, and joins`);
-    else this.#say(`there is room for ${capacity} nodes`);
+    if (id < capacity) this.#perform({ do: 'start', id, round: cluster.round }, `node ${id} started and is joining`);
+    else this.#say(`the cluster is limited to ${capacity} nodes`);
   }
 
   #cutOrHeal(): void {
     const { members, round } = this.#options.cluster;
     this.#cut = !this.#cut;
-    if (this.#cut) this.#perform({ do: 'cut', first: 0, last: Math.ceil(members.length / 2) - 1, round }, 'the first half is cut off from the second');
-    else this.#perform({ do: 'heal', round }, 'the network is whole again');
+    if (this.#cut) this.#perform({ do: 'cut', first: 0, last: Math.ceil(members.length / 2) - 1, round }, 'the network is partitioned into two halves');
+    else this.#perform({ do: 'heal', round }, 'the partition healed');
   }
 
   #lose(): void {
     this.#loss = LOSSES[(LOSSES.indexOf(this.#loss) + 1) % LOSSES.length]!;
-    this.#perform({ do: 'loss', share: this.#loss, round: this.#options.cluster.round }, `${percent(this.#loss, 1)} of all datagrams are lost`);
+    this.#perform({ do: 'loss', share: this.#loss, round: this.#options.cluster.round }, `packet loss is now ${percent(this.#loss, 1)}`);
   }
 
   #perform(deed: Deed, done: string): void {
@@ -223,19 +223,19 @@ class Hand {
   }
 
   #faults(): string[] {
-    return [...(this.#cut ? ['CUT'] : []), ...(this.#loss > 0 ? [`loss ${percent(this.#loss, 1)}`] : [])];
+    return [...(this.#cut ? ['PARTITIONED'] : []), ...(this.#loss > 0 ? [`loss ${percent(this.#loss, 1)}`] : [])];
   }
 
   /** What is so, the most important first: how many live, what they do not know, and what it costs. */
   #facts(): string[] {
     if (this.#report === undefined) return ['starting'];
     const { up, stopped, gone, errors, datagrams, bytes, others } = this.#report;
-    const truth = errors.length === 0 ? 'all know the truth' : 'not all know the truth yet';
+    const truth = errors.length === 0 ? 'converged' : 'still converging';
     const perSecond = 1_000 / this.#options.round;
     return [
-      [`${up} up`, ...(stopped > 0 ? [`${stopped} paused`] : []), ...(gone > 0 ? [`${gone} gone`] : []), truth, ...this.#faults()].join(', '),
-      ...(others.known > 0 ? [`others ${others.alive} of ${others.known} alive`] : []),
-      `${Math.round(datagrams * perSecond)} datagrams, ${((bytes * perSecond) / 1_000).toFixed(1)} kB a second`,
+      [`${up} up`, ...(stopped > 0 ? [`${stopped} paused`] : []), ...(gone > 0 ? [`${gone} down`] : []), truth, ...this.#faults()].join(', '),
+      ...(others.known > 0 ? [`remote: ${others.alive} of ${others.known} alive`] : []),
+      `${Math.round(datagrams * perSecond)} datagrams/s, ${((bytes * perSecond) / 1_000).toFixed(1)} kB/s`,
     ];
   }
 }

@@ -33,7 +33,7 @@ export async function lookAt(members: readonly Member[], patience: number, numbe
   const truth = { ...all, written: survivingWrites(all, [...minds.values()]) };
   const isWriteLost = [...all.written].some(([key, update]) => truth.written.get(key) !== update);
   const failed = (truth.failed ?? []).map((id) => `member ${id} ${HAS_FAILED}`);
-  const silent = members.filter(({ id, state }) => state === 'up' && !minds.has(id)).map(({ id }) => `member ${id} does not answer`);
+  const silent = members.filter(({ id, state }) => state === 'up' && !minds.has(id)).map(({ id }) => `member ${id} is not responding`);
   const errors = [...minds].flatMap(([id, mind]) => errorsOf(id, mind, truth).map((error) => `member ${id} ${error}`));
   const others = countOthers(divided.map(([, view]) => view.others));
   return { minds, errors: [...failed, ...silent, ...errors], isWriteLost, others };

@@ -8,7 +8,7 @@ const HAS_SIGSTOP = process.platform !== 'win32';
 
 /** A member needs a few megabytes. Without a limit, a loop that sends or sets timers fills the machine's memory. */
 const NODE_FLAGS = ['--enable-source-maps', '--max-old-space-size=256'];
-const OUT_OF_MEMORY = 'it ran out of memory, most likely in a loop that never ends; node rumor step 8 looks for it';
+const OUT_OF_MEMORY = 'it ran out of memory, probably in an infinite loop; run node rumor step 8 to find it';
 const STEP_LINE = /\d\d-[\w-]+[\\/][\w-]+\.[jt]s:\d+/;
 /** A watchdog costs some 10 MB, so only the first members of a large cluster get one. */
 const MOST_WATCHED = 16;
@@ -124,7 +124,7 @@ export class Nursery {
           member.state = 'gone';
           for (const answer of asked.splice(0)) answer(undefined);
           const tail = printed.trim().split('\n').at(-1) ?? '';
-          if (!expected && !this.#closed) this.#events.failed(member, sentence ?? `its process ended (${signal ?? `exit code ${code}`})${tail === '' ? '' : `: ${tail}`}`);
+          if (!expected && !this.#closed) this.#events.failed(member, sentence ?? `its process exited (${signal ?? `exit code ${code}`})${tail === '' ? '' : `: ${tail}`}`);
           done();
         }),
       ),

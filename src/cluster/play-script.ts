@@ -48,17 +48,17 @@ function tell(deed: Deed): string {
     case 'write':
       return `${who(deed.id)} writes ${JSON.stringify(deed.value)}`;
     case 'cut':
-      return `members ${deed.first} to ${deed.last} are cut off`;
+      return `members ${deed.first} to ${deed.last} are partitioned from the rest`;
     case 'heal':
-      return 'the network is whole again';
+      return 'the partition heals';
     case 'loss':
-      return deed.share === 0 ? 'nothing is lost any more' : `${percent(deed.share, 1)} of all datagrams are lost`;
+      return deed.share === 0 ? 'packet loss stops' : `packet loss is now ${percent(deed.share, 1)}`;
     case 'kill':
       return `${who(deed.id)} is killed`;
     case 'stop':
-      return `${who(deed.id)} stands still`;
+      return `${who(deed.id)} is paused`;
     case 'go':
-      return `${who(deed.id)} goes on`;
+      return `${who(deed.id)} resumes`;
     case 'start':
       return `${who(deed.id)} is started`;
     case 'leave':

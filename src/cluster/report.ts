@@ -51,9 +51,9 @@ export class Reporter {
 
 /** A line for people. */
 export function tellRound({ round, done, up, stopped, gone, errors, datagrams, bytes, others }: RoundReport): string {
-  const state = [`${up} up`, ...(stopped > 0 ? [`${stopped} stopped`] : []), ...(gone > 0 ? [`${gone} gone`] : [])].join(', ');
-  const truth = errors.length === 0 ? 'all know the truth' : `${errors.length} ${errors.length === 1 ? 'error' : 'errors'}: ${errors[0]}`;
+  const state = [`${up} up`, ...(stopped > 0 ? [`${stopped} paused`] : []), ...(gone > 0 ? [`${gone} down`] : [])].join(', ');
+  const truth = errors.length === 0 ? 'converged' : `${errors.length} ${errors.length === 1 ? 'error' : 'errors'}: ${errors[0]}`;
   const deeds = done.length === 0 ? '' : `  (${done.join('; ')})`;
-  const elsewhere = others.known === 0 ? '' : ` others: ${others.alive} of ${others.known} alive to all here;`;
+  const elsewhere = others.known === 0 ? '' : ` remote: ${others.alive} of ${others.known} alive;`;
   return printableName(`round ${String(round).padStart(2)}: ${state}; ${truth};${elsewhere} ${datagrams} datagrams, ${(bytes / 1_000).toFixed(1)} kB${deeds}`);
 }

@@ -16,7 +16,7 @@ class ScriptError extends Refusal {
   override readonly name = 'ScriptError';
 }
 
-const FORMS = 'kill 3@5; stop 4@8-12; start 3@9; leave 2@6; write 0=a@2; cut 0-3@5-10; loss 0.1@4-8';
+const FORMS = 'kill 3@5; stop 4@8-12; start 3@9; leave 2@6; write 0=a@2; partition 0-3@5-10; loss 0.1@4-8';
 
 /**
  * Reads a script for a cluster of `nodes` members: deeds with a semicolon or the end of a line between them, each `WORD WHAT@ROUND`, or
@@ -39,10 +39,10 @@ function refuseStrangers(deeds: readonly Deed[], nodes: number): void {
   };
   for (const deed of deeds) {
     if (deed.do === 'start') {
-      if (deed.id > known) refuse(deed, deed.id, `0 to ${known}, which is the next new one`);
+      if (deed.id > known) refuse(deed, deed.id, `0 to ${known} (the next unused ID)`);
       known = Math.max(known, deed.id + 1);
-    } else if ('id' in deed && deed.id >= known) refuse(deed, deed.id, `0 to ${known - 1}, or start it in a round before`);
-    else if (deed.do === 'cut' && (deed.last < deed.first || deed.last >= known)) refuse(deed, deed.last, `a stretch of 0 to ${known - 1}`);
+    } else if ('id' in deed && deed.id >= known) refuse(deed, deed.id, `0 to ${known - 1}, or start it in an earlier round`);
+    else if (deed.do === 'cut' && (deed.last < deed.first || deed.last >= known)) refuse(deed, deed.last, `a range within 0 to ${known - 1}`);
   }
 }
 
@@ -51,13 +51,13 @@ function readDeed(text: string, rounds: number): Deed[] {
     throw new ScriptError(`--script: ${JSON.stringify(text)} ${why}`);
   };
   if (/^[“”„‘’]|[“”‘’]$/.test(text)) refuse('has a curly quote: type straight ones (")');
-  if (/@[\d-]+,? *[a-z]+ /.test(text)) refuse('is more than one deed: put a semicolon between them');
-  const [, word, what, from, until] = /^(\w+)\s+(.+)@(\d+)(?:-(\d+))?$/.exec(text) ?? refuse(`is no deed; allowed: ${FORMS}`);
+  if (/@[\d-]+,? *[a-z]+ /.test(text)) refuse('contains several actions: separate them with semicolons');
+  const [, word, what, from, until] = /^(\w+)\s+(.+)@(\d+)(?:-(\d+))?$/.exec(text) ?? refuse(`is not an action; examples: ${FORMS}`);
   const [round, end] = [Number(from), until === undefined ? undefined : Number(until)];
   if (round < 1 || round > rounds) refuse(`happens in round ${round}; allowed: 1 to ${rounds}`);
   if (end !== undefined && (end <= round || end > rounds)) refuse(`ends in round ${end}; allowed: ${round + 1} to ${rounds}`);
-  const id = (): NodeId => (/^\d+$/.test(what!) ? Number(what) : refuse(`names no member: ${JSON.stringify(what)} is no whole number`));
-  const once = (deed: Deed): Deed[] => (end === undefined ? [deed] : refuse(`does not last; allowed: ${word} ${what}@${round}`));
+  const id = (): NodeId => (/^\d+$/.test(what!) ? Number(what) : refuse(`needs a member ID, but ${JSON.stringify(what)} is not an integer`));
+  const once = (deed: Deed): Deed[] => (end === undefined ? [deed] : refuse(`takes a single round, not a range: ${word} ${what}@${round}`));
   const lasting = (deed: Deed, after: Deed): Deed[] => (end === undefined ? [deed] : [deed, after]);
   const after = end ?? round;
   switch (word) {
@@ -68,20 +68,21 @@ function readDeed(text: string, rounds: number): Deed[] {
     case 'stop':
       return lasting({ do: 'stop', id: id(), round }, { do: 'go', id: id(), round: after });
     case 'write': {
-      const [, who, value] = /^(\d+)=(\S{1,100})$/.exec(what!) ?? refuse('is no write; allowed: write 0=a@2');
+      const [, who, value] = /^(\d+)=(\S{1,100})$/.exec(what!) ?? refuse('is not a valid write; example: write 0=a@2');
       return once({ do: 'write', id: Number(who), value: value!, round });
     }
+    case 'partition':
     case 'cut': {
-      const [, first, last] = /^(\d+)-(\d+)$/.exec(what!) ?? refuse('is no cut; allowed: cut 0-3@5-10');
+      const [, first, last] = /^(\d+)-(\d+)$/.exec(what!) ?? refuse('is not a valid partition; example: partition 0-3@5-10');
       return lasting({ do: 'cut', first: Number(first), last: Number(last), round }, { do: 'heal', round: after });
     }
     case 'loss': {
       const share = Number(what);
-      if (!(share >= 0 && share < 1)) refuse('is no loss; allowed: a probability from 0 to below 1');
+      if (!(share >= 0 && share < 1)) refuse('is not a valid loss rate; allowed: at least 0 and less than 1');
       return lasting({ do: 'loss', share, round }, { do: 'loss', share: 0, round: after });
     }
     default:
-      return refuse(`begins with a word that is unknown; allowed: ${FORMS}`);
+      return refuse(`is an unknown action; examples: ${FORMS}`);
   }
 }
 

@@ -33,11 +33,11 @@ export function errorsOf(id: NodeId, { known, beliefs }: Mind, { living, gone, w
   const errors: string[] = [];
   for (const other of living) {
     if (other === id) continue;
-    if (!heardOf.has(`member/${other}`)) errors.push(`has not heard of ${other}`);
-    else if (believed.has(other)) errors.push(`believes ${other} ${believed.get(other)}, but it is alive`);
+    if (!heardOf.has(`member/${other}`)) errors.push(`has not discovered member ${other}`);
+    else if (believed.has(other)) errors.push(`considers member ${other} ${believed.get(other)}, but it is alive`);
   }
   for (const other of gone) {
-    if (heardOf.has(`member/${other}`) && believed.get(other) !== 'dead') errors.push(`believes ${other} ${believed.get(other) ?? 'alive'}, but it is gone`);
+    if (heardOf.has(`member/${other}`) && believed.get(other) !== 'dead') errors.push(`considers member ${other} ${believed.get(other) ?? 'alive'}, but it is down`);
   }
   for (const [key, update] of written) {
     const here = heardOf.get(key);
@@ -51,6 +51,6 @@ export function errorsOf(id: NodeId, { known, beliefs }: Mind, { living, gone, w
 /** Quoted, a key and a value look the same: so say which is which. */
 function ofKey(key: string, here: Update | undefined, written: Update): string {
   const [name, value] = [JSON.stringify(key), JSON.stringify(written.value)];
-  if (here === undefined) return `has not heard of the key ${name}, which is ${value} by now`;
-  return `knows the key ${name} as ${JSON.stringify(here.value)}, and it is ${value} by now`;
+  if (here === undefined) return `is missing the key ${name}, whose latest value is ${value}`;
+  return `has the stale value ${JSON.stringify(here.value)} for ${name}; the latest is ${value}`;
 }

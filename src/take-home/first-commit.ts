@@ -20,7 +20,7 @@ export function commitAll(folder: string): Committed {
   }
   try {
     // Nobody is there to type the password of a key, and hooks of other repositories have no say here.
-    git('commit', '--quiet', '--no-gpg-sign', '--no-verify', '--message', 'Take home what I built in Rumor Has It');
+    git('commit', '--quiet', '--no-gpg-sign', '--no-verify', '--message', 'Add the gossip library from the Rumor Has It workshop');
     return 'done';
   } catch {
     return 'nameless';

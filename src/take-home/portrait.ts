@@ -20,14 +20,14 @@ export interface Waiting {
 
 export class PortraitError extends Refusal {}
 
-const PAPER = 'Demers and others, “Epidemic Algorithms for Replicated Database Maintenance”, 1987';
+const PAPER = 'Demers et al., “Epidemic Algorithms for Replicated Database Maintenance”, 1987';
 
 /** Plays the run of the last step with the code in the folder `code`, and `trials` runs of step 04 for each figure. */
 export async function portray(code: string, trials: number, waiting: Waiting): Promise<Portrait> {
   const step = STEPS.at(-1)!;
   const request = { step: step.number, code, scenario: standardScenario(step), trace: false };
   const { film, fault } = await record(request, waiting.onBusy);
-  if (film === undefined || fault !== undefined) throw new PortraitError(`your run has failed: ${fault?.sentence}`);
+  if (film === undefined || fault !== undefined) throw new PortraitError(`the simulation of your code failed: ${fault?.sentence}`);
   return { picture: movingSvg(film, { round: eventfulRound(film) }), figures: await figures(code, trials, waiting) };
 }
 
@@ -41,15 +41,15 @@ function eventfulRound({ changes, frames }: Film): number {
 async function figures(code: string, trials: number, { onBusy, onSlow }: Waiting): Promise<string> {
   const request = { code, decays: ['feedback-counter'], trials, seed: 1 } as const;
   const { tables, fault } = await runLab(request, undefined, onBusy, onSlow);
-  if (fault !== undefined) throw new PortraitError(`your figures could not be measured: ${fault.sentence}`);
+  if (fault !== undefined) throw new PortraitError(`your code could not be measured: ${fault.sentence}`);
   const rows = tables[0]!.rows.map(({ k, figures: { s, m, t_last: last } }) => {
     const cells = [s, m, last].flatMap((each) => [each!.measured.toPrecision(2), `${each!.paper}`]);
     return `| ${[k, ...cells].join(' | ')} |`;
   });
   return [
-    `Mine are means of ${trials} runs. The others stand in the paper that the protocol comes from: ${PAPER}.`,
+    `Measured values are means of ${trials} runs. The "1987" columns are from ${PAPER}.`,
     '',
-    '| k | never hear it | 1987 | messages a node | 1987 | rounds until the last one hears it | 1987 |',
+    '| k | Residue | 1987 | Messages per node | 1987 | Rounds to the last delivery | 1987 |',
     '|---|---|---|---|---|---|---|',
     ...rows,
   ].join('\n');

@@ -23,12 +23,12 @@ class TornError extends Refusal {}
 export function refusePlace(root: string, folder: string): void {
   const way = relative(root, folder);
   if (!way.startsWith('..') && !isAbsolute(way)) {
-    throw new PlaceError(`${folder} is inside the workshop; give a folder beside it: ../${MODEL}`);
+    throw new PlaceError(`${folder} is inside the workshop; choose a folder outside it, such as ../${MODEL}`);
   }
   const there = statSync(folder, { throwIfNoEntry: false });
-  if (there?.isDirectory() === false) throw new PlaceError(`${folder} is a file; give a new folder`);
+  if (there?.isDirectory() === false) throw new PlaceError(`${folder} is a file; choose a new folder`);
   const [first] = written(folder);
-  if (first !== undefined) throw new PlaceError(`${folder} is not empty: it has ${first}; give a new folder`);
+  if (first !== undefined) throw new PlaceError(`${folder} is not empty (it contains ${first}); choose a new folder`);
 }
 
 function written(folder: string): string[] {
@@ -92,5 +92,5 @@ function packageName(folder: string): string {
 /** A sentence about the steps that come from the reference. */
 function whose(own: ReadonlySet<number>): string {
   const others = STEPS.filter(({ number }) => !own.has(number)).map(({ folder }) => `\`${folder}\``);
-  return others.length === 0 ? '' : `What is in ${new Intl.ListFormat('en').format(others)} comes from the workshop. `;
+  return others.length === 0 ? '' : `The code in ${new Intl.ListFormat('en').format(others)} comes from the workshop. `;
 }

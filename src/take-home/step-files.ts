@@ -54,7 +54,7 @@ function compiles(source: string): boolean {
 function refusePackages(name: string, source: string): void {
   const missing = importsAtRunTime(source).find((path) => !path.startsWith('.') && !isBuiltin(path));
   if (missing === undefined) return;
-  throw new ImportError(`${name} imports ${missing}, and your library has no packages: take that import out`);
+  throw new ImportError(`${name} imports ${missing}, but the library has no dependencies: remove that import`);
 }
 
 function importsAtRunTime(source: string): string[] {

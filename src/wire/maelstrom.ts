@@ -105,9 +105,9 @@ export function serveMaelstrom(options: MaelstromOptions): void {
     }
     if (body['in_reply_to'] !== undefined) return;
     const answer = !Object.hasOwn(requests, body.type)
-      ? refusal(NOT_SUPPORTED, `there is no ${JSON.stringify(body.type)}; there are ${Object.keys(requests).join(', ')}`)
+      ? refusal(NOT_SUPPORTED, `unknown request type ${JSON.stringify(body.type)}; supported: ${Object.keys(requests).join(', ')}`)
       : life === undefined && body.type !== 'init'
-        ? refusal(TEMPORARILY_UNAVAILABLE, 'nobody has sent init yet')
+        ? refusal(TEMPORARILY_UNAVAILABLE, 'the node has not received init yet')
         : requests[body.type]!(envelope);
     if (body['msg_id'] !== undefined) send(life?.name ?? dest, src, { ...answer, in_reply_to: body['msg_id'] });
   };

@@ -131,5 +131,5 @@ export function addressesOf(
 export function tellLostHost(host: string): string | undefined {
   if (!isIPv4(host) || ALL.includes(host) || host.startsWith('127.')) return undefined;
   if (Object.values(networkInterfaces()).flat().some((card) => card?.address === host)) return undefined;
-  return `This machine no longer has the address ${host}, so nobody can join: start again with another --host.`;
+  return `This machine no longer has the address ${host}, so peers cannot join. Restart with a different --host.`;
 }

@@ -88,7 +88,7 @@ export interface RelayedOptions extends RelaySetup {
 export async function openRelayed(options: RelayedOptions): Promise<Transport> {
   const { host, port, name, beat = BEAT, onClosed = () => {} } = options;
   const where = `the relay at ${host}:${port}`;
-  if (name === '' || Buffer.byteLength(name) > LONGEST_NAME) throw new SocketError(`${JSON.stringify(name)} is no name for ${where}; allowed: 1 to ${LONGEST_NAME} bytes`);
+  if (name === '' || Buffer.byteLength(name) > LONGEST_NAME) throw new SocketError(`${JSON.stringify(name)} is not a valid name for ${where}; allowed: 1 to ${LONGEST_NAME} bytes`);
   const socket = connect({ host, port, noDelay: true });
   let listener: Listener = () => {};
   let closed = false;
@@ -105,7 +105,7 @@ export async function openRelayed(options: RelayedOptions): Promise<Transport> {
     socket.on('connect', () => socket.write(encodeFrame({ name, datagram: new Uint8Array() })!));
     socket.on('data', (piece) => read(piece) || socket.destroy());
     socket.on('error', ({ message }) => fail(new SocketError(`cannot reach ${where}: ${message}`)));
-    socket.on('close', () => fail(new SocketError(`${where} does not take the name ${JSON.stringify(name)}; somebody has it`)));
+    socket.on('close', () => fail(new SocketError(`${where} rejected the name ${JSON.stringify(name)}: it is already in use`)));
   });
   if (socket.destroyed) onClosed();
   else endIfSilent(socket.once('close', onClosed), name, beat);

@@ -21,13 +21,13 @@ export class SocketError extends Error {
 }
 
 const REASONS: Readonly<Record<string, string>> = {
-  EADDRINUSE: 'another program has this port; take another one with --port',
+  EADDRINUSE: 'the port is in use; choose another with --port',
   EADDRNOTAVAIL: 'this machine has no such address',
   // Windows reserves whole blocks of ports for Hyper-V, WSL and Docker.
-  EACCES: 'the system has reserved this port; choose a very different one with --port, from 1024 up',
-  EINVAL: 'this is no address to listen at',
-  EAI_AGAIN: 'this name cannot be looked up; give an address of this machine',
-  ENOTFOUND: 'nobody knows this name',
+  EACCES: 'the port is reserved by the system; use --port to choose one in a different range, 1024 or above',
+  EINVAL: 'invalid listen address',
+  EAI_AGAIN: 'the DNS lookup failed; use an IP address of this machine',
+  ENOTFOUND: 'unknown host name',
 };
 
 export function whyNotListening({ code = '', message }: NodeJS.ErrnoException): string {
@@ -44,7 +44,7 @@ export async function openUdp({ host, port, create = createSocket }: UdpOptions)
   async function listen(at: number): Promise<Socket> {
     const opened = create(isIPv6(host) ? { type: 'udp6', ipv6Only: true } : { type: 'udp4' });
     await new Promise<void>((done, fail) => {
-      opened.once('error', (error) => fail(new SocketError(`cannot listen at ${addressOf(host, at)}: ${whyNotListening(error)}`)));
+      opened.once('error', (error) => fail(new SocketError(`cannot listen on ${addressOf(host, at)}: ${whyNotListening(error)}`)));
       opened.bind({ address: host, port: at, exclusive: true }, done);
     }).catch((error: unknown) => {
       opened.close();

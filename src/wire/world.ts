@@ -50,7 +50,7 @@ function isId(id: NodeId): boolean {
 
 /** The world of one node over a transport: sealed, addressed, cut into datagrams that fit. */
 export function openWorld({ id, transport, clock, seal, random, life, onDropped }: WorldSetup): WiredWorld {
-  if (!isId(id)) throw new Error(`the id of a node on a network is a whole number from 0 to ${MOST_ID - 1}; this one is ${id}`);
+  if (!isId(id)) throw new Error(`a node ID must be an integer from 0 to ${MOST_ID - 1}, but got ${id}`);
   const traffic: Traffic = { sent: 0, received: 0, bytesSent: 0, bytesReceived: 0, unsent: 0, dropped: {} };
   const addresses = new AddressBook();
   const parts = new PartsCollector();

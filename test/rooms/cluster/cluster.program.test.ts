@@ -111,7 +111,7 @@ test.skipIf(process.platform === 'win32')('no process outlives its parent, whate
   mkdirSync(join(folder, 'loops', '08-cluster'), { recursive: true });
   writeFileSync(join(folder, 'loops', '08-cluster', 'cluster.ts'), LOOPS.replace('for (;;);', WAITS));
   const cluster = start('--nodes', '3', '--with', `${join(folder, 'loops')}:1`, '--script', 'stop 1@2');
-  const seen = await cluster.until(({ stopped, errors }) => stopped === 1 && errors.includes('member 2 does not answer'));
+  const seen = await cluster.until(({ stopped, errors }) => stopped === 1 && errors.includes('member 2 is not responding'));
   const pids = pidsIn(seen);
   expect(pids).toHaveLength(3);
   expect(pids.filter(isRunning)).toEqual(pids);
@@ -123,9 +123,9 @@ test.skipIf(process.platform === 'win32')('no process outlives its parent, whate
 const WAITS = 'for (;;) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);';
 
 test.each([
-  ['spins', 'for (;;);', `member 0: a loop in it never ends (${join('08-cluster', 'cluster.ts')}:4)`],
-  ['waits', WAITS, 'member 0 does not answer: the machine is too busy, or a loop never ends'],
-  ['grows', 'for (const all = []; ; ) all.push(Array(1e4).fill(0));', 'member 0: it ran out of memory, most likely in'],
+  ['spins', 'for (;;);', `member 0: it is stuck in an infinite loop (${join('08-cluster', 'cluster.ts')}:4)`],
+  ['waits', WAITS, 'member 0 is not responding: the machine is overloaded, or the code has an infinite loop'],
+  ['grows', 'for (const all = []; ; ) all.push(Array(1e4).fill(0));', 'member 0: it ran out of memory, probably in'],
 ])('a member that %s in a loop is named', async (name, loop, sentence) => {
   mkdirSync(join(folder, name, '08-cluster'), { recursive: true });
   writeFileSync(join(folder, name, '08-cluster', 'cluster.ts'), LOOPS.replace('for (;;);', loop));
@@ -139,8 +139,8 @@ test('who knows another secret is told of once, and who joins nobody is told so'
   const first = start('--nodes', '1', '--open', '--port', '0', '--host', '127.0.0.1', '--secret', 'right');
   const at = /--join (\S+)/.exec(await first.said('others join with'))![1]!;
   const stranger = start('--nodes', '2', '--join', at, '--secret', 'wrong');
-  expect(await stranger.said('has answered')).toContain(`nobody at ${at} has answered yet. Is the address right, and the secret?`);
-  expect((await first.said('drops')).match(/drops what comes from 127/g)).toHaveLength(1);
+  expect(await stranger.said('no response from')).toContain(`no response from ${at} yet. Check the address and the secret.`);
+  expect((await first.said('dropping')).match(/is dropping data from 127/g)).toHaveLength(1);
   expect(await start('--nodes', '1', '--join', at, '--secret', 'wrong', '--rounds', '1').ended).toBe(1);
   for (const { parent } of [first, stranger]) parent.kill('SIGTERM');
   await Promise.all([first.ended, stranger.ended]);
@@ -172,7 +172,7 @@ test('a member whose code fails is named, and counts as an error to the end', as
 test('what cannot be played is refused in a sentence', async () => {
   const { code, stderr, stdout } = await rumorHere(['cluster', '--code', 'solutions', '--nodes', '3', '--script', 'kill 3@5']);
   expect([code, stdout]).toEqual([2, '']);
-  expect(stderr).toContain('--script: kill in round 5 names member 3; allowed: 0 to 2, or start it in a round before');
+  expect(stderr).toContain('--script: kill in round 5 names member 3; allowed: 0 to 2, or start it in an earlier round');
   expect(stderr).not.toContain('    at ');
 });
 
@@ -181,5 +181,5 @@ test('when the truth is not known after calm rounds, more rounds are advised', (
   writeFileSync(join(folder, 'idle', '08-cluster', 'cluster.ts'), LOOPS.replace('for (;;);', ''));
   const flags = ['--code', 'solutions', '--nodes', '2', '--with', `${join(folder, 'idle')}:1`, '--round', '100'];
   const { stdout } = spawnSync(process.execPath, ['rumor', 'cluster', ...flags], { cwd: ROOT, encoding: 'utf8' });
-  expect(stdout).toMatch(/\nYour code may be right .* Try more --rounds.*\n$/);
+  expect(stdout).toMatch(/\nYour code may still be correct .* Try more --rounds.*\n$/);
 });

@@ -30,7 +30,7 @@ test('on a screen, the first line is a whole command that fits into 80 columns',
   const lines = invitationInLines(['192.168.178.123:7946', '10.0.0.1:7946'], 'k7f3-9qmx-2wtb', undefined).split('\n');
   expect(lines).toEqual([
     'node rumor cluster --join 192.168.178.123:7946 --secret k7f3-9qmx-2wtb',
-    'if nobody answers, add: --join 10.0.0.1:7946',
+    'if there is no response, add: --join 10.0.0.1:7946',
   ]);
 });
 

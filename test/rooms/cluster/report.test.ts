@@ -5,12 +5,12 @@ import { Reporter, tellRound, type RoundReport } from '../../../src/cluster/repo
 const REPORT: RoundReport = { round: 7, done: [], up: 8, stopped: 0, gone: 0, members: [], errors: [], datagrams: 40, bytes: 12_345, others: { known: 0, alive: 0 } };
 
 test('tells a round in a line', () => {
-  expect(tellRound(REPORT)).toBe('round  7: 8 up; all know the truth; 40 datagrams, 12.3 kB');
+  expect(tellRound(REPORT)).toBe('round  7: 8 up; converged; 40 datagrams, 12.3 kB');
   expect(tellRound({ ...REPORT, done: ['member 3 is killed'], up: 6, stopped: 1, gone: 1, errors: ['member 0 has not heard of 1'] })).toBe(
-    'round  7: 6 up, 1 stopped, 1 gone; 1 error: member 0 has not heard of 1; 40 datagrams, 12.3 kB  (member 3 is killed)',
+    'round  7: 6 up, 1 paused, 1 down; 1 error: member 0 has not heard of 1; 40 datagrams, 12.3 kB  (member 3 is killed)',
   );
   expect(tellRound({ ...REPORT, errors: ['one', 'two'] })).toContain('2 errors: one;');
-  expect(tellRound({ ...REPORT, others: { known: 6, alive: 4 } })).toBe('round  7: 8 up; all know the truth; others: 4 of 6 alive to all here; 40 datagrams, 12.3 kB');
+  expect(tellRound({ ...REPORT, others: { known: 6, alive: 4 } })).toBe('round  7: 8 up; converged; remote: 4 of 6 alive; 40 datagrams, 12.3 kB');
 });
 
 test('a value from the wire cannot move the cursor, colour the screen, or turn the line around', () => {

@@ -27,22 +27,22 @@ test('lets a new member be started, and named from then on', () => {
 });
 
 test.each([
-  ['kill 3', 'is no deed'],
-  ['kill 3@5, start 3@9', 'put a semicolon between them'],
-  ['kill three@5', '"three" is no whole number'],
+  ['kill 3', 'is not an action'],
+  ['kill 3@5, start 3@9', 'separate them with semicolons'],
+  ['kill three@5', '"three" is not an integer'],
   ['kill 3@0', 'happens in round 0; allowed: 1 to 10'],
   ['kill 3@11', 'happens in round 11; allowed: 1 to 10'],
-  ['kill 3@5-8', 'does not last; allowed: kill 3@5'],
+  ['kill 3@5-8', 'takes a single round, not a range: kill 3@5'],
   ['stop 3@5-5', 'ends in round 5; allowed: 6 to 10'],
-  ['write a@2', 'is no write'],
-  ['cut 3@5', 'is no cut'],
-  ['cut 5-3@5', 'names member 3; allowed: a stretch of 0 to 7'],
-  ['cut 0-9@5', 'names member 9; allowed: a stretch of 0 to 7'],
-  ['loss 2@5', 'is no loss'],
-  ['murder 3@5', 'begins with a word that is unknown'],
-  ['kill 8@5', 'names member 8; allowed: 0 to 7, or start it in a round before'],
-  ['kill 8@5; start 8@6', 'names member 8; allowed: 0 to 7, or start it in a round before'],
-  ['start 9@5', 'names member 9; allowed: 0 to 8, which is the next new one'],
+  ['write a@2', 'is not a valid write'],
+  ['cut 3@5', 'is not a valid partition'],
+  ['cut 5-3@5', 'names member 3; allowed: a range within 0 to 7'],
+  ['partition 0-9@5', 'names member 9; allowed: a range within 0 to 7'],
+  ['loss 2@5', 'is not a valid loss rate'],
+  ['murder 3@5', 'is an unknown action'],
+  ['kill 8@5', 'names member 8; allowed: 0 to 7, or start it in an earlier round'],
+  ['kill 8@5; start 8@6', 'names member 8; allowed: 0 to 7, or start it in an earlier round'],
+  ['start 9@5', 'names member 9; allowed: 0 to 8 (the next unused ID)'],
 ])('refuses “%s” in a sentence', (script, sentence) => {
   expect(() => readScript(script, 10, 8)).toThrow(sentence);
   expect(() => readScript(script, 10, 8)).toThrow(/^--script: /);

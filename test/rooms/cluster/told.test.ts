@@ -24,8 +24,8 @@ test('nothing that a stranger sends is obeyed by a terminal', () => {
 });
 
 test('says why something was dropped; that a node has moved is nothing to tell', () => {
-  expect(tellDropping(2, { why: 'key', from: '10.0.0.9:40001' })).toBe('member 2 drops what comes from 10.0.0.9:40001: it was sealed with another secret or label, or altered on the way. It is counted, and told once.');
-  expect(tellDropping(2, { why: 'update', from: 7 })).toContain('from node 7: an update in it');
+  expect(tellDropping(2, { why: 'key', from: '10.0.0.9:40001' })).toBe('member 2 is dropping data from 10.0.0.9:40001: authentication failed (different secret or label, or corrupted in transit). Further drops are only counted.');
+  expect(tellDropping(2, { why: 'update', from: 7 })).toContain('from node 7: an update exceeds');
   expect(tellDropping(2, { why: 'other', from: '10.0.0.9:40001' })).toBeUndefined();
 });
 

@@ -20,14 +20,14 @@ test('asks nobody to know of who went before it came', () => {
 });
 
 test('says who is unknown, and about whom somebody is wrong', () => {
-  expect(errorsOf(0, mind([about(2), RUMOR], []), TRUTH)).toEqual(['has not heard of 1', 'believes 2 alive, but it is gone']);
-  expect(errorsOf(0, mind([about(1), about(2), RUMOR], [[1, 'dead'], [2, 'suspect']]), TRUTH)).toEqual(['believes 1 dead, but it is alive', 'believes 2 suspect, but it is gone']);
+  expect(errorsOf(0, mind([about(2), RUMOR], []), TRUTH)).toEqual(['has not discovered member 1', 'considers member 2 alive, but it is down']);
+  expect(errorsOf(0, mind([about(1), about(2), RUMOR], [[1, 'dead'], [2, 'suspect']]), TRUTH)).toEqual(['considers member 1 dead, but it is alive', 'considers member 2 suspect, but it is down']);
   expect(errorsOf(0, mind([about(1), RUMOR], [[1, 'suspect']]), TRUTH)).toEqual(['believes 1 suspect, but it is alive']);
 });
 
 test('says what is known in place of what was written', () => {
-  expect(errorsOf(0, mind([about(1)], []), TRUTH)).toEqual(['has not heard of the key "rumor", which is "a" by now']);
-  expect(errorsOf(0, mind([about(1), { ...RUMOR, value: 'b', version: 1 }], []), TRUTH)).toEqual(['knows the key "rumor" as "b", and it is "a" by now']);
+  expect(errorsOf(0, mind([about(1)], []), TRUTH)).toEqual(['is missing the key "rumor", whose latest value is "a"']);
+  expect(errorsOf(0, mind([about(1), { ...RUMOR, value: 'b', version: 1 }], []), TRUTH)).toEqual(['has the stale value "b" for "rumor"; the latest is "a"']);
 });
 
 test('what somebody on another machine wrote since takes the place of what was written here', () => {

@@ -21,8 +21,8 @@ test('a new repository may lie in a new folder, an empty one, or an empty reposi
   mkdirSync(join(folder, '.git'));
   refusePlace(ROOT, folder);
   writeFileSync(join(folder, 'notes.txt'), 'mine');
-  expect(() => refusePlace(ROOT, folder)).toThrow('is not empty: it has notes.txt; give a new folder');
-  expect(() => refusePlace(ROOT, join(folder, 'notes.txt'))).toThrow('is a file; give a new folder');
+  expect(() => refusePlace(ROOT, folder)).toThrow('is not empty (it contains notes.txt); choose a new folder');
+  expect(() => refusePlace(ROOT, join(folder, 'notes.txt'))).toThrow('is a file; choose a new folder');
   expect(() => refusePlace(ROOT, join(ROOT, 'my-gossip'))).toThrow('is inside the workshop');
 });
 
@@ -31,7 +31,7 @@ test('a conflict in a given file is not copied into the new repository', async (
   for (const name of ['LICENSE', 'src/gossip/types.ts']) replaceFile(join(root, name), '');
   replaceFile(join(root, 'take-home/chat.ts'), '<<<<<<< ours\n=======\n>>>>>>> theirs\n');
   const written = writeRepository({ root, folder, own: new Set(), trials: 1, onBusy() {} });
-  await expect(written).rejects.toThrow('take-home/chat.ts has marks that git left');
+  await expect(written).rejects.toThrow('take-home/chat.ts has git merge conflict markers');
 });
 
 test('without a folder, or with two, it says what to type', async () => {

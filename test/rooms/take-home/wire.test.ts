@@ -105,12 +105,12 @@ test('two members with different secrets are both told', async () => {
   theirs.send(ours.address, text('hello'));
   await vi.waitUntil(() => warn.mock.calls.length === 2, { timeout: 60_000 });
   for (const { address } of [ours, theirs]) {
-    expect(warn).toHaveBeenCalledWith(`${address} has another secret or version: you do not hear it`);
+    expect(warn).toHaveBeenCalledWith(`ignoring ${address}: it uses a different secret or version`);
   }
 });
 
 test('two members with one name are told, whether they meet or somebody else knows both', async () => {
-  const sentence = 'two members have the same name, and only the later one is heard';
+  const sentence = 'two members have the same name; the earlier one is ignored';
   const [earlier, later, other] = [await atHome(1, { life: 5 }), await atHome(1, { life: 6 }), await atHome(2)];
   later.send(other.address, text('I am 1'));
   await other.heard();

@@ -55,7 +55,7 @@ test('a message to itself, which a liar can ask for, is not sent, and is nobody\
 });
 
 test.each([
-  ['no list', undefined, 'returned undefined; it must return a list of effects'],
+  ['no list', undefined, 'returned undefined; it must return an array of effects'],
   ['a message to nobody', [{ type: 'send', to: 'all', message: { type: 'push' } }], "returned a message to 'all'"],
 ])('an answer that makes no sense is blamed on the node: %s', (_what, effects, sentence) => {
   const handle = (): unknown => guarded(answering(effects as unknown as Effect[]).node).handle(ROUND);

@@ -25,6 +25,6 @@ test('a socket that cannot get its port is closed, or each try would leave one b
   onTestFinished(() => holder.close());
   const socket = createSocket('udp4');
   const port = Number(holder.address.split(':')[1]);
-  await expect(openUdp({ host: '127.0.0.1', port, create: () => socket })).rejects.toThrow('another program');
+  await expect(openUdp({ host: '127.0.0.1', port, create: () => socket })).rejects.toThrow('the port is in use');
   expect(() => socket.close()).toThrow('Not running');
 });
