@@ -118,7 +118,7 @@ describe('a class', () => {
     expect(table).toMatch(new RegExp(`^broken-first +0${' +10'.repeat(STEPS.length - 1)} +${MOST - 10} `, 'm'));
     expect(table).toMatch(/^climber .*not read/m);
     expect(table).toContain('throws-at-once, 02-push\n  Error: no\n  at steps/02-push/push.ts:1');
-    expect(table).toContain('this is no TypeScript');
+    expect(table).toContain('this is not valid TypeScript');
   });
 
   test('is reported as JSON, CSV and JUnit', () => {
@@ -127,9 +127,9 @@ describe('a class', () => {
     const csv = renderCsv(report).trimEnd().split('\r\n');
     expect(csv).toHaveLength(expected.length + 1);
     const further = stepsOf('solved').reduce((sum, { own }) => sum + own.further.passed, 0);
-    expect(csv.find((line) => line.startsWith('"solved",'))).toMatch(new RegExp(`^"solved","","[-0-9 :]{16}",${MOST},${MOST},${MOST}${',10,10'.repeat(STEPS.length)},${further},"01, .* comments and layout",""$`));
+    expect(csv.find((line) => line.startsWith('"solved",'))).toMatch(new RegExp(`^"solved","","[-0-9 :]{16}",${MOST},${MOST},${MOST}${',10,10'.repeat(STEPS.length)},${further},"01, .* comments and formatting",""$`));
     // What could not be read is not nothing.
-    expect(csv.find((line) => line.startsWith('"climber",'))).toMatch(new RegExp(`^"climber","","[-0-9 :]*",,,${',,'.repeat(STEPS.length)},,"",".*leads out`));
+    expect(csv.find((line) => line.startsWith('"climber",'))).toMatch(new RegExp(`^"climber","","[-0-9 :]*",,,${',,'.repeat(STEPS.length)},,"",".*points outside`));
     const junit = renderJunit(report);
     expect(junit.match(/<testsuite /g)).toHaveLength(expected.length * STEPS.length);
     expect(junit).toContain('<testsuite name="solved.01-peer-selection"');

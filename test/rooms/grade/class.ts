@@ -106,7 +106,7 @@ export function makeClass(folder: string): Expected[] {
   made.push({ name: 'empty', own: NOTHING, problem: /no step files/ });
   asFolder('huge', changed(first, `// ${'x'.repeat(300_000)}`), { own: NOTHING, problem: /256 kB/ });
   asFile('bomb', '.zip', archive(changed(first, 'x'.repeat(50_000_000)), 'steps/'), { own: NOTHING, problem: /unpacks to more than/ });
-  asFile('climber', '.zip', archive(solutions(), '../../steps/'), { own: NOTHING, problem: /leads out of it/ });
+  asFile('climber', '.zip', archive(solutions(), '../../steps/'), { own: NOTHING, problem: /points outside it/ });
   return made;
 }
 

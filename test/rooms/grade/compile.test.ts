@@ -11,7 +11,7 @@ const COMPILE = `
 import { compileAll, compileModule } from ${JSON.stringify(pathToFileURL(join(ROOT, 'src/grade/compile.ts')).href)};
 const good = 'export const answer: number = 42;';
 const deep = 'export const answer = ' + '!'.repeat(250_000) + '1;';
-const told = ({ code }) => code.includes('answer = 42') || /cannot cope|were too much/.exec(code)?.[0];
+const told = ({ code }) => code.includes('answer = 42') || /crashed or timed out|earlier files exceeded/.exec(code)?.[0];
 const hostile = new Map([good, deep, good, ...Array.from({ length: 8 }, () => deep)].map((source, i) => [i + '.ts', source]));
 const [theirs, ...others] = await Promise.all([compileAll(hostile), ...[good, good].map((source) => compileModule('02-push/push.ts', source))]);
 console.log(JSON.stringify([[...theirs.values()].map(told), others.map(told)]));
@@ -20,7 +20,7 @@ console.log(JSON.stringify([[...theirs.values()].map(told), others.map(told)]));
 test('files that end the compiler end it for nobody else, and cost as much as two of them', () => {
   const { stdout } = spawnSync(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', COMPILE], { cwd: ROOT, encoding: 'utf8' });
   const [theirs, others] = JSON.parse(stdout) as [unknown[], unknown[]];
-  expect(theirs).toEqual([true, 'cannot cope', true, 'cannot cope', ...Array.from({ length: 7 }, () => 'were too much')]);
+  expect(theirs).toEqual([true, 'crashed or timed out', true, 'crashed or timed out', ...Array.from({ length: 7 }, () => 'earlier files exceeded')]);
   expect(others).toEqual([true, true]);
 });
 

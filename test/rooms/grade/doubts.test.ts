@@ -25,7 +25,7 @@ test.each<[string, Record<string, string>, number | null, RegExp]>([
   ['a file of any name', { ...CHECKOUT, 'mine.ts': ownOf(step) }, 10, /read from mine\.ts/],
   ['one of two copies', { [FILE]: STARTER, 'a.ts': ownOf(step), 'step1.ts': 'a();' }, null, /a\.ts.*step1\.ts/],
   ['who knows what', { [FILE]: STARTER, 'answers.pdf': 'x' }, null, /answers\.pdf/],
-  ['the place of another step', { [FILE]: '/** Step 02: push */' }, null, /file of step 02/],
+  ['the place of another step', { [FILE]: '/** Step 02: push */' }, null, /file for step 02/],
 ])('work in %s is no quiet 0, on disk or in an archive', async (_, tree, total, note) => {
   const top = temporaryFolder();
   const entries = Object.entries(tree).map(([name, text]) => ({ name, bytes: Buffer.from(text) }));
@@ -69,13 +69,13 @@ test.each(["import '../../util.ts';", 'await 0;', "Buffer.alloc(1);", "import { 
   'what only Node can run is no 0: %s',
   async (line) => {
     const { total, note } = await judged(line + ownOf(step));
-    expect([total, note]).toEqual([null, expect.stringContaining('the grader does not have')]);
+    expect([total, note]).toEqual([null, expect.stringContaining('the grader does not support')]);
   },
 );
 
 test.each(['./util.ts', '../shared/util'])('a helper that was not handed in is no 0: %s', async (path) => {
   const { steps, total, note } = await judged(`import '${path}';${ownOf(step)}`);
-  expect([total, note]).toEqual([null, expect.stringContaining('01 imports a file that was not handed in')]);
+  expect([total, note]).toEqual([null, expect.stringContaining('01 imports a file that was not submitted')]);
   expect(steps[0]!.own.trouble?.message).toContain(path);
 });
 
@@ -90,5 +90,5 @@ test.each(['new Map().values().some(Boolean);', 'Object.groupBy([], String);', '
 
 test("git's conflict marks are called so", async () => {
   const { steps, total } = await judged('<<<<<<< HEAD\na();\n=======\nb();\n>>>>>>> main\n');
-  expect([total, steps[0]!.own.trouble?.message]).toEqual([null, expect.stringContaining('marks that git left')]);
+  expect([total, steps[0]!.own.trouble?.message]).toEqual([null, expect.stringContaining('git merge conflict markers')]);
 });

@@ -71,8 +71,8 @@ describe('the archive that is handed in', () => {
   });
 
   test('is refused in one sentence where the grader would refuse it', () => {
-    expect(() => packSteps(repository({ [`steps/${FIRST}`]: `//${'x'.repeat(300_000)}` }))).toThrow(/^nothing was packed: 01-peer-selection\/select-peers\.ts is too large; a step file may have 256 kB$/);
-    expect(() => packSteps(repository({ 'notes.txt': 'x' }))).toThrow(/^nothing was packed: there are no step files in it/);
+    expect(() => packSteps(repository({ [`steps/${FIRST}`]: `//${'x'.repeat(300_000)}` }))).toThrow(/^nothing was packed: 01-peer-selection\/select-peers\.ts is too large; the limit for a step file is 256 kB$/);
+    expect(() => packSteps(repository({ 'notes.txt': 'x' }))).toThrow(/^nothing was packed: it contains no step files/);
   });
 });
 
@@ -89,7 +89,7 @@ test('what had the name of the archive before is kept under another', () => {
 test('a name becomes the name of a file, or one sentence says why not', () => {
   expect(['ann', 'Ann Müller', 'ann.zip', ' O\'Neill-Jr. III '].map(archiveFor)).toEqual(['ann.zip', 'Ann Müller.zip', 'ann.zip', 'O\'Neill-Jr. III.zip']);
   for (const name of ['', ' ', '.zip', '../ann', 'a/b', 'a\\b', 'C:ann', 'con', 'LPT1', 'ann.', '.ann', '-ann', 'an\u0007n', 'an\u200bn', 'x'.repeat(61), 'what?']) {
-    expect(() => archiveFor(name), name).toThrow(/Give your name|cannot be the name of a file everywhere; allowed: /);
+    expect(() => archiveFor(name), name).toThrow(/your name is required|is not a portable file name; allowed: /);
   }
 });
 

@@ -119,7 +119,7 @@ test('the solution is told in the row also after a formatter, or with a name abo
     [fileOf(first)]: ownOf(first).replaceAll('chosen', 'picked'),
     [fileOf(second)]: `// Ann Example\n${formatted}`,
   });
-  expect([note, total]).toEqual(["02: counted, though it is the workshop's solution but for comments and layout", 20]);
+  expect([note, total]).toEqual(['02: counted, but matches the reference solution except for comments and formatting', 20]);
 });
 
 test('a file beside a step that is missing or not begun is named: the work may be in it', async () => {
@@ -127,7 +127,7 @@ test('a file beside a step that is missing or not begun is named: the work may b
     const files = new Map([['02-push/mine.ts', ownOf(second)], ['02-push/._push.ts', 'x'], ...more]);
     return (await judge(bench, { name: 'ann', path: 'ann', files })).note;
   };
-  const told = '02-push/mine.ts was not graded, and their work may be in it';
+  const told = "02-push/mine.ts was not graded, but the learner's work may be in it";
   expect(await noteOf()).toBe(told);
   expect(await noteOf([fileOf(second), bench.starters.get(fileOf(second))![0]!])).toBe(told);
   expect(await noteOf([fileOf(second), 'export {};'])).toBeUndefined();

@@ -111,13 +111,13 @@ describe('the steps of several people', () => {
       rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip').flatMap(({ note }) => note ?? []);
     expect(notesOf(alone)).toEqual([]);
     expect(notesOf({ ...alone, ...stepsOf('ann', 'red/ann/'), ...stepsOf('bob', 'red/bob/') })).toEqual([
-      'if blue is a group, these are the points of cid',
+      'if blue is a group, these points belong to cid',
     ]);
   });
 
   test('are late if any of their files is', () => {
     const tree = { 'ann_101_9001_select-peers.ts': '// ann', 'ann_LATE_101_9002_push.ts': '// ann' };
-    expect(rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip')[0]!.note).toContain('it came late');
+    expect(rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip')[0]!.note).toContain('submitted late');
   });
 
   test('are not lost among folders without steps, links and archives of other kinds: these are told', () => {
@@ -138,7 +138,7 @@ describe('the steps of several people', () => {
 
   test('beside steps that are nobody\'s are refused, and it is told what was found and what to do', () => {
     const tree = { ...CLASS, ...stepsOf('somebody', 'class/steps/') };
-    expect(told(rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual({ class: expect.stringMatching(/steps of its own, and so do 5 folders in it \(ann, bob\/rumor-has-it, …\).*hand over those folders/) });
+    expect(told(rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual({ class: expect.stringMatching(/contains step files, and so do 5 of its subfolders \(ann, bob\/rumor-has-it, …\).*pass just those subfolders/) });
   });
 });
 
@@ -177,14 +177,14 @@ describe('a hostile archive in an archive is refused alone', () => {
   for (const [what, bad, reason] of [
     ['a bomb', { 'bad.tgz': BOMB }, /unpacks to more than 600 MB/],
     ['a bomb among its steps', { 'bad.zip': zipOf({ [FIRST]: Buffer.alloc(50 << 20) }) }, /unpacks to more than 256 kB/],
-    ['a path that climbs out', { 'bad.zip': zipOf(stepsOf('x', '../../steps/')) }, /leads out of it/],
-    ['a path that climbs out of a tar', { 'bad.tar.gz': tgzOf(stepsOf('x', '../steps/')) }, /leads out of it/],
-    ['an absolute path', { 'bad.zip': zipOf(stepsOf('x', '/etc/steps/')) }, /leads out of it/],
+    ['a path that climbs out', { 'bad.zip': zipOf(stepsOf('x', '../../steps/')) }, /points outside it/],
+    ['a path that climbs out of a tar', { 'bad.tar.gz': tgzOf(stepsOf('x', '../steps/')) }, /points outside it/],
+    ['an absolute path', { 'bad.zip': zipOf(stepsOf('x', '/etc/steps/')) }, /points outside it/],
     ['a link in place of a step file', { 'bad.tgz': gzipSync(tar(new Map([[FIRST, '']]), '', '2')) }, /is a link/],
-    ['archives in one another without end', { 'bad.zip': zipOf({ 'deeper.zip': zipOf({ 'deeper.zip': zipOf(stepsOf('x', '')) }) }) }, /more than three deep, and were not opened/],
-    ['something that is no archive', { 'bad.zip': 'no zip' }, /no zip file that can be read/],
+    ['archives in one another without end', { 'bad.zip': zipOf({ 'deeper.zip': zipOf({ 'deeper.zip': zipOf(stepsOf('x', '')) }) }) }, /more than three deep and were not opened/],
+    ['something that is no archive', { 'bad.zip': 'no zip' }, /not a readable zip file/],
     ['an archive that is too large', { 'bad.zip': Buffer.alloc(201 << 20) }, /unpacks to more than 200 MB/],
-    ['step files that are too large together', { 'bad.zip': zipOf(Object.fromEntries(Array.from({ length: 5 }, (_, i) => [`${STEPS[0]!.folder}/${i}.ts`, Buffer.alloc(250 << 10)]))) }, /more than 1 MB together/],
+    ['step files that are too large together', { 'bad.zip': zipOf(Object.fromEntries(Array.from({ length: 5 }, (_, i) => [`${STEPS[0]!.folder}/${i}.ts`, Buffer.alloc(250 << 10)]))) }, /total more than 1 MB/],
     ['too many step files', { 'bad.zip': zipOf(Object.fromEntries(Array.from({ length: 101 }, (_, i) => [`${STEPS[0]!.folder}/${i}.ts`, '']))) }, /101 step files/],
   ] as const) {
     test(what, () => {
@@ -199,26 +199,26 @@ describe('a hostile archive in an archive is refused alone', () => {
 
   test('and so is one that makes up a crowd', () => {
     const crowd = Object.assign({}, ...Array.from({ length: 501 }, (_, i) => stepsOf('x', `p${i}/`)));
-    expect(told(rowsOf(written({ 'class.zip': zipOf({ ...honest, 'bad.zip': zipOf(crowd) }) }), 'class.zip'))).toEqual({ ann: 'ann', bad: expect.stringContaining('501 people') });
+    expect(told(rowsOf(written({ 'class.zip': zipOf({ ...honest, 'bad.zip': zipOf(crowd) }) }), 'class.zip'))).toEqual({ ann: 'ann', bad: expect.stringContaining('501 submissions') });
   });
 
   test('and so are several that make up a crowd together, or folders without end', () => {
-    const ofACrowd = expect.stringContaining('400 people handed in; at most 333 are allowed');
+    const ofACrowd = expect.stringContaining('400 submissions; the limit is 333');
     const crowd = zipOf(Object.fromEntries(Array.from({ length: 400 }, (_, i) => [`p${i}/${FIRST}`, ''])));
     expect(told(rowsOf(written({ 'class.zip': zipOf({ ...honest, 'a.zip': crowd, 'b.zip': crowd, 'c.zip': crowd }) }), 'class.zip'))).toEqual({ ann: 'ann', a: ofACrowd, b: ofACrowd, c: ofACrowd });
     const folders = Object.fromEntries(Array.from({ length: 600 }, (_, i) => [`p${i}/notes.txt`, '']));
-    expect(told(rowsOf(written({ 'class.zip': zipOf({ ...honest, ...stepsOf('bob', 'bob/'), ...folders }) }), 'class.zip'))).toEqual({ class: expect.stringContaining('602 people') });
+    expect(told(rowsOf(written({ 'class.zip': zipOf({ ...honest, ...stepsOf('bob', 'bob/'), ...folders }) }), 'class.zip'))).toEqual({ class: expect.stringContaining('602 submissions') });
   });
 
   test('and so is a crowd in a folder, beside somebody who lies in a group with it', () => {
     const crowd = Object.assign({}, ...Array.from({ length: 600 }, (_, i) => stepsOf('x', `red/bad/p${i}/`)));
     const tree = { ...stepsOf('ann', 'red/ann/'), ...stepsOf('dee', 'blue/dee/'), ...crowd };
-    expect(told(rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual({ 'red/ann': 'ann', blue: 'dee', 'red/bad': expect.stringContaining('600 people') });
+    expect(told(rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual({ 'red/ann': 'ann', blue: 'dee', 'red/bad': expect.stringContaining('600 submissions') });
   });
 
   test('and so is a name that is longer than any', () => {
     const bad = zipOf({ ...stepsOf('x', ''), [`${dirname(FIRST)}/${' '.repeat(60_000)}x.ts`]: '' });
-    expect(told(rowsOf(written({ 'class.zip': zipOf({ ...honest, 'bad.zip': bad }) }), 'class.zip'))).toEqual({ ann: 'ann', bad: expect.stringContaining('a name of more than 255 letters') });
+    expect(told(rowsOf(written({ 'class.zip': zipOf({ ...honest, 'bad.zip': bad }) }), 'class.zip'))).toEqual({ ann: 'ann', bad: expect.stringContaining('a file name longer than 255 characters') });
   });
 
   test('and names that are all spaces, dashes and copies are looked at in no time', () => {
@@ -228,7 +228,7 @@ describe('a hostile archive in an archive is refused alone', () => {
 
   test('and so is a name without end in a tar', () => {
     const bad = tgzOf({ ...stepsOf('x', ''), longlink: 'n'.repeat(1 << 20) }, 'L');
-    expect(told(rowsOf(written({ 'class.zip': zipOf({ ...honest, 'bad.tgz': bad }) }), 'class.zip'))).toEqual({ ann: 'ann', bad: expect.stringContaining('a name of 1 MB') });
+    expect(told(rowsOf(written({ 'class.zip': zipOf({ ...honest, 'bad.tgz': bad }) }), 'class.zip'))).toEqual({ ann: 'ann', bad: expect.stringContaining('too long (1 MB)') });
   });
 
   test('and so is a name that is a file and a folder at once, or deeper than anything', () => {
@@ -255,22 +255,22 @@ describe('what may not be what was written is not graded', () => {
     const archive = entries([`steps/${FIRST}`, ''], [`steps/${SECOND}`, '// b']);
     const directory = archive.indexOf(Buffer.from('PK\x01\x02', 'latin1'));
     archive.writeUInt32LE(1, directory + 16);
-    expect(read(archive)).toEqual([[SECOND], [[FIRST, 'is damaged: it is not what its checksum says. Zip it again']]]);
+    expect(read(archive)).toEqual([[SECOND], [[FIRST, 'is corrupted: its checksum does not match. Zip it again']]]);
   });
 
   test.each([
     ['', /^is empty/],
     ['\r\n \n', /^is empty/],
-    ['\0'.repeat(9), /^is no text/],
-    [`export const a = 1;\n${'\0'.repeat(9)}`, /^is no text/],
-    ['PK\x03\x04\x14\0\x06\0', /^is no text/],
+    ['\0'.repeat(9), /^is not a text file/],
+    [`export const a = 1;\n${'\0'.repeat(9)}`, /^is not a text file/],
+    ['PK\x03\x04\x14\0\x06\0', /^is not a text file/],
   ])('a step file without a text, as a crash or a broken upload leaves it: %j', (text, why) => {
     const archive = entries([`steps/${FIRST}`, text], [`steps/${SECOND}`, "import './more.ts';"], ['steps/02-push/more.ts', '']);
     expect(read(archive)).toEqual([[SECOND, '02-push/more.ts'], [[FIRST, expect.stringMatching(why)]]]);
   });
 
   test('a file that is there twice, and the two differ, whatever the paths look like', () => {
-    const twice = [[SECOND], [[FIRST, 'is there twice, and the two differ; hand in one']]];
+    const twice = [[SECOND], [[FIRST, 'appears twice with different contents; submit only one']]];
     for (const path of [`steps/${FIRST}`, `steps/./${FIRST}`]) expect(read(entries([`steps/${FIRST}`, '// a'], [path, '// b'], [`steps/${SECOND}`, '// c']))).toEqual(twice);
     expect(read(entries([`steps/${FIRST}`, '// a'], [`steps//${FIRST}`, '// a']))).toEqual([[FIRST], []]);
   });
@@ -333,7 +333,7 @@ describe('nobody is passed by', () => {
   });
 
   test('whose steps lie in a folder called solutions: it is told', () => {
-    const said = expect.stringContaining('a folder called solutions, which is not read');
+    const said = expect.stringContaining('a folder named solutions, which is reserved');
     const tree = { ...stepsOf('ann', 'class/ann/'), ...stepsOf('bob', 'class/bob/solutions/'), ...stepsOf('x', 'class/solutions/') };
     expect(told(rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual({ ann: 'ann', bob: said, solutions: said });
     expect(told(rowsOf(written({ 'bob.zip': zipOf(stepsOf('bob', 'solutions/')) }), 'bob.zip'))).toEqual({ bob: said });

@@ -23,7 +23,7 @@ test.skipIf(!HAS_TERMINAL)('Ctrl-C says that what was graded is kept, and the sa
   await terminal.shows('1/2 ann');
   const kept = readFileSync(results, 'utf8');
   terminal.press('\x03');
-  await terminal.shows('stopped; what was graded is kept, and the same command goes on from there');
+  await terminal.shows('stopped; results so far are saved. Run the same command to resume');
   expect(await terminal.ended).toBe(130);
 
   const { code, stdout } = await rumor(['grade', submissions, '--jobs', '1'], {}, root);

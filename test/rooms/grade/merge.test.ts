@@ -44,12 +44,12 @@ test('a class in three parts gives the same reports as in one', async () => {
   for (const render of [renderCsv, renderHtml]) expect(render(merged)).toBe(render(whole));
   expect(renderTable(merged).map(textOf)).toEqual(renderTable(whole).map(textOf));
   expect(merged.twins.map(({ names }) => names)).toContainEqual(['<b>dee<b>', 'bob']);
-  expect(() => merge(parts.slice(1))).toThrow(/^part 3 of 3 is missing/);
-  expect(() => merge([join(top, 'class', 'notes.txt')])).toThrow(/is no report of this grader/);
+  expect(() => merge(parts.slice(1))).toThrow(/^shard 3 of 3 is missing/);
+  expect(() => merge([join(top, 'class', 'notes.txt')])).toThrow(/is not a grader report/);
   const { submissions, ...head } = JSON.parse(renderJson(whole));
   for (const row of [null, { ...submissions[0], total: undefined }, { ...submissions[0], steps: [{}] }]) {
     write('edited.json', JSON.stringify({ ...head, submissions: [row] }));
-    expect(() => merge([join(top, 'edited.json')])).toThrow(/is no report of this grader/);
+    expect(() => merge([join(top, 'edited.json')])).toThrow(/is not a grader report/);
   }
 
   const page = renderHtml(whole);

@@ -55,7 +55,7 @@ export const ODDITIES: readonly Oddity[] = [
   { name: 'utf-16', files: withSecond(fileOf(second), Buffer.from(`\ufeff${two}`, 'utf16le')), points: [10, 10] },
   { name: 'test', files: withSecond(fileOf(second)), points: [10, 10] },
   { name: 'M\u00fcller', windows: true, files: new Map([...withSecond(fileOf(second), two, 'M\x01ller/steps/'), ...withSecond(fileOf(second), two, 'M\x02ller/steps/')]), points: [10, 10] },
-  { name: 'only-solutions', files: withSecond(fileOf(second), two, 'solutions/'), points: [0, 0], problem: /a folder called solutions/ },
+  { name: 'only-solutions', files: withSecond(fileOf(second), two, 'solutions/'), points: [0, 0], problem: /a folder named solutions/ },
   { name: 'no-folders', files: new Map([[first.file, one], [second.file, two]]), points: [10, 10] },
 ];
 

@@ -332,7 +332,7 @@ test('a damaged archive beside one that is read is told, and one without steps i
     const path = written({ 'ann_1_901_ann.zip': work('ann'), 'ann_1_902_ann-1.zip': later });
     return [...findPeople({ path })][0]!.read().note;
   };
-  expect(noteWith(work('later').subarray(0, 50))).toEqual(expect.stringMatching(/ann-1\.zip was not read: .*damaged/));
+  expect(noteWith(work('later').subarray(0, 50))).toEqual(expect.stringMatching(/ann-1\.zip was not read: .*corrupt/));
   expect(noteWith(zipOf({ 'picture.png': 'x' }))).toBeUndefined();
 });
 
@@ -415,7 +415,7 @@ test('an export has each person once, beside its sheet, its archive or its secon
 
 test('a last attempt that cannot be read is told with its reason', () => {
   const path = written({ 'ann.zip': work('ann'), 'ann (1).zip': 'cut' });
-  expect([...findPeople({ path })][0]!.read().note).toMatch(/ann \(1\)\.zip was not read: .*damaged/);
+  expect([...findPeople({ path })][0]!.read().note).toMatch(/ann \(1\)\.zip was not read: .*corrupt/);
 });
 
 test.each<[string, Tree]>([

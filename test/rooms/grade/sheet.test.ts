@@ -67,21 +67,21 @@ test("and into one column of Canvas's, where a name is letters only, and who is 
     count: 1,
     column: 'Gossip (78)',
     outOf: undefined,
-    left: ['müllerjürgen (the sheet says EX)', 'oneillcid (could not be read)'],
+    left: ['müllerjürgen (the gradebook says EX)', 'oneillcid (could not be read)'],
   });
 });
 
 test('which column is meant is asked where there are several, and a file that is no sheet is refused', () => {
-  expect(() => fill(Buffer.from(CANVAS), [], 50)).toThrow(/Say --column .*"Essay \(77\)", "Gossip \(78\)"$/);
+  expect(() => fill(Buffer.from(CANVAS), [], 50)).toThrow(/Pass --column .*"Essay \(77\)", "Gossip \(78\)"$/);
   expect(() => fill(Buffer.from(CANVAS), [], 50, 'quiz')).toThrow(
-    /^--column quiz: no column begins so, of "Student"/,
+    /^--column quiz: no match among the columns "Student"/,
   );
-  expect(() => fill(Buffer.from('hello'), [], 50)).toThrow(/no sheet that can be filled/);
+  expect(() => fill(Buffer.from('hello'), [], 50)).toThrow(/not a usable gradebook/);
 });
 
 test('two of one name get nothing by it', () => {
   const filled = fill(Buffer.from(MOODLE), [person('Ann Example', 50)], 50);
-  expect([filled.count, filled.unmatched]).toEqual([0, ['Ann Example (2 rows fit)']]);
+  expect([filled.count, filled.unmatched]).toEqual([0, ['Ann Example (2 rows match)']]);
 });
 
 test.each([
@@ -154,7 +154,7 @@ test('an id matches only ids of its kind', () => {
 
 test.each([
   ['the id of another', 'Cid Other', '14', 'Zoe Absent'],
-  ['the name of another', 'Zoe Absent', '99', 'another id'],
+  ['the name of another', 'Zoe Absent', '99', 'a different ID'],
 ])('somebody with %s fills no row, and is listed with the reason', (_, name, id, why) => {
   const filled = fill(Buffer.from(MOODLE), [from('moodle', name, id)], 50);
   expect([filled.count, filled.unmatched]).toEqual([0, [expect.stringContaining(why)]]);
@@ -175,12 +175,12 @@ test('a name may be hidden, changed, or spelled without its accents', () => {
 test("Excel's sep= line and empty rows are nobody, and points that are replaced are told", () => {
   const filled = fill(Buffer.from('sep=;\nName;Grade\nAnn;3\n;\n'), [person('Ann', 7)], 50);
   expect(filled.bytes.toString()).toBe('sep=;\nName;Grade\nAnn;7\n;\n');
-  expect(tellFilled(filled, 'a.csv', undefined, 50).slice(2)).toEqual(['Had other points before: Ann (3)']);
+  expect(tellFilled(filled, 'a.csv', undefined, 50).slice(2)).toEqual(['Previous points replaced: Ann (3)']);
 });
 
 test('a workbook is refused, and so are points in place of the names', () => {
   expect(() => fill(Buffer.from('PK\x03\x04a,b\nc,d'), [], 50)).toThrow(/workbook.*CSV/);
-  expect(() => fill(Buffer.from(CANVAS), [], 50, 'Student')).toThrow(/says who is who/);
+  expect(() => fill(Buffer.from(CANVAS), [], 50, 'Student')).toThrow(/identifies learners/);
 });
 
 test('a sheet in UTF-16 keeps its byte order', () => {
@@ -190,12 +190,12 @@ test('a sheet in UTF-16 keeps its byte order', () => {
 });
 
 test('a quote that is never closed is named with its line', () => {
-  expect(() => tableIn(Buffer.from('Name,Grade\r\n"Bob,\r\nann,\r\n'))).toThrow('line 2 of the sheet opens a quote');
+  expect(() => tableIn(Buffer.from('Name,Grade\r\n"Bob,\r\nann,\r\n'))).toThrow(/^line 2 .* an unclosed quote/);
 });
 
 test('a sheet with a conflict of git is refused, with the line', () => {
   const torn = MOODLE.replace(/^"Participant 13".*\n/m, '<<<<<<< HEAD\n$&=======\n$&>>>>>>> main\n');
-  expect(() => fill(Buffer.from(torn), [person('Ann', 5)], 50)).toThrow(/marks that git left.*from line 5 on/);
+  expect(() => fill(Buffer.from(torn), [person('Ann', 5)], 50)).toThrow(/conflict markers.*starting at line 5/);
 });
 
 test('where a sheet in a code page hides a name, it says how to save it', () => {

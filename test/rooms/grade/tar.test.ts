@@ -8,7 +8,7 @@ test('a tar file that ends within a file or a header is refused, and not graded 
   one.write('ustar', 257);
   const two = Buffer.concat([one, one]);
   expect(tarEntries(two, 1e6)).toHaveLength(2);
-  for (const length of [1100, 1550]) expect(() => tarEntries(two.subarray(0, length), 1e6)).toThrow('cut short');
+  for (const length of [1100, 1550]) expect(() => tarEntries(two.subarray(0, length), 1e6)).toThrow('truncated');
 });
 
 test('a tar file of the oldest format, v7, is known by its checksum', () => {
@@ -20,5 +20,5 @@ test('a tar file of the oldest format, v7, is known by its checksum', () => {
   tar.write('ok', 512);
   expect(tarEntries(tar, 1e6).map(({ name, bytes }) => [name, String(bytes(9))])).toEqual([['push.ts', 'ok']]);
   tar.write('q');
-  expect(() => tarEntries(tar, 1e6)).toThrow('damaged');
+  expect(() => tarEntries(tar, 1e6)).toThrow('corrupted');
 });

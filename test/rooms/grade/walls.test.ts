@@ -65,5 +65,5 @@ test('a loop ends itself when nobody is left to end it', { timeout: 60_000 }, as
 
 test('nobody is graded by a Node that lacks a wall', () => {
   expect(() => checkWalls()).not.toThrow();
-  expect(() => checkWalls({})).toThrow(/so nobody is graded; use 20\.19, or 22\.8 or newer$/);
+  expect(() => checkWalls({})).toThrow(/cannot sandbox submissions; use 20\.19, or 22\.8 or newer$/);
 });

@@ -11,7 +11,7 @@ test('--csv keeps a table that is not ours, and --json is plain ASCII', async ()
   replaceFile(join(out, 'a.csv'), 'Name,Midterm');
   const grade = () => rumor(['grade', handIn, '--steps', '1', '--json', '--csv', join(out, 'a.csv')]);
   expect((await grade()).stdout).toContain('J\\u00f6rg');
-  expect((await grade()).stderr).not.toContain('another table');
+  expect((await grade()).stderr).not.toContain('a different table');
   expect(readdirSync(out)).toHaveLength(2);
   expect(readFileSync(join(out, 'a-before-1.csv'), 'utf8')).toBe('Name,Midterm');
 });

@@ -13,7 +13,7 @@ test('code that never comes back is stopped, and drawn up to there', async () =>
   const { code: exit, stdout } = await rumorHere(['hunt', '5', '--code', code, '--svg', svg]);
   expect(exit).toBe(1);
   expect(stdout).toMatch(/round 2 .*\n(.*\n)* +!! this is wrong/);
-  expect(stdout.replaceAll(/\s+/g, ' ')).toContain('did not come back within 2 s of processor time');
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain('did not return within 2 s of CPU time');
   expect(readFileSync(svg, 'utf8')).toContain('this is wrong');
 });
 

@@ -35,7 +35,7 @@ test('code that throws, or has changed what others were told, is told as that', 
   const throwing = await failureOf(step, mistaken(step, 'Returns nothing when there is nothing to do'));
   expect(throwing).toMatchObject({
     node: 1,
-    did: expect.stringMatching(/^handle\(.*returned undefined; it must return a list of effects/),
+    did: expect.stringMatching(/^handle\(.*returned undefined; it must return an array of effects/),
   });
   expect(throwing!.promise).toBeUndefined();
   const sharing = await failureOf(step, mistaken(step, 'Copies the list, and not the updates in it'));

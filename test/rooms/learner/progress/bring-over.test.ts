@@ -37,9 +37,9 @@ test("notes in a folder of one's own come over, and the files of an editor or of
 test('what would lose work is refused before anything is copied', () => {
   const [old, fresh] = [workshop('old', [STEP, HELPER]), workshop('new', [STEP, HELPER])];
   expect(() => bringOver(fresh, old, NOW)).toThrow(`different files called ${HELPER}`);
-  expect(() => bringOver(fresh, `${old} (1)`, NOW)).toThrow(`not there, but ${old} is`);
-  expect(() => bringOver(fresh, fresh, NOW)).toThrow('type this in the new one');
-  expect(() => bringOver(fresh, join(old, STEP), NOW)).toThrow('no workshop there');
+  expect(() => bringOver(fresh, `${old} (1)`, NOW)).toThrow(`no such folder, but ${old} exists`);
+  expect(() => bringOver(fresh, fresh, NOW)).toThrow('run this command in the new one');
+  expect(() => bringOver(fresh, join(old, STEP), NOW)).toThrow('no workshop found there');
   renameSync(join(old, STEP), join(old, `${STEP}.txt`));
   expect(() => bringOver(fresh, old, NOW)).toThrow('push.ts.txt');
   expect(read(fresh, [STEP, HELPER])).toEqual(['new', 'new']);

@@ -29,13 +29,13 @@ test('a helper is part of its step, also where it is imported without an ending'
   const before = lookAt(root, 'steps')[1]!.fingerprint;
   replaceFile(join(root, HELPER), Buffer.from('a();', 'utf16le'));
   expect(lookAt(root, 'steps')[1]!.fingerprint).not.toBe(before);
-  expect(firstUnreadable(join(root, 'steps'), STEPS[1]!)).toContain('util.ts, which is saved in UTF-16');
+  expect(firstUnreadable(join(root, 'steps'), STEPS[1]!)).toContain('util.ts, which is encoded as UTF-16');
 });
 
 test('what Windows adds to a file or its name is named', () => {
   const root = workshop('a();\n');
   appendFileSync(join(root, STEP), '// note\r\n', 'utf16le');
-  expect(firstUnreadable(join(root, 'steps'), STEPS[1]!)).toContain('UTF-16 in line 2');
+  expect(firstUnreadable(join(root, 'steps'), STEPS[1]!)).toContain('UTF-16 text on line 2');
   expect(nearMiss(['push.ts.ts'])).toBe('02-push/push.ts');
 });
 

@@ -32,7 +32,7 @@ test.each([['not JSON', '{"version": 1, "cur'], ['empty', ''], ['null', 'null'],
     writeFileSync(file, text);
     const loaded = loadProgress(file);
     expect(loaded).toMatchObject({ progress: AT_THE_START, found: false, writable: true });
-    expect(loaded.notice).toContain(`kept as ${file}.unreadable`);
+    expect(loaded.notice).toContain(`moved to ${file}.unreadable`);
     expect(readFileSync(`${file}.unreadable`, 'utf8')).toBe(text);
     expect(existsSync(file)).toBe(false);
   },
@@ -58,7 +58,7 @@ test('a file from a newer version is left alone', () => {
 test('a place that cannot be written to is told about, once more without harm', () => {
   const folder = temporaryFolder();
   writeFileSync(join(folder, 'occupied'), '');
-  expect(saveProgress(join(folder, 'occupied', 'state.json'), SOMEWHERE)).toMatch(/cannot be written: .+ \(\w+\); where you are will not be remembered\.$/);
+  expect(saveProgress(join(folder, 'occupied', 'state.json'), SOMEWHERE)).toMatch(/cannot be written: .+ \(\w+\); your progress will not be saved\.$/);
 });
 
 test('a crash between the two writes leaves the old file', () => {

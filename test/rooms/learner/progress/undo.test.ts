@@ -22,7 +22,7 @@ describe('undo', () => {
     expect(read(1)).toBe('mine again');
     undo(root, NOW);
     expect(read(1)).toBe('mine 1');
-    expect(() => undo(root, NOW)).toThrow('every backup has been brought back already');
+    expect(() => undo(root, NOW)).toThrow('every backup has already been restored');
     expect(read(1)).toBe('mine 1');
   });
 
@@ -137,7 +137,7 @@ test.each(['latin1', 'utf16le', 'utf8'] as const)('a file comes back byte for by
 describe('the list of backups', () => {
   test('names each, the newest first, with its time, its reason and its files', () => {
     const { root, write } = learnersRepository();
-    expect(listed(root)).toEqual(['There is no backup yet; catch-up, reset, update and undo make one.']);
+    expect(listed(root)).toEqual(['No backups yet. They are created by catch-up, reset, update and undo.']);
     reset(root, [SECOND], NOW);
     write(1, 'mine again');
     catchUp(root, STEPS[2]!, NOW);
@@ -148,10 +148,10 @@ describe('the list of backups', () => {
       `${names[2]}  THEN, before undo`,
       '    steps/01-peer-selection/select-peers.ts',
       '    steps/02-push/push.ts',
-      `${names[1]}  THEN, before catch-up to step 3   (brought back already)`,
+      `${names[1]}  THEN, before catch-up to step 3   (already restored)`,
       '    steps/01-peer-selection/select-peers.ts',
       '    steps/02-push/push.ts',
-      `${names[0]}  THEN, before reset   <- the next undo`,
+      `${names[0]}  THEN, before reset   <- next undo`,
       '    steps/02-push/push.ts',
     ]);
   });

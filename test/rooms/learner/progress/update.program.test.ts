@@ -72,7 +72,7 @@ test('tests that were saved in UTF-16 are named, and not the file of the step', 
   writeFileSync(join(root, name), `\uFEFF${readText(ROOT, name)}`, 'utf16le');
   const said = [];
   for await (const [, { trouble }] of testSteps(root, 'steps', [STEPS[0]!])) said.push(trouble?.message);
-  expect(said).toEqual([`${name} is saved in UTF-16, and cannot be run: save it in UTF-8.`]);
+  expect(said).toEqual([`${name} is encoded as UTF-16 and cannot be run: save it as UTF-8.`]);
 });
 
 test('nor does it hide the harm to a step that uses an export of the learner’s own', async () => {

@@ -260,7 +260,7 @@ test('nothing is changed if a later step would be the worse for it', async () =>
 test('a file in which git has left a conflict is not called up to date', async () => {
   const { root, read, write } = fromBefore();
   write(5, `<<<<<<< HEAD\n// mine\n=======\n// theirs\n>>>>>>> main\n${read(5)}`);
-  await expect(updateAll(root)).rejects.toThrow('failure-detection.ts has marks that git left');
+  await expect(updateAll(root)).rejects.toThrow('failure-detection.ts has git merge conflict markers');
   write(2, read(5));
   await expect(updateAll(root, [...STEPS])).rejects.toThrow(/push\.ts, .*failure-detection\.ts/);
 });
@@ -298,7 +298,7 @@ test('a method of your own with the name of a new one is named, and not written 
   const mine = given.replace('  leave(): void {', '  incarnation() {}\n  leave(): void {');
   write(8, mine);
   const { spared } = await updateAll(root, [STEPS[7]!]);
-  expect(spared.map(tellSpared)).toEqual([expect.stringContaining('would have incarnation twice. If you wrote your own, rename')]);
+  expect(spared.map(tellSpared)).toEqual([expect.stringContaining('would declare incarnation twice. If you wrote your own, rename')]);
   expect(read(8)).toBe(mine);
 });
 
@@ -346,7 +346,7 @@ test('a line that another shell added to a helper in UTF-16 is read, and the old
 test('a single mark of git that breaks a step is named as one', async () => {
   const { root, read, write } = fromBefore();
   write(2, read(2).replace('\nexport function push', '\n=======$&'));
-  await expect(update(root, [STEPS[1]!], NOW)).rejects.toThrow('marks that git left');
+  await expect(update(root, [STEPS[1]!], NOW)).rejects.toThrow('git merge conflict markers');
 });
 
 test('a finished step without marks keeps its code after a formatter has indented it anew', async () => {

@@ -32,7 +32,7 @@ describe('catch up', () => {
 
   test('to the first step makes no sense', () => {
     const { root } = learnersRepository();
-    expect(() => catchUp(root, STEPS[0]!, NOW)).toThrow('there is nothing to catch up before step 1');
+    expect(() => catchUp(root, STEPS[0]!, NOW)).toThrow('there is nothing to catch up on before step 1');
   });
 });
 
@@ -91,7 +91,7 @@ test('catch-up hides no work that has the wrong ending, and a backup does not ke
   const { root } = learnersRepository();
   const file = join(root, 'steps', '02-push', 'push.ts');
   renameSync(file, `${file}.txt`);
-  expect(() => catchUp(root, STEPS[2]!, NOW)).toThrow('but 02-push/push.ts.txt is: rename it');
+  expect(() => catchUp(root, STEPS[2]!, NOW)).toThrow('but 02-push/push.ts.txt exists: rename it');
   renameSync(`${file}.txt`, `${file}~`);
   expect(catchUp(root, STEPS[2]!, NOW).changed).toHaveLength(2);
 });
@@ -99,5 +99,5 @@ test('catch-up hides no work that has the wrong ending, and a backup does not ke
 test('reset makes no second folder beside one with nearly its name', () => {
   const { root } = learnersRepository();
   renameSync(join(root, 'steps', '02-push'), join(root, 'steps', '02_Push'));
-  expect(() => reset(root, STEPS, NOW)).toThrow('but 02_Push/push.ts is: rename it');
+  expect(() => reset(root, STEPS, NOW)).toThrow('but 02_Push/push.ts exists: rename it');
 });
