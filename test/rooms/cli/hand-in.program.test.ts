@@ -26,7 +26,7 @@ test('hand-in tests what was begun, packs the steps into the folder where it is 
 });
 
 test.each([
-  [['../ann'], /^"\.\.\/ann" cannot be the name of a file everywhere; expected .*\n$/],
+  [['../ann'], /^"\.\.\/ann" is not a portable file name; .*up to 60 letters.*\n$/],
   [['ann', 'miller'], /^hand-in takes one name; .*\n$/],
 ])('%j is refused in one sentence', async (names, says) => {
   expect(await rumorHere(['hand-in', ...names])).toEqual({ code: 2, stdout: '', stderr: expect.stringMatching(says) });

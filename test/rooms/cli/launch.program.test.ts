@@ -150,7 +150,7 @@ test('two windows do not install into each other', async () => {
   let told = '';
   for await (const chunk of second.stderr.setEncoding('utf8')) {
     told += chunk as string;
-    if (told.includes('waiting')) socket.end();
+    if (told.includes('Waiting')) socket.end();
   }
   await first;
   expect(told).toContain('Waiting for setup to finish in another terminal …\n');
@@ -430,7 +430,7 @@ test.each([
 test('step and grade name the tests when those have another ending', async () => {
   const root = workshopCopy();
   renameSync(join(root, 'test/01-peer-selection.test.ts'), join(root, 'test/01-peer-selection.test.ts.txt'));
-  expect((await rumor(['step', '1'], {}, root)).stdout).toMatch(/test.ts.txt\s+is:\s+rename\s+it/);
+  expect((await rumor(['step', '1'], {}, root)).stdout).toMatch(/test.ts.txt\s+exists:\s+rename\s+it/);
   expect((await rumor(['grade', 'steps'], {}, root)).stderr).toMatch(/test.ts.txt exists: rename it\n$/);
 });
 

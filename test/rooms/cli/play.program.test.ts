@@ -10,7 +10,7 @@ describe('play prints', () => {
     const play = ['play', '2', '--code', 'solutions', '--seed', '7'];
     const first = await rumor(play);
     expect(first.code).toBe(0);
-    expect(first.stdout).toMatch(/^round +1: 2 of 40 know/m);
+    expect(first.stdout).toMatch(/^round +1: 2 of 40 reached/m);
     expect(first.stdout).toMatch(/^end: all nodes reached in round \d+/m);
     expect(first.stdout).toMatch(/^finished after round \d+: all live nodes have converged\.$/m);
     expect(first.stdout).not.toContain('\x1b');

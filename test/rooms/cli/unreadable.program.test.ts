@@ -9,7 +9,7 @@ test('a file that does not parse gets one sentence, once', async () => {
   const code = solutionsWith('02-push/push.ts', (text) => `const a = (;\n${text}`);
   const [bench, step] = await Promise.all([rumor(['maelstrom', '--code', code]), rumor(['step', '2', '--code', code])]);
   expect(bench).toMatchObject({ code: 2, stderr: '02-push/push.ts:1 has a syntax error: Unexpected ";"\n' });
-  expect(step.stdout).toContain('has a syntax error');
+  expect(step.stdout).toContain('Syntax error');
   expect(step.stderr).toBe('');
 });
 
@@ -74,7 +74,7 @@ test.each(['select-peers.ts.txt', 'select-peers.txt'])('work that was saved as %
   const root = workshopCopy();
   cpSync(join(root, 'solutions/01-peer-selection/select-peers.ts'), join(root, 'steps/01-peer-selection', name));
   expect((await rumor(['step', '1'], {}, root)).stdout).toContain(`${name} has more gaps filled in`);
-  expect((await rumor(['list'], {}, root)).stdout).toContain(`begun in ${name}`);
+  expect((await rumor(['list'], {}, root)).stdout).toContain(`started in ${name}`);
   expect((await rumor(['play', '1'], {}, root)).stderr).toContain(`${name} has more gaps filled in`);
 });
 

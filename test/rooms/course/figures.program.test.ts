@@ -70,7 +70,7 @@ test.each([8, 32])('random targets: somebody probes a dead node as soon as the t
   const runs = 400;
   // The verdict falls at the start of the period after the probe.
   const periods = numbered(runs).map((seed) => roundOfVerdict(nodes, seed) - 1);
-  const [min, max] = waitBounds(runs, 1 / periodsToFirstProbe(nodes));
+  const [least, most] = waitBounds(runs, 1 / periodsToFirstProbe(nodes));
   expect(mean(periods)).toBeGreaterThanOrEqual(least);
   expect(mean(periods)).toBeLessThanOrEqual(most);
 });

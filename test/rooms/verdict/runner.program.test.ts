@@ -94,7 +94,7 @@ describe('whatever the code does, there is a verdict', () => {
 
   test('a loop that prints is told so', async () => {
     const outcome = await inBody("if (fanout === 100) while (true) console.log('x'.repeat(1000));", { patience: SOON });
-    expect(JSON.stringify(outcome)).toMatch(/it printed [\d.]+ MB, .*remove console.log.*: check the exit condition of each while and for loop/i);
+    expect(JSON.stringify(outcome)).toMatch(/it printed [\d.]+ MB, .*remove console.log.*: check the exit condition of each loop/i);
   });
 
   test.each([
