@@ -606,8 +606,8 @@ test('ignores an ack for an earlier ping', () => {
   one.round();
   ensure(deadFor(one).join() === '1', {
     did:
-      `counted ping ${second.ping.seq} to node 1 as answered when the ack for ping ${first.ping.seq} arrived a second ` +
-      'time',
+      `counted ping ${second.ping.seq} to node 1 as answered when the ack for ping ${first.ping.seq} arrived a ` +
+      'second time',
     expected: `node 1 dead: ping ${second.ping.seq} has no ack`,
     because: 'node 1 was alive when it answered the earlier ping. It may have died since',
   });

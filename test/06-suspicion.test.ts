@@ -307,7 +307,8 @@ test('piggybacks the latest update about itself on every ack', () => {
     const sent = one.tell(4, { type: 'ping', seq: 9, origin: 4, updates: [said(3, 2, 'suspect')] });
     ensure(sent.length === 1 && carried(sent).length === 1 && same(carried(sent)[0], right), {
       did: `${told(sent)}\nwhen node 4 pinged it, node 3, with ${words(said(3, 2, 'suspect'))}${also}`,
-      expected: `an ack to node 4 with updates: [${words(right)}], its refutation: what \`alongWith('ack', 4)\` returns`,
+      expected:
+        `an ack to node 4 with updates: [${words(right)}], its refutation: what \`alongWith('ack', 4)\` returns`,
       because: 'the node that suspects you gets your refutation right away, even if it misses the rumor',
     });
   }
@@ -527,7 +528,7 @@ function ensureTold({ story, setup, holds }: Life, sent: readonly Sent<Suspicion
     story.ensure(right !== undefined && told.length === 1 && same(told[0], right), () => ({
       did: `sent node ${to} the ${message.type} with ${told.map(words).join(' and ') || 'nothing'} in its updates`,
       expected:
-        right === undefined ? 'nothing: there is no membership update yet' : `${words(right)} about node ${right.writer}`,
+        right === undefined ? 'nothing: no membership update yet' : `${words(right)} about node ${right.writer}`,
       because: 'a ping piggybacks the update about its target, and an ack the one about its sender',
     }));
   }

@@ -90,5 +90,5 @@ test.each(['new Map().values().some(Boolean);', 'Object.groupBy([], String);', '
 
 test("git's conflict marks are called so", async () => {
   const { steps, total } = await judged('<<<<<<< HEAD\na();\n=======\nb();\n>>>>>>> main\n');
-  expect([total, steps[0]!.own.trouble?.message]).toEqual([null, expect.stringContaining('git merge conflict markers')]);
+  expect([total, steps[0]!.own.trouble?.message]).toEqual([null, expect.stringContaining('merge conflict markers')]);
 });
