@@ -11,13 +11,14 @@ export function withKeys(text: string, isExercise: boolean): string {
 }
 
 function keysOf(text: string): string | undefined {
-  if (text.includes('<gossip-walkthrough')) return 'Right arrow or the clicker shows the next row. Left arrow goes back.';
-  if (text.includes('class="pair fragment')) return 'Enter runs both. After the discussion, right arrow reveals the answer.';
+  if (text.includes('<gossip-walkthrough')) return 'Right arrow shows the next row. Left arrow goes back.';
+  if (text.includes('class="pair fragment')) return 'Enter runs both. Discuss, then right arrow reveals the answer.';
   const [picture, other] = text.match(PICTURE) ?? [];
   if (picture === undefined) return undefined;
   if (other !== undefined) return 'Enter runs both.';
   const [, stops = ''] = /\bstops=("[^"]*")/.exec(picture) ?? [];
   const rounds = [...stops.matchAll(ROUND)].map(([, round]) => round);
-  const enter = rounds.length > 1 ? `Enter runs to the next stop: round ${rounds.join(', then ')}.` : 'Enter runs the simulation.';
+  const enter =
+    rounds.length > 1 ? `Enter runs to the next stop: round ${rounds.join(', then ')}.` : 'Enter runs the simulation.';
   return `${text.includes('<ol class="answers">') ? HANDS : ''}${enter}`;
 }

@@ -1,6 +1,6 @@
 import type { Frame, NodeState } from '../model/frame.ts';
 import type { Settings, View } from '../model/settings.ts';
-import { BLUE, GRAY, GREEN, INK, MUTED, ORANGE, PINK, VERMILLION, VIOLET, YELLOW } from './palette.ts';
+import { BLUE, GRAY, GREEN, INK, ORANGE, PINK, VERMILLION, VIOLET, YELLOW } from './palette.ts';
 
 export type Shape = 'ring' | 'disc' | 'square' | 'diamond' | 'triangle' | 'cross' | 'dot';
 
@@ -24,11 +24,11 @@ const SUSCEPTIBLE: Look = { word: 'susceptible', shape: 'ring', color: INK };
 const INFECTIVE: Look = { word: 'infective', shape: 'square', color: ORANGE };
 const REMOVED: Look = { word: 'removed', shape: 'disc', color: BLUE };
 /** The same three, before anybody has said what epidemics have to do with it. */
-const IN_PLAIN_WORDS = [{ ...SUSCEPTIBLE, word: 'not reached' }, { ...INFECTIVE, word: 'reached' }, { ...REMOVED, word: 'done sending' }] as const;
+const IN_PLAIN_WORDS = [{ ...SUSCEPTIBLE, word: 'not reached' }, { ...INFECTIVE, word: 'sending' }, { ...REMOVED, word: 'done sending' }] as const;
 const DEAD: Look = { word: 'crashed', shape: 'cross', color: VERMILLION };
 const CALLED: Look = { word: 'picked', shape: 'disc', color: GRAY };
 const UNCALLED: Look = { word: 'missed', shape: 'ring', color: INK };
-const UNAWARE: Look = { word: 'sees all alive', shape: 'ring', color: MUTED };
+const UNAWARE: Look = { word: 'sees all alive', shape: 'ring', color: GRAY };
 const AWARE: Look = { word: 'sees a failure', shape: 'disc', color: YELLOW };
 const SUSPECTING: Look = { ...AWARE, word: 'doubts a peer' };
 const SUSPECTED: Look = { word: 'suspected', shape: 'triangle', color: PINK };
@@ -76,5 +76,5 @@ export function looksOf(settings: Settings, values: readonly string[]): Looks {
 /** How a node looks that holds the value with this index. */
 export function valueLook(index: number, values: readonly string[]): Look {
   const value = values[index] ?? '?';
-  return { ...VALUES[index % VALUES.length]!, word: value === '' ? 'tombstone' : `holds “${value}”` };
+  return { ...VALUES[index % VALUES.length]!, word: value === '' ? 'saw the delete' : `holds “${value}”` };
 }

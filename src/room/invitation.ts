@@ -18,6 +18,6 @@ export function adviceOn(addresses: readonly string[], secret: string): string[]
     advice.push('Other machines cannot reach this address, so only this one can join.');
   }
   if (others.length > 0) advice.push(`If learners cannot connect, restart with ${others.join(' or ')}.`);
-  if (!QUOTABLE.test(secret)) advice.push('This secret contains characters that some shells interpret. Letters and digits are safer.');
+  if (!QUOTABLE.test(secret)) advice.push('Some shells may alter this secret. Letters and digits are safer.');
   return advice;
 }

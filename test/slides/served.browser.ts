@@ -118,7 +118,7 @@ describe.skipIf(SKIP)('the served deck', () => {
       await writeFile(file, throwing(right, 'beside a helper'));
       await expect.poll(() => faultInPlay(page), PATIENT).toContain('beside a helper');
       await writeFile(file, `\uFEFF${right}`, 'utf16le');
-      await expect.poll(() => fault(page), PATIENT).toContain('is saved in UTF-16');
+      await expect.poll(() => fault(page), PATIENT).toContain('is encoded as UTF-16');
       await rename(file, `${file}.txt`);
       await expect.poll(() => fault(page), PATIENT).toContain('push.ts.txt instead, so rename that file');
       await rm(`${file}.txt`);

@@ -176,7 +176,7 @@ describe.skipIf(SKIP)('a run that an address names', () => {
     const said = sim.locator('.said');
     await sim.getByLabel('Seed').fill('1e20');
     await page.keyboard.press('Enter');
-    expect(await said.textContent()).toBe('seed is 100000000000000000000; allowed: a whole number of at least 0. The setting was not changed.');
+    expect(await said.textContent()).toBe('seed is 100000000000000000000; expected an integer of at least 0. The setting was not changed.');
     expect(await sim.getByLabel('Seed').inputValue()).toBe('2');
     await sim.getByRole('spinbutton', { name: 'Node' }).fill('40');
     await press('Start rumor');

@@ -30,7 +30,7 @@ async function checkSource(root: string, file: string, tell: Tell): Promise<void
   if (isUtf16(join(root, file))) throw new DeckError(`${file} is encoded as UTF-16: save it as UTF-8`);
   const lines = readFileSync(join(root, file), 'utf8').split('\n');
   const odd = lines.findIndex((line) => line.includes('\0') || (!file.endsWith('.css') && line.includes('\uFFFD')));
-  if (odd >= 0) throw new DeckError(`${file}, line ${odd + 1}: invalid UTF-8; retype the line and save the file as UTF-8`);
+  if (odd >= 0) throw new DeckError(`${file}, line ${odd + 1}: invalid UTF-8; retype the line and save as UTF-8`);
   if (file.endsWith('.ts')) await checkCode(root, file, text);
   if (file.endsWith('.css')) await checkStyles(file, text, tell);
 }

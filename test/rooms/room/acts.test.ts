@@ -19,7 +19,11 @@ function begin(act: ActName, closed?: number): (seconds: number, beliefs: string
 test('a cut says what is so now, for how long, and then which answer was right', () => {
   const now = begin('cut');
   expect(now(0.1, 'aaaa')).toMatchObject({ say: 'The network is about to be partitioned.', left: 5, right: undefined });
-  expect(now(15, 'aasd')).toMatchObject({ say: expect.stringMatching(/^The network is partitioned, but/), left: 20, right: undefined });
+  expect(now(15, 'aasd')).toMatchObject({
+    say: expect.stringMatching(/^The network is partitioned, but/),
+    left: 20,
+    right: undefined,
+  });
   expect(now(34.9, 'dadd')).toMatchObject({ left: 1, right: undefined });
   const after = now(36, 'aaaa');
   expect(after).toMatchObject({ say: 'The partition has healed. Which nodes are still considered dead?', right: 2 });

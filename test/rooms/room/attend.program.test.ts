@@ -27,9 +27,9 @@ function codeWith(line: string, files = {} as Record<string, string | Buffer>): 
 test.each<[string, string, string, Record<string, string | Buffer>?]>([
   ['throws', `if (event.type === 'round') throw new TypeError('no such peer');`, 'no such peer'],
   ['has a typo', 'const = 1;', 'step 04: syntax error: Expected identifier but found "=" (line '],
-  ['never comes back', `if (event.type === 'round') for (;;);`, 'a loop in it never ends'],
+  ['never comes back', `if (event.type === 'round') for (;;);`, 'it is stuck in an infinite loop'],
   ['has a conflict', '<<<<<<< HEAD', 'rumor-decay.ts has git merge conflict markers'],
-  ['has a helper in UTF-16', '', 'util.ts, which is saved in UTF-16', { 'util.ts': Buffer.from('\uFEFF;', 'utf16le') }],
+  ['has a UTF-16 helper', '', 'util.ts, which is encoded as UTF-16', { 'util.ts': Buffer.from('\uFEFF;', 'utf16le') }],
   ['has a helper outside', '', 'imports util.ts, which is outside steps/', { '../../util.ts': '' }],
 ])('where step 04 %s, its owner is told, and goes on with the reference', async (_what, line, why, files) => {
   const relay = await openRelay({ host: '127.0.0.1', port: 0 });

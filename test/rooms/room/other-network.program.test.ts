@@ -28,8 +28,8 @@ test.runIf(HAS_NETWORKS)('the invitation follows the instructor to a hotspot', a
   const { lines, move } = onWifi('room --secret abc');
   const invitations: string[] = [];
   for await (const line of lines) {
-    if (!line.includes('type: ')) continue;
-    if (invitations.push(line.replace(/.*type: /, '')) === 2) break;
+    if (!line.includes('with: ')) continue;
+    if (invitations.push(line.replace(/.*with: /, '')) === 2) break;
     move();
   }
   expect(invitations).toEqual(['node rumor room 192.168.1.5 abc', 'node rumor room 172.20.10.2 abc']);
@@ -52,7 +52,7 @@ test.runIf(HAS_NETWORKS).each(['192.168.1.5', 'wlan0'])('a room at %s says when 
   const { lines, move } = onWifi(`room --host ${host}`);
   let last = '';
   for await (last of lines) {
-    if (last.includes('type: ')) move();
+    if (last.includes('with: ')) move();
     if (last.includes('no longer')) break;
   }
   expect(last).toContain('no longer has the address 192.168.1.5');
@@ -62,7 +62,7 @@ test.runIf(HAS_NETWORKS)('a second address that comes later is named too', async
   const { lines, move } = onWifi('room');
   let last = '';
   for await (last of lines) {
-    if (last.includes('type: ')) move(HOTSPOT);
+    if (last.includes('with: ')) move(HOTSPOT);
     if (last.includes('--host')) break;
   }
   expect(last).toContain('--host 172.20.10.2');
@@ -84,7 +84,7 @@ test.runIf(HAS_NETWORKS)('a room warns when the network has gone', async () => {
   const { lines, move } = onWifi('room');
   let last = '';
   for await (last of lines) {
-    if (last.includes('type: ')) move('ip address flush dev wlan0');
+    if (last.includes('with: ')) move('ip address flush dev wlan0');
     if (last.includes('cannot reach')) break;
   }
   expect(last).toContain('cannot reach');
@@ -95,5 +95,5 @@ test.runIf(HAS_NETWORKS)('an open cluster does not take its own address for the 
   const { lines } = onWifi(`cluster --open ${seeds} --nodes 1 --code solutions --round 100 --rounds 1`);
   let last = '';
   for await (last of lines);
-  expect(last).toContain('nobody at 127.0.0.1:9 answered');
+  expect(last).toContain('no response from 127.0.0.1:9');
 });

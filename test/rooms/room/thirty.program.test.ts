@@ -39,7 +39,7 @@ async function startWall(room: Room): Promise<Opened> {
   wall.stdout!.on('data', (data: Buffer) => (said += data.toString()));
   wall.stderr!.on('data', (data: Buffer) => (said += data.toString()));
   for (;;) {
-    const [, page, line] = /projector: (\S+)\nOthers type: node rumor (.*)\n/.exec(said) ?? [];
+    const [, page, line] = /projector: (\S+)\nJoin with: node rumor (.*)\n/.exec(said) ?? [];
     if (page !== undefined && line !== undefined) return { page, line: line.split(' '), wall };
     if (wall.exitCode !== null) throw new Error(`the wall ended: ${said}`);
     await once(wall.stdout!, 'data');
@@ -132,7 +132,7 @@ test.skipIf(notHere !== undefined)('thirty join by UDP, relay and phone, and pla
     await wall.until(alive(MOST));
 
     await play('x');
-    await wall.until(`document.getElementById('say').textContent.includes('3 of 10')`);
+    await wall.until(`document.getElementById('say').textContent.includes('30%')`);
     await wall.until(alive(MOST));
 
     program.kill('SIGTERM');

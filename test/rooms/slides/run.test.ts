@@ -107,7 +107,7 @@ describe('a change while the picture stands', () => {
     expect(run.said).toBe('No partition: all nodes are on the same side of that line.');
     for (const seed of [1e20, -3, 2.5, NaN]) {
       expect(run.turn('seed', seed)).toBe(false);
-      expect(run.said).toMatch(/^seed is .*; allowed: a whole number of at least 0\. The setting was not changed\.$/);
+      expect(run.said).toMatch(/^seed is .*; expected an integer of at least 0\. The setting was not changed\.$/);
     }
     expect(run.settings.seed).toBe(1);
   });
@@ -136,7 +136,7 @@ describe('a curve', () => {
     ['kill', { 'aware of the crash': 'sees a failure' }],
     ['lossy', { 'falsely declared dead': 'falsely dead' }],
     ['slow', { 'false positives': 'falsely dead', suspicions: 'suspected' }],
-    ['deleted', { 'holds “a”': 'holds “a”', 'tombstone': 'tombstone' }],
+    ['deleted', { 'holds “a”': 'holds “a”', 'saw the delete': 'saw the delete' }],
   ])('of “%s” has the colour of the nodes that it counts, and of no others', (picked, same) => {
     const run = picture(picked);
     const { all } = looksOf(run.settings, run.film!.values.map(({ value }) => value));

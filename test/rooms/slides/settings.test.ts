@@ -38,8 +38,8 @@ test('an attribute that cannot be read is named', () => {
   expect(() => readSettings(picture({ kill: '17' }))).toThrow('--kill 17: expected NODE@ROUND');
 });
 
-test('the README of the deck lists every attribute, and what can be turned', () => {
-  const table = readFileSync(join(ROOT, 'slides', 'README.md'), 'utf8').split('\n').filter((line) => line.startsWith('|'));
+test('the manual lists every attribute, and what can be turned', () => {
+  const table = readFileSync(join(ROOT, 'docs', 'slides.md'), 'utf8').split('\n').filter((line) => line.startsWith('|'));
   const flags = [...KNOB_NAMES.map((name) => knobRow(name).flag), ...FAULT_FLAGS.map(({ name }) => name)];
   for (const flag of flags) expect(table.filter((line) => line.split('|')[1]!.includes(`\`${flag}\``)), flag).toHaveLength(1);
   expect(table.find((line) => line.startsWith('| `knobs`'))).toContain(`\`${TURNED_ON_SLIDES.join(' ')}\``);
