@@ -1,9 +1,8 @@
-import { isAbsolute, join, relative } from 'node:path';
+import { isAbsolute, relative } from 'node:path';
 import { Refusal } from '../host/refusal.ts';
 import { tellMisnamed } from './missing-file.js';
 import { ROOT } from './root.ts';
 import { slashed } from './slashed.ts';
-import { fileOf, STEPS } from './steps.ts';
 
 /** The file system refused something. The message is one sentence: which file, and why. */
 export class FileTrouble extends Refusal {}
@@ -41,6 +40,8 @@ function isUnmade({ code, syscall }: NodeJS.ErrnoException): boolean {
   return code === 'ENOENT' && syscall === 'mkdir';
 }
 
+const SOLUTION = /^solutions\/\d\d-[^/]+\/[^/]+\.ts$/;
+
 const UNMADE = 'cannot create a folder there';
 
 /** A sentence in place of what the file system answered; undefined for any other error. `target`: the file that could not be written. */
@@ -52,8 +53,8 @@ export function fileTrouble(error: unknown, target?: string): FileTrouble | unde
   if (target !== undefined) return new FileTrouble(`${nameOf(target)} cannot be written: ${reason} (${code})`);
   const misnamed = code === 'ENOENT' && syscall === 'open' && path !== undefined && tellMisnamed(ROOT, path);
   if (misnamed) return new FileTrouble(misnamed);
-  if (code === 'ENOENT' && STEPS.some((step) => path === join(ROOT, 'solutions', fileOf(step)))) {
-    return new FileTrouble(`this command needs ${nameOf(path!)}, which is missing: ask your instructor for it`);
+  if (code === 'ENOENT' && path !== undefined && SOLUTION.test(nameOf(path))) {
+    return new FileTrouble(`this command needs ${nameOf(path)}, which is missing: ask your instructor for it`);
   }
   if (path !== undefined) return new FileTrouble(`${nameOf(path)}: ${isUnmade(error) ? UNMADE : reason} (${code})`);
   // Node names no file once it is open. Ports and streams are written to as well, but fail for other reasons.
