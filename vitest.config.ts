@@ -1,10 +1,10 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
-import { readableSteps } from './src/course/readable-steps.ts';
-import { codeFrom } from './src/verdict/code-plugin.ts';
-import { guardedEnv, guardedPool } from './src/verdict/guarded-pool.ts';
-import { noWebFonts } from './src/verdict/no-web-fonts.ts';
-import { stepTests } from './src/verdict/step-tests.ts';
+import { readableSteps } from './src/course/source/readable-steps.ts';
+import { codeFrom } from './src/runner/tests/code-plugin.ts';
+import { guardedEnv, guardedPool } from './src/runner/tests/guarded-pool.ts';
+import { noWebFonts } from './src/runner/tests/no-web-fonts.ts';
+import { stepTests } from './src/runner/tests/step-tests.ts';
 
 const root = import.meta.dirname;
 
@@ -15,13 +15,13 @@ const PATIENT = { testTimeout: 600_000, hookTimeout: 600_000 };
 const SHARED = { isolate: false };
 
 /** On a USB stick, a Mac puts a file `._name` beside each of ours: no test begins with a dot. */
-const ROOMS = ['test/rooms/**/[^.]*.test.ts'];
+const ROOMS = ['test/unit/**/[^.]*.test.ts'];
 
 /** Attacks on the grader, each in processes of its own: some minutes, and so a project of their own. */
-const INSTRUCTOR = ['test/rooms/{grade,classroom}/**/[^.]*.test.ts'];
+const INSTRUCTOR = ['test/unit/{grade,classroom/deck,classroom/kit}/**/[^.]*.test.ts', 'test/unit/classroom/[^.]*.test.ts'];
 
 /** What needs programs, terminals and test runners of its own: most of what all tests cost. CI runs it whole; `npm test` keeps one walk. */
-const PROGRAMS = ['test/rooms/**/[^.]*.program.test.ts'];
+const PROGRAMS = ['test/unit/**/[^.]*.program.test.ts'];
 
 /** Often they wait for what they have started: one worker more than cores leaves no core idle meanwhile. Vitest wants a place in its order for that. */
 const WAITING = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder: 1 } };

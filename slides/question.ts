@@ -1,4 +1,4 @@
-/** A question of a lesson, as src/course/questions.ts reads it. */
+/** A question of a lesson, as src/course/content/questions.ts reads it. */
 export interface Question {
   readonly text: string;
   /** The answers a, b and c. None where the lesson asks nothing any more. */

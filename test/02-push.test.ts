@@ -1,5 +1,5 @@
 import type { Merge, NodeId, NodeSetup, Update } from '../src/gossip/types.ts';
-import { brief } from '../src/host/brief.ts';
+import { brief } from '../src/platform/text/brief.ts';
 import { DEFAULTS, defineScenario } from '../src/sim/scenario.ts';
 import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, push, type Push } from '../steps/02-push/push.ts';

@@ -1,5 +1,5 @@
 import type { Update } from '../src/gossip/types.ts';
-import { brief } from '../src/host/brief.ts';
+import { brief } from '../src/platform/text/brief.ts';
 import { defineScenario, type Write } from '../src/sim/scenario.ts';
 import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, isNewer, merge } from '../steps/03-merge/merge.ts';

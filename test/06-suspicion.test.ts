@@ -1,5 +1,5 @@
 import type { Belief, NodeId, NodeSetup, Update } from '../src/gossip/types.ts';
-import { brief } from '../src/host/brief.ts';
+import { brief } from '../src/platform/text/brief.ts';
 import type { Fault } from '../src/sim/scenario.ts';
 import type { Push } from '../steps/02-push/push.ts';
 import type { Ping } from '../steps/05-failure-detection/failure-detection.ts';

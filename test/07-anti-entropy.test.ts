@@ -1,5 +1,5 @@
 import type { NodeId, NodeSetup, Update } from '../src/gossip/types.ts';
-import { brief } from '../src/host/brief.ts';
+import { brief } from '../src/platform/text/brief.ts';
 import type { Fault } from '../src/sim/scenario.ts';
 import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, type Delta, type Digest, type RepairMessage, type Version } from '../steps/07-anti-entropy/anti-entropy.ts';

@@ -1,5 +1,5 @@
 import type { Belief, Effect, GossipEvent, NodeId, StoringNode, Update } from '../src/gossip/types.ts';
-import { brief } from '../src/host/brief.ts';
+import { brief } from '../src/platform/text/brief.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../src/sim/knobs.ts';
 import type { RepairMessage } from '../steps/07-anti-entropy/anti-entropy.ts';
 import { createNode, decode, encode, run, type Member } from '../steps/08-cluster/cluster.ts';

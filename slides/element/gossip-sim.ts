@@ -1,18 +1,18 @@
 import type { Scenario } from '../../src/sim/scenario.ts';
-import type { TraceListener } from '../../src/host/trace.ts';
-import { Answers } from '../model/answer.ts';
+import type { TraceListener } from '../../src/host/node/trace.ts';
+import { Answers } from '../../src/canvas/model/answer.ts';
 import { codeWanted, loadNode, whenCodeChanges } from '../model/code.ts';
-import type { Film } from '../model/film.ts';
-import type { Playhead } from '../model/playhead.ts';
-import { Run } from '../model/run.ts';
-import type { Across, RunState } from '../model/run-state.ts';
-import { readSettings, type Stop } from '../model/settings.ts';
-import { freeAfterPointer, keepKeys } from './controls.ts';
-import { heightsSoFar } from './curves.ts';
-import { countWords, Layout, type Actions } from './layout.ts';
-import { Picture } from './picture.ts';
-import { listenToPointer } from './pointer.ts';
-import { Ticker } from './ticker.ts';
+import type { Film } from '../../src/canvas/model/film.ts';
+import type { Playhead } from '../../src/canvas/model/playhead.ts';
+import { Run } from '../../src/canvas/model/run.ts';
+import type { Across, RunState } from '../../src/canvas/model/run-state.ts';
+import { readSettings, type Stop } from '../../src/canvas/model/settings.ts';
+import { freeAfterPointer, keepKeys } from '../../src/canvas/draw/controls.ts';
+import { heightsSoFar } from '../../src/canvas/draw/curves.ts';
+import { countWords, Layout, type Actions } from '../../src/canvas/draw/layout.ts';
+import { Picture } from '../../src/canvas/draw/picture.ts';
+import { listenToPointer } from '../../src/canvas/draw/pointer.ts';
+import { Ticker } from '../../src/canvas/draw/ticker.ts';
 
 /** A run was used by hand; a run has moved on. Whoever shows the same run listens. */
 export const USED = 'gossip-used';

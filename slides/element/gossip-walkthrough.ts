@@ -1,8 +1,8 @@
 import type { NodeId } from '../../src/gossip/types.ts';
 import { loadNode } from '../model/code.ts';
-import { readSettings, scenarioOf } from '../model/settings.ts';
+import { readSettings, scenarioOf } from '../../src/canvas/model/settings.ts';
 import { parseScript, traceWalkthrough, type Row } from '../model/walkthrough.ts';
-import { el } from './controls.ts';
+import { el } from '../../src/canvas/draw/controls.ts';
 import './walkthrough.css';
 
 /**

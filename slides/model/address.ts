@@ -1,5 +1,5 @@
-import { attributesOf } from '../../src/course/run/link.ts';
-import { standardScenario, type Step } from '../../src/course/steps.ts';
+import { attributesOf } from '../../src/course/scenario/link.ts';
+import { standardScenario, type Step } from '../../src/course/content/steps.ts';
 
 /** The usual run of the step, changed as the address says. All else in an address is for the deck. */
 export function attributesIn(address: URLSearchParams, step: Step): Record<string, string> {

@@ -1,11 +1,11 @@
-import { nearMiss } from '../../src/course/near-miss.ts';
-import { fileOf, STEPS } from '../../src/course/steps.ts';
+import { nearMiss } from '../../src/course/source/misnamed-steps.ts';
+import { fileOf, STEPS } from '../../src/course/content/steps.ts';
 import type { CreateNode, SelectPeers } from '../../src/gossip/types.ts';
-import { callerNode } from '../../src/host/caller-node.ts';
+import { callerNode } from '../../src/host/node/caller-node.ts';
 import { mistakes } from 'virtual:course';
 import { sortedByCoin } from './coin-sort.ts';
 import * as presenter from './presenter-code.ts';
-import type { Settings } from './settings.ts';
+import type { Settings } from '../../src/canvas/model/settings.ts';
 
 /** Whose code runs: the reference solutions, or the presenter's own (dev server only). */
 export type Code = 'solutions' | 'steps';

@@ -1,8 +1,8 @@
 import type { CreateNode, Message, NodeId, Update } from '../../src/gossip/types.ts';
-import type { TraceEvent } from '../../src/host/trace.ts';
+import type { TraceEvent } from '../../src/host/node/trace.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';
 import { simulate } from '../../src/sim/simulate.ts';
-import { RUMOR } from './film.ts';
+import { RUMOR } from '../../src/canvas/model/film.ts';
 
 /** One line of a walkthrough script: the trace event to show next, and its caption. */
 export interface Cue {

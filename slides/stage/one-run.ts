@@ -1,5 +1,5 @@
-import { STEPS } from '../../src/course/steps.ts';
-import { el } from '../element/controls.ts';
+import { STEPS } from '../../src/course/content/steps.ts';
+import { el } from '../../src/canvas/draw/controls.ts';
 import { attributesIn } from '../model/address.ts';
 
 /** From these steps on there is a `k`, and there are helpers to ask. */

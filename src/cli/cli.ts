@@ -1,11 +1,11 @@
-import { fileTrouble } from '../course/file-trouble.ts';
-import { Refusal } from '../host/refusal.ts';
+import { fileTrouble } from '../platform/fs/file-errors.ts';
+import { Refusal } from '../platform/refusal.ts';
 import { endWithReader } from '../terminal/reader-gone.ts';
 import { helpOf, parse, UsageError, type Commands } from '../terminal/usage.ts';
-import { refuseLostFlags } from './lost-dashes.ts';
+import { refuseLostFlags } from './arguments/lost-dashes.ts';
 import { overview } from './overview.ts';
-import { withPlainDashes } from './plain-dashes.ts';
-import { withoutStrayQuote } from './stray-quote.ts';
+import { withPlainDashes } from './arguments/plain-dashes.ts';
+import { withoutStrayQuote } from './arguments/stray-quote.ts';
 
 /** The commands, loaded when they are asked for: a help page should not wait for a test runner. */
 export const COMMANDS: Commands = {

@@ -4,9 +4,9 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { truePath } from '../course/true-path.js';
+import { truePath } from '../platform/fs/true-path.js';
 import { isPutAway, moveOut } from './move-out.js';
-import { INSTALL_NODE, neededInsteadOf } from './node-version.js';
+import { INSTALL_NODE, neededInsteadOf } from './bootstrap/node-version.js';
 
 /** @param {readonly string[]} argv */
 export async function enter(argv) {

@@ -3,14 +3,14 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { tellMissingFile } from '../course/missing-file.js';
-import { tellBuildFailure } from './build-failure.js';
-import { tellWhatIsMissing } from './packages.js';
-import { refusePath } from './odd-path.js';
-import { isSetUp, setUp } from './set-up.js';
-import { portForUi } from './ui-port.js';
-import { refuseSettings } from './settings.js';
-import { refuseTempFolder } from './temp-folder.js';
+import { tellMissingFile } from '../platform/fs/missing-file.js';
+import { tellBuildFailure } from './bootstrap/build-failure.js';
+import { tellWhatIsMissing } from './bootstrap/packages.js';
+import { refusePath } from './bootstrap/odd-path.js';
+import { isSetUp, setUp } from './bootstrap/set-up.js';
+import { portForUi } from './bootstrap/ui-port.js';
+import { refuseSettings } from './bootstrap/settings.js';
+import { refuseTempFolder } from './bootstrap/temp-folder.js';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
@@ -32,7 +32,7 @@ const EVERYDAY = ['start', 'step', 'list', 'play', 'hint', 'undo', 'help'];
 /** @param {readonly string[]} argv */
 export async function launch(argv) {
   const [command = 'start', ...rest] = argv;
-  if (command === 'doctor') return (await import('./doctor.js')).main(rest);
+  if (command === 'doctor') return (await import('./bootstrap/doctor.js')).main(rest);
   const refusal = refusePath(ROOT) ?? refuseTempFolder();
   if (refusal !== undefined) return tell(refusal);
   const spoiled = refuseSettings(ROOT);

@@ -1,7 +1,7 @@
 // For who has installed the workshop as a package. Plain JavaScript, with imports from Node alone.
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
-import { copyTree } from '../course/copy-tree.js';
+import { copyTree } from '../platform/fs/copy-tree.js';
 
 const NAME = 'rumor-has-it';
 /** What package managers and the system put into an empty folder. */

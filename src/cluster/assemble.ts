@@ -1,11 +1,11 @@
 import type { NodeId, StoringNode, Update } from '../gossip/types.ts';
-import { Observer } from '../host/observer.ts';
-import { SeededRandom } from '../host/random.ts';
-import type { TraceEvent } from '../host/trace.ts';
+import { Observer } from '../host/node/observer.ts';
+import { SeededRandom } from '../host/node/random.ts';
+import type { TraceEvent } from '../host/node/trace.ts';
 import type { NodeKnobs } from '../sim/knobs.ts';
 import type { Unfit } from '../wire/guard.ts';
 import { GuardedNode } from '../wire/guarded-node.ts';
-import type { Seal } from '../wire/seal.ts';
+import type { Seal } from '../wire/encryption.ts';
 import type { Clock, Transport } from '../wire/transport.ts';
 import { WatchedNode } from '../wire/watched-node.ts';
 import { openWorld, ROOM, type Dropped, type WiredWorld } from '../wire/world.ts';

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type BuildFailure, type BuildOptions } from 'esbuild';
-import { Refusal } from '../host/refusal.ts';
-import { removeFile } from '../host/remove.js';
+import { Refusal } from '../platform/refusal.ts';
+import { removeFile } from '../platform/fs/remove.js';
 
 /** Code that cannot be read. */
 class CodeError extends Refusal {

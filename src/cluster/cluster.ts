@@ -1,6 +1,6 @@
 import { networkInterfaces } from 'node:os';
 import type { NodeId, Update } from '../gossip/types.ts';
-import type { Happening, TraceEvent, TraceListener } from '../host/trace.ts';
+import type { Happening, TraceEvent, TraceListener } from '../host/node/trace.ts';
 import type { NodeKnobs } from '../sim/knobs.ts';
 import { addressesOf } from '../wire/own-addresses.ts';
 import { Nursery, type Member } from './members.ts';
@@ -8,7 +8,7 @@ import { lookAt, type Look } from './look.ts';
 import { Numbering } from './numbering.ts';
 import type { Deed } from './script.ts';
 import type { Truth } from './truth.ts';
-import type { Dropping } from './words.ts';
+import type { Dropping } from './ipc-messages.ts';
 
 export interface ClusterOptions {
   /** The program of a member, ready to be run. */

@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { CreateNode, Message, StoringNode, World } from '../gossip/types.ts';
-import { brief } from '../host/brief.ts';
+import { brief } from '../platform/text/brief.ts';
 
 /** What step 08 exports. */
 export interface ClusterCode {

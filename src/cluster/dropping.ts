@@ -1,4 +1,4 @@
-import type { Dropping } from './words.ts';
+import type { Dropping } from './ipc-messages.ts';
 
 const REASONS: Readonly<Record<Dropping['why'], string | undefined>> = {
   key: 'authentication failed (different secret or label, or corrupted in transit)',

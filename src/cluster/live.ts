@@ -1,5 +1,5 @@
 import type { NodeId } from '../gossip/types.ts';
-import { percent } from '../host/percent.ts';
+import { percent } from '../platform/text/percent.ts';
 import { colourLevel, knowsUnicode } from '../terminal/colour.ts';
 import { processIo } from '../terminal/io.ts';
 import { listenToKeys } from '../terminal/keys.ts';
@@ -13,7 +13,7 @@ import type { Cluster } from './cluster.ts';
 import type { Others } from './look.ts';
 import { Reporter, type RoundReport } from './report.ts';
 import type { Deed } from './script.ts';
-import type { Told } from './told.ts';
+import type { Told } from './notices.ts';
 
 const KEYS = ['k kill', '0-9 select', '? help', 's pause', 'b restart', 'w write', 'c partition', 'l loss', 'n add'];
 const HELP = [

@@ -2,7 +2,7 @@ import type { NodeId } from '../gossip/types.ts';
 import type { Member } from './members.ts';
 import type { Numbering, OthersBelief } from './numbering.ts';
 import { errorsOf, survivingWrites, type Truth } from './truth.ts';
-import type { Mind } from './words.ts';
+import type { Mind } from './ipc-messages.ts';
 
 export const HAS_FAILED = 'has failed';
 

@@ -1,22 +1,22 @@
 /** A member of a cluster: one process, one node, one socket. It lives as long as its parent wants it to. */
 import { readSync } from 'node:fs';
 import type { StoringNode, World } from '../gossip/types.ts';
-import { brief } from '../host/brief.ts';
-import { NodeFault } from '../host/node-fault.ts';
-import { SeededRandom } from '../host/random.ts';
-import { ROUND } from '../host/round.ts';
-import type { TraceEvent } from '../host/trace.ts';
+import { brief } from '../platform/text/brief.ts';
+import { NodeFault } from '../host/node/node-fault.ts';
+import { SeededRandom } from '../host/node/random.ts';
+import { ROUND } from '../host/node/round.ts';
+import type { TraceEvent } from '../host/node/trace.ts';
 import { withFaults, NO_FAULTS, type FaultyTransport } from '../wire/faults.ts';
 import { hostOf, writeAddresses } from '../wire/address-book.ts';
-import { sealWith } from '../wire/seal.ts';
+import { sealWith } from '../wire/encryption.ts';
 import { addressesOf } from '../wire/own-addresses.ts';
 import { machineClock } from '../wire/transport.ts';
 import { openUdp, SocketError } from '../wire/udp.ts';
 import type { WiredWorld } from '../wire/world.ts';
 import { assemble, sayGoodbye, statedAddresses } from './assemble.ts';
 import { loadClusterCode, type ClusterCode } from './code.ts';
-import { lookOn } from './endless.ts';
-import type { Birth, Dropping, Order, Said } from './words.ts';
+import { lookOn } from './watchdog.ts';
+import type { Birth, Dropping, Order, Said } from './ipc-messages.ts';
 
 /** How often the parent hears what happened, in milliseconds. */
 const REPORT_EVERY = 100;

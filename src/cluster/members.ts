@@ -1,8 +1,8 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { join } from 'node:path';
 import type { NodeId } from '../gossip/types.ts';
-import { NEVER_ENDS, WATCHDOG, whenEndless } from './endless.ts';
-import type { Birth, Mind, Order, Said } from './words.ts';
+import { NEVER_ENDS, WATCHDOG, whenEndless } from './watchdog.ts';
+import type { Birth, Mind, Order, Said } from './ipc-messages.ts';
 
 const HAS_SIGSTOP = process.platform !== 'win32';
 

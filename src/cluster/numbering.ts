@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import type { Belief, NodeId, Update } from '../gossip/types.ts';
-import type { TraceEvent } from '../host/trace.ts';
-import type { Mind } from './words.ts';
+import type { TraceEvent } from '../host/node/trace.ts';
+import type { Mind } from './ipc-messages.ts';
 
 /** So many ids belong to a machine that draws; it has fewer members. */
 const BLOCK = 1_000;

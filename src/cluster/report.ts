@@ -3,7 +3,7 @@ import { printableName } from '../terminal/printable.ts';
 import type { Cluster } from './cluster.ts';
 import type { Others } from './look.ts';
 import type { PlayedRound } from './play-script.ts';
-import type { Mind } from './words.ts';
+import type { Mind } from './ipc-messages.ts';
 
 /** A round in a few figures. */
 export interface RoundReport extends PlayedRound {

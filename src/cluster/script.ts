@@ -1,5 +1,5 @@
 import type { NodeId } from '../gossip/types.ts';
-import { Refusal } from '../host/refusal.ts';
+import { Refusal } from '../platform/refusal.ts';
 
 /** Something that is done to a cluster at the start of a round. */
 export type Deed = { readonly round: number } & (

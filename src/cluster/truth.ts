@@ -1,5 +1,5 @@
 import type { NodeId, Update } from '../gossip/types.ts';
-import type { Mind } from './words.ts';
+import type { Mind } from './ipc-messages.ts';
 
 /** What is really so: which members live, which are gone, and what has been written. */
 export interface Truth {

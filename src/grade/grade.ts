@@ -1,14 +1,14 @@
-import { STEPS, type Step } from '../course/steps.ts';
-import type { Handed } from './intake/find-submissions.ts';
-import type { Listener } from './intake/people.ts';
-import { findPeople, type Found, type Submission } from './intake/take-in.ts';
-import { judge, openBench, type Bench } from './judge.ts';
-import { inLanes } from './lanes.ts';
+import { STEPS, type Step } from '../course/content/steps.ts';
+import type { Handed } from './submissions/find-submissions.ts';
+import type { Listener } from './submissions/people.ts';
+import { findPeople, type Found, type Submission } from './submissions/take-in.ts';
+import { judge, openBench, type Bench } from './scoring/judge.ts';
+import { inLanes } from './scoring/lanes.ts';
 import type { Report, Shard } from './report/report.ts';
 import type { SubmissionResult } from './result.ts';
-import type { Store } from './store.ts';
-import { findTwins } from './same-files.ts';
-import { mayBeOnePerson } from './same-person.ts';
+import type { Store } from './scoring/result-cache.ts';
+import { findTwins } from './scoring/same-files.ts';
+import { mayBeOnePerson } from './submissions/same-person.ts';
 
 export interface GradeOptions {
   readonly handed: readonly Handed[];

@@ -1,5 +1,5 @@
-import { isDone, required } from '../verdict/outcome.ts';
-import type { System } from './intake/who.ts';
+import { isDone, required } from '../runner/tests/outcome.ts';
+import type { System } from './submissions/who.ts';
 
 /** What one test said about a submission. */
 export interface TestResult {

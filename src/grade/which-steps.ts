@@ -1,4 +1,4 @@
-import { STEPS, type Step } from '../course/steps.ts';
+import { STEPS, type Step } from '../course/content/steps.ts';
 import { UsageError } from '../terminal/usage.ts';
 
 /** The steps that a class did: `1-5`, or `1,3-5`. */

@@ -1,5 +1,5 @@
-import { brief } from '../host/brief.ts';
-import { Refusal } from '../host/refusal.ts';
+import { brief } from '../platform/text/brief.ts';
+import { Refusal } from '../platform/refusal.ts';
 
 /** A scenario that cannot be played. The message names the field, the value, and what is allowed. */
 export class ScenarioError extends Refusal {

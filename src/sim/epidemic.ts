@@ -1,5 +1,5 @@
 import type { CreateNode, Effect, GossipNode, Message, NodeId } from '../gossip/types.ts';
-import { withHandle } from '../host/with-handle.ts';
+import { withHandle } from '../host/node/with-handle.ts';
 import type { Scenario } from './scenario.ts';
 import { Simulation } from './simulate.ts';
 

@@ -1,5 +1,5 @@
 import type { Decay, NodeSetup, ProbeOrder } from '../gossip/types.ts';
-import { ROUND } from '../host/round.ts';
+import { ROUND } from '../host/node/round.ts';
 import { choice, fraction, limit, span, whole, type Kind } from './kinds.ts';
 
 /** What a node is told besides who it is. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '../gossip/types.ts';
-import { ROUND } from '../host/round.ts';
+import { ROUND } from '../host/node/round.ts';
 import type { LinkFault } from './scenario.ts';
 
 type Group = ReadonlySet<NodeId> | 'all';

@@ -1,6 +1,6 @@
 import type { NodeId } from '../gossip/types.ts';
-import { SeededRandom } from '../host/random.ts';
-import { ROUND } from '../host/round.ts';
+import { SeededRandom } from '../host/node/random.ts';
+import { ROUND } from '../host/node/round.ts';
 import { Network } from './network.ts';
 import { lastScripted, type Scenario } from './scenario.ts';
 

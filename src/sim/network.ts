@@ -1,5 +1,5 @@
 import type { NodeId, Random } from '../gossip/types.ts';
-import type { LossReason } from '../host/trace.ts';
+import type { LossReason } from '../host/node/trace.ts';
 import { Links } from './links.ts';
 import type { Scenario } from './scenario.ts';
 

@@ -1,10 +1,10 @@
 import type { CreateNode, Effect, GossipEvent, GossipNode, Message, NodeId } from '../gossip/types.ts';
-import { NodeCaller } from '../host/answer.ts';
-import { turns } from '../host/turns.ts';
-import { Observer } from '../host/observer.ts';
-import { SeededRandom } from '../host/random.ts';
-import { ROUND } from '../host/round.ts';
-import type { TraceListener } from '../host/trace.ts';
+import { NodeCaller } from '../host/node/validate-effects.ts';
+import { turns } from '../host/watchdog/turns.ts';
+import { Observer } from '../host/node/observer.ts';
+import { SeededRandom } from '../host/node/random.ts';
+import { ROUND } from '../host/node/round.ts';
+import type { TraceListener } from '../host/node/trace.ts';
 import type { Batch } from './event-queue.ts';
 import { fetchAhead } from './fetch-ahead.ts';
 import { nodeKnobs, type NodeKnobs } from './knobs.ts';

@@ -1,11 +1,11 @@
 import type { GossipNode, Message, NodeId } from '../gossip/types.ts';
-import type { Surroundings } from '../host/answer.ts';
-import { brief } from '../host/brief.ts';
-import { LentMembers } from '../host/lent-members.ts';
-import { NodeFault } from '../host/node-fault.ts';
-import type { Observer } from '../host/observer.ts';
-import { SeededRandom } from '../host/random.ts';
-import type { LossReason } from '../host/trace.ts';
+import type { Surroundings } from '../host/node/validate-effects.ts';
+import { brief } from '../platform/text/brief.ts';
+import { LentMembers } from '../host/node/lent-members.ts';
+import { NodeFault } from '../host/node/node-fault.ts';
+import type { Observer } from '../host/node/observer.ts';
+import { SeededRandom } from '../host/node/random.ts';
+import type { LossReason } from '../host/node/trace.ts';
 import { EventQueue } from './event-queue.ts';
 import { Network } from './network.ts';
 import type { Scenario } from './scenario.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../gossip/types.ts';
-import type { TraceEvent } from '../host/trace.ts';
+import type { TraceEvent } from '../host/node/trace.ts';
 
 /** Reads off a trace how often somebody who is up believes somebody dead who is up, too. */
 export class WrongPairs {

@@ -1,5 +1,5 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
-import { Refusal } from '../host/refusal.ts';
+import { Refusal } from '../platform/refusal.ts';
 
 /** Something was asked for that does not exist or makes no sense. The message is one clear sentence. */
 export class UsageError extends Refusal {

@@ -1,5 +1,5 @@
 import type { NodeId } from '../gossip/types.ts';
-import { percent } from '../host/percent.ts';
+import { percent } from '../platform/text/percent.ts';
 import type { Film, Frame } from './film/film.ts';
 import { decays, isDown, messagesOf } from './film/reading.ts';
 import { ascii } from '../terminal/line.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../gossip/types.ts';
-import { sentenceOf } from '../host/brief.ts';
+import { sentenceOf } from '../platform/text/brief.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { colourLevel, knowsUnicode, wantsPlain, type ColourLevel } from '../terminal/colour.ts';
 import type { Film } from './film/film.ts';

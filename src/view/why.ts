@@ -1,7 +1,7 @@
 import type { NodeId } from '../gossip/types.ts';
 import { cut, line, type Line, type Size } from '../terminal/line.ts';
-import { drawColumns } from './columns/columns.ts';
-import { howItKnows } from './columns/how-it-knows.ts';
+import { drawColumns } from './sequence/columns.ts';
+import { howItKnows } from './sequence/how-it-knows.ts';
 import type { Film } from './film/film.ts';
 import { subjectOf } from './film/reading.ts';
 

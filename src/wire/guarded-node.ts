@@ -1,5 +1,5 @@
 import type { Effect, GossipEvent, Message, NodeId, StoringNode, Update } from '../gossip/types.ts';
-import { NodeCaller } from '../host/answer.ts';
+import { NodeCaller } from '../host/node/validate-effects.ts';
 import { Guard, type Unfit } from './guard.ts';
 import { OuterNode } from './outer-node.ts';
 

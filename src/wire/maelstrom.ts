@@ -1,8 +1,8 @@
 import type { Readable, Writable } from 'node:stream';
 import type { CreateNode, GossipEvent, GossipNode, Message, NodeId, NodeSetup } from '../gossip/types.ts';
-import { NodeCaller } from '../host/answer.ts';
-import { SeededRandom } from '../host/random.ts';
-import { ROUND } from '../host/round.ts';
+import { NodeCaller } from '../host/node/validate-effects.ts';
+import { SeededRandom } from '../host/node/random.ts';
+import { ROUND } from '../host/node/round.ts';
 import { readEnvelopes, writeEnvelope, type Envelope } from './streams.ts';
 import type { Clock } from './transport.ts';
 

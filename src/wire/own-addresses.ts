@@ -2,7 +2,7 @@ import { lookup } from 'node:dns/promises';
 import { readFileSync } from 'node:fs';
 import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
 import { isIPv4, isIPv6, SocketAddress } from 'node:net';
-import { isTunnel, PHYSICAL } from './cards.js';
+import { isTunnel, PHYSICAL } from './network-interfaces.js';
 import type { Address } from './transport.ts';
 
 type Interfaces = NodeJS.Dict<NetworkInterfaceInfo[]>;

@@ -1,5 +1,5 @@
 import type { Effect, GossipEvent, Message, NodeId, StoringNode, Update } from '../gossip/types.ts';
-import type { Observer } from '../host/observer.ts';
+import type { Observer } from '../host/node/observer.ts';
 import { OuterNode } from './outer-node.ts';
 
 /** A node whose observer tells what it sends, hears, learns and believes, as in the simulator. What gets lost, nobody can tell. */

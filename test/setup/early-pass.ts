@@ -3,8 +3,8 @@
  * need not wait for the tests of further tasks, nor for Vitest to put things away.
  */
 import { afterEach } from 'vitest';
-import { tellPass } from '../../src/verdict/heartbeat.ts';
-import { FURTHER } from '../../src/verdict/outcome.ts';
+import { tellPass } from '../../src/runner/tests/heartbeat.ts';
+import { FURTHER } from '../../src/runner/tests/outcome.ts';
 
 const isRequired = ({ name }: { readonly name: string }): boolean => !name.startsWith(FURTHER);
 let passed = 0;

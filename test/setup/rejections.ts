@@ -4,9 +4,9 @@
  * learner would read that all tests pass, and wait.
  */
 import { afterAll, afterEach } from 'vitest';
-import { brief } from '../../src/host/brief.ts';
-import { tellFailure } from '../../src/verdict/heartbeat.ts';
-import { FURTHER } from '../../src/verdict/outcome.ts';
+import { brief } from '../../src/platform/text/brief.ts';
+import { tellFailure } from '../../src/runner/tests/heartbeat.ts';
+import { FURTHER } from '../../src/runner/tests/outcome.ts';
 import { explained } from '../support/step-test.ts';
 
 const EVENT = 'unhandledRejection';

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { deckOf, pathIn, SECTIONS } from '../../slides/sections.ts';
 import { minutesOf, slidesOf, textOf, type Path } from '../../slides/slides.ts';
 import { repositoryOf } from '../../src/classroom/deck/repository.ts';
-import { questionsOf } from '../../src/course/questions.ts';
-import { fileOf, STEPS } from '../../src/course/steps.ts';
+import { questionsOf } from '../../src/course/content/questions.ts';
+import { fileOf, STEPS } from '../../src/course/content/steps.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const folder = `${root}slides/content/`;

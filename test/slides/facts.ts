@@ -1,4 +1,4 @@
-import type { Totals } from '../../slides/model/frame.ts';
+import type { Totals } from '../../src/canvas/model/frame.ts';
 
 /** A round in which a picture stops, and what it says there. */
 export interface Moment extends Omit<Totals, 'calls'> {

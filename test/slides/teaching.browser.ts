@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from 'vitest';
 import type { GossipSim } from '../../slides/element/gossip-sim.ts';
-import { ROOT } from '../../src/course/root.ts';
+import { ROOT } from '../../src/platform/fs/root.ts';
 import { goTo, openBrowser, openDeck, settled, SIZES, SKIP, slideCalled } from './open.ts';
 
 const PROBE = 'An indirect probe gets a second opinion';

@@ -1,9 +1,9 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest';
 import type { GossipSim } from '../../slides/element/gossip-sim.ts';
-import { loadCode } from '../../src/course/load-code.ts';
-import { RUN_FLAGS, wantedRun } from '../../src/course/run/wanted-run.ts';
-import { STEPS } from '../../src/course/steps.ts';
+import { loadCode } from '../../src/course/source/load-code.ts';
+import { RUN_FLAGS, wantedRun } from '../../src/course/scenario/wanted-run.ts';
+import { STEPS } from '../../src/course/content/steps.ts';
 import { simulate } from '../../src/sim/simulate.ts';
 import { parse } from '../../src/terminal/usage.ts';
 import { openBrowser, openDeck, SKIP } from './open.ts';

@@ -1,4 +1,4 @@
-import { FURTHER } from '../../src/verdict/outcome.ts';
+import { FURTHER } from '../../src/runner/tests/outcome.ts';
 import { test } from './step-test.ts';
 
 /** A test of a further task: shown, and not needed to go on. */

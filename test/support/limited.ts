@@ -1,5 +1,5 @@
 import type { CreateNode, Message } from '../../src/gossip/types.ts';
-import { withHandle } from '../../src/host/with-handle.ts';
+import { withHandle } from '../../src/host/node/with-handle.ts';
 
 /** How much the nodes of one run may send, and how much they wanted to. */
 export interface Budget {

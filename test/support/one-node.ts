@@ -1,6 +1,6 @@
 import type { CreateNode, GossipEvent, GossipNode, Message, NodeId, NodeSetup } from '../../src/gossip/types.ts';
-import { brief } from '../../src/host/brief.ts';
-import { ROUND } from '../../src/host/round.ts';
+import { brief } from '../../src/platform/text/brief.ts';
+import { ROUND } from '../../src/host/node/round.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../../src/sim/knobs.ts';
 import { seeded } from './seed.ts';
 import { numbered } from './show.ts';

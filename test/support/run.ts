@@ -3,9 +3,9 @@ import type { CreateNode, Message } from '../../src/gossip/types.ts';
 import { Meter, type Metrics } from '../../src/sim/metrics.ts';
 import { defineScenario, type Scenario } from '../../src/sim/scenario.ts';
 import { Simulation } from '../../src/sim/simulate.ts';
-import type { TraceEvent } from '../../src/host/trace.ts';
-import { replayCommand, type Spot } from '../../src/course/run/replay.ts';
-import { STEPS, standardScenario } from '../../src/course/steps.ts';
+import type { TraceEvent } from '../../src/host/node/trace.ts';
+import { replayCommand, type Spot } from '../../src/course/scenario/replay.ts';
+import { STEPS, standardScenario } from '../../src/course/content/steps.ts';
 import { seed } from './seed.ts';
 
 const ROOT = resolve(import.meta.dirname, '..', '..');

@@ -1,5 +1,5 @@
 import type { NodeId, World } from '../../src/gossip/types.ts';
-import { brief } from '../../src/host/brief.ts';
+import { brief } from '../../src/platform/text/brief.ts';
 import { VirtualClock } from '../../src/wire/memory.ts';
 import { seeded } from './seed.ts';
 import { ensure } from './step-test.ts';

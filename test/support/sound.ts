@@ -1,6 +1,6 @@
 import type { Effect, GossipEvent, GossipNode, Message } from '../../src/gossip/types.ts';
-import { brief } from '../../src/host/brief.ts';
-import { callOf } from '../../src/host/node-fault.ts';
+import { brief } from '../../src/platform/text/brief.ts';
+import { callOf } from '../../src/host/node/node-fault.ts';
 import { ensure, type Explanation } from './step-test.ts';
 import { strayField } from './stray-field.ts';
 

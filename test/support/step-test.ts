@@ -3,11 +3,11 @@
  * with a message that is written for the person who reads it.
  */
 import { test as vitestTest } from 'vitest';
-import { EndlessError, stopIfEndless } from '../../src/host/endless.ts';
-import { FURTHER } from '../../src/verdict/outcome.ts';
-import { explanationText, type Explanation as Told } from '../../src/verdict/explanation.ts';
-import { beat, patienceSeconds, tellFailure } from '../../src/verdict/heartbeat.ts';
-import { withoutWorld } from '../../src/host/without-world.ts';
+import { EndlessError, stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
+import { FURTHER } from '../../src/runner/tests/outcome.ts';
+import { explanationText, type Explanation as Told } from '../../src/runner/tests/explanation.ts';
+import { beat, patienceSeconds, tellFailure } from '../../src/runner/tests/heartbeat.ts';
+import { withoutWorld } from '../../src/host/node/forbid-globals.ts';
 import { underEachOuterSeed } from './seed.ts';
 
 /** What a failure tells the learner. The command that shows the run is asked for only when the test fails: it may write a file. */

@@ -1,4 +1,4 @@
-import { brief } from '../../src/host/brief.ts';
+import { brief } from '../../src/platform/text/brief.ts';
 import type { Explanation } from './step-test.ts';
 
 /** What an update holds, and each kind of message beside its type. */

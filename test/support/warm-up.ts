@@ -1,4 +1,4 @@
-import { stopIfEndless } from '../../src/host/endless.ts';
+import { stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
 import { Epidemic } from '../../src/sim/epidemic.ts';
 import { defineScenario } from '../../src/sim/scenario.ts';
 import { run } from './run.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { fileOf, STEPS } from '../../src/course/steps.ts';
+import { fileOf, STEPS } from '../../src/course/content/steps.ts';
 import { nodeVersion, putCheckout, readThere, whyNot, windows } from './wine.ts';
 
 const RUMOR = 'rumor';

@@ -2,9 +2,9 @@ import { execFileSync, spawn } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { removeFolder } from '../../src/host/remove.js';
-import { ROOT } from '../../src/course/root.ts';
-import { putStarters } from '../rooms/support/code-folder.ts';
+import { removeFolder } from '../../src/platform/fs/remove.js';
+import { ROOT } from '../../src/platform/fs/root.ts';
+import { putStarters } from '../unit/support/code-folder.ts';
 
 /** The folder that setup.sh fills. */
 const HOME = process.env['RUMOR_WINE'] ?? join(homedir(), '.cache', 'rumor-has-it', 'wine');

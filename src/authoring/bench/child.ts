@@ -1,7 +1,7 @@
 /** The process that measures one step at one size: what one size leaves behind cannot slow the next. */
-import { loadCode } from '../../course/load-code.ts';
-import { STEPS } from '../../course/steps.ts';
-import { sentenceOf } from '../../host/brief.ts';
+import { loadCode } from '../../course/source/load-code.ts';
+import { STEPS } from '../../course/content/steps.ts';
+import { sentenceOf } from '../../platform/text/brief.ts';
 import { measure, type Measured, type MeasuredStep } from './measure.ts';
 
 export interface Task {

@@ -1,8 +1,8 @@
 import type { Film } from '../../view/film/film.ts';
 import type { Size } from '../../terminal/line.ts';
 import { measureFrames, type FrameCost } from './frame-cost.ts';
-import { record } from '../../recording/record.ts';
-import { standardScenario, STEPS } from '../../course/steps.ts';
+import { record } from '../../runner/playback/record.ts';
+import { standardScenario, STEPS } from '../../course/content/steps.ts';
 
 const SIZES: readonly Size[] = [{ columns: 80, rows: 24 }, { columns: 200, rows: 60 }];
 const NODES: readonly number[] = [40, 1000];

@@ -1,8 +1,8 @@
 import type { NodeId, Random } from '../../gossip/types.ts';
 import { encodeEnvelope, MOST_ID } from '../../wire/envelope.ts';
 import { MOST_BYTES } from '../../wire/limits.ts';
-import { MOST_PARTS } from '../../wire/parts.ts';
-import type { Seal } from '../../wire/seal.ts';
+import { MOST_PARTS } from '../../wire/fragments.ts';
+import type { Seal } from '../../wire/encryption.ts';
 
 /** What a node might say, as a start for what none would. */
 const MESSAGES = [

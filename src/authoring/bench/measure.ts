@@ -1,7 +1,7 @@
 import type { CreateNode } from '../../gossip/types.ts';
 import { defineScenario } from '../../sim/scenario.ts';
 import { Simulation } from '../../sim/simulate.ts';
-import { pushLoop, rumorLoop } from './yardstick.ts';
+import { pushLoop, rumorLoop } from './bare-loop.ts';
 
 /** The steps that are measured: push until everybody knows, and rumor mongering until it is silent. */
 export type MeasuredStep = 2 | 4;

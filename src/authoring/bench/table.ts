@@ -1,4 +1,4 @@
-import { STEPS } from '../../course/steps.ts';
+import { STEPS } from '../../course/content/steps.ts';
 import type { MeasuredGroup } from './measure.ts';
 
 const COLUMNS = [16, 10, 12, 10, 14, 14, 8, 12, 9];

@@ -2,12 +2,12 @@
 import { spawn } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
-import { watchFiles } from '../../learner/loop/watcher.ts';
-import { ROOT } from '../../course/root.ts';
-import { fileOf, type Step } from '../../course/steps.ts';
-import { graderOf } from '../../grade/second-opinion.ts';
-import { isDone } from '../../verdict/outcome.ts';
-import { TestRunner } from '../../verdict/runner.ts';
+import { watchFiles } from '../../learner/watch/watcher.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { fileOf, type Step } from '../../course/content/steps.ts';
+import { graderOf } from '../../grade/hand-in/second-opinion.ts';
+import { isDone } from '../../runner/tests/outcome.ts';
+import { TestRunner } from '../../runner/tests/runner.ts';
 
 /** Runs the tests of a step whenever its file is saved. */
 export interface Answerer {

@@ -1,7 +1,7 @@
 /** Generates docs/commands.md from the command definitions, so that it cannot drift from `--help`. */
 import { join } from 'node:path';
-import { readIfThere } from '../../course/read-if-there.ts';
-import { replaceFile } from '../../course/replace-file.ts';
+import { readIfThere } from '../../platform/fs/read-if-there.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
 import type { Command, Commands, Flag } from '../../terminal/usage.ts';
 import type { Finding } from './finding.ts';
 

@@ -5,10 +5,10 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { solutionOf } from '../../course/material.ts';
-import { readIfThere } from '../../course/read-if-there.ts';
-import { replaceFile } from '../../course/replace-file.ts';
-import { fileOf, type Step } from '../../course/steps.ts';
+import { solutionOf } from '../../course/content/material.ts';
+import { readIfThere } from '../../platform/fs/read-if-there.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { fileOf, type Step } from '../../course/content/steps.ts';
 import type { Finding } from './finding.ts';
 
 const LIST = 'test/earlier/today.txt';

@@ -1,6 +1,6 @@
-import { isDone, type StepOutcome, type TestOutcome } from '../../verdict/outcome.ts';
-import { firstFailure } from '../../verdict/tell.ts';
-import type { Mistake } from '../../course/variants.ts';
+import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
+import { firstFailure } from '../../runner/tests/render-outcome.ts';
+import type { Mistake } from '../../course/content/variants.ts';
 import { messageProblems } from './message-rules.ts';
 
 /** A starter: every test fails, and says which gap is open. */

@@ -1,7 +1,7 @@
-import { WHY } from '../../course/hints.ts';
-import type { Document } from '../../course/markdown.ts';
-import { PLACES, questionIn } from '../../course/questions.ts';
-import type { Step } from '../../course/steps.ts';
+import { WHY } from '../../course/content/hints.ts';
+import type { Document } from '../../course/content/markdown.ts';
+import { PLACES, questionIn } from '../../course/content/questions.ts';
+import type { Step } from '../../course/content/steps.ts';
 import type { Finding } from './finding.ts';
 
 /** What a lesson has, in this order. */

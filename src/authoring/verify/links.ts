@@ -3,8 +3,8 @@ import { dirname, join, posix } from 'node:path';
 import { parse, UsageError, type Commands } from '../../terminal/usage.ts';
 import { readCommandLine } from './command-line.ts';
 import type { Finding } from './finding.ts';
-import { anchorOf, readDocument, type Document } from '../../course/markdown.ts';
-import { readText } from '../../course/material.ts';
+import { anchorOf, readDocument, type Document } from '../../course/content/markdown.ts';
+import { readText } from '../../course/content/material.ts';
 
 const LINK = /\]\(([^)\s]+)\)/g;
 const CODE = /`([^`]+)`/g;

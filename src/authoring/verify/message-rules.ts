@@ -1,5 +1,5 @@
-import { explanationIn } from '../../verdict/explanation.ts';
-import type { TestOutcome } from '../../verdict/outcome.ts';
+import { explanationIn } from '../../runner/tests/explanation.ts';
+import type { TestOutcome } from '../../runner/tests/outcome.ts';
 
 const MOST_LINES = 10;
 const LONGEST_LINE = 240;

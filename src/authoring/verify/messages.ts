@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { readText } from '../../course/material.ts';
-import { replaceFile } from '../../course/replace-file.ts';
-import { fileOf, type Step } from '../../course/steps.ts';
-import { mistakesFile, mistakesOf, type Mistake } from '../../course/variants.ts';
-import type { TestOutcome } from '../../verdict/outcome.ts';
+import { readText } from '../../course/content/material.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { fileOf, type Step } from '../../course/content/steps.ts';
+import { mistakesFile, mistakesOf, type Mistake } from '../../course/content/variants.ts';
+import type { TestOutcome } from '../../runner/tests/outcome.ts';
 
 /** What a learner with a certain mistake reads, line by line. */
 export type Reads = readonly string[];

@@ -1,6 +1,6 @@
 import { existsSync, lstatSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { filesIn, readText } from '../../course/material.ts';
+import { filesIn, readText } from '../../course/content/material.ts';
 
 /** A file of code, as far as others can see it. */
 export interface Module {

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { movingSvg } from '../../view/take-home.ts';
-import { record } from '../../recording/record.ts';
-import { standardScenario, STEPS } from '../../course/steps.ts';
+import { movingSvg } from '../../view/export.ts';
+import { record } from '../../runner/playback/record.ts';
+import { standardScenario, STEPS } from '../../course/content/steps.ts';
 import type { Finding } from './finding.ts';
-import { readText } from '../../course/material.ts';
-import { replaceFile } from '../../course/replace-file.ts';
+import { readText } from '../../course/content/material.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
 
 /** Where the picture lies that README.md and WORKSHOP.md show: written by `--update`. */
 export const PICTURE = 'test/golden/terminal.svg';

@@ -1,8 +1,8 @@
-import type { Step } from '../../course/steps.ts';
-import type { StepOutcome } from '../../verdict/outcome.ts';
-import { TestRunner } from '../../verdict/runner.ts';
-import type { Trial } from './quick/run-tests.ts';
-import { Workers } from './quick/workers.ts';
+import type { Step } from '../../course/content/steps.ts';
+import type { StepOutcome } from '../../runner/tests/outcome.ts';
+import { TestRunner } from '../../runner/tests/runner.ts';
+import type { Trial } from '../../runner/quick/run-tests.ts';
+import { Workers } from '../../runner/quick/workers.ts';
 
 /** A run of the tests of a step, and the environment of the process that does it. */
 export interface Asked extends Trial {

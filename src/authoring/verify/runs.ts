@@ -1,13 +1,13 @@
-import { starterOf, todosOf } from '../../course/gaps.ts';
-import { soFar } from '../../course/so-far.ts';
-import { solutionOf } from '../../course/material.ts';
-import { fileOf, type Step } from '../../course/steps.ts';
-import { alternativesOf, mistakesOf, type Variant } from '../../course/variants.ts';
-import type { StepOutcome } from '../../verdict/outcome.ts';
+import { starterOf, todosOf } from '../../course/content/gaps.ts';
+import { soFar } from '../../course/source/partial-step.ts';
+import { solutionOf } from '../../course/content/material.ts';
+import { fileOf, type Step } from '../../course/content/steps.ts';
+import { alternativesOf, mistakesOf, type Variant } from '../../course/content/variants.ts';
+import type { StepOutcome } from '../../runner/tests/outcome.ts';
 import type { Finding } from './finding.ts';
 import { judgeGap, judgeMistake, judgeRight, judgeStarter, seenFailure } from './judge.ts';
 import { readsOf, type Reads } from './messages.ts';
-import type { Trial } from './quick/run-tests.ts';
+import type { Trial } from '../../runner/quick/run-tests.ts';
 import type { Runners } from './runners.ts';
 
 /** What came of running the tests of a step against everything they must tell apart. */

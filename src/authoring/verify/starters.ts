@@ -1,11 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { fillGaps, gapsIn, starterOf, todosOf } from '../../course/gaps.ts';
-import { fileOf, STEPS, type Step } from '../../course/steps.ts';
+import { fillGaps, gapsIn, starterOf, todosOf } from '../../course/content/gaps.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import type { Finding } from './finding.ts';
-import { earlierSolutionsOf, readText, solutionOf } from '../../course/material.ts';
-import { replaceFile } from '../../course/replace-file.ts';
+import { earlierSolutionsOf, readText, solutionOf } from '../../course/content/material.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { backUp } from '../../learner/progress/backups.ts';
 
 const ENDS = '--- your code ends here';

@@ -1,12 +1,12 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import type { Step } from '../../course/steps.ts';
+import type { Step } from '../../course/content/steps.ts';
 import type { Finding } from './finding.ts';
-import type { Document } from '../../course/markdown.ts';
-import { findCompiler } from '../../course/compiler.ts';
-import { alternativesOf } from '../../course/variants.ts';
-import { removeFolder } from '../../host/remove.js';
-import { slashed } from '../../course/slashed.ts';
+import type { Document } from '../../course/content/markdown.ts';
+import { findCompiler } from '../../course/source/compiler.ts';
+import { alternativesOf } from '../../course/content/variants.ts';
+import { removeFolder } from '../../platform/fs/remove.js';
+import { slashed } from '../../platform/fs/slashed.ts';
 import { runProgram } from './programs.ts';
 
 /** Code that must compile as if it lay beside the file of its step. */

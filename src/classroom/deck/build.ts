@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { build } from 'vite';
-import { replaceFile } from '../../course/replace-file.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { checkSections } from './check-sections.ts';
 import { course } from './course.ts';
 import { OUT, ROOT, viteConfig } from './vite-config.ts';

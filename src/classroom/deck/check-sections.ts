@@ -1,11 +1,11 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { filesBelow } from '../../course/copy-folder.ts';
-import { encodingOf } from '../../course/decode.ts';
-import { readText } from '../../course/material.ts';
-import { plainName } from '../../course/near-miss.ts';
-import { conflictIn, hasConflict } from '../../course/unreadable.ts';
-import { withoutFences } from '../../course/without-fences.js';
+import { filesBelow } from '../../platform/fs/copy-folder.ts';
+import { encodingOf } from '../../platform/fs/decode.ts';
+import { readText } from '../../course/content/material.ts';
+import { plainName } from '../../course/source/misnamed-steps.ts';
+import { conflictIn, hasConflict } from '../../course/source/unreadable.ts';
+import { withoutFences } from '../../course/content/without-fences.js';
 import { checkSources } from './check-sources.ts';
 import { DeckError, namesIn, type Tell } from './deck-files.ts';
 import { loadSections } from './load-sections.ts';

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { transform, type TransformFailure } from 'esbuild';
-import { readText } from '../../course/material.ts';
-import { tellMissingFile } from '../../course/missing-file.js';
-import { conflictIn, hasConflict, isUtf16 } from '../../course/unreadable.ts';
+import { readText } from '../../course/content/material.ts';
+import { tellMissingFile } from '../../platform/fs/missing-file.js';
+import { conflictIn, hasConflict, isUtf16 } from '../../course/source/unreadable.ts';
 import { DeckError, namesIn, type Tell } from './deck-files.ts';
 
 const FOLDERS = ['slides', 'slides/element', 'slides/model', 'slides/stage'];

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
-import { decode, encodingOf } from '../../course/decode.ts';
-import { isFile } from '../../course/helpers.ts';
-import { filesIn, hasSolutions, readText, solutionIfGiven } from '../../course/material.ts';
-import { questionsOf } from '../../course/questions.ts';
-import { fileOf, STEPS } from '../../course/steps.ts';
-import { mistakesOf } from '../../course/variants.ts';
+import { decode, encodingOf } from '../../platform/fs/decode.ts';
+import { isFile } from '../../course/source/imported-files.ts';
+import { filesIn, hasSolutions, readText, solutionIfGiven } from '../../course/content/material.ts';
+import { questionsOf } from '../../course/content/questions.ts';
+import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { mistakesOf } from '../../course/content/variants.ts';
 import { withImages } from './images.ts';
 import { originOf, repositoryOf } from './repository.ts';
 import { withSolutionExcerpts } from './solution-excerpts.ts';

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { filesIn } from '../../course/material.ts';
-import { Refusal } from '../../host/refusal.ts';
+import { filesIn } from '../../course/content/material.ts';
+import { Refusal } from '../../platform/refusal.ts';
 
 /** Takes a warning: the deck is shown all the same. */
 export type Tell = (sentence: string) => void;

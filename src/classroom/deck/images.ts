@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { basename, extname, isAbsolute, join } from 'node:path';
 import { unescape } from 'node:querystring';
-import { filesBelow } from '../../course/copy-folder.ts';
-import { isFile } from '../../course/helpers.ts';
-import { withoutFences } from '../../course/without-fences.js';
+import { filesBelow } from '../../platform/fs/copy-folder.ts';
+import { isFile } from '../../course/source/imported-files.ts';
+import { withoutFences } from '../../course/content/without-fences.js';
 
 const TYPES: Readonly<Record<string, string>> = {
   ...Object.fromEntries(['png', 'gif', 'webp', 'avif', 'bmp'].map((ending) => [ending, `image/${ending}`])),

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasSolutions, readText } from '../../course/material.ts';
-import { tellMissingFile } from '../../course/missing-file.js';
-import { STEPS } from '../../course/steps.ts';
-import { mistakesFile, mistakesOf, tellUnfit } from '../../course/variants.ts';
-import { withoutFences } from '../../course/without-fences.js';
+import { hasSolutions, readText } from '../../course/content/material.ts';
+import { tellMissingFile } from '../../platform/fs/missing-file.js';
+import { STEPS } from '../../course/content/steps.ts';
+import { mistakesFile, mistakesOf, tellUnfit } from '../../course/content/variants.ts';
+import { withoutFences } from '../../course/content/without-fences.js';
 import { namesIn } from './deck-files.ts';
 
 /** A sentence for each section with a picture that plays a known mistake, if that mistake cannot be made. */

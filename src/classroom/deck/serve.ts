@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { createServer, type ViteDevServer } from 'vite';
-import { readableSteps } from '../../course/readable-steps.ts';
+import { readableSteps } from '../../course/source/readable-steps.ts';
 import { checkSections } from './check-sections.ts';
 import { course } from './course.ts';
 import { ROOT, viteConfig } from './vite-config.ts';

@@ -1,7 +1,7 @@
-import { gapsIn } from '../../course/gaps.ts';
-import { STEPS, type Step } from '../../course/steps.ts';
-import { withoutComments } from '../../course/without-comments.ts';
-import { withoutFences } from '../../course/without-fences.js';
+import { gapsIn } from '../../course/content/gaps.ts';
+import { STEPS, type Step } from '../../course/content/steps.ts';
+import { withoutComments } from '../../course/content/without-comments.ts';
+import { withoutFences } from '../../course/content/without-fences.js';
 
 const PLACEHOLDER = /^\{solution (\d+) ([\w ]+?)(?: without (.+))?\}\s*$/;
 const TOKEN = /('[^']*')|\b(?:case|const|continue|else|for|function|if|let|of|return|switch)\b/g;

@@ -3,21 +3,21 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { solutionOf } from '../../course/material.ts';
-import { starterOf } from '../../course/gaps.ts';
-import { fileTrouble } from '../../course/file-trouble.ts';
-import { makeFolder } from '../../course/make-folder.ts';
-import { jsonIn } from '../../course/read-json.ts';
-import { removeFolder } from '../../host/remove.js';
-import { draftOf, moveFile } from '../../course/replace-file.ts';
-import { fileOf, STEPS } from '../../course/steps.ts';
+import { solutionOf } from '../../course/content/material.ts';
+import { starterOf } from '../../course/content/gaps.ts';
+import { fileTrouble } from '../../platform/fs/file-errors.ts';
+import { makeFolder } from '../../platform/fs/make-folder.ts';
+import { jsonIn } from '../../course/source/read-json.ts';
+import { removeFolder } from '../../platform/fs/remove.js';
+import { draftOf, moveFile } from '../../platform/fs/replace-file.ts';
+import { fileOf, STEPS } from '../../course/content/steps.ts';
 import { withoutCopy } from './copies.ts';
 import { ANY_REGISTRY, neededPackages, PROCESSORS, SYSTEMS, withAddresses, type Lockfile } from './lock.ts';
-import { npm } from './npm.ts';
+import { npm } from '../../platform/process/run-npm.ts';
 import { KIT_README } from './readme.ts';
 import { repositoryFiles } from './repository-files.ts';
-import { zip, type ZipEntry } from '../../course/zip-writer.ts';
-import { Refusal } from '../../host/refusal.ts';
+import { zip, type ZipEntry } from '../../platform/fs/zip-writer.ts';
+import { Refusal } from '../../platform/refusal.ts';
 
 export interface KitOptions {
   /** The folder of the repository. */

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, lstatSync } from 'node:fs';
 import { join } from 'node:path';
-import { filesIn } from '../../course/material.ts';
+import { filesIn } from '../../course/content/material.ts';
 
 /** What lies at the top of the repository, for copies that git knows nothing of: an archive from a website, say. */
 export const KNOWN = [

@@ -3,13 +3,13 @@ import { loadClusterCode } from '../../cluster/code.ts';
 import { MOST_NODES } from '../../sim/knobs.ts';
 import { bench as measureAll } from '../../authoring/bench/bench.ts';
 import { measureAllFrames, renderFrames } from '../../authoring/bench/frames.ts';
-import { besiege, renderSiege } from '../../authoring/bench/siege.ts';
-import { measureLoop, renderLoop } from '../../authoring/bench/loop.ts';
-import { feedAll, renderFeast } from '../../authoring/bench/readers.ts';
-import { codeFlag, codeFolder } from '../../course/code-folder.ts';
-import { pickStep } from '../../course/pick-step.ts';
-import { fileOf, STEPS } from '../../course/steps.ts';
-import { Refusal } from '../../host/refusal.ts';
+import { besiege, renderSiege } from '../../authoring/bench/fuzz-datagrams.ts';
+import { measureLoop, renderLoop } from '../../authoring/bench/watch-latency.ts';
+import { feedAll, renderFeast } from '../../authoring/bench/fuzz-parsers.ts';
+import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
+import { pickStep } from '../../course/content/pick-step.ts';
+import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { Refusal } from '../../platform/refusal.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 
 /** Answers with what was measured, and writes it for a reader on the way. */

@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import { catchUp as putSolutions } from '../../learner/progress/replace-files.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
 import { moveTo, STATE_FILE } from '../../learner/progress/store.ts';
-import { onlyStep } from '../../course/pick-step.ts';
-import { ROOT } from '../../course/root.ts';
-import { tellChange } from '../tell-change.ts';
+import { onlyStep } from '../../course/content/pick-step.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { tellChange } from '../../learner/progress/change-summary.ts';
 import type { Command } from '../../terminal/usage.ts';
 
 export const catchUp: Command = {

@@ -1,5 +1,5 @@
 import { checkAll, problemOfSlides, type StepCheck } from '../../classroom/check.ts';
-import { STEPS } from '../../course/steps.ts';
+import { STEPS } from '../../course/content/steps.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { join, line, type Line } from '../../terminal/line.ts';
 import type { Command } from '../../terminal/usage.ts';

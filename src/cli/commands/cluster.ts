@@ -7,11 +7,11 @@ import { HAS_FAILED, type Others } from '../../cluster/look.ts';
 import { playScript } from '../../cluster/play-script.ts';
 import { Reporter, tellRound, type RoundReport } from '../../cluster/report.ts';
 import { CALM_ROUNDS, endsCalm } from '../../cluster/script.ts';
-import { Told } from '../../cluster/told.ts';
-import { codeFlag } from '../../course/code-folder.ts';
-import { hasSolutions } from '../../course/material.ts';
-import { ROOT } from '../../course/root.ts';
-import type { TraceListener } from '../../host/trace.ts';
+import { Told } from '../../cluster/notices.ts';
+import { codeFlag } from '../../course/source/code-folder.ts';
+import { hasSolutions } from '../../course/content/material.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import type { TraceListener } from '../../host/node/trace.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../../sim/knobs.ts';
 import { defineScenario } from '../../sim/scenario.ts';
 import { displayOf } from '../../terminal/display.ts';
@@ -21,7 +21,7 @@ import { UsageError, type Arguments, type Command } from '../../terminal/usage.t
 import { FilmMaker } from '../../view/film/film-maker.ts';
 import { topicNamed } from '../../view/topics/topics.ts';
 import { addressesOf, isHere, tellLostHost } from '../../wire/own-addresses.ts';
-import { NODES, OPEN_PORT, ROUND, ROUNDS, settingsOf, type Settings } from '../cluster-settings.ts';
+import { NODES, OPEN_PORT, ROUND, ROUNDS, settingsOf, type Settings } from '../arguments/cluster-settings.ts';
 
 /** Who has not answered after so many milliseconds is in a loop. */
 const LONGEST_ANSWER = 60_000;

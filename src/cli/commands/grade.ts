@@ -1,30 +1,30 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
-import { tellNearFile } from '../../course/near-file.ts';
-import { FileTrouble } from '../../course/file-trouble.ts';
-import { isFile } from '../../course/helpers.ts';
-import { replaceFile } from '../../course/replace-file.ts';
-import { ROOT } from '../../course/root.ts';
-import { STEPS } from '../../course/steps.ts';
+import { tellNearFile } from '../../course/source/near-file.ts';
+import { FileTrouble } from '../../platform/fs/file-errors.ts';
+import { isFile } from '../../course/source/imported-files.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { STEPS } from '../../course/content/steps.ts';
 import { grade as gradeAll } from '../../grade/grade.ts';
-import { findSubmissions } from '../../grade/intake/find-submissions.ts';
-import { merge } from '../../grade/merge.ts';
+import { findSubmissions } from '../../grade/submissions/find-submissions.ts';
+import { merge } from '../../grade/report/merge-shards.ts';
 import { renderCsv } from '../../grade/report/csv.ts';
 import { renderHtml } from '../../grade/report/html.ts';
 import { renderJson } from '../../grade/report/json.ts';
 import { renderJunit } from '../../grade/report/junit.ts';
 import { mostPoints, type Report, type Shard } from '../../grade/report/report.ts';
 import { renderTable } from '../../grade/report/table.ts';
-import { fill, tellFilled } from '../../grade/sheet/fill.ts';
-import { openStore } from '../../grade/store.ts';
-import { checkWalls, endCells, isNetworkClosed } from '../../grade/walls.ts';
+import { fill, tellFilled } from '../../grade/gradebook/fill.ts';
+import { openStore } from '../../grade/scoring/result-cache.ts';
+import { checkWalls, endCells, isNetworkClosed } from '../../grade/sandbox/isolation.ts';
 import { stepsFrom } from '../../grade/which-steps.ts';
-import { writeKeeping } from '../../grade/write-keeping.ts';
+import { writeKeeping } from '../../platform/fs/write-with-backup.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { progressBar } from '../../terminal/progress-bar.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
-import { expandStars } from '../wildcards.ts';
+import { expandStars } from '../arguments/wildcards.ts';
 
 export const grade: Command = {
   name: 'grade',

@@ -1,15 +1,15 @@
 import { join, resolve } from 'node:path';
-import { hasSolutions } from '../../course/material.ts';
-import { ROOT } from '../../course/root.ts';
-import { archiveFor, packSteps, type HandIn } from '../../grade/hand-in.ts';
-import { rehearse } from '../../grade/rehearse.ts';
-import { writeKeeping } from '../../grade/write-keeping.ts';
-import { openStore } from '../../grade/store.ts';
+import { hasSolutions } from '../../course/content/material.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { archiveFor, packSteps, type HandIn } from '../../grade/hand-in/pack.ts';
+import { rehearse } from '../../grade/hand-in/preview.ts';
+import { writeKeeping } from '../../platform/fs/write-with-backup.ts';
+import { openStore } from '../../grade/scoring/result-cache.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
-import { userName } from '../user-name.ts';
+import { userName } from '../arguments/user-name.ts';
 
 export const handIn: Command = {
   name: 'hand-in',

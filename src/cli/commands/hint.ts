@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { onlyStep } from '../../course/pick-step.ts';
+import { onlyStep } from '../../course/content/pick-step.ts';
 import { STATE_FILE } from '../../learner/progress/store.ts';
-import { hintsOf, whyOf } from '../../course/hints.ts';
+import { hintsOf, whyOf } from '../../course/content/hints.ts';
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
 import { lookAt, standingsOf } from '../../learner/progress/standing.ts';
-import { solutionIfGiven } from '../../course/material.ts';
-import { ROOT } from '../../course/root.ts';
-import { lastHint, shuffledGaps } from '../../course/shuffled.ts';
-import { howFar } from '../../course/so-far.ts';
+import { solutionIfGiven } from '../../course/content/material.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { lastHint, shuffledGaps } from '../../course/source/shuffled-hints.ts';
+import { howFar } from '../../course/source/partial-step.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { wrap } from '../../terminal/wrap.ts';
 

@@ -1,6 +1,6 @@
 import { join, relative, resolve } from 'node:path';
 import { KIT_NAME, makeKit } from '../../classroom/kit/kit.ts';
-import { ROOT } from '../../course/root.ts';
+import { ROOT } from '../../platform/fs/root.ts';
 import type { Command } from '../../terminal/usage.ts';
 
 export const kit: Command = {

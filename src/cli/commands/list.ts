@@ -1,13 +1,13 @@
 import { join } from 'node:path';
-import { codeFlag, codeFolder } from '../../course/code-folder.ts';
-import { graderOf } from '../../grade/second-opinion.ts';
+import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
+import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { STATE_FILE } from '../../learner/progress/store.ts';
 import { lookAt, type Tested } from '../../learner/progress/standing.ts';
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
-import { ROOT } from '../../course/root.ts';
-import { fileOf, STEPS } from '../../course/steps.ts';
-import { CONFLICT } from '../../course/unreadable.ts';
-import { isDone } from '../../verdict/outcome.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { CONFLICT } from '../../course/source/unreadable.ts';
+import { isDone } from '../../runner/tests/outcome.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import type { Command } from '../../terminal/usage.ts';
 

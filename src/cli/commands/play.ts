@@ -1,19 +1,19 @@
 import { relative, resolve } from 'node:path';
-import { codeFlag } from '../../course/code-folder.ts';
-import { replaceFile } from '../../course/replace-file.ts';
-import { ROOT } from '../../course/root.ts';
-import { record, type Recording } from '../../recording/record.ts';
-import { filmWorthShowing, showRun, tellAbout } from '../../recording/show-run.ts';
+import { codeFlag } from '../../course/source/code-folder.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { record, type Recording } from '../../runner/playback/record.ts';
+import { filmWorthShowing, showRun, tellAbout } from '../../runner/playback/show-run.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { tellBusy } from '../../terminal/busy.ts';
-import { runLink } from '../../course/run/link.ts';
-import type { Spot } from '../../course/run/replay.ts';
-import type { RunRequest } from '../../course/run/request.ts';
-import { RUN_FLAGS, wantedRun } from '../../course/run/wanted-run.ts';
-import { STEPS } from '../../course/steps.ts';
-import { savedBeside } from '../../verdict/cannot-be-read.ts';
+import { runLink } from '../../course/scenario/link.ts';
+import type { Spot } from '../../course/scenario/replay.ts';
+import type { RunRequest } from '../../course/scenario/request.ts';
+import { RUN_FLAGS, wantedRun } from '../../course/scenario/wanted-run.ts';
+import { STEPS } from '../../course/content/steps.ts';
+import { savedBeside } from '../../runner/tests/cannot-be-read.ts';
 import type { Film } from '../../view/film/film.ts';
-import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/take-home.ts';
+import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/export.ts';
 
 export const play: Command = {
   name: 'play',

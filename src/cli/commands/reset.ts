@@ -1,8 +1,8 @@
-import { pickStep } from '../../course/pick-step.ts';
+import { pickStep } from '../../course/content/pick-step.ts';
 import { reset as putStarters } from '../../learner/progress/replace-files.ts';
-import { ROOT } from '../../course/root.ts';
-import { STEPS } from '../../course/steps.ts';
-import { tellChange } from '../tell-change.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { STEPS } from '../../course/content/steps.ts';
+import { tellChange } from '../../learner/progress/change-summary.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 
 export const reset: Command = {

@@ -1,10 +1,10 @@
 import { relative } from 'node:path';
 import { lostPictures } from '../../classroom/deck/lost-pictures.ts';
-import { solutionOf } from '../../course/material.ts';
-import { ROOT } from '../../course/root.ts';
-import { STEPS } from '../../course/steps.ts';
+import { solutionOf } from '../../course/content/material.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { STEPS } from '../../course/content/steps.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
-import { BLOCKED_PORTS } from '../browser-ports.ts';
+import { BLOCKED_PORTS } from '../arguments/browser-ports.ts';
 
 const COMMANDS = ['serve', 'build', 'pdf'];
 const PATHS = ['90', 'half', 'day', 'all'];

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
-import { codeFlag, codeFolder } from '../../course/code-folder.ts';
-import { STEPS } from '../../course/steps.ts';
-import { showOnce } from '../../learner/loop/once.ts';
+import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
+import { STEPS } from '../../course/content/steps.ts';
+import { showOnce } from '../../learner/watch/once.ts';
 import { commandWords } from '../../learner/editor/command-words.ts';
 import { displayOf } from '../../terminal/display.ts';
 import type { Arguments, Command } from '../../terminal/usage.ts';
@@ -23,7 +23,7 @@ export const start: Command = {
     codeFolder(code, STEPS[0]!);
     const display = displayOf({ plain: args.on('plain') });
     if (display.keys && !args.on('once')) {
-      const { runLoop } = await import('../../learner/loop/loop.ts');
+      const { runLoop } = await import('../../learner/watch/watch-mode.ts');
       return runLoop({ code, plain: !display.animated, poll: args.on('poll'), open: !args.on('no-open'), editor: editorIn(args) });
     }
     await showOnce(code, args.on('plain'));

@@ -1,22 +1,22 @@
 import { join, resolve } from 'node:path';
-import { codeFlag, codeFolder } from '../../course/code-folder.ts';
-import { onlyStep } from '../../course/pick-step.ts';
-import { ROOT } from '../../course/root.ts';
-import { isBegun } from '../../course/so-far.ts';
-import { standardScenario, STEPS, type Step } from '../../course/steps.ts';
-import { graderOf } from '../../grade/second-opinion.ts';
-import { checkTypes, type TypeErrors } from '../../learner/loop/type-check.ts';
-import { typeLines } from '../../learner/loop/verdict-page.ts';
+import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
+import { onlyStep } from '../../course/content/pick-step.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { isBegun } from '../../course/source/partial-step.ts';
+import { standardScenario, STEPS, type Step } from '../../course/content/steps.ts';
+import { graderOf } from '../../grade/hand-in/second-opinion.ts';
+import { checkTypes, type TypeErrors } from '../../learner/watch/type-check.ts';
+import { typeLines } from '../../learner/watch/result-page.ts';
 import { lookAt, standingOf } from '../../learner/progress/standing.ts';
 import { loadProgress, STATE_FILE } from '../../learner/progress/store.ts';
-import { record } from '../../recording/record.ts';
-import { showRun } from '../../recording/show-run.ts';
+import { record } from '../../runner/playback/record.ts';
+import { showRun } from '../../runner/playback/show-run.ts';
 import { displayOf } from '../../terminal/display.ts';
 import type { Command } from '../../terminal/usage.ts';
-import { isDone, type StepOutcome } from '../../verdict/outcome.ts';
-import { TestRunner } from '../../verdict/runner.ts';
+import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
+import { TestRunner } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/busy.ts';
-import { renderVerdict, tellBrokenEarlier } from '../../verdict/tell.ts';
+import { renderVerdict, tellBrokenEarlier } from '../../runner/tests/render-outcome.ts';
 
 export const step: Command = {
   name: 'step',

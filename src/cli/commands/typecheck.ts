@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
-import { workingCompiler } from '../../course/compiler.ts';
-import { isFile } from '../../course/helpers.ts';
-import { hasSolutions } from '../../course/material.ts';
-import { NPM } from '../../course/npm.js';
-import { tellMissingFile } from '../../course/missing-file.js';
-import { ROOT } from '../../course/root.ts';
-import { STEPS } from '../../course/steps.ts';
-import { firstUnreadable } from '../../course/unreadable.ts';
+import { workingCompiler } from '../../course/source/compiler.ts';
+import { isFile } from '../../course/source/imported-files.ts';
+import { hasSolutions } from '../../course/content/material.ts';
+import { NPM } from '../../platform/process/npm-command.js';
+import { tellMissingFile } from '../../platform/fs/missing-file.js';
+import { ROOT } from '../../platform/fs/root.ts';
+import { STEPS } from '../../course/content/steps.ts';
+import { firstUnreadable } from '../../course/source/unreadable.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 
 /** Everything, and then the steps and solutions again, which must do without Node's types. */

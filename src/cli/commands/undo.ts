@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import { BACKUPS, backupsIn } from '../../learner/progress/backups.ts';
 import { undo as walkBack, undoTo, wayBack } from '../../learner/progress/undo.ts';
 import { moveTo, STATE_FILE } from '../../learner/progress/store.ts';
-import { ROOT } from '../../course/root.ts';
-import { fileOf } from '../../course/steps.ts';
-import { tellChange } from '../tell-change.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { fileOf } from '../../course/content/steps.ts';
+import { tellChange } from '../../learner/progress/change-summary.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 
 export const undo: Command = {

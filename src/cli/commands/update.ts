@@ -1,19 +1,19 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasTodo } from '../../course/gaps.ts';
-import { hasSolutions } from '../../course/material.ts';
-import { readIfThere } from '../../course/read-if-there.ts';
-import { ROOT } from '../../course/root.ts';
-import { fileOf, STEPS, type Step } from '../../course/steps.ts';
-import { graderOf } from '../../grade/second-opinion.ts';
+import { hasTodo } from '../../course/content/gaps.ts';
+import { hasSolutions } from '../../course/content/material.ts';
+import { readIfThere } from '../../platform/fs/read-if-there.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { bringOver } from '../../learner/progress/bring-over.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
 import { stepsToKeep } from '../../learner/progress/steps-to-keep.ts';
 import { lookThrough, type Far } from '../../learner/progress/test-steps.ts';
 import { BEFORE_UTF8, tellLeft, tellSpared, update as putGivenCode } from '../../learner/progress/update.ts';
-import { tellChange } from '../tell-change.ts';
+import { tellChange } from '../../learner/progress/change-summary.ts';
 import type { Command } from '../../terminal/usage.ts';
-import { isDone } from '../../verdict/outcome.ts';
+import { isDone } from '../../runner/tests/outcome.ts';
 
 export const update: Command = {
   name: 'update',

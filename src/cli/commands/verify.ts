@@ -1,11 +1,11 @@
 import { soak } from '../../authoring/verify/soak.ts';
 import { verify as verifyAll, type Report } from '../../authoring/verify/verify.ts';
 import { asJson, tellReport } from '../../authoring/verify/report.ts';
-import { workingCompiler } from '../../course/compiler.ts';
-import { solutionOf } from '../../course/material.ts';
-import { pickStep } from '../../course/pick-step.ts';
-import { ROOT } from '../../course/root.ts';
-import { STEPS } from '../../course/steps.ts';
+import { workingCompiler } from '../../course/source/compiler.ts';
+import { solutionOf } from '../../course/content/material.ts';
+import { pickStep } from '../../course/content/pick-step.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { STEPS } from '../../course/content/steps.ts';
 import { UsageError, type Arguments, type Command, type Commands } from '../../terminal/usage.ts';
 
 const MOST_SEEDS = 99_999;

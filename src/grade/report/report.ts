@@ -1,6 +1,6 @@
-import type { Step } from '../../course/steps.ts';
+import type { Step } from '../../course/content/steps.ts';
 import { POINTS, pointsOf, type Marked, type Share, type SubmissionResult } from '../result.ts';
-import type { Twins } from '../same-files.ts';
+import type { Twins } from '../scoring/same-files.ts';
 
 /** A part of a class: one person in so many, beginning with the `index`th. */
 export interface Shard {

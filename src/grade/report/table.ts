@@ -1,7 +1,7 @@
 import { line, type Line } from '../../terminal/line.ts';
 import { columnsOf, padTo } from '../../terminal/width.ts';
 import { pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
-import type { Twins } from '../same-files.ts';
+import type { Twins } from '../scoring/same-files.ts';
 import { furtherOf, mostPoints, notesOf, worthTelling, type Report } from './report.ts';
 
 const MOST_LINES = 5;

@@ -4,12 +4,12 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { filesIn } from '../../course/material.ts';
-import { fileTrouble } from '../../course/file-trouble.ts';
-import { makeFolder } from '../../course/make-folder.ts';
-import { removeFile, removeFolder } from '../../host/remove.js';
-import { replaceFile } from '../../course/replace-file.ts';
-import { fileOf, STEPS, type Step } from '../../course/steps.ts';
+import { filesIn } from '../../course/content/material.ts';
+import { fileTrouble } from '../../platform/fs/file-errors.ts';
+import { makeFolder } from '../../platform/fs/make-folder.ts';
+import { removeFile, removeFolder } from '../../platform/fs/remove.js';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 
 /** What a backup was made for. */
 export interface Reason {

@@ -4,15 +4,15 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, posix, relative, resolve } from 'node:path';
-import { copyFolder, filesBelow } from '../../course/copy-folder.ts';
-import { decode } from '../../course/decode.ts';
-import { helpersOf, isFile, NOT_THEIRS } from '../../course/helpers.ts';
-import { tellNearFile } from '../../course/near-file.ts';
-import { replaceFile } from '../../course/replace-file.ts';
-import { slashed } from '../../course/slashed.ts';
-import { fileOf, STEPS } from '../../course/steps.ts';
-import { truePath } from '../../course/true-path.js';
-import { isUtf16, misnamedIn } from '../../course/unreadable.ts';
+import { copyFolder, filesBelow } from '../../platform/fs/copy-folder.ts';
+import { decode } from '../../platform/fs/decode.ts';
+import { helpersOf, isFile, NOT_THEIRS } from '../../course/source/imported-files.ts';
+import { tellNearFile } from '../../course/source/near-file.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
+import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { truePath } from '../../platform/fs/true-path.js';
+import { isUtf16, misnamedIn } from '../../course/source/unreadable.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { BACKUPS, backupsIn, dropBackup } from './backups.ts';
 import { replace } from './replace-files.ts';

@@ -1,6 +1,6 @@
 import { diff3Merge } from 'node-diff3';
-import { fillGaps, gapsIn, withCurrentTasks, type Gap } from '../../course/gaps.ts';
-import { withPlainImports } from '../../course/origin.ts';
+import { fillGaps, gapsIn, withCurrentTasks, type Gap } from '../../course/content/gaps.ts';
+import { withPlainImports } from '../../course/source/origin.ts';
 import { reword } from './reword.ts';
 import { settle, TODO, type Conflict } from './settle.ts';
 

@@ -1,6 +1,6 @@
 import type { Message } from 'esbuild';
-import { tryTransform } from '../../course/try-transform.ts';
-import { withoutComments } from '../../course/without-comments.ts';
+import { tryTransform } from '../../course/source/try-transform.ts';
+import { withoutComments } from '../../course/content/without-comments.ts';
 
 const DECLARED = /(?<=^(?:export )?(?:function|const|let|class|interface|type) )[\w$]+/gm;
 const TWICE = /^(?:The symbol "(.+)" has already been declared|Duplicate member "(.+)" in class body)/;

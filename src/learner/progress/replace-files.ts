@@ -4,13 +4,13 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { FileTrouble } from '../../course/file-trouble.ts';
-import { starterOf } from '../../course/gaps.ts';
-import { solutionOf } from '../../course/material.ts';
-import { removeFile } from '../../host/remove.js';
-import { replaceFile } from '../../course/replace-file.ts';
-import { fileOf, type Step, STEPS } from '../../course/steps.ts';
-import { insteadOf, misnamedIn } from '../../course/unreadable.ts';
+import { FileTrouble } from '../../platform/fs/file-errors.ts';
+import { starterOf } from '../../course/content/gaps.ts';
+import { solutionOf } from '../../course/content/material.ts';
+import { removeFile } from '../../platform/fs/remove.js';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { fileOf, type Step, STEPS } from '../../course/content/steps.ts';
+import { insteadOf, misnamedIn } from '../../course/source/unreadable.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { backUp, dropBackup, type Reason } from './backups.ts';
 import { loadProgress, moveTo, STATE_FILE } from './store.ts';

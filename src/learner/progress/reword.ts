@@ -1,5 +1,5 @@
 import { diffIndices } from 'node-diff3';
-import { withoutMarks } from '../../course/gaps.ts';
+import { withoutMarks } from '../../course/content/gaps.ts';
 
 type Lines = readonly string[];
 

@@ -1,4 +1,4 @@
-import { isDone, required, type StepOutcome } from '../../verdict/outcome.ts';
+import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
 
 /** The score of a step that does not load. */
 export const DOES_NOT_RUN = -1;

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
-import { starterOf } from '../../course/gaps.ts';
-import { helpersOf } from '../../course/helpers.ts';
-import { earlierSolutionsOf } from '../../course/material.ts';
-import { isCopyOf } from '../../course/origin.ts';
-import { readIfThere } from '../../course/read-if-there.ts';
-import { fileOf, STEPS, type Step } from '../../course/steps.ts';
+import { starterOf } from '../../course/content/gaps.ts';
+import { helpersOf } from '../../course/source/imported-files.ts';
+import { earlierSolutionsOf } from '../../course/content/material.ts';
+import { isCopyOf } from '../../course/source/origin.ts';
+import { readIfThere } from '../../platform/fs/read-if-there.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 
 /** How far a step is. `unknown`: its tests have not been run on the files as they are now. */
 export type Standing = 'done' | 'caught up' | 'open' | 'unknown';

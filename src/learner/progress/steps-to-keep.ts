@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { copyFolder } from '../../course/copy-folder.ts';
-import { hasSolutions } from '../../course/material.ts';
-import { fileOf, STEPS, type Step } from '../../course/steps.ts';
-import { graderOf } from '../../grade/second-opinion.ts';
+import { copyFolder } from '../../platform/fs/copy-folder.ts';
+import { hasSolutions } from '../../course/content/material.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { DONE, scoreOf } from './score.ts';
 import { lookAt } from './standing.ts';
 import { lookThrough, passingIn } from './test-steps.ts';

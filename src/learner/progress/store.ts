@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { decode } from '../../course/decode.ts';
-import { FileTrouble, nameOf } from '../../course/file-trouble.ts';
-import { moveFile, replaceFile } from '../../course/replace-file.ts';
-import { STEPS } from '../../course/steps.ts';
+import { decode } from '../../platform/fs/decode.ts';
+import { FileTrouble, nameOf } from '../../platform/fs/file-errors.ts';
+import { moveFile, replaceFile } from '../../platform/fs/replace-file.ts';
+import { STEPS } from '../../course/content/steps.ts';
 import type { Tested } from './standing.ts';
 
 /** Where the workshop keeps what it remembers. Relative to the root; git ignores the folder. */

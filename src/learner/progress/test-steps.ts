@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
-import { fileOf, STEPS, type Step } from '../../course/steps.ts';
-import { CONFLICT, insteadOf, UTF16, workBeside } from '../../course/unreadable.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { CONFLICT, insteadOf, UTF16, workBeside } from '../../course/source/unreadable.ts';
 import { tellBusy } from '../../terminal/busy.ts';
-import { isDone, required, type StepOutcome } from '../../verdict/outcome.ts';
-import { TestRunner, type SecondOpinion } from '../../verdict/runner.ts';
+import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
+import { TestRunner, type SecondOpinion } from '../../runner/tests/runner.ts';
 import { scoreOf } from './score.ts';
 import { standingOf, type Written } from './standing.ts';
 

@@ -1,12 +1,12 @@
 /** Code is tried in a scratch folder, so that nothing in `steps/` is touched. */
 import { mkdtempSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { copyFolder } from '../../course/copy-folder.ts';
-import { makeFolder } from '../../course/make-folder.ts';
-import { solutionOf } from '../../course/material.ts';
-import { removeFolder } from '../../host/remove.js';
-import { replaceFile } from '../../course/replace-file.ts';
-import { fileOf, type Step } from '../../course/steps.ts';
+import { copyFolder } from '../../platform/fs/copy-folder.ts';
+import { makeFolder } from '../../platform/fs/make-folder.ts';
+import { solutionOf } from '../../course/content/material.ts';
+import { removeFolder } from '../../platform/fs/remove.js';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { fileOf, type Step } from '../../course/content/steps.ts';
 
 type Trial<T> = (folder: string) => Promise<T>;
 

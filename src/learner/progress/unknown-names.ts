@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { basename } from 'node:path';
-import { findCompiler } from '../../course/compiler.ts';
+import { findCompiler } from '../../course/source/compiler.ts';
 
 const FLAGS = ['--ignoreConfig', '--noEmit', '--pretty', 'false', '--lib', 'esnext'];
 /** "Cannot find name", "Property does not exist", and the forms of these that make a suggestion. */

@@ -4,15 +4,15 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { decode, decodeAsSaved, savedLike } from '../../course/decode.ts';
-import { gapsIn, hasTodo, starterOf, withoutMarks } from '../../course/gaps.ts';
-import { helpersOf, isFile } from '../../course/helpers.ts';
-import { earlierSolutionsOf, readText, solutionIfGiven } from '../../course/material.ts';
-import { isCopyOf, missingIn, originOf } from '../../course/origin.ts';
-import { replaceFile } from '../../course/replace-file.ts';
-import { slashed } from '../../course/slashed.ts';
-import { fileOf, STEPS, type Step } from '../../course/steps.ts';
-import { CONFLICT, conflictIn, DAMAGED, hasConflictInCode, isDamaged, isUtf16, misnamedIn } from '../../course/unreadable.ts';
+import { decode, decodeAsSaved, savedLike } from '../../platform/fs/decode.ts';
+import { gapsIn, hasTodo, starterOf, withoutMarks } from '../../course/content/gaps.ts';
+import { helpersOf, isFile } from '../../course/source/imported-files.ts';
+import { earlierSolutionsOf, readText, solutionIfGiven } from '../../course/content/material.ts';
+import { isCopyOf, missingIn, originOf } from '../../course/source/origin.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { CONFLICT, conflictIn, DAMAGED, hasConflictInCode, isDamaged, isUtf16, misnamedIn } from '../../course/source/unreadable.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { laidOutAs } from './lay-out.ts';
 import { mergeGiven, type Left, type Merged } from './merge-given.ts';

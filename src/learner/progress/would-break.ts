@@ -1,10 +1,10 @@
 /** Tries an update on two copies of `steps/`: one stays as it is, and one gets the new code, step by step. */
 import { join } from 'node:path';
-import { hasTodo } from '../../course/gaps.ts';
-import { readText, solutionIfGiven } from '../../course/material.ts';
-import { replaceFile } from '../../course/replace-file.ts';
-import { howFar } from '../../course/so-far.ts';
-import { fileOf, STEPS, type Step } from '../../course/steps.ts';
+import { hasTodo } from '../../course/content/gaps.ts';
+import { readText, solutionIfGiven } from '../../course/content/material.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { howFar } from '../../course/source/partial-step.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { DOES_NOT_RUN, DONE, PERFECT } from './score.ts';
 import { lookAt } from './standing.ts';
 import { inCopyOfSteps } from './trial.ts';

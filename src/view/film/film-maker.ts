@@ -1,5 +1,5 @@
 import type { Message, NodeId, Update } from '../../gossip/types.ts';
-import type { TraceEvent } from '../../host/trace.ts';
+import type { TraceEvent } from '../../host/node/trace.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { WrongPairs } from '../../sim/wrong-pairs.ts';
 import { BELIEF_CODES, Beliefs } from './beliefs.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../gossip/types.ts';
-import type { Talk } from '../columns/talk.ts';
+import type { Talk } from '../sequence/talk.ts';
 
 /** A message that was sent to find out whether somebody lives. */
 export interface ProbeMessage {

@@ -5,9 +5,9 @@ import { register } from 'tsx/esm/api';
 
 await import('vitest/node');
 register();
-const { TestRunner } = await import('../../../src/verdict/runner.ts');
-const { ROOT } = await import('../../../src/course/root.ts');
-const { STEPS, fileOf } = await import('../../../src/course/steps.ts');
+const { TestRunner } = await import('../../../src/runner/tests/runner.ts');
+const { ROOT } = await import('../../../src/platform/fs/root.ts');
+const { STEPS, fileOf } = await import('../../../src/course/content/steps.ts');
 
 const [step] = STEPS;
 const file = join(ROOT, 'steps', fileOf(step));

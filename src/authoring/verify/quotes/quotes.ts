@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { savedLike } from '../../../course/decode.ts';
-import { readText } from '../../../course/material.ts';
-import { readDocument, type Document, type Fence } from '../../../course/markdown.ts';
-import { replaceFile } from '../../../course/replace-file.ts';
+import { savedLike } from '../../../platform/fs/decode.ts';
+import { readText } from '../../../course/content/material.ts';
+import { readDocument, type Document, type Fence } from '../../../course/content/markdown.ts';
+import { replaceFile } from '../../../platform/fs/replace-file.ts';
 import { readCommandLine, type CommandLine } from '../command-line.ts';
 import type { Finding } from '../finding.ts';
 import type { Printer } from './printer.ts';

@@ -1,0 +1,155 @@
+import { fork, type ChildProcess } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { NEVER_ENDS, whenEndless } from '../../cluster/watchdog.ts';
+import { drawFirst } from '../../cluster/numbering.ts';
+import { removeFolder } from '../../platform/fs/remove.js';
+import { solutionIfGiven } from '../../course/content/material.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
+import { fileOf, STEPS } from '../../course/content/steps.ts';
+import type { Badge } from './badge.ts';
+import { blame, type Fault } from './blame.ts';
+import { isWhole, mixCode, savedIn, whyNotLoaded, type MixedCode } from './mixed-code.ts';
+import type { Notice } from './notice.ts';
+import type { Beliefs, Birth, Order, Said } from './seat-words.ts';
+
+export interface AttendSetup extends Pick<Birth, 'host' | 'wall' | 'secret'> {
+  readonly name: string;
+  /** The folder of their code. */
+  readonly code: string;
+  readonly onNotice: (notice: Notice) => void;
+  readonly onBeliefs: (beliefs: Beliefs) => void;
+  /** What became of their code, in a sentence: the reference has taken the place of a step, or they have gone on. */
+  readonly onChanged: (sentence: string) => void;
+}
+
+export interface Attending {
+  readonly mixed: MixedCode;
+  wear(changes: Partial<Badge>): void;
+  leave(): Promise<void>;
+}
+
+/** Each process that joins has a folder here, named after its id. */
+const FOLDERS = join(ROOT, '.workshop', 'room');
+/** How often the files of the steps are looked at, in milliseconds. */
+const LOOK_EVERY = 2_000;
+/** For how long somebody may take to say goodbye, in milliseconds. */
+const PATIENCE = 1_500;
+
+/**
+ * Is a member of the room with somebody's own code, as far as it goes. Where that throws, never comes back or sends too
+ * much, the reference takes the place of the step in question: the room does not suffer, and its owner is told.
+ */
+export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }: AttendSetup): Attending {
+  const id = drawFirst();
+  const folder = join(FOLDERS, String(process.pid));
+  const failed = new Set<number>();
+  let badge: Badge = { name };
+  let mixed: MixedCode;
+  let child: ChildProcess;
+  let leaving = false;
+  let lives = 0;
+  let saved = savedIn(code);
+
+  const order = (what: Order): void => void (child.connected && child.send(what, () => {}));
+  const begin = (): MixedCode => {
+    // A folder of its own each time: Node keeps what it has loaded.
+    const here = join(folder, String(lives++));
+    mkdirSync(here, { recursive: true });
+    mixed = mixCode(code, here, failed);
+    badge = { ...badge, steps: mixed.own.join('') };
+    child = start({ ...place, id, badge, code: join(here, fileOf(STEPS.at(-1)!)) });
+    return mixed;
+  };
+  const start = (birth: Birth): ChildProcess => {
+    const born = fork(join(import.meta.dirname, 'seat.ts'), [], {
+      execArgv: ['--import', import.meta.resolve('tsx')],
+      stdio: ['ignore', 'ignore', 'ignore', 'ipc', 'pipe'],
+      serialization: 'advanced',
+    });
+    let fault: Fault | undefined;
+    whenEndless(born, (stack) => {
+      fault = { sentence: NEVER_ENDS, stack };
+      born.kill('SIGKILL');
+    });
+    born.on('message', (said: Said) => {
+      if (said.type === 'notice') onNotice(said.notice);
+      if (said.type === 'beliefs') onBeliefs(said);
+      if (said.type === 'fault') fault = said;
+    });
+    born.on('close', (exitCode, signal) => {
+      if (leaving || born !== child) return;
+      replace(fault ?? { sentence: `its process exited (${signal ?? `exit code ${exitCode}`})` });
+    });
+    born.send({ birth } satisfies Order);
+    return born;
+  };
+  const replace = (fault: Fault): void => {
+    const theirs = [...mixed.own, ...mixed.begun].toSorted((a, b) => a - b);
+    const [unloadable] = theirs.flatMap((step) => {
+      const sentence = whyNotLoaded(code, STEPS[step - 1]!);
+      return sentence === undefined ? [] : [{ step, sentence, line: undefined }];
+    });
+    const blamed = unloadable ?? blame(fault, theirs);
+    if (blamed === undefined || solutionIfGiven(ROOT, STEPS[blamed.step - 1]!) === undefined) {
+      return onChanged(`Your node has stopped: ${fault.sentence}.`);
+    }
+    const { step, line } = blamed;
+    failed.add(step);
+    const where =
+      line === undefined ? '' : ` (line ${line} of ${slashed(relative(ROOT, code))}/${fileOf(STEPS[step - 1]!)})`;
+    onChanged(`Switched to the reference solution for step 0${step}: ${(unloadable ?? fault).sentence}${where}.`);
+    begin();
+  };
+
+  /** When somebody has finished a step meanwhile, or mended one that had failed, their node begins a new life. */
+  const lookAgain = (): void => {
+    const now = savedIn(code);
+    const changed = now.flatMap((time, i) => (time === saved[i] ? [] : [i + 1]));
+    saved = now;
+    const mended = changed.filter((step) => failed.delete(step));
+    const isFurther = changed.some((step) => !mixed.own.includes(step) && isWhole(code, step));
+    if (leaving || (mended.length === 0 && !isFurther)) return;
+    const old = child;
+    onChanged(`Your node restarted with your code for ${begin().own.join(' ')}.`);
+    old.kill('SIGKILL');
+  };
+
+  removeOld();
+  begin();
+  setInterval(lookAgain, LOOK_EVERY).unref();
+  process.once('exit', () => {
+    child.kill('SIGKILL');
+    removeFolder(folder);
+  });
+  return {
+    get mixed() {
+      return mixed;
+    },
+    wear(changes) {
+      badge = { ...badge, ...changes };
+      order({ wear: changes });
+    },
+    async leave() {
+      leaving = true;
+      const ended = new Promise((done) => child.once('close', done));
+      order({ leave: true });
+      await Promise.race([ended, new Promise((late) => setTimeout(late, PATIENCE).unref())]);
+    },
+  };
+}
+
+/** Whoever was killed has left a folder behind. */
+function removeOld(): void {
+  if (!existsSync(FOLDERS)) return;
+  for (const pid of readdirSync(FOLDERS)) if (!isRunning(Number(pid))) removeFolder(join(FOLDERS, pid));
+}
+
+function isRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
+  }
+}

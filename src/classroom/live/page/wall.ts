@@ -1,0 +1,178 @@
+/** The class on the wall, drawn with what the deck draws its networks with. */
+import { button, el, setText } from '../../../canvas/draw/controls.ts';
+import { Layer } from '../../../canvas/draw/layer.ts';
+import { Legend } from '../../../canvas/draw/legend.ts';
+import type { Look } from '../../../canvas/draw/looks.ts';
+import { paintNetwork } from '../../../canvas/draw/network.ts';
+import { GREEN, ORANGE, PINK, VERMILLION } from '../../../canvas/draw/palette.ts';
+import { Surface } from '../../../canvas/draw/surface.ts';
+import { fromScreen, viewOf } from '../../../canvas/draw/viewport.ts';
+import { border, nearest, places, type Point } from '../../../canvas/model/place.ts';
+import type { Settings } from '../../../canvas/model/settings.ts';
+import type { ActName } from '../acts/acts.ts';
+import type { View } from '../view.ts';
+import { paintHeard } from './curve.ts';
+import { spotsAround, spotsBeside } from './labels.ts';
+
+const LOOKS: Readonly<Record<View['dots'][number]['belief'], Look>> = {
+  alive: { word: 'alive', shape: 'disc', color: GREEN },
+  suspect: { word: 'suspected', shape: 'triangle', color: PINK },
+  dead: { word: 'declared dead', shape: 'cross', color: VERMILLION },
+};
+const KNOWS: Look = { word: 'knows', shape: 'square', color: ORANGE };
+const KINDS = { all: Object.values(LOOKS), rare: [], of: () => LOOKS.alive };
+/** The legend asks them what was sent, which is not shown here. */
+const NO_SETTINGS = { view: 'calls' } as Settings;
+const ACTS: Readonly<Record<ActName, readonly [key: string, label: string]>> = {
+  rumor: ['r', 'Rumor'],
+  lid: ['l', 'Close a laptop'],
+  cut: ['c', 'Partition'],
+  loss: ['x', 'Packet loss'],
+};
+
+const byId = (id: string): HTMLElement => document.getElementById(id)!;
+const ring = byId('ring');
+const surface = new Surface();
+const legend = new Legend();
+const kept = { lines: new Layer(), nodes: new Layer() };
+const names = new Map<number, HTMLElement>();
+const curve = byId('curve') as HTMLCanvasElement;
+let view: View | undefined;
+let at: readonly Point[] = [];
+
+const tell = (what: object): void =>
+  void fetch(`/wall/do${location.search}`, { method: 'POST', body: JSON.stringify(what) }).catch(() => {});
+const acts = Object.entries(ACTS).map(([act, [key, label]]) => {
+  const control = button(`${label} (${key})`, () => tell({ do: 'act', act }));
+  return [act, control] as const;
+});
+const over = button('Stop (esc)', () => tell({ do: 'act' }));
+const hide = button('Hide a name (h)', () => tell({ do: 'hide' }));
+
+ring.append(surface.canvas);
+byId('legend').append(legend.list, el('p', {}, '1–6: running their own code for steps 1 to 6'));
+byId('acts').append(...acts.map(([, control]) => control), over, hide);
+
+function draw(): void {
+  if (view === undefined) return;
+  const { dots, cut, knowing = [] } = view;
+  if (at.length !== dots.length) at = places(dots.length);
+  const looks = dots.map(({ belief }) => LOOKS[belief]);
+  const chosen = dots.findIndex(({ id }) => id === view?.chosen);
+  const line = cut === undefined ? undefined : border(at, new Set(dots.flatMap(({ id }, i) => (id < cut ? [i] : []))));
+  const drawn = looks.map((look, i) => (look === LOOKS.alive && knowing.includes(dots[i]!.id) ? KNOWS : look));
+  const scene = { places: at, looks: drawn, flights: [], cut: line, pending: [], asked: undefined, bare: true };
+  surface.canvas.setAttribute(
+    'aria-label',
+    dots.map(({ name, belief }) => `${name}: ${LOOKS[belief].word}`).join(', '),
+  );
+  surface.paint((ctx, width, height) => {
+    paintNetwork(ctx, width, height, { ...scene, chosen: chosen < 0 ? undefined : chosen }, kept);
+    placeNames(view!, width, height);
+  });
+  legend.show(KINDS, looks, undefined, NO_SETTINGS);
+  showWords(view);
+}
+
+/** `123457` are the steps 1–5, 7. */
+function inRanges(steps: string): string {
+  const runs: string[][] = [];
+  for (const step of steps) {
+    const run = runs.at(-1);
+    if (run !== undefined && Number(run.at(-1)) + 1 === Number(step)) run.push(step);
+    else runs.push([step]);
+  }
+  return runs.map((run) => (run.length > 1 ? `${run[0]}–${run.at(-1)}` : run[0])).join(', ');
+}
+
+/** More do not stand on a ring, and have no room for all names: then those have one who need a look. */
+const MOST_NAMED = 60;
+
+function placeNames({ dots, chosen }: View, width: number, height: number): void {
+  const size = Math.min(innerHeight * 0.03, (innerHeight * 1.15) / Math.min(MOST_NAMED, dots.length));
+  const port = viewOf(width, height, dots.length);
+  const spots = dots.length > MOST_NAMED ? spotsBeside(at, port) : spotsAround(at, port, size * 1.2);
+  ring.style.setProperty('--size', `${size}px`);
+  dots.forEach(({ id, name, belief, steps, help }, i) => {
+    const label = names.get(id) ?? el('span', { dir: 'auto' });
+    if (!names.has(id)) ring.append(label);
+    names.set(id, label);
+    const { x, y, isLeft } = spots[i]!;
+    label.className = `name ${belief} ${help === true ? 'help' : ''}`;
+    label.hidden = dots.length > MOST_NAMED && belief === 'alive' && help !== true && id !== chosen;
+    const text = `${name}\n${steps ?? ''}`;
+    if (label.dataset['text'] !== text) {
+      label.dataset['text'] = text;
+      label.replaceChildren(name, ...(steps === undefined ? [] : [' ', el('small', {}, inRanges(steps))]));
+    }
+    label.style.left = `${width / 2 + x}px`;
+    label.style.top = `${height / 2 + y}px`;
+    label.style.setProperty('--x', isLeft ? '-100%' : '0');
+  });
+  for (const [id, label] of names) {
+    if (dots.some((dot) => dot.id === id)) continue;
+    label.remove();
+    names.delete(id);
+  }
+}
+
+function showWords({ say, left, hint, act, asked, guesses, right, curve: heard, note, join, phone }: View): void {
+  setText(byId('say'), hint ?? say);
+  setText(byId('left'), left === undefined || hint !== undefined ? '' : `${left} s left`);
+  setText(byId('note'), note);
+  setText(byId('asked'), asked ?? '');
+  for (const [name, control] of acts) control.setAttribute('aria-pressed', String(name === act));
+  over.hidden = act === undefined;
+  byId('guesses').hidden = guesses === undefined;
+  byId('guesses').replaceChildren(
+    ...(guesses ?? []).map(([answer, count], i) =>
+      el('li', i === right ? { class: 'right' } : {}, answer, el('b', {}, String(count))),
+    ),
+  );
+  // The curve needs the room of the QR code.
+  byId('join').hidden = join === undefined || heard !== undefined;
+  setText(byId('line'), join ?? '');
+  byId('qr').title = phone ?? '';
+  curve.hidden = heard === undefined;
+  if (heard === undefined) return;
+  curve.dataset['heard'] = String(heard.times.length);
+  const [width, height] = [curve.offsetWidth, curve.offsetHeight];
+  [curve.width, curve.height] = [width * devicePixelRatio, height * devicePixelRatio];
+  const ctx = curve.getContext('2d')!;
+  ctx.scale(devicePixelRatio, devicePixelRatio);
+  paintHeard(ctx, width, height, heard, innerHeight * 0.022);
+}
+
+surface.canvas.addEventListener('click', ({ offsetX, offsetY }) => {
+  const port = viewOf(surface.canvas.offsetWidth, surface.canvas.offsetHeight, at.length);
+  const i = nearest(at, fromScreen(port, { x: offsetX, y: offsetY }), (port.radius * 2) / port.scale);
+  tell({ do: 'choose', id: view?.dots[i ?? -1]?.id });
+});
+addEventListener('keydown', ({ key, ctrlKey, metaKey, altKey }) => {
+  if (ctrlKey || metaKey || altKey || view === undefined) return;
+  const act = Object.entries(ACTS).find(([, [letter]]) => letter === key.toLowerCase())?.[0];
+  const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[key];
+  if (act !== undefined) tell({ do: 'act', act });
+  else if (key === 'Escape') tell({ do: 'act' });
+  else if (key.toLowerCase() === 'h') tell({ do: 'hide' });
+  else if (step !== undefined) tell({ do: 'step', step });
+});
+new ResizeObserver(() => {
+  surface.measureAgain();
+  draw();
+}).observe(ring);
+const events = new EventSource(`/wall/events${location.search}`);
+events.onmessage = ({ data }) => {
+  const told = JSON.parse(data) as View & { readonly qr?: string };
+  if (told.qr !== undefined) byId('qr').innerHTML = told.qr;
+  else view = told;
+  document.body.classList.remove('closed');
+  draw();
+};
+// The page is on the same machine as the room: where nobody answers, it is over.
+events.onerror = () => {
+  view = undefined;
+  document.body.classList.add('closed');
+  setText(byId('say'), 'The classroom session has ended.');
+  setText(byId('left'), '');
+};

@@ -1,0 +1,51 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { build } from 'esbuild';
+import { ROOT } from '../../platform/fs/root.ts';
+import { fileOf, STEPS } from '../../course/content/steps.ts';
+
+export interface Page {
+  readonly type: string;
+  readonly text: string;
+}
+
+const PAGE = join(import.meta.dirname, 'page');
+
+/** The wall's page and that of a phone, in which the reference's node is, by their addresses; and their scripts. */
+export async function buildPages(): Promise<ReadonlyMap<string, Page>> {
+  const reference = join(ROOT, 'solutions', fileOf(STEPS.at(-1)!));
+  // Code of the steps is never imported by name: here it is handed to the page.
+  const phone = `import * as code from ${JSON.stringify(reference)};
+    import { beOnThePhone } from ${JSON.stringify(join(import.meta.dirname, 'page', 'phone.ts'))};
+    beOnThePhone(code);`;
+  const [wallScript, phoneScript] = await Promise.all([
+    bundled(`import ${JSON.stringify(join(import.meta.dirname, 'page', 'wall.ts'))};`),
+    bundled(phone),
+  ]);
+  const html = (name: string): Page => ({
+    type: 'text/html; charset=utf-8',
+    text: readFileSync(join(PAGE, name), 'utf8'),
+  });
+  const script = (text: string): Page => ({ type: 'text/javascript; charset=utf-8', text });
+  return new Map([
+    ['/wall', html('wall.html')],
+    ['/wall.js', script(wallScript)],
+    ['/', html('phone.html')],
+    ['/phone.js', script(phoneScript)],
+  ]);
+}
+
+async function bundled(contents: string): Promise<string> {
+  const { outputFiles } = await build({
+    stdin: { contents, resolveDir: ROOT },
+    write: false,
+    bundle: true,
+    minify: true,
+    format: 'esm',
+    platform: 'browser',
+    target: 'es2022',
+    charset: 'utf8',
+    tsconfigRaw: {},
+  });
+  return outputFiles[0]!.text;
+}

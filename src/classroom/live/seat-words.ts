@@ -1,0 +1,32 @@
+import type { NodeId } from '../../gossip/types.ts';
+import type { Badge } from './badge.ts';
+import type { Fault } from './blame.ts';
+import type { Notice } from './notice.ts';
+import type { RelayPlace } from './transports.ts';
+
+/** What the process with somebody's code is told when it begins. */
+export interface Birth {
+  readonly id: NodeId;
+  /** The file of step 08. */
+  readonly code: string;
+  readonly host: string;
+  readonly wall: RelayPlace;
+  readonly secret: string;
+  readonly badge: Badge;
+}
+
+export type Order = { readonly birth: Birth } | { readonly wear: Partial<Badge> } | { readonly leave: true };
+
+/** What it believes, in numbers. */
+export interface Beliefs {
+  readonly others: number;
+  readonly suspect: number;
+  readonly dead: number;
+  /** A wall that was opened anew knows nothing of those who were in the old room. */
+  readonly isWallGone: boolean;
+}
+
+export type Said =
+  | { readonly type: 'notice'; readonly notice: Notice }
+  | ({ readonly type: 'beliefs' } & Beliefs)
+  | ({ readonly type: 'fault' } & Fault);

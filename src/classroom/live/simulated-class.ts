@@ -1,0 +1,62 @@
+import type { ClusterCode } from '../../cluster/code.ts';
+import type { NodeId } from '../../gossip/types.ts';
+import { machineClock } from '../../wire/transport.ts';
+import { LID_CLOSED } from './acts/lid.ts';
+import { openGuest, type OpenGuest, type OpenGuestSetup } from './open-guest.ts';
+import { playLaptop, type PlayedLaptop } from './played-laptop.ts';
+import type { Ways } from './transports.ts';
+
+const NAMES = (
+  'Ann Ben Chloé Dmitri Émile Fatima Günther Hanna Ingeborg João Kwame Łukasz María Ngozi Oluwaseun Priya Quentin ' +
+  'Rósa Søren Tomás Ursula Věra Wolfgang Ximena Yusuf Zoë Alexandra-Maria Bartholomew Christopher Dagmar'
+).split(' ');
+
+/** So many join at once, and the others so many milliseconds apart: a crowd is more news than one process carries. */
+const [AT_ONCE, APART] = [15, 500];
+
+/** Nobody guesses at once; in milliseconds. */
+const LONGEST_THOUGHT = 8_000;
+
+export interface AloneSetup extends Pick<OpenGuestSetup, 'secret' | 'seeds' | 'clock'> {
+  readonly code: ClusterCode;
+  readonly count: number;
+  readonly first: NodeId;
+  openWays(id: NodeId): Promise<Ways>;
+}
+
+export interface Played extends OpenGuest {
+  readonly laptop: PlayedLaptop;
+}
+
+/** A class that is only played: members of the reference in this process, each with a node and sockets of its own. */
+export async function playAlone({ count, first, openWays, clock, ...setup }: AloneSetup): Promise<readonly Played[]> {
+  const guests: Played[] = [];
+  for (let i = 0; i < count; i++) {
+    const id = first + i;
+    const name = NAMES[i] ?? `${NAMES[i % NAMES.length]} ${'ABCDEFGHIJKLMN'[Math.floor(i / NAMES.length)]}.`;
+    const { transport, addresses } = await openWays(id);
+    const laptop = playLaptop(transport, clock ?? machineClock);
+    if (i >= AT_ONCE) laptop.close((i + 1 - AT_ONCE) * APART);
+    // How far they are differs, as it does in a class.
+    const badge = { name, steps: '12345678'.slice(0, 1 + ((i * 5) % 8)) };
+    const guest = openGuest({
+      ...{ ...setup, id, badge, clock: laptop.clock, ways: { transport: laptop.transport, addresses } },
+      onNotice: ({ question }) => {
+        if (question === undefined) return;
+        const letter = 'abc'[guest.wired.random.int(3)]!;
+        guest.wired.after(LONGEST_THOUGHT * guest.wired.random.next(), () =>
+          guest.wear({ guess: `${question.number}${letter}` }),
+        );
+      },
+    });
+    guests.push({ ...guest, laptop });
+  }
+  return guests;
+}
+
+/** Closes the laptop of this member for a while, and answers with it. Undefined where it is not played. */
+export function closeLid(played: readonly Played[], id: NodeId | undefined): NodeId | undefined {
+  const member = played.find((each) => each.id === id);
+  member?.laptop.close(LID_CLOSED);
+  return member?.id;
+}

@@ -1,0 +1,159 @@
+import { createInterface } from 'node:readline/promises';
+import { transform } from 'esbuild';
+import { codeFolder } from '../../course/source/code-folder.ts';
+import { solutionIfGiven } from '../../course/content/material.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { STEPS } from '../../course/content/steps.ts';
+import { attend, type Attending } from '../../classroom/live/attend.ts';
+import { plainName, whyNoName } from '../../classroom/live/badge.ts';
+import { isWhole, whyOverlooked } from '../../classroom/live/mixed-code.ts';
+import { FAULT_LASTS, type Notice, type Question } from '../../classroom/live/notice.ts';
+import { PORT } from '../../classroom/live/invitation.ts';
+import type { Beliefs } from '../../classroom/live/seat-words.ts';
+import { displayOf } from '../../terminal/display.ts';
+import { printableName } from '../../terminal/printable.ts';
+import { ENDINGS, exitCodeOf } from '../../terminal/signal-self.ts';
+import { UsageError, type Arguments } from '../../terminal/usage.ts';
+import { isMistyped } from '../../wire/own-addresses.ts';
+import { keysLine, untilQuit } from './until-quit.ts';
+import { userName } from '../arguments/user-name.ts';
+
+const PLACE = /^([\w.-]{1,253})(?::(\d{1,5}))?$/;
+/** Where nobody answers for so many seconds, something is wrong. */
+const LONGEST_JOIN = 10;
+/** In seconds. An act may cut you off from the wall for a while, and that is no reason to leave. */
+const LONGEST_WITHOUT_WALL = FAULT_LASTS / 1_000 + 10;
+const ALONE = ' If this continues, press q and rejoin with the command on the projector.';
+
+/** Is a member of the room at `where` until its owner leaves. */
+export async function joinRoom(where: string, secret: string | undefined, args: Arguments): Promise<number> {
+  const [, host, port = String(PORT)] = PLACE.exec(where) ?? [];
+  if (host === undefined || isMistyped(host) || Number(port) < 1 || Number(port) > 65_535) {
+    throw new UsageError(
+      `${where} is not a valid address; use the command on the projector: node rumor room 192.168.1.5 k7f3-9qmx-2wtb`,
+    );
+  }
+  if (secret === undefined)
+    throw new UsageError('missing the secret after the address; copy it from the projector');
+  const code = codeFolder(args.text('code') ?? 'steps', STEPS[0]!);
+  // If esbuild may not run, it must fail here: later it would look like a fault in their steps.
+  await transform('');
+  const open = STEPS.find((step) => solutionIfGiven(ROOT, step) === undefined && !isWhole(code, step.number));
+  if (open !== undefined) {
+    const advice = 'finish that step first, or ask your instructor for the solution';
+    throw new UsageError(`this copy has no solution for step ${open.number}: ${advice}`);
+  }
+  const name = await nameOf(args);
+  if (name === undefined) return 0;
+  const teller = new Teller();
+  const attending = attend({
+    ...{ name, code, secret },
+    host: host.startsWith('127.') ? '127.0.0.1' : '0.0.0.0',
+    wall: { host, port: Number(port) },
+    onNotice: (notice) => teller.ask(notice),
+    onBeliefs: (beliefs) => teller.tellBeliefs(beliefs),
+    onChanged: (sentence) => teller.say(sentence),
+  });
+  teller.greet(name, attending);
+  for (const why of STEPS.flatMap((step) => whyOverlooked(code, step) ?? [])) teller.say(`${why}.`);
+  await untilQuit((key) => teller.press(key, attending));
+  await attending.leave();
+  return 0;
+}
+
+/** Nothing but a name is asked for. Undefined after Ctrl-C or Ctrl-D. */
+async function nameOf(args: Arguments): Promise<string | undefined> {
+  const given = args.text('name');
+  if (given !== undefined) {
+    const why = whyNoName(given);
+    if (why !== undefined) throw new UsageError(`--name: ${why}`);
+    return plainName(given);
+  }
+  const usual = whyNoName(userName()) === undefined ? userName() : 'anonymous';
+  if (!displayOf({ plain: false }).keys) return usual;
+  // Node gives the terminal back when it exits, but not when Ctrl+Break kills it.
+  const end = (signal: NodeJS.Signals): never => process.exit(exitCodeOf(signal));
+  for (const signal of ENDINGS) process.once(signal, end);
+  const reader = createInterface({ input: process.stdin, output: process.stdout });
+  try {
+    for (;;) {
+      const typed = (await reader.question(`Your name on the projector (default: ${printableName(usual)}): `)).trim();
+      const why = typed === '' ? undefined : whyNoName(typed);
+      if (why === undefined) return typed === '' ? usual : plainName(typed);
+      process.stdout.write(`${why}.\n`);
+    }
+  } catch (error) {
+    if ((error as Error).name === 'AbortError') return undefined;
+    throw error;
+  } finally {
+    reader.close();
+    for (const signal of ENDINGS) process.off(signal, end);
+  }
+}
+
+/** Tells the owner of a node what becomes of it. Each line is appended, and none is repeated. */
+class Teller {
+  #question: Question | undefined;
+  #believed = '';
+  #silent = 0;
+  #withoutWall = 0;
+  #help = false;
+
+  say(sentence: string): void {
+    process.stdout.write(`${printableName(sentence)}\n`);
+  }
+
+  greet(name: string, { mixed: { own, begun } }: Attending): void {
+    const theirs = [
+      own.length === 0 ? '' : `your step${own.length > 1 ? 's' : ''} ${own.join(' ')}`,
+      begun.length === 0 ? '' : `your partial work on ${begun.join(' ')}`,
+    ];
+    const some = theirs.filter((each) => each !== '').join(', and ');
+    const runs = some === '' ? 'the reference solution' : `${some}; the reference solution fills in the rest`;
+    this.say(`${name}, your node runs ${own.length === STEPS.length ? 'all of your steps' : runs}.`);
+    this.say(
+      'The projector shows your name, which steps you wrote, your guesses and help requests. Nothing else is shared.',
+    );
+    this.say(keysLine('a b c: guess   h: ask for help   q: leave'));
+  }
+
+  tellBeliefs({ others, suspect, dead, isWallGone }: Beliefs): void {
+    if (others < 1 && ++this.#silent === LONGEST_JOIN) {
+      this.say(
+        'No response yet. Check that the address and secret match the projector and that Caps Lock is off. ' +
+          'Run node rumor doctor --network to test network access.',
+      );
+    }
+    const living = others - dead;
+    this.#withoutWall = isWallGone && living > 0 ? this.#withoutWall + 1 : 0;
+    if (this.#withoutWall === LONGEST_WITHOUT_WALL) this.say(`The instructor's machine is not responding.${ALONE}`);
+    const doubts = suspect === 0 ? '' : `, ${suspect} of them suspected`;
+    const believed = `Your node sees ${living} live peer${living === 1 ? '' : 's'}${doubts}.`;
+    const now = others < 1 ? '' : believed + (living === 0 ? ALONE : '');
+    if (now !== this.#believed && now !== '') this.say(now);
+    this.#believed = now;
+  }
+
+  ask({ question }: Notice): void {
+    const isKnown = question?.number === this.#question?.number;
+    this.#question = question;
+    if (question === undefined || isKnown) return;
+    this.say(`\n${question.text}\n${question.answers.map((answer, i) => `  ${'abc'[i]}  ${answer}`).join('\n')}`);
+  }
+
+  press(key: string, attending: Attending): void {
+    const answer = this.#question?.answers['abc'.indexOf(key)];
+    if (answer !== undefined) {
+      attending.wear({ guess: `${this.#question!.number}${key}` });
+      this.say(`Your guess: ${answer}.`);
+    } else if (key === 'h') {
+      this.#help = !this.#help;
+      attending.wear({ help: this.#help });
+      this.say(
+        this.#help
+          ? 'The projector shows that you need help. Press h again to cancel.'
+          : 'Help request canceled.',
+      );
+    }
+  }
+}

@@ -1,0 +1,37 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { decode } from '../../platform/fs/decode.ts';
+import { NOBODYS } from '../../platform/fs/junk.ts';
+import { fileOf, STEPS, type Step } from './steps.ts';
+
+/** Reads a file below `root`, with the line ends of this repository. */
+export function readText(root: string, where: string): string {
+  return decode(readFileSync(join(root, where)));
+}
+
+export function solutionOf(root: string, step: Step): string {
+  return readText(root, `solutions/${fileOf(step)}`);
+}
+
+/** An instructor may hold solutions back. Writing, testing and handing in must work without them. */
+export function solutionIfGiven(root: string, step: Step): string | undefined {
+  return existsSync(join(root, 'solutions', fileOf(step))) ? solutionOf(root, step) : undefined;
+}
+
+/** Are the solutions there, up to this step? */
+export function hasSolutions(root: string, upTo: number = STEPS.length): boolean {
+  return STEPS.slice(0, upTo).every((step) => existsSync(join(root, 'solutions', fileOf(step))));
+}
+
+/** The solutions of earlier versions, letter for letter. Some end in `.txt`, so that nobody lays them out anew. */
+export function earlierSolutionsOf(root: string, step: Step): string[] {
+  const folder = `test/earlier/${step.folder}`;
+  const names = filesIn(root, folder).filter((name) => /^[^.].*\.ts(\.txt)?$/.test(name));
+  return names.map((name) => readText(root, `${folder}/${name}`));
+}
+
+/** The names in a folder, sorted, without what the system has put there; none if there is no such folder. */
+export function filesIn(root: string, folder: string): string[] {
+  const names = existsSync(join(root, folder)) ? readdirSync(join(root, folder)) : [];
+  return names.filter((name) => !NOBODYS.test(name)).sort();
+}

@@ -1,0 +1,124 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { UNLIMITED, type Kind } from '../../sim/kinds.ts';
+import { checkKnobs, KNOB_NAMES, knobRow } from '../../sim/knobs.ts';
+import { defineScenario, numberVersions, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
+import { tellNearFile } from '../source/near-file.ts';
+import { jsonIn } from '../source/read-json.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { existing, FAULT_FLAGS, flagNames, type FaultFlag } from './fault-flags.ts';
+import { checkSize } from './size-limits.ts';
+import { standardScenario, type Step } from '../content/steps.ts';
+import { UsageError, type Arguments, type Flag, type Flags } from '../../terminal/usage.ts';
+
+/** The flags that change a run. `replay.ts` writes them, this file reads them. */
+export const SCENARIO_FLAGS: Flags = {
+  ...Object.fromEntries(KNOB_NAMES.map(knobRow).map(({ flag, value, help }) => [flag, { type: 'string', value, help }])),
+  ...Object.fromEntries(FAULT_FLAGS.flatMap(flagDefinitions)),
+  write: { type: 'string', multiple: true, value: 'NODE=VALUE@ROUND', help: "add a client write, replacing the step's default writes (repeatable)" },
+  scenario: { type: 'string', value: 'FILE', help: 'load a scenario from a JSON file; other flags override it' },
+};
+
+function flagDefinitions(fault: FaultFlag): [string, Flag][] {
+  const names = flagNames(fault);
+  return names.map((name, index) => {
+    const help = index === 0 ? fault.help : `same as --${names[0]}`;
+    return [name, { type: 'string', multiple: true, value: fault.value, help }];
+  });
+}
+
+/** The run of `step`, changed as the command line says. Throws a Refusal at what makes no sense. */
+export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
+  const changes: { -readonly [K in keyof Scenario]?: unknown } = {};
+  for (const name of KNOB_NAMES) {
+    const { flag, kind } = knobRow(name);
+    const text = args.text(flag);
+    if (text !== undefined) changes[name] = knobIn(flag, text, kind);
+  }
+  const base = baseOf(step, args.text('scenario'), changes as Partial<Scenario>);
+  const nodes = (changes.nodes ?? base.nodes) as number;
+  checkRounds(args, (changes.rounds ?? base.rounds) as number);
+  const writes = args.texts('write').map((text) => writeOf(text, nodes));
+  if (writes.length > 0) changes.writes = numberVersions(writes);
+  const faults = FAULT_FLAGS.flatMap((flag) =>
+    flagNames(flag).flatMap((name) => args.texts(name).map((text) => flag.read(text, nodes, name))),
+  );
+  if (faults.length > 0) changes.faults = faults;
+  const scenario = defineScenario({ ...base, ...(changes as Partial<Scenario>) });
+  checkSize(step, scenario);
+  return scenario;
+}
+
+/** The scenario would refuse these too, but by the name of a field that nobody has typed. */
+function checkRounds(args: Arguments, rounds: number): void {
+  for (const flag of ['write', ...FAULT_FLAGS.flatMap(flagNames)]) {
+    for (const text of args.texts(flag)) {
+      const round = Number(/@(\d+)[^@]*$/.exec(text)?.[1] ?? 1);
+      if (round < 1 || round > rounds) throw new UsageError(`--${flag} ${text}: this run has rounds 1 to ${rounds}`);
+    }
+  }
+}
+
+function knobIn(flag: string, text: string, { read }: Kind<unknown>): unknown {
+  const value = read(text);
+  if (Number.isNaN(value)) throw new UsageError(`--${flag} ${text}: expected a number`);
+  return value;
+}
+
+/** A step's own writes and faults move to the last node and round there are, if asked for fewer. */
+function baseOf(step: Step, file: string | undefined, flags: Partial<Scenario>): Scenario {
+  const standard = standardScenario(step);
+  const told = file === undefined ? {} : scenarioIn(jsonIn(bytesOf(file), `--scenario ${file}`), file);
+  const wanted = { ...standard, ...told, ...flags };
+  // Before anybody calculates with them.
+  checkKnobs(wanted);
+  const { nodes, rounds } = wanted;
+  const lastNode = Math.max(1, nodes - 1);
+  const lastRound = Math.max(1, rounds);
+  const fitted = (node: number): number => Math.min(node, lastNode);
+  // Half of the nodes stay half of them.
+  const share = Math.min(1, nodes / standard.nodes);
+  const scaled = (ids: readonly number[] | 'all'): readonly number[] | 'all' => (ids === 'all' ? ids : [...new Set(ids.map((id) => fitted(Math.floor(id * share))))]);
+  return {
+    ...standard,
+    writes: standard.writes.map((write) => ({ ...write, node: fitted(write.node) })),
+    faults: standard.faults.map((fault): Fault => {
+      const at = Math.min(fault.at, lastRound);
+      if (fault.type !== 'link') return { ...fault, node: fitted(fault.node), at };
+      const from = scaled(fault.from);
+      const to = scaled(fault.to);
+      return { ...fault, from, to: to === 'all' || from === 'all' ? to : to.filter((id) => !from.includes(id)), at };
+    }),
+    ...told,
+  };
+}
+
+/** What the JSON of a scenario says, for {@link defineScenario} to look at. */
+export function scenarioIn(scenario: unknown, file: string): Partial<Scenario> {
+  if (typeof scenario !== 'object' || scenario === null || Array.isArray(scenario)) {
+    throw new UsageError(`--scenario ${file}: the file must contain a JSON object`);
+  }
+  // JSON has no number for this, so files say it as flags do.
+  const read = (name: string, value: unknown): unknown =>
+    value === UNLIMITED && isKnob(name) && knobRow(name).kind.read(value) === Infinity ? Infinity : value;
+  return Object.fromEntries(Object.entries(scenario).map(([name, value]) => [name, read(name, value)]));
+}
+
+function isKnob(name: string): name is (typeof KNOB_NAMES)[number] {
+  return (KNOB_NAMES as readonly string[]).includes(name);
+}
+
+function bytesOf(file: string): Buffer {
+  try {
+    // A replay that a message names lies in the repository, wherever the command is typed.
+    return readFileSync([resolve(file), join(ROOT, file)].find((path) => existsSync(path)) ?? file);
+  } catch {
+    throw new UsageError(`--scenario ${file}: ${tellNearFile(file) ?? 'the file cannot be read'}`);
+  }
+}
+
+function writeOf(text: string, nodes: number): Omit<Write, 'version'> {
+  const match = /^(\d+)=(.*)@(\d+)$/.exec(text);
+  if (match === null) throw new UsageError(`--write ${text}: expected NODE=VALUE@ROUND, for example --write 0=a@1`);
+  return { node: existing(Number(match[1]), nodes, `--write ${text}`), key: 'rumor', value: match[2]!, round: Number(match[3]) };
+}

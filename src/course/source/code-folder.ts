@@ -1,0 +1,32 @@
+import { existsSync, statSync } from 'node:fs';
+import { isAbsolute, join, resolve } from 'node:path';
+import { tellNearFile } from './near-file.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { fileOf, type Step } from '../content/steps.ts';
+import { truePath } from '../../platform/fs/true-path.js';
+import { insteadOf } from './unreadable.ts';
+import { UsageError, type Flag } from '../../terminal/usage.ts';
+
+/** The absolute path, without links, of a folder that holds the code of `step`. A name without a slash may be `steps` or `solutions`. */
+export function codeFolder(named: string, step: Step, flag = '--code'): string {
+  const folder = isAbsolute(named) ? named : [resolve(named), join(ROOT, named)].find((path) => existsSync(path));
+  if (folder === undefined || !existsSync(folder) || !statSync(folder).isDirectory()) {
+    if (named === 'steps') throw new UsageError('the steps folder is missing; if you renamed it, rename it back to steps (lowercase)');
+    const usual = 'no such folder; expected steps, solutions, or a folder with the same layout';
+    throw new UsageError(`${flag} ${named}: ${tellNearFile(named, 'folder') ?? usual}`);
+  }
+  if (!existsSync(join(folder, fileOf(step)))) {
+    const instead = insteadOf(folder, step);
+    // Nobody types --code steps: it is the default.
+    const which = named === 'steps' ? 'the steps folder' : `${flag} ${named}: that folder`;
+    const advice = named === 'steps' ? `; run node rumor reset ${step.number} to restore it` : '';
+    throw new UsageError(`${which} has no ${fileOf(step)}${instead === undefined ? advice : `; found ${instead}`}`);
+  }
+  return truePath(folder);
+}
+
+export const codeFlag: Flag = {
+  type: 'string',
+  value: 'FOLDER',
+  help: 'code to run: steps (yours, the default), solutions, or a folder with the same layout',
+};

@@ -1,0 +1,35 @@
+import { join, relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { CreateNode, SelectPeers } from '../../gossip/types.ts';
+import { brief } from '../../platform/text/brief.ts';
+import { UsageError } from '../../terminal/usage.ts';
+import { tellNoEsbuild } from './no-esbuild.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
+import { fileOf, type Step } from '../content/steps.ts';
+import { callerNode } from '../../host/node/caller-node.ts';
+import { firstUnreadable, missingStep, whyUnreadable } from './unreadable.ts';
+
+/** The nodes of a step, made by the code in `folder`. Throws what the code throws while it loads. */
+export async function loadCode(folder: string, step: Step): Promise<CreateNode> {
+  const why = whyUnreadable(join(folder, fileOf(step)));
+  if (why !== undefined) throw new UsageError(`${fileOf(step)} ${why}`);
+  const module = (await import(pathToFileURL(join(folder, fileOf(step))).href).catch((error: unknown) => {
+    const reason = firstUnreadable(folder, step) ?? missingStep(folder, error) ?? whyNotCompiled(error, folder);
+    throw reason === undefined ? error : new UsageError(reason);
+  })) as Record<string, unknown>;
+  const name = step.number === 1 ? 'selectPeers' : 'createNode';
+  const exported = module[name];
+  if (typeof exported !== 'function') {
+    throw new UsageError(`${fileOf(step)} must export a function named ${name}; got ${brief(exported)}`);
+  }
+  return step.number === 1 ? callerNode(exported as SelectPeers) : (exported as CreateNode);
+}
+
+function whyNotCompiled(error: unknown, folder: string): string | undefined {
+  const message = error instanceof Error ? error.message : '';
+  const [, from, name] = /module '(\..+)' does not provide an export named '(.+)'/.exec(message) ?? [];
+  if (name !== undefined) return `${from} does not export ${name} at runtime: if it is a type, import it as "type ${name}"`;
+  const [, file, line, what] = /^(.+):(\d+):\d+: ERROR: (.+)/m.exec(message) ?? [];
+  if (file === undefined) return tellNoEsbuild(message);
+  return `${slashed(relative(folder, file))}:${line} has a syntax error: ${what}`;
+}

@@ -1,0 +1,112 @@
+import { resolve } from 'node:path';
+import { gapsIn, starterOf, todoIn, type Gap } from '../content/gaps.ts';
+import { earlierSolutionsOf, solutionIfGiven } from '../content/material.ts';
+import { originOf } from './origin.ts';
+import { readIfThere } from '../../platform/fs/read-if-there.ts';
+import { standInNeeds } from './stand-in-needs.ts';
+import { fileOf, type Step } from '../content/steps.ts';
+
+/** A gap that is still to be written, as the learner is told of it. */
+export interface OpenGap {
+  /** The function that it stands in. */
+  readonly name: string;
+  /** The line of its TODO. */
+  readonly line: number;
+  /** What it throws as long as nothing is written. */
+  readonly todo: string;
+  /** What it is for: the comment above its function. */
+  readonly about: string;
+}
+
+/** How far a file is. */
+export interface SoFar {
+  /** The functions with a gap, in the order of the file. */
+  readonly gaps: readonly string[];
+  readonly open: readonly OpenGap[];
+  /** The file with the reference in its open gaps, so that what is written can run already. No line moves. */
+  readonly completed: string;
+}
+
+/** How far the step's file in the folder `code` is, if some of its gaps are open and the reference can fill them. */
+export function howFar(root: string, code: string, step: Step): SoFar | undefined {
+  const [mine, solution] = [readIfThere(resolve(root, code, fileOf(step))), solutionIfGiven(root, step)];
+  if (mine === undefined || solution === undefined) return undefined;
+  const far = soFar(mine, solution);
+  if (far === undefined || far.open.length === 0) return undefined;
+  // The reference of today may call helpers that a file of an earlier version does not have.
+  const versions = [solution, ...earlierSolutionsOf(root, step)];
+  const starters = versions.map((version) => starterOf(version, step.number));
+  const origin = originOf(mine, starters);
+  const best = soFar(mine, versions[starters.indexOf(origin)]!) ?? far;
+  if (!isBegun(best)) return best;
+  const lines = mine.split(/\r?\n/);
+  const standIns = best.completed.split('\n').filter((line, i) => line !== lines[i]);
+  const { imports, isNameLost } = standInNeeds(standIns.join('\n'), best.open.map(({ name }) => name), mine, origin);
+  // Imports count wherever they stand, and at the end they move no line.
+  return isNameLost ? undefined : { ...best, completed: [best.completed, ...imports].join('\n') };
+}
+
+/** Is something written beside what is open? */
+export function isBegun({ gaps, open }: Pick<SoFar, 'gaps' | 'open'>): boolean {
+  return open.length < gaps.length;
+}
+
+/** How far `code` is, of which `solution` is the reference. Undefined where its marks say nothing. */
+export function soFar(code: string, solution: string): SoFar | undefined {
+  const lines = code.split(/\r?\n/);
+  const gaps = gapsIn(code);
+  if (gaps.length === 0 || gaps.some(({ closed }) => !closed)) return undefined;
+  const reference = new Map(gapsIn(solution).map((gap) => [gap.task, gap]));
+  const completed = [...lines];
+  const open: OpenGap[] = [];
+  for (const gap of gaps) {
+    const todo = todoIn(gap);
+    if (todo === undefined) continue;
+    const theirs = reference.get(gap.task);
+    if (theirs === undefined) return undefined;
+    completed[gap.from - 1] = onOneLine(theirs);
+    completed.fill('', gap.from, gap.from - 1 + gap.lines.length);
+    const at = gap.lines.findIndex((text) => text.includes('throw new Error('));
+    open.push({ ...functionAround(lines, gap), line: gap.from + at, todo });
+  }
+  const names = gaps.map((gap) => functionAround(lines, gap).name);
+  return { gaps: names, open, completed: withOwnTimer(completed.join('\n'), open) };
+}
+
+/** In step 05 one gap names a timer and a later one looks for it. The stand-in takes the name that the learner gave. */
+function withOwnTimer(code: string, open: readonly OpenGap[]): string {
+  const isOpen = (gap: string): boolean => open.some(({ name }) => name === gap);
+  const call = '...this.startProbe()';
+  if (isOpen('startProbe') || !isOpen('askOthers') || !code.includes(call)) return code;
+  const noted = '...(this.probeEffects = this.startProbe())';
+  const isOther = "!this.probeEffects?.some((effect) => effect.type === 'timer' && effect.id === timer)";
+  return code.replace(call, noted).replace(/timer !== (timerId\(this\.probe\.seq\)|`ping .*?`)/, isOther);
+}
+
+function onOneLine({ lines }: Gap): string {
+  return lines.map((text) => text.trim()).filter((text) => !text.startsWith('//')).join(' ');
+}
+
+const FUNCTION = /^\s*(?:(?:export|private|async|const|function) )*(\w+)\b.*[({]/;
+const CONTROL = /^(?:if|for|while|switch|return)$/;
+
+/** The function that a gap stands in, and the comment above that. */
+function functionAround(lines: readonly string[], { from }: Gap): Pick<OpenGap, 'name' | 'about'> {
+  for (let at = from - 3; at >= 0; at--) {
+    const name = FUNCTION.exec(lines[at]!)?.[1];
+    if (name !== undefined && !CONTROL.test(name)) return { name, about: commentAbove(lines, at) };
+  }
+  return { name: '', about: '' };
+}
+
+function commentAbove(lines: readonly string[], at: number): string {
+  const end = at - 1;
+  if (!lines[end]?.trimEnd().endsWith('*/')) return '';
+  let start = end;
+  while (start > 0 && !lines[start]!.trimStart().startsWith('/**')) start--;
+  return lines
+    .slice(start, at)
+    .map((text) => text.replace(/^\s*(?:\/\*\*|\*(?!\/))? ?/, '').replace(/ ?\*\/\s*$/, ''))
+    .join('\n')
+    .trim();
+}

@@ -1,0 +1,28 @@
+import { SeededRandom } from '../../host/node/random.ts';
+import { gapsIn } from '../content/gaps.ts';
+import type { Hint } from '../content/hints.ts';
+import { soFar } from './partial-step.ts';
+
+/** The last hint for a gap: to put its lines in order teaches as much as to write them. None for a single line. */
+export function lastHint(gap: string | undefined, shuffled: Readonly<Record<string, readonly string[]>>): Hint[] {
+  const lines = gap === undefined ? [] : (shuffled[gap] ?? []);
+  if (lines.length < 2) return [];
+  const text = ['```', ...lines, '```', '', 'Closing brackets are omitted.'].join('\n');
+  return [{ title: `The lines of ${gap}, shuffled`, text }];
+}
+
+/** The lines of each gap of a solution, by the name of its function, out of order. */
+export function shuffledGaps(solution: string): Readonly<Record<string, readonly string[]>> {
+  const names = soFar(solution, solution)?.gaps ?? [];
+  return Object.fromEntries(gapsIn(solution).map((gap, i) => [names[i], shuffled(gap.lines)]));
+}
+
+function shuffled(code: readonly string[]): string[] {
+  const lines = code.map((text) => text.trim()).filter((text) => /\w/.test(text) && !text.startsWith('//'));
+  const random = new SeededRandom(lines.length);
+  for (let last = lines.length - 1; last > 0; last--) {
+    const other = random.int(last + 1);
+    [lines[last], lines[other]] = [lines[other]!, lines[last]!];
+  }
+  return lines;
+}

@@ -1,0 +1,39 @@
+import type { ChildProcess } from 'node:child_process';
+import { join } from 'node:path';
+import { STEPS } from '../../course/content/steps.ts';
+import type { RunFault } from '../../runner/jobs/messages.ts';
+import { startChild, supervise } from '../../runner/jobs/supervise.ts';
+import type { HuntReport, HuntRequest, Report } from './messages.ts';
+
+/** What came of a search. */
+export type HuntResult = (HuntReport | { readonly fault: RunFault }) & {
+  /** What the code printed. */
+  readonly printed: string;
+};
+
+export interface HuntOptions {
+  /** The machine is so busy that this takes longer. */
+  readonly onBusy?: () => void;
+  /** A process that {@link startHunter} has started before. */
+  readonly hunter?: ChildProcess;
+}
+
+const CHILD = join(import.meta.dirname, 'child.ts');
+
+/** Starts a process for one search before it is needed: most of what a short search takes is this. */
+export function startHunter(): ChildProcess {
+  return startChild(CHILD);
+}
+
+/** Searches the code of a folder for the smallest world in which it breaks a promise, in a process of its own. */
+export async function huntCode(request: HuntRequest, { onBusy, hunter }: HuntOptions = {}): Promise<HuntResult> {
+  const { last, printed, epitaph } = await supervise<Report>(hunter ?? CHILD, request, {
+    step: STEPS[request.step - 1]!,
+    code: request.code,
+    stdout: 'pipe',
+    onBusy,
+  });
+  if (last?.type !== 'done') return { printed, fault: { sentence: epitaph, round: 0 } };
+  const { type: _, ...result } = last;
+  return { printed, ...result };
+}

@@ -1,0 +1,43 @@
+import { join } from 'node:path';
+import { diffPatch } from 'node-diff3';
+import { withoutMarks } from '../../course/content/gaps.ts';
+import { solutionOf } from '../../course/content/material.ts';
+import { tellMisnamed } from '../../platform/fs/missing-file.js';
+import type { Step } from '../../course/content/steps.ts';
+import { mistakesFile, mistakesOf, tellUnfit, type Mistake } from '../../course/content/variants.ts';
+import { writeSteps } from '../../course/source/write-steps.ts';
+import { join as joined, line, type Line } from '../../terminal/line.ts';
+import { UsageError } from '../../terminal/usage.ts';
+import type { Liar } from './liars.ts';
+
+/** The mistake that a liar makes, with its whole file. */
+export function mistakeOf(root: string, step: Step, liar: Liar): Mistake & { readonly source: string } {
+  const found = mistakesOf(root, step).filter(({ title }) => title.startsWith(liar.mistake));
+  const [mistake] = found;
+  if (mistake === undefined) {
+    const misnamed = tellMisnamed(root, join(root, mistakesFile(step)));
+    throw new UsageError(misnamed ?? `the hidden bugs for step ${step.number} are missing from test/mistakes`);
+  }
+  if (found.length > 1) {
+    throw new UsageError(`${found.length} headings in ${mistakesFile(step)} begin with "${liar.mistake}": reword one`);
+  }
+  if (mistake.source === undefined) throw new UsageError(tellUnfit(step));
+  return { ...mistake, source: mistake.source };
+}
+
+/** Writes the liar's code where `--code` finds it. Answers with the folder. */
+export function writeLiar(root: string, step: Step, source: string): string {
+  const folder = join(root, '.workshop', 'liar');
+  writeSteps(root, folder, step, source);
+  return folder;
+}
+
+/** The lines in which the liar's file differs from the solution. */
+export function differingLines(root: string, step: Step, source: string): Line[] {
+  const [right, wrong] = [withoutMarks(solutionOf(root, step)), source].map((code) => code.split('\n'));
+  return diffPatch(right!, wrong!).flatMap(({ buffer1, buffer2 }, i) => [
+    ...(i === 0 ? [] : [line('  …', 'dim')]),
+    ...buffer1.chunk.map((text) => joined(line('- ', 'good'), line(text))),
+    ...buffer2.chunk.map((text) => joined(line('+ ', 'bad'), line(text))),
+  ]);
+}

@@ -1,0 +1,54 @@
+/**
+ * The loop runs a step in Node, and the grader in a sealed realm, which has less. So that the loop calls nothing done
+ * that would get no points, it asks the grader. That adds to the wait, so it asks about unusual code only.
+ */
+import { resolve } from 'node:path';
+import { hasSolutions, solutionOf } from '../../course/content/material.ts';
+import { readIfThere } from '../../platform/fs/read-if-there.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
+import { fileOf, type Step } from '../../course/content/steps.ts';
+import { required, type Trouble } from '../../runner/tests/outcome.ts';
+import type { SecondOpinion } from '../../runner/tests/runner.ts';
+import { isDoneHere, type StepResult } from '../result.ts';
+import { unusualIn } from '../sandbox/unsupported-apis.ts';
+import { canSealRealm } from '../sandbox/isolation.ts';
+
+/** @param code the folder of the learner's steps */
+export function graderOf(code: string): SecondOpinion {
+  const sourceOf = (step: Step): string => readIfThere(resolve(ROOT, code, fileOf(step))) ?? '';
+  const signsIn = (step: Step): string[] => unusualIn(sourceOf(step), solutionOf(ROOT, step));
+  return {
+    isNeeded: (step) => canSealRealm() && hasSolutions(ROOT, step.number) && signsIn(step).length > 0,
+    objection: async (step) => {
+      const result = await gradeStep(resolve(ROOT, code), step);
+      return result && objectionTo(result, code, signsIn(step));
+    },
+  };
+}
+
+/** Undefined if no run came to its end: that may be the machine's fault, and must not hold the learner up. */
+async function gradeStep(folder: string, step: Step): Promise<StepResult | undefined> {
+  const [{ judge, setUp }, { takeIn }] = await Promise.all([import('../scoring/judge.ts'), import('../submissions/take-in.ts')]);
+  let hasFinished = false;
+  const bench = await setUp([step], { get: () => undefined, set: () => void (hasFinished = true) });
+  const [submission] = takeIn(folder);
+  const { steps } = await judge(bench, { ...submission!, others: [] });
+  return hasFinished ? steps[0] : undefined;
+}
+
+function objectionTo({ own, reference }: StepResult, code: string, signs: readonly string[]): Trouble | undefined {
+  if (isDoneHere(own) || isDoneHere(reference)) return undefined;
+  const failure = own.trouble ?? required(own).find(({ passed }) => !passed);
+  const [, file, line] = /^(.+):(\d+)$/.exec(failure?.place ?? '') ?? [];
+  return {
+    inGrader: true,
+    message: [
+      'Your code passes in Node, but not in the sandbox where steps are graded.',
+      // What a test advises is about a mistake that they have not made.
+      own.refusal ?? (file === undefined && own.trouble === undefined ? [] : failure?.message),
+      file === undefined ? `Check where you use: ${signs.join(', ')}` : [],
+    ].flat().join('\n'),
+    place: file === undefined ? undefined : { file: `${slashed(code)}/${file}`, line: Number(line) },
+  };
+}

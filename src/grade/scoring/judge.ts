@@ -1,0 +1,211 @@
+import { starterOf } from '../../course/content/gaps.ts';
+import { earlierSolutionsOf, solutionOf } from '../../course/content/material.ts';
+import { isCopyOf } from '../../course/source/origin.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { Refusal } from '../../platform/refusal.ts';
+import { compileAll, compileModule, type Compiled } from '../sandbox/compile.ts';
+import { nearlyCaughtUp, whyNoVerdict } from './doubts.ts';
+import { explain } from '../sandbox/explain.ts';
+import type { Submission } from '../submissions/take-in.ts';
+import { compileKit, type Kit } from '../sandbox/bundle-tests.ts';
+import { inLanes } from './lanes.ts';
+import { withLooseHelpers } from './loose-helpers.ts';
+import { importsSolution, withinReach } from '../sandbox/reachable-modules.ts';
+import { isDoneHere, mark, pointsOf, sum, type Marked, type RunResult, type StepResult, type SubmissionResult } from '../result.ts';
+import { Cell, type CellResult } from '../sandbox/run-cell.ts';
+import { keyOf, type Store } from './result-cache.ts';
+import { fingerprintsOf, fingerprintsOfSolutions, normalised } from './same-files.ts';
+import { mayLieElsewhere, withWorkFound, workElsewhere } from './work-elsewhere.ts';
+
+type Modules = ReadonlyMap<string, Compiled>;
+
+/** Everything that all submissions are judged with. */
+export interface Bench {
+  readonly steps: readonly Step[];
+  readonly kit: Kit;
+  /** The compiled solutions. */
+  readonly reference: Modules;
+  /** The solutions as catching up copies them, by step file: that of this version, then the earlier ones. */
+  readonly copies: ReadonlyMap<string, readonly string[]>;
+  /** What everybody starts from in each of those versions, normalised, by step file. */
+  readonly starters: ReadonlyMap<string, readonly string[]>;
+  /** The fingerprints of the solutions, by step folder. */
+  readonly solutions: ReadonlyMap<string, readonly string[]>;
+  /** What the tests of each step are called, by step folder. */
+  readonly titles: Readonly<Record<string, readonly string[]>>;
+  /** How many required tests of each step pass when the code answers nothing, by step folder. */
+  readonly free: Readonly<Record<string, number>>;
+  readonly store: Store;
+  /** What is being run: the same code is waited for, and not run beside itself. */
+  readonly running: Map<string, Promise<CellResult>>;
+  /** What a test may take of the processor, in milliseconds, where it is not the usual. */
+  readonly patience?: number;
+}
+
+/** The grader itself cannot be trusted: what must pass does not, or what must fail does not. */
+class BenchError extends Refusal {
+  override readonly name = 'BenchError';
+}
+
+/** A bench that nobody has tried yet. It can say which tests pass, and not how many points that is. */
+export async function setUp(steps: readonly Step[], store: Store): Promise<Bench> {
+  // A class that begins in the middle stands on the solutions before.
+  const most = Math.max(...steps.map(({ number }) => number));
+  const solutions = new Map(STEPS.filter(({ number }) => number <= most).map((step) => [fileOf(step), solutionOf(ROOT, step)]));
+  const [kit, reference] = await Promise.all([compileKit(steps), compileAll(solutions)]);
+  const copiesOf = (step: Step): string[] => [solutions.get(fileOf(step))!, ...earlierSolutionsOf(ROOT, step)];
+  const startersOf = (step: Step): string[] => copiesOf(step).map((copy) => normalised(starterOf(copy, step.number)));
+  const starters = new Map(steps.map((step) => [fileOf(step), startersOf(step)]));
+  return {
+    steps,
+    kit,
+    reference,
+    copies: new Map(steps.map((step) => [fileOf(step), copiesOf(step)])),
+    starters,
+    solutions: fingerprintsOfSolutions(steps),
+    titles: {},
+    free: {},
+    store,
+    running: new Map(),
+  };
+}
+
+/**
+ * Sets up the bench, and tries it on what it must get right: solutions pass every test, and what
+ * everybody starts from is done in no step.
+ *
+ * @param jobs how many steps are tried at a time
+ */
+export async function openBench(steps: readonly Step[], store: Store, jobs = 1): Promise<Bench> {
+  const bench = await setUp(steps, store);
+  await inLanes(jobs, steps, async (step) => {
+    const cell = new Cell(bench.kit, {});
+    try {
+      await tryOut(bench, cell, step, starterOf(bench.copies.get(fileOf(step))![0]!, step.number));
+    } finally {
+      cell.close();
+    }
+  });
+  return bench;
+}
+
+async function tryOut(bench: Bench, cell: Cell, step: Step, starter: string): Promise<void> {
+  const titles = await checkSolution(bench, cell, step);
+  const wrong = await withText(bench, cell, step, starter);
+  if (isDoneHere(wrong)) throw new BenchError(`cannot grade: the starter for step ${step.folder} passes its tests`);
+  let free = 0;
+  for (const answer of IDLE_ANSWERS) free = Math.max(free, (await withText(bench, cell, step, idleOf(starter, answer))).required.passed);
+  Object.assign(bench.titles, { [step.folder]: titles });
+  Object.assign(bench.free, { [step.folder]: free });
+}
+
+async function checkSolution(bench: Bench, cell: Cell, step: Step): Promise<readonly string[]> {
+  const right = await runUnit(bench, cell, step, upTo(step, bench.reference));
+  const first = right.tests.find((test) => !test.passed);
+  const reason = right.refusal ?? right.trouble?.message ?? (first && `${first.title}\n${first.thrown?.message ?? ''}`);
+  if (reason !== undefined || right.tests.length === 0) throw new BenchError(`cannot grade: the reference solution for step ${step.folder} fails on this machine: ${reason ?? 'it has no tests'}`);
+  return right.tests.map(({ title }) => title);
+}
+
+/** Answers of code that does nothing. */
+const IDLE_ANSWERS = ['[]', 'undefined', 'false'];
+
+/** What everybody starts from, but with an answer in each gap in place of the TODO. */
+function idleOf(starter: string, answer: string): string {
+  return starter.replace(/throw new Error\('TODO [^\n]*/g, `return ${answer} as never;`);
+}
+
+/** A run of one file on the reference solutions of the other steps. */
+async function withText(bench: Bench, cell: Cell, step: Step, text: string): Promise<Marked> {
+  const module = await compileModule(fileOf(step), text);
+  return mark(explain(await runUnit(bench, cell, step, upTo(step, new Map([...bench.reference, [fileOf(step), module]]))), new Map()), 0);
+}
+
+/** Grades one submission. Whatever is wrong with it ends up in the result. */
+export async function judge(bench: Bench, handedIn: Submission): Promise<SubmissionResult> {
+  const started = performance.now();
+  const submission = withLooseHelpers(await withWorkFound(handedIn, bench.copies));
+  const own = await compileAll(submission.files);
+  const cell = new Cell(bench.kit, bench.titles, bench.patience);
+  const judged: StepResult[] = [];
+  try {
+    for (const step of bench.steps) {
+      judged.push(submission.problem === undefined ? await judgeStep(bench, cell, submission, own, step, judged) : absent(bench, step, 'unread', submission));
+    }
+  } finally {
+    cell.close();
+  }
+  const doubts = judged.map((step) => whyNoVerdict(step, submission.files));
+  const steps = judged.map((step, i): StepResult => (doubts[i] !== undefined || mayLieElsewhere(step, judged, submission) ? { ...step, inDoubt: true } : step));
+  const worth = steps.map(pointsOf);
+  const borrowed = bench.steps.map(fileOf).filter((file) => importsSolution(file, own)).map((file) => `${file} imports from solutions/, which counts as catching up`);
+  const notes = [submission.note ?? [], borrowed, doubts.flatMap((why) => why ?? []), nearlyCaughtUp(steps, own, bench.reference), workElsewhere(steps, submission)].flat();
+  return {
+    name: submission.name,
+    path: submission.path,
+    id: submission.id,
+    system: submission.system,
+    time: submission.time,
+    problem: submission.problem,
+    note: notes.length === 0 ? undefined : notes.join('; '),
+    steps,
+    total: submission.problem !== undefined || worth.includes(null) ? null : sum(worth as number[]),
+    points: { own: sum(steps.map(({ own: { points } }) => points)), reference: sum(steps.map(({ reference: { points } }) => points)) },
+    seconds: Math.round(performance.now() - started) / 1000,
+    fingerprints: Object.fromEntries(fingerprintsOf(bench.steps, submission, bench.starters)),
+  };
+}
+
+async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: Modules, step: Step, earlier: readonly StepResult[]): Promise<StepResult> {
+  const file = fileOf(step);
+  const text = submission.files.get(file);
+  if (text === undefined) return absent(bench, step, submission.unread?.has(file) === true ? 'unread' : 'missing', submission);
+  const isCopy = isCopyOf(text, bench.copies.get(file)!);
+  if (isCopy || importsSolution(file, own)) return absent(bench, step, 'caught-up', submission);
+  if (bench.starters.get(file)!.includes(normalised(text))) return absent(bench, step, 'untouched', submission);
+  const free = bench.free[step.folder] ?? 0;
+  // An earlier step that imports its solution is that solution, as after catching up.
+  const theirs = new Map([...own, ...[...upTo(step, bench.reference)].filter(([name]) => importsSolution(name, own))]);
+  const first = mark(explain(await runUnit(bench, cell, step, theirs), theirs), free);
+  const mixed = upTo(step, new Map([...own, ...bench.reference, [file, own.get(file)!]]));
+  // A second run could add nothing to a step that passes everything on earlier steps that are done.
+  const settled = step.number === 1 || (earlier.every((each) => isDoneHere(each.own)) && first.points > 0 && isDoneHere(first) && first.further.passed === first.further.of);
+  const second = settled ? first : mark(explain(await runUnit(bench, cell, step, mixed), mixed), free);
+  const refused = first.refusal ?? second.refusal;
+  return { step: step.number, folder: step.folder, state: refused === undefined ? 'graded' : 'refused', own: first, reference: second };
+}
+
+/** What a step may stand on when it stands on the reference: none of the later ones, which solve it too. */
+function upTo(step: Step, modules: Modules): Modules {
+  const later = new Set(STEPS.filter(({ number }) => number > step.number).map(fileOf));
+  return new Map([...modules].filter(([name]) => !later.has(name)));
+}
+
+const WHY = { unread: 'cannot be read', missing: 'is missing', untouched: 'is the unchanged starter', 'caught-up': 'is the reference solution: the learner caught up' };
+
+/** Nothing to run. The tests are listed all the same: each of them failed, or, for the solution, passed without being theirs. */
+function absent(bench: Bench, step: Step, state: keyof typeof WHY, { unread }: Submission): StepResult {
+  const message = `${fileOf(step)} ${unread?.get(fileOf(step)) ?? WHY[state]}`;
+  const passed = state === 'caught-up';
+  const tests = (bench.titles[step.folder] ?? []).map((title) => ({ title, passed }));
+  const run: RunResult = explain({ tests, ...(passed ? {} : { trouble: { message, frames: [] } }), printed: '' }, new Map());
+  const marked: Marked = { ...mark(run, 0), points: 0 };
+  return { step: step.number, folder: step.folder, state, own: marked, reference: marked };
+}
+
+async function runUnit(bench: Bench, cell: Cell, step: Step, modules: Modules): Promise<CellResult> {
+  const code = Object.fromEntries([...withinReach(bench.kit.tests[step.folder]!, modules)].map(([name, compiled]) => [name, compiled.code]));
+  const key = keyOf(bench.kit.fingerprints[step.folder]!, step.folder, code);
+  const known = bench.store.get(key) ?? bench.running.get(key);
+  if (known !== undefined) return known;
+  const run = cell.run({ step: step.folder, modules: code });
+  bench.running.set(key, run);
+  try {
+    const result = await run;
+    if (result.cutShort === undefined) bench.store.set(key, result);
+    return result;
+  } finally {
+    bench.running.delete(key);
+  }
+}

@@ -1,0 +1,85 @@
+import { starterOf } from '../../course/content/gaps.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { compileAll } from '../sandbox/compile.ts';
+import type { OtherFile } from '../submissions/read-steps.ts';
+import { onOneLine, type Submission } from '../submissions/take-in.ts';
+import { isDoneHere, type StepResult } from '../result.ts';
+import { normalised } from './same-files.ts';
+
+/** The solutions in all their versions, by step file. */
+type Copies = ReadonlyMap<string, readonly string[]>;
+
+/**
+ * Where the file of a step is missing or as at the start, and they wrote just one other version of it, that one is
+ * graded. Not one in `solutions/`: nobody can tell how much of it is theirs.
+ */
+export async function withWorkFound(submission: Submission, copies: Copies): Promise<Submission> {
+  const files = new Map(submission.files);
+  const notes = [submission.note ?? []].flat();
+  let others = await writtenByThem(submission.others ?? [], copies);
+  for (const step of STEPS) {
+    const file = fileOf(step);
+    const [first, ...more] = others.filter((each) => each.file === file && each.code !== undefined);
+    if (first === undefined || more.some(({ code }) => code !== first.code) || isInSolutions(first)) continue;
+    const text = files.get(file);
+    if (text !== undefined && !startersOf(step, copies).map(normalised).includes(normalised(text))) continue;
+    if (submission.unread?.has(file) === true) continue;
+    files.set(file, first.code!);
+    notes.push(`${file} was read from ${onOneLine(first.path)}`);
+    others = others.filter(({ code }) => code !== first.code);
+  }
+  return { ...submission, files, others, note: notes.join('; ') || undefined };
+}
+
+function startersOf(step: Step, copies: Copies): string[] {
+  return copies.get(fileOf(step))!.map((copy) => starterOf(copy, step.number));
+}
+
+/** Leaves out steps that the class did not do, and our own files. A solution that a formatter changed is only named. */
+async function writtenByThem(all: readonly OtherFile[], copies: Copies): Promise<OtherFile[]> {
+  const others = all.filter(({ file, code = '' }) => file === undefined || copies.get(file)?.includes(code) === false);
+  const steps = STEPS.filter((step) => others.some(({ file, code }) => file === fileOf(step) && code !== undefined));
+  const ours = steps.flatMap((step) => [...copies.get(fileOf(step))!, ...startersOf(step, copies)]);
+  const texts = [...ours, ...others.flatMap(({ code }) => code ?? [])];
+  const compiled = await compileAll(new Map(texts.map((text, i) => [`${i}.ts`, text])));
+  const said = (text: string): string => normalised(compiled.get(`${texts.indexOf(text)}.ts`)!.code);
+  const [given, starters] = [ours.map(said), steps.flatMap((step) => startersOf(step, copies)).map(said)];
+  return others.flatMap((other) => {
+    const code = other.code === undefined ? '' : said(other.code);
+    if (starters.includes(code)) return [];
+    return isInSolutions(other) && given.includes(code) ? [{ path: other.path }] : [other];
+  });
+}
+
+function isInSolutions({ path }: OtherFile): boolean {
+  return path.split('/').includes('solutions');
+}
+
+function isNotBegun({ state }: StepResult): boolean {
+  return state === 'missing' || state === 'untouched';
+}
+
+/** A step that seems not begun is no 0 beside another version of its file, nor beside any file if none is begun. */
+export function mayLieElsewhere(step: StepResult, all: readonly StepResult[], { others = [] }: Submission): boolean {
+  return isNotBegun(step) && others.some(({ file }) => file?.startsWith(`${step.folder}/`) ?? all.every(isNotBegun));
+}
+
+const MOST_NAMES = 5;
+
+/** A note on the files that were not graded, as far as they could change the points. */
+export function workElsewhere(steps: readonly StepResult[], { files, others = [] }: Submission): string[] {
+  const isOf = (some: readonly StepResult[], name: string): boolean =>
+    some.some(({ folder }) => name.startsWith(`${folder}/`));
+  const notBegun = steps.filter(isNotBegun);
+  const open = steps.filter(({ state, own }) => state === 'caught-up' || (state !== 'unread' && !isDoneHere(own)));
+  const paths = others
+    .filter(({ file }) => (file === undefined ? open.length > 0 : isOf(open, file)))
+    .map(({ path }) => path);
+  const beside = [...files.keys()]
+    .filter((name) => !name.includes('/.') && !STEPS.some((step) => fileOf(step) === name) && isOf(notBegun, name))
+    .filter((name) => !paths.some((path) => path.endsWith(name)));
+  const all = [...new Set([...paths, ...beside])].sort().map(onOneLine);
+  const names = all.length > MOST_NAMES ? [...all.slice(0, MOST_NAMES), `${all.length - MOST_NAMES} more`] : all;
+  const [was, it] = all.length === 1 ? ['was', 'it'] : ['were', 'them'];
+  return all.length === 0 ? [] : [`${names.join(', ')} ${was} not graded, but the learner's work may be in ${it}`];
+}

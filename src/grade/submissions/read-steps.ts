@@ -1,0 +1,118 @@
+import { fileOf, STEPS } from '../../course/content/steps.ts';
+import type { Entry } from '../archives/entry.ts';
+import { DamagedFile, IntakeError, megabytes, MOST_FILE, MOST_FILES, MOST_OF_A_PERSON, ofOneRoot, textOf } from '../archives/limits.ts';
+import { filesMeantBy } from '../../course/source/files-meant-by.ts';
+import { pathOfImport } from '../sandbox/guest/imports.ts';
+import type { Part, StepFile } from './part.ts';
+
+/** What one person wrote. */
+export interface Steps {
+  /** The texts of the step files, by names such as `02-push/push.ts`. */
+  readonly files: ReadonlyMap<string, string>;
+  /** Step files that are not there: what is there instead, or why it cannot be read. The sentence goes on after the name of the file. */
+  readonly unread: ReadonlyMap<string, string>;
+  /** What whoever reads the row should know. */
+  readonly notes?: readonly string[];
+  readonly others?: readonly OtherFile[];
+}
+
+/** A file in a hand-in that was not taken for a step, and could be their work. */
+export interface OtherFile {
+  readonly path: string;
+  /** The step file that it seems to be a version of. */
+  readonly file?: string;
+  /** Its text, if that could be run in place of the step file. */
+  readonly code?: string;
+  /** Its text, if it is code that a step could import. */
+  readonly helper?: string;
+}
+
+type Found = Extract<Part['content'], { readonly files: unknown }>;
+
+/** Reads step files that were found, what was found nearly in their place, and what they import from beside them. */
+export function readSteps({ files: stepFiles, near, other }: Found): Steps {
+  // Emacs makes a link called .#push.ts beside a file with unsaved changes.
+  const found = ofOneRoot(stepFiles.filter(({ entry }) => !/(^|[\\/])\.#/.test(entry.name)));
+  const link = found.find(({ entry }) => entry.kind === 'link');
+  if (link !== undefined) throw new IntakeError(`${link.entry.name} is a link; a step file must be a file`);
+  checkCount(found.length);
+  const special = found.find(({ entry }) => entry.kind === 'special');
+  if (special !== undefined) throw new IntakeError(`${special.entry.name} is a pipe or a device; a step file must be a file`);
+  const unread = new Map<string, string>();
+  const files = new Map<string, string>();
+  const named = new Set(found.map(({ name }) => name));
+  const instead = [...near].filter(([name]) => !named.has(name));
+  const importedBy = besideThem(found[0]?.root ?? '', named, other);
+  let left = MOST_OF_A_PERSON;
+  const all: Named[] = [...found, ...instead.map(([name, { entry }]) => ({ name, entry }))];
+  for (const { name, entry } of all) {
+    const bytes = bytesOf(entry);
+    const text = typeof bytes === 'string' ? '' : textOf(name, bytes);
+    const why = typeof bytes === 'string' ? bytes : whyNoText(name, text);
+    if (why !== undefined) unread.set(name, why);
+    else if (isAnother(files.get(name), text)) unread.set(name, TWICE);
+    else {
+      files.set(name, text);
+      all.push(...importedBy(name, text));
+      checkCount(all.length);
+    }
+    left -= bytes.length;
+    if (left < 0) throw new IntakeError(`its step files total more than ${megabytes(MOST_OF_A_PERSON)}; submit only the files the steps need`);
+  }
+  // Of what is there twice, neither counts.
+  for (const [name, why] of unread) if (why === TWICE) files.delete(name);
+  return { files, unread, notes: instead.flatMap(([name, { path }]) => (files.has(name) ? [`${name} was read from ${path}`] : [])) };
+}
+
+function checkCount(count: number): void {
+  if (count > MOST_FILES) throw new IntakeError(`it contains ${count} step files; the limit is ${MOST_FILES}`);
+}
+
+type Named = Pick<StepFile, 'name' | 'entry'>;
+
+/** Finds what a file imports from below `root` and is not among the files that are read, each once. */
+function besideThem(root: string, known: Set<string>, other: Found['other']): (importer: string, text: string) => Named[] {
+  const find = (name: string): Named[] => {
+    const entry = known.has(name) ? undefined : other?.(root === '' ? name : `${root}/${name}`);
+    return entry === undefined ? [] : [{ name, entry }];
+  };
+  return (importer, text) =>
+    importsIn(text).flatMap((path) => {
+      const meant = filesMeantBy(pathOfImport(importer, path)).filter((file) => file.startsWith('steps/'));
+      const first = meant.flatMap((file) => find(file.slice('steps/'.length))).slice(0, 1);
+      for (const { name } of first) known.add(name);
+      return first;
+    });
+}
+
+/** What a text seems to import. A comment may say so too, and then a file is read for nothing. */
+export function importsIn(text: string): string[] {
+  return [...text.matchAll(/\b(?:from|import)\b[\s(]*["']([^"'\n]+)["']/g)].map(([, path]) => path!);
+}
+
+/** Where the two differ, nobody can tell which one was meant. */
+const TWICE = 'appears twice with different contents; submit only one';
+
+function isAnother(before: string | undefined, text: string): boolean {
+  return before !== undefined && before !== text;
+}
+
+const STEP_FILES = new Set(STEPS.map(fileOf));
+
+/** Nobody writes such a file: it is what a crash, a cloud folder or a broken upload leaves of one. */
+function whyNoText(name: string, text: string): string | undefined {
+  if (text.includes('\0')) return 'is not a text file: it may be corrupted or misnamed';
+  if (/^\s*(\{\\rtf|%PDF|<!doctype|<html|version https:\/\/git-lfs)/i.test(text)) return 'is not source code: it looks like a document, a web page or a Git LFS pointer';
+  if (text.trim() !== '' || !STEP_FILES.has(name)) return undefined;
+  return 'is empty: it may not have been saved or fully uploaded';
+}
+
+/** The bytes, or why this one file has none. */
+function bytesOf(entry: Entry): Buffer | string {
+  try {
+    return entry.bytes(MOST_FILE);
+  } catch (error) {
+    if (error instanceof DamagedFile) return error.why;
+    throw error;
+  }
+}

@@ -1,0 +1,79 @@
+import { basename, join } from 'node:path';
+import { printableName } from '../../terminal/printable.ts';
+import type { Handed } from './find-submissions.ts';
+import { IntakeError, withoutExtension } from '../archives/limits.ts';
+import { NoSteps, writersOf } from './other-files.ts';
+import { NOBODY_LISTENS, peopleAt, type Listener } from './people.ts';
+import type { Person } from './person.ts';
+import type { Steps } from './read-steps.ts';
+import type { System } from './who.ts';
+
+/** What somebody handed in: the text of their step files, by names such as `02-push/push.ts`. */
+export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'unread' | 'others'>> {
+  /** What the row is called: the person's name, or that of their folder or archive. */
+  readonly name: string;
+  /** Where it lies; for what lies in an archive, the path goes on inside. */
+  readonly path: string;
+  /** What the learning system calls them. */
+  readonly id?: string;
+  readonly system?: System;
+  /** When it was handed in, or changed last: `2026-01-31 23:59`. */
+  readonly time?: string;
+  /** What whoever reads the row should know. */
+  readonly note?: string;
+  /** Why nothing could be taken in. */
+  readonly problem?: string;
+}
+
+/** Somebody who has handed in, before anything of it is read. */
+export interface Found extends Pick<Submission, 'name' | 'path' | 'id' | 'system' | 'time'> {
+  readonly read: () => Submission;
+}
+
+/**
+ * Finds a submission, or one for each person whose steps are in what was handed over. Each is read when it is
+ * asked for, so that a class never has to fit into memory. Nothing is written. Never throws.
+ *
+ * @param among whether it is one of several: then a name from inside never stands alone, so that nobody makes
+ *              a row that passes for another's
+ */
+export function* findPeople(handed: Handed, among = false, listener: Listener = NOBODY_LISTENS): Generator<Found> {
+  const outer = handed.only === undefined ? [withoutExtension(basename(handed.path))] : [];
+  for (const { label, inside, who, time, note, read } of peopleAt(handed, listener)) {
+    const found = {
+      name: onOneLine((label.length === 0 ? outer : among ? [...outer, ...label] : label).join('/')),
+      path: onOneLine(join(handed.path, ...inside)),
+      // In somebody's own archive, who is called what is theirs to say: it is no proof of who they are.
+      id: who?.id === undefined || label.length !== 1 ? undefined : onOneLine(who.id),
+      system: who?.system,
+      time,
+    };
+    yield {
+      ...found,
+      read: () => {
+        const { notes = [], ...steps } = readAnyway(read);
+        const all = [note, ...notes].filter((each) => each !== undefined);
+        return { ...found, note: all.length === 0 ? undefined : onOneLine(all.join('; ')), ...steps };
+      },
+    };
+  }
+}
+
+/** The same, each of them read. */
+export function* takeIn(path: string): Generator<Submission> {
+  for (const { read } of findPeople({ path })) yield read();
+}
+
+function readAnyway(read: Person['read']): Pick<Steps, 'files' | 'notes'> & Partial<Steps> & Pick<Submission, 'problem'> {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof NoSteps && writersOf(error.others) === 1) return { files: new Map(), others: error.others };
+    const problem = error instanceof IntakeError ? error.message : `it cannot be read: ${(error as Error).message}`;
+    return { files: new Map(), problem: printableName(problem) };
+  }
+}
+
+export function onOneLine(text: string): string {
+  return printableName(text).replaceAll(/[\t\n\p{Default_Ignorable_Code_Point}]/gu, '?');
+}

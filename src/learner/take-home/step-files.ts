@@ -1,0 +1,63 @@
+import { readFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { join, posix } from 'node:path';
+import { decode } from '../../platform/fs/decode.ts';
+import { filesMeantBy } from '../../course/source/files-meant-by.ts';
+import { isFile } from '../../course/source/imported-files.ts';
+import { filesIn } from '../../course/content/material.ts';
+import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { tryTransform } from '../../course/source/try-transform.ts';
+import { Refusal } from '../../platform/refusal.ts';
+
+/** What is put into the new repository: paths with slashes, and what is in the files. */
+export type Contents = ReadonlyMap<string, string | Uint8Array>;
+
+class ImportError extends Refusal {}
+
+/** The path in an import. */
+const IMPORTED = /(?<=\b(?:from|import)\s*['"])[^'"\n]+(?=['"])/g;
+
+/**
+ * The code of all steps: the learner's own where the step is in `own`, else the reference. Their bytes stay as they
+ * are, except that an import gets the ending which the loop does without and Node needs.
+ */
+export function stepFiles(root: string, own: ReadonlySet<number>): Contents {
+  const files = new Map<string, Buffer>(
+    STEPS.flatMap(({ number, folder }) => {
+      const from = `${own.has(number) ? 'steps' : 'solutions'}/${folder}`;
+      // Whoever has cut a step into several files takes all of them along.
+      const names = filesIn(root, from).filter((name) => /^[^.].*(?<!\.d)\.ts$/.test(name));
+      return names.map((name) => [`steps/${folder}/${name}`, readFileSync(join(root, from, name))] as const);
+    }),
+  );
+  const used = new Set(STEPS.filter(({ number }) => own.has(number)).map((step) => `steps/${fileOf(step)}`));
+  for (const name of used) {
+    const bytes = files.get(name) ?? readFileSync(join(root, name));
+    refusePackages(name, decode(bytes));
+    const text = bytes.toString('latin1').replace(IMPORTED, (path) => {
+      const endings = path.startsWith('.') ? filesMeantBy(Buffer.from(path, 'latin1').toString()) : [];
+      const found = endings.find((each) => isFile(join(root, name, '..', each)));
+      const target = found && posix.join(name, '..', found);
+      if (target?.startsWith('steps/')) used.add(target);
+      return found === undefined ? path : Buffer.from(found).toString('latin1');
+    });
+    files.set(name, Buffer.from(text, 'latin1'));
+  }
+  // A first try that nothing imports would fail the build of the library.
+  return new Map([...files].filter(([name, bytes]) => used.has(name) || compiles(decode(bytes))));
+}
+
+function compiles(source: string): boolean {
+  return tryTransform(source).code !== undefined;
+}
+
+function refusePackages(name: string, source: string): void {
+  const missing = importsAtRunTime(source).find((path) => !path.startsWith('.') && !isBuiltin(path));
+  if (missing === undefined) return;
+  throw new ImportError(`${name} imports ${missing}, but the library has no dependencies: remove that import`);
+}
+
+function importsAtRunTime(source: string): string[] {
+  // The step is done, so a file that does not compile is only named in a comment.
+  return tryTransform(source, { format: 'cjs' }).code?.match(/(?<=\brequire\(")[^"]+/g) ?? [];
+}

@@ -1,0 +1,57 @@
+import { line, type Line } from '../../terminal/line.ts';
+import { printable } from '../../terminal/printable.ts';
+import { wrap } from '../../terminal/wrap.ts';
+import { gapsIn, type Gap } from '../../course/content/gaps.ts';
+import { soFar } from '../../course/source/partial-step.ts';
+
+/** What is compared. */
+export interface Comparison {
+  readonly mine: string;
+  readonly solution: string;
+  /** Only the gap in this function: the others are still to be written. */
+  readonly only?: string;
+}
+
+/** The learner's code below the reference, gap by gap. Lines that are too long are wrapped, never cut. */
+export function compareLines({ mine, solution, only }: Comparison, columns: number): Line[] {
+  const theirs = gapsIn(solution);
+  const yours = gapsIn(mine);
+  if (yours.length === 0 || theirs.length === 0) {
+    return [line('  The markers around your code are missing, so the whole file is shown.', 'dim'), [], ...pair(linesOf(mine), linesOf(solution), columns)];
+  }
+  const names = soFar(solution, solution)?.gaps ?? [];
+  return theirs.flatMap((gap, i) => {
+    if (only !== undefined && names[i] !== only) return [];
+    const own = dedented(partnerOf(gap, i, yours)?.lines ?? []);
+    return [line(`  ${names[i]}: ${gap.task}`, 'bold'), ...pair(own, dedented(gap.lines), columns), []];
+  }).slice(0, -1);
+}
+
+/** The gap for the same task; a learner may have moved it. */
+function partnerOf(gap: Gap, i: number, yours: readonly Gap[]): Gap | undefined {
+  return yours.find(({ task }) => task === gap.task) ?? yours[i];
+}
+
+function linesOf(code: string): string[] {
+  return code.trimEnd().split(/\r?\n/);
+}
+
+function pair(mine: readonly string[], theirs: readonly string[], columns: number): Line[] {
+  if (mine.join('\n').trimEnd() === theirs.join('\n').trimEnd()) return [line('  your code is identical to the reference solution', 'dim')];
+  return [line('  reference solution:', 'dim'), ...block(theirs, columns), line('  your code:', 'dim'), ...block(mine, columns)];
+}
+
+function block(code: readonly string[], columns: number): Line[] {
+  return rows(code, columns).map((text) => line(text));
+}
+
+function rows(code: readonly string[], width: number): string[] {
+  const all = code.map((text) => printable(text)).flatMap((text) => wrap(`    ${text}`.trimEnd(), width, 4));
+  return all.length === 0 ? ['    (nothing)'] : all;
+}
+
+function dedented(code: readonly string[]): string[] {
+  const depths = code.filter((text) => text.trim() !== '').map((text) => /^ */.exec(text)![0].length);
+  const depth = Math.min(...depths);
+  return code.map((text) => text.slice(Number.isFinite(depth) ? depth : 0));
+}

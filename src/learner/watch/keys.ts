@@ -1,0 +1,133 @@
+import { STEPS } from '../../course/content/steps.ts';
+import { answering } from './guess.ts';
+import { hintsNow } from './hints-now.ts';
+import { openFurther } from '../../runner/tests/outcome.ts';
+import { REWARDS } from './reward.ts';
+import { isGreen, isLast, type LoopState, type Next, type Panel, type Question, type Reach } from './state.ts';
+
+/** Gone when the step is done. */
+export const NOT_YET = 'This step is not passing yet. Press c to catch up or l to jump to a step.';
+
+/** Gone when the verdict is whole. */
+export const WAIT = 'The tests are still running. Press d again when they finish.';
+
+/** A key, while nothing is asked. It takes the notice away: whoever presses a key has read it. */
+export function pressed(before: LoopState, key: string, reach?: Reach): Next {
+  const state = { ...before, notice: undefined };
+  if (state.panel === 'steps' && /^[1-9]$/.test(key)) return jump(state, Number(key));
+  const answer = answering(state, key);
+  if (answer !== undefined) return answer;
+  switch (key) {
+    case 'q':
+      // As in the viewer, it leads back from where one has gone. Where text is only appended, nobody has gone anywhere.
+      return state.panel === 'verdict' || reach === undefined ? { state, todo: [{ do: 'quit' }] } : open(state, 'verdict');
+    case 'ctrl-c':
+      return { state, todo: [{ do: 'quit' }] };
+    case 'h':
+      return hint(state);
+    case 'p':
+      return stay({ ...state, panel: 'verdict', asked: state.questions === undefined ? undefined : 'guess' });
+    case 't':
+      return open(state, 'tests');
+    case 'l':
+      return open(state, 'steps');
+    case '?':
+      return open(state, 'help');
+    case 'v':
+      return { state: { ...state, opening: true }, todo: [{ do: 'view' }] };
+    case 'r':
+      return { state: { ...state, panel: 'verdict' }, todo: [{ do: 'test' }] };
+    case 'n':
+      return next(state);
+    case 'g':
+      return REWARDS[state.progress.current] === undefined || !isGreen(state) ? stay(state) : { state, todo: [{ do: 'reward' }] };
+    case 'w':
+      // While tests run, the drawing is of the code before.
+      if (state.panel === 'worlds' || (state.smallWorld !== undefined && !state.testing)) return open(state, 'worlds');
+      return { state, todo: [{ do: 'look in small worlds' }] };
+    case 'd':
+      return withSolution(state);
+    case 'x':
+      return stay({ ...state, question: { ask: 'reset' } });
+    case 'c':
+      return stay({ ...state, question: { ask: 'catch up' } });
+    case 'escape':
+    case 'return':
+      return open(state, 'verdict');
+    default:
+      return stay(scrolled(state, key, reach ?? { page: 10, last: Infinity }));
+  }
+}
+
+/** A key that is pressed for the viewer, before it is there, must not turn over the page behind it. */
+export function waited(state: LoopState, key: string): Next {
+  if (key === 'q' || key === 'ctrl-c') return { state, todo: [{ do: 'quit' }] };
+  return stay({ ...state, notice: 'The run is still being recorded. Wait a moment, or press q to quit.' });
+}
+
+/** The answer to a question. */
+export function answered(before: LoopState, question: Question, key: string): Next {
+  const state = { ...before, question: undefined, notice: undefined };
+  if (key === 'ctrl-c') return { state, todo: [{ do: 'quit' }] };
+  if (question.ask === 'catch up') {
+    const step = Number(key);
+    if (Number.isInteger(step) && step >= 2 && step <= STEPS.length) return { state, todo: [{ do: 'catch up', step }] };
+    return stay({ ...state, notice: 'Nothing was changed.' });
+  }
+  if (question.ask === 'compare') return key === 'y' ? compare(state) : stay({ ...state, notice: 'The solution stays hidden.' });
+  if (key !== 'y') return stay({ ...state, notice: question.ask === 'reset' ? 'Nothing was changed.' : 'Nothing was changed. You can run node rumor update later.' });
+  return { state, todo: [{ do: question.ask }] };
+}
+
+function stay(state: LoopState): Next {
+  return { state, todo: [] };
+}
+
+/** Opens a panel; its key closes it again. */
+function open(state: LoopState, panel: Panel): Next {
+  return stay({ ...state, panel: state.panel === panel ? 'verdict' : panel, scroll: 0 });
+}
+
+/** Never past the end, or the way back would begin with keys that do nothing. */
+function scrolled(state: LoopState, key: string, { page, last }: Reach): LoopState {
+  const from = Math.min(state.scroll, last);
+  const to = { up: from - 1, down: from + 1, pageup: from - page, pagedown: from + page, space: from + page, home: 0, end: last }[key];
+  return to === undefined ? state : { ...state, scroll: Math.max(0, Math.min(to, last)) };
+}
+
+function hint(state: LoopState): Next {
+  const { current, hints: counts } = state.progress;
+  const shown = counts[current] ?? 0;
+  if (isGreen(state) && state.why !== undefined) return open(state, 'why');
+  const hints = hintsNow(state);
+  if (hints.length === 0) return stay({ ...state, notice: 'This step has no hints.' });
+  // Pressed with the hint on the screen, it reveals the next one; pressed elsewhere, it shows the last one again.
+  const wanted = state.panel === 'hint' || shown === 0 ? shown + 1 : shown;
+  if (wanted > hints.length) return stay({ ...state, notice: 'That was the last hint. Press d to compare your code with the solution.' });
+  const progress = { ...state.progress, hints: { ...counts, [current]: wanted } };
+  return { state: { ...state, panel: 'hint', scroll: 0, progress }, todo: [{ do: 'remember' }] };
+}
+
+function next(state: LoopState): Next {
+  if (!isGreen(state)) return stay({ ...state, notice: NOT_YET });
+  if (isLast(state)) return state.panel === 'end' ? open(state, 'end') : { state, todo: [{ do: 'end' }] };
+  return jump(state, state.progress.current + 1);
+}
+
+function jump(state: LoopState, step: number): Next {
+  if (step > STEPS.length) return stay({ ...state, notice: `There are only ${STEPS.length} steps.` });
+  return { state: { ...state, panel: 'verdict' }, todo: [{ do: 'go to', step }] };
+}
+
+/** The reference does the further tasks too, so it is nothing to show unasked before they are done. */
+function withSolution(state: LoopState): Next {
+  if (state.panel === 'compare') return compare(state);
+  if (!isGreen(state)) return stay({ ...state, question: { ask: 'compare' } });
+  if (state.testing || state.more === true) return stay({ ...state, notice: WAIT });
+  return openFurther(state.outcome!).length === 0 ? compare(state) : stay({ ...state, question: { ask: 'compare' } });
+}
+
+function compare(state: LoopState): Next {
+  if (state.panel === 'compare') return open(state, 'verdict');
+  return { state, todo: [{ do: 'read both' }] };
+}

@@ -1,0 +1,37 @@
+import { join, line, type Line } from '../../terminal/line.ts';
+import { wrap } from '../../terminal/wrap.ts';
+import { short } from '../../explore/lab/render.ts';
+import type { LabTable } from '../../explore/lab/measure.ts';
+import { POPULATION } from '../../explore/lab/tables.ts';
+
+/** What g does when a step is done, as the menu says it. */
+export const REWARDS: Readonly<Record<number, string>> = {
+  4: 'g compare with the paper',
+  8: 'g run your cluster',
+};
+
+const WIDTHS = [3, 12, 10, 14, 10];
+
+/** What the learner's rumors do, beside what the paper says that those of 1987 did. */
+export function figureLines({ rows }: LabTable, trials: number, columns = Infinity): Line[] {
+  const cells = (texts: readonly string[]): string => texts.map((text, i) => text.padStart(WIDTHS[i]!)).join('');
+  const share = (value = 0): string => `${short(value * 100, 2)} %`;
+  const about = `Each row is the average of ${trials} runs of your code on ${POPULATION} nodes. ` +
+    'Run node rumor lab for the full tables.';
+  return [
+    line('  Your results compared with Demers et al. (1987)', 'bold'),
+    [],
+    line(`${'residue (missed)'.padStart(25)}${'messages per node'.padStart(24)}`, 'dim'),
+    line(cells(['k', 'paper', 'yours', 'paper', 'yours']), 'dim'),
+    ...rows.map(({ k, figures: { s, m } }) =>
+      join(
+        line(cells([String(k), share(s?.paper)])),
+        line(share(s?.measured).padStart(WIDTHS[2]!), 'good'),
+        line(String(m?.paper ?? '').padStart(WIDTHS[3]!)),
+        line(short(m?.measured ?? 0, 2).padStart(WIDTHS[4]!), 'good'),
+      ),
+    ),
+    [],
+    ...wrap(`  ${about}`, columns).map((text) => line(text)),
+  ];
+}

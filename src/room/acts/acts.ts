@@ -1,9 +1,0 @@
-import type { Act } from './act.ts';
-import { cut } from './cut.ts';
-import { lid } from './lid.ts';
-import { loss } from './loss.ts';
-import { rumor } from './rumor.ts';
-
-export const ACTS = { rumor, lid, cut, loss } satisfies Readonly<Record<string, Act>>;
-
-export type ActName = keyof typeof ACTS;

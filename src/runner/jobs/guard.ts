@@ -1,0 +1,158 @@
+import type { CreateNode, Decay, Message } from '../../gossip/types.ts';
+import { brief } from '../../platform/text/brief.ts';
+import { NodeFault } from '../../host/node/node-fault.ts';
+import { Refusal } from '../../platform/refusal.ts';
+import { workOf } from '../../sim/member-rumors.ts';
+import type { Simulation } from '../../sim/simulate.ts';
+import { EndlessError, stopIfEndless, tellPrinting } from '../../host/watchdog/cpu-limit.ts';
+import { turns } from '../../host/watchdog/turns.ts';
+import { countCall, theyRun } from '../../host/watchdog/watch.ts';
+import { loadCode } from '../../course/source/load-code.ts';
+import { placeIn } from '../../course/source/stack-location.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { isWritten } from '../../course/scenario/unwritten.ts';
+import { FIRST_WITH_MEMBERS, type Step } from '../../course/content/steps.ts';
+import { forbidWorld } from '../../host/node/forbid-globals.ts';
+import { FloodError } from './flood.ts';
+import type { RunFault } from './messages.ts';
+
+/** How much of the processor a piece of a run may take, in milliseconds: two seconds, more for large groups. */
+function patienceFor(nodes: number, step = 1): number {
+  // Where each node goes through a list of all others, the work of a round grows with the square of their number.
+  const pairs = step < FIRST_WITH_MEMBERS ? 0 : nodes ** 2;
+  return 2000 + nodes / 20 + pairs / 2000;
+}
+
+const FEW_KEYS = 10;
+const MOST_FOR_KEYS = 30_000;
+/** The reference does some ten times as much. */
+const WORK_A_SECOND = 1_000_000;
+const MOST_FOR_ACCUSED = 180_000;
+
+/** More milliseconds for a round with rumors about so many members. Whole seconds, so that a small group gets none. */
+export function patienceForAccused(nodes: number, fanout: number, accused: number): number {
+  const work = workOf(nodes * Math.min(fanout, nodes - 1), accused);
+  return Math.min(MOST_FOR_ACCUSED, 1000 * Math.floor(work / WORK_A_SECOND));
+}
+
+/** The reference makes some four times as many. */
+const CALLS_A_SECOND = 100_000;
+const MOST_FOR_CALLS = 30_000;
+
+/** What the work of a round depends on. */
+export interface Size {
+  readonly nodes: number;
+  readonly step?: number;
+  readonly fanout?: number;
+  readonly keys?: number;
+  /** How many members there has been a rumor about. */
+  readonly accused?: number;
+}
+
+/** Taken now, because the clocks are forbidden while a run plays. */
+const now = performance.now.bind(performance);
+
+/** A call that has run for so many milliseconds when it is stopped is the one to blame. */
+const LONG_CALL = 1000;
+
+/** A piece of a run that was stopped although no single call took long. */
+class TooSlowError extends Error {}
+
+const TOO_SLOW =
+  'your code is too slow for this many nodes, or sends too many messages. ' +
+  'To speed up selectPeers, do the bonus task in step 01';
+const TOO_SLOW_FOR_KEYS = 'your code is too slow for this many keys: does it search an array where it could use a Map?';
+
+/** One piece of a run, in a world without clocks. */
+export function guarded<T>({ nodes, step, fanout = 1, keys = 1, accused = 0 }: Size, body: () => T): T {
+  // Each push copies every key, and from step 04 on each of them is looked up in a list of all that are hot.
+  const forKeys = Math.min(MOST_FOR_KEYS, Math.floor(nodes * (keys - 1) * (1 / 100 + keys / 5000)));
+  const forAccused = patienceForAccused(nodes, fanout, accused);
+  const moreCalls = nodes * (Math.min(fanout, nodes - 1) - 1);
+  const forCalls = Math.min(MOST_FOR_CALLS, 1000 * Math.floor(Math.max(0, moreCalls) / CALLS_A_SECOND));
+  const patience = patienceFor(nodes, step) + (keys > FEW_KEYS ? forKeys : 0) + forAccused + forCalls;
+  if (keys > FEW_KEYS || forAccused + forCalls > 0) theyRun(patience);
+  // Code that is stopped skips its `finally`, so the clocks are given back out here.
+  let restore: (() => void) | undefined;
+  let lastCall = now();
+  turns.onBegin = () => {
+    countCall();
+    lastCall = now();
+  };
+  try {
+    return stopIfEndless(patience, () => {
+      restore = forbidWorld();
+      return body();
+    });
+  } catch (error) {
+    if (!(error instanceof EndlessError) || now() - lastCall > LONG_CALL) throw error;
+    const why = keys > Math.max(FEW_KEYS, nodes) ? TOO_SLOW_FOR_KEYS : TOO_SLOW;
+    throw new TooSlowError(`${error.message}: ${tellPrinting(error.printed) ?? why}`);
+  } finally {
+    restore?.();
+  }
+}
+
+/** Does the code have this decay? If it never comes back we say yes, so that the run itself shows where it hangs. */
+export function hasDecay(createNode: CreateNode<Message>, decay: Decay): boolean {
+  try {
+    return guarded({ nodes: 2 }, () => isWritten(createNode, decay));
+  } catch (error) {
+    if (error instanceof EndlessError || error instanceof TooSlowError) return true;
+    throw error;
+  }
+}
+
+const MOST_FOR_LOADING = 10_000;
+
+/** The code of a step while it loads, and after it has: what it leaves behind is watched from outside, too. */
+export async function loadGuarded(folder: string, step: Step, nodes: number): Promise<CreateNode> {
+  theyRun(Math.min(MOST_FOR_LOADING, patienceFor(nodes)));
+  // A process with nothing left to do ends. A file that waits for what never comes is to be told as that.
+  const awake = setInterval(() => undefined, 1000);
+  try {
+    return await loadCode(folder, step);
+  } finally {
+    clearInterval(awake);
+    theyRun(patienceFor(nodes, step.number));
+  }
+}
+
+/**
+ * What went wrong in a guarded piece of a run. Throws `error` again if it is nobody's fault here.
+ * `asked` is the function of the learner that a node is, or that it asks.
+ */
+export function faultOf(error: unknown, simulation: Simulation<Message> | undefined, code: string, asked = 'handle'): RunFault {
+  if (error instanceof NodeFault) {
+    const { cause, node, round = 0 } = error;
+    const isTodo = cause instanceof Error && cause.message.startsWith('TODO ');
+    const sentence = isTodo ? `node ${node}, round ${round}: ${cause.message}` : error.message;
+    return { sentence, round, node, ...placeOf(error, code) };
+  }
+  if (error instanceof FloodError && simulation !== undefined) return { sentence: `round ${simulation.round}: ${error.message}`, round: simulation.round };
+  if (error instanceof TooSlowError) {
+    const round = simulation?.round ?? 0;
+    return { sentence: `round ${round} ${error.message}`, round };
+  }
+  if (!(error instanceof EndlessError)) throw error;
+  const sentence = `${error.message}: ${error.because}`;
+  if (simulation === undefined) return { sentence: `createNode(setup) ${sentence}`, round: 0 };
+  const { current: node, round } = simulation;
+  return { sentence: `node ${node}, round ${round}: ${asked} ${sentence}`, node, round };
+}
+
+/** The fault of a file that throws while it is loaded, or of code that throws where no node is at work. */
+export function faultOutside(error: unknown, code: string): RunFault {
+  if (error instanceof Refusal) return { sentence: error.message, round: 0 };
+  const sentence = error instanceof Error ? `${error.name}: ${error.message}` : `it threw ${brief(error)}`;
+  return { sentence, round: 0, ...placeOf(error, code) };
+}
+
+/** The innermost line of the learner's code in the stack of an error, or of what caused it. */
+function placeOf(error: unknown, code: string): { place?: string } {
+  for (let each = error; each instanceof Error; each = each.cause) {
+    const place = placeIn(each.stack ?? '', code, ROOT);
+    if (place !== undefined) return { place: `${place.file}:${place.line}` };
+  }
+  return {};
+}

@@ -1,0 +1,55 @@
+import { join, relative } from 'node:path';
+import type { Film } from '../../view/film/film.ts';
+import { STEPS } from '../../course/content/steps.ts';
+import type { RunRequest } from '../../course/scenario/request.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
+import { READER_GONE, type Outcome, type Report, type RunFault } from '../jobs/messages.ts';
+import { progressTeller } from './progress.ts';
+import { standIn } from './stand-ins.ts';
+import { supervise } from '../jobs/supervise.ts';
+import { refuseIfTooLarge } from './too-large.ts';
+
+/** A run of somebody's code, recorded to its end or to the point where it failed. */
+export interface Recording extends Outcome {
+  readonly film?: Film;
+  /** What the code printed. */
+  readonly printed: string;
+}
+
+/** Plays a scenario through the code of a folder, in a process of its own. `onBusy`: the machine is so busy that it takes longer. */
+export async function record(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<Recording> {
+  const stoodIn = standIn(request.code, STEPS[request.step - 1]!);
+  const played = { ...request, code: stoodIn?.folder ?? request.code };
+  const recording = await recordCode(played, onBusy, signal);
+  await refuseIfTooLarge(played, recording, (other) => recordCode(other, onBusy, signal));
+  if (stoodIn === undefined) return recording;
+  const note = `Using the reference solution for unwritten gaps: ${stoodIn.names.join(', ')}.`;
+  return { ...recording, note, fault: recording.fault && asWritten(recording.fault, stoodIn.folder, request.code) };
+}
+
+/** A fault in the folder `from`, as if it had happened in `to`. */
+function asWritten(fault: RunFault, from: string, to: string): RunFault {
+  const [stoodIn, written] = [from, to].map((folder) => slashed(relative(ROOT, folder)));
+  const told = (text: string): string => text.replaceAll(stoodIn!, written!);
+  return { ...fault, sentence: told(fault.sentence), ...(fault.place === undefined ? {} : { place: told(fault.place) }) };
+}
+
+async function recordCode(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<Recording> {
+  const { last, printed, exitCode, epitaph } = await supervise<Report>(join(import.meta.dirname, 'child.ts'), request, {
+    step: STEPS[request.step - 1]!,
+    code: request.code,
+    stdout: request.trace ? 'inherit' : 'pipe',
+    onBusy,
+    signal,
+    // Only for callers that want to hear of a wait. The viewer does not: it has the screen.
+    ...(onBusy && { onReport: progressTeller(request.scenario) }),
+  });
+  signal?.throwIfAborted();
+  if (last?.type === 'done') {
+    const { type: _, ...recorded } = last;
+    return { printed, ...recorded };
+  }
+  if (exitCode === READER_GONE) return { printed };
+  return { printed, fault: { sentence: epitaph, round: last?.type === 'playing' ? last.round : 0 } };
+}

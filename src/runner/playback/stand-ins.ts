@@ -1,0 +1,34 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { helpersOf, isFile } from '../../course/source/imported-files.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { howFar, isBegun } from '../../course/source/partial-step.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { firstUnreadable } from '../../course/source/unreadable.ts';
+import { removeFile } from '../../platform/fs/remove.js';
+
+/** Code of which a step is written in part. */
+export interface StoodIn {
+  /** A folder with the same code, and the reference in the gaps that are open. No line is moved. */
+  readonly folder: string;
+  /** The functions that the reference stands in for. */
+  readonly names: readonly string[];
+}
+
+/** Lets the reference stand in for the open gaps of `step`, if others are written. */
+export function standIn(code: string, step: Step): StoodIn | undefined {
+  const far = howFar(ROOT, code, step);
+  if (far === undefined || !isBegun(far)) return undefined;
+  // Only their own folder can show which file has a wrong name.
+  if (firstUnreadable(code, step) !== undefined) return undefined;
+  // One level down, so that a helper beside their folder has a place too.
+  const folder = join(ROOT, '.workshop', 'so-far', 'steps');
+  const filesOf = (each: Step): string[] => [join(code, fileOf(each)), ...helpersOf(code, each, dirname(code))];
+  for (const from of STEPS.slice(0, step.number).flatMap(filesOf)) {
+    const to = join(folder, relative(code, from));
+    mkdirSync(dirname(to), { recursive: true });
+    if (!isFile(from)) removeFile(to);
+    else writeFileSync(to, from === join(code, fileOf(step)) ? far.completed : readFileSync(from));
+  }
+  return { folder, names: far.open.map(({ name }) => name) };
+}

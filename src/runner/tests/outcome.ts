@@ -1,0 +1,85 @@
+import type { Place } from '../../course/source/stack-location.ts';
+import type { SoFar } from '../../course/source/partial-step.ts';
+
+/** How the title of a further task begins: shown, and not needed to go on. */
+export const FURTHER = 'further: ';
+
+/** What became of one test. */
+export interface TestOutcome {
+  readonly title: string;
+  /** A further task: shown, and not needed to go on. */
+  readonly further: boolean;
+  readonly passed: boolean;
+  /** The explanation of a failure: a few lines for the learner. */
+  readonly message?: string;
+  /** The line of the learner's code that threw, if one did. */
+  readonly place?: Place;
+}
+
+/** Why tests could not be run to their end. */
+export interface Trouble {
+  readonly message: string;
+  readonly place?: Place;
+  /** A reset of the step would mend it. */
+  readonly reset?: true;
+  /** The tests were under way, and had to be stopped. */
+  readonly stopped?: true;
+  /** The tests pass in Node, but not in the grader's sandbox. */
+  readonly inGrader?: true;
+  /** The code runs, but it waits for a promise, which the tests cannot do. */
+  readonly promise?: true;
+}
+
+/** What became of the tests of one step. */
+export interface StepOutcome {
+  readonly step: number;
+  readonly tests: readonly TestOutcome[];
+  /** Why the tests could not be run to their end: a file that does not load, a loop, a crash. */
+  readonly trouble?: Trouble;
+  /** What the code printed. */
+  readonly printed: string;
+  /** How many gaps are written. While some are open, the reference stands in for them where others are written. */
+  readonly gaps?: Pick<SoFar, 'gaps' | 'open'>;
+}
+
+/** The tests that must pass before the step is done. */
+export function required<T extends Pick<TestOutcome, 'further'>>(outcome: { readonly tests: readonly T[] }): readonly T[] {
+  return outcome.tests.filter((test) => !test.further);
+}
+
+/** Is the step done? Further tasks may be open. */
+export function isDone(outcome: { readonly tests: readonly Pick<TestOutcome, 'further' | 'passed'>[]; readonly trouble?: object; readonly gaps?: StepOutcome['gaps'] }): boolean {
+  return holds(outcome) && (outcome.gaps?.open ?? []).length === 0;
+}
+
+/** Does all hold that is written? Gaps may be open. */
+export function holds(outcome: { readonly tests: readonly Pick<TestOutcome, 'further' | 'passed'>[]; readonly trouble?: object }): boolean {
+  return outcome.trouble === undefined && outcome.tests.length > 0 && required(outcome).every((test) => test.passed);
+}
+
+/** Does the test fail only because nothing is written there yet? */
+export function isWaiting(gaps: StepOutcome['gaps'], { message = '' }: TestOutcome): boolean {
+  return gaps?.open.some(({ todo }) => message.includes(todo)) === true;
+}
+
+/** A further task, and its tests. */
+export interface FurtherTask {
+  readonly name: string;
+  readonly tests: readonly TestOutcome[];
+}
+
+/** The further tasks: what stands before the colon of a title names one. None while the step itself is not done: code that does nothing passes some tests by luck. */
+export function furtherTasks(outcome: StepOutcome): readonly FurtherTask[] {
+  const tests = isDone(outcome) ? outcome.tests.filter((test) => test.further) : [];
+  const names = [...new Set(tests.map(taskOf))];
+  return names.map((name) => ({ name, tests: tests.filter((test) => taskOf(test) === name) }));
+}
+
+function taskOf({ title }: TestOutcome): string {
+  return title.replace(/: .*/, '');
+}
+
+/** The names of the further tasks that are open in a step that is done. */
+export function openFurther(outcome: StepOutcome): readonly string[] {
+  return furtherTasks(outcome).flatMap(({ name, tests }) => (tests.every((test) => test.passed) ? [] : [name]));
+}

@@ -1,0 +1,154 @@
+import { join, line, type Line } from '../../terminal/line.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { lostImport } from '../../course/source/lost-import.ts';
+import type { Place } from '../../course/source/stack-location.ts';
+import { besideLabel, explanationIn, explanationText } from './explanation.ts';
+import { furtherTasks, isDone, isWaiting, openFurther, required, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
+import { tellPrinted } from '../../terminal/printed.ts';
+import { wrap } from '../../terminal/wrap.ts';
+
+const BLANK: Line = [];
+/** Without this, a run that works before the code is written is a riddle. */
+const STANDS_IN = 'The reference solution fills in the other gaps until you write them.';
+
+/** How something is told. */
+export interface Telling {
+  /** No line is wider. */
+  readonly width?: number;
+  /** Keys can be pressed here, so say which one helps. */
+  readonly keys?: boolean;
+  /** Whose tests these are, so that what comes from an earlier step can be said. */
+  readonly step?: number;
+}
+
+/** What the learner is told about the tests of a step, with a heading. */
+export function renderVerdict(step: Step, outcome: StepOutcome, code: string): Line[] {
+  return [
+    join(line(`Step ${String(step.number).padStart(2, '0')}  ${step.title}`, 'bold'), isDone(outcome) ? line(': done', 'good') : []),
+    line(`  ${code}/${fileOf(step)}`),
+    BLANK,
+    ...verdictLines(outcome),
+    ...furtherLines(outcome),
+    ...tellPrinted(outcome.printed),
+  ];
+}
+
+/** The first failure explained, and the rest counted. */
+export function verdictLines(outcome: StepOutcome, telling: Telling = {}): Line[] {
+  const { explained, counted } = verdictParts(outcome, telling);
+  return [...explained, ...counted];
+}
+
+/** The same in two parts: where there is little room, the first can be shortened. */
+export function verdictParts(outcome: StepOutcome, telling: Telling = {}): { readonly explained: Line[]; readonly counted: Line[] } {
+  const failure = firstFailure(outcome);
+  const ofStep = { ...telling, step: outcome.step };
+  const explained = outcome.trouble !== undefined ? troubleLines(outcome.step, outcome.trouble, ofStep) : failure === undefined ? nextGapLines(outcome, telling) : failureLines(failure, ofStep);
+  return { explained, counted: counts(outcome, failure, telling) };
+}
+
+/** One test that failed, explained. */
+export function failureLines({ title, message, place }: TestOutcome, telling: Telling = {}): Line[] {
+  return [join(line('  x ', 'bad'), line(title, 'bold')), ...explanation(message ?? '', place, telling)];
+}
+
+/** What is written holds. What is next, and what is it for? */
+function nextGapLines({ gaps }: StepOutcome, { width = Infinity }: Telling): Line[] {
+  const next = gaps?.open[0];
+  if (gaps === undefined || next === undefined) return [];
+  const written = gaps.gaps.filter((name) => gaps.open.every((gap) => gap.name !== name));
+  const told =
+    written.length === 0
+      ? `Implement ${next.name} on line ${next.line}, then save to run the tests.`
+      : `${listed(written)} ${written.length === 1 ? 'passes' : 'pass'}. Next: ${next.name} on line ${next.line}.`;
+  return [
+    ...wrap(`  ${told}`, width).map((text) => line(text, written.length === 0 ? 'bold' : 'good')),
+    ...(width === Infinity ? next.about : next.about.replace(/\n(?!\n)/g, ' ')).split('\n').flatMap((text) => wrap(`    ${text.trimStart()}`, width)).map((text) => line(text)),
+    ...(written.length === 0 ? [BLANK] : wrap(`  ${STANDS_IN}`, width).map((text) => line(text, 'dim'))),
+  ];
+}
+
+function listed(names: readonly string[]): string {
+  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}
+
+/** Why the tests could not be run. */
+export function troubleLines(step: number, { message, place, reset }: Trouble, telling: Telling = {}): Line[] {
+  const how = telling.keys === true ? 'Press x' : `Run node rumor reset ${step}`;
+  return explanation(reset === true ? `${message}\n${how} to restore the starter.` : message, place, telling);
+}
+
+/** The test to look at first. */
+export function firstFailure(outcome: StepOutcome): TestOutcome | undefined {
+  return required(outcome).find((test) => !test.passed && !isWaiting(outcome.gaps, test));
+}
+
+/** A failure message, and the line of the learner's code that threw. */
+export function explanation(message: string, place: Place | undefined, { width = Infinity, keys = false, step }: Telling = {}): Line[] {
+  const lines = fitted(message, width, keys).split('\n').flatMap((each) => wrap(each, width - 4, besideLabel(each)).map((part) => line(`    ${part}`)));
+  if (place !== undefined) lines.push(join(line('    at '), line(placeWithin(place, width - 7), 'place')));
+  if (step !== undefined) {
+    const besides = [...lostImport(message, place?.file), ...fromEarlier(message, place, step)];
+    lines.push(...besides.flatMap((each) => wrap(`    ${each}`, width)).map((each) => line(each)));
+  }
+  return [...lines, BLANK];
+}
+
+/**
+ * A failure as it is told on a screen: a reason is prose, and its line ends are for who has no width. Where
+ * keys can be pressed, one of them opens the run.
+ */
+function fitted(message: string, width: number, keys: boolean): string {
+  const told = explanationIn(message);
+  if (told === undefined) return message;
+  const because = width === Infinity ? told.because : told.because.replaceAll('\n', ' ');
+  const replay = keys && told.replay !== undefined ? `press v, or run: ${told.replay}` : told.replay;
+  return explanationText({ ...told, because, replay });
+}
+
+/** Where a path is too long, its line is worth more than its folders. */
+function placeWithin({ file, line }: Place, columns: number): string {
+  const whole = `${file}:${line}`;
+  return whole.length <= columns ? whole : whole.slice(whole.lastIndexOf('/') + 1);
+}
+
+export function tellBrokenEarlier(step: number): string {
+  return `This step depends on step ${step}, which is failing. Fix that first.`;
+}
+
+/** A TODO, or an error, in the file of an earlier step: the reader looks for it in this one. */
+function fromEarlier(message: string, place: Place | undefined, step: number): string[] {
+  const open = Number(/TODO step (\d\d)/.exec(message)?.[1] ?? step);
+  if (open < step) return [`This comes from step ${open}, which is unfinished. This step depends on it.`];
+  const earlier = STEPS.find((each) => each.number < step && place?.file.endsWith(`/${fileOf(each)}`));
+  return earlier === undefined ? [] : [`This line is in step ${earlier.number}, which step ${step} depends on.`];
+}
+
+function counts(outcome: StepOutcome, failure: TestOutcome | undefined, { keys = false, width = Infinity }: Telling): Line[] {
+  const needed = required(outcome);
+  if (outcome.tests.length === 0) return [];
+  const { gaps } = outcome;
+  if (gaps !== undefined && gaps.open.length > 0) return failure === undefined ? [] : standInLines(gaps, width);
+  const passed = needed.filter((test) => test.passed).length;
+  if (outcome.trouble?.stopped === true) return [line(`  ${passed} of ${needed.length} tests had passed before the run was stopped`)];
+  const waiting = needed.length - passed - 1;
+  const rest = failure === undefined || waiting < 1 ? '' : `; ${waiting} more ${waiting === 1 ? 'test' : 'tests'} failing`;
+  const further = furtherTasks(outcome).length;
+  return [
+    ...wrap(`  ${passed} of ${needed.length} tests pass${rest}`, width).map((each) => line(each, failure === undefined ? 'good' : 'plain')),
+    ...(further === 0 ? [] : [line(`  Bonus tasks: ${further - openFurther(outcome).length} of ${further} done${keys ? ' (press t to list them)' : ''}`, 'dim')]),
+  ];
+}
+
+function standInLines({ gaps, open }: NonNullable<StepOutcome['gaps']>, width: number): Line[] {
+  const rest = open.map(({ name }) => name);
+  return wrap(`  ${gaps.length - open.length} of ${gaps.length} gaps written. Using the reference solution for ${listed(rest)}.`, width).map((text) => line(text));
+}
+
+/** Where no key shows them: the further tasks, and the first open one explained. */
+function furtherLines(outcome: StepOutcome): Line[] {
+  const tests = furtherTasks(outcome).flatMap((task) => task.tests);
+  const open = tests.find((test) => !test.passed);
+  const names = tests.map(({ title, passed }) => join(line(passed ? '    done  ' : '    todo  ', passed ? 'good' : 'plain'), line(title)));
+  return open === undefined ? names : [...names, BLANK, ...explanation(open.message ?? '', open.place)];
+}

@@ -1,0 +1,124 @@
+import { cpSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { checkSections } from '../../../../src/classroom/deck/check-sections.ts';
+import { Refusal } from '../../../../src/platform/refusal.ts';
+import { ROOT } from '../../support/cli.ts';
+import { temporaryFolder } from '../../support/code-folder.ts';
+
+const SLIDE = '<!-- minutes=4 -->\r\n## Ours\r\n';
+const MARKS = '<<<<<<< HEAD\na\n=======\nb\n>>>>>>> theirs\n';
+const inUtf16 = (text: string): Buffer => Buffer.from(`\uFEFF${text}`, 'utf16le');
+
+function copyOfSlides(): string {
+  const root = temporaryFolder();
+  for (const part of ['slides', 'tsconfig.json']) cpSync(join(ROOT, part), join(root, part), { recursive: true });
+  return root;
+}
+
+function checkWith(files: Record<string, string | Buffer>): Promise<void> {
+  const root = copyOfSlides();
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, 'slides', name)), { recursive: true });
+    writeFileSync(join(root, 'slides', name), text);
+  }
+  return checkSections(root);
+}
+
+test.each([
+  ['content/push.md', 'has git merge conflict markers', inUtf16(SLIDE + MARKS)],
+  ['sections.ts', 'has git merge conflict markers', MARKS],
+  ['model/address.ts', 'has git merge conflict markers', MARKS],
+  ['theme.css', 'has git merge conflict markers', MARKS],
+  ['sections.ts', 'save it as UTF-8', inUtf16('export {};')],
+  ['sections.ts', 'line 1: invalid UTF-8', Buffer.from('// Grüße', 'latin1')],
+  ['index.html', 'line 1: invalid UTF-8', Buffer.from('Gerücht', 'latin1')],
+  ['theme.css', 'line 2: invalid UTF-8', 'a {}\nb\0{\0}\0'],
+  ['content/C#.md', 'rename it', SLIDE],
+  ['content/spaces.md', 'slide 2: the first line', '<!-- minutes=4 --> \n--- \n## More'],
+  ['sections.ts', 'line 2', 'const rows = [{}\n{}];'],
+  ['sections.ts', 'entry 2 of SECTIONS', "export const SECTIONS = [{ name: 'push' }, 'mine'];"],
+  ['sections.ts', 'entry 2 of SECTIONS', "export const SECTIONS = [{ name: 'push' },, { name: 'merge' }];"],
+  ['sections.ts', 'mine is not defined', 'export const SECTIONS = [{ name: mine }];'],
+  ['sections.ts', 'remove the .md', "export const SECTIONS = [{ name: 'push.md' }];"],
+  ['sections.ts', 'must export', 'const SECTIONS = [];'],
+  ['content/own.md', 'slide 2: the first line must look', `${SLIDE}---\n## More\n`],
+])('slides/%s is refused in one sentence: %s', async (name, words, text) => {
+  const checked = checkWith({ [name]: text });
+  await expect(checked).rejects.toThrow(Refusal);
+  await expect(checked).rejects.toThrow(new RegExp(`^slides/${name}.*${words}.*$`));
+});
+
+test.each([
+  ['own.md.txt', 'rename it to own.md', SLIDE],
+  ['own', 'rename it to own.md', SLIDE],
+  ['own.md.rtf', 'rename it to own.md', SLIDE],
+  ['own.mdx', 'rename it to own.md', SLIDE],
+  ['01. Intro', 'was skipped', SLIDE],
+  ['own.MD', 'rename it to own.md', SLIDE],
+  ['own.txt', 'rename it to own.md', SLIDE],
+  ['push.md', 'curly quotes in a tag on line 3', `${SLIDE}<gossip-sim step=“4”></gossip-sim>`],
+  ['own.md', 'was skipped: to include it', SLIDE.replace('4', '0')],
+  ['push.md', 'is not valid UTF-8', Buffer.from(`${SLIDE}Grüße`, 'latin1')],
+  ['push.md', 'another slide inside slide 1', `${SLIDE}----\n${SLIDE}`],
+  ['push.md', 'another slide inside slide 1', `${SLIDE} ---\n ${SLIDE}`],
+  ['brief.md', 'was added to the deck', SLIDE.replace('4', '0 short=5')],
+  ['own.txt', 'rename it to own.md', '<!--minutes=3-->\n# Mine\n'],
+  ['push.md', '0 minutes for slide 2', `${SLIDE}\n---\n${SLIDE.replace('4', '0')}`],
+  ['push.md', '0 minutes for slide 1', SLIDE.replace('4', '0')],
+  ['own.txt', 'rename it to own.md', ` ${SLIDE}`],
+  ['merge copy.md', 'was added to the deck', SLIDE],
+  ['example.md', 'was added to the deck', `${SLIDE}\`\`\`text\n${MARKS}\`\`\`\n`],
+])('slides/content/%s is named, and the deck is built: %s', async (name, words, text) => {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  await checkWith({ [`content/${name}`]: text });
+  expect(write.mock.calls).toEqual([[expect.stringMatching(`^slides/content/${name} .*${words}`)]]);
+});
+
+test('sections in UTF-16 or with a byte order mark pass, and so do notes and what editors leave', async () => {
+  const sections = { 'content/a.md': inUtf16(SLIDE), 'content/b.md': `\uFEFF${SLIDE}` };
+  const others = { 'content/._a.md': '?', 'content/a.md.orig': MARKS, 'content/notes.txt': 'Bring chalk.' };
+  Object.assign(others, { 'content/ideas.md': '# Ideas' });
+  await expect(checkWith({ ...sections, ...others })).resolves.toBeUndefined();
+});
+
+test('sections.ts exports nothing that an instructor’s own older copy would lack', async () => {
+  expect(Object.keys(await import('../../../../slides/sections.ts')).sort()).toEqual(['SECTIONS', 'deckOf', 'pathIn']);
+});
+
+test.each([
+  ['content/push.md', 'content/Push.md', 'lists push, but the file is named Push.md'],
+  ['sections.ts', 'sections.ts.txt', 'slides/sections.ts is missing, but slides/sections.ts.txt exists'],
+  ['theme.css', 'theme.txt', 'but slides/theme.txt exists'],
+  ['index.html', 'index.htm', 'but slides/index.htm exists'],
+  ['theme.css', 'ours.css', 'slides/theme.css is missing'],
+])('when %s is called %s, that is said', async (name, instead, words) => {
+  const root = copyOfSlides();
+  renameSync(join(root, 'slides', name), join(root, 'slides', instead));
+  await expect(checkSections(root)).rejects.toThrow(words);
+});
+
+test('a brace that is never closed in the styles is named with its line', async () => {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  await checkWith({ 'theme.css': 'a { color: red }\nb { color: red;\ni { color: red }\n' });
+  expect(write.mock.calls).toEqual([[expect.stringMatching(/^slides.theme.css, line 2: /)]]);
+});
+
+test('a name with % gets a warning, since the served deck would be blank', async () => {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  await checkWith({ 'content/99% up.md': SLIDE });
+  expect(write).toHaveBeenCalledWith(expect.stringContaining('99% up.md has % in its name'));
+});
+
+test.each(['mine/k.md', 'content/sub/j.md', 'content/sub/j.md.txt', 'content/sub/i.MD', 'content/h.md.html'])(
+  'a section in slides/%s is named as left out',
+  async (name) => {
+    const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    onTestFinished(() => write.mockRestore());
+    await checkWith({ [name]: SLIDE });
+    expect(write.mock.calls).toEqual([[expect.stringContaining(`slides/${name} was skipped`)]]);
+  },
+);

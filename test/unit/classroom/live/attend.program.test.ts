@@ -1,0 +1,55 @@
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { attend } from '../../../../src/classroom/live/attend.ts';
+import { openGuest } from '../../../../src/classroom/live/open-guest.ts';
+import { openWays, WALL_NAME_ON_RELAY } from '../../../../src/classroom/live/transports.ts';
+import { openRelay } from '../../../../src/wire/relay.ts';
+import { CODE } from '../../cluster/virtual-cluster.ts';
+import { ROOT } from '../../support/cli.ts';
+import { temporaryFolder } from '../../support/code-folder.ts';
+
+/** The solutions, with a line at the start of `handle` in step 04. */
+function codeWith(line: string, files = {} as Record<string, string | Buffer>): string {
+  const folder = join(temporaryFolder(), 'steps');
+  cpSync(join(ROOT, 'solutions'), folder, { recursive: true });
+  const file = join(folder, '04-rumor-decay', 'rumor-decay.ts');
+  const code = readFileSync(file, 'utf8');
+  const start = code.indexOf('{\n', code.indexOf('  handle(event')) + 2;
+  writeFileSync(file, `${code.slice(0, start)}${line}\n${code.slice(start)}`);
+  for (const [name, text] of Object.entries(files)) {
+    writeFileSync(join(folder, '04-rumor-decay', name), text);
+    appendFileSync(file, `import './${name}';\n`);
+  }
+  return folder;
+}
+
+test.each<[string, string, string, Record<string, string | Buffer>?]>([
+  ['throws', `if (event.type === 'round') throw new TypeError('no such peer');`, 'no such peer'],
+  ['has a typo', 'const = 1;', 'step 04: syntax error: Expected identifier but found "=" (line '],
+  ['never comes back', `if (event.type === 'round') for (;;);`, 'it is stuck in an infinite loop'],
+  ['has a conflict', '<<<<<<< HEAD', 'rumor-decay.ts has git merge conflict markers'],
+  ['has a UTF-16 helper', '', 'util.ts, which is encoded as UTF-16', { 'util.ts': Buffer.from('\uFEFF;', 'utf16le') }],
+  ['has a helper outside', '', 'imports util.ts, which is outside steps/', { '../../util.ts': '' }],
+])('where step 04 %s, its owner is told, and goes on with the reference', async (_what, line, why, files) => {
+  const relay = await openRelay({ host: '127.0.0.1', port: 0 });
+  onTestFinished(() => relay.close());
+  const wall = { host: '127.0.0.1', port: relay.port };
+  // Nobody listens to datagrams at the port of the relay: so this goes by the relay, where the wall is called so.
+  const ways = await openWays({ host: '127.0.0.1', port: 0 }, wall, WALL_NAME_ON_RELAY);
+  const other = openGuest({ id: 1, code: CODE, secret: 'secret', ways, seeds: [], badge: { name: 'the wall' } });
+  onTestFinished(() => other.leave());
+  const changes: string[] = [];
+  await new Promise<void>((done) => {
+    const attending = attend({
+      ...{ host: '127.0.0.1', wall, secret: 'secret', name: 'Ann', code: codeWith(line, files) },
+      onNotice: () => {},
+      onChanged: (sentence) => void changes.push(sentence),
+      onBeliefs: ({ others }) => void (changes.length > 0 && others > 0 && done()),
+    });
+    onTestFinished(() => attending.leave());
+  });
+  expect(changes).toHaveLength(1);
+  expect(changes[0]).toContain('Switched to the reference solution for step 04: ');
+  expect(changes[0]).toContain(why);
+});

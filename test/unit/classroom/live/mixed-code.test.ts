@@ -1,0 +1,39 @@
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { tmpdir } from 'node:os';
+import { expect, onTestFinished, test } from 'vitest';
+import { loadClusterCode } from '../../../../src/cluster/code.ts';
+import { starterOf } from '../../../../src/course/content/gaps.ts';
+import { removeFolder } from '../../../../src/platform/fs/remove.js';
+import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { mixCode, savedIn, whyOverlooked } from '../../../../src/classroom/live/mixed-code.ts';
+import { ROOT } from '../../support/cli.ts';
+import { temporaryFolder } from '../../support/code-folder.ts';
+
+test('code runs as far as it goes, with the reference for the rest', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'room-'));
+  onTestFinished(() => removeFolder(folder));
+  const [from, into] = [join(folder, 'steps'), join(folder, 'mixed')];
+  cpSync(join(ROOT, 'solutions'), from, { recursive: true });
+  for (const step of STEPS.slice(2)) {
+    const solution = readFileSync(join(ROOT, 'solutions', fileOf(step)), 'utf8');
+    // Of step 04 one gap is open, of the others all are.
+    writeFileSync(join(from, fileOf(step)), starterOf(solution, step.number, step.number === 4 ? 0 : undefined));
+  }
+  writeFileSync(join(from, 'shared.ts'), 'export {};');
+  appendFileSync(join(from, fileOf(STEPS[0]!)), "import '../shared.ts';");
+  expect(mixCode(from, into, new Set([2]))).toEqual({ own: [1], begun: [4] });
+  expect(readFileSync(join(into, fileOf(STEPS[3]!)), 'utf8')).not.toContain('TODO');
+  expect(await loadClusterCode(join(into, fileOf(STEPS[7]!)))).toHaveProperty('run');
+});
+
+test('a step under a wrong name is named, and a saved helper counts as a save of its step', () => {
+  const from = temporaryFolder();
+  cpSync(join(ROOT, 'solutions'), from, { recursive: true });
+  renameSync(join(from, '03-merge/merge.ts'), join(from, '03-merge/merge.ts.txt'));
+  expect(STEPS.flatMap((step) => whyOverlooked(from, step) ?? [])).toEqual([expect.stringContaining('merge.ts.txt')]);
+  appendFileSync(join(from, fileOf(STEPS[0]!)), "import '../shared.ts';");
+  const before = savedIn(from);
+  writeFileSync(join(from, 'shared.ts'), 'export {};');
+  expect(savedIn(from)[0]).not.toBe(before[0]);
+});

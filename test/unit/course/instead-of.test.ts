@@ -1,0 +1,20 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { STEPS } from '../../../src/course/content/steps.ts';
+import { insteadOf } from '../../../src/course/source/unreadable.ts';
+import { temporaryFolder } from '../support/code-folder.ts';
+
+test.each(['02-Push', '02-push (1)', '02_push'])('the file of a step is named where its folder is %s', (name) => {
+  const folder = temporaryFolder();
+  mkdirSync(join(folder, name));
+  writeFileSync(join(folder, name, 'push.ts'), '');
+  expect(insteadOf(folder, STEPS[1]!)).toBe(`${name}/push.ts`);
+});
+
+test('so is a file that TextEdit has saved', () => {
+  const folder = temporaryFolder();
+  mkdirSync(join(folder, '02-push'));
+  writeFileSync(join(folder, '02-push', 'push.ts.rtf'), '');
+  expect(insteadOf(folder, STEPS[1]!)).toBe('02-push/push.ts.rtf');
+});

@@ -1,0 +1,32 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { earlierSolutionsOf, solutionOf } from '../../../../src/course/content/material.ts';
+import { originOf } from '../../../../src/course/source/origin.ts';
+import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
+import { ROOT } from '../../../../src/platform/fs/root.ts';
+import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { whyUnreadable } from '../../../../src/course/source/unreadable.ts';
+import { update } from '../../../../src/learner/progress/update.ts';
+import { temporaryFolder } from '../../support/code-folder.ts';
+
+test.each(STEPS)('$folder is not taken for an older one when its comments or a function are deleted', (step) => {
+  const versions = [solutionOf(ROOT, step), ...earlierSolutionsOf(ROOT, step)];
+  for (const deleted of [/^ *\/\*\*.*?\*\/\n/gms, /^function .*?^}\n/gms])
+    expect(versions.indexOf(originOf(versions[0]!.replace(deleted, ''), versions))).toBe(0);
+});
+
+test('the zeros that a power cut leaves are called damaged, and update leaves them alone', async () => {
+  const [root, step] = [temporaryFolder(), STEPS[0]!];
+  const file = join(root, 'steps', fileOf(step));
+  replaceFile(file, Buffer.alloc(300));
+  expect(whyUnreadable(file)).toContain('corrupted');
+  await expect(update(root, [step], new Date(0))).rejects.toThrow('corrupted');
+  expect(readFileSync(file)).toHaveLength(300);
+});
+
+test('nor is a step in which the learner has inlined a helper, as an older version had it', () => {
+  const versions = [solutionOf(ROOT, STEPS[4]!), ...earlierSolutionsOf(ROOT, STEPS[4]!)];
+  const mine = versions[0]!.replace(/^function timerId.*?^}\n/ms, '').replace(/timerId\((.+?)\)/g, '`ping $${$1}`');
+  expect(versions.indexOf(originOf(mine, versions))).toBe(0);
+});

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { STEPS } from '../../../../src/course/content/steps.ts';
+import { mistakeOf } from '../../../../src/explore/liar/liar-code.ts';
+import { choicesOf, liarsOf } from '../../../../src/explore/liar/liars.ts';
+import { ROOT, rumorHere } from '../../support/cli.ts';
+
+const LYING = STEPS.filter((step) => liarsOf(step).length > 0);
+
+test.each(LYING.map((step) => [step.folder, step] as const))('%s: every liar makes a known mistake', (_name, step) => {
+  for (const liar of liarsOf(step)) expect(mistakeOf(ROOT, step, liar).source).toContain('export ');
+  const letters = liarsOf(step).map((liar) => choicesOf(step).find((choice) => choice.liar === liar)!.letter);
+  expect(letters.toSorted()).toEqual(['a', 'b', 'c', 'd']);
+});
+
+test('who is right sees the lines, and who is wrong where to look', async () => {
+  const step = STEPS[3]!;
+  const letter = choicesOf(step).find(({ liar }) => liar === liarsOf(step)[2])!.letter;
+  const right = await rumorHere(['liar', '4', '3', '--say', letter]);
+  expect(right.stdout).toContain('Correct. It tells the second sender');
+  expect(right.stdout).toMatch(/\n- .*\n\+ .*\n/);
+  const wrong = await rumorHere(['liar', '4', '3', '--say', letter === 'a' ? 'b' : 'a']);
+  expect(wrong.stdout).toContain('No, that describes a different liar');
+  expect(wrong.stdout).toContain('node rumor liar 4 3 --nodes 1000 --k 1');
+});

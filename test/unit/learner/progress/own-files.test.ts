@@ -1,0 +1,65 @@
+import { appendFileSync, cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readText } from '../../../../src/course/content/material.ts';
+import { nearMiss } from '../../../../src/course/source/misnamed-steps.ts';
+import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
+import { ROOT } from '../../../../src/platform/fs/root.ts';
+import { STEPS } from '../../../../src/course/content/steps.ts';
+import { firstUnreadable, hasConflictInCode } from '../../../../src/course/source/unreadable.ts';
+import { bringOver } from '../../../../src/learner/progress/bring-over.ts';
+import { reset } from '../../../../src/learner/progress/replace-files.ts';
+import { lookAt } from '../../../../src/learner/progress/standing.ts';
+import { undo } from '../../../../src/learner/progress/undo.ts';
+import { putStarters, temporaryFolder } from '../../support/code-folder.ts';
+
+const [STEP, HELPER] = ['steps/02-push/push.ts', 'steps/02-push/util.ts'];
+const NOW = new Date(0);
+
+function workshop(text?: string): string {
+  const root = temporaryFolder();
+  for (const folder of ['steps', 'solutions']) cpSync(join(ROOT, 'solutions'), join(root, folder), { recursive: true });
+  putStarters(root);
+  if (text !== undefined) replaceFile(join(root, STEP), text);
+  return root;
+}
+
+test('a helper is part of its step, also where it is imported without an ending', () => {
+  const root = workshop("import './util';");
+  const before = lookAt(root, 'steps')[1]!.fingerprint;
+  replaceFile(join(root, HELPER), Buffer.from('a();', 'utf16le'));
+  expect(lookAt(root, 'steps')[1]!.fingerprint).not.toBe(before);
+  expect(firstUnreadable(join(root, 'steps'), STEPS[1]!)).toContain('util.ts, which is encoded as UTF-16');
+});
+
+test('what Windows adds to a file or its name is named', () => {
+  const root = workshop('a();\n');
+  appendFileSync(join(root, STEP), '// note\r\n', 'utf16le');
+  expect(firstUnreadable(join(root, 'steps'), STEPS[1]!)).toContain('UTF-16 text on line 2');
+  expect(nearMiss(['push.ts.ts'])).toBe('02-push/push.ts');
+});
+
+test('a step that is not begun in the old folder replaces no work in the new one', () => {
+  const fresh = workshop('mine');
+  bringOver(fresh, workshop(), NOW);
+  expect(readText(fresh, STEP)).toBe('mine');
+});
+
+test('undo in the new folder goes on where it was in the old one', () => {
+  const [old, fresh] = [workshop('first'), workshop()];
+  reset(old, [STEPS[1]!], NOW);
+  replaceFile(join(old, STEP), 'second');
+  bringOver(fresh, old, NOW);
+  undo(fresh, NOW);
+  expect(readText(fresh, STEP)).toBe('first');
+});
+
+test('a helper outside steps/ is not left behind without a word', () => {
+  const old = workshop("import '../../src/util.ts';");
+  replaceFile(join(old, 'src/util.ts'), '');
+  expect(() => bringOver(workshop(), old, NOW)).toThrow('src/util.ts');
+});
+
+test('a row of arrows in a comment is not a conflict', () => {
+  expect(['/*\n>>>>>>> look\n*/', '>>>>>>> main'].map(hasConflictInCode)).toEqual([false, true]);
+});

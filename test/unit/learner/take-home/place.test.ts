@@ -1,0 +1,58 @@
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { removeFolder } from '../../../../src/platform/fs/remove.js';
+import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
+import { refusePlace, writeRepository } from '../../../../src/learner/take-home/repository.ts';
+import { stepFiles } from '../../../../src/learner/take-home/step-files.ts';
+import { ROOT, rumorHere } from '../../support/cli.ts';
+
+function emptyFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'rumor-home-'));
+  onTestFinished(() => removeFolder(folder));
+  return folder;
+}
+
+test('a new repository may lie in a new folder, an empty one, or an empty repository of git', () => {
+  const folder = emptyFolder();
+  refusePlace(ROOT, join(folder, 'new'));
+  refusePlace(ROOT, folder);
+  mkdirSync(join(folder, '.git'));
+  refusePlace(ROOT, folder);
+  writeFileSync(join(folder, 'notes.txt'), 'mine');
+  expect(() => refusePlace(ROOT, folder)).toThrow('is not empty (it contains notes.txt); choose a new folder');
+  expect(() => refusePlace(ROOT, join(folder, 'notes.txt'))).toThrow('is a file; choose a new folder');
+  expect(() => refusePlace(ROOT, join(ROOT, 'my-gossip'))).toThrow('is inside the workshop');
+});
+
+test('a conflict in a given file is not copied into the new repository', async () => {
+  const [root, folder] = [emptyFolder(), emptyFolder()];
+  for (const name of ['LICENSE', 'src/gossip/types.ts']) replaceFile(join(root, name), '');
+  replaceFile(join(root, 'take-home/chat.ts'), '<<<<<<< ours\n=======\n>>>>>>> theirs\n');
+  const written = writeRepository({ root, folder, own: new Set(), trials: 1, onBusy() {} });
+  await expect(written).rejects.toThrow('take-home/chat.ts has git merge conflict markers');
+});
+
+test('without a folder, or with two, it says what to type', async () => {
+  const refusal = { code: 2, stderr: 'take-home needs one new folder: node rumor take-home ../my-gossip\n' };
+  expect(await rumorHere(['take-home'])).toMatchObject(refusal);
+  expect(await rumorHere(['take-home', '../my', 'gossip'])).toMatchObject(refusal);
+});
+
+test('their steps are taken byte by byte, with all their files, and others from the reference', () => {
+  const root = emptyFolder();
+  const inLatin1 = Buffer.from('// Größe', 'latin1');
+  const [first, second] = ['01-peer-selection', '02-push'];
+  for (const where of [`steps/${first}`, `steps/${second}`, `solutions/${first}`, `solutions/${second}`]) {
+    mkdirSync(join(root, where), { recursive: true });
+    writeFileSync(join(root, where, 'push.ts'), where);
+  }
+  writeFileSync(join(root, 'steps/02-push/helper.ts'), inLatin1);
+  writeFileSync(join(root, 'steps/02-push/README.md'), 'the lesson');
+  expect([...stepFiles(root, new Set([2]))]).toEqual([
+    ['steps/01-peer-selection/push.ts', Buffer.from('solutions/01-peer-selection')],
+    ['steps/02-push/helper.ts', inLatin1],
+    ['steps/02-push/push.ts', Buffer.from('steps/02-push')],
+  ]);
+});

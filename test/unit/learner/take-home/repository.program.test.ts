@@ -1,0 +1,136 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { npm } from '../../../../src/platform/process/run-npm.ts';
+import { removeFolder } from '../../../../src/platform/fs/remove.js';
+import { installFromHere } from '../../../../src/learner/take-home/compiler.ts';
+import { commitAll } from '../../../../src/learner/take-home/first-commit.ts';
+import { writeRepository } from '../../../../src/learner/take-home/repository.ts';
+import { openUdp } from '../../../../src/wire/udp.ts';
+import type { Gossip, Options } from '../../../../take-home/index.ts';
+import { ROOT } from '../../support/cli.ts';
+
+/** So much may be in it that is not the learner's: it reads in an evening. */
+const MOST_LINES = 600;
+
+const above = mkdtempSync(join(tmpdir(), 'rumor-home-'));
+const folder = join(above, 'Mine & yours');
+let joinThere: (options: Options) => Promise<Gossip>;
+
+beforeAll(async () => {
+  await writeRepository({ root: ROOT, folder, own: new Set(), trials: 5, onBusy: () => {} });
+  expect(await installFromHere(folder)).toBe(true);
+  await npm(['test'], folder);
+  ({ join: joinThere } = await import(pathToFileURL(join(folder, 'dist', 'index.js')).href));
+});
+afterAll(() => removeFolder(above));
+
+const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
+
+/** Ten rounds a second. It leaves when the test is over. */
+async function start(name: string, seeds: readonly string[], secret = 'for tests'): Promise<Gossip> {
+  const member = await joinThere({ name, seeds, secret, round: 100 });
+  onTestFinished(() => member.leave());
+  return member;
+}
+
+const until = (isSo: () => boolean): Promise<boolean> => vi.waitUntil(isSo, { timeout: 120_000, interval: 20 });
+
+test('it reads in an evening, has a name that npm takes, and says what is not theirs', () => {
+  const given = readdirSync(folder).filter((name) => /\.(ts|json)$/.test(name) && name !== 'package-lock.json');
+  const lines = [...given, 'src/gossip/types.ts'].flatMap((name) => read(name).trimEnd().split('\n'));
+  expect(lines.length).toBeLessThanOrEqual(MOST_LINES);
+  expect(JSON.parse(read('package.json'))).toMatchObject({ name: 'mine-yours' });
+  expect(read('README.md')).toContain("import { join } from 'mine-yours'");
+  expect(read('README.md')).toContain('`07-anti-entropy`, and `08-cluster` comes from the workshop');
+  expect(read('README.md')).toMatch(/\| 1 \| 0\.[12]\d \| 0\.18 \| 1\.[678] \| 1\.7 \|/);
+  expect(read('README.md')).not.toMatch(/\{\{|my-gossip/);
+});
+
+test('all of it is in a first commit, and what is made there is not', () => {
+  vi.stubEnv('GIT_AUTHOR_NAME', 'Ann').stubEnv('GIT_AUTHOR_EMAIL', 'ann@localhost');
+  vi.stubEnv('GIT_COMMITTER_NAME', 'Ann').stubEnv('GIT_COMMITTER_EMAIL', 'ann@localhost');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(commitAll(folder)).toBe('done');
+  const git = (...args: string[]): string => execFileSync('git', args, { cwd: folder, encoding: 'utf8' });
+  expect(git('status', '--short')).toBe('');
+  expect(git('ls-files').split('\n')).toEqual(expect.arrayContaining(['run.svg', 'steps/02-push/push.ts']));
+  expect(git('ls-files')).not.toMatch(/node_modules|dist/);
+});
+
+test('who comes later hears of all that is there, and who comes back after a goodbye was never dead', async () => {
+  const anna = await start('anna', []);
+  const states: string[] = [];
+  anna.on('member', ({ name, state }) => name === 'ben' && states.push(state));
+  anna.set('colour', 'red');
+  const ben = await joinThere({ name: 'ben', seeds: [anna.address], secret: 'for tests', round: 100 });
+  const heard: unknown[] = [];
+  ben.on('change', (...news) => heard.push(news)).on('member', (peer) => heard.push(peer));
+  await until(() => heard.length === 2);
+  expect(heard).toEqual(expect.arrayContaining([['colour', 'red'], { name: 'anna', state: 'alive' }]));
+  await ben.leave();
+  await until(() => states.at(-1) === 'left');
+  await start('ben', [anna.address]);
+  await until(() => states.at(-1) === 'alive');
+  expect(states).toEqual(['alive', 'left', 'alive']);
+});
+
+test('what is set after a restart is newer, and two who set a key at once end with one value', async () => {
+  const anna = await start('anna', []);
+  const ben = await joinThere({ name: 'ben', seeds: [anna.address], secret: 'for tests', round: 100 });
+  for (const value of ['1', '2', '3']) ben.set('colour', value);
+  await until(() => anna.get('colour') === '3');
+  await ben.leave();
+  const again = await start('ben', [anna.address]);
+  again.set('colour', '4');
+  await until(() => anna.get('colour') === '4');
+  const lost = new Promise((done) => [anna, again].map((each) => each.once('change', (...news) => done(news))));
+  anna.set('animal', 'ant');
+  again.set('animal', 'bee');
+  expect(['ant', 'bee']).toContain(((await lost) as string[])[1]);
+  await until(() => anna.get('animal') === again.get('animal'));
+});
+
+test('more values than fit into one message reach a newcomer', async () => {
+  const anna = await start('anna', []);
+  const keys = Array.from({ length: 100 }, (_, i) => `page/${i}`);
+  for (const key of keys) anna.set(key, 'x'.repeat(1000));
+  const ben = await start('ben', [anna.address]);
+  await until(() => keys.every((key) => ben.get(key) !== undefined));
+  expect(ben.get('page/99')).toHaveLength(1000);
+});
+
+test('who has another secret is not heard', async () => {
+  const anna = await start('anna', []);
+  const eve = await start('eve', [anna.address], 'a guess');
+  expect([anna.members().length, eve.members().length]).toEqual([1, 1]);
+});
+
+test('what cannot be sent is refused where it is set', async () => {
+  const anna = await start('anna', []);
+  expect(() => anna.set('load', 5 as unknown as string)).toThrow('load: the value must be a string; use JSON.stringify');
+  expect(() => anna.set('load', 'x'.repeat(1_001))).toThrow('load: a value has at most 1,000 characters');
+  expect(() => anna.set('name/7', 'ben')).toThrow('this key is reserved for membership');
+  await expect(start('ben', ['7001'])).rejects.toThrow('invalid seed 7001');
+  await expect(start('', [])).rejects.toThrow('join needs a unique name');
+});
+
+test('it is a member of node rumor cluster like any other', async () => {
+  const free = await openUdp({ host: '127.0.0.1', port: 0 });
+  await free.close();
+  const port = free.address.split(':')[1]!;
+  const flags = ['--json', '--nodes', '2', '--round', '100', '--code', 'solutions', '--port', port];
+  const script = ['--secret', 'for all', '--rounds', '100000', '--script', 'write 1=a@2; leave 1@40'];
+  const cluster = spawn(process.execPath, ['rumor.js', 'cluster', ...flags, ...script], { cwd: ROOT });
+  onTestFinished(() => void cluster.kill());
+  let printed = '';
+  cluster.stdout.on('data', (data: Buffer) => (printed = data.toString()));
+  await until(() => printed !== '');
+  const anna = await start('anna', [free.address], 'for all');
+  await until(() => anna.members().length === 3 && anna.get('rumor') === 'a');
+  await until(() => printed.includes('"others":{"known":1,"alive":1}'));
+  await until(() => anna.members().some(({ name, state }) => name === '1' && state === 'left'));
+});

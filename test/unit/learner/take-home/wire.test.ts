@@ -1,0 +1,149 @@
+import { Socket } from 'node:dgram';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { SeededRandom } from '../../../../src/host/node/random.ts';
+import { decodeEnvelope, encodeEnvelope } from '../../../../src/wire/envelope.ts';
+import { sealWith } from '../../../../src/wire/encryption.ts';
+import { machineClock } from '../../../../src/wire/transport.ts';
+import { openUdp } from '../../../../src/wire/udp.ts';
+import { openWorld } from '../../../../src/wire/world.ts';
+import { ANYBODY, sealWith as sealAtHome } from '../../../../take-home/datagram.ts';
+import { openWire } from '../../../../take-home/transport.ts';
+
+/*
+ * What people take home has a transport of its own, a fifth as long as src/wire. They speak the same.
+ */
+
+const [SECRET, LABEL] = ['any words', 'rumor has it'];
+const HELLO = { from: 7, to: undefined, life: 1_700_000_000_000, number: 3, part: 0, parts: 1, bytes: text('hello') };
+/** HELLO, as version 1 has sealed it. It must be understood as long as the first byte of a datagram may be 1. */
+const VERSION_1 =
+  '0159149f4d89f4f2a8091b5f65fa644d82369bfa1f1b65ed6b988bd11e0384610a962b' +
+  'c304a743d758b195db791cb6b1c759a8d20656433376d2';
+
+function text(words: string): Uint8Array {
+  return new TextEncoder().encode(words);
+}
+
+const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+afterEach(() => warn.mockClear());
+
+test('both read a datagram of version 1', () => {
+  const datagram = Buffer.from(VERSION_1, 'hex');
+  expect(decodeEnvelope(sealWith(SECRET, LABEL).open(datagram) as Uint8Array)).toEqual(HELLO);
+  expect(sealAtHome(SECRET).open(datagram)).toEqual({ ...HELLO, to: ANYBODY, bytes: Buffer.from(HELLO.bytes) });
+});
+
+test('each reads what the other one seals', () => {
+  const [here, there] = [sealWith(SECRET, LABEL), sealAtHome(SECRET)];
+  const home = { ...HELLO, to: 9, bytes: Buffer.from(HELLO.bytes) };
+  expect(decodeEnvelope(here.open(there.seal(home)) as Uint8Array)).toEqual({ ...HELLO, to: 9 });
+  expect(there.open(Buffer.from(here.seal(encodeEnvelope({ ...HELLO, to: 9 }))))).toEqual(home);
+});
+
+test('what is no datagram of ours is not read', () => {
+  const { seal, open } = sealAtHome(SECRET);
+  const sealed = seal({ ...HELLO, to: ANYBODY, bytes: Buffer.from(HELLO.bytes) });
+  for (let at = 0; at < sealed.length; at++) {
+    const altered = Buffer.from(sealed);
+    altered[at]! ^= 1;
+    expect(open(altered), `byte ${at}`).toBeUndefined();
+    expect(open(sealed.subarray(0, at)), `${at} bytes`).toBeUndefined();
+  }
+});
+
+/** A member with the transport that people take home. */
+async function atHome(id: number, { secret = SECRET, life = 1 } = {}) {
+  const wire = await openWire({ id, secret, host: '127.0.0.1', ports: [0], life });
+  onTestFinished(() => wire.close());
+  return { ...wire, heard: heardBy(wire) };
+}
+
+/** A member of `node rumor cluster`. */
+async function inCluster(id: number) {
+  const transport = await openUdp({ host: '127.0.0.1', port: 0 });
+  const parts = { transport, clock: machineClock, seal: sealWith(SECRET, LABEL), random: new SeededRandom(id) };
+  const world = openWorld({ ...parts, id, life: 1 });
+  onTestFinished(() => world.close());
+  return { ...world, address: transport.address, heard: heardBy(world) };
+}
+
+interface Hears {
+  listen(listener: (from: number, bytes: Uint8Array) => void): void;
+}
+
+/** Each message that arrives, one after the other. */
+function heardBy(world: Hears): () => Promise<{ from: number; bytes: Uint8Array }> {
+  const got: { from: number; bytes: Uint8Array }[] = [];
+  world.listen((from, bytes) => void got.push({ from, bytes }));
+  return () => vi.waitUntil(() => got.shift(), { timeout: 60_000, interval: 5 });
+}
+
+test('messages of any length go both ways', async () => {
+  const [home, cluster] = [await atHome(1), await inCluster(2)];
+  const long = Uint8Array.from({ length: 20_000 }, (_, i) => i % 251);
+  home.send(cluster.address, text('hello'));
+  expect(await cluster.heard()).toEqual({ from: 1, bytes: text('hello') });
+  cluster.send(1, long);
+  expect(await home.heard()).toEqual({ from: 2, bytes: long });
+  home.send(2, long);
+  expect(await cluster.heard()).toEqual({ from: 1, bytes: long });
+});
+
+test('a member is found where it says that it is, and after a restart where it is then', async () => {
+  const [home, before, after] = [await atHome(1), await atHome(2, { life: 5 }), await atHome(2, { life: 6 })];
+  home.stated(2, `nowhere ${before.address}`, 5);
+  home.send(2, text('one'));
+  expect(await before.heard()).toEqual({ from: 1, bytes: text('one') });
+  home.stated(2, after.address, 6);
+  home.stated(2, before.address, 5);
+  home.send(2, text('two'));
+  expect(await after.heard()).toEqual({ from: 1, bytes: text('two') });
+});
+
+test('two members with different secrets are both told', async () => {
+  const [ours, theirs] = [await atHome(1), await atHome(2, { secret: 'other words' })];
+  theirs.send(ours.address, text('hello'));
+  await vi.waitUntil(() => warn.mock.calls.length === 2, { timeout: 60_000 });
+  for (const { address } of [ours, theirs]) {
+    expect(warn).toHaveBeenCalledWith(`ignoring ${address}: it uses a different secret or version`);
+  }
+});
+
+test('two members with one name are told, whether they meet or somebody else knows both', async () => {
+  const sentence = 'two members have the same name; the earlier one is ignored';
+  const [earlier, later, other] = [await atHome(1, { life: 5 }), await atHome(1, { life: 6 }), await atHome(2)];
+  later.send(other.address, text('I am 1'));
+  await other.heard();
+  earlier.send(other.address, text('no, I am'));
+  await vi.waitUntil(() => warn.mock.calls.length === 2, { timeout: 60_000 });
+  const [first, second] = [await atHome(3, { life: 5 }), await atHome(3, { life: 6 })];
+  second.send(first.address, text('hello'));
+  await vi.waitUntil(() => warn.mock.calls.length === 4, { timeout: 60_000 });
+  expect(new Set(warn.mock.calls.flat())).toEqual(new Set([sentence]));
+});
+
+test('a socket that fails is opened anew, as soon as its port is free', async () => {
+  const bind = vi.spyOn(Socket.prototype, 'bind');
+  onTestFinished(() => bind.mockRestore());
+  const [home, other] = [await atHome(1), await atHome(2)];
+  const sockets = bind.mock.contexts as Socket[];
+  const { port } = sockets[0]!.address();
+  sockets[0]!.emit('error', new Error('recvmsg ENETRESET'));
+  const squatter = await openUdp({ host: '127.0.0.1', port });
+  await vi.waitUntil(() => sockets.length > 3, { timeout: 60_000 });
+  await squatter.close();
+  await vi.waitFor(() => expect(sockets.at(-1)!.address().port).toBe(port), { timeout: 60_000 });
+  other.send(home.address, text('there?'));
+  expect(await home.heard()).toEqual({ from: 2, bytes: text('there?') });
+  home.send(2, text('yes'));
+  expect(await other.heard()).toEqual({ from: 1, bytes: text('yes') });
+  sockets.at(-1)!.emit('error', new Error('recvmsg ENETRESET'));
+  expect(() => home.close()).not.toThrow();
+});
+
+test('nonces are counted, so that none comes twice, and message 2^32 can be sealed', () => {
+  const { seal } = sealAtHome(SECRET);
+  const datagram = { ...HELLO, to: ANYBODY, number: 2 ** 32, bytes: Buffer.alloc(0) };
+  const [first, second] = [seal(datagram), seal(datagram)];
+  expect(BigInt.asUintN(64, second.readBigUInt64BE(5) - first.readBigUInt64BE(5))).toBe(1n);
+});

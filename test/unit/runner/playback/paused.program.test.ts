@@ -1,0 +1,17 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { ROOT } from '../../support/cli.ts';
+import { drive, HAS_TERMINAL } from '../../support/terminal.ts';
+
+const [CTRL_S, CTRL_Q] = ['\x13', '\x11'];
+/** In milliseconds. Code that does nothing for ten seconds is said to wait. */
+const LONG_ENOUGH = 20_000;
+
+test.runIf(HAS_TERMINAL)('the code is not blamed while you hold the output of --json', async () => {
+  const play = drive(ROOT, ['play', '7', '--json', '--code', 'solutions']);
+  while (!play.raw().includes('"round"')) await pause(10);
+  play.press(CTRL_S);
+  await pause(LONG_ENOUGH);
+  play.press(CTRL_Q);
+  expect(await play.ended).toBe(0);
+});

@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { createVitest } from 'vitest/node';
+import { codeFrom } from '../../../../src/runner/tests/code-plugin.ts';
+import { guardedEnv, guardedPool } from '../../../../src/runner/tests/guarded-pool.ts';
+import { PATIENCE_VARIABLE } from '../../../../src/runner/tests/heartbeat.ts';
+import { stepTests } from '../../../../src/runner/tests/step-tests.ts';
+import { ROOT } from '../../support/cli.ts';
+import { solutionsWith } from '../../support/code-folder.ts';
+
+/** What Vitest says that was started by hand: how many tests passed and failed, and its errors. */
+async function plainVitest(code: string): Promise<{ passed: number; failed: number; errors: string[] }> {
+  const vitest = await createVitest(
+    'test',
+    { root: ROOT, config: false, watch: false, reporters: [{}], ...stepTests, include: ['test/01-*.test.ts'], pool: guardedPool('steps'), env: { ...guardedEnv, [PATIENCE_VARIABLE]: '0.7' } },
+    { plugins: [codeFrom(ROOT, code)], logLevel: 'silent' },
+  );
+  const exitCode = process.exitCode;
+  try {
+    const { testModules, unhandledErrors } = await vitest.start();
+    const count = (state: 'passed' | 'failed'): number => testModules.flatMap((module) => [...module.children.allTests(state)]).length;
+    return { passed: count('passed'), failed: count('failed'), errors: unhandledErrors.map((error) => (error as Error).message) };
+  } finally {
+    await vitest.close();
+    process.exitCode = exitCode;
+  }
+}
+
+test('Vitest by itself runs the tests of a step', async () => {
+  const { passed, failed, errors } = await plainVitest('solutions');
+  expect([failed, errors]).toEqual([0, []]);
+  expect(passed).toBeGreaterThan(10);
+});
+
+test('Vitest by itself comes back from a file that loops while it loads, and says so', async () => {
+  const code = solutionsWith('01-peer-selection/select-peers.ts', (source) => `${source}\nwhile (true);\n`);
+  const { passed, errors } = await plainVitest(code);
+  expect(passed).toBe(0);
+  expect(errors).toEqual([expect.stringMatching(/^steps\/01-peer-selection\/select-peers\.ts, or a file it imports, did not finish loading within 0\.7 s of CPU time and was stopped\.\nThis is probably an infinite loop/)]);
+});

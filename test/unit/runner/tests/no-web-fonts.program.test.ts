@@ -1,0 +1,14 @@
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { createVitest } from 'vitest/node';
+import { ROOT } from '../../support/cli.ts';
+
+test('the page of node rumor ui asks no other machine for anything', async () => {
+  const api = { host: '127.0.0.1', port: 51_299 };
+  const config = join(ROOT, 'vitest.config.ts');
+  const vitest = await createVitest('test', { root: ROOT, config, ui: true, open: false, watch: true, api });
+  onTestFinished(() => vitest.close());
+  const page = await (await fetch(`${vitest.vite.resolvedUrls!.local[0]}__vitest__/`)).text();
+  expect(page).toContain('VITEST_API_TOKEN');
+  expect(page).not.toMatch(/(href|src)="https?:/);
+});

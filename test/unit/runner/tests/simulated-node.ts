@@ -1,0 +1,20 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { STEPS } from '../../../../src/course/content/steps.ts';
+import type { TestRunner } from '../../../../src/runner/tests/runner.ts';
+import { ROOT } from '../../support/cli.ts';
+
+const PUSH = '02-push/push.ts';
+const BODY = 'if (updates.length === 0) return [];';
+
+/** An error in a node that is simulated is told with its line. */
+export async function expectLineInSimulatedNode(runner: TestRunner): Promise<void> {
+  const wrong = `if (setup.members.length > 30) (undefined as any).length;\n${BODY}`;
+  const source = readFileSync(join(ROOT, 'solutions', PUSH), 'utf8').replace(BODY, wrong);
+  const outcome = await runner.run(STEPS[1]!, { source });
+  const failed = outcome.tests.find(({ passed }) => !passed)!;
+  expect(failed.message).toMatch(/^node \d+, round \d+: handle\(.*\) threw TypeError: /);
+  const line = source.split('\n').findIndex((text) => text.includes('undefined as any')) + 1;
+  expect(failed.place).toEqual({ file: `solutions/${PUSH}`, line });
+}

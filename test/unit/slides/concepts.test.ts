@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { looksOf } from '../../../src/canvas/draw/looks.ts';
+import { BLUE } from '../../../src/canvas/draw/palette.ts';
+import { readText } from '../../../src/course/content/material.ts';
+import { ROOT } from '../../../src/platform/fs/root.ts';
+import { SeededRandom } from '../../../src/host/node/random.ts';
+import { roundsToReachAll } from '../../../src/sim/exchange.ts';
+import { picture } from './runs.ts';
+
+test.each(['push', 'pull', 'push-pull'] as const)('the slide gives the simulated mean rounds for %s', (style) => {
+  const row = new RegExp(`^\\| \\*${style}\\* .* (\\d+) \\|$`, 'im').exec(readText(ROOT, 'slides/content/push.md'))!;
+  const runs = Array.from({ length: 100 }, (_, seed) => roundsToReachAll(style, 1000, new SeededRandom(seed, 0)));
+  expect(Number(row[1])).toBe(Math.round(runs.reduce((sum, rounds) => sum + rounds) / runs.length));
+});
+
+test('blue means only "removed", in every view', () => {
+  const names = ['calls', 'values', 'decay', 'kill', 'slow'] as const;
+  const looks = names.flatMap((name) => looksOf(picture(name).settings, ['a', 'b', 'c', 'd']).all);
+  expect(looks.filter(({ color }) => color === BLUE).map(({ word }) => word)).toEqual(['removed']);
+});

@@ -1,0 +1,16 @@
+import { ROOT } from '../../../src/platform/fs/root.ts';
+import type { Step } from '../../../src/course/content/steps.ts';
+import { alternativesOf, mistakesOf, type Variant } from '../../../src/course/content/variants.ts';
+
+/** The code of the one known mistake of a step whose title begins so. */
+export const mistaken = (step: Step, title: string): string => sourceOf(mistakesOf(ROOT, step), title);
+
+/** The same for another right way. */
+export const otherwise = (step: Step, title: string): string => sourceOf(alternativesOf(ROOT, step), title);
+
+function sourceOf(variants: readonly Variant[], title: string): string {
+  const found = variants.filter((each) => each.title.startsWith(title));
+  const source = found.length === 1 ? found[0]!.source : undefined;
+  if (source === undefined) throw new Error(`${found.length} titles begin with ${JSON.stringify(title)}`);
+  return source;
+}

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { textOf } from '../../../../src/terminal/line.ts';
+import { drawColumns, type Row } from '../../../../src/view/sequence/columns.ts';
+
+function drawn(nodes: readonly number[], rows: readonly Row[], width?: number): string[] {
+  return drawColumns({ nodes, rows }, width).map(textOf);
+}
+
+test('what arrives goes all the way, in both directions and past others; what does not stops', () => {
+  const arrows = (['arrives', 'lost', 'leaves', 'comes'] as const).flatMap((fate): Row[] => [
+    { round: 1, from: 0, to: 2, text: 'ping', fate },
+    { round: 1, from: 2, to: 0, text: 'ping', fate },
+  ]);
+  expect(drawn([0, 1, 2], arrows, 40)).toEqual([
+    '         node 0    node 1    node 2',
+    'round 1  |------ ping ------>|',
+    '         |<------ ping ------|',
+    '         |-- to 2: ping --X  |',
+    '         |  X-- to 0: ping --|',
+    '         |-- to 2: ping ...  |',
+    '         |  ... to 0: ping --|',
+    '         |... from 0: ping ->|',
+    '         |<- from 2: ping ...|',
+  ]);
+});
+
+test('a round is named once, and nothing is drawn below a node that has crashed', () => {
+  const rows: Row[] = [
+    { round: 1, node: 1, text: '# crashes', ends: true },
+    { round: 1, node: 0, text: '* its timer goes off' },
+    { round: 2, node: 0, text: '* 1 is dead' },
+  ];
+  expect(drawn([0, 1], rows).map((row) => row.trimEnd())).toEqual([
+    '         node 0                        node 1',
+    'round 1  |                             # crashes',
+    '         * its timer goes off',
+    'round 2  * 1 is dead',
+  ]);
+});
+
+test('what users wrote stays on its row and in its column', () => {
+  const value = 'a\u001b[2Jb\n\u{1F600} and a great deal more than there is room for';
+  const [, arrow, note] = drawn(
+    [0, 1, 2],
+    [
+      { round: 1, from: 0, to: 1, text: value, fate: 'arrives' },
+      { round: 1, node: 1, text: value },
+    ],
+  );
+  expect(arrow).toBe('round 1  |-a?[2Jb ? and a gre..>|                      |');
+  expect(note).toBe('         |                      a?[2Jb ? and a great.. |');
+});
