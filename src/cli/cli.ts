@@ -1,11 +1,9 @@
 import { fileTrouble } from '../platform/fs/file-errors.ts';
 import { Refusal } from '../platform/refusal.ts';
-import { endWithReader } from '../terminal/reader-gone.ts';
+import { endWithReader } from '../terminal/signals.ts';
 import { helpOf, parse, UsageError, type Commands } from '../terminal/usage.ts';
-import { refuseLostFlags } from './arguments/lost-dashes.ts';
+import { refuseLostFlags, withoutStrayQuote, withPlainDashes } from './arguments/shell-repairs.ts';
 import { overview } from './overview.ts';
-import { withPlainDashes } from './arguments/plain-dashes.ts';
-import { withoutStrayQuote } from './arguments/stray-quote.ts';
 
 /** The commands, loaded when they are asked for: a help page should not wait for a test runner. */
 export const COMMANDS: Commands = {

@@ -6,11 +6,10 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { tellMissingFile } from '../platform/fs/missing-file.js';
 import { tellBuildFailure } from './bootstrap/build-failure.js';
 import { tellWhatIsMissing } from './bootstrap/packages.js';
-import { refusePath } from './bootstrap/odd-path.js';
+import { refusePath, refuseTempFolder } from './bootstrap/folders.js';
 import { isSetUp, setUp } from './bootstrap/set-up.js';
 import { portForUi } from './bootstrap/ui-port.js';
 import { refuseSettings } from './bootstrap/settings.js';
-import { refuseTempFolder } from './bootstrap/temp-folder.js';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 

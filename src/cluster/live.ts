@@ -1,5 +1,5 @@
 import type { NodeId } from '../gossip/types.ts';
-import { percent } from '../platform/text/percent.ts';
+import { percent } from '../platform/text/brief.ts';
 import { colourLevel, knowsUnicode } from '../terminal/colour.ts';
 import { processIo } from '../terminal/io.ts';
 import { listenToKeys } from '../terminal/keys.ts';

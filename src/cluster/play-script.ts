@@ -1,5 +1,5 @@
 import type { NodeId } from '../gossip/types.ts';
-import { percent } from '../platform/text/percent.ts';
+import { percent } from '../platform/text/brief.ts';
 import type { Cluster } from './cluster.ts';
 import type { Deed } from './script.ts';
 

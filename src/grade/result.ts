@@ -1,5 +1,5 @@
 import { isDone, required } from '../runner/tests/outcome.ts';
-import type { System } from './submissions/who.ts';
+import type { System } from './submissions/person.ts';
 
 /** What one test said about a submission. */
 export interface TestResult {

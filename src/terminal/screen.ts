@@ -1,7 +1,7 @@
 import type { Host, Output } from './io.ts';
 import type { Line, Size, Style } from './line.ts';
 import { showsBlanks, type Painter } from './paint.ts';
-import { ENDINGS, signalSelf } from './signal-self.ts';
+import { ENDINGS, signalSelf } from './signals.ts';
 import { isSimple } from './width.ts';
 
 const CSI = '\x1b[';

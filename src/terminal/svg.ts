@@ -1,5 +1,5 @@
 import type { Line, Span, Style } from './line.ts';
-import { PALETTE } from './palette.ts';
+import { PALETTE } from './paint.ts';
 import { columnsOf } from './width.ts';
 
 /** The size of one character, in pixels. */

@@ -3,7 +3,7 @@ import type { FrameOptions } from './scene.ts';
 import { ascii, cut, join, line, type Line } from '../terminal/line.ts';
 import { wrap } from '../terminal/wrap.ts';
 import { decays } from './film/reading.ts';
-import { percent } from '../platform/text/percent.ts';
+import { percent } from '../platform/text/brief.ts';
 import { isCutIn, lossIn } from '../sim/changes.ts';
 
 /** The first row: which run this is on the left, where we are in it on the right. */

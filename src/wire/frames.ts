@@ -1,4 +1,4 @@
-import { MOST_CARRIED } from './limits.ts';
+import { MOST_CARRIED } from './transport.ts';
 
 /**
  * Datagrams on a stream: each is a frame of `length (4 bytes, big-endian) | length of the name (1) | name | datagram`.

@@ -1,5 +1,4 @@
-import { MOST_CARRIED } from './limits.ts';
-import type { Address, Clock, Listener, Transport } from './transport.ts';
+import { MOST_CARRIED, type Address, type Clock, type Listener, type Transport } from './transport.ts';
 
 interface Due {
   readonly at: number;

@@ -1,6 +1,5 @@
 import type { Readable, Writable } from 'node:stream';
-import { MOST_CARRIED } from './limits.ts';
-import type { Address, Listener, Transport } from './transport.ts';
+import { MOST_CARRIED, type Address, type Listener, type Transport } from './transport.ts';
 
 /*
  * Datagrams as lines of JSON, as a test bench passes them to a program on its standard streams:

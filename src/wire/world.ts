@@ -1,11 +1,10 @@
 import type { NodeId, Random, World } from '../gossip/types.ts';
 import { AddressBook } from './address-book.ts';
 import { decodeEnvelope, encodeEnvelope, ENVELOPE, MOST_ID } from './envelope.ts';
-import { MOST_A_SECOND, MOST_BYTES } from './limits.ts';
+import { MOST_A_SECOND, MOST_BYTES, type Address, type Clock, type Transport } from './transport.ts';
 import { PartsCollector, partsOf } from './fragments.ts';
 import { RateLimit } from './rate-limit.ts';
 import { OVERHEAD, type Refused, type Seal } from './encryption.ts';
-import type { Address, Clock, Transport } from './transport.ts';
 
 /** How many bytes of a message fit into one datagram. */
 export const ROOM = MOST_BYTES - OVERHEAD - ENVELOPE;

@@ -1,6 +1,6 @@
 import type { NodeId, Random } from '../../gossip/types.ts';
 import { encodeEnvelope, MOST_ID } from '../../wire/envelope.ts';
-import { MOST_BYTES } from '../../wire/limits.ts';
+import { MOST_BYTES } from '../../wire/transport.ts';
 import { MOST_PARTS } from '../../wire/fragments.ts';
 import type { Seal } from '../../wire/encryption.ts';
 

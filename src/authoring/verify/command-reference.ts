@@ -1,6 +1,6 @@
 /** Generates docs/commands.md from the command definitions, so that it cannot drift from `--help`. */
 import { join } from 'node:path';
-import { readIfThere } from '../../platform/fs/read-if-there.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import type { Command, Commands, Flag } from '../../terminal/usage.ts';
 import type { Finding } from './finding.ts';

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { solutionOf } from '../../course/content/material.ts';
-import { readIfThere } from '../../platform/fs/read-if-there.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { fileOf, type Step } from '../../course/content/steps.ts';
 import type { Finding } from './finding.ts';

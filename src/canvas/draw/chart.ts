@@ -1,5 +1,5 @@
 import type { Line } from './curves.ts';
-import type { Layer } from './layer.ts';
+import type { Layer } from './surface.ts';
 import { FAINT, INK, MUTED } from './palette.ts';
 
 export interface Curve {

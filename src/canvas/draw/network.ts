@@ -4,7 +4,7 @@ import type { Flight } from '../model/frame.ts';
 import type { Point } from '../model/place.ts';
 import type { Across, Pending } from '../model/run-state.ts';
 import { fade, paintChain } from './chain.ts';
-import type { Layer } from './layer.ts';
+import type { Layer } from './surface.ts';
 import type { Look } from './looks.ts';
 import { CROWD, paintLines, paintLost, paintMessages, type MovingFlight } from './messages.ts';
 import { GREEN, INK, ORANGE, VERMILLION } from './palette.ts';

@@ -2,7 +2,7 @@
 export const INK = '#e8edf2';
 export const MUTED = '#9fb0c0';
 export const FAINT = '#526172';
-export const GROUND = '#10171f';
+const GROUND = '#10171f';
 export const ORANGE = '#e69f00';
 /** Reserved for removed nodes. It is dark so that the nodes a rumor missed stand out among them. */
 export const BLUE = '#0072b2';

@@ -7,7 +7,7 @@ import { warpOf, type Warp } from '../model/warp.ts';
 import { paintBars } from './bars.ts';
 import { paintCurve } from './chart.ts';
 import { linesOf, topOf } from './curves.ts';
-import { Layer } from './layer.ts';
+import { Layer } from './surface.ts';
 import { looksOf, type Look, type Looks } from './looks.ts';
 import type { MovingFlight } from './messages.ts';
 import { paintNetwork } from './network.ts';

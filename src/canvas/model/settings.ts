@@ -38,7 +38,7 @@ export interface Stop {
   readonly words: string;
 }
 
-export const DEFAULT_SPEED = 0.8;
+const DEFAULT_SPEED = 0.8;
 
 /** A `<gossip-sim>`, as far as it is asked here. */
 export interface Attributes {

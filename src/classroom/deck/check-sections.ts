@@ -1,14 +1,32 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { filesBelow } from '../../platform/fs/copy-folder.ts';
-import { encodingOf } from '../../platform/fs/decode.ts';
+import { pathToFileURL } from 'node:url';
+import type * as Sections from '../../../slides/sections.ts';
 import { readText } from '../../course/content/material.ts';
+import { withoutFences } from '../../course/content/without-fences.js';
 import { plainName } from '../../course/source/misnamed-steps.ts';
 import { conflictIn, hasConflict } from '../../course/source/unreadable.ts';
-import { withoutFences } from '../../course/content/without-fences.js';
+import { filesBelow } from '../../platform/fs/copy-folder.ts';
+import { encodingOf } from '../../platform/fs/decode.ts';
 import { checkSources } from './check-sources.ts';
 import { DeckError, namesIn, type Tell } from './deck-files.ts';
-import { loadSections } from './load-sections.ts';
+
+const FILE = 'slides/sections.ts';
+const EXAMPLE = "each entry must look like { name: 'push' }, followed by one comma";
+
+/** Loads the list of sections. Instructors edit it by hand, and nothing checks its types before it runs. */
+async function loadSections(root: string): Promise<typeof Sections> {
+  const loaded: typeof Sections = await import(pathToFileURL(join(root, FILE)).href).catch((error: Error) => {
+    throw error instanceof ReferenceError || error instanceof TypeError
+      ? new DeckError(`${FILE}: ${error.message}; ${EXAMPLE}`)
+      : error;
+  });
+  if (!Array.isArray(loaded.SECTIONS)) throw new DeckError(`${FILE} must export a SECTIONS array`);
+  const rows: readonly ({ name?: unknown } | undefined)[] = loaded.SECTIONS;
+  const wrong = rows.findIndex((row) => typeof row?.name !== 'string');
+  if (wrong >= 0) throw new DeckError(`${FILE}, entry ${wrong + 1} of SECTIONS: ${EXAMPLE}`);
+  return loaded;
+}
 
 /** What editors make of the ending of a section. */
 const ENDINGS = /(\.(mdx?|markdown|txt|rtf))+$|(?<=^[^.]+)$/i;

@@ -3,21 +3,40 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { solutionOf } from '../../course/content/material.ts';
 import { starterOf } from '../../course/content/gaps.ts';
-import { fileTrouble } from '../../platform/fs/file-errors.ts';
-import { makeFolder } from '../../platform/fs/make-folder.ts';
+import { solutionOf } from '../../course/content/material.ts';
+import { fileOf, STEPS } from '../../course/content/steps.ts';
 import { jsonIn } from '../../course/source/read-json.ts';
+import { fileTrouble } from '../../platform/fs/file-errors.ts';
+import { makeFolder } from '../../platform/fs/files.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
 import { draftOf, moveFile } from '../../platform/fs/replace-file.ts';
-import { fileOf, STEPS } from '../../course/content/steps.ts';
-import { withoutCopy } from './copies.ts';
-import { ANY_REGISTRY, neededPackages, PROCESSORS, SYSTEMS, withAddresses, type Lockfile } from './lock.ts';
-import { npm } from '../../platform/process/run-npm.ts';
-import { KIT_README } from './readme.ts';
-import { repositoryFiles } from './repository-files.ts';
 import { zip, type ZipEntry } from '../../platform/fs/zip-writer.ts';
+import { npm } from '../../platform/process/run-npm.ts';
 import { Refusal } from '../../platform/refusal.ts';
+import { ANY_REGISTRY, neededPackages, PROCESSORS, SYSTEMS, withAddresses, withoutCopy, type Lockfile } from './lock.ts';
+import { repositoryFiles } from './repository-files.ts';
+
+/** What whoever unpacks the kit reads first. */
+const KIT_README = `Rumor Has It: the offline kit
+=============================
+
+This kit contains everything you need for the workshop except Node itself
+(24, 22.12+ or 20.19+, https://nodejs.org). It works on Linux, macOS and
+Windows, on x64 and arm64, without network access.
+
+Copy this folder to your machine, open a terminal in it, and run:
+
+    cd rumor-has-it
+    npm ci --offline --cache ../cache
+
+If PowerShell blocks npm, use npm.cmd instead. Then run:
+
+    node rumor doctor     check your setup
+    npm start             start the workshop
+
+The manual is in rumor-has-it/docs.
+`;
 
 export interface KitOptions {
   /** The folder of the repository. */

@@ -12,7 +12,7 @@ export interface Badge {
 }
 
 /** So many letters, as people count them, fit beside a dot. */
-export const LONGEST_NAME = 20;
+const LONGEST_NAME = 20;
 /** Letters may be piled up of many characters. */
 const MOST_CHARACTERS = 80;
 const KEY = 'badge/';

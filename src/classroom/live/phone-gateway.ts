@@ -9,7 +9,7 @@ import { fieldsIn } from './badge.ts';
 import { KNOBS, LABEL } from './open-guest.ts';
 import type { Ways } from './transports.ts';
 import type { Route } from './web.ts';
-import type { Welcome } from './welcome.ts';
+import type { Welcome } from './view.ts';
 
 const MOST_PHONES = 200;
 /** What a phone may send in a second: some times what its node needs. */

@@ -1,10 +1,51 @@
 import type { ClusterCode } from '../../cluster/code.ts';
 import type { NodeId } from '../../gossip/types.ts';
-import { machineClock } from '../../wire/transport.ts';
+import { machineClock, type Clock, type Transport } from '../../wire/transport.ts';
 import { LID_CLOSED } from './acts/lid.ts';
 import { openGuest, type OpenGuest, type OpenGuestSetup } from './open-guest.ts';
-import { playLaptop, type PlayedLaptop } from './played-laptop.ts';
 import type { Ways } from './transports.ts';
+
+/** A laptop that is only played. While its lid is closed nothing comes or goes, and what is due waits. */
+export interface PlayedLaptop {
+  readonly transport: Transport;
+  readonly clock: Clock;
+  /** For so many milliseconds. */
+  close(milliseconds: number): void;
+}
+
+function playLaptop(transport: Transport, clock: Clock): PlayedLaptop {
+  /** What was due since the lid was closed; undefined while it is open. */
+  let late: (() => void)[] | undefined;
+  return {
+    transport: {
+      address: transport.address,
+      send: (to, datagram) => void (late === undefined && transport.send(to, datagram)),
+      listen: (listener) => transport.listen((from, datagram) => void (late === undefined && listener(from, datagram))),
+      close: () => transport.close(),
+    },
+    clock: {
+      now: () => clock.now(),
+      after(milliseconds, then) {
+        let isWanted = true;
+        const run = (): void => void (isWanted && then());
+        const cancel = clock.after(milliseconds, () => void (late === undefined ? run() : late.push(run)));
+        return () => {
+          isWanted = false;
+          cancel();
+        };
+      },
+    },
+    close(milliseconds) {
+      if (late !== undefined) return;
+      late = [];
+      clock.after(milliseconds, () => {
+        const due = late ?? [];
+        late = undefined;
+        for (const run of due) run();
+      });
+    },
+  };
+}
 
 const NAMES = (
   'Ann Ben Chloé Dmitri Émile Fatima Günther Hanna Ingeborg João Kwame Łukasz María Ngozi Oluwaseun Priya Quentin ' +

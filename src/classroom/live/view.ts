@@ -2,6 +2,15 @@ import type { NodeId } from '../../gossip/types.ts';
 import type { ActName } from './acts/acts.ts';
 import type { Curve, Dot } from './view-parts.ts';
 
+/** What a phone is told when it comes in. */
+export interface Welcome {
+  readonly id: number;
+  readonly life: number;
+  readonly knobs: object;
+  /** So many bytes of a message fit into one datagram. */
+  readonly room: number;
+}
+
 /** What the wall shows. The page draws it, and the terminal tells it. */
 export interface View {
   /** All members but the wall's own, in the order of their ids, so that a cut leaves two arcs. */

@@ -5,7 +5,7 @@ import { drawFirst } from '../../cluster/numbering.ts';
 import { readScript, type Deed } from '../../cluster/script.ts';
 import { codeFolder } from '../../course/source/code-folder.ts';
 import { nameOf } from '../../platform/fs/file-errors.ts';
-import { makeFolder } from '../../platform/fs/make-folder.ts';
+import { makeFolder } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
 import { firstUnreadable, missingStep } from '../../course/source/unreadable.ts';

@@ -10,13 +10,12 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { NPM } from '../../platform/process/npm-command.js';
 import { removeFile } from '../../platform/fs/remove.js';
-import { refusePath } from './odd-path.js';
+import { refusePath, refuseTempFolder } from './folders.js';
 import { INSTALL_NODE, neededInsteadOf } from './node-version.js';
 import { isCutOff } from './binaries.js';
 import { IF_AGAIN, missingPackages, readPackage, tellWhatIsBlocked } from './packages.js';
 import { PLUG_AND_PLAY } from './set-up.js';
 import { refuseSettings } from './settings.js';
-import { refuseTempFolder } from './temp-folder.js';
 import { isTunnel, PHYSICAL } from '../../wire/network-interfaces.js';
 
 const SCREEN = { columns: 80, rows: 24 };

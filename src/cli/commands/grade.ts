@@ -22,9 +22,9 @@ import { checkWalls, endCells, isNetworkClosed } from '../../grade/sandbox/isola
 import { stepsFrom } from '../../grade/which-steps.ts';
 import { writeKeeping } from '../../platform/fs/write-with-backup.ts';
 import { displayOf } from '../../terminal/display.ts';
-import { progressBar } from '../../terminal/progress-bar.ts';
+import { progressBar } from '../../terminal/progress.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
-import { expandStars } from '../arguments/wildcards.ts';
+import { expandStars } from '../arguments/shell-repairs.ts';
 
 export const grade: Command = {
   name: 'grade',

@@ -8,7 +8,7 @@ import { MOST_STATES } from '../../explore/hunt/hunt.ts';
 import { coverage, failureLines } from '../../explore/hunt/render.ts';
 import { isHuntable } from '../../explore/hunt/worlds.ts';
 import { tellAbout } from '../../runner/playback/show-run.ts';
-import { tellBusy } from '../../terminal/busy.ts';
+import { tellBusy } from '../../terminal/progress.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { line, textOf, type Line } from '../../terminal/line.ts';
 import { toSvg } from '../../terminal/svg.ts';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { STEPS } from '../../course/content/steps.ts';
 import { showOnce } from '../../learner/watch/once.ts';
-import { commandWords } from '../../learner/editor/command-words.ts';
+import { commandWords } from '../../learner/editor/editor-call.ts';
 import { displayOf } from '../../terminal/display.ts';
 import type { Arguments, Command } from '../../terminal/usage.ts';
 

@@ -15,7 +15,7 @@ import { displayOf } from '../../terminal/display.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
-import { tellBusy } from '../../terminal/busy.ts';
+import { tellBusy } from '../../terminal/progress.ts';
 import { renderVerdict, tellBrokenEarlier } from '../../runner/tests/render-outcome.ts';
 
 export const step: Command = {

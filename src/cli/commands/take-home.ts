@@ -10,12 +10,11 @@ import { lookAt } from '../../learner/progress/standing.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import { outdated } from '../../learner/progress/update.ts';
 import { installFromHere } from '../../learner/take-home/compiler.ts';
-import { commitAll } from '../../learner/take-home/first-commit.ts';
+import { commitAll, refusePlace, writeRepository } from '../../learner/take-home/repository.ts';
 import { passesOnReference } from '../../learner/take-home/on-reference.ts';
 import { PortraitError } from '../../learner/take-home/readme-results.ts';
-import { refusePlace, writeRepository } from '../../learner/take-home/repository.ts';
-import { tellBusy } from '../../terminal/busy.ts';
-import { ENDINGS, exitCodeOf } from '../../terminal/signal-self.ts';
+import { tellBusy } from '../../terminal/progress.ts';
+import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 
 /** They take some three seconds. */

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasTodo } from '../../course/content/gaps.ts';
 import { hasSolutions } from '../../course/content/material.ts';
-import { readIfThere } from '../../platform/fs/read-if-there.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';

@@ -12,7 +12,7 @@ import { PORT } from '../../classroom/live/invitation.ts';
 import type { Beliefs } from '../../classroom/live/seat-words.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { printableName } from '../../terminal/printable.ts';
-import { ENDINGS, exitCodeOf } from '../../terminal/signal-self.ts';
+import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
 import { UsageError, type Arguments } from '../../terminal/usage.ts';
 import { isMistyped } from '../../wire/own-addresses.ts';
 import { keysLine, untilQuit } from './until-quit.ts';

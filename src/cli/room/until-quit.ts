@@ -1,6 +1,6 @@
 import { displayOf } from '../../terminal/display.ts';
 import { listenToKeys } from '../../terminal/keys.ts';
-import { ENDINGS } from '../../terminal/signal-self.ts';
+import { ENDINGS } from '../../terminal/signals.ts';
 
 const QUIT = ['q', 'ctrl-c'];
 

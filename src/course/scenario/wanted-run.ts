@@ -1,9 +1,21 @@
-import { codeFolder } from '../source/code-folder.ts';
+import type { Scenario } from '../../sim/scenario.ts';
+import type { Arguments, Flags } from '../../terminal/usage.ts';
 import { onlyStep } from '../content/pick-step.ts';
-import type { RunRequest } from './request.ts';
+import { codeFolder } from '../source/code-folder.ts';
 import type { Spot } from './replay.ts';
 import { SCENARIO_FLAGS, scenarioFromFlags } from './scenario-flags.ts';
-import type { Arguments, Flags } from '../../terminal/usage.ts';
+
+/** A run of somebody's code that is to be recorded. */
+export interface RunRequest {
+  readonly step: number;
+  /** The absolute path of the folder the code is loaded from. */
+  readonly code: string;
+  readonly scenario: Scenario;
+  /** Play all rounds of the scenario, also those in which there is nothing new to see. */
+  readonly whole?: boolean;
+  /** Print the trace as JSON Lines on standard output, instead of making a film. */
+  readonly trace: boolean;
+}
 
 /** The flags that say which run to play, and where to open it. */
 export const RUN_FLAGS: Flags = {

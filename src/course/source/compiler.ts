@@ -4,7 +4,7 @@ import module from 'node:module';
 import path, { dirname, join } from 'node:path';
 import url, { pathToFileURL } from 'node:url';
 import { UsageError } from '../../terminal/usage.ts';
-import { IF_NO_PROGRAM } from './no-esbuild.ts';
+import { IF_NO_PROGRAM } from './esbuild.ts';
 
 /** The TypeScript compiler: a program, and the arguments that come first. */
 export interface Compiler {

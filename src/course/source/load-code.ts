@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url';
 import type { CreateNode, SelectPeers } from '../../gossip/types.ts';
 import { brief } from '../../platform/text/brief.ts';
 import { UsageError } from '../../terminal/usage.ts';
-import { tellNoEsbuild } from './no-esbuild.ts';
+import { tellNoEsbuild } from './esbuild.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { fileOf, type Step } from '../content/steps.ts';
 import { callerNode } from '../../host/node/caller-node.ts';

@@ -1,6 +1,6 @@
 import { UsageError } from '../../terminal/usage.ts';
 import { decode } from '../../platform/fs/decode.ts';
-import { tryTransform } from './try-transform.ts';
+import { tryTransform } from './esbuild.ts';
 import { conflictIn, MARK } from './unreadable.ts';
 
 /**

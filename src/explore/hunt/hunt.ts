@@ -6,8 +6,7 @@ import type { Given } from './moment.ts';
 import { NodePlayer } from './node-player.ts';
 import { retell, scenesOf, type Scene } from './retell.ts';
 import { Memory, search, type Breach, type Searched } from './search.ts';
-import type { SmallWorld } from './small-world.ts';
-import { SMALL_WORLDS } from './worlds.ts';
+import { SMALL_WORLDS, type SmallWorld } from './worlds.ts';
 
 /** Longer, and one would rather read the code. */
 export const MOST_STATES = 10_000;

@@ -1,11 +1,37 @@
-import type { CreateNode, Effect, GossipNode, NodeId } from '../../gossip/types.ts';
-import { NodeCaller, type Surroundings } from '../../host/node/validate-effects.ts';
+import type { CreateNode, Effect, GossipNode, NodeId, Update } from '../../gossip/types.ts';
 import { NodeFault } from '../../host/node/node-fault.ts';
+import { NodeCaller, type Surroundings } from '../../host/node/validate-effects.ts';
 import type { Talk } from '../../view/sequence/talk.ts';
-import { holdsLists, leaking, Lent, sharing } from './shared-state.ts';
 import { Draws } from './draws.ts';
-import { lookAt } from './look.ts';
-import { backFrom, type Given, type Happened, type Moment, type View } from './moment.ts';
+import { backFrom, heardIn, type Given, type Happened, type Moment, type View } from './moment.ts';
+import { holdsLists, leaking, Lent, sharing } from './shared-state.ts';
+
+/** From step 04 on, nodes list what they know. */
+type Lists = GossipNode<Talk> & { readonly readAll?: () => Update[] };
+
+/** What anybody can see of `node` after an event; `before` is what they saw before it. */
+function lookAt(node: Lists, before: View, event: Happened): View {
+  const known = new Map<string, Update>();
+  for (const key of keysOf(node, before, event)) {
+    const update = node.read(key);
+    if (update === undefined) continue;
+    const { value, version, writer } = update;
+    known.set(key, { key: update.key, value, version, writer });
+  }
+  return {
+    known,
+    hot: new Set([...known.keys()].filter((key) => node.isHot(key))),
+    beliefs: new Map(node.beliefs ?? []),
+    idle: node.idle === true,
+  };
+}
+
+function keysOf(node: Lists, before: View, event: Happened): string[] {
+  if (typeof node.readAll === 'function') return node.readAll().map(({ key }) => key);
+  // Step 05 also writes rumors itself, about the dead.
+  const written = [...(node.beliefs?.keys() ?? [])].map((member) => `dead/${member}`);
+  return [...before.known.keys(), ...heardIn({ event }).map(({ key }) => key), ...written];
+}
 
 const UNREPEATABLE =
   'behaves differently when the same run is replayed. Do your nodes share a variable outside the class?';

@@ -2,7 +2,7 @@ import { ROUND } from '../../host/node/round.ts';
 import type { NodePlayer, Played } from './node-player.ts';
 import type { Given, Moment } from './moment.ts';
 import { brokenIn } from './invariants/invariants.ts';
-import type { SmallWorld } from './small-world.ts';
+import type { SmallWorld } from './worlds.ts';
 import { beginning, happened, misfortunes, nameOf, passed, roundsAfter, type Due, type World } from './world.ts';
 
 /** What broke, and the sentence that it breaks, if it is one of the lessons'. */

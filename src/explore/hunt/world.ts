@@ -1,7 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { ROUND } from '../../host/node/round.ts';
 import type { Happened, Moment } from './moment.ts';
-import type { Faults, SmallWorld } from './small-world.ts';
+import type { Faults, SmallWorld } from './worlds.ts';
 
 /** How long a message takes, in milliseconds: as a rule; when it is late; and to or from a node that is slow. */
 const TRAVEL = { usual: 50, late: 960, slow: 600 };

@@ -9,8 +9,7 @@ import { MOST_K, POPULATION } from './tables.ts';
 import { watch } from '../../host/watchdog/watch.ts';
 import { Epidemic } from '../../sim/epidemic.ts';
 import { defineScenario } from '../../sim/scenario.ts';
-import { quietConsoleWhenFull } from './quiet-console.ts';
-import { reporting } from './reporting.ts';
+import { quietConsoleWhenFull, reporting } from './reporting.ts';
 
 const { report, reportRound, advance } = reporting<Report>();
 

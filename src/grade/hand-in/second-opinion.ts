@@ -4,7 +4,7 @@
  */
 import { resolve } from 'node:path';
 import { hasSolutions, solutionOf } from '../../course/content/material.ts';
-import { readIfThere } from '../../platform/fs/read-if-there.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { fileOf, type Step } from '../../course/content/steps.ts';

@@ -10,13 +10,12 @@ import { explain } from '../sandbox/explain.ts';
 import type { Submission } from '../submissions/take-in.ts';
 import { compileKit, type Kit } from '../sandbox/bundle-tests.ts';
 import { inLanes } from './lanes.ts';
-import { withLooseHelpers } from './loose-helpers.ts';
+import { mayLieElsewhere, withLooseHelpers, withWorkFound, workElsewhere } from './misplaced-work.ts';
 import { importsSolution, withinReach } from '../sandbox/reachable-modules.ts';
 import { isDoneHere, mark, pointsOf, sum, type Marked, type RunResult, type StepResult, type SubmissionResult } from '../result.ts';
 import { Cell, type CellResult } from '../sandbox/run-cell.ts';
 import { keyOf, type Store } from './result-cache.ts';
 import { fingerprintsOf, fingerprintsOfSolutions, normalised } from './same-files.ts';
-import { mayLieElsewhere, withWorkFound, workElsewhere } from './work-elsewhere.ts';
 
 type Modules = ReadonlyMap<string, Compiled>;
 

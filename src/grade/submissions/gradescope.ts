@@ -1,5 +1,5 @@
 import type { Entry } from '../archives/entry.ts';
-import type { Who } from './who.ts';
+import type { Who } from './person.ts';
 
 const LONGEST = 16 << 20;
 

@@ -1,10 +1,32 @@
-import { NOBODYS } from '../../platform/fs/junk.ts';
 import { STEPS } from '../../course/content/steps.ts';
+import { NOBODYS } from '../../platform/fs/junk.ts';
 import type { Entry } from '../archives/entry.ts';
 import { submittersIn } from './gradescope.ts';
-import { inEnglish } from './months.ts';
 import { itemOf } from './part.ts';
-import type { Who } from './who.ts';
+import type { Who } from './person.ts';
+
+/** How the months begin in Dutch, French, German, Portuguese and Spanish, where that is not as in English. */
+const MONTHS = Object.entries({
+  Jan: /^ene/i,
+  Feb: /^f[eé]v/i,
+  Mar: /^(maa|mrt|mär)/i,
+  Apr: /^a[bv]r/i,
+  May: /^m[ae]i/i,
+  Jun: /^juin/i,
+  Jul: /^juil/i,
+  Aug: /^(ao[uû]|ago)/i,
+  Sep: /^set/i,
+  Oct: /^o[ku]t/i,
+  Dec: /^(déc|dez|dic)/i,
+});
+
+/** `31 de enero de 2026` as `Date` reads it: `31 Jan 2026`. */
+function inEnglish(day: string): string {
+  return day
+    .normalize()
+    .replaceAll(' de ', ' ')
+    .replaceAll(/\p{L}+/gu, (word) => MONTHS.find(([, start]) => start.test(word))?.[0] ?? word);
+}
 
 /** A name in an export, taken apart. */
 interface Named {

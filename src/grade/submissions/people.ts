@@ -11,17 +11,15 @@ import { folderEntries, readPlain } from '../archives/folder.ts';
 import { leftOver, type LeftOver } from './left-over.ts';
 import { IntakeError, megabytes, MOST_ARCHIVE, MOST_IN_A_CLASS, shareOf, stepFileOf, WHOLE_SHARE, type Share } from '../archives/limits.ts';
 import { loneFiles } from './lone-files.ts';
-import { withLoose } from './loose.ts';
+import { joinPieces, withLoose } from './loose-files.ts';
 import { byPerson, perhapsInGroup, saysWhat, sharedFolder, shortestOf } from './one-person.ts';
 import { NoSteps, otherFilesIn, withOtherFiles, writersOf } from './other-files.ts';
 import { IS_LINK, IS_SPECIAL, isSeen, itemOf, NO_STEPS, NO_SUBMISSION, type Item, type Part } from './part.ts';
-import { joinPieces } from './pieces.ts';
 import type { Person } from './person.ts';
 import { readSteps, type Steps } from './read-steps.ts';
 import { seemsArchive } from './sniff.ts';
 import { isTarFile, tarEntries } from '../archives/tar.ts';
-import { unpackedAmong } from './unpacked.ts';
-import { withStepsApart } from './unzipped-here.ts';
+import { unpackedAmong, withStepsApart } from './unpacked.ts';
 import { zipEntries } from '../archives/zip.ts';
 
 /** Told while people are looked for. */

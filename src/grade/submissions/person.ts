@@ -1,5 +1,18 @@
 import type { Steps } from './read-steps.ts';
-import type { Who } from './who.ts';
+
+export type System = 'moodle' | 'canvas' | 'gradescope' | 'blackboard' | 'brightspace';
+
+/** Whose a hand-in is, as far as a learning system says it in the names of its export. */
+export interface Who {
+  readonly name: string;
+  /** What the system calls them: a number, or the name that they log in with. */
+  readonly id?: string;
+  /** Which system that is: the same number is somebody else in another. */
+  readonly system?: System;
+  /** When they handed it in. */
+  readonly time?: string;
+  readonly late?: true;
+}
 
 /** One person's, found in what was handed over. */
 export interface Person {

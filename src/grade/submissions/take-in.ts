@@ -4,9 +4,8 @@ import type { Handed } from './find-submissions.ts';
 import { IntakeError, withoutExtension } from '../archives/limits.ts';
 import { NoSteps, writersOf } from './other-files.ts';
 import { NOBODY_LISTENS, peopleAt, type Listener } from './people.ts';
-import type { Person } from './person.ts';
+import type { Person, System } from './person.ts';
 import type { Steps } from './read-steps.ts';
-import type { System } from './who.ts';
 
 /** What somebody handed in: the text of their step files, by names such as `02-push/push.ts`. */
 export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'unread' | 'others'>> {

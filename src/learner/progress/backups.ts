@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesIn } from '../../course/content/material.ts';
 import { fileTrouble } from '../../platform/fs/file-errors.ts';
-import { makeFolder } from '../../platform/fs/make-folder.ts';
+import { makeFolder } from '../../platform/fs/files.ts';
 import { removeFile, removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';

@@ -1,6 +1,6 @@
 import { diffComm } from 'node-diff3';
 import { fillGaps, gapsIn } from '../../course/content/gaps.ts';
-import { tryTransform } from '../../course/source/try-transform.ts';
+import { tryTransform } from '../../course/source/esbuild.ts';
 
 const COMMENT = String.raw`\/\/[^\n]*|\/\*[\s\S]*?\*\/`;
 const STRING = ["'", '"', '`'].map((quote) => String.raw`${quote}(?:[^${quote}\\\n]|\\.)*${quote}`).join('|');

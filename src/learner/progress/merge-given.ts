@@ -1,8 +1,81 @@
-import { diff3Merge } from 'node-diff3';
-import { fillGaps, gapsIn, withCurrentTasks, type Gap } from '../../course/content/gaps.ts';
+import { diff3Merge, diffIndices } from 'node-diff3';
+import { fillGaps, gapsIn, withCurrentTasks, withoutMarks, type Gap } from '../../course/content/gaps.ts';
 import { withPlainImports } from '../../course/source/origin.ts';
-import { reword } from './reword.ts';
-import { settle, TODO, type Conflict } from './settle.ts';
+
+type Lines = readonly string[];
+
+/**
+ * Brings the comments that a newer version has reworded into somebody's file, and into the file it began as.
+ * They are found by their text, so they follow a method that was moved, and never get in the way of an edit.
+ * A comment that the learner has changed or deleted stays that way.
+ */
+function reword(mine: Lines, before: Lines, now: Lines): [mine: string[], before: string[]] {
+  const changes = diffIndices([...before], [...now])
+    .filter(({ buffer1Content, buffer2Content }) => [...buffer1Content, ...buffer2Content].every(isComment))
+    .map(({ buffer1: [start], buffer1Content: old, buffer2Content: reworded }) => {
+      // A comment that is new is found by the line below it. If they have edited that line, the merge adds it.
+      const below = before.slice(start, start + 1).filter((line) => old.length === 0 && mine.includes(line));
+      return { old: [...old, ...below], reworded: [...reworded, ...below] };
+    })
+    .filter(({ old }) => placesOf(old, before).length === 1);
+  const applyAll = (lines: Lines): string[] =>
+    changes.reduce((all, { old, reworded }) => {
+      const [at, again] = placesOf(old, all);
+      return at === undefined || again !== undefined ? all : all.toSpliced(at, old.length, ...reworded);
+    }, [...lines]);
+  return [applyAll(mine), applyAll(before)];
+}
+
+function isComment(line: string): boolean {
+  return /^\s*(\/[/*]|\*)/.test(line) && withoutMarks(line) === line;
+}
+
+/** Where `part` stands, even if a formatter has changed its spaces or quotes. */
+function placesOf(part: Lines, lines: Lines): number[] {
+  const plain = (line: string): string => line.replace(/[\s'"]/g, '');
+  const [wanted, all] = [part.map(plain), lines.map(plain)];
+  return [...all.keys()].filter((at) => wanted.every((line, i) => all[at + i] === line));
+}
+
+const TODO = "throw new Error('TODO ";
+
+/** A place as it is in somebody's file, as it was given, and as it is given now. */
+export type Conflict = Readonly<Record<'a' | 'o' | 'b', readonly string[]>>;
+
+/** The lines for a place that both the learner and a newer version have changed. */
+function settle(conflict: Conflict): readonly string[] {
+  // What stood in a gap is put back there.
+  if (conflict.o.some((line) => line.includes(TODO))) return conflict.b;
+  return withBothChanges(conflict) ?? withGivenCode(conflict);
+}
+
+/** diff3 also sees a conflict in changes to neighbouring lines. Undefined if both have changed the same line. */
+function withBothChanges({ a: mine, o: before, b: now }: Conflict): string[] | undefined {
+  // Both may have imported the same name.
+  if (now.some((line) => line.startsWith('import '))) return undefined;
+  const changes = [mine, now]
+    .flatMap((changed) => diffIndices([...before], [...changed]))
+    .map(({ buffer1: [start, length], buffer2Content: lines }) => ({ start, end: start + length, lines }))
+    .toSorted((a, b) => a.start - b.start || a.end - b.end);
+  if (changes.some(({ start }, i) => start < (changes[i - 1]?.end ?? 0))) return undefined;
+  return changes.reduceRight((all, { start, end, lines }) => all.toSpliced(start, end - start, ...lines), [...before]);
+}
+
+/** Both have changed the same lines: the given code wins, and what was only added above or below it stays. */
+function withGivenCode({ a: mine, o: before, b: now }: Conflict): readonly string[] {
+  const isOld = (line: string): boolean => before.includes(line);
+  const first = mine.findIndex(isOld);
+  if (first === -1) return [...(before.length === 0 ? mine : []), ...now];
+  const last = mine.findLastIndex(isOld);
+  // Lines that stand in place of given code are edits of it. If we kept them, that code would be there twice.
+  const above = before.slice(0, before.indexOf(mine[first]!)).some(isCode) ? [] : mine.slice(0, first);
+  const below = before.slice(before.lastIndexOf(mine[last]!) + 1).some(isCode) ? [] : mine.slice(last + 1);
+  return [...above, ...now, ...below];
+}
+
+function isCode(line: string): boolean {
+  return !/^\s*($|\/[/*]|\*|import )/.test(line);
+}
 
 /** A file with other given code. What has lost its place stands at its end, as a comment. */
 export interface Merged {

@@ -4,7 +4,7 @@ import { starterOf } from '../../course/content/gaps.ts';
 import { helpersOf } from '../../course/source/imported-files.ts';
 import { earlierSolutionsOf } from '../../course/content/material.ts';
 import { isCopyOf } from '../../course/source/origin.ts';
-import { readIfThere } from '../../platform/fs/read-if-there.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 
 /** How far a step is. `unknown`: its tests have not been run on the files as they are now. */

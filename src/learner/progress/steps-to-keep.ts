@@ -4,9 +4,8 @@ import { copyFolder } from '../../platform/fs/copy-folder.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
-import { DONE, scoreOf } from './score.ts';
+import { DONE, lookThrough, passingIn, scoreOf } from './test-steps.ts';
 import { lookAt } from './standing.ts';
-import { lookThrough, passingIn } from './test-steps.ts';
 import { inCopyOfSteps, inScratchFolder } from './trial.ts';
 
 /** A step that was caught up is better than one that fails, and worse than one that you have finished yourself. */

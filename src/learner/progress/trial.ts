@@ -2,7 +2,7 @@
 import { mkdtempSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { copyFolder } from '../../platform/fs/copy-folder.ts';
-import { makeFolder } from '../../platform/fs/make-folder.ts';
+import { makeFolder } from '../../platform/fs/files.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';

@@ -4,22 +4,50 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { decode, decodeAsSaved, savedLike } from '../../platform/fs/decode.ts';
+import type { Message } from 'esbuild';
 import { gapsIn, hasTodo, starterOf, withoutMarks } from '../../course/content/gaps.ts';
-import { helpersOf, isFile } from '../../course/source/imported-files.ts';
 import { earlierSolutionsOf, readText, solutionIfGiven } from '../../course/content/material.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { withoutComments } from '../../course/content/without-comments.ts';
+import { tryTransform } from '../../course/source/esbuild.ts';
+import { helpersOf, isFile } from '../../course/source/imported-files.ts';
 import { isCopyOf, missingIn, originOf } from '../../course/source/origin.ts';
+import { CONFLICT, conflictIn, DAMAGED, hasConflictInCode, isDamaged, isUtf16, misnamedIn } from '../../course/source/unreadable.ts';
+import { decode, decodeAsSaved, savedLike } from '../../platform/fs/decode.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
-import { CONFLICT, conflictIn, DAMAGED, hasConflictInCode, isDamaged, isUtf16, misnamedIn } from '../../course/source/unreadable.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { laidOutAs } from './lay-out.ts';
 import { mergeGiven, type Left, type Merged } from './merge-given.ts';
-import { nameClash } from './name-clash.ts';
 import { replace, type Change } from './replace-files.ts';
 import { passingIn } from './test-steps.ts';
 import { wouldBreak, type Score, type Spared } from './would-break.ts';
+
+const DECLARED = /(?<=^(?:export )?(?:function|const|let|class|interface|type) )[\w$]+/gm;
+const TWICE = /^(?:The symbol "(.+)" has already been declared|Duplicate member "(.+)" in class body)/;
+
+/** A name that `merged` declares twice and `mine` did not: the learner and the new given code have both chosen it. */
+function nameClash(mine: string, merged: string): string | undefined {
+  const before = declaredTwice(mine);
+  return declaredTwice(merged).find((name) => !before.includes(name));
+}
+
+function declaredTwice(code: string): string[] {
+  const found = complaintsAbout(code).flatMap(({ text }) => TWICE.exec(text)?.slice(1).find(Boolean) ?? []);
+  return [...found, ...importedAndDeclared(code)];
+}
+
+/** esbuild lets this pass in TypeScript, and the declaration wins. */
+function importedAndDeclared(code: string): string[] {
+  const bare = withoutComments(code);
+  const imported = (bare.match(/^import\s[^;'"]*\sfrom\s/gm) ?? []).join(' ').replace(/[\w$]+\s+as\s/g, '');
+  const names: readonly string[] = imported.match(/[\w$]+/g) ?? [];
+  return (bare.match(DECLARED) ?? []).filter((name) => names.includes(name));
+}
+
+function complaintsAbout(code: string): readonly Message[] {
+  return tryTransform(code, { format: 'esm' }).complaints;
+}
 
 /** Where files that were only saved anew stay as they were in UTF-16. */
 export const BEFORE_UTF8 = '.workshop/utf-16';

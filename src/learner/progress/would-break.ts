@@ -1,14 +1,27 @@
 /** Tries an update on two copies of `steps/`: one stays as it is, and one gets the new code, step by step. */
-import { join } from 'node:path';
+import { spawnSync } from 'node:child_process';
+import { basename, join } from 'node:path';
 import { hasTodo } from '../../course/content/gaps.ts';
 import { readText, solutionIfGiven } from '../../course/content/material.ts';
-import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { howFar } from '../../course/source/partial-step.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
-import { DOES_NOT_RUN, DONE, PERFECT } from './score.ts';
+import { findCompiler } from '../../course/source/compiler.ts';
+import { howFar } from '../../course/source/partial-step.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { lookAt } from './standing.ts';
+import { DOES_NOT_RUN, DONE, PERFECT } from './test-steps.ts';
 import { inCopyOfSteps } from './trial.ts';
-import { unknownNames } from './unknown-names.ts';
+
+const FLAGS = ['--ignoreConfig', '--noEmit', '--pretty', 'false', '--lib', 'esnext'];
+/** "Cannot find name", "Property does not exist", and the forms of these that make a suggestion. */
+const UNKNOWN = /^(.+?)\(\d+,\d+\): error TS(?:2304|2339|2551|2552|2663|18004): [^']*'([^']+)'/gm;
+
+/** The names that a file uses and nothing declares. None if the compiler cannot run here. */
+async function unknownNames(file: string): Promise<string[]> {
+  const { command, args } = await findCompiler();
+  const { stdout } = spawnSync(command, [...args, ...FLAGS, file], { encoding: 'utf8' });
+  const errors = [...(stdout ?? '').matchAll(UNKNOWN)];
+  return errors.filter(([, path]) => basename(path!) === basename(file)).map(([, , name]) => name!);
+}
 
 /** The score of a step with the code of a folder. */
 export type Score = (root: string, code: string, step: Step) => Promise<number>;

@@ -6,7 +6,7 @@ import { filesMeantBy } from '../../course/source/files-meant-by.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { filesIn } from '../../course/content/material.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
-import { tryTransform } from '../../course/source/try-transform.ts';
+import { tryTransform } from '../../course/source/esbuild.ts';
 import { Refusal } from '../../platform/refusal.ts';
 
 /** What is put into the new repository: paths with slashes, and what is in the files. */

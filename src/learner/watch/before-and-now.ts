@@ -1,5 +1,5 @@
 import { standardScenario, STEPS, type Step } from '../../course/content/steps.ts';
-import type { RunRequest } from '../../course/scenario/request.ts';
+import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import type { Film, Frame } from '../../view/film/film.ts';
 
 /** The number in which a step shows, with the code of the step before and with its own. */

@@ -2,7 +2,7 @@ import { join, line, widthOf, type Line, type Size } from '../../terminal/line.t
 import { standingsOf, type Standing } from '../progress/standing.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
 import { isDone, required } from '../../runner/tests/outcome.ts';
-import { BUSY } from '../../terminal/busy.ts';
+import { BUSY } from '../../terminal/progress.ts';
 import { shownFailure, stepOf, type LoopState } from './state.ts';
 
 /** From this height on, the lesson has a line of its own if it needs one. */

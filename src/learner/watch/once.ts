@@ -11,7 +11,7 @@ import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
 import { renderVerdict } from '../../runner/tests/render-outcome.ts';
 import { lookAt, standingsOf, type Standing, type Tested } from '../progress/standing.ts';
-import { tellBusy } from '../../terminal/busy.ts';
+import { tellBusy } from '../../terminal/progress.ts';
 import { loadProgress, STATE_FILE, type Progress } from '../progress/store.ts';
 
 /** Where you are, the tests of that step, and its spread. */

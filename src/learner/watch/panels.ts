@@ -1,15 +1,70 @@
-import { join, line, type Line } from '../../terminal/line.ts';
-import { standingsOf, type Standing, type Written } from '../progress/standing.ts';
 import { STEPS } from '../../course/content/steps.ts';
 import { isDone, isWaiting, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import { explanation, firstFailure, troubleLines } from '../../runner/tests/render-outcome.ts';
+import { join, line, type Line } from '../../terminal/line.ts';
 import { wrap } from '../../terminal/wrap.ts';
+import { standingsOf, type Standing, type Written } from '../progress/standing.ts';
 import { compareLines } from './compare.ts';
-import { endLines } from './end-page.ts';
-import { helpLines } from './help.ts';
 import { hintsNow } from './hints-now.ts';
 import { figureLines } from './reward.ts';
 import type { LoopState } from './state.ts';
+
+/** After the last step: what was built, what it took, and where to go. The picture of the last step stands below. */
+export function endLines(state: LoopState, columns = Infinity): Line[] {
+  const { progress, files, written = 0 } = state;
+  const standings = standingsOf(files, progress.tested);
+  const titlesOf = (wanted: string): string[] => STEPS.filter((_, i) => standings[i] === wanted).map(({ title }) => title.toLowerCase());
+  const [own, caughtUp] = [titlesOf('done'), titlesOf('caught up')];
+  const tests = Object.values(progress.tested).reduce((sum, { tests: passed = 0 }) => sum + passed, 0);
+  const sentences = [
+    ...(own.length === 0 ? [] : [`You built: ${own.join(', ')}.`]),
+    ...(caughtUp.length === 0 ? [] : [`From the reference solutions: ${caughtUp.join(', ')}.`]),
+    `${written} lines written, ${tests} tests passed, ${progress.rounds} rounds simulated.`,
+    'Consul and Cassandra use gossip like this to keep track of their servers.',
+    'Press g to restart your cluster of real processes (node rumor cluster).',
+    'Export your code as a library: node rumor take-home ../my-gossip',
+    'See docs/next-steps.md for what to try next, or press l to revisit a step.',
+  ];
+  return [line('  You finished the last step.', 'good'), ...sentences.flatMap((text) => wrap(`  ${text}`, columns)).map((text) => line(text))];
+}
+
+/** Below this width, the keys stand in one column. */
+const TWO_COLUMNS = 80;
+
+const KEYS = [
+  ['h', 'show a hint or solution notes', 'v', 'view the run: rewind, kill a node'],
+  ['t', 'list all tests and bonus tasks', 'd', 'compare with the reference solution'],
+  ['n', 'open the next step in your editor', 'l', 'list the steps and jump to one'],
+  ['r', 'rerun the tests', 'c', 'catch up using the solutions'],
+  ['x', 'reset this step to the starter', 'p', 'show the "Guess first" question'],
+  ['w', 'search for a counterexample', 'q', 'go back or quit (Ctrl-C always quits)'],
+] as const;
+
+/** Without a screen there is nothing to step through; and a page is read once, not closed. */
+const VIEW_IN_PLAIN = 'print the failing run, or the standard run, round by round';
+
+/** What the keys do, and that nothing is lost. `plain`: where text is only appended. */
+function helpLines(columns: number, plain: boolean): Line[] {
+  const width = Math.min(columns, 76);
+  const text = (sentence: string): string[] => wrap(`  ${sentence}`, width);
+  return [
+    ...text('Save the file to run its tests and watch a simulation of your code.'),
+    '',
+    ...(columns < TWO_COLUMNS || plain ? oneColumn(columns, plain) : twoColumns()),
+    '',
+    ...text('Catch-up and reset back up your files to .workshop/backups first. Run `node rumor undo` to restore the latest backup.'),
+    ...(plain ? [] : ['', ...text('Close a page with esc or the same key. Scroll with space or the arrows.')]),
+  ].map((each) => line(each));
+}
+
+function oneColumn(columns: number, plain: boolean): string[] {
+  const all = [...KEYS.map(([key, what]) => [key, what]), ...KEYS.map(([, , key, what]) => [key, plain && key === 'v' ? VIEW_IN_PLAIN : what])];
+  return all.flatMap(([key, what]) => wrap(`  ${key}  ${what}`, columns));
+}
+
+function twoColumns(): string[] {
+  return KEYS.map(([a, left, b, right]) => `  ${a}  ${left.padEnd(35)}${b}  ${right}`);
+}
 
 /** What a panel says. The screen shows as much of it as there is room for; the plain form all of it. */
 export function panelLines(state: LoopState, columns: number, plain = false): Line[] {

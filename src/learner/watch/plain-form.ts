@@ -1,14 +1,14 @@
 import { line, textOf, widthOf, type Line } from '../../terminal/line.ts';
 import { plainStory } from '../../view/plain.ts';
 import { STEPS } from '../../course/content/steps.ts';
-import { tellPrinted } from '../../terminal/printed.ts';
+import { tellPrinted } from '../../terminal/printable.ts';
 import { verdictLines } from '../../runner/tests/render-outcome.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { comparedLines, doubtLines, earlierLines, faultLines, typeLines } from './result-page.ts';
 import { questionOf } from './footer.ts';
 import { guessLines, questionLines } from './guess.ts';
 import { panelLines } from './panels.ts';
-import { BUSY_LINE } from '../../terminal/busy.ts';
+import { BUSY_LINE } from '../../terminal/progress.ts';
 import { isGreen, isLast, stepOf, type LoopState } from './state.ts';
 
 /**

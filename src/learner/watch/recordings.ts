@@ -1,4 +1,4 @@
-import type { RunRequest } from '../../course/scenario/request.ts';
+import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { record, type Recording } from '../../runner/playback/record.ts';
 
 /** The runs that were recorded since the last save: the same run through the same code is the same film. */

@@ -3,10 +3,10 @@ import { join, line, textOf, type Line, type Size } from '../../terminal/line.ts
 import { STEPS } from '../../course/content/steps.ts';
 import { standingsOf } from '../progress/standing.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
-import { tellPrinted } from '../../terminal/printed.ts';
+import { tellPrinted } from '../../terminal/printable.ts';
 import { failureLines, verdictParts, tellBrokenEarlier } from '../../runner/tests/render-outcome.ts';
 import { wrap } from '../../terminal/wrap.ts';
-import { BUSY } from '../../terminal/busy.ts';
+import { BUSY } from '../../terminal/progress.ts';
 import { guessLines, questionLines } from './guess.ts';
 import { isGreen, replayOf, shownFailure, stepOf, type LoopState } from './state.ts';
 

@@ -1,9 +1,23 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { join } from 'node:path';
+import type { Step } from '../../course/content/steps.ts';
 import { findCompiler } from '../../course/source/compiler.ts';
 import { isFile } from '../../course/source/imported-files.ts';
-import type { Step } from '../../course/content/steps.ts';
-import { withoutForeignAdvice } from './foreign-names.ts';
+
+/** What TypeScript says about a name that only Node or a browser knows, and what it advises then. */
+const ADVICE = /^Cannot find name '(.+?)'\. Do you need to (?:install type definitions|change your target library)/;
+/** Names of that kind for which it has no advice. */
+const BARE = /^Cannot find name '(setTimeout|setInterval|setImmediate|queueMicrotask|performance|crypto|fetch|global)'\.$/;
+
+/**
+ * A type error as a learner should read it. Protocol code runs in a simulator, in a browser and over
+ * sockets, so that it knows neither Node nor a browser. TypeScript advises to install the types of one;
+ * that would hide the mistake and not mend it.
+ */
+function withoutForeignAdvice(message: string): string {
+  const name = (ADVICE.exec(message) ?? BARE.exec(message))?.[1];
+  return name === undefined ? message : `'${name}' is not available: protocol code cannot use Node or browser APIs.`;
+}
 
 /** The type errors of a step: the first one, and how many there are. */
 export interface TypeErrors {

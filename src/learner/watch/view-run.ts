@@ -1,11 +1,10 @@
 import { resolve } from 'node:path';
 import type { Film } from '../../view/film/film.ts';
-import type { RunRequest } from '../../course/scenario/request.ts';
+import { RUN_FLAGS, wantedRun, type RunRequest } from '../../course/scenario/wanted-run.ts';
 import { argumentsOf, type Spot } from '../../course/scenario/replay.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { standardScenario } from '../../course/content/steps.ts';
 import { parse } from '../../terminal/usage.ts';
-import { RUN_FLAGS, wantedRun } from '../../course/scenario/wanted-run.ts';
 import { replayOf, shownFailure, stepOf, type LoopState } from './state.ts';
 
 /** A run to open in the viewer. */

@@ -1,7 +1,7 @@
 import { closeSync, ftruncateSync, lstatSync, openSync, realpathSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileTrouble } from './file-errors.ts';
-import { makeFolder } from './make-folder.ts';
+import { makeFolder } from './files.ts';
 import { removeFile } from './remove.js';
 
 /** What is done to the disk. Tests put a disk in its place that refuses. */

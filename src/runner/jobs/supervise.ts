@@ -1,6 +1,6 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { relative } from 'node:path';
-import { tellNoEsbuild } from '../../course/source/no-esbuild.ts';
+import { tellNoEsbuild } from '../../course/source/esbuild.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { fileOf, type Step } from '../../course/content/steps.ts';

@@ -16,7 +16,7 @@ import { STEPS, type Step } from '../../course/content/steps.ts';
 import { faultOf, faultOutside, guarded, hasDecay, loadGuarded } from '../jobs/guard.ts';
 import { hangUp } from '../jobs/hang-up.ts';
 import { Flood } from '../jobs/flood.ts';
-import type { RunRequest } from '../../course/scenario/request.ts';
+import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { asksForVariant, runTitle, unwrittenNote } from '../../course/scenario/variant.ts';
 import { READER_GONE, type Outcome, type Report } from '../jobs/messages.ts';
 import { EndOfRun } from './end-of-run.ts';

@@ -1,14 +1,30 @@
 import { join, relative } from 'node:path';
-import type { Film } from '../../view/film/film.ts';
 import { STEPS } from '../../course/content/steps.ts';
-import type { RunRequest } from '../../course/scenario/request.ts';
+import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
+import type { Scenario } from '../../sim/scenario.ts';
+import type { Film } from '../../view/film/film.ts';
 import { READER_GONE, type Outcome, type Report, type RunFault } from '../jobs/messages.ts';
-import { progressTeller } from './progress.ts';
-import { standIn } from './stand-ins.ts';
 import { supervise } from '../jobs/supervise.ts';
+import { standIn } from './stand-ins.ts';
 import { refuseIfTooLarge } from './too-large.ts';
+
+/** Milliseconds between two lines. */
+const EVERY = 15_000;
+
+/** Tells now and then how far a long run is: minutes of silence look like a hang. */
+export function progressTeller({ rounds }: Scenario): (report: Report) => void {
+  let told: number | undefined;
+  return (report) => {
+    if (report.type !== 'playing') return;
+    // We count from the first round. A slow start comes from a busy machine, which has its own notice.
+    told ??= performance.now();
+    if (performance.now() - told < EVERY) return;
+    told = performance.now();
+    process.stderr.write(`Still running: round ${report.round} of at most ${rounds}. Press Ctrl-C to stop.\n`);
+  };
+}
 
 /** A run of somebody's code, recorded to its end or to the point where it failed. */
 export interface Recording extends Outcome {

@@ -3,13 +3,13 @@ import type { Film } from '../../view/film/film.ts';
 import { processIo } from '../../terminal/io.ts';
 import { line, textOf, type Line } from '../../terminal/line.ts';
 import { playFilm, type Played, type Rerun } from '../../view/player.ts';
-import { hangUpWithParents } from '../../terminal/orphan.ts';
-import type { RunRequest } from '../../course/scenario/request.ts';
+import { hangUpWithParents } from '../../terminal/signals.ts';
+import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { checkSize } from '../../course/scenario/size-limits.ts';
 import { STEPS } from '../../course/content/steps.ts';
 import { record, type Recording } from './record.ts';
 import { lostImport } from '../../course/source/lost-import.ts';
-import { tellPrinted } from '../../terminal/printed.ts';
+import { tellPrinted } from '../../terminal/printable.ts';
 
 /** How to show a run. */
 export interface ShowOptions {

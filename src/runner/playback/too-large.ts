@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import type { RunRequest } from '../../course/scenario/request.ts';
+import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { FIRST_WITH_MEMBERS, standardScenario, STEPS } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { Outcome } from '../jobs/messages.ts';

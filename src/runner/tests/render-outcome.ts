@@ -4,7 +4,7 @@ import { lostImport } from '../../course/source/lost-import.ts';
 import type { Place } from '../../course/source/stack-location.ts';
 import { besideLabel, explanationIn, explanationText } from './explanation.ts';
 import { furtherTasks, isDone, isWaiting, openFurther, required, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
-import { tellPrinted } from '../../terminal/printed.ts';
+import { tellPrinted } from '../../terminal/printable.ts';
 import { wrap } from '../../terminal/wrap.ts';
 
 const BLANK: Line = [];

@@ -5,7 +5,7 @@ import { codeFrom } from './code-plugin.ts';
 import { placeAmong, placeIn, type Place } from '../../course/source/stack-location.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { howFar, isBegun } from '../../course/source/partial-step.ts';
-import { readIfThere } from '../../platform/fs/read-if-there.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { cannotBeRead, savedBeside, unreadableTests } from './cannot-be-read.ts';
 import { causes, doesNotParse, early, ended, explain, type VitestError } from './explain.ts';

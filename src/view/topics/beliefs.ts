@@ -1,7 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Series } from '../../terminal/chart.ts';
 import { ascii, join, line, plural, type Span } from '../../terminal/line.ts';
-import { percent } from '../../platform/text/percent.ts';
+import { percent } from '../../platform/text/brief.ts';
 import { roundAxes } from '../figures.ts';
 import { CRASHED, FRESH, type Film, type Frame } from '../film/film.ts';
 import { beliefsAbout, isDown, subjectOf } from '../film/reading.ts';

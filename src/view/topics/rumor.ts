@@ -1,7 +1,7 @@
 import { pushCurve, roundsToAll } from '../../sim/theory.ts';
 import type { Series } from '../../terminal/chart.ts';
 import { join, line } from '../../terminal/line.ts';
-import { percent } from '../../platform/text/percent.ts';
+import { percent } from '../../platform/text/brief.ts';
 import { roundAxes } from '../figures.ts';
 import { CRASHED, FRESH, INFECTIVE, REMOVED, STATE_BITS, SUSCEPTIBLE, type Film, type Frame } from '../film/film.ts';
 import { decays, knownByAll } from '../film/reading.ts';

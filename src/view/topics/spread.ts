@@ -4,7 +4,7 @@ import { CRASHED, FRESH, INFECTIVE, REMOVED, STATE_BITS, VALUE_BITS, VALUE_SHIFT
 import { isDown, toldBy } from '../film/reading.ts';
 import { wayTo, wayWords } from '../order.ts';
 import { named } from '../words.ts';
-import { percent } from '../../platform/text/percent.ts';
+import { percent } from '../../platform/text/brief.ts';
 import type { MessageSigns, News } from './topic.ts';
 
 /** What the topics say alike in which something spreads: one rumor, or several values. */

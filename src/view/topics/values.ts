@@ -1,6 +1,6 @@
 import type { Series } from '../../terminal/chart.ts';
 import { ascii, join, line, type Span, type Style } from '../../terminal/line.ts';
-import { percent } from '../../platform/text/percent.ts';
+import { percent } from '../../platform/text/brief.ts';
 import { roundAxes } from '../figures.ts';
 import { CRASHED, FRESH, STATE_BITS, SUSCEPTIBLE, VALUE_BITS, VALUE_SHIFT, type Film, type Frame } from '../film/film.ts';
 import { DOWN, downEntry, STATES, type Glyphs } from '../glyphs.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Update } from '../../../src/gossip/types.ts';
 import { SeededRandom } from '../../../src/host/node/random.ts';
 import { MORE_FOR_EACH_HEARD, MOST_KEYS, MOST_STRANGERS, MOST_VERSION } from '../../../src/wire/guard.ts';
-import { MOST_A_SECOND } from '../../../src/wire/limits.ts';
+import { MOST_A_SECOND } from '../../../src/wire/transport.ts';
 import { openWorld, type WiredWorld } from '../../../src/wire/world.ts';
 import { CODE, openVirtualCluster, ROUND, SEAL, type VirtualCluster } from './virtual-cluster.ts';
 

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { tellDropping } from '../../../src/cluster/dropping.ts';
-import { Told } from '../../../src/cluster/notices.ts';
+import { tellDropping, Told } from '../../../src/cluster/notices.ts';
 
 function told(): { readonly told: Told; readonly heard: string[] } {
   const heard: string[] = [];

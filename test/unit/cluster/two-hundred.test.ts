@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { statedAddresses } from '../../../src/cluster/assemble.ts';
 import { SeededRandom } from '../../../src/host/node/random.ts';
-import { MOST_BYTES } from '../../../src/wire/limits.ts';
+import { MOST_BYTES } from '../../../src/wire/transport.ts';
 import { openWorld } from '../../../src/wire/world.ts';
 import { CODE, openVirtualCluster, SEAL } from './virtual-cluster.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fetchAhead } from '../../../src/sim/fetch-ahead.ts';
+import { fetchAhead } from '../../../src/sim/event-queue.ts';
 
 test('reads no further than it is told, and takes whatever travels: timers, answers, empty and strange lists', () => {
   const strange = [{ id: 'timer' }, { type: 'answer' }, { updates: [] }, { updates: null }, { updates: [null] }, { updates: [{ version: 1n }] }];

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { vi } from 'vitest';
 import { runPolitely } from '../../../src/cli/cli.ts';
-import { BUSY_TOLD } from '../../../src/terminal/busy.ts';
+import { BUSY_TOLD } from '../../../src/terminal/progress.ts';
 
 export const ROOT = resolve(import.meta.dirname, '..', '..', '..');
 

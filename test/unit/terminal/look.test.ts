@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { colourLevel, knowsUnicode, wantsPlain } from '../../../src/terminal/colour.ts';
 import { ascii, beside, cut, fit, join, line, textOf } from '../../../src/terminal/line.ts';
-import { paint } from '../../../src/terminal/paint.ts';
-import { PALETTE } from '../../../src/terminal/palette.ts';
+import { paint, PALETTE } from '../../../src/terminal/paint.ts';
 
 describe('the number of colours', () => {
   const terminal = (depth: number) => ({ isTTY: true, getColorDepth: () => depth });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { signalSelf } from '../../../src/terminal/signal-self.ts';
+import { signalSelf } from '../../../src/terminal/signals.ts';
 import { FakeHost, FakeWindows } from '../view/fakes.ts';
 
 test('a process is sent a signal', () => {

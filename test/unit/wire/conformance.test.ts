@@ -1,6 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { MOST_BYTES } from '../../../src/wire/limits.ts';
-import type { Transport } from '../../../src/wire/transport.ts';
+import { MOST_BYTES, type Transport } from '../../../src/wire/transport.ts';
 import { NETWORKS, NOT_HERE, type TestNetwork } from './worlds.ts';
 
 interface Arrived {

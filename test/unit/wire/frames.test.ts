@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeFrame, frameReader, type Frame } from '../../../src/wire/frames.ts';
-import { MOST_CARRIED } from '../../../src/wire/limits.ts';
+import { MOST_CARRIED } from '../../../src/wire/transport.ts';
 import { seed } from '../../support/seed.ts';
 
 const frames = fc.array(fc.record({ name: fc.string({ maxLength: 60 }), datagram: fc.uint8Array({ maxLength: 300 }) }), { maxLength: 6 });

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../../src/host/node/random.ts';
 import { encodeEnvelope } from '../../../src/wire/envelope.ts';
-import { MOST_A_SECOND, MOST_BYTES } from '../../../src/wire/limits.ts';
+import { MOST_A_SECOND, MOST_BYTES } from '../../../src/wire/transport.ts';
 import { MemoryNetwork, VirtualClock } from '../../../src/wire/memory.ts';
 import { MOST_PARTS } from '../../../src/wire/fragments.ts';
 import { sealWith } from '../../../src/wire/encryption.ts';

@@ -2,7 +2,7 @@
 import { register } from 'tsx/esm/api';
 
 register();
-const { signalSelf } = await import('../../../src/terminal/signal-self.ts');
+const { signalSelf } = await import('../../../src/terminal/signals.ts');
 
 process.once('SIGHUP', () => {
   console.log('heard');

@@ -1,7 +1,6 @@
 import type { Act } from './act.ts';
-import { cut } from './partition.ts';
+import { cut, loss } from './network-faults.ts';
 import { lid } from './lid.ts';
-import { loss } from './loss.ts';
 import { rumor } from './rumor.ts';
 
 export const ACTS = { rumor, lid, cut, loss } satisfies Readonly<Record<string, Act>>;

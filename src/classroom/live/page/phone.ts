@@ -5,7 +5,7 @@ import { GuardedNode } from '../../../wire/guarded-node.ts';
 import { whyNoName } from '../badge.ts';
 import { enterRoom, type Guest } from '../guest.ts';
 import type { Notice, Question } from '../notice.ts';
-import type { Welcome } from '../welcome.ts';
+import type { Welcome } from '../view.ts';
 
 /** So many milliseconds' worth of messages goes to the door at once. */
 const TOGETHER = 20;

@@ -1,11 +1,10 @@
 /** The class on the wall, drawn with what the deck draws its networks with. */
 import { button, el, setText } from '../../../canvas/draw/controls.ts';
-import { Layer } from '../../../canvas/draw/layer.ts';
+import { Layer, Surface } from '../../../canvas/draw/surface.ts';
 import { Legend } from '../../../canvas/draw/legend.ts';
 import type { Look } from '../../../canvas/draw/looks.ts';
 import { paintNetwork } from '../../../canvas/draw/network.ts';
 import { GREEN, ORANGE, PINK, VERMILLION } from '../../../canvas/draw/palette.ts';
-import { Surface } from '../../../canvas/draw/surface.ts';
 import { fromScreen, viewOf } from '../../../canvas/draw/viewport.ts';
 import { border, nearest, places, type Point } from '../../../canvas/model/place.ts';
 import type { Settings } from '../../../canvas/model/settings.ts';

@@ -1,8 +1,7 @@
 import { brief } from '../../../platform/text/brief.ts';
 import { plural } from '../../../terminal/line.ts';
 import { backFrom, sendsOf, type Moment } from '../moment.ts';
-import type { Promised } from './invariant.ts';
-import { sameData } from './same-data.ts';
+import { sameData, type Promised } from './invariant.ts';
 
 export const compares: Promised = {
   sentence: 'Every `repairEvery` rounds, a node sends one peer a digest of everything it knows.',

@@ -3,11 +3,10 @@ import { accuses } from './suspicion.ts';
 import { answers } from './replies.ts';
 import { asks } from './probing.ts';
 import { compares } from './anti-entropy.ts';
-import { cools } from './decay.ts';
+import { cools, tells } from './spreading.ts';
 import { denies } from './refutation.ts';
 import { newest } from './last-writer-wins.ts';
 import type { Broken, Promised } from './invariant.ts';
-import { tells } from './spreading.ts';
 
 /** What a node promises. The first one that is broken is told, so causes come before what follows from them. */
 const PROMISES: readonly Promised[] = [newest, accuses, denies, cools, answers, tells, asks, compares];

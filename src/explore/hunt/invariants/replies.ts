@@ -2,8 +2,7 @@ import type { NodeId, Update } from '../../../gossip/types.ts';
 import { brief } from '../../../platform/text/brief.ts';
 import { wordsOf, type Talk } from '../../../view/sequence/talk.ts';
 import { heardIn, isSame, roundOf, sendsOf, wins, type Moment } from '../moment.ts';
-import type { Promised } from './invariant.ts';
-import { sameData } from './same-data.ts';
+import { sameData, type Promised } from './invariant.ts';
 import { listOf } from './words.ts';
 
 interface Sent {

@@ -6,8 +6,7 @@ import { faultOf, faultOutside, guarded, hasDecay, loadGuarded, type Size } from
 import { hangUp } from '../../../runner/jobs/hang-up.ts';
 import type { RunFault } from '../../../runner/jobs/messages.ts';
 import type { Simulation } from '../../../sim/simulate.ts';
-import { quietConsoleWhenFull } from '../quiet-console.ts';
-import { reporting } from '../reporting.ts';
+import { quietConsoleWhenFull, reporting } from '../reporting.ts';
 import { Unfit, type Experiment, type Series } from './experiment.ts';
 import { EXPERIMENTS } from './experiments.ts';
 import type { Report, Request } from './messages.ts';

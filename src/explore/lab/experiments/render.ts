@@ -2,6 +2,23 @@ import type { Estimate } from '../estimate.ts';
 import { percent, short } from '../render.ts';
 import type { Column, Sheet } from './run.ts';
 
+/** A block as sentences, one a row and column, for who does not see columns. */
+export function plainSheet({ block, columns }: Sheet): string[] {
+  const sentences = block.rows.flatMap((row, i) => {
+    const where = block.rowsAre === '' ? row : `${block.rowsAre} ${row}`;
+    const beside = (block.beside ?? []).filter(({ values }) => values[i] !== '').map(({ label, values }) => `${label} allows ${values[i]!.replace('<', 'less than')}`);
+    const expected = block.theory?.values[i];
+    return columns.map((column) => {
+      const { label } = column;
+      if ('why' in column) return `${where}, ${label}: not written.`;
+      const estimate = column.estimates[i]!;
+      const theory = expected === undefined ? [] : [`${block.theory!.label} ${short(expected)}`, `deviation ${percent(estimate.measured / expected - 1)}`];
+      return `${where}, ${label}: ${[`measured ${withError(estimate)}`, ...theory, ...beside].join(', ')}.`;
+    });
+  });
+  return [`${block.title}.`, ...sentences, ...whyNot(columns).map((line) => line.trim())];
+}
+
 const FIRST = 7;
 const WIDTH = 12;
 const NARROW = 8;
@@ -43,7 +60,7 @@ function cellOf(column: Column, row: number): string {
 }
 
 /** `827 ±7`: the mean, and its standard error where there are several runs. */
-export function withError({ measured, standardError }: Estimate): string {
+function withError({ measured, standardError }: Estimate): string {
   return `${rounded(measured)}${standardError === null || standardError === 0 ? '' : ` ±${short(standardError, 1)}`}`;
 }
 
@@ -53,7 +70,7 @@ function rounded(value: number): string {
 }
 
 /** Why a column is empty, each reason once. */
-export function whyNot(columns: readonly Column[]): string[] {
+function whyNot(columns: readonly Column[]): string[] {
   return [...new Set(columns.flatMap((column) => ('why' in column ? [` ${column.why}`] : [])))];
 }
 

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Mistake } from '../../../../src/course/content/variants.ts';
-import { judgeGap, judgeMistake, judgeRight, judgeStarter, seenFailure } from '../../../../src/authoring/verify/judge.ts';
-import { messageProblems } from '../../../../src/authoring/verify/message-rules.ts';
+import { judgeGap, judgeMistake, judgeRight, judgeStarter, messageProblems, seenFailure } from '../../../../src/authoring/verify/judge.ts';
 import type { StepOutcome, TestOutcome } from '../../../../src/runner/tests/outcome.ts';
 
 const EXPLAINED = 'your code  did this\nexpected   that\nbecause    of it';

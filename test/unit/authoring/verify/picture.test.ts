@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { tellFinding } from '../../../../src/authoring/verify/finding.ts';
-import { checkPicture, PICTURE } from '../../../../src/authoring/verify/picture.ts';
+import { checkPicture, PICTURE } from '../../../../src/authoring/verify/golden-files.ts';
 import { toSvg } from '../../../../src/terminal/svg.ts';
 import { ROOT } from '../../support/cli.ts';
 import { treeWith } from './copied-tree.ts';

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
-import { copyIn, withoutCopy } from '../../../../src/classroom/kit/copies.ts';
+import { copyIn, withoutCopy } from '../../../../src/classroom/kit/lock.ts';
 import { KIT_NAME, makeKit } from '../../../../src/classroom/kit/kit.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';

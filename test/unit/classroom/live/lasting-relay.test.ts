@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { openLastingRelay } from '../../../../src/classroom/live/lasting-relay.ts';
+import { openLastingRelay } from '../../../../src/classroom/live/transports.ts';
 import { openRelay } from '../../../../src/wire/relay.ts';
 
 test('two find each other again after the relay between them was gone', async () => {

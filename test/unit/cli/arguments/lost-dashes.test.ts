@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { COMMANDS } from '../../../../src/cli/cli.ts';
-import { refuseLostFlags } from '../../../../src/cli/arguments/lost-dashes.ts';
+import { refuseLostFlags } from '../../../../src/cli/arguments/shell-repairs.ts';
 import { rumorHere } from '../../support/cli.ts';
 
 /** What npm 10.8 leaves of a command line without its dashes: these words, and these settings. */

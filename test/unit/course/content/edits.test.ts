@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { applyEdit, LostLinesError } from '../../../../src/course/content/edits.ts';
+import { applyEdit, LostLinesError } from '../../../../src/course/content/variants.ts';
 
 const CODE = ['a', '  b', 'c', '  b', 'd'].join('\n');
 

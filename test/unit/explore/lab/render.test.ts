@@ -2,8 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { exponentOf, meanOf } from '../../../../src/explore/lab/estimate.ts';
 import { rowOf, type LabTable } from '../../../../src/explore/lab/measure.ts';
-import { plainTable } from '../../../../src/explore/lab/plain.ts';
-import { renderTable } from '../../../../src/explore/lab/render.ts';
+import { plainTable, renderTable } from '../../../../src/explore/lab/render.ts';
 
 const OUTCOMES = [{ s: 0.17, m: 1.7, t_last: 16 }, { s: 0.19, m: 1.8, t_last: 18 }];
 const TABLE: LabTable = {

@@ -1,8 +1,7 @@
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { commandWords } from '../../../../src/learner/editor/command-words.ts';
-import { editorCall, type EditorWorld } from '../../../../src/learner/editor/editor-call.ts';
+import { commandWords, editorCall, type EditorWorld } from '../../../../src/learner/editor/editor-call.ts';
 import { runEditor } from '../../../../src/learner/editor/run-editor.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 

@@ -8,7 +8,7 @@ import { RENAMED_TASKS } from '../../../../src/course/content/renamed-tasks.ts';
 import { shuffledGaps } from '../../../../src/course/source/shuffled-hints.ts';
 import { howFar } from '../../../../src/course/source/partial-step.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
-import { tryTransform } from '../../../../src/course/source/try-transform.ts';
+import { tryTransform } from '../../../../src/course/source/esbuild.ts';
 import { lookAt } from '../../../../src/learner/progress/standing.ts';
 import { outdated, update } from '../../../../src/learner/progress/update.ts';
 import { ROOT } from '../../support/cli.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RunRequest } from '../../../../src/course/scenario/request.ts';
+import type { RunRequest } from '../../../../src/course/scenario/wanted-run.ts';
 import { Recordings } from '../../../../src/learner/watch/recordings.ts';
 import { standardScenario, STEPS } from '../../../../src/course/content/steps.ts';
 

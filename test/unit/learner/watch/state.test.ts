@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { AT_THE_START } from '../../../../src/learner/progress/store.ts';
-import { endLines } from '../../../../src/learner/watch/end-page.ts';
+import { endLines } from '../../../../src/learner/watch/panels.ts';
 import { guessLines, questionLines } from '../../../../src/learner/watch/guess.ts';
 import { hintsNow } from '../../../../src/learner/watch/hints-now.ts';
 import type { Question, Questions } from '../../../../src/course/content/questions.ts';

@@ -4,7 +4,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import type { RunRequest } from '../../../../src/course/scenario/request.ts';
+import type { RunRequest } from '../../../../src/course/scenario/wanted-run.ts';
 import { standardScenario, STEPS } from '../../../../src/course/content/steps.ts';
 import { record } from '../../../../src/runner/playback/record.ts';
 import { ROOT } from '../../support/cli.ts';

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { RunRequest } from '../../../../src/course/scenario/request.ts';
+import type { RunRequest } from '../../../../src/course/scenario/wanted-run.ts';
 import { patienceForAccused } from '../../../../src/runner/jobs/guard.ts';
-import { progressTeller } from '../../../../src/runner/playback/progress.ts';
+import { progressTeller } from '../../../../src/runner/playback/record.ts';
 import { rerun } from '../../../../src/runner/playback/show-run.ts';
 import { refuseIfTooLarge } from '../../../../src/runner/playback/too-large.ts';
 import { toggleCut } from '../../../../src/sim/changes.ts';

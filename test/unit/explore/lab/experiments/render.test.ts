@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { plainSheet } from '../../../../../src/explore/lab/experiments/plain.ts';
-import { jsonOf, renderSheet } from '../../../../../src/explore/lab/experiments/render.ts';
+import { jsonOf, plainSheet, renderSheet } from '../../../../../src/explore/lab/experiments/render.ts';
 import type { Sheet } from '../../../../../src/explore/lab/experiments/run.ts';
 
 const THEORY: Sheet = {

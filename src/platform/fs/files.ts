@@ -1,5 +1,14 @@
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+
+/** The text of a file; undefined where there is none that can be read: it is gone, a folder, or held by a program. */
+export function readIfThere(file: string): string | undefined {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    return undefined;
+  }
+}
 
 /** Makes a folder, and those that lead there. Node's own way to do so says ENOENT of a disk that can only be read. */
 export function makeFolder(folder: string): void {

@@ -4,6 +4,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { removeFolder } from '../../platform/fs/remove.js';
 
+// Plain JavaScript, with imports from Node alone.
+
+/** In an address these begin something else, and Vite and tsx load files by addresses. */
+const BREAKS = /[#?]/;
+
+/** One sentence, if nothing can be run below a folder of this name. @param {string} root */
+export function refusePath(root) {
+  const sign = BREAKS.exec(root)?.[0];
+  return sign === undefined ? undefined : `The build tools cannot load files from a path that contains "${sign}": ${root}. Move or rename the folder to remove the "${sign}".`;
+}
+
 /** More than what is left over on a disk that is full. */
 const BYTES = 256 * 1024;
 

@@ -1,4 +1,36 @@
+import { existsSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { filesIn } from '../../course/content/material.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
+
+/** Hyphens, dashes and minus signs that are not the one on the keyboard. */
+const DASH = '[\\u2010-\\u2015\\u2212]';
+const OF_A_FLAG = new RegExp(`^${DASH}+(?=\\p{L})`, 'u');
+/** In `20@3-8`, `0-3@5` and `20-200`. Names of files keep theirs. */
+const OF_A_STRETCH = new RegExp(`(?<=@\\d+|(?:^|=)\\d+(?=.\\d+$))${DASH}(?=\\d)|(?<=\\d)${DASH}(?=\\d+@)`, 'gu');
+
+/** Slides, chats and word processors make a long dash of two hyphens, and people copy commands from there. */
+export function withPlainDashes(word: string): string {
+  return word.replace(OF_A_FLAG, '--').replace(OF_A_STRETCH, '-');
+}
+
+/**
+ * Tab in PowerShell 5 completes a folder as `'..\my work\'`, and the last backslash then escapes the closing quote.
+ * We get `..\my work"`, with the rest of the command line in the same word.
+ */
+export function withoutStrayQuote(word: string): string[] {
+  const [, folder, rest = ''] = /^([^"]+)"( [^"]*)?$/.exec(word) ?? [];
+  if (folder === undefined || !existsSync(folder) || existsSync(word)) return [word];
+  return [folder, ...rest.split(' ').filter(Boolean)];
+}
+
+/** The files that `part-*.json` means, or the word itself if there are none. Shells on Windows leave this to us. */
+export function expandStars(word: string): string[] {
+  if (!basename(word).includes('*') || existsSync(word)) return [word];
+  const pattern = new RegExp(`^(?!\\.)${basename(word).replace(/[^\w*]/g, '\\$&').replace(/\*+/g, '.*')}$`, 'i');
+  const names = filesIn(dirname(word), '.').filter((name) => pattern.test(name));
+  return names.length === 0 ? [word] : names.map((name) => join(dirname(word), name));
+}
 
 /** npm 9 and 10 take a beginning of one of their own settings for the whole of it. */
 const TAKEN_FOR: Readonly<Record<string, string>> = { update: 'update-notifier' };
