@@ -1,3 +1,4 @@
+// @ts-check
 // For who has installed the workshop as a package. Plain JavaScript, with imports from Node alone.
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
@@ -28,8 +29,11 @@ export function moveOut(root, cwd) {
     process.stderr.write(`${folder} already exists and is not a workshop folder: try again in an empty folder.\n`);
     return undefined;
   }
+  /** @param {string} part */
   const isMade = (part) => part === 'node_modules' || part === '.workshop';
+  /** @param {string} path */
   const nameOf = (path) => relative(root, path);
+  /** @param {string} path */
   const isOurs = (path) => nameOf(path) !== 'rumor.js' && !nameOf(path).split(sep).some(isMade);
   try {
     copyTree(root, folder, (from, to) => isOurs(from) && isFree(from, to));
@@ -38,7 +42,8 @@ export function moveOut(root, cwd) {
     // It comes last: where it is, all is, and a copy that was broken off is made again.
     copyFileSync(join(root, 'rumor.js'), join(folder, 'rumor.js'));
   } catch (error) {
-    const why = `Cannot write the workshop to ${folder} (${error.code ?? error.message}).`;
+    const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
+    const why = `Cannot write the workshop to ${folder} (${code ?? message}).`;
     process.stderr.write(`${why} Try again in a writable folder with enough disk space.\n`);
     return undefined;
   }
@@ -58,14 +63,22 @@ function isOtherProject(root, folder) {
   return !isFree(join(root, 'package.json'), file) && !readFileSync(file, 'utf8').includes('"vitest"');
 }
 
-/** A file that is there already may be somebody's work. Only one whose copy was broken off is written again. */
+/**
+ * A file that is there already may be somebody's work. Only one whose copy was broken off is written again.
+ * @param {string} from
+ * @param {string} to
+ */
 function isFree(from, to) {
   if (!existsSync(to) || statSync(from).isDirectory()) return true;
   const there = readFileSync(to);
   return readFileSync(from).subarray(0, there.length).equals(there);
 }
 
-/** People type the command of the package again once they are in the workshop. @param {string} folder */
+/**
+ * People type the command of the package again once they are in the workshop.
+ * @param {string} folder
+ * @returns {string | undefined}
+ */
 function workshopAround(folder) {
   if (isPutAway(folder) || dirname(folder) === folder) return undefined;
   const isWorkshop = canStart(folder) && existsSync(join(folder, 'steps'));
@@ -110,7 +123,7 @@ function ofOurInstall(file) {
 /** npm packs no lock file, .npmrc or .gitignore, so copies of ours travel under other names. @param {string} folder */
 function putBackLeftOut(folder) {
   const copies = join(folder, 'src', 'cli', 'left-out');
-  for (const name of readdirSync(copies, { recursive: true })) {
+  for (const name of readdirSync(copies, { recursive: true, encoding: 'utf8' })) {
     if (name.endsWith('.txt')) copyTree(join(copies, name), join(folder, name.replace(/\.txt$/, '')), isFree);
   }
 }

@@ -1,9 +1,11 @@
+// @ts-check
 // The second thread of a member: when somebody's code does not come back, it says where that code is. Only another
 // thread can, for the first one hears nothing any more. It counts the processor time of the process: a busy machine
 // makes nobody's code endless.
 const { writeSync } = require('node:fs');
 const { workerData } = require('node:worker_threads');
 
+/** @type {{ life: Int32Array, patience: Int32Array, reportTo: number }} */
 const { life, patience, reportTo } = workerData;
 const EVERY = 100;
 

@@ -1,3 +1,4 @@
+// @ts-check
 import { createServer } from 'node:net';
 
 const VITEST_PORT = 51_204;
@@ -13,7 +14,7 @@ function tryPort(port) {
   return new Promise((resolve) => {
     const server = createServer().once('error', () => resolve(undefined));
     server.listen(port, 'localhost', () => {
-      const taken = server.address().port;
+      const taken = /** @type {import('node:net').AddressInfo} */ (server.address()).port;
       server.close(() => resolve(taken));
     });
   });

@@ -1,3 +1,4 @@
+// @ts-check
 // Plain JavaScript, because it is needed before TypeScript can be loaded.
 
 const FENCED = /^ *(`{3,}|~{3,}).*$[^]*?^ *\1\s*?$/gm;

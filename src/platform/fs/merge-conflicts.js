@@ -1,3 +1,4 @@
+// @ts-check
 // Plain JavaScript: it is needed before TypeScript can be loaded, too.
 import { stripVTControlCharacters } from 'node:util';
 

@@ -1,3 +1,4 @@
+// @ts-check
 // Plain JavaScript: it is needed before TypeScript can be loaded, too.
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';

@@ -1,3 +1,4 @@
+// @ts-check
 // Plain JavaScript: it is needed before TypeScript can be loaded, too.
 // On Windows, rmSync of some releases of Node 24 does nothing or crashes if a path is not ASCII (nodejs/node#61067).
 import { lstatSync, readdirSync, rmdirSync, unlinkSync } from 'node:fs';
@@ -13,17 +14,20 @@ export function removeFile(file) {
   try {
     unlinkSync(file);
   } catch (error) {
-    if (error.code !== 'ENOENT') throw error;
+    if (codeOf(error) !== 'ENOENT') throw error;
   }
 }
 
-/** Removes a folder or a file if it is there. On Windows another program may still hold it, so we try again. */
+/**
+ * Removes a folder or a file if it is there. On Windows another program may still hold it, so we try again.
+ * @param {string} folder
+ */
 export function removeFolder(folder) {
   for (let tries = 1; ; tries++) {
     try {
       return removeAll(Buffer.from(folder));
     } catch (error) {
-      if (tries === TRIES || !HELD.includes(error.code)) throw error;
+      if (tries === TRIES || !HELD.includes(codeOf(error))) throw error;
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, tries * PAUSE);
     }
   }
@@ -36,6 +40,11 @@ function removeAll(path) {
     for (const name of readdirSync(path, 'buffer')) removeAll(Buffer.concat([path, Buffer.from(sep), name]));
     rmdirSync(path);
   } catch (error) {
-    if (error.code !== 'ENOENT') throw error;
+    if (codeOf(error) !== 'ENOENT') throw error;
   }
+}
+
+/** @param {unknown} error */
+function codeOf(error) {
+  return /** @type {NodeJS.ErrnoException} */ (error).code ?? '';
 }

@@ -1,3 +1,4 @@
+// @ts-check
 // Vite first, and only then tsx, which would take a second to read it.
 await import('vite');
 const { register } = await import('tsx/esm/api');

@@ -1,1 +1,0 @@
-export function withoutFences(markdown: string): string;

@@ -1,2 +1,0 @@
-export const CONFLICT: string;
-export function tellTornFile(text: string): string | undefined;

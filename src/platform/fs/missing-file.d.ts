@@ -1,2 +1,0 @@
-export function tellMissingFile(root: string, file: string): string;
-export function tellMisnamed(root: string, file: string): string | undefined;

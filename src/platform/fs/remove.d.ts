@@ -1,2 +1,0 @@
-export function removeFile(file: string): void;
-export function removeFolder(folder: string): void;

@@ -1,2 +1,0 @@
-export const PHYSICAL: RegExp;
-export function isTunnel(card: { readonly mac: string; readonly netmask: string }): boolean;
