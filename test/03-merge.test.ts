@@ -55,8 +55,18 @@ test('prefers any update to none', () => {
 });
 
 test('prefers the higher version, regardless of writer', () => {
-  for (const [older, newer] of [[1, 2], [2, 3], [1, 8]] as const) {
-    for (const [first, second] of [[4, 4], [0, 9], [9, 0], [5000, 3], [2 ** 40, 0]] as const) {
+  for (const [older, newer] of [
+    [1, 2],
+    [2, 3],
+    [1, 8],
+  ] as const) {
+    for (const [first, second] of [
+      [4, 4],
+      [0, 9],
+      [9, 0],
+      [5000, 3],
+      [2 ** 40, 0],
+    ] as const) {
       const because = 'compare versions first: the writer only breaks a tie';
       ordered(update(older, first), update(newer, second), because);
     }
@@ -64,13 +74,24 @@ test('prefers the higher version, regardless of writer', () => {
 });
 
 test('compares versions as numbers: 10 is greater than 9', () => {
-  for (const [older, newer] of [[9, 10], [2, 10], [99, 100], [9, 40_000]] as const) {
+  for (const [older, newer] of [
+    [9, 10],
+    [2, 10],
+    [99, 100],
+    [9, 40_000],
+  ] as const) {
     ordered(update(older), update(newer), 'versions are numbers of any size; as strings, "10" comes before "9"');
   }
 });
 
 test('breaks ties the same way in either argument order', () => {
-  for (const [lesser, greater] of [[0, 1], [4, 6], [9, 10], [3, 20], [70, 5000]] as const) {
+  for (const [lesser, greater] of [
+    [0, 1],
+    [4, 6],
+    [9, 10],
+    [3, 20],
+    [70, 5000],
+  ] as const) {
     for (const version of [1, 2, 10]) {
       const because = 'if the versions are equal, the higher writer ID wins';
       ordered(update(version, lesser), update(version, greater), because);
@@ -97,9 +118,16 @@ test('says an update is not newer than itself', () => {
 });
 
 test('compares version and writer, never the value', () => {
-  for (const [was, is] of [['a', 'a'], ['', 'a'], ['a', '']] as const) {
+  for (const [was, is] of [
+    ['a', 'a'],
+    ['', 'a'],
+    ['a', ''],
+  ] as const) {
     const older = { ...update(1), value: was };
-    for (const newer of [{ ...update(2), value: is }, { ...update(1, 9), value: is }]) {
+    for (const newer of [
+      { ...update(2), value: is },
+      { ...update(1, 9), value: is },
+    ]) {
       const [there, back] = [isNewer(newer, older), isNewer(older, newer)];
       ensure(there === true && back === false, () => ({
         did: [
@@ -230,11 +258,20 @@ test('returns exactly the new updates, in arrival order', () => {
 test('keeps the newest of several updates in one array, in any order', () => {
   const [one, two, three, other] = [update(1), update(2), update(2, 7), update(1, 4, 'other')];
   const cases = [
-    [[one, two], [one, two]],
+    [
+      [one, two],
+      [one, two],
+    ],
     [[two, one], [two]],
-    [[one, other, two], [one, other, two]],
+    [
+      [one, other, two],
+      [one, other, two],
+    ],
     [[three, two, one], [three]],
-    [[two, three, one], [two, three]],
+    [
+      [two, three, one],
+      [two, three],
+    ],
     [[one, { ...one }], [one]],
   ] as const;
   for (const [incoming, right] of cases) {
@@ -266,14 +303,18 @@ type Way = readonly [how: string, hear: (a: Update[], b: Update[], c: Update[]) 
 
 /** Tries both ways with any three updates. */
 function equally([how, hear]: Way, [otherHow, otherHear]: Way, because: string): void {
-  for (const a of ANY) for (const b of ANY) for (const c of ANY) {
-    const [one, other] = [hear([a], [b], [c]), otherHear([a], [b], [c])];
-    ensure(same(one, other), () => ({
-      did: `A: ${named(a)}\nB: ${named(b)}\nC: ${named(c)}\n${how}: held ${all(one)}\n${otherHow}: held ${all(other)}`,
-      expected: 'the same state either way',
-      because,
-    }));
-  }
+  for (const a of ANY)
+    for (const b of ANY)
+      for (const c of ANY) {
+        const [one, other] = [hear([a], [b], [c]), otherHear([a], [b], [c])];
+        ensure(same(one, other), () => ({
+          did:
+            `A: ${named(a)}\nB: ${named(b)}\nC: ${named(c)}\n` +
+            `${how}: held ${all(one)}\n${otherHow}: held ${all(other)}`,
+          expected: 'the same state either way',
+          because,
+        }));
+      }
 }
 
 test('commutative: the order in which messages arrive does not matter', () => {

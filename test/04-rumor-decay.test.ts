@@ -54,11 +54,15 @@ const hot = ({ node }: Rumors): string => `${node.isHot('rumor') ? 'kept' : 'sto
 
 /** What the answers among the messages say. */
 const newsOf = (sent: ReturnType<Rumors['tell']>): string =>
-  only('feedback', sent).map(({ message }) => message.news).join();
+  only('feedback', sent)
+    .map(({ message }) => message.news)
+    .join();
 
 /** How many pushes it sends in the first rounds. */
 const pushesIn = (rounds: number, one: Rumors): string =>
-  numbered(rounds).map(() => only('push', one.round()).length).join(', ');
+  numbered(rounds)
+    .map(() => only('push', one.round()).length)
+    .join(', ');
 
 test('pushes a rumor every round while it is hot', () => {
   for (const fanout of [1, 3]) {
@@ -240,7 +244,11 @@ const tellLate = (one: Rumors, about: Update, news: boolean, when: string): Retu
   );
 
 test('ignores feedback for a rumor that is not hot', () => {
-  for (const [now, about] of [[OTHER, RUMOR], [NEWER, RUMOR], [TWIN, RUMOR]] as const) {
+  for (const [now, about] of [
+    [OTHER, RUMOR],
+    [NEWER, RUMOR],
+    [TWIN, RUMOR],
+  ] as const) {
     const one = spreading([now], { k: 1 });
     const when = `on feedback that ${nameOf(about)} was already known, while spreading ${nameOf(now)}`;
     tellLate(one, about, false, when);

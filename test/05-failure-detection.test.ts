@@ -171,9 +171,7 @@ test('keeps its probe order when a peer dies, and skips that peer', () => {
     ensure(new Set(after).size === 3 && after.every((peer) => due.includes(peer)), {
       did: `pinged ${list(before)}, heard that node ${dead} is dead, and pinged ${list(after)}`,
       expected: `three of ${list(due)}, the peers not yet probed in this pass`,
-      because: after.includes(dead!)
-        ? OLDER
-        : 'finish the current pass before you reshuffle',
+      because: after.includes(dead!) ? OLDER : 'finish the current pass before you reshuffle',
     });
     hearsOfDeath(one, last!);
     const next = only('ping', one.round())[0]?.to;
@@ -183,9 +181,7 @@ test('keeps its probe order when a peer dies, and skips that peer', () => {
         `only node ${last} was left in this pass, and it had just heard that node ${last} is dead`,
       expected: 'a ping to the first peer of a new pass',
       because:
-        next === undefined
-          ? 'that wastes a round. Remove dead peers first, then check whether any are left'
-          : OLDER,
+        next === undefined ? 'that wastes a round. Remove dead peers first, then check whether any are left' : OLDER,
     });
   }
 });
@@ -375,8 +371,7 @@ test('keeps responsive peers in `this.alive`', () => {
         `pushed a new rumor to ${list(called)}, with fanout 4, as node 3 of 0 to 4,\n` +
         `after nine rounds (probeOrder '${probeOrder}') in which every peer acked after the timeout`,
       expected: 'a push to nodes 0, 1, 2 and 4: `this.alive` unchanged',
-      because:
-        'rumors use `this.alive`, too. Do you remove nodes from that array, perhaps through another variable?',
+      because: 'rumors use `this.alive`, too. Do you remove nodes from that array, perhaps through another variable?',
     });
   }
 });
@@ -583,11 +578,14 @@ test('keeps its probe order after it declares a node dead', () => {
     one.wait(999);
     const after = targets(one, 4);
     const due = numbered(10).filter((peer) => ![0, target, ...before].includes(peer));
-    ensure(due.every((peer) => after.includes(peer)), {
-      did: `pinged ${list(before)}, declared node ${target} dead, and pinged ${list(after)}`,
-      expected: `${list(due)}, the peers not yet probed in this pass`,
-      because: 'finish the current pass before you reshuffle',
-    });
+    ensure(
+      due.every((peer) => after.includes(peer)),
+      {
+        did: `pinged ${list(before)}, declared node ${target} dead, and pinged ${list(after)}`,
+        expected: `${list(due)}, the peers not yet probed in this pass`,
+        because: 'finish the current pass before you reshuffle',
+      },
+    );
   }
 });
 

@@ -215,8 +215,7 @@ test('contacts every peer that is not dead', () => {
 });
 
 const WHY_CALL: Readonly<Record<State, string>> = {
-  alive:
-    'this node is new, has restarted, or was a false positive. From now on, treat it like any other peer',
+  alive: 'this node is new, has restarted, or was a false positive. From now on, treat it like any other peer',
   suspect: 'a suspect that gets no messages never hears about the suspicion and cannot refute it',
   dead: 'messages to dead nodes are wasted, as step 05 showed',
 };
@@ -308,7 +307,7 @@ test('piggybacks the latest update about itself on every ack', () => {
     ensure(sent.length === 1 && carried(sent).length === 1 && same(carried(sent)[0], right), {
       did: `${told(sent)}\nwhen node 4 pinged it, node 3, with ${words(said(3, 2, 'suspect'))}${also}`,
       expected:
-        `an ack to node 4 with updates: [${words(right)}], its refutation: what \`alongWith('ack', 4)\` returns`,
+        `an ack to node 4 with updates: [${words(right)}], its refutation: ` + `what \`alongWith('ack', 4)\` returns`,
       because: 'the node that suspects you gets your refutation right away, even if it misses the rumor',
     });
   }

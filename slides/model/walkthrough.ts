@@ -42,7 +42,10 @@ const CONSEQUENCES: readonly TraceEvent['type'][] = ['learned', 'cooled', 'belie
 
 /** Parses lines such as `round 1, push 0 to 2: Caption` and `round 2, read at 3: Caption`. */
 export function parseScript(script: string): Cue[] {
-  const lines = script.split('\n').map((line) => line.trim()).filter(Boolean);
+  const lines = script
+    .split('\n')
+    .map((line) => line.trim())
+    .filter(Boolean);
   return lines.map((line) => {
     const [, round, event, from, node, caption] = CUE.exec(line) ?? [];
     if (event === undefined || caption === undefined) {

@@ -18,8 +18,10 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['reaches 29 nodes', ({ knowing }) => knowing === 29],
   ['After four rounds, 15 nodes', ({ knowing }) => knowing === 15],
   ['reaches 8 nodes', ({ knowing }) => knowing === 8],
-  ['The replicas have diverged',
-    ({ holders }) => holders.every((count) => count > 10) && holders[0]! + holders[1]! === 40],
+  [
+    'The replicas have diverged',
+    ({ holders }) => holders.every((count) => count > 10) && holders[0]! + holders[1]! === 40,
+  ],
   ['flipping back and forth', ({ holders }) => holders.every((count) => count > 3)],
   ['“b” wins', ({ holders }) => holders[1] === 40],
   ['the old value survives', ({ holders }) => holders[0] === 40],

@@ -43,7 +43,10 @@ describe.skipIf(SKIP)('explanatory slides', () => {
 
   test('a comparison hides its answer until the next key press', async () => {
     await show('Three rounds each. Why is one faster?');
-    await page.locator('section.present gossip-sim').first().evaluate((sim) => (sim as GossipSim).seek(3));
+    await page
+      .locator('section.present gossip-sim')
+      .first()
+      .evaluate((sim) => (sim as GossipSim).seek(3));
     expect(await visible('.said')).toEqual([]);
     await page.keyboard.press('PageDown');
     expect(await visible('.said')).toEqual([expect.stringContaining('29 nodes'), expect.stringContaining('8 nodes')]);

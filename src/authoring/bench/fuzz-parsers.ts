@@ -137,7 +137,12 @@ function damaged(sound: Buffer, random: Random): Buffer {
     const to = Math.min(bytes.length, from + random.int(12));
     const [before, part, after] = [bytes.subarray(0, from), bytes.subarray(from, to), bytes.subarray(to)];
     const noise = Buffer.from(Array.from({ length: 1 + random.int(4) }, () => random.int(256)));
-    const ways = [[before, noise, after], [before, after], [before, part, part, after], [before, part]];
+    const ways = [
+      [before, noise, after],
+      [before, after],
+      [before, part, part, after],
+      [before, part],
+    ];
     bytes = Buffer.concat(ways[random.int(ways.length)]!);
   }
   return bytes;

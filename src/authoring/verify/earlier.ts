@@ -39,5 +39,7 @@ function idsIn(root: string): Map<string, string> {
 /** What `git hash-object` says, also where there is no git. */
 function idOf(root: string, step: Step): string {
   const text = solutionOf(root, step);
-  return createHash('sha1').update(`blob ${Buffer.byteLength(text)}\0${text}`).digest('hex');
+  return createHash('sha1')
+    .update(`blob ${Buffer.byteLength(text)}\0${text}`)
+    .digest('hex');
 }

@@ -63,11 +63,13 @@ function courseModule(): string {
   const slides = sections.map((name) => readText(ROOT, `slides/content/${name}`)).join('\n');
   const named = new Set([...slides.matchAll(/ mistake="([^"]+)"/g)].map(([, title]) => title));
   const solved = STEPS.filter((step) => hasSolutions(ROOT, step.number));
-  const mistakes = solved.flatMap((step) => mistakesOf(ROOT, step).flatMap(({ title, source }, place) => {
-    if (source === undefined || !named.has(title)) return [];
-    const file = `${join(ROOT, 'solutions', fileOf(step))}?mistake=${place}`.replaceAll('\\', '/');
-    return [`${JSON.stringify(title)}: () => import(${JSON.stringify(file)})`];
-  }));
+  const mistakes = solved.flatMap((step) =>
+    mistakesOf(ROOT, step).flatMap(({ title, source }, place) => {
+      if (source === undefined || !named.has(title)) return [];
+      const file = `${join(ROOT, 'solutions', fileOf(step))}?mistake=${place}`.replaceAll('\\', '/');
+      return [`${JSON.stringify(title)}: () => import(${JSON.stringify(file)})`];
+    }),
+  );
   return [
     `export const questions = ${JSON.stringify(Object.fromEntries(questions))};`,
     `export const repository = ${JSON.stringify(repositoryOf(originOf(ROOT)))};`,

@@ -20,7 +20,9 @@ const IMAGE = new RegExp(
     String.raw`(?<=${ATTRIBUTE}"|url\(")[^\n"]+?`,
     String.raw`(?<=${ATTRIBUTE}'|url\(')[^\n']+?`,
     String.raw`(?<=${ATTRIBUTE}|url\()[^\s"'>)]+?`,
-  ].map((start) => String.raw`${start}\.[a-z]\w{2,3}(?:[?#][^\s"')>]*)?(?=[ "')>]|$)`).join('|'),
+  ]
+    .map((start) => String.raw`${start}\.[a-z]\w{2,3}(?:[?#][^\s"')>]*)?(?=[ "')>]|$)`)
+    .join('|'),
   'gim',
 );
 /** What follows the name of the file, such as GitHub's `?raw=true`. */

@@ -10,11 +10,13 @@ import { namesIn } from './deck-files.ts';
 /** A sentence for each section with a picture that plays a known mistake, if that mistake cannot be made. */
 export function lostPictures(root: string): string[] {
   const files = namesIn(root, 'slides/content').filter((name) => name.endsWith('.md'));
-  const sentences = files.map((name) => `slides/content/${name}`).flatMap((file) => {
-    const titles = [...withoutFences(readText(root, file)).matchAll(/<gossip-sim[^>]* mistake="([^"]+)"/g)];
-    const reasons = titles.flatMap(([, title]) => whyLost(root, title!) ?? []);
-    return reasons.map((why) => `${file} has a simulation that cannot run because ${why}`);
-  });
+  const sentences = files
+    .map((name) => `slides/content/${name}`)
+    .flatMap((file) => {
+      const titles = [...withoutFences(readText(root, file)).matchAll(/<gossip-sim[^>]* mistake="([^"]+)"/g)];
+      const reasons = titles.flatMap(([, title]) => whyLost(root, title!) ?? []);
+      return reasons.map((why) => `${file} has a simulation that cannot run because ${why}`);
+    });
   return [...new Set(sentences)];
 }
 

@@ -53,7 +53,12 @@ function functionLines(source: string, name: string): string[] | undefined {
     const indent = lines[first]!.search(/\S/);
     return lines
       .slice(first, gap.from + gap.lines.length + 1)
-      .map((line) => line.slice(indent).trimEnd().replace(/^(export|private) /, ''))
+      .map((line) =>
+        line
+          .slice(indent)
+          .trimEnd()
+          .replace(/^(export|private) /, ''),
+      )
       .filter(Boolean);
   }
   return undefined;

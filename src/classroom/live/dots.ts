@@ -24,8 +24,7 @@ export class Dots {
   at(now: number, act = now): Dot[] {
     const read = this.#node.read.bind(this.#node);
     const ids = this.#node.readAll().flatMap(({ key }) => MEMBER.exec(key)?.[1] ?? []);
-    const isGone = (id: NodeId): boolean =>
-      act - this.#deadSince(id, now) > BURIED || hasLeft(read(`address/${id}`));
+    const isGone = (id: NodeId): boolean => act - this.#deadSince(id, now) > BURIED || hasLeft(read(`address/${id}`));
     return ids
       .map(Number)
       .filter((id) => id !== this.#node.id && !isGone(id))

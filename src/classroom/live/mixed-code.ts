@@ -9,7 +9,13 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { howFar, isBegun } from '../../course/source/partial-step.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
-import { isUtf16, misnamedIn, tellWorkBeside, unreadableHelper, whyUnreadable } from '../../course/source/unreadable.ts';
+import {
+  isUtf16,
+  misnamedIn,
+  tellWorkBeside,
+  unreadableHelper,
+  whyUnreadable,
+} from '../../course/source/unreadable.ts';
 
 /** Code as far as somebody has come. */
 export interface MixedCode {

@@ -26,7 +26,9 @@ export function isCutOff(root) {
   // npm and the others write these last.
   if (has('vitest') && !['.bin', '.package-lock.json', '.modules.yaml', '.yarn-integrity'].some(has)) return true;
   if (process.platform !== 'linux') return false;
-  const folders = binaryFolders(root).map((folder) => join(root, folder)).filter((folder) => existsSync(folder));
+  const folders = binaryFolders(root)
+    .map((folder) => join(root, folder))
+    .filter((folder) => existsSync(folder));
   const files = folders.flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)));
   return files.filter((file) => file.endsWith('.node')).some(endsEarly);
 }

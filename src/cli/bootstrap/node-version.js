@@ -13,7 +13,9 @@ const FROM = Math.max(...Object.keys(FIRST_MINOR).map(Number));
 export function neededInsteadOf(version) {
   const [major = 0, minor = 0] = version.split('.').map(Number);
   if (major > FROM || minor >= (FIRST_MINOR[major] ?? Infinity)) return undefined;
-  const others = Object.entries(FIRST_MINOR).filter(([each]) => Number(each) !== FROM).map((each) => each.join('.'));
+  const others = Object.entries(FIRST_MINOR)
+    .filter(([each]) => Number(each) !== FROM)
+    .map((each) => each.join('.'));
   return `${FROM} or newer (${others.join(' and ')} work too)`;
 }
 

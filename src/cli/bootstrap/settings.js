@@ -31,7 +31,10 @@ export function refuseSettings(root) {
     return all.find(Boolean);
   }
   /** @param {string} name */
-  const lineOf = (name) => withoutExamples(name).split('\n').findIndex((line) => line.startsWith('<<<<<<< ')) + 1;
+  const lineOf = (name) =>
+    withoutExamples(name)
+      .split('\n')
+      .findIndex((line) => line.startsWith('<<<<<<< ')) + 1;
   const places = torn.map((name) => `${name}:${lineOf(name)}`).join(', ');
   return `${torn.length > 1 ? 'Each of ' : ''}${places} ${CONFLICT}.`;
 }

@@ -28,8 +28,7 @@ export const hunt: Command = {
   examples: ['node rumor hunt 5', 'node rumor hunt 4 --states 100000'],
   async run(args) {
     const step = onlyStep(args.positionals);
-    if (!isHuntable(step))
-      throw new UsageError(`hunt ${step.number}: only steps 2 to 7 can be searched`);
+    if (!isHuntable(step)) throw new UsageError(`hunt ${step.number}: only steps 2 to 7 can be searched`);
     const file = fileOf(args);
     const request = {
       step: step.number,

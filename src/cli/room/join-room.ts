@@ -33,8 +33,7 @@ export async function joinRoom(where: string, secret: string | undefined, args: 
       `${where} is not a valid address; use the command on the projector: node rumor room 192.168.1.5 k7f3-9qmx-2wtb`,
     );
   }
-  if (secret === undefined)
-    throw new UsageError('missing the secret after the address; copy it from the projector');
+  if (secret === undefined) throw new UsageError('missing the secret after the address; copy it from the projector');
   const code = codeFolder(args.text('code') ?? 'steps', STEPS[0]!);
   // If esbuild may not run, it must fail here: later it would look like a fault in their steps.
   await transform('');
@@ -150,9 +149,7 @@ class Teller {
       this.#help = !this.#help;
       attending.wear({ help: this.#help });
       this.say(
-        this.#help
-          ? 'The projector shows that you need help. Press h again to cancel.'
-          : 'Help request canceled.',
+        this.#help ? 'The projector shows that you need help. Press h again to cancel.' : 'Help request canceled.',
       );
     }
   }

@@ -29,25 +29,30 @@ export function readDocument(root: string, where: string): Document {
   const headings: Heading[] = [];
   const prose: { line: number; text: string }[] = [];
   let closing: string | undefined;
-  readText(root, where).split('\n').forEach((text, i) => {
-    const line = i + 1;
-    const [, ticks, language] = FENCE.exec(text) ?? [];
-    if (closing !== undefined) {
-      if (ticks === closing) closing = undefined;
-      else fences.at(-1)!.lines.push(text);
-    } else if (ticks !== undefined) {
-      closing = ticks;
-      fences.push({ language: language ?? '', line, lines: [] });
-    } else {
-      const [, marks, title] = /^(#+) +(.+?) *$/.exec(text) ?? [];
-      if (marks !== undefined) headings.push({ level: marks.length, text: title!, line });
-      prose.push({ line, text });
-    }
-  });
+  readText(root, where)
+    .split('\n')
+    .forEach((text, i) => {
+      const line = i + 1;
+      const [, ticks, language] = FENCE.exec(text) ?? [];
+      if (closing !== undefined) {
+        if (ticks === closing) closing = undefined;
+        else fences.at(-1)!.lines.push(text);
+      } else if (ticks !== undefined) {
+        closing = ticks;
+        fences.push({ language: language ?? '', line, lines: [] });
+      } else {
+        const [, marks, title] = /^(#+) +(.+?) *$/.exec(text) ?? [];
+        if (marks !== undefined) headings.push({ level: marks.length, text: title!, line });
+        prose.push({ line, text });
+      }
+    });
   return { where, fences, headings, prose };
 }
 
 /** What follows `#` in a link to this heading, the way GitHub forms it. */
 export function anchorOf({ text }: Heading): string {
-  return text.toLowerCase().replace(/[^\p{L}\p{N} _-]/gu, '').replaceAll(' ', '-');
+  return text
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-');
 }

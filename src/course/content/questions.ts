@@ -61,7 +61,10 @@ function linesUnder({ headings, prose }: Document, title: string): string[] {
 
 /** What `<details>` hides until somebody opens it. */
 function foldedUnder({ prose }: Document, summary: string): string {
-  const [, after = ''] = prose.map(({ text }) => text).join('\n').split(`<summary>${summary}</summary>`);
+  const [, after = ''] = prose
+    .map(({ text }) => text)
+    .join('\n')
+    .split(`<summary>${summary}</summary>`);
   return after.split('</details>')[0]!.trim();
 }
 

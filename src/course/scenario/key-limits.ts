@@ -45,7 +45,11 @@ function checkBusiestRound(writes: Writes, scenario: Scenario, cools: boolean, i
 function checkOneRound(spreading: Writes, scenario: Scenario): void {
   const { writes, rounds } = scenario;
   // A short run can carry more keys, but not many more once they have begun to spread.
-  const inShortRun = busiestSpan(writes.filter(({ round }) => round < rounds), 1, scenario).keys;
+  const inShortRun = busiestSpan(
+    writes.filter(({ round }) => round < rounds),
+    1,
+    scenario,
+  ).keys;
   const atOnce = inShortRun > MOST_KEYS ? inShortRun : busiestSpan(spreading, 1, scenario).keys;
   if (atOnce > MOST_AT_ONCE) {
     const allowed = `at most ${MOST_AT_ONCE} from step 04 on, or ${MOST_KEYS} in the last ${ROUNDS_TO_SPREAD} rounds`;

@@ -22,14 +22,16 @@ const MEANT = new Map(
 
 /** A name without what systems, editors and browsers make of it when it is copied, downloaded or saved once more. */
 export function plainName(name: string): string {
-  return name
-    .normalize('NFKC')
-    .toLowerCase()
-    // One space at a time from here on: what looks for any number of them in many places looks for hours.
-    .replace(/\s+/g, ' ')
-    .replace(/^#|[~#]$/g, '')
-    .replace(/\.(txt|bak|orig|old|save)$/, '')
-    .replace(/(\.ts)?\.([mc]?[jt]sx?)$/, '.ts')
-    .replace(/ ?\(\d+\)| ?-? ?\b(copy|kopie|copie|copia)\b( ?\d+)?/g, '')
-    .replace(/[\s_-]+/g, '');
+  return (
+    name
+      .normalize('NFKC')
+      .toLowerCase()
+      // One space at a time from here on: what looks for any number of them in many places looks for hours.
+      .replace(/\s+/g, ' ')
+      .replace(/^#|[~#]$/g, '')
+      .replace(/\.(txt|bak|orig|old|save)$/, '')
+      .replace(/(\.ts)?\.([mc]?[jt]sx?)$/, '.ts')
+      .replace(/ ?\(\d+\)| ?-? ?\b(copy|kopie|copie|copia)\b( ?\d+)?/g, '')
+      .replace(/[\s_-]+/g, '')
+  );
 }

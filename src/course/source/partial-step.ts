@@ -24,7 +24,10 @@ function standInNeeds(standIns: string, open: readonly string[], mine: string, s
   const needed = wordsIn(standIns);
   const free = wordsIn(mine, NO_PROPERTY);
   const imports = [...starter.matchAll(IMPORT)].flatMap(([, names = '', from]) => {
-    const lost = names.split(',').map((name) => name.trim()).filter((name) => needed.has(name) && !free.has(name));
+    const lost = names
+      .split(',')
+      .map((name) => name.trim())
+      .filter((name) => needed.has(name) && !free.has(name));
     return lost.length === 0 ? [] : [`import { ${lost.join(', ')} } from ${from};`];
   });
   const imported = wordsIn(starter.match(/(?<=^import .*)\{.*\}/gm)?.join('\n') ?? '');
@@ -79,7 +82,12 @@ export function howFar(root: string, code: string, step: Step): SoFar | undefine
   if (!isBegun(best)) return best;
   const lines = mine.split(/\r?\n/);
   const standIns = best.completed.split('\n').filter((line, i) => line !== lines[i]);
-  const { imports, isNameLost } = standInNeeds(standIns.join('\n'), best.open.map(({ name }) => name), mine, origin);
+  const { imports, isNameLost } = standInNeeds(
+    standIns.join('\n'),
+    best.open.map(({ name }) => name),
+    mine,
+    origin,
+  );
   // Imports count wherever they stand, and at the end they move no line.
   return isNameLost ? undefined : { ...best, completed: [best.completed, ...imports].join('\n') };
 }
@@ -122,7 +130,10 @@ function withOwnTimer(code: string, open: readonly OpenGap[]): string {
 }
 
 function onOneLine({ lines }: Gap): string {
-  return lines.map((text) => text.trim()).filter((text) => !text.startsWith('//')).join(' ');
+  return lines
+    .map((text) => text.trim())
+    .filter((text) => !text.startsWith('//'))
+    .join(' ');
 }
 
 const FUNCTION = /^\s*(?:(?:export|private|async|const|function) )*(\w+)\b.*[({]/;

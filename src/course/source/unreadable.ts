@@ -145,7 +145,9 @@ export function stepUnreadable(folder: string, step: Step): string | undefined {
 
 /** The first file up to a step that cannot be run, and why. */
 export function firstUnreadable(folder: string, { number }: Step): string | undefined {
-  return STEPS.slice(0, number).map((step) => stepUnreadable(folder, step)).find(Boolean);
+  return STEPS.slice(0, number)
+    .map((step) => stepUnreadable(folder, step))
+    .find(Boolean);
 }
 
 /** Says so if an import failed because the file of a step is gone. */

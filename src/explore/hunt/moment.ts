@@ -23,7 +23,9 @@ export interface Moment {
 
 /** What can happen to a node. `began` is the moment before anything has. */
 export type Happened =
-  GossipEvent<Talk> | { readonly type: 'write'; readonly update: Update } | { readonly type: 'began' };
+  | GossipEvent<Talk>
+  | { readonly type: 'write'; readonly update: Update }
+  | { readonly type: 'began' };
 
 /** What anybody can see of a node. */
 export interface View {

@@ -75,9 +75,7 @@ function cause(i: number, scenes: readonly Scene[], matters: boolean): (Arrow | 
     case 'timer':
       return matters ? [{ node, text: `* ${timerWords(event.id, moment!)}` }] : [];
     default:
-      return matters
-        ? [{ node, text: silent === undefined ? '* its round begins' : `* no ack from ${silent}` }]
-        : [];
+      return matters ? [{ node, text: silent === undefined ? '* its round begins' : `* no ack from ${silent}` }] : [];
   }
 }
 

@@ -18,7 +18,9 @@ export function keysOfPerson({ name }: SubmissionResult): Keys {
   return {
     name: [...new Set([words(bare), words(name)])].filter(Boolean),
     letters: [...new Set([letters(bare), plain(name)])].filter(Boolean),
-    ascii: spellings(bare).flatMap((each) => [words(each), letters(each)]).filter(Boolean),
+    ascii: spellings(bare)
+      .flatMap((each) => [words(each), letters(each)])
+      .filter(Boolean),
   };
 }
 

@@ -29,7 +29,10 @@ export function graderOf(code: string): SecondOpinion {
 
 /** Undefined if no run came to its end: that may be the machine's fault, and must not hold the learner up. */
 async function gradeStep(folder: string, step: Step): Promise<StepResult | undefined> {
-  const [{ judge, setUp }, { takeIn }] = await Promise.all([import('../scoring/judge.ts'), import('../submissions/take-in.ts')]);
+  const [{ judge, setUp }, { takeIn }] = await Promise.all([
+    import('../scoring/judge.ts'),
+    import('../submissions/take-in.ts'),
+  ]);
   let hasFinished = false;
   const bench = await setUp([step], { get: () => undefined, set: () => void (hasFinished = true) });
   const [submission] = takeIn(folder);
@@ -48,7 +51,9 @@ function objectionTo({ own, reference }: StepResult, code: string, signs: readon
       // What a test advises is about a mistake that they have not made.
       own.refusal ?? (file === undefined && own.trouble === undefined ? [] : failure?.message),
       file === undefined ? `Check where you use: ${signs.join(', ')}` : [],
-    ].flat().join('\n'),
+    ]
+      .flat()
+      .join('\n'),
     place: file === undefined ? undefined : { file: `${slashed(code)}/${file}`, line: Number(line) },
   };
 }

@@ -50,7 +50,10 @@ export function whyNoVerdict(result: StepResult, files: ReadonlyMap<string, stri
   const headed = /\* Step (\d\d): /.exec(files.get(fileOf(STEPS[step - 1]!))!)?.[1] ?? step;
   if (Number(headed) !== step) return `${folder.slice(0, 2)} seems to be the file for step ${headed}`;
   const failures = [reference.trouble, ...reference.tests.filter(({ further }) => !further)];
-  const said = failures.map((each) => each?.message ?? '').join(' ').replaceAll(/\s+/g, ' ');
+  const said = failures
+    .map((each) => each?.message ?? '')
+    .join(' ')
+    .replaceAll(/\s+/g, ' ');
   if (said.includes(CONFLICT)) return `${folder.slice(0, 2)} has git conflict markers`;
   if (said.includes(NOT_HANDED_IN)) return `${folder.slice(0, 2)} imports a file that ${NOT_HANDED_IN}`;
   const [newer] = ADDED_IN.find(([version, failure]) => version > NODE && failure.test(said)) ?? [];

@@ -159,8 +159,7 @@ export function ownedIn(
   );
   const level = levelOf(seen.filter(({ parts }) => !isPaperwork(parts)));
   // Beside somebody's steps, `old-push.ts` is theirs.
-  const isClass =
-    isOutermost && !seen.some(({ parts }) => parts[level] === 'steps' || STEP_FOLDERS.has(parts[level]!));
+  const isClass = isOutermost && !seen.some(({ parts }) => parts[level] === 'steps' || STEP_FOLDERS.has(parts[level]!));
   const metadata = seen.find(({ parts }) => parts.length === level + 1 && parts[level] === 'submission_metadata.yml');
   const submitters = metadata === undefined ? new Map<string, readonly Who[]>() : submittersIn(metadata.entry);
   const found = new Map<string, { people: readonly Who[]; inside: string; attempts: Map<string, Entry[]> }>();
@@ -217,9 +216,7 @@ function levelOf(all: readonly { readonly entry: Entry; readonly parts: readonly
   while (
     level < first.length - 1 &&
     named(first[level]!) === undefined &&
-    all.every(
-      ({ parts, entry }) => parts[level] === first[level] || (entry.kind === 'folder' && parts.length <= level),
-    )
+    all.every(({ parts, entry }) => parts[level] === first[level] || (entry.kind === 'folder' && parts.length <= level))
   )
     level++;
   return level;

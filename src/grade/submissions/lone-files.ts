@@ -18,7 +18,10 @@ function personIn(file: string): string | undefined {
 }
 
 function wordsOf(name: string): string[] {
-  return name.normalize().split(/[-_., ]+/).filter(Boolean);
+  return name
+    .normalize()
+    .split(/[-_., ]+/)
+    .filter(Boolean);
 }
 
 interface Row {

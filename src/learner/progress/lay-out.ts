@@ -76,7 +76,11 @@ function piecesOf(text: string): string[] {
 
 /** What two formatters agree on. */
 function plain(piece: string): string {
-  return piece.trim().replace(/[;,]+$/, '').replace(/^"([^']*)"$/, "'$1'").replace(/\s+/g, ' ');
+  return piece
+    .trim()
+    .replace(/[;,]+$/, '')
+    .replace(/^"([^']*)"$/, "'$1'")
+    .replace(/\s+/g, ' ');
 }
 
 /** Nothing may slip into the comment before it. */

@@ -19,10 +19,13 @@ function reword(mine: Lines, before: Lines, now: Lines): [mine: string[], before
     })
     .filter(({ old }) => placesOf(old, before).length === 1);
   const applyAll = (lines: Lines): string[] =>
-    changes.reduce((all, { old, reworded }) => {
-      const [at, again] = placesOf(old, all);
-      return at === undefined || again !== undefined ? all : all.toSpliced(at, old.length, ...reworded);
-    }, [...lines]);
+    changes.reduce(
+      (all, { old, reworded }) => {
+        const [at, again] = placesOf(old, all);
+        return at === undefined || again !== undefined ? all : all.toSpliced(at, old.length, ...reworded);
+      },
+      [...lines],
+    );
   return [applyAll(mine), applyAll(before)];
 }
 
@@ -141,7 +144,10 @@ function withImportsOf(mine: string, text: string): string {
     new RegExp(`(?<![\\p{L}\\p{N}_$.])${name.replaceAll('$', '\\$')}(?![\\p{L}\\p{N}_$])`, 'u').test(body);
   const isMissing = (imported: string): boolean => !given.has(nameOf(imported)) && isUsed(nameOf(imported));
   const added = [...withPlainImports(mine).matchAll(IMPORT)].flatMap(([, type = '', names, from]) => {
-    const missing = names!.split(',').map((name) => name.trim()).filter((name) => name !== '' && isMissing(name));
+    const missing = names!
+      .split(',')
+      .map((name) => name.trim())
+      .filter((name) => name !== '' && isMissing(name));
     return missing.length === 0 ? [] : [`import ${type}{ ${missing.join(', ')} } from ${from}\n`];
   });
   const at = text.search(/^import /m);
@@ -154,7 +160,10 @@ function namesIn(list: string): string[] {
 
 /** `type B as C` brings C. */
 function nameOf(imported: string): string {
-  return imported.trim().replace(/^type /, '').replace(/^.* as /, '');
+  return imported
+    .trim()
+    .replace(/^type /, '')
+    .replace(/^.* as /, '');
 }
 
 function asComment({ task, lines }: Left): string {

@@ -31,7 +31,11 @@ export async function stepsToKeep(root: string, from: string): Promise<number> {
   const lastPassing = here.findLastIndex((score = 0) => score >= CAUGHT_UP) + 1;
   if (kept === 0 || kept >= lastPassing) return kept;
 
-  const mixed = await scoresWith(root, from, STEPS.filter((_, i) => i < kept || there[i] === undefined));
+  const mixed = await scoresWith(
+    root,
+    from,
+    STEPS.filter((_, i) => i < kept || there[i] === undefined),
+  );
   const isBroken = here.some((score = 0, i) => score >= CAUGHT_UP && (mixed[i] ?? 0) < CAUGHT_UP);
   return isBroken ? lastPassing : kept;
 }

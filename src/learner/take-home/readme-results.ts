@@ -27,7 +27,8 @@ export async function portray(code: string, trials: number, waiting: Waiting): P
   const step = STEPS.at(-1)!;
   const request = { step: step.number, code, scenario: standardScenario(step), trace: false };
   const { film, fault } = await record(request, waiting.onBusy);
-  if (film === undefined || fault !== undefined) throw new PortraitError(`the simulation of your code failed: ${fault?.sentence}`);
+  if (film === undefined || fault !== undefined)
+    throw new PortraitError(`the simulation of your code failed: ${fault?.sentence}`);
   return { picture: movingSvg(film, { round: eventfulRound(film) }), figures: await figures(code, trials, waiting) };
 }
 

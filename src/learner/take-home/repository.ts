@@ -28,7 +28,14 @@ export function commitAll(folder: string): Committed {
   }
   try {
     // Nobody is there to type the password of a key, and hooks of other repositories have no say here.
-    git('commit', '--quiet', '--no-gpg-sign', '--no-verify', '--message', 'Add the gossip library from the Rumor Has It workshop');
+    git(
+      'commit',
+      '--quiet',
+      '--no-gpg-sign',
+      '--no-verify',
+      '--message',
+      'Add the gossip library from the Rumor Has It workshop',
+    );
     return 'done';
   } catch {
     return 'nameless';
@@ -89,7 +96,12 @@ export async function writeRepository({ root, folder, own, trials, ...waiting }:
     for (const [name, text] of Object.entries(HIDDEN)) write(name, text);
     const { picture, figures } = await portray(join(folder, 'steps'), trials, waiting);
     write('run.svg', picture);
-    write('README.md', given('README.md').replace('{{whose}}', whose(own)).replace('{{figures}}', () => figures));
+    write(
+      'README.md',
+      given('README.md')
+        .replace('{{whose}}', whose(own))
+        .replace('{{figures}}', () => figures),
+    );
   } catch (error) {
     cleanUp();
     throw error;
@@ -112,7 +124,13 @@ function atTheTop(text: string, name: string): string {
 /** The name of the folder, as far as npm takes it for a package. */
 function packageName(folder: string): string {
   const name = basename(folder).normalize('NFKD').toLowerCase();
-  return name.replace(/\p{M}+/gu, '').replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '').slice(0, 100) || MODEL;
+  return (
+    name
+      .replace(/\p{M}+/gu, '')
+      .replace(/[^a-z0-9]+/g, '-')
+      .replace(/^-|-$/g, '')
+      .slice(0, 100) || MODEL
+  );
 }
 
 /** A sentence about the steps that come from the reference. */

@@ -16,7 +16,8 @@ const WIDTHS = [3, 12, 10, 14, 10];
 export function figureLines({ rows }: LabTable, trials: number, columns = Infinity): Line[] {
   const cells = (texts: readonly string[]): string => texts.map((text, i) => text.padStart(WIDTHS[i]!)).join('');
   const share = (value = 0): string => `${short(value * 100, 2)} %`;
-  const about = `Each row is the average of ${trials} runs of your code on ${POPULATION} nodes. ` +
+  const about =
+    `Each row is the average of ${trials} runs of your code on ${POPULATION} nodes. ` +
     'Run node rumor lab for the full tables.';
   return [
     line('  Your results compared with Demers et al. (1987)', 'bold'),

@@ -10,9 +10,11 @@ export function copyFolder(from: string, to: string, isWanted: (name: string) =>
 
 /** All files in a folder and below it, also behind links, as relative paths with slashes. */
 export function filesBelow(folder: string): string[] {
-  return readdirSync(folder).filter((name) => !NOBODYS.test(name)).flatMap((name) => {
-    const entry = statSync(join(folder, name), { throwIfNoEntry: false });
-    if (entry?.isDirectory()) return filesBelow(join(folder, name)).map((file) => `${name}/${file}`);
-    return entry?.isFile() ? [name] : [];
-  });
+  return readdirSync(folder)
+    .filter((name) => !NOBODYS.test(name))
+    .flatMap((name) => {
+      const entry = statSync(join(folder, name), { throwIfNoEntry: false });
+      if (entry?.isDirectory()) return filesBelow(join(folder, name)).map((file) => `${name}/${file}`);
+      return entry?.isFile() ? [name] : [];
+    });
 }

@@ -41,7 +41,9 @@ export function decodeAsSaved(bytes: Uint8Array): string {
 /** The same for a file that two editors may have written to: a line in a code page does not spoil those in UTF-8. */
 export function decodeByLine(bytes: Uint8Array): string {
   if (encodingOf(bytes) !== 'windows-1252') return decode(bytes);
-  const lines = Buffer.from(bytes).toString('latin1').split(/\r\n?|\n/);
+  const lines = Buffer.from(bytes)
+    .toString('latin1')
+    .split(/\r\n?|\n/);
   return lines.map((line) => (/[\x80-\xff]/.test(line) ? decode(Buffer.from(line, 'latin1')) : line)).join('\n');
 }
 

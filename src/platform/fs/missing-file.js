@@ -25,7 +25,11 @@ export function tellMisnamed(root, file) {
 
 /** A name without the ending that Notepad or TextEdit adds, and with one spelling of its own. @param {string} name */
 function plain(name) {
-  return name.toLowerCase().replace(/\.(txt|rtf)$/, '').replace(/\.htm$/, '.html').replace(/\.[mc]?[jt]sx?$/, '.ts');
+  return name
+    .toLowerCase()
+    .replace(/\.(txt|rtf)$/, '')
+    .replace(/\.htm$/, '.html')
+    .replace(/\.[mc]?[jt]sx?$/, '.ts');
 }
 
 /** @param {string} root @param {string} file */

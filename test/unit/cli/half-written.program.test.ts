@@ -40,7 +40,10 @@ test('a half-written step is played with its helpers, also those beside steps/',
   expect((await rumor(['play', '4', '--plain'], {}, root)).code).toBe(0);
 });
 
-test.each([['--alone', '2'], ['127.0.0.1', 'words']])('without solutions, room %s %s says so', async (...args) => {
+test.each([
+  ['--alone', '2'],
+  ['127.0.0.1', 'words'],
+])('without solutions, room %s %s says so', async (...args) => {
   const root = workshopCopy();
   rmSync(join(root, 'solutions/05-failure-detection'), { recursive: true });
   const sentence = expect.stringMatching(/^.*solution.*\n$/);

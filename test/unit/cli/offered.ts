@@ -37,7 +37,10 @@ function exports(root: string): string[] {
 /** Of `<gossip-sim>`, as docs/slides.md lists them. */
 function attributes(root: string): string[] {
   const table = read(root, 'docs/slides.md').split('| attribute | meaning |')[1]!.split('\n\n')[0]!;
-  const cells = table.split('\n').filter((row) => row.startsWith('| `')).map((row) => row.split('|')[1]!);
+  const cells = table
+    .split('\n')
+    .filter((row) => row.startsWith('| `'))
+    .map((row) => row.split('|')[1]!);
   return cells.flatMap((cell) => [...cell.matchAll(/`([\w-]+)`/g)].map(([, name]) => `<gossip-sim ${name}>`));
 }
 

@@ -15,10 +15,12 @@ const LEFT_OUT = '…';
 
 /** What a document quotes: a command after `$ `, and lines that it prints. A block may hold several. */
 export function quotesIn(document: Document): Fence[] {
-  return document.fences.filter(({ language }) => language === 'console').flatMap(({ language, line, lines }) => {
-    const starts = lines.flatMap((text, i) => (i === 0 || text.startsWith('$ ') ? [i] : []));
-    return starts.map((start, i) => ({ language, line: line + start, lines: lines.slice(start, starts[i + 1]) }));
-  });
+  return document.fences
+    .filter(({ language }) => language === 'console')
+    .flatMap(({ language, line, lines }) => {
+      const starts = lines.flatMap((text, i) => (i === 0 || text.startsWith('$ ') ? [i] : []));
+      return starts.map((start, i) => ({ language, line: line + start, lines: lines.slice(start, starts[i + 1]) }));
+    });
 }
 
 /** Does each program still print what the document quotes? */
@@ -111,7 +113,11 @@ export function compareQuote(quoted: readonly string[], printed: readonly string
 
 /** The lines that a quoted one may stand for. */
 function patternOf(quoted: string): RegExp {
-  return new RegExp(`^${partsOf(quoted).map((part, i) => (i % 2 === 0 ? escaped(part) : '.*')).join('')}$`);
+  return new RegExp(
+    `^${partsOf(quoted)
+      .map((part, i) => (i % 2 === 0 ? escaped(part) : '.*'))
+      .join('')}$`,
+  );
 }
 
 /** The quoted line with the numbers of the printed one; undefined if more than numbers differs. */

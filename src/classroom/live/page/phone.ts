@@ -102,9 +102,7 @@ function tellBeliefs(node: StoringNode): void {
     (each) => !each.startsWith('0'),
   );
   byId('said').textContent =
-    others < 1
-      ? 'Joining …'
-      : `You are a node. Known peers: ${others} (${doubts.join(', ') || 'all alive'}).`;
+    others < 1 ? 'Joining …' : `You are a node. Known peers: ${others} (${doubts.join(', ') || 'all alive'}).`;
 }
 
 function ask({ question }: Notice, guest: Guest): void {

@@ -5,8 +5,7 @@ import type { Broken, Promised } from './invariant.ts';
 import { livingFor, nodes } from './words.ts';
 
 export const asks: Promised = {
-  sentence:
-    'Each round, a node pings one live peer. If no ack arrives in time, it starts an indirect probe.',
+  sentence: 'Each round, a node pings one live peer. If no ack arrives in time, it starts an indirect probe.',
   since: 5,
   isAboutTalk: true,
   broken(now, given) {

@@ -83,8 +83,7 @@ function same(one: unknown, other: unknown, seen: Map<unknown, unknown>): boolea
       return false;
   }
   const [keys, others] = [Object.keys(one), Object.keys(other)];
-  if (keys.length !== others.length || (Array.isArray(one) && one.length !== (other as unknown[]).length))
-    return false;
+  if (keys.length !== others.length || (Array.isArray(one) && one.length !== (other as unknown[]).length)) return false;
   return keys.every(
     (key) =>
       Object.hasOwn(other, key) &&

@@ -30,7 +30,12 @@ test('a connection that has gone silent is made anew, under the same name', asyn
   const network = createServer((near) => {
     const far = connect(relay.port, place.host);
     for (const end of [near, far]) end.on('error', () => undefined).unref();
-    if (isFirst) for (const [from, to] of [[near, far], [far, near]]) from!.once('data', (piece) => to!.write(piece));
+    if (isFirst)
+      for (const [from, to] of [
+        [near, far],
+        [far, near],
+      ])
+        from!.once('data', (piece) => to!.write(piece));
     else near.pipe(far).pipe(near);
     isFirst = false;
   }).listen(0, place.host);

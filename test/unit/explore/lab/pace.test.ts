@@ -5,7 +5,10 @@ import { paceTeller } from '../../../../src/explore/lab/pace.ts';
 function toldIn(seconds: number): string[] {
   const told: string[] = [];
   let second = 0;
-  const hear = paceTeller((time) => told.push(`${second}: ${time}`), () => 1000 * second);
+  const hear = paceTeller(
+    (time) => told.push(`${second}: ${time}`),
+    () => 1000 * second,
+  );
   for (; second < seconds; second++) hear({ type: 'playing', share: second / seconds });
   return told;
 }

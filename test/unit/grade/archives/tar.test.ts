@@ -16,7 +16,13 @@ test('a tar file of the oldest format, v7, is known by its checksum', () => {
   tar.write('push.ts');
   tar.write('2', 124);
   tar.write(' '.repeat(8), 148);
-  tar.write(`${tar.reduce((sum, byte) => sum + byte).toString(8).padStart(6, '0')}\0`, 148);
+  tar.write(
+    `${tar
+      .reduce((sum, byte) => sum + byte)
+      .toString(8)
+      .padStart(6, '0')}\0`,
+    148,
+  );
   tar.write('ok', 512);
   expect(tarEntries(tar, 1e6).map(({ name, bytes }) => [name, String(bytes(9))])).toEqual([['push.ts', 'ok']]);
   tar.write('q');

@@ -104,9 +104,7 @@ test.each([
   const { rows } = tableIn(bytes);
   const { from, to } = rows[1]![2]!;
   const before = bytes.toString(encoding);
-  expect(filled.bytes.toString(encoding)).toBe(
-    before.slice(0, from) + written.replaceAll('"', '') + before.slice(to),
-  );
+  expect(filled.bytes.toString(encoding)).toBe(before.slice(0, from) + written.replaceAll('"', '') + before.slice(to));
 });
 
 test('a name with a comma is not listed as two people', () => {
@@ -168,8 +166,7 @@ test('a second hand-in does not go to a namesake whose row is still free', () =>
 test('a name may be hidden, changed, or spelled without its accents', () => {
   const withId = ['Participant 13', 'Jürgen Married', 'mllerjrgen'].map((name) => from('moodle', name, '13'));
   const byName = ['monday/Jürgen Müller', 'jurgen-muller', 'Mueller_Juergen'].map((name) => person(name, 1));
-  for (const who of [...withId, ...byName])
-    expect(filledIn(MOODLE, 'Grade', who)).toEqual(['Participant 13']);
+  for (const who of [...withId, ...byName]) expect(filledIn(MOODLE, 'Grade', who)).toEqual(['Participant 13']);
 });
 
 test("Excel's sep= line and empty rows are nobody, and points that are replaced are told", () => {

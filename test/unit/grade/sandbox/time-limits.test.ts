@@ -1,7 +1,10 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { watch } from '../../../../src/grade/sandbox/time-limits.ts';
 
-vi.mock('../../../../src/grade/sandbox/isolation.ts', () => ({ usageOf: () => ({ cpu: 0, megabytes: 1 }), MEGABYTES_IN_ALL: 100 }));
+vi.mock('../../../../src/grade/sandbox/isolation.ts', () => ({
+  usageOf: () => ({ cpu: 0, megabytes: 1 }),
+  MEGABYTES_IN_ALL: 100,
+}));
 
 test('a pause of the grader does not count against the code, and waiting does', () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'Date'] });

@@ -46,7 +46,14 @@ test('numbers in names are sorted as numbers, and capitals among the other lette
 });
 
 function judged(text: string, helper = ''): ReturnType<typeof judge> {
-  return judge(bench, { name: 'ann', path: 'ann', files: new Map([[FILE, text], [`${step.folder}/my.ts`, helper]]) });
+  return judge(bench, {
+    name: 'ann',
+    path: 'ann',
+    files: new Map([
+      [FILE, text],
+      [`${step.folder}/my.ts`, helper],
+    ]),
+  });
 }
 
 test('a step that imports from solutions/ is not their own, through a helper either', async () => {
@@ -65,7 +72,7 @@ test('what people debug with runs, as it does in the loop', async () => {
   expect((await judged(lines + ownOf(step))).total).toBe(10);
 });
 
-test.each(["import '../../util.ts';", 'await 0;', "Buffer.alloc(1);", "import { types } from 'util'; types.a;"])(
+test.each(["import '../../util.ts';", 'await 0;', 'Buffer.alloc(1);', "import { types } from 'util'; types.a;"])(
   'what only Node can run is no 0: %s',
   async (line) => {
     const { total, note } = await judged(line + ownOf(step));

@@ -275,11 +275,20 @@ test('a class that is sorted by step has a row for each person', () => {
     expect(rowsIn(written(tree))).toEqual(expected);
     expect(rowsIn(join(written({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual(expected);
   };
-  expectSorted(sortedBy((step, who, file) => `${step}/${who}/${file}`), rows);
-  expectSorted(sortedBy((step, who) => `${step}/${who}.ts`), rows);
+  expectSorted(
+    sortedBy((step, who, file) => `${step}/${who}/${file}`),
+    rows,
+  );
+  expectSorted(
+    sortedBy((step, who) => `${step}/${who}.ts`),
+    rows,
+  );
   const ids = { ann: '71', bob: '72', cid: '73' };
   const canvas = sortedBy((step, who, file) => `${step}/${who}_${ids[who as 'ann']}_9${step.slice(0, 2)}_${file}`);
-  expectSorted(canvas, Object.entries(ids).map(([who, id]) => [who, id, who]));
+  expectSorted(
+    canvas,
+    Object.entries(ids).map(([who, id]) => [who, id, who]),
+  );
 });
 
 test('an export that was downloaded twice has each person once, as they are in the later one', () => {

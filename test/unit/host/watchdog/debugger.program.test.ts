@@ -5,8 +5,9 @@ import { solutionsWith } from '../../support/code-folder.ts';
 test('code that stands still under a debugger is not stopped', async () => {
   // Longer than code may wait otherwise.
   const pause = 'let pause = 13_000;\nconst word = new Int32Array(new SharedArrayBuffer(4));';
-  const code = solutionsWith('01-peer-selection/select-peers.ts', (text) =>
-    `${pause}\n${text.replace('const others =', 'Atomics.wait(word, 0, 0, pause);\npause = 0;\n$&')}`,
+  const code = solutionsWith(
+    '01-peer-selection/select-peers.ts',
+    (text) => `${pause}\n${text.replace('const others =', 'Atomics.wait(word, 0, 0, pause);\npause = 0;\n$&')}`,
   );
   const played = await rumor(['play', '1', '--code', code, '--plain'], { NODE_OPTIONS: '--inspect=127.0.0.1:0' });
   expect(played.code, played.stdout + played.stderr).toBe(0);

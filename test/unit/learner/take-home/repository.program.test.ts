@@ -110,7 +110,9 @@ test('who has another secret is not heard', async () => {
 
 test('what cannot be sent is refused where it is set', async () => {
   const anna = await start('anna', []);
-  expect(() => anna.set('load', 5 as unknown as string)).toThrow('load: the value must be a string; use JSON.stringify');
+  expect(() => anna.set('load', 5 as unknown as string)).toThrow(
+    'load: the value must be a string; use JSON.stringify',
+  );
   expect(() => anna.set('load', 'x'.repeat(1_001))).toThrow('load: a value has at most 1,000 characters');
   expect(() => anna.set('name/7', 'ben')).toThrow('this key is reserved for membership');
   await expect(start('ben', ['7001'])).rejects.toThrow('invalid seed 7001');

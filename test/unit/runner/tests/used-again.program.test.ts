@@ -32,7 +32,10 @@ describe('a child that has loaded and run in what no save changes', () => {
   test('can load all of it where no test is under way', () => {
     const folders = ['src/sim', 'test/support'].map((folder) => join(ROOT, folder));
     const isCode = (name: string): boolean => name.endsWith('.ts');
-    const filesIn = (folder: string): string[] => readdirSync(folder).filter(isCode).map((name) => join(folder, name));
+    const filesIn = (folder: string): string[] =>
+      readdirSync(folder)
+        .filter(isCode)
+        .map((name) => join(folder, name));
     const files = folders.flatMap(filesIn).map((file) => pathToFileURL(file).href);
     const program = `for (const file of ${JSON.stringify(files)}) await import(file);`;
     const args = ['--import', 'tsx', '--input-type=module', '--eval', program];
