@@ -1,8 +1,6 @@
 import { relative } from 'node:path';
 import { lostPictures } from '../../classroom/deck/lost-pictures.ts';
-import { solutionOf } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { STEPS } from '../../course/content/steps.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { BLOCKED_PORTS } from '../arguments/browser-ports.ts';
 
@@ -35,8 +33,6 @@ async function run({ positionals, text, wholeNumber }: Arguments): Promise<numbe
   const path = text('path');
   if (path !== undefined && what !== 'pdf') throw new UsageError(`--path applies only to slides pdf; in a browser, add ?path=${path} to the URL`);
   if (path !== undefined && !PATHS.includes(path)) throw new UsageError(`--path ${path}: expected one of ${PATHS.join(', ')}`);
-  // The pictures run the solutions. Read from inside Vite, a missing one would end in Vite's words.
-  for (const step of STEPS) solutionOf(ROOT, step);
   for (const sentence of lostPictures(ROOT)) process.stderr.write(`${sentence}\n`);
   if (what === 'serve') return serveUntilStopped(port);
   return what === 'build' ? build() : print(path ?? 'half');

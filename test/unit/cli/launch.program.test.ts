@@ -408,7 +408,7 @@ test.skipIf(process.platform === 'win32')('bench names a blocked esbuild, also w
   expect(stderr).toMatch(/^A program in node_modules was blocked.*\n$/);
 });
 
-test.each(['verify', 'reset 2', 'slides build'])('without solutions, %s says whom to ask', async (command) => {
+test.each(['verify', 'reset 2'])('without solutions, %s says whom to ask', async (command) => {
   const root = workshopCopy();
   rmSync(join(root, 'solutions'), { recursive: true });
   const { stderr } = await rumor(command.split(' '), {}, root);
