@@ -25,5 +25,5 @@ test('in a pipe, a learner is told where they are, hinted, and brought back', as
   expect((await run('undo', '--list')).stdout).toMatch(/before catch-up to step 3 +<- next undo\n +steps\/02-push[^]+before catch-up to step 2\n/);
   expect((await run('undo')).stdout).toMatch(/02-push\/push\.ts is restored from [^]+; run node rumor undo \S+ to restore it\./);
   expect((await run('undo')).stdout).toContain('01-peer-selection/select-peers.ts is restored from');
-  expect((await run('undo')).stderr).toMatch(/every backup has been brought back already/);
+  expect((await run('undo')).stderr).toMatch(/every backup has already been restored/);
 });
