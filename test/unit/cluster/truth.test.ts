@@ -22,7 +22,7 @@ test('asks nobody to know of who went before it came', () => {
 test('says who is unknown, and about whom somebody is wrong', () => {
   expect(errorsOf(0, mind([about(2), RUMOR], []), TRUTH)).toEqual(['has not discovered member 1', 'considers member 2 alive, but it is down']);
   expect(errorsOf(0, mind([about(1), about(2), RUMOR], [[1, 'dead'], [2, 'suspect']]), TRUTH)).toEqual(['considers member 1 dead, but it is alive', 'considers member 2 suspect, but it is down']);
-  expect(errorsOf(0, mind([about(1), RUMOR], [[1, 'suspect']]), TRUTH)).toEqual(['believes 1 suspect, but it is alive']);
+  expect(errorsOf(0, mind([about(1), RUMOR], [[1, 'suspect']]), TRUTH)).toEqual(['considers member 1 suspect, but it is alive']);
 });
 
 test('says what is known in place of what was written', () => {
