@@ -28,7 +28,7 @@ const GROUPS: readonly Group[] = [
       ['doctor', 'check that this machine is ready'],
       ['update', 'update the starter code around your gaps'],
       ['hunt 4, liar 4', 'search your step 4 for bugs, or diagnose one that we hid'],
-      ['cluster', 'run step 08 as real processes over UDP'],
+      ['cluster, serf', 'run real processes over UDP; join a HashiCorp Serf cluster'],
       ['take-home ../mine', 'export your steps as a standalone library'],
       ['hand-in ann', 'test your steps and create ann.zip to submit'],
     ],

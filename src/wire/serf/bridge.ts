@@ -1,0 +1,197 @@
+import type { CreateNode, GossipEvent, GossipNode, Message, NodeId, NodeSetup, Random } from '../../gossip/types.ts';
+import { NodeCaller } from '../../host/node/validate-effects.ts';
+import type { Address } from '../transport.ts';
+import { decodePacket, encodeIntent, encodePackets } from './codec.ts';
+import type { ClusterState, Identity, MemberRecord, WireMessage } from './codec.ts';
+import { addressOf, Directory, keyOf, SELF, toUpdate } from './directory.ts';
+
+/** memberlist's LAN defaults, where step 06 has an equivalent. The last three belong to step 07 and are unused. */
+const SETTINGS: Omit<NodeSetup, 'id' | 'members' | 'random'> = {
+  fanout: 3,
+  k: 6,
+  decay: 'feedback-counter',
+  pingTimeout: 500,
+  proxies: 3,
+  probeOrder: 'round-robin',
+  suspicionTimeout: 4500,
+  repairEvery: 30,
+  graceRounds: 30,
+  budget: Infinity,
+};
+const MAX_PENDING_PINGS = 1024;
+
+/** The messages of steps 05 and 06. Which fields are present depends on `type`. */
+interface StepMessage extends Message {
+  readonly seq?: number;
+  readonly origin?: NodeId;
+  readonly target?: NodeId;
+}
+
+export interface BridgeOptions {
+  readonly createNode: CreateNode;
+  readonly self: Identity;
+  readonly random: Random;
+  send(to: Address, packet: Uint8Array): void;
+  after(milliseconds: number, callback: () => void): void;
+}
+
+/** Makes an unchanged step 06 node speak memberlist's protocol. It does no I/O, and throws if the node does. */
+export class SerfBridge {
+  readonly #options: BridgeOptions;
+  readonly #directory: Directory;
+  readonly #caller: NodeCaller<StepMessage>;
+  readonly #node: GossipNode<StepMessage>;
+  /** memberlist's acks have no `origin`, so outgoing pings are renumbered and their acks looked up here. */
+  readonly #pendingAcks = new Map<number, StepMessage>();
+  #sequence = 0;
+  #lamportTime = 0;
+
+  constructor(options: BridgeOptions) {
+    this.#options = options;
+    this.#directory = new Directory(options.self);
+    this.#caller = new NodeCaller<StepMessage>({
+      round: undefined,
+      isPeer: (_from, to) => typeof to === 'number' && to !== SELF && this.#directory.get(to) !== undefined,
+      peersOf: () => 'another member of the cluster',
+      haveMembersChanged: () => false,
+      send: (_from, to, message) => this.#send(to, message),
+      startTimer: (_node, id, after) => options.after(after, () => this.#dispatch({ type: 'timer', id })),
+    });
+    const setup = { ...SETTINGS, id: SELF, members: [SELF], random: options.random };
+    this.#node = this.#caller.create(options.createNode, setup);
+    // memberlist ignores a new member in incarnation 0.
+    this.#caller.write(SELF, this.#node, toUpdate(SELF, 1, 'alive'));
+  }
+
+  /** The node's current view of the cluster, itself first. */
+  members(): MemberRecord[] {
+    return this.#directory.ids().flatMap((id) => {
+      const update = this.#node.read(keyOf(id));
+      return (update && this.#directory.toRecord(update)) ?? [];
+    });
+  }
+
+  startRound(): void {
+    this.#dispatch({ type: 'round' });
+  }
+
+  receive(from: Address, packet: Uint8Array): void {
+    for (const message of decodePacket(packet)) this.#receiveMessage(from, message);
+  }
+
+  /** Merges a push-pull. As in memberlist, a reported death counts only as a suspicion, which can be refuted. */
+  merge({ members, lamportTime }: ClusterState): void {
+    this.#lamportTime = Math.max(this.#lamportTime, lamportTime);
+    for (const member of members) this.#learn(member.status === 'dead' ? { ...member, status: 'suspect' } : member);
+  }
+
+  announce(intent: 'join' | 'leave'): void {
+    const [self, ...peers] = this.members();
+    if (self === undefined) return;
+    this.#lamportTime++;
+    const packets = [
+      encodeIntent(intent, self.Node, this.#lamportTime),
+      ...encodePackets([this.#toMessage({ ...self, status: intent === 'join' ? 'alive' : 'left' })]),
+    ];
+    for (const peer of peers.filter(({ status }) => status === 'alive')) this.#transmit(addressOf(peer), packets);
+  }
+
+  #receiveMessage(address: Address, message: WireMessage): void {
+    switch (message.type) {
+      case 'alive': {
+        const { type, ...record } = message;
+        return this.#learn({ ...record, status: type });
+      }
+      case 'suspect':
+      case 'dead': {
+        const id = this.#directory.idOf(message.Node);
+        if (id === undefined) return;
+        const status = message.type === 'dead' && message.From === message.Node ? 'left' : message.type;
+        return this.#learn({ ...this.#directory.get(id)!, Incarnation: message.Incarnation, status });
+      }
+      default:
+        return this.#receiveProbe(address, message);
+    }
+  }
+
+  #receiveProbe(address: Address, message: Extract<WireMessage, { SeqNo: number }>): void {
+    const from = this.#directory.idAt(address);
+    const seq = message.SeqNo;
+    // A ping for another name was meant for a previous owner of this address.
+    if (from === SELF || (message.type === 'ping' && message.Node !== this.#options.self.Node)) return;
+
+    if (from === undefined) {
+      // A new member can probe this node before the news of its join arrives.
+      if (message.type === 'ping') this.#transmit(address, encodePackets([{ type: 'ack', SeqNo: seq }]));
+    } else if (message.type === 'ping') {
+      this.#deliver(from, { type: 'ping', seq, origin: from });
+    } else if (message.type === 'ping-req') {
+      const target = this.#directory.idOf(message.Node);
+      if (target !== undefined && target !== SELF) this.#deliver(from, { type: 'ping-req', seq, target });
+    } else {
+      const ack = this.#pendingAcks.get(seq);
+      if (ack !== undefined) this.#deliver(from, { ...ack });
+    }
+  }
+
+  #learn(record: MemberRecord): void {
+    let id = this.#directory.idOf(record.Node);
+    if (record.status === 'alive') id ??= this.#directory.add(record);
+    if (id === undefined) return;
+    const update = toUpdate(id, record.Incarnation, record.status);
+    if (update.version <= (this.#node.read(update.key)?.version ?? 0)) return;
+    this.#directory.replace(id, record);
+    this.#caller.write(SELF, this.#node, update);
+  }
+
+  #send(to: NodeId, message: StepMessage): void {
+    const peer = this.#directory.get(to)!;
+    const updates = message.updates ?? [];
+    const records = updates.flatMap((update) => this.#directory.toRecord(update) ?? []);
+    const messages = [...records.map((record) => this.#toMessage(record)), ...this.#toProbe(peer, message)];
+    this.#transmit(addressOf(peer), encodePackets(messages));
+
+    if (message.type !== 'push') return;
+    // memberlist sends no feedback. Counting every push as redundant turns `k` into its retransmit limit.
+    for (const { key, version, writer } of updates) {
+      const feedback = { type: 'feedback', key, version, writer, news: false };
+      this.#options.after(0, () => this.#deliver(to, feedback));
+    }
+  }
+
+  #toProbe(peer: Identity, { type, seq = 0, origin = SELF, target }: StepMessage): WireMessage[] {
+    if (type === 'ack') return [{ type, SeqNo: seq }];
+    if (type === 'ping') return [{ type, SeqNo: this.#expectAck(seq, origin), Node: peer.Node }];
+    const probed = target === undefined ? undefined : this.#directory.get(target);
+    if (type !== 'ping-req' || probed === undefined) return [];
+    return [{ type, SeqNo: this.#expectAck(seq, SELF), Node: probed.Node, Target: probed.Addr, Port: probed.Port }];
+  }
+
+  #toMessage({ status, ...record }: MemberRecord): WireMessage {
+    if (status === 'alive') return { type: 'alive', ...record };
+    const { Node, Incarnation } = record;
+    // A death reported by the member itself is a graceful leave.
+    if (status === 'left') return { type: 'dead', Node, Incarnation, From: Node };
+    return { type: status, Node, Incarnation, From: this.#options.self.Node };
+  }
+
+  #expectAck(seq: number, origin: NodeId): number {
+    this.#sequence++;
+    this.#pendingAcks.set(this.#sequence, { type: 'ack', seq, origin });
+    this.#pendingAcks.delete(this.#sequence - MAX_PENDING_PINGS);
+    return this.#sequence;
+  }
+
+  #transmit(address: Address | undefined, packets: readonly Uint8Array[]): void {
+    if (address === undefined) return;
+    for (const packet of packets) this.#options.send(address, packet);
+  }
+
+  #deliver(from: NodeId, message: StepMessage): void {
+    this.#dispatch({ type: 'message', from, message });
+  }
+
+  #dispatch(event: GossipEvent<StepMessage>): void {
+    this.#caller.carryOut(SELF, event, this.#caller.handle(SELF, this.#node, event));
+  }
+}
