@@ -35,7 +35,7 @@ export function readScript(text: string, rounds: number, nodes: number): Deed[] 
 function refuseStrangers(deeds: readonly Deed[], nodes: number): void {
   let known = nodes;
   const refuse = (deed: Deed, id: NodeId, allowed: string): never => {
-    throw new ScriptError(`--script: ${deed.do} in round ${deed.round} names member ${id}; allowed: ${allowed}`);
+    throw new ScriptError(`--script: ${deed.do} in round ${deed.round} names member ${id}; expected ${allowed}`);
   };
   for (const deed of deeds) {
     if (deed.do === 'start') {
@@ -54,8 +54,8 @@ function readDeed(text: string, rounds: number): Deed[] {
   if (/@[\d-]+,? *[a-z]+ /.test(text)) refuse('contains several actions: separate them with semicolons');
   const [, word, what, from, until] = /^(\w+)\s+(.+)@(\d+)(?:-(\d+))?$/.exec(text) ?? refuse(`is not an action; examples: ${FORMS}`);
   const [round, end] = [Number(from), until === undefined ? undefined : Number(until)];
-  if (round < 1 || round > rounds) refuse(`happens in round ${round}; allowed: 1 to ${rounds}`);
-  if (end !== undefined && (end <= round || end > rounds)) refuse(`ends in round ${end}; allowed: ${round + 1} to ${rounds}`);
+  if (round < 1 || round > rounds) refuse(`happens in round ${round}; expected 1 to ${rounds}`);
+  if (end !== undefined && (end <= round || end > rounds)) refuse(`ends in round ${end}; expected ${round + 1} to ${rounds}`);
   const id = (): NodeId => (/^\d+$/.test(what!) ? Number(what) : refuse(`needs a member ID, but ${JSON.stringify(what)} is not an integer`));
   const once = (deed: Deed): Deed[] => (end === undefined ? [deed] : refuse(`takes a single round, not a range: ${word} ${what}@${round}`));
   const lasting = (deed: Deed, after: Deed): Deed[] => (end === undefined ? [deed] : [deed, after]);
@@ -78,7 +78,7 @@ function readDeed(text: string, rounds: number): Deed[] {
     }
     case 'loss': {
       const share = Number(what);
-      if (!(share >= 0 && share < 1)) refuse('is not a valid loss rate; allowed: at least 0 and less than 1');
+      if (!(share >= 0 && share < 1)) refuse('is not a valid loss rate; expected at least 0 and less than 1');
       return lasting({ do: 'loss', share, round }, { do: 'loss', share: 0, round: after });
     }
     default:

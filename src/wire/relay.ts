@@ -88,7 +88,7 @@ export interface RelayedOptions extends RelaySetup {
 export async function openRelayed(options: RelayedOptions): Promise<Transport> {
   const { host, port, name, beat = BEAT, onClosed = () => {} } = options;
   const where = `the relay at ${host}:${port}`;
-  if (name === '' || Buffer.byteLength(name) > LONGEST_NAME) throw new SocketError(`${JSON.stringify(name)} is not a valid name for ${where}; allowed: 1 to ${LONGEST_NAME} bytes`);
+  if (name === '' || Buffer.byteLength(name) > LONGEST_NAME) throw new SocketError(`${JSON.stringify(name)} is not a valid name for ${where}; expected 1 to ${LONGEST_NAME} bytes`);
   const socket = connect({ host, port, noDelay: true });
   let listener: Listener = () => {};
   let closed = false;

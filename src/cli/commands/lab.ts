@@ -140,7 +140,7 @@ function tellTrouble({ fault, printed }: Pick<LabResult, 'fault' | 'printed'>): 
 function decaysOf(text: string | undefined): readonly Decay[] {
   if (text === undefined) return TABLES.map(({ decay }) => decay);
   const decay = DECAYS.find((each) => each === text);
-  if (decay === undefined) throw new UsageError(`--decay ${text}; allowed: one of ${DECAYS.join(', ')}`);
+  if (decay === undefined) throw new UsageError(`--decay ${text}; expected one of ${DECAYS.join(', ')}`);
   return [decay];
 }
 

@@ -172,7 +172,7 @@ test('a member whose code fails is named, and counts as an error to the end', as
 test('what cannot be played is refused in a sentence', async () => {
   const { code, stderr, stdout } = await rumorHere(['cluster', '--code', 'solutions', '--nodes', '3', '--script', 'kill 3@5']);
   expect([code, stdout]).toEqual([2, '']);
-  expect(stderr).toContain('--script: kill in round 5 names member 3; allowed: 0 to 2, or start it in an earlier round');
+  expect(stderr).toContain('--script: kill in round 5 names member 3; expected 0 to 2, or start it in an earlier round');
   expect(stderr).not.toContain('    at ');
 });
 

@@ -65,7 +65,7 @@ test('pushes that answer pushes are not taken for an endless loop', async () => 
 test.each([
   [['--trials', '0'], '--trials 0: expected an integer from 1 to 100000'],
   [['--seed', 'x'], '--seed x: expected an integer from 0'],
-  [['--decay', 'slow'], '--decay slow; allowed: one of feedback-counter'],
+  [['--decay', 'slow'], '--decay slow; expected one of feedback-counter'],
   [['--code', 'nowhere'], '--code nowhere: no such folder'],
   [['4'], 'unexpected argument "4"'],
 ])('%j is refused in one sentence', async (args, sentence) => {
