@@ -9,6 +9,7 @@ import { Numbering } from './numbering.ts';
 import type { Deed } from './script.ts';
 import type { Truth } from './truth.ts';
 import type { Dropping } from './ipc-messages.ts';
+import type { Failure } from '../host/failure/failure.ts';
 
 export interface ClusterOptions {
   /** The program of a member, ready to be run. */
@@ -31,7 +32,7 @@ export interface ClusterOptions {
   readonly seeds?: readonly string[];
   readonly listener: TraceListener;
   /** A member ended, and nobody had asked for it. */
-  readonly onFailure: (id: NodeId, sentence: string) => void;
+  readonly onFailure: (id: NodeId, sentence: string, failure?: Failure) => void;
   /** A member runs, and has not answered for some rounds. */
   readonly onSilent?: (id: NodeId) => void;
   /** A member drops what arrives, and says why: for the first time. */
@@ -78,11 +79,11 @@ export class Cluster {
         if (said.type === 'left') this.#tell({ type: 'crashed', node: member.id });
       },
       silent: ({ id }) => options.onSilent?.(id),
-      failed: ({ id }, sentence) => {
+      failed: ({ id }, sentence, failure) => {
         this.#failed.add(id);
         this.#tell({ type: 'crashed', node: id });
         this.#opened(id);
-        options.onFailure(id, sentence);
+        options.onFailure(id, sentence, failure);
       },
     });
   }
@@ -200,6 +201,11 @@ export class Cluster {
 
   close(): void {
     this.#nursery.close();
+  }
+
+  /** Whether a member has crashed and has not been restarted. */
+  get hasFailedMember(): boolean {
+    return this.#failed.size > 0;
   }
 
   /** Starts a member, and waits until it listens, or has failed to. */

@@ -3,6 +3,7 @@ import type { TraceEvent } from '../host/node/trace.ts';
 import type { NodeKnobs } from '../sim/knobs.ts';
 import type { Unfit } from '../wire/guard.ts';
 import type { Dropped, Traffic } from '../wire/world.ts';
+import type { Failure } from '../host/failure/failure.ts';
 
 /** What a member, a process with one node in it, is told when it starts. */
 export interface Birth {
@@ -65,4 +66,4 @@ export type Said =
   | { readonly type: 'mind'; readonly mind: Mind }
   | { readonly type: 'dropped'; readonly dropping: Dropping }
   | { readonly type: 'left' }
-  | { readonly type: 'fault'; readonly sentence: string };
+  | { readonly type: 'fault'; readonly sentence: string; readonly failure?: Failure };

@@ -4,8 +4,6 @@ import type { Numbering, OthersBelief } from './numbering.ts';
 import { errorsOf, survivingWrites, type Truth } from './truth.ts';
 import type { Mind } from './ipc-messages.ts';
 
-export const HAS_FAILED = 'has failed';
-
 /** What is known and believed on this machine. */
 export interface Look {
   readonly minds: ReadonlyMap<NodeId, Mind>;
@@ -32,7 +30,7 @@ export async function lookAt(members: readonly Member[], patience: number, numbe
   const all = truthNow();
   const truth = { ...all, written: survivingWrites(all, [...minds.values()]) };
   const isWriteLost = [...all.written].some(([key, update]) => truth.written.get(key) !== update);
-  const failed = (truth.failed ?? []).map((id) => `member ${id} ${HAS_FAILED}`);
+  const failed = (truth.failed ?? []).map((id) => `member ${id} has failed`);
   const silent = members.filter(({ id, state }) => state === 'up' && !minds.has(id)).map(({ id }) => `member ${id} is not responding`);
   const errors = [...minds].flatMap(([id, mind]) => errorsOf(id, mind, truth).map((error) => `member ${id} ${error}`));
   const others = countOthers(divided.map(([, view]) => view.others));

@@ -17,6 +17,8 @@ import { assemble, sayGoodbye, statedAddresses } from './assemble.ts';
 import { loadClusterCode, type ClusterCode } from './code.ts';
 import { lookOn } from './watchdog.ts';
 import type { Birth, Dropping, Order, Said } from './ipc-messages.ts';
+import { classifyTodo } from '../host/failure/failure.ts';
+import { serveMember, reportToParent } from './member-process.ts';
 
 /** How often the parent hears what happened, in milliseconds. */
 const REPORT_EVERY = 100;
@@ -37,9 +39,7 @@ interface Life {
 let life: Life | undefined;
 let events: TraceEvent[] = [];
 
-function say(said: Said, then: () => void = () => {}): void {
-  if (process.connected) process.send!(said, undefined, undefined, then);
-}
+const say = reportToParent<Said>;
 
 async function live(birth: Birth): Promise<void> {
   const { id, seed } = birth;
@@ -134,11 +134,7 @@ function guarded(run: () => void): void {
 
 function die(error: unknown): void {
   const sentence = error instanceof NodeFault || error instanceof SocketError ? error.message : brief(error, 300);
-  say({ type: 'fault', sentence }, () => process.exit(1));
+  say({ type: 'fault', sentence, failure: classifyTodo(sentence) }, () => process.exit(1));
 }
 
-process.on('message', (order: Order) => guarded(() => obey(order)));
-process.on('disconnect', () => process.exit(0));
-process.on('uncaughtException', die);
-// Ctrl-C, and the end of a terminal, go to all its processes; the parent decides what becomes of this one.
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => {});
+serveMember<Order>((order) => guarded(() => obey(order)), die);

@@ -1,14 +1,16 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { join } from 'node:path';
 import type { NodeId } from '../gossip/types.ts';
-import { NEVER_ENDS, WATCHDOG, whenEndless } from './watchdog.ts';
+import { WATCHDOG } from './watchdog.ts';
 import type { Birth, Mind, Order, Said } from './ipc-messages.ts';
+import type { Failure } from '../host/failure/failure.ts';
+import { type MemberFailure, describeMemberFailure } from '../host/failure/describe.ts';
+import { spawnMember } from './member-process.ts';
 
 const HAS_SIGSTOP = process.platform !== 'win32';
 
 /** A member needs a few megabytes. Without a limit, a loop that sends or sets timers fills the machine's memory. */
 const NODE_FLAGS = ['--enable-source-maps', '--max-old-space-size=256'];
-const OUT_OF_MEMORY = 'it ran out of memory, probably in an infinite loop; run node rumor step 8 to find it';
 const STEP_LINE = /\d\d-[\w-]+[\\/][\w-]+\.[jt]s:\d+/;
 /** A watchdog costs some 10 MB, so only the first members of a large cluster get one. */
 const MOST_WATCHED = 16;
@@ -38,7 +40,7 @@ export interface Member {
 export interface MemberEvents {
   said(member: Member, said: Said): void;
   /** It ended, and nobody had asked for it. */
-  failed(member: Member, sentence: string): void;
+  failed(member: Member, sentence: string, failure?: Failure): void;
   /** It runs, and has not answered for some rounds. */
   silent(member: Member): void;
 }
@@ -60,30 +62,29 @@ export class Nursery {
   }
 
   bear(id: NodeId, birth: Birth): Member {
-    const child = fork(this.#program, {
-      stdio: [HAS_SIGSTOP ? 'ignore' : 'pipe', 'pipe', 'pipe', 'ipc', 'pipe'],
-      serialization: 'advanced',
+    let expected = false;
+    let fault: Extract<Said, { type: 'fault' }> | undefined;
+    const { child, exited, send, kill } = spawnMember<Order, Said>(this.#program, {
       execArgv: NODE_FLAGS,
+      stdin: HAS_SIGSTOP ? 'ignore' : 'pipe',
+      output: 'pipe',
+      onReport: (said) => hear(said),
+      onExit: (failure, lastLine) => {
+        this.#children.delete(child);
+        if (child.pid !== undefined && this.#reaper.connected) this.#reaper.send({ gone: child.pid });
+        member.state = 'gone';
+        for (const answer of asked.splice(0)) answer(undefined);
+        if (expected || this.#closed) return;
+        if (fault === undefined) this.#events.failed(member, describeCrash(failure, lastLine), failure);
+        else this.#events.failed(member, fault.sentence, fault.failure);
+      },
     });
-    child.stdin?.on('error', () => {});
     this.#children.add(child);
     if (child.pid !== undefined) this.#reaper.send({ born: child.pid });
-    let expected = false;
-    let sentence: string | undefined;
-    let printed = '';
-    for (const stream of [child.stdout!, child.stderr!]) stream.on('data', (data: Buffer) => (printed = (printed + data.toString()).slice(-2_000)));
-    child.stderr!.on('data', (data: Buffer) => {
-      if (data.includes('heap out of memory')) sentence = OUT_OF_MEMORY;
-    });
-    whenEndless(child, (stack) => {
-      const [place] = STEP_LINE.exec(stack) ?? [];
-      sentence = place === undefined ? NEVER_ENDS : `${NEVER_ENDS} (${place})`;
-      child.kill('SIGKILL');
-    });
     const asked: ((mind: Mind | undefined) => void)[] = [];
     const end = (): void => {
       expected = true;
-      child.kill('SIGKILL');
+      kill();
     };
     const member: Member = {
       id,
@@ -91,7 +92,7 @@ export class Nursery {
       life: birth.life,
       addresses: [],
       state: 'starting',
-      order: (order) => void (child.connected && child.send(order, () => {})),
+      order: send,
       mind: (patience) =>
         new Promise((done) => {
           if (!child.connected || member.state !== 'up') return done(undefined);
@@ -117,28 +118,18 @@ export class Nursery {
         else child.stdin!.write('\n');
         member.state = 'up';
       },
-      ended: new Promise((done) =>
-        child.once('close', (code, signal) => {
-          this.#children.delete(child);
-          if (child.pid !== undefined && this.#reaper.connected) this.#reaper.send({ gone: child.pid });
-          member.state = 'gone';
-          for (const answer of asked.splice(0)) answer(undefined);
-          const tail = printed.trim().split('\n').at(-1) ?? '';
-          if (!expected && !this.#closed) this.#events.failed(member, sentence ?? `its process exited (${signal ?? `exit code ${code}`})${tail === '' ? '' : `: ${tail}`}`);
-          done();
-        }),
-      ),
+      ended: exited,
     };
-    child.on('message', (said: Said) => {
+    const hear = (said: Said): void => {
       if (said.type === 'mind') return asked.shift()?.(said.mind);
-      if (said.type === 'fault') sentence = said.sentence;
+      if (said.type === 'fault') fault = said;
       if (said.type === 'left') expected = true;
       if (said.type === 'open') {
         member.addresses = said.addresses;
         member.state = 'up';
       }
       this.#events.said(member, said);
-    });
+    };
     const watchdog = this.#children.size <= MOST_WATCHED ? WATCHDOG : undefined;
     member.order({ do: 'live', birth: { ...birth, watchdog } });
     return member;
@@ -150,4 +141,11 @@ export class Nursery {
     for (const child of this.#children) child.kill('SIGKILL');
     if (this.#reaper.connected) this.#reaper.disconnect();
   }
+}
+
+function describeCrash(failure: MemberFailure, lastLine: string): string {
+  const sentence = describeMemberFailure(failure);
+  if (failure.kind === 'exited' && lastLine !== '') return `${sentence}: ${lastLine}`;
+  const place = failure.kind === 'blocked' ? STEP_LINE.exec(failure.stack)?.[0] : undefined;
+  return place === undefined ? sentence : `${sentence} (${place})`;
 }

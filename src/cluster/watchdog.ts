@@ -8,7 +8,6 @@ import { Worker } from 'node:worker_threads';
 const FILE = 4;
 /** The program of the second thread. A bundle lies in another folder, and has to be told this path. */
 export const WATCHDOG = join(import.meta.dirname, 'look-on.cjs');
-export const NEVER_ENDS = 'it is stuck in an infinite loop';
 const SIGN_OF_LIFE = 200;
 
 /** Starts a second thread, which reports when this one uses `patience` milliseconds of the processor in one go. */

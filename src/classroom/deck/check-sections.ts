@@ -5,11 +5,11 @@ import type * as Sections from '../../../slides/sections.ts';
 import { readText } from '../../course/content/material.ts';
 import { withoutFences } from '../../course/content/without-fences.js';
 import { plainName } from '../../course/source/misnamed-steps.ts';
-import { conflictIn, hasConflict } from '../../course/source/unreadable.ts';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { encodingOf } from '../../platform/fs/decode.ts';
 import { checkSources } from './check-sources.ts';
 import { DeckError, namesIn, type Tell } from './deck-files.ts';
+import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
 
 const FILE = 'slides/sections.ts';
 const EXAMPLE = "each entry must look like { name: 'push' }, followed by one comma";

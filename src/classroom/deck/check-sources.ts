@@ -1,10 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { transform, type TransformFailure } from 'esbuild';
 import { readText } from '../../course/content/material.ts';
 import { tellMissingFile } from '../../platform/fs/missing-file.js';
-import { conflictIn, hasConflict, isUtf16 } from '../../course/source/unreadable.ts';
 import { DeckError, namesIn, type Tell } from './deck-files.ts';
+import { diagnoseSlideSource } from '../../course/source/diagnose.ts';
+import { describeDiagnosis } from '../../course/source/diagnosis.ts';
 
 const FOLDERS = ['slides', 'slides/element', 'slides/model', 'slides/stage'];
 const NEEDED = ['slides/index.html', 'slides/main.ts', 'slides/sections.ts'];
@@ -26,20 +27,14 @@ function refuseIfMissing(root: string, file: string): void {
 
 async function checkSource(root: string, file: string, tell: Tell): Promise<void> {
   const text = readText(root, file);
-  if (hasConflict(text)) throw new DeckError(`${file} ${conflictIn(text)}`);
-  if (isUtf16(join(root, file))) throw new DeckError(`${file} is encoded as UTF-16: save it as UTF-8`);
-  const lines = readFileSync(join(root, file), 'utf8').split('\n');
-  const odd = lines.findIndex((line) => line.includes('\0') || (!file.endsWith('.css') && line.includes('\uFFFD')));
-  if (odd >= 0) throw new DeckError(`${file}, line ${odd + 1}: invalid UTF-8; retype the line and save as UTF-8`);
+  const diagnosis = diagnoseSlideSource(join(root, file));
+  if (diagnosis !== undefined) throw new DeckError(describeDiagnosis(diagnosis, file));
   if (file.endsWith('.ts')) await checkCode(root, file, text);
   if (file.endsWith('.css')) await checkStyles(file, text, tell);
 }
 
 async function checkCode(root: string, file: string, text: string): Promise<void> {
-  const { code } = await transform(text, { loader: 'ts' }).catch((error: Error & Partial<TransformFailure>) => {
-    const first = error.errors?.[0];
-    throw first?.location ? new DeckError(`${file}, line ${first.location.line}: ${first.text}`) : error;
-  });
+  const { code } = await transform(text, { loader: 'ts' });
   for (const [, imported] of code.matchAll(IMPORT)) refuseIfMissing(root, join(dirname(file), imported!));
 }
 

@@ -1,7 +1,5 @@
-import { fork, type ChildProcess } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { NEVER_ENDS, whenEndless } from '../../cluster/watchdog.ts';
 import { drawFirst } from '../../cluster/numbering.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
 import { solutionIfGiven } from '../../course/content/material.ts';
@@ -13,6 +11,8 @@ import { blame, type Fault } from './blame.ts';
 import { isWhole, mixCode, savedIn, whyNotLoaded, type MixedCode } from './mixed-code.ts';
 import type { Notice } from './notice.ts';
 import type { Beliefs, Birth, Order, Said } from './seat-words.ts';
+import { describeMemberFailure } from '../../host/failure/describe.ts';
+import { type MemberProcess, spawnMember } from '../../cluster/member-process.ts';
 
 export interface AttendSetup extends Pick<Birth, 'host' | 'wall' | 'secret'> {
   readonly name: string;
@@ -47,12 +47,11 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
   const failed = new Set<number>();
   let badge: Badge = { name };
   let mixed: MixedCode;
-  let child: ChildProcess;
+  let child: MemberProcess<Order>;
   let leaving = false;
   let lives = 0;
   let saved = savedIn(code);
 
-  const order = (what: Order): void => void (child.connected && child.send(what, () => {}));
   const begin = (): MixedCode => {
     // A folder of its own each time: Node keeps what it has loaded.
     const here = join(folder, String(lives++));
@@ -62,28 +61,23 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
     child = start({ ...place, id, badge, code: join(here, fileOf(STEPS.at(-1)!)) });
     return mixed;
   };
-  const start = (birth: Birth): ChildProcess => {
-    const born = fork(join(import.meta.dirname, 'seat.ts'), [], {
-      execArgv: ['--import', import.meta.resolve('tsx')],
-      stdio: ['ignore', 'ignore', 'ignore', 'ipc', 'pipe'],
-      serialization: 'advanced',
-    });
+  const start = (birth: Birth): MemberProcess<Order> => {
     let fault: Fault | undefined;
-    whenEndless(born, (stack) => {
-      fault = { sentence: NEVER_ENDS, stack };
-      born.kill('SIGKILL');
+    const started = spawnMember<Order, Said>(join(import.meta.dirname, 'seat.ts'), {
+      execArgv: ['--import', import.meta.resolve('tsx')],
+      onReport(said) {
+        if (said.type === 'notice') onNotice(said.notice);
+        if (said.type === 'beliefs') onBeliefs(said);
+        if (said.type === 'fault') fault = said;
+      },
+      onExit(failure) {
+        if (leaving || started !== child) return;
+        const sentence = describeMemberFailure(failure);
+        replace(failure.kind === 'blocked' ? { sentence, stack: failure.stack } : (fault ?? { sentence }));
+      },
     });
-    born.on('message', (said: Said) => {
-      if (said.type === 'notice') onNotice(said.notice);
-      if (said.type === 'beliefs') onBeliefs(said);
-      if (said.type === 'fault') fault = said;
-    });
-    born.on('close', (exitCode, signal) => {
-      if (leaving || born !== child) return;
-      replace(fault ?? { sentence: `its process exited (${signal ?? `exit code ${exitCode}`})` });
-    });
-    born.send({ birth } satisfies Order);
-    return born;
+    started.send({ birth });
+    return started;
   };
   const replace = (fault: Fault): void => {
     const theirs = [...mixed.own, ...mixed.begun].toSorted((a, b) => a - b);
@@ -113,14 +107,14 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
     if (leaving || (mended.length === 0 && !isFurther)) return;
     const old = child;
     onChanged(`Your node restarted with your code for ${begin().own.join(' ')}.`);
-    old.kill('SIGKILL');
+    old.kill();
   };
 
   removeOld();
   begin();
   setInterval(lookAgain, LOOK_EVERY).unref();
   process.once('exit', () => {
-    child.kill('SIGKILL');
+    child.kill();
     removeFolder(folder);
   });
   return {
@@ -129,13 +123,12 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
     },
     wear(changes) {
       badge = { ...badge, ...changes };
-      order({ wear: changes });
+      child.send({ wear: changes });
     },
     async leave() {
       leaving = true;
-      const ended = new Promise((done) => child.once('close', done));
-      order({ leave: true });
-      await Promise.race([ended, new Promise((late) => setTimeout(late, PATIENCE).unref())]);
+      child.send({ leave: true });
+      await Promise.race([child.exited, new Promise((late) => setTimeout(late, PATIENCE).unref())]);
     },
   };
 }

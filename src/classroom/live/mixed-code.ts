@@ -1,21 +1,17 @@
 import { readFileSync, statSync } from 'node:fs';
-import { basename, dirname, join, sep } from 'node:path';
-import { copyFolder } from '../../platform/fs/copy-folder.ts';
+import { join } from 'node:path';
+import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { decode } from '../../platform/fs/decode.ts';
 import { gapsIn, todoIn } from '../../course/content/gaps.ts';
 import { helpersOf, isFile } from '../../course/source/imported-files.ts';
 import { solutionOf } from '../../course/content/material.ts';
-import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { howFar, isBegun } from '../../course/source/partial-step.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
-import {
-  isUtf16,
-  misnamedIn,
-  tellWorkBeside,
-  unreadableHelper,
-  whyUnreadable,
-} from '../../course/source/unreadable.ts';
+import { tellWorkBeside } from '../../course/source/misplaced-steps.ts';
+import { misnamedIn, diagnoseForCopy } from '../../course/source/diagnose.ts';
+import { buildWorkspace } from '../../course/source/workspace.ts';
+import { describeDiagnosis } from '../../course/source/diagnosis.ts';
 
 /** Code as far as somebody has come. */
 export interface MixedCode {
@@ -31,13 +27,17 @@ export interface MixedCode {
 export function mixCode(from: string, into: string, without: ReadonlySet<number>): MixedCode {
   const [own, begun]: [number[], number[]] = [[], []];
   // Somebody may have put a part of a step into another file.
-  copyFolder(from, into, (name) => /\.([cm]?[jt]sx?|json)$/.test(name) && !name.endsWith('tsconfig.json'));
+  const files = filesBelow(from).filter(
+    (name) => /\.([cm]?[jt]sx?|json)$/.test(name) && !name.endsWith('tsconfig.json'),
+  );
+  const sources = new Map<Step, string>();
   for (const step of STEPS) {
     const written = without.has(step.number) ? undefined : writtenIn(from, step);
-    replaceFile(join(into, fileOf(step)), written?.text ?? solutionOf(ROOT, step));
+    sources.set(step, written?.text ?? solutionOf(ROOT, step));
     if (written === undefined) continue;
     (written.isWhole ? own : begun).push(step.number);
   }
+  buildWorkspace(into, { copy: { from, files }, sources });
   return { own, begun };
 }
 
@@ -59,14 +59,8 @@ export function whyOverlooked(from: string, step: Step): string | undefined {
 
 /** Why the room cannot load a step. It reads UTF-16, but copies nothing from outside `from`. */
 export function whyNotLoaded(from: string, step: Step): string | undefined {
-  const file = join(from, fileOf(step));
-  if (!isFile(file)) return undefined;
-  const own = isUtf16(file) ? undefined : whyUnreadable(file);
-  const isOutside = (helper: string): boolean => ![from, join(ROOT, 'src')].some((it) => helper.startsWith(it + sep));
-  const outside = helpersOf(from, step, dirname(from)).find(isOutside);
-  const moveIt = outside && `imports ${basename(outside)}, which is outside ${basename(from)}/: move it inside`;
-  const why = own ?? unreadableHelper(from, step) ?? moveIt;
-  return why && `${fileOf(step)} ${why}`;
+  const diagnosis = diagnoseForCopy(from, step);
+  return diagnosis && describeDiagnosis(diagnosis, fileOf(step));
 }
 
 /** Undefined where nothing is written yet. */

@@ -9,6 +9,7 @@ import type { Fault } from './blame.ts';
 import { openGuest, type OpenGuest } from './open-guest.ts';
 import type { Birth, Order, Said } from './seat-words.ts';
 import { openWays, WALL_BY_RELAY } from './transports.ts';
+import { serveMember, reportToParent } from '../../cluster/member-process.ts';
 
 /** How much of the processor the code may take before it comes back, in milliseconds; and while it is loaded. */
 const [PATIENCE, WHILE_LOADING] = [2_000, 15_000];
@@ -24,9 +25,7 @@ const setPatience = lookOn(WATCHDOG, WHILE_LOADING);
 let guest: OpenGuest | undefined;
 let over = false;
 
-function say(said: Said, then: () => void = () => {}): void {
-  if (process.connected) process.send!(said, undefined, undefined, then);
-}
+const say = reportToParent<Said>;
 
 async function begin({ id, code: file, host, wall, secret, badge }: Birth): Promise<void> {
   const code = await loadClusterCode(file);
@@ -101,12 +100,8 @@ function die(fault: Fault): void {
   say({ type: 'fault', ...fault }, () => process.exit(1));
 }
 
-process.on('message', (order: Order) => {
+serveMember<Order>((order) => {
   if ('birth' in order) return void begin(order.birth).catch(dieOf);
   if ('wear' in order) return guest?.wear(order.wear);
   void (guest?.leave() ?? Promise.resolve()).then(() => process.exit(0));
-});
-process.on('disconnect', () => process.exit(0));
-process.on('uncaughtException', dieOf);
-// Ctrl-C goes to all processes of a terminal; the parent decides what becomes of this one.
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => {});
+}, dieOf);

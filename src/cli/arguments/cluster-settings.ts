@@ -8,10 +8,10 @@ import { nameOf } from '../../platform/fs/file-errors.ts';
 import { makeFolder } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
-import { firstUnreadable, missingStep } from '../../course/source/unreadable.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import { UsageError, type Arguments } from '../../terminal/usage.ts';
 import { addressesOf, isForMany, isMistyped, loopbackOr } from '../../wire/own-addresses.ts';
+import { firstUnreadable, missingStep } from '../../course/source/diagnose.ts';
 
 export const NODES = 8;
 const MOST_NODES = 200;

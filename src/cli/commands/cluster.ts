@@ -3,7 +3,7 @@ import { Cluster } from '../../cluster/cluster.ts';
 import { tellDropping, Told } from '../../cluster/notices.ts';
 import { invitation, invitationInLines } from '../../cluster/invitation.ts';
 import { showLive } from '../../cluster/live.ts';
-import { HAS_FAILED, type Others } from '../../cluster/look.ts';
+import type { Others } from '../../cluster/look.ts';
 import { playScript } from '../../cluster/play-script.ts';
 import { Reporter, tellRound, type RoundReport } from '../../cluster/report.ts';
 import { CALM_ROUNDS, endsCalm } from '../../cluster/script.ts';
@@ -120,7 +120,7 @@ async function playPlain(running: Cluster, settings: Settings, args: Arguments, 
   });
   const errors = [...(last?.errors ?? []), ...(hasJoined ? [] : [`no response from ${settings.seeds.join(', ')}`])];
   if (!args.on('json')) process.stdout.write(tellEnd(errors, last?.isWriteLost));
-  if (!args.on('json') && hasJoined && errors.length > 0 && !errors.some((error) => error.endsWith(HAS_FAILED))) {
+  if (!args.on('json') && hasJoined && errors.length > 0 && !running.hasFailedMember) {
     process.stdout.write(`${MAY_BE_RIGHT} ${endsCalm(deeds, rounds) ? MORE_ROUNDS : NOT_CALM}\n`);
   }
   return end(running, settings, errors.length === 0 ? 0 : 1);
@@ -188,8 +188,8 @@ function create({ program, codeOf, nodes, seed, round, host, port, first, secret
     label,
     knobs: nodeKnobs({ ...KNOB_DEFAULTS, fanout: 2, k: 3 }),
     listener,
-    onFailure: (id, sentence) => {
-      if (sentence.includes('TODO step') && hasSolutions(ROOT)) told.sayOnce('unwritten', `${sentence}. ${UNWRITTEN}`);
+    onFailure: (id, sentence, failure) => {
+      if (failure?.kind === 'todo' && hasSolutions(ROOT)) told.sayOnce('unwritten', `${sentence}. ${UNWRITTEN}`);
       else told.say(`member ${id}: ${sentence}`);
     },
     onSilent: (id) => told.sayOnce('silent', `member ${id} ${SILENT}`),

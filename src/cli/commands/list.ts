@@ -6,10 +6,10 @@ import { lookAt, type Tested } from '../../learner/progress/standing.ts';
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
-import { CONFLICT } from '../../course/source/unreadable.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import type { Command } from '../../terminal/usage.ts';
+import { rootCause } from '../../course/source/diagnosis.ts';
 
 export const list: Command = {
   name: 'list',
@@ -25,9 +25,10 @@ export const list: Command = {
     for await (const { step, far, outcome } of lookThrough(ROOT, folder, files, graderOf(folder))) {
       if (outcome !== undefined) tested[step.number] = { of: files[STEPS.indexOf(step)]!.fingerprint, passed: isDone(outcome) };
       // The file that cannot be read may be a helper or a test, so the row does not name the step's own.
-      const trouble = outcome?.trouble?.message ?? '';
-      const isUnreadable = trouble.includes(CONFLICT) || trouble.includes('encoded as UTF-16');
-      if (isUnreadable) unreadable.add(trouble);
+      const trouble = outcome?.trouble;
+      const kind = trouble?.diagnosis && rootCause(trouble.diagnosis).kind;
+      const isUnreadable = kind === 'merge-conflict' || kind === 'utf-16';
+      if (isUnreadable) unreadable.add(trouble!.message);
       const row = isUnreadable ? rowOf(step, far) : `${rowOf(step, far.padEnd(20))}  ${code}/${fileOf(step)}`;
       process.stdout.write(`${row}\n`);
     }

@@ -2,7 +2,6 @@ import { join } from 'node:path';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { STEPS } from '../../course/content/steps.ts';
-import { firstUnreadable } from '../../course/source/unreadable.ts';
 import { makeSecret } from '../../cluster/invitation.ts';
 import { BLOCKED_PORTS } from '../arguments/browser-ports.ts';
 import { joinRoom } from '../room/join-room.ts';
@@ -12,6 +11,7 @@ import { openRoom } from '../../classroom/live/open-room.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { isForMany, isMistyped, loopbackOr } from '../../wire/own-addresses.ts';
 import { SocketError } from '../../wire/udp.ts';
+import { firstUnreadable } from '../../course/source/diagnose.ts';
 
 const MOST_ALONE = 200;
 

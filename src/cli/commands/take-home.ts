@@ -3,7 +3,6 @@ import { hasSolutions } from '../../course/content/material.ts';
 import { NPM } from '../../platform/process/npm-command.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { STEPS } from '../../course/content/steps.ts';
-import { firstUnreadable } from '../../course/source/unreadable.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
@@ -16,6 +15,7 @@ import { PortraitError } from '../../learner/take-home/readme-results.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
+import { firstUnreadable } from '../../course/source/diagnose.ts';
 
 /** They take some three seconds. */
 const TRIALS = 50;

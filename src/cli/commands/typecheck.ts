@@ -7,8 +7,8 @@ import { NPM } from '../../platform/process/npm-command.js';
 import { tellMissingFile } from '../../platform/fs/missing-file.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { STEPS } from '../../course/content/steps.ts';
-import { firstUnreadable } from '../../course/source/unreadable.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
+import { firstUnreadable } from '../../course/source/diagnose.ts';
 
 /** Everything, and then the steps and solutions again, which must do without Node's types. */
 const PROJECTS = ['.', 'steps', 'solutions'];

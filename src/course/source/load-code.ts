@@ -7,12 +7,13 @@ import { tellNoEsbuild } from './esbuild.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { fileOf, type Step } from '../content/steps.ts';
 import { callerNode } from '../../host/node/caller-node.ts';
-import { firstUnreadable, missingStep, whyUnreadable } from './unreadable.ts';
+import { firstUnreadable, missingStep, diagnose, diagnoseImportError } from './diagnose.ts';
+import { describeDiagnosis } from './diagnosis.ts';
 
 /** The nodes of a step, made by the code in `folder`. Throws what the code throws while it loads. */
 export async function loadCode(folder: string, step: Step): Promise<CreateNode> {
-  const why = whyUnreadable(join(folder, fileOf(step)));
-  if (why !== undefined) throw new UsageError(`${fileOf(step)} ${why}`);
+  const why = diagnose(join(folder, fileOf(step)));
+  if (why !== undefined) throw new UsageError(describeDiagnosis(why, fileOf(step)));
   const module = (await import(pathToFileURL(join(folder, fileOf(step))).href).catch((error: unknown) => {
     const reason = firstUnreadable(folder, step) ?? missingStep(folder, error) ?? whyNotCompiled(error, folder);
     throw reason === undefined ? error : new UsageError(reason);
@@ -26,10 +27,8 @@ export async function loadCode(folder: string, step: Step): Promise<CreateNode> 
 }
 
 function whyNotCompiled(error: unknown, folder: string): string | undefined {
-  const message = error instanceof Error ? error.message : '';
-  const [, from, name] = /module '(\..+)' does not provide an export named '(.+)'/.exec(message) ?? [];
-  if (name !== undefined) return `${from} does not export ${name} at runtime: if it is a type, import it as "type ${name}"`;
-  const [, file, line, what] = /^(.+):(\d+):\d+: ERROR: (.+)/m.exec(message) ?? [];
-  if (file === undefined) return tellNoEsbuild(message);
-  return `${slashed(relative(folder, file))}:${line} has a syntax error: ${what}`;
+  const diagnosis = diagnoseImportError(error);
+  if (diagnosis === undefined) return tellNoEsbuild(error instanceof Error ? error.message : '');
+  const { kind, file } = diagnosis;
+  return describeDiagnosis(diagnosis, kind === 'missing-export' ? file : slashed(relative(folder, file)));
 }

@@ -1,7 +1,7 @@
 import { UsageError } from '../../terminal/usage.ts';
 import { decode } from '../../platform/fs/decode.ts';
 import { tryTransform } from './esbuild.ts';
-import { conflictIn, MARK } from './unreadable.ts';
+import { conflictIn, MARK } from './conflict-markers.ts';
 
 /**
  * What a JSON file of somebody's holds, whatever it was saved in. Throws a {@link UsageError} that says what is

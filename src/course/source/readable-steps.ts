@@ -2,7 +2,8 @@ import { join, resolve, sep } from 'node:path';
 import type { Plugin } from 'vite';
 import { isFile } from './imported-files.ts';
 import { fileOf, STEPS } from '../content/steps.ts';
-import { stepUnreadable, whyUnreadable } from './unreadable.ts';
+import { diagnose, diagnoseStep } from './diagnose.ts';
+import { describeDiagnosis } from './diagnosis.ts';
 
 /** Says why a file in `steps/` cannot be run, before Vite calls it "binary" or shows its parser's error. */
 export function readableSteps(root: string): Plugin {
@@ -14,15 +15,12 @@ export function readableSteps(root: string): Plugin {
       const file = resolve(id);
       if (!file.startsWith(folder + sep)) return null;
       const step = STEPS.find((each) => join(folder, fileOf(each)) === file);
-      const sentence = step === undefined ? helperUnreadable(folder, file) : stepUnreadable(folder, step);
+      if (step === undefined && !isFile(file)) return null;
+      const diagnosis = step === undefined ? diagnose(file) : diagnoseStep(folder, step);
+      if (diagnosis === undefined) return null;
+      const name = step === undefined ? file.slice(folder.length + 1) : fileOf(step);
       // A stack would only point at this line.
-      if (sentence !== undefined) throw Object.assign(new Error(sentence), { stack: '' });
-      return null;
+      throw Object.assign(new Error(describeDiagnosis(diagnosis, name)), { stack: '' });
     },
   };
-}
-
-function helperUnreadable(folder: string, file: string): string | undefined {
-  const why = isFile(file) ? whyUnreadable(file) : undefined;
-  return why && `${file.slice(folder.length + 1)} ${why}`;
 }

@@ -5,10 +5,10 @@ import { solutionOf } from '../../course/content/material.ts';
 import { tellMisnamed } from '../../platform/fs/missing-file.js';
 import type { Step } from '../../course/content/steps.ts';
 import { mistakesFile, mistakesOf, tellUnfit, type Mistake } from '../../course/content/variants.ts';
-import { writeSteps } from '../../course/source/write-steps.ts';
 import { join as joined, line, type Line } from '../../terminal/line.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { Liar } from './liars.ts';
+import { writeSteps } from '../../course/source/workspace.ts';
 
 /** The mistake that a liar makes, with its whole file. */
 export function mistakeOf(root: string, step: Step, liar: Liar): Mistake & { readonly source: string } {

@@ -1,11 +1,11 @@
 import { decode, encodingOf } from '../../platform/fs/decode.ts';
-import { conflictIn, hasConflict } from '../../course/source/unreadable.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { SubmissionResult } from '../result.ts';
 import { columnsIn } from './columns.ts';
 import { tableIn, type Cell, type Table } from './cells.ts';
 import { nameIn } from './keys.ts';
 import { matched } from './match.ts';
+import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
 
 /** A sheet with points in it, and whom that was not possible for. */
 export interface Filled {

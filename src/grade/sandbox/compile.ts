@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { stop, transform, type TransformOptions, type TransformResult } from 'esbuild';
-import { CONFLICT } from '../../course/source/unreadable.ts';
 import { megabytes, MOST_FILE, MOST_OF_A_PERSON } from '../archives/limits.ts';
+import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
 
 /** A stranger's module, ready for a realm. */
 export interface Compiled {

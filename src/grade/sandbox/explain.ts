@@ -2,9 +2,10 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import type { Compiled } from './compile.ts';
 import { FURTHER } from '../../runner/tests/outcome.ts';
 import { printableName } from '../../terminal/printable.ts';
-import { nameAndMessage, type CellResult, type CellTest } from './run-cell.ts';
+import type { CellResult, CellTest } from './run-cell.ts';
 import { explanationIn, explanationText, type Explanation } from '../../runner/tests/explanation.ts';
 import type { RunResult, TestResult } from '../result.ts';
+import { describeError } from '../../host/failure/describe.ts';
 
 const MOST_MESSAGE = 1500;
 
@@ -25,7 +26,7 @@ function outcomeOf({ title, passed, thrown, endless }: CellTest, modules: Readon
     passed,
     further,
     ...(endless === undefined ? {} : { message: explanationText({ did: 'did not return, and was stopped', expected: 'to return immediately', because: 'it contains an infinite loop' }) }),
-    ...(thrown === undefined ? {} : { message: clean(nameAndMessage(thrown)), ...placeOf(thrown.frames, modules) }),
+    ...(thrown === undefined ? {} : { message: clean(describeError(thrown)), ...placeOf(thrown.frames, modules) }),
   };
 }
 

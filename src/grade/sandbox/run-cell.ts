@@ -5,6 +5,7 @@ import type { Kit } from './bundle-tests.ts';
 import { hasSlept, hear, type Ending } from './run-unit.ts';
 import { MEGABYTES_IN_ALL, startCell } from './isolation.ts';
 import { BUDGET, LONGEST, PATIENCE } from './time-limits.ts';
+import { describeError } from '../../host/failure/describe.ts';
 
 /** One test, as the cell reported it. */
 export interface CellTest {
@@ -168,7 +169,7 @@ class Protocol {
   }
 
   #trouble(ending: Ending | undefined, titles: readonly string[]): string | undefined {
-    if (this.#thrown !== undefined) return nameAndMessage(this.#thrown);
+    if (this.#thrown !== undefined) return describeError(this.#thrown);
     const during = this.#loaded ? `in the test "${titles[this.#tests.length] ?? ''}"` : 'while the file was loading';
     switch (ending?.why) {
       case undefined:
@@ -199,11 +200,4 @@ function thrownOf({ thrown }: { readonly thrown?: Thrown }): { thrown?: Thrown }
 
 function notRun(title: string): CellTest {
   return { title, passed: false };
-}
-
-const SELF_EXPLAINING = ['Explained', 'NodeFault', 'ScenarioError'];
-
-/** What a learner is told about an error. */
-export function nameAndMessage({ name, message }: Thrown): string {
-  return name === '' || SELF_EXPLAINING.includes(name) || message.startsWith('TODO ') ? message : `${name}: ${message}`;
 }

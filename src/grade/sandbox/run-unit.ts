@@ -1,6 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { OVERDUE, type Report, type Unit } from './guest/protocol.ts';
 import { watch, type Excess } from './time-limits.ts';
+import { reportsOutOfMemory, formatExit } from '../../host/failure/failure.ts';
 
 const MOST_OUTPUT = 8 << 20;
 
@@ -8,11 +9,12 @@ const MOST_OUTPUT = 8 << 20;
 export interface Ending {
   readonly why: Excess | 'output' | 'forged' | 'died';
   readonly detail: string;
+  readonly exitCode?: number | null;
 }
 
 /** The machine slept in the middle of a test, and the cell took that for too long a time. */
 export function hasSlept(ending: Ending | undefined): boolean {
-  return ending?.why === 'died' && ending.detail === `exit code ${OVERDUE}`;
+  return ending?.why === 'died' && ending.exitCode === OVERDUE;
 }
 
 /** What a cell must say next, if it is to be believed. */
@@ -53,7 +55,7 @@ export function hear(child: ChildProcess, secret: string, unit: Unit, believe: B
       for (const line of lines) if (!onLine(line)) return;
     };
     const onError = (data: Buffer): void => void (errors = (errors + data.toString()).slice(0, 4000));
-    const onClose = (code: number | null, signal: string | null): void => finish({ why: 'died', detail: causeOfDeath(code, signal, errors) });
+    const onClose = (code: number | null, signal: string | null): void => finish({ why: 'died', detail: causeOfDeath(code, signal, errors), exitCode: code });
     const onFailure = (error: Error): void => finish({ why: 'died', detail: error.message });
     const watching = watch(child.pid ?? 0, (why) => finish({ why, detail: '' }), patience);
     child.stdout!.on('data', onData);
@@ -70,6 +72,6 @@ function parsed(line: string, secret: string): Report | undefined {
 }
 
 function causeOfDeath(code: number | null, signal: string | null, errors: string): string {
-  if (/heap out of memory|allocation failed/i.test(errors)) return 'it ran out of memory';
-  return signal ?? `exit code ${code}`;
+  if (reportsOutOfMemory(errors)) return 'it ran out of memory';
+  return formatExit(code, signal);
 }

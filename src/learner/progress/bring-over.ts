@@ -12,12 +12,12 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
 import { truePath } from '../../platform/fs/true-path.js';
-import { isUtf16, misnamedIn } from '../../course/source/unreadable.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { BACKUPS, backupsIn, dropBackup } from './backups.ts';
 import { replace } from './replace-files.ts';
 import { lookAt } from './standing.ts';
 import { STATE_FILE } from './store.ts';
+import { isUtf16, misnamedIn } from '../../course/source/diagnose.ts';
 
 /**
  * Copies the steps, the learner's files beside them and the progress. Returns the backup of the steps it replaced.

@@ -10,10 +10,11 @@ import { solutionOf } from '../../course/content/material.ts';
 import { removeFile } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { fileOf, type Step, STEPS } from '../../course/content/steps.ts';
-import { insteadOf, misnamedIn } from '../../course/source/unreadable.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { backUp, dropBackup, type Reason } from './backups.ts';
 import { loadProgress, moveTo, STATE_FILE } from './store.ts';
+import { insteadOf } from '../../course/source/misplaced-steps.ts';
+import { misnamedIn } from '../../course/source/diagnose.ts';
 
 /** What was done: which step files changed, and where the old ones are. */
 export interface Change {

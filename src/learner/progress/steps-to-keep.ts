@@ -6,7 +6,7 @@ import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { DONE, lookThrough, passingIn, scoreOf } from './test-steps.ts';
 import { lookAt } from './standing.ts';
-import { inCopyOfSteps, inScratchFolder } from './trial.ts';
+import { inCopyOfSteps, inScratchFolder } from '../../course/source/workspace.ts';
 
 /** A step that was caught up is better than one that fails, and worse than one that you have finished yourself. */
 const CAUGHT_UP = DONE - 1;

@@ -1,10 +1,11 @@
 import { resolve } from 'node:path';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
-import { CONFLICT, insteadOf, UTF16, workBeside } from '../../course/source/unreadable.ts';
+import { STEPS, type Step } from '../../course/content/steps.ts';
 import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner, type SecondOpinion } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { standingOf, type Written } from './standing.ts';
+import { insteadOf, workBeside } from '../../course/source/misplaced-steps.ts';
+import { rootCause } from '../../course/source/diagnosis.ts';
 
 /** The score of a step that does not load. */
 export const DOES_NOT_RUN = -1;
@@ -66,10 +67,10 @@ function tellUntested(folder: string, step: Step, { file }: Written): string {
 /** What was seen is true, whatever was remembered of those files. */
 function howFar(step: Step, written: Written, outcome: StepOutcome): string {
   const { gaps, trouble } = outcome;
-  const unread = STEPS.slice(0, step.number - 1).find((each) => trouble?.message.includes(`/${fileOf(each)} `));
-  if (unread !== undefined) return `waits for step ${unread.folder.slice(0, 2)}`;
-  if (trouble?.message.includes(CONFLICT)) return 'git conflict';
-  if (trouble?.message.includes(UTF16)) return 'saved in UTF-16';
+  if (trouble?.inStep !== undefined && trouble.inStep < step.number) return `waits for step 0${trouble.inStep}`;
+  const cause = trouble?.diagnosis && rootCause(trouble.diagnosis);
+  if (cause?.kind === 'merge-conflict') return 'git conflict';
+  if (cause?.kind === 'utf-16' && cause.role !== 'test') return 'saved in UTF-16';
   if (trouble?.promise) return 'uses a promise';
   if (trouble?.inGrader) return 'fails in the grader';
   if (trouble !== undefined && outcome.tests.length === 0) return 'does not run';

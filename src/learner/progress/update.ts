@@ -12,7 +12,6 @@ import { withoutComments } from '../../course/content/without-comments.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
 import { helpersOf, isFile } from '../../course/source/imported-files.ts';
 import { isCopyOf, missingIn, originOf } from '../../course/source/origin.ts';
-import { CONFLICT, conflictIn, DAMAGED, hasConflictInCode, isDamaged, isUtf16, misnamedIn } from '../../course/source/unreadable.ts';
 import { decode, decodeAsSaved, savedLike } from '../../platform/fs/decode.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
@@ -22,6 +21,10 @@ import { mergeGiven, type Left, type Merged } from './merge-given.ts';
 import { replace, type Change } from './replace-files.ts';
 import { passingIn } from './test-steps.ts';
 import { wouldBreak, type Score, type Spared } from './would-break.ts';
+import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
+import { conflictIn, hasConflictInCode } from '../../course/source/conflict-markers.ts';
+import { DAMAGED } from '../../course/source/diagnosis.ts';
+import { isDamaged, isUtf16, misnamedIn } from '../../course/source/diagnose.ts';
 
 const DECLARED = /(?<=^(?:export )?(?:function|const|let|class|interface|type) )[\w$]+/gm;
 const TWICE = /^(?:The symbol "(.+)" has already been declared|Duplicate member "(.+)" in class body)/;

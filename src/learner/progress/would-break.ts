@@ -9,7 +9,7 @@ import { howFar } from '../../course/source/partial-step.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { lookAt } from './standing.ts';
 import { DOES_NOT_RUN, DONE, PERFECT } from './test-steps.ts';
-import { inCopyOfSteps } from './trial.ts';
+import { inCopyOfSteps } from '../../course/source/workspace.ts';
 
 const FLAGS = ['--ignoreConfig', '--noEmit', '--pretty', 'false', '--lib', 'esnext'];
 /** "Cannot find name", "Property does not exist", and the forms of these that make a suggestion. */

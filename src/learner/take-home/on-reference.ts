@@ -1,9 +1,9 @@
 import { hasSolutions } from '../../course/content/material.ts';
 import { STEPS, type Step } from '../../course/content/steps.ts';
 import { testSteps } from '../progress/test-steps.ts';
-import { inCopyOfSteps } from '../progress/trial.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import type { SecondOpinion } from '../../runner/tests/runner.ts';
+import { inCopyOfSteps } from '../../course/source/workspace.ts';
 
 /** Does a step pass in the repository, where the reference stands in for the earlier steps that are not in `own`? */
 export async function passesOnReference(

@@ -3,12 +3,12 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, isAbsolute, join, relative } from 'node:path';
 import { filesIn, readText } from '../../course/content/material.ts';
 import { STEPS } from '../../course/content/steps.ts';
-import { conflictIn, hasConflict } from '../../course/source/unreadable.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { portray, type Waiting } from './readme-results.ts';
 import { stepFiles } from './step-files.ts';
+import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
 
 /** What became of it: `nameless` is a git that does not know whose commit it would be. */
 export type Committed = 'done' | 'no git' | 'nameless';

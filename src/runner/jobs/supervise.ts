@@ -6,8 +6,8 @@ import { slashed } from '../../platform/fs/slashed.ts';
 import { fileOf, type Step } from '../../course/content/steps.ts';
 import { tellTornFile } from '../../platform/fs/merge-conflicts.js';
 import { seconds, whyEndless } from '../../host/watchdog/cpu-limit.ts';
-import { isOutOfMemory } from '../../platform/process/out-of-memory.ts';
 import { hearChild, reporting, type Judgement } from '../../host/watchdog/hear-child.ts';
+import { classifyExit } from '../../host/failure/failure.ts';
 
 /** Where a child is that runs somebody's code. */
 export interface Progress {
@@ -97,7 +97,7 @@ function epitaph({ code, step }: Pick<Supervision<never>, 'code' | 'step'>, last
   if (stopped !== undefined) {
     return `${when} the code did not return within ${seconds(stopped.patience)} of CPU time and was stopped: ${whyEndless(stopped.printed)}`;
   }
-  if (isOutOfMemory(ending)) {
+  if (classifyExit(ending).kind === 'out-of-memory') {
     return `${when} the code probably ran out of memory (the limit is ${MEGABYTES_OF_HEAP} MB, or less on a small machine)`;
   }
   return `${when} the code terminated the process (${ending})`;

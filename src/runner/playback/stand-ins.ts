@@ -1,11 +1,10 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { helpersOf, isFile } from '../../course/source/imported-files.ts';
+import { helpersOf } from '../../course/source/imported-files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { howFar, isBegun } from '../../course/source/partial-step.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
-import { firstUnreadable } from '../../course/source/unreadable.ts';
-import { removeFile } from '../../platform/fs/remove.js';
+import { firstUnreadable } from '../../course/source/diagnose.ts';
+import { buildWorkspace } from '../../course/source/workspace.ts';
 
 /** Code of which a step is written in part. */
 export interface StoodIn {
@@ -24,11 +23,9 @@ export function standIn(code: string, step: Step): StoodIn | undefined {
   // One level down, so that a helper beside their folder has a place too.
   const folder = join(ROOT, '.workshop', 'so-far', 'steps');
   const filesOf = (each: Step): string[] => [join(code, fileOf(each)), ...helpersOf(code, each, dirname(code))];
-  for (const from of STEPS.slice(0, step.number).flatMap(filesOf)) {
-    const to = join(folder, relative(code, from));
-    mkdirSync(dirname(to), { recursive: true });
-    if (!isFile(from)) removeFile(to);
-    else writeFileSync(to, from === join(code, fileOf(step)) ? far.completed : readFileSync(from));
-  }
+  const files = STEPS.slice(0, step.number)
+    .flatMap(filesOf)
+    .map((file) => relative(code, file));
+  buildWorkspace(folder, { copy: { from: code, files }, sources: new Map([[step, far.completed]]) });
   return { folder, names: far.open.map(({ name }) => name) };
 }

@@ -1,27 +1,12 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { basename, relative, resolve } from 'node:path';
-import { helpersOf, isFile } from '../../course/source/imported-files.ts';
-import { jsonIn } from '../../course/source/read-json.ts';
+import { relative, resolve } from 'node:path';
+import { isFile } from '../../course/source/imported-files.ts';
 import { tellMissingFile } from '../../platform/fs/missing-file.js';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
-import {
-  CONFLICT,
-  isUtf16,
-  MARK,
-  misnamedIn,
-  tellWorkBeside,
-  unreadableHelper,
-  whyUnreadable,
-} from '../../course/source/unreadable.ts';
-import { withoutComments } from '../../course/content/without-comments.ts';
 import type { Trouble } from './outcome.ts';
-
-/** TypeScript allows these, but Node does not. */
-const NOT_IN_NODE = {
-  'a decorator': /^[\w\s{]*(?<!\w)@\w/,
-  'an accessor field': /^[\w\s{]*\baccessor #?\w+\s*[=:;!]/,
-};
+import { tellWorkBeside } from '../../course/source/misplaced-steps.ts';
+import { isUtf16, diagnoseFailedStep } from '../../course/source/diagnose.ts';
+import { type Diagnosis, describeDiagnosis } from '../../course/source/diagnosis.ts';
 
 /**
  * A file that a step needs, its own or that of an earlier one, and that is not there or cannot be run. Those in
@@ -35,30 +20,22 @@ export function cannotBeRead(
 ): Trouble | undefined {
   for (const each of STEPS.slice(0, step.number)) {
     if (standIns.has(fileOf(each))) continue;
-    const path = resolve(root, code, fileOf(each));
-    const name = `${slashed(code)}/${fileOf(each)}`;
-    if (existsSync(path)) {
-      const read = (): string => readFileSync(path, 'utf8');
-      const why = whyUnreadable(path);
-      if (why?.startsWith(CONFLICT)) {
-        return { message: `${name} ${CONFLICT}.`, place: { file: name, line: lineOf(MARK, read()) } };
-      }
-      if (why !== undefined) return { message: `${name} ${why}.` };
-      const helper = unreadableHelper(resolve(root, code), each) ?? brokenJson(resolve(root, code), each);
-      if (helper !== undefined) return { message: `${name} ${helper}.` };
-      for (const [what, pattern] of Object.entries(NOT_IN_NODE)) {
-        const line = lineOf(pattern, withoutComments(read()));
-        if (line > 0) return { message: `${name} uses ${what} on line ${line}, which Node does not support.` };
-      }
-      continue;
-    }
-    const misnamed = misnamedIn(resolve(root, code), each);
-    if (misnamed !== undefined) return { message: `${slashed(code)}/${misnamed}.` };
-    const gone = `${name} is missing.`;
-    if (each !== step) return { message: `${gone} Run node rumor reset ${each.number} to restore it.` };
-    return { message: `${gone} Was it deleted, renamed or moved?`, reset: true };
+    const diagnosis = diagnoseFailedStep(resolve(root, code), each);
+    if (diagnosis === undefined) continue;
+    const trouble = { ...troubleFrom(diagnosis, `${slashed(code)}/${fileOf(each)}`), inStep: each.number };
+    if (diagnosis.kind !== 'missing') return trouble;
+    if (each === step)
+      return { ...trouble, message: `${trouble.message} Was it deleted, renamed or moved?`, reset: true };
+    return { ...trouble, message: `${trouble.message} Run node rumor reset ${each.number} to restore it.` };
   }
   return undefined;
+}
+
+function troubleFrom(diagnosis: Diagnosis, name: string): Trouble {
+  if (diagnosis.kind !== 'merge-conflict') return { message: `${describeDiagnosis(diagnosis, name)}.`, diagnosis };
+  // The line is shown as a location below the message, so the message leaves it out.
+  const { line = 1, ...withoutLine } = diagnosis;
+  return { message: `${describeDiagnosis(withoutLine, name)}.`, place: { file: name, line }, diagnosis };
 }
 
 /** The tests of a step are ours, but an editor may have saved them anew, or under another name. */
@@ -66,26 +43,11 @@ export function unreadableTests(root: string, step: Step): Trouble | undefined {
   const file = resolve(root, 'test', `${step.folder}.test.ts`);
   if (!isFile(file)) return { message: `${tellMissingFile(resolve(root), file)}.` };
   if (!isUtf16(file)) return undefined;
-  return { message: `${slashed(relative(root, file))} is encoded as UTF-16 and cannot be run: save it as UTF-8.` };
+  return troubleFrom({ kind: 'utf-16', file, role: 'test' }, slashed(relative(root, file)));
 }
 
 /** The tests fail because the work is in another file. */
 export function savedBeside(root: string, code: string, step: Step): Trouble | undefined {
   const sentence = tellWorkBeside(resolve(root, code), step);
   return sentence === undefined ? undefined : { message: `${slashed(code)}/${sentence}.` };
-}
-
-/** Vite would not say which file it is. */
-function brokenJson(folder: string, step: Step): string | undefined {
-  const files = helpersOf(folder, step).filter((file) => file.endsWith('.json') && isFile(file));
-  try {
-    for (const file of files) jsonIn(readFileSync(file), basename(file));
-    return undefined;
-  } catch (error) {
-    return `imports ${(error as Error).message}`;
-  }
-}
-
-function lineOf(pattern: RegExp, code: string): number {
-  return code.split('\n').findIndex((text) => pattern.test(text)) + 1;
 }

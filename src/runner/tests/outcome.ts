@@ -1,5 +1,6 @@
 import type { Place } from '../../course/source/stack-location.ts';
 import type { SoFar } from '../../course/source/partial-step.ts';
+import type { Diagnosis } from '../../course/source/diagnosis.ts';
 
 /** How the title of a further task begins: shown, and not needed to go on. */
 export const FURTHER = 'further: ';
@@ -20,6 +21,9 @@ export interface TestOutcome {
 export interface Trouble {
   readonly message: string;
   readonly place?: Place;
+  /** Why a file could not be loaded, and the step it belongs to. */
+  readonly diagnosis?: Diagnosis;
+  readonly inStep?: number;
   /** A reset of the step would mend it. */
   readonly reset?: true;
   /** The tests were under way, and had to be stopped. */

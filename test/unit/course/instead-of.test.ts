@@ -2,8 +2,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { STEPS } from '../../../src/course/content/steps.ts';
-import { insteadOf } from '../../../src/course/source/unreadable.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
+import { insteadOf } from '../../../src/course/source/misplaced-steps.ts';
 
 test.each(['02-Push', '02-push (1)', '02_push'])('the file of a step is named where its folder is %s', (name) => {
   const folder = temporaryFolder();

@@ -5,13 +5,13 @@ import { solutionOf } from '../../../course/content/material.ts';
 import { removeFolder } from '../../../platform/fs/remove.js';
 import { replaceFile } from '../../../platform/fs/replace-file.ts';
 import { fileOf, STEPS, type Step } from '../../../course/content/steps.ts';
-import { writeSteps } from '../../../course/source/write-steps.ts';
 import { watch } from '../../../host/watchdog/watch.ts';
 import { hunt } from '../../../explore/hunt/hunt.ts';
 import { isHuntable } from '../../../explore/hunt/worlds.ts';
 import { guarded, loadGuarded } from '../../../runner/jobs/guard.ts';
 import type { Talk } from '../../../view/sequence/talk.ts';
 import type { Report, Request } from './messages.ts';
+import { writeSteps } from '../../../course/source/workspace.ts';
 
 watch();
 /** Ten times as many would find one mistake in ten more. */

@@ -9,7 +9,7 @@ import { forbidWorld } from '../../../host/node/forbid-globals.ts';
 import { openDoors } from './boundary.ts';
 import { Buffer, isUtf8 } from './buffer.ts';
 import { filesMeantBy } from '../../../course/source/files-meant-by.ts';
-import { finderAmong, NOT_HANDED_IN, OWN_CODE, pathOfImport } from './imports.ts';
+import { finderAmong, NOT_HANDED_IN, OWN_CODE, pathOfImport, IMPORT_RULE } from './imports.ts';
 import { lockDown, removeGlobals } from './lockdown.ts';
 import { standInFor } from './node-stand-ins.ts';
 import { copyOf, Printer } from './stand-ins.ts';
@@ -88,7 +88,7 @@ function importFrom(importer: string, path: unknown): object {
   const file = findFile(name);
   if (file !== undefined) return strangersModule(file);
   if (OWN_CODE.test(name)) throw new Error(`steps/${importer} imports ${brief(path)}, which ${NOT_HANDED_IN}`);
-  throw new Error(`steps/${importer} imports ${brief(path)}; a step may import only .ts and .js files in steps/, and src/gossip/types.ts`);
+  throw new Error(`steps/${importer} imports ${brief(path)}; ${IMPORT_RULE}`);
 }
 
 function requireForTests(name: string): unknown {

@@ -6,9 +6,10 @@ import { originOf } from '../../../../src/course/source/origin.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
-import { whyUnreadable } from '../../../../src/course/source/unreadable.ts';
 import { update } from '../../../../src/learner/progress/update.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
+import { diagnose } from '../../../../src/course/source/diagnose.ts';
+import { describeDiagnosis } from '../../../../src/course/source/diagnosis.ts';
 
 test.each(STEPS)('$folder is not taken for an older one when its comments or a function are deleted', (step) => {
   const versions = [solutionOf(ROOT, step), ...earlierSolutionsOf(ROOT, step)];
@@ -20,7 +21,7 @@ test('the zeros that a power cut leaves are called damaged, and update leaves th
   const [root, step] = [temporaryFolder(), STEPS[0]!];
   const file = join(root, 'steps', fileOf(step));
   replaceFile(file, Buffer.alloc(300));
-  expect(whyUnreadable(file)).toContain('corrupted');
+  expect(describeDiagnosis(diagnose(file)!, 'push.ts')).toContain('corrupted');
   await expect(update(root, [step], new Date(0))).rejects.toThrow('corrupted');
   expect(readFileSync(file)).toHaveLength(300);
 });

@@ -6,12 +6,13 @@ import { nearMiss } from '../../../../src/course/source/misnamed-steps.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
-import { firstUnreadable, hasConflictInCode } from '../../../../src/course/source/unreadable.ts';
 import { bringOver } from '../../../../src/learner/progress/bring-over.ts';
 import { reset } from '../../../../src/learner/progress/replace-files.ts';
 import { lookAt } from '../../../../src/learner/progress/standing.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { putStarters, temporaryFolder } from '../../support/code-folder.ts';
+import { hasConflictInCode } from '../../../../src/course/source/conflict-markers.ts';
+import { firstUnreadable } from '../../../../src/course/source/diagnose.ts';
 
 const [STEP, HELPER] = ['steps/02-push/push.ts', 'steps/02-push/util.ts'];
 const NOW = new Date(0);

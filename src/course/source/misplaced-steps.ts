@@ -1,0 +1,42 @@
+import { basename, join } from 'node:path';
+import { statSync } from 'node:fs';
+import { isFile } from './imported-files.ts';
+import { filesIn, readText } from '../content/material.ts';
+import { nearMiss, plainName } from './misnamed-steps.ts';
+import { fileOf, STEPS, type Step } from '../content/steps.ts';
+
+/** What lies in place of the file of a step: `push.ts.txt`, `Push.ts`, or the file itself in another folder. */
+export function insteadOf(folder: string, step: Step): string | undefined {
+  // A slip of the mouse in the editor's tree of files moves one.
+  const elsewhere = [step.file, ...STEPS.filter((each) => each !== step).map((each) => `${each.folder}/${step.file}`)];
+  return renamedIn(folder, step) ?? elsewhere.find((name) => isFile(join(folder, name)));
+}
+
+export function renamedIn(folder: string, step: Step): string | undefined {
+  return filesIn(folder, '.')
+    .filter((name) => plainName(name) === plainName(step.folder) && statSync(join(folder, name)).isDirectory())
+    .flatMap((name) => filesIn(folder, name).map((file) => [name, file]))
+    .find(([, file]) => nearMiss([file!.replace(/\.rtf$/i, '')]) === fileOf(step))
+    ?.join('/');
+}
+
+/**
+ * A file beside that of a step, with another letter case or ending, in which more gaps are written. "Save as" in
+ * Notepad makes one, and then the work goes on in a file that nothing reads.
+ */
+export function workBeside(folder: string, step: Step): string | undefined {
+  const textOf = (name: string): string => readText(folder, `${step.folder}/${name}`);
+  const todosIn = (name: string): number => textOf(name).split('TODO step').length;
+  const alike = new RegExp(`^${basename(step.file, '.ts')}(\\.ts)?\\.(txt|[mc]?[jt]sx?)$`, 'i');
+  if (!isFile(join(folder, fileOf(step)))) return undefined;
+  return filesIn(folder, step.folder)
+    .filter((name) => alike.test(name) && isFile(join(folder, step.folder, name)))
+    .find((name) => /^export /m.test(textOf(name)) && todosIn(name) < todosIn(step.file));
+}
+
+/** Says so if there is such a file, and what to do. */
+export function tellWorkBeside(folder: string, step: Step): string | undefined {
+  const other = workBeside(folder, step);
+  const advice = `if it is your work, rename it to ${step.file}; otherwise move it out of the folder`;
+  return other && `${step.folder}/${other} has more gaps filled in than ${step.file}: ${advice}`;
+}

@@ -1,0 +1,41 @@
+import { NOT_HANDED_IN, IMPORT_RULE } from './guest/imports.ts';
+import { NOT_HERE } from './guest/node-stand-ins.ts';
+import { TOP_LEVEL_AWAIT } from './compile.ts';
+import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
+import type { SandboxFailure } from '../../host/failure/failure.ts';
+
+/** What a realm says where Node has more: packages, files outside of `steps/`, globals. */
+const ONLY_IN_NODE = [
+  IMPORT_RULE,
+  TOP_LEVEL_AWAIT,
+  NOT_HERE,
+  'Code generation from strings',
+  ...Object.getOwnPropertyNames(globalThis).map((name) => `ReferenceError: ${name} is not defined`),
+  'encodeInto is not a function',
+  'Object not disposable',
+  'Proxy is not a constructor',
+  'TypeError: Buffer',
+];
+
+const NODE = parseInt(process.versions.node, 10);
+
+/** What Node 22 and 24 have added to the language. A learner's Node may be newer than the grader's. */
+const ADDED_IN: readonly (readonly [version: number, failure: RegExp])[] = [
+  [22, /\.(groupBy|union|intersection|\w*[dD]ifference|is(Subset|Superset)Of|isDisjointFrom) is not a function/],
+  [22, /\.(toArray|take|drop) is not a function|Iterator is not defined/],
+  [22, /\.(keys|values|entries)\(\.{3}\)\.(map|flatMap|filter|find|some|every|reduce|forEach) is not a function/],
+  [24, /(RegExp\.escape|Error\.isError|Promise\.try) is not a function/],
+];
+
+/**
+ * Finds a limitation of the sandbox among a run's error messages. Only text leaves the sandbox, so this is the one
+ * place that reads it. The sandbox's own errors are matched by the constants they are built from.
+ */
+export function classifySandboxErrors(messages: readonly string[]): SandboxFailure | undefined {
+  const text = messages.join(' ').replaceAll(/\s+/g, ' ');
+  if (text.includes(CONFLICT)) return { kind: 'merge-conflict' };
+  if (text.includes(NOT_HANDED_IN)) return { kind: 'missing-import' };
+  const [version] = ADDED_IN.find(([added, pattern]) => added > NODE && pattern.test(text)) ?? [];
+  if (version !== undefined) return { kind: 'needs-newer-node', version };
+  return ONLY_IN_NODE.some((marker) => text.includes(marker)) ? { kind: 'unsupported-feature' } : undefined;
+}
