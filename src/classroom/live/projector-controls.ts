@@ -1,13 +1,11 @@
 import { fieldsIn } from './badge.ts';
 import { ACTS, type ActName } from './acts/acts.ts';
-import { qrCode } from './qr.ts';
+import { qrSvg } from './qr.ts';
 import type { Wall } from './projector.ts';
 import type { Route } from './web.ts';
 
 /** How often the page hears of what is new, in milliseconds. */
 const EVERY = 150;
-/** Light modules around a code, so that a camera finds its edge. */
-const QUIET = 4;
 
 /** What the wall's page hears, and what it asks for. Only who has the key in its address is heard. */
 export function controlWall(wall: Wall, key: string): Readonly<Record<string, Route>> {
@@ -41,12 +39,4 @@ export function controlWall(wall: Wall, key: string): Readonly<Record<string, Ro
       },
     },
   };
-}
-
-function qrSvg(text: string): string {
-  const modules = qrCode(text);
-  const size = modules.length + 2 * QUIET;
-  const dark = modules.flatMap((row, y) => row.flatMap((is, x) => (is ? [`M${x + QUIET} ${y + QUIET}h1v1h-1z`] : [])));
-  const attributes = `viewBox="0 0 ${size} ${size}" role="img" aria-label="QR code: join by phone"`;
-  return `<svg ${attributes} shape-rendering="crispEdges"><path d="${dark.join('')}"/></svg>`;
 }

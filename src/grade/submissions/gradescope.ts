@@ -1,47 +1,69 @@
+import { isAlias, isMap, isScalar, isSeq, parseDocument, visit, type Node } from 'yaml';
 import type { Entry } from '../archives/entry.ts';
 import type { Who } from './person.ts';
 
-const LONGEST = 16 << 20;
+const MAX_FILE_BYTES = 16 << 20;
+/** The parser needs about 100 times the size of its input, so it gets one submission at a time, up to this size. */
+const MAX_RECORD_LENGTH = 1 << 20;
+const RECORD_START = /^(?=["']?\w)/m;
+const FIELD_START = /^(?= {2}:?\w)/m;
+const BULKY_FIELD = /^ {2}:?(results|history):/;
 
-/**
- * Reads `submission_metadata.yml`, which says whose the folders `submission_123` are. Of YAML it knows what
- * stands there: a folder at the start of a line, what is said of it two spaces on, and its people in a list.
- */
+/** Reads Gradescope's `submission_metadata.yml`, which maps folders such as `submission_123` to their submitters. */
 export function submittersIn(metadata: Entry): ReadonlyMap<string, readonly Who[]> {
-  const found = new Map<string, { people: Record<string, string>[]; time?: string }>();
-  let folder: { people: Record<string, string>[]; time?: string } | undefined;
-  let isOfPeople = false;
-  for (const line of metadata.bytes(LONGEST).toString().split(/\r?\n/)) {
-    const [, indent = '', dash, key, value = ''] = /^( *)(- )?:?([^\s:][^:]*):(?: (.*))?$/.exec(line) ?? [];
-    if (key === undefined) continue;
-    if (indent === '' && dash === undefined) found.set(unquoted(key), (folder = { people: [] }));
-    else if (indent.length <= 2 && dash === undefined) {
-      isOfPeople = key === 'submitters';
-      if (key === 'created_at' && folder !== undefined) folder.time = unquoted(value).slice(0, 16);
-    } else if (isOfPeople && folder !== undefined) {
-      if (dash !== undefined) folder.people.push({});
-      const person = folder.people.at(-1);
-      if (person !== undefined) person[key] = unquoted(value);
+  const reader = new RecordReader();
+  const submitters = new Map<string, readonly Who[]>();
+  for (const record of metadata.bytes(MAX_FILE_BYTES).toString().split(RECORD_START)) {
+    for (const [folder, people] of reader.read(withinLimit(record))) {
+      if (people.length > 0) submitters.set(folder, people);
     }
   }
-  return new Map(
-    [...found]
-      .filter(([, { people }]) => people.length > 0)
-      .map(([name, { people, time }]) => [name, people.map((each) => whoOf(each, time))]),
-  );
+  return submitters;
 }
 
-function whoOf({ name, sid, email }: Record<string, string>, time: string | undefined): Who {
-  return { system: 'gradescope', name: name || email || sid || 'somebody', id: sid || email, time };
+function withinLimit(record: string): string {
+  if (record.length <= MAX_RECORD_LENGTH) return record;
+  const fields = record.split(FIELD_START).filter((field) => !BULKY_FIELD.test(field));
+  return fields.join('').slice(0, MAX_RECORD_LENGTH);
 }
 
-function unquoted(text: string): string {
-  const bare = text.trim();
-  if (/^'.*'$/.test(bare)) return bare.slice(1, -1).replaceAll("''", "'");
-  if (!/^".*"$/.test(bare)) return bare;
-  try {
-    return JSON.parse(bare.replaceAll(/\\x([0-9a-f]{2})/gi, '\\u00$1')) as string;
-  } catch {
-    return bare.slice(1, -1);
+class RecordReader {
+  /** An alias can refer to an anchor in an earlier record. */
+  readonly #anchors = new Map<string, Node>();
+
+  read(record: string): [folder: string, people: Who[]][] {
+    // The failsafe schema keeps every scalar a string, so that the student ID 007 does not become 7.
+    const { contents } = parseDocument(record, { schema: 'failsafe', uniqueKeys: false, prettyErrors: false });
+    if (!isMap(contents)) return [];
+    visit(contents, {
+      Value: (_key, node) => {
+        if (node.anchor !== undefined) this.#anchors.set(node.anchor, node);
+      },
+    });
+    return contents.items.map(({ key, value }) => [textOf(key) ?? '', this.#submitters(value)]);
   }
+
+  #submitters(submission: unknown): Who[] {
+    const people = this.#field(submission, 'submitters');
+    if (!isSeq(people)) return [];
+    const time = textOf(this.#field(submission, 'created_at'))?.slice(0, 'YYYY-MM-DD hh:mm'.length);
+    return people.items.map((person) => {
+      const [name, sid, email] = ['name', 'sid', 'email'].map((key) => textOf(this.#field(person, key)));
+      return { system: 'gradescope', name: name || email || sid || 'unknown', id: sid || email, time };
+    });
+  }
+
+  /** Keys are usually Ruby symbols, which start with a colon. */
+  #field(node: unknown, key: string): unknown {
+    const map = this.#resolve(node);
+    return isMap(map) ? this.#resolve(map.get(`:${key}`, true) ?? map.get(key, true)) : undefined;
+  }
+
+  #resolve(node: unknown): unknown {
+    return isAlias(node) ? this.#anchors.get(node.source) : node;
+  }
+}
+
+function textOf(node: unknown): string | undefined {
+  return isScalar(node) && typeof node.value === 'string' ? node.value.trim() : undefined;
 }

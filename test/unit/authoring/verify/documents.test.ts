@@ -57,7 +57,7 @@ test('a lesson asks something, and from the second on also about the step before
   expect(checked(second, STEPS[1])).toEqual([asks('From last time')]);
 });
 
-test('a lesson has 900 words at most, code included', () => {
+test('a lesson has 1,100 words at most, code included', () => {
   const words = lesson(PARTS).split(/\s+/).length;
   const long = (more: number): string => `${lesson(PARTS)}\n\`\`\`text\n${'word '.repeat(more - 2)}\n\`\`\``;
   expect(checked(long(1100 - words))).toEqual([]);
