@@ -1,9 +1,10 @@
-import { execFileSync, fork } from 'node:child_process';
-import { once } from 'node:events';
+import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { STEPS } from '../../course/content/steps.ts';
-import type { Answer, Task } from './child.ts';
+import type { Task, BenchJob } from './child.ts';
 import type { Measured, MeasuredGroup, MeasuredStep } from './measure.ts';
+import { UsageError } from '../../terminal/usage.ts';
+import { runJob } from '../../runner/jobs/run-job.ts';
 
 const COLUMNS = [16, 10, 12, 10, 14, 14, 8, 12, 9];
 /** The names of the columns. */
@@ -67,8 +68,8 @@ const HEAP_FLAGS = [
   '--max-semi-space-size=128',
   '--min-semi-space-size=128',
   '--initial-old-space-size=1000',
-  '--max-old-space-size=1200',
 ];
+const HEAP_MEGABYTES = 1200;
 
 /**
  * A virtual machine is slow to hand out memory for the first time: a run that grows would measure
@@ -103,15 +104,21 @@ function repetitionsFor(nodes: number): number {
 }
 
 async function measureApart(task: Task): Promise<Measured> {
-  const child = fork(join(import.meta.dirname, 'child.ts'), [], {
-    execArgv: ['--import', import.meta.resolve('tsx'), '--expose-gc', ...HEAP_FLAGS],
-  });
-  const answers: Answer[] = [];
-  child.on('message', (answer: Answer) => answers.push(answer));
-  child.send(task);
   const notice = setTimeout(() => process.stderr.write(`${task.nodes} nodes take a while. ${IF_SLOW}\n`), LONG);
-  const [code, signal] = await once(child, 'close').finally(() => clearTimeout(notice));
-  const answer = answers[0] ?? { fault: `the benchmark process exited without a result (${signal ?? `exit code ${code}`})` };
-  if ('fault' in answer) throw new Error(`step ${task.step}, ${task.nodes} nodes: ${answer.fault}`);
-  return answer.measured;
+  const job = await runJob<BenchJob>(join(import.meta.dirname, 'child.ts'), task, {
+    step: STEPS[task.step - 1]!,
+    code: task.code,
+    heapMegabytes: HEAP_MEGABYTES,
+    nodeFlags: ['--expose-gc', ...HEAP_FLAGS],
+  }).finally(() => clearTimeout(notice));
+  const where = `step ${task.step}, ${task.nodes} nodes`;
+  if (job.ok) {
+    if ('fault' in job.result) throw new Error(`${where}: ${job.result.fault}`);
+    return job.result.measured;
+  }
+  const { failure, sentence } = job.fault;
+  if (failure?.kind === 'out-of-memory') {
+    throw new UsageError(`${where}: this size does not fit in memory (the limit is ${HEAP_MEGABYTES} MB, or less on a small machine); choose a smaller one with --nodes`);
+  }
+  throw new Error(`${where}: ${failure?.kind === 'exited' ? `the benchmark process exited without a result (${failure.exit})` : sentence}`);
 }

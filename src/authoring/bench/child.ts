@@ -3,6 +3,7 @@ import { loadCode } from '../../course/source/load-code.ts';
 import { STEPS } from '../../course/content/steps.ts';
 import { sentenceOf } from '../../platform/text/brief.ts';
 import { measure, type Measured, type MeasuredStep } from './measure.ts';
+import { serveJob } from '../../runner/jobs/serve-job.ts';
 
 export interface Task {
   /** The folder that holds the steps, absolute. */
@@ -14,9 +15,14 @@ export interface Task {
 
 export type Answer = { readonly measured: Measured } | { readonly fault: string };
 
-process.once('message', (task: Task) => {
-  void answer(task).then((result) => process.send!(result, () => process.disconnect()));
-});
+export interface BenchJob {
+  readonly request: Task;
+  readonly progress: never;
+  readonly result: Answer;
+}
+
+// The watchdog's thread would count toward the measured CPU time.
+serveJob<BenchJob>(answer, { watchdog: false });
 
 async function answer({ code, step, nodes, repetitions }: Task): Promise<Answer> {
   try {

@@ -9,13 +9,13 @@ import { isHuntable } from '../../explore/hunt/worlds.ts';
 import { differingLines, mistakeOf, writeLiar } from '../../explore/liar/liar-code.ts';
 import { choicesOf, liarsOf, type Liar } from '../../explore/liar/liars.ts';
 import { sideBySide } from '../../explore/liar/side-by-side.ts';
-import type { RunFault } from '../../runner/jobs/messages.ts';
 import { record } from '../../runner/playback/record.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { join, line, type Line } from '../../terminal/line.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { wrap } from '../../terminal/wrap.ts';
+import type { RunFault } from '../../runner/jobs/job.ts';
 
 const COLUMNS = 80;
 

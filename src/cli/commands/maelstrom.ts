@@ -7,11 +7,11 @@ import { MOST_AT_ONCE } from '../../course/scenario/key-limits.ts';
 import type { Decay } from '../../gossip/types.ts';
 import { EndlessError, stopIfEndless } from '../../host/watchdog/cpu-limit.ts';
 import { NodeFault } from '../../host/node/node-fault.ts';
-import { endSoon } from '../../runner/jobs/hang-up.ts';
 import { KNOB_DEFAULTS, knobRow, nodeKnobs } from '../../sim/knobs.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { machineClock } from '../../wire/transport.ts';
 import { serveMaelstrom, type MaelstromOptions } from '../../wire/maelstrom.ts';
+import { endSoon } from '../../runner/jobs/serve-job.ts';
 
 const FIRST_STEP = 2;
 /** In milliseconds of the processor, for one message or round. */

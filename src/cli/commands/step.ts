@@ -63,7 +63,7 @@ async function firstBroken(
   { tests }: StepOutcome,
 ): Promise<Step | undefined> {
   const failure = tests.find(({ passed }) => !passed);
-  if (failure === undefined || failure.message?.includes('TODO step')) return undefined;
+  if (failure === undefined || failure.failure?.kind === 'todo') return undefined;
   const files = lookAt(ROOT, folder);
   const { tested } = loadProgress(join(ROOT, STATE_FILE)).progress;
   for (const earlier of STEPS.slice(0, step.number - 1)) {

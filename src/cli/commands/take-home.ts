@@ -38,9 +38,9 @@ export const takeHome: Command = {
     if (unreadable !== undefined) throw new UsageError(`steps/${unreadable}`);
     const own = new Set<number>();
     const files = lookAt(ROOT, 'steps');
-    for await (const { step, far } of lookThrough(ROOT, 'steps', files, graderOf('steps'))) {
+    for await (const { step, status, far } of lookThrough(ROOT, 'steps', files, graderOf('steps'))) {
       const isOwn = files[step.number - 1]!.file === 'own';
-      const isDone = far === 'done' || (isOwn && (await passesOnReference(ROOT, step, own, graderOf)));
+      const isDone = status === 'done' || (isOwn && (await passesOnReference(ROOT, step, own, graderOf)));
       if (isDone) own.add(step.number);
       process.stdout.write(`${rowOf(step, isDone ? 'done' : `${far}: using the reference solution`)}\n`);
     }

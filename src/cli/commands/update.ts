@@ -57,9 +57,9 @@ async function copyFrom(from: string): Promise<number> {
 
 /** Names the first step that is fully written and does not pass. */
 async function tellFailing(from: string, kept: number): Promise<void> {
-  const tested = (await testAll()).filter(({ far }) => !far.startsWith('waits for'));
+  const tested = (await testAll()).filter(({ status }) => status !== 'blocked');
   // A TODO may be left below the learner's code, so a step that does not even run counts too.
-  const counts = ({ step, far }: Far): boolean => isWritten(step) || far === 'does not run';
+  const counts = ({ step, status }: Far): boolean => isWritten(step) || status === 'broken';
   const failing = tested.find((row) => row.outcome && counts(row) && !isDone(row.outcome));
   if (failing === undefined) return;
   const { number } = failing.step;

@@ -1,9 +1,9 @@
 import type { ChildProcess } from 'node:child_process';
 import { join } from 'node:path';
 import { STEPS } from '../../course/content/steps.ts';
-import type { RunFault } from '../../runner/jobs/messages.ts';
-import { startChild, supervise } from '../../runner/jobs/supervise.ts';
-import type { HuntReport, HuntRequest, Report } from './messages.ts';
+import type { RunFault } from '../../runner/jobs/job.ts';
+import { startJob, runJob } from '../../runner/jobs/run-job.ts';
+import type { HuntRequest, HuntReport, HuntJob } from './child.ts';
 
 /** What came of a search. */
 export type HuntResult = (HuntReport | { readonly fault: RunFault }) & {
@@ -22,18 +22,15 @@ const CHILD = join(import.meta.dirname, 'child.ts');
 
 /** Starts a process for one search before it is needed: most of what a short search takes is this. */
 export function startHunter(): ChildProcess {
-  return startChild(CHILD);
+  return startJob(CHILD);
 }
 
 /** Searches the code of a folder for the smallest world in which it breaks a promise, in a process of its own. */
 export async function huntCode(request: HuntRequest, { onBusy, hunter }: HuntOptions = {}): Promise<HuntResult> {
-  const { last, printed, epitaph } = await supervise<Report>(hunter ?? CHILD, request, {
+  const job = await runJob<HuntJob>(hunter ?? CHILD, request, {
     step: STEPS[request.step - 1]!,
     code: request.code,
-    stdout: 'pipe',
     onBusy,
   });
-  if (last?.type !== 'done') return { printed, fault: { sentence: epitaph, round: 0 } };
-  const { type: _, ...result } = last;
-  return { printed, ...result };
+  return { printed: job.printed, ...(job.ok ? job.result : { fault: job.fault }) };
 }

@@ -113,7 +113,7 @@ export class NodePlayer {
       return { effects, view: look(), trouble: lent.trouble ?? sharing(answer) ?? leaking(answer, look) };
     } catch (error) {
       if (!(error instanceof NodeFault)) throw error;
-      return { ...before, effects: [], trouble: error.message.replace(/^node \d+: /, '') };
+      return { ...before, effects: [], trouble: error.sentence };
     }
   }
 }

@@ -4,15 +4,15 @@ import { wrap } from '../../terminal/wrap.ts';
 import { explanation } from '../../runner/tests/render-outcome.ts';
 import { explanationText } from '../../runner/tests/explanation.ts';
 import { drawColumns } from '../../view/sequence/columns.ts';
-import type { HuntReport, SmallFailure } from './messages.ts';
 import { SMALL_WORLDS } from './worlds.ts';
+import type { SmallFailure } from './story.ts';
+import type { HuntReport } from './child.ts';
 
 const KEY = 'Only relevant events are shown. "..." is a message in flight, "X" a lost one.';
 
 /** The columns, and below them what broke, in the form in which a failing test is told. */
-export function failureLines({ story, node, did, right, promise }: SmallFailure, width = 80): Line[] {
-  const [todo] = /TODO step .*/.exec(did) ?? [];
-  if (todo !== undefined) return [line(`A gap is still unfinished: ${todo}`)];
+export function failureLines({ story, node, did, right, promise, failure }: SmallFailure, width = 80): Line[] {
+  if (failure?.kind === 'todo') return [line(`A gap is still unfinished: ${failure.text}`)];
   const what = `node ${node} ${did}`;
   const message = right === undefined ? what : explanationText({ did: what, expected: right, because: promise! });
   const key = wrap(KEY, width).map((text) => line(text, 'dim'));

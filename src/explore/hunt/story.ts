@@ -1,9 +1,8 @@
-import type { Update } from '../../gossip/types.ts';
+import type { Update, NodeId } from '../../gossip/types.ts';
 import { ROUND } from '../../host/node/round.ts';
 import type { Arrow, Note, Row, Story } from '../../view/sequence/columns.ts';
 import { factOf, wordsOf } from '../../view/sequence/talk.ts';
 import type { Found } from './hunt.ts';
-import type { SmallFailure } from './messages.ts';
 import { heardIn, isSame, type Moment } from './moment.ts';
 import { changesIn, omissions, timerWords } from './notes.ts';
 import { SUSPICION } from './invariants/suspicion.ts';
@@ -11,11 +10,31 @@ import { openProbe, TELLING } from './invariants/probe.ts';
 import type { Scene } from './retell.ts';
 import type { Breach } from './search.ts';
 import { causedBy, type Turn } from './world.ts';
+import { classifyTodo, type Failure } from '../../host/failure/failure.ts';
+
+/** A few nodes, what happened between them, and what went wrong in the end. */
+export interface SmallFailure {
+  readonly story: Story;
+  readonly node: NodeId;
+  readonly did: string;
+  /** Missing where the code failed altogether. */
+  readonly right?: string;
+  /** The sentence of the lessons that this breaks. */
+  readonly promise?: string;
+  readonly failure?: Failure;
+}
 
 /** A failure as it is told: data only, so that it can come from another process. */
 export function toldIn({ scenes, breach }: Found): SmallFailure {
   const { did, right, sentence: promise } = breach;
-  return { story: storyOf(scenes, breach), node: scenes.at(-1)!.turn.node, did, right, promise };
+  return {
+    story: storyOf(scenes, breach),
+    node: scenes.at(-1)!.turn.node,
+    did,
+    right,
+    promise,
+    failure: classifyTodo(did),
+  };
 }
 
 /** Scenes as rows between columns. The last one is where a node fails. */

@@ -1,29 +1,52 @@
 /** The process in which the lab runs somebody's step 04: it plays row after row, reports each, and is gone. */
 import type { CreateNode, Decay, Message } from '../../gossip/types.ts';
 import { faultOf, faultOutside, guarded, hasDecay, loadGuarded } from '../../runner/jobs/guard.ts';
-import { hangUp } from '../../runner/jobs/hang-up.ts';
-import type { RunFault } from '../../runner/jobs/messages.ts';
 import { STEPS } from '../../course/content/steps.ts';
-import type { Outcome, Report, Request } from './messages.ts';
-import { MOST_K, POPULATION } from './tables.ts';
-import { watch } from '../../host/watchdog/watch.ts';
+import { MOST_K, POPULATION, type Figure } from './tables.ts';
 import { Epidemic } from '../../sim/epidemic.ts';
 import { defineScenario } from '../../sim/scenario.ts';
-import { quietConsoleWhenFull, reporting } from './reporting.ts';
+import { quietConsoleWhenFull, reporting, type LabProgress } from './reporting.ts';
+import type { RunFault } from '../../runner/jobs/job.ts';
+import { serveJob, reportProgress } from '../../runner/jobs/serve-job.ts';
 
-const { report, reportRound, advance } = reporting<Report>();
+/** What the child of the lab is asked to do. */
+export interface Request {
+  /** The absolute path of the folder the code is loaded from. */
+  readonly code: string;
+  readonly decays: readonly Decay[];
+  /** How many runs each row is the mean of. Trial i of every row has the seed `seed` + i, i from 0. */
+  readonly trials: number;
+  readonly seed: number;
+}
 
-watch();
+/** What became of the rumor in one run. */
+export type Outcome = Readonly<Record<Figure, number>>;
+
+/** What the child says. `playing` comes every now and then, so that an endless loop is noticed from outside, too. */
+export type Report =
+  | LabProgress
+  /** The code does not do this variant, so there is nothing to measure. */
+  | { readonly type: 'unwritten'; readonly decay: Decay }
+  | { readonly type: 'row'; readonly decay: Decay; readonly k: number; readonly outcomes: readonly Outcome[] };
+
+export interface LabJob {
+  readonly request: Request;
+  readonly progress: Report;
+  readonly result: RunFault | undefined;
+}
+
+const report = reportProgress<LabJob>;
+const { reportRound, advance } = reporting();
+
 quietConsoleWhenFull();
 /** Longer than any rumor of the tables lives: with k = 5, blind and coin, it is over well before round 100. */
 const MOST_ROUNDS = 300;
 /** For each node and round. Right code makes one at most; pushes that answer pushes grow without end. */
 const MOST_PUSHES = 5;
 
-process.once('message', (request: Request) => void play(request));
+serveJob<LabJob>(play);
 
-async function play(request: Request): Promise<void> {
-  report({ type: 'loading' });
+async function play(request: Request): Promise<RunFault | undefined> {
   let fault: RunFault | undefined;
   try {
     const createNode = await loadGuarded(request.code, STEPS[3]!, POPULATION);
@@ -31,8 +54,7 @@ async function play(request: Request): Promise<void> {
   } catch (error) {
     fault = faultOutside(error, request.code);
   }
-  const done: Report = fault === undefined ? { type: 'done' } : { type: 'done', fault: { ...fault, sentence: `step 04, ${fault.sentence}` } };
-  process.send!(done, hangUp);
+  return fault && { ...fault, sentence: `step 04, ${fault.sentence}` };
 }
 
 function playRows(request: Request, createNode: CreateNode): RunFault | undefined {

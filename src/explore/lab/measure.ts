@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import type { Decay } from '../../gossip/types.ts';
-import type { RunFault } from '../../runner/jobs/messages.ts';
-import { supervise } from '../../runner/jobs/supervise.ts';
 import { STEPS } from '../../course/content/steps.ts';
 import { exponentOf, meanOf, type Estimate } from './estimate.ts';
-import type { Outcome, Report, Request } from './messages.ts';
 import { paceTeller } from './pace.ts';
 import { FIGURES, MOST_K, TABLES, type Figure } from './tables.ts';
+import type { RunFault } from '../../runner/jobs/job.ts';
+import { runJob } from '../../runner/jobs/run-job.ts';
+import type { Request, Outcome, Report, LabJob } from './child.ts';
 
 /** One figure of one row. Without a published figure, `paper` and `deviation` are absent. */
 export interface Compared extends Estimate {
@@ -44,7 +44,7 @@ export async function runLab(request: Request, onTable: (table: LabTable) => voi
   const tellPace = paceTeller(onSlow);
   const tables: LabTable[] = [];
   let rows: LabRow[] = [];
-  const onReport = (report: Report): void => {
+  const onProgress = (report: Report): void => {
     tellPace(report);
     if (report.type === 'row') rows.push(rowOf(report.decay, report.k, report.outcomes));
     else if (report.type !== 'unwritten') return;
@@ -54,15 +54,14 @@ export async function runLab(request: Request, onTable: (table: LabTable) => voi
     tables.push(table);
     onTable(table);
   };
-  const { last, printed, epitaph } = await supervise<Report>(join(import.meta.dirname, 'child.ts'), request, {
+  const job = await runJob<LabJob>(join(import.meta.dirname, 'child.ts'), request, {
     step: STEPS[3]!,
     code: request.code,
-    stdout: 'pipe',
-    onReport,
+    onProgress,
     onBusy,
   });
-  const fault = last?.type === 'done' ? last.fault : { sentence: `step 04, ${epitaph}`, round: 0 };
-  return { tables, printed, fault };
+  const fault = job.ok ? job.result : { ...job.fault, sentence: `step 04, ${job.fault.sentence}` };
+  return { tables, printed: job.printed, fault };
 }
 
 function tableOf(decay: Decay, rows: readonly LabRow[]): LabTable {

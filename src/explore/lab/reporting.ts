@@ -1,4 +1,6 @@
 import { watch, WORD } from '../../host/watchdog/watch.ts';
+import type { Job, RoundProgress } from '../../runner/jobs/job.ts';
+import { reportProgress } from '../../runner/jobs/serve-job.ts';
 
 /** More than the lab shows of what the code prints. */
 const MOST_PRINTED = 100_000;
@@ -16,26 +18,29 @@ export function quietConsoleWhenFull(): void {
 
 const OFTEN_ENOUGH = 200;
 
-interface Reporting<R> {
-  report(message: R): void;
+export interface LabProgress extends RoundProgress {
+  /** How much of the work is done, from 0 to 1. */
+  readonly share: number;
+}
+
+interface Reporting {
   /** Says that the run goes on, unless that was said a moment ago: rounds are many, and short. */
   reportRound(round: number): void;
   /** One more run is over, which was this share of all the work. */
   advance(share: number): void;
 }
 
-/** How a child of the lab tells whoever started it what it has found, in reports of the type `R`. */
-export function reporting<R extends object>(): Reporting<R> {
+/** How a child of the lab reports its progress. */
+export function reporting(): Reporting {
   let reported = -Infinity;
   let share = 0;
   return {
     advance: (more) => void (share += more),
-    report: (message) => void process.send!(message),
     reportRound: (round) => {
       const now = performance.now();
       if (now - reported < OFTEN_ENOUGH) return;
       reported = now;
-      process.send!({ type: 'playing', round, share });
+      reportProgress<Job & { readonly progress: LabProgress }>({ type: 'playing', round, share });
     },
   };
 }

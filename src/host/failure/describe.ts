@@ -1,5 +1,4 @@
 /** The wording of each {@link Failure}, for each place where step code runs. */
-import { whyEndless } from '../watchdog/cpu-limit.ts';
 import { type ProcessFailure, type SandboxFailure, type Failure, isBareTodo } from './failure.ts';
 
 const SELF_EXPLAINING = ['', 'Explained', 'NodeFault', 'ScenarioError'];
@@ -57,6 +56,60 @@ export function describeTestFailure(failure: ProcessFailure, file: string, test:
     case 'exited':
       return `The code stopped ${where} (${failure.exit}): something in it terminated the process.`;
   }
+}
+
+export interface JobContext {
+  readonly file: string;
+  /** Undefined while `file` is loading. */
+  readonly round: number | undefined;
+  readonly heapMegabytes: number;
+}
+
+export function describeJobFailure(failure: ProcessFailure, { file, round, heapMegabytes }: JobContext): string {
+  const subject = round === undefined ? `while ${file} was loading the code` : `in round ${round} the code`;
+  switch (failure.kind) {
+    case 'idle':
+      return `${subject} was stopped: it was waiting for something that never happened`;
+    case 'timeout':
+      return `${subject} ${describeLimit(failure)} and was stopped: ${whyEndless(failure.printed)}`;
+    case 'out-of-memory':
+      return `${subject} probably ran out of memory (the limit is ${heapMegabytes} MB, or less on a small machine)`;
+    case 'exited':
+      return `${subject} terminated the process (${failure.exit})`;
+  }
+}
+
+/** The resource limit that the code exceeded, or undefined if it failed for another reason. */
+export function describeLimit(failure: Failure): string | undefined {
+  switch (failure.kind) {
+    case 'timeout':
+      return `did not return within ${failure.limit} of CPU time`;
+    case 'out-of-memory':
+      return 'ran out of memory';
+    case 'too-many-messages':
+      return `more than ${failure.limit} messages were sent`;
+    case 'too-many-effects':
+      return `${failure.count} effects at once; expected fewer than ${failure.limit}`;
+    default:
+      return undefined;
+  }
+}
+
+/** Printing this many bytes takes long enough to cause a timeout. */
+const SLOW_OUTPUT_BYTES = 500_000;
+
+/** Advice for code that timed out after printing `printed` bytes, if the printing may be the cause. */
+export function tellPrinting(printed: number): string | undefined {
+  if (printed < SLOW_OUTPUT_BYTES) return undefined;
+  const megabytes = (printed / 1e6).toFixed(1);
+  return `it printed ${megabytes} MB, which is slow: remove console.log calls, including those in earlier steps`;
+}
+
+/** The likely cause of a timeout. */
+export function whyEndless(printed: number): string {
+  const printing = tellPrinting(printed);
+  if (printing === undefined) return 'this is probably an infinite loop';
+  return `${printing}. If that does not help, look for an infinite loop`;
 }
 
 function capitalize(text: string): string {

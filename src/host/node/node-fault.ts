@@ -1,5 +1,6 @@
 import type { GossipEvent, NodeId } from '../../gossip/types.ts';
 import { brief } from '../../platform/text/brief.ts';
+import type { Failure } from '../failure/failure.ts';
 
 /** The code of a node threw, or answered with something that nobody can carry out. */
 export class NodeFault extends Error {
@@ -7,11 +8,16 @@ export class NodeFault extends Error {
   readonly node: NodeId;
   /** None where the world counts no rounds. */
   readonly round: number | undefined;
+  /** The message without the node and the round. */
+  readonly sentence: string;
+  readonly failure: Failure | undefined;
 
-  constructor(node: NodeId, round: number | undefined, sentence: string, cause?: unknown) {
+  constructor(node: NodeId, round: number | undefined, sentence: string, cause?: unknown, failure?: Failure) {
     super(`${placeOf(node, round)}: ${sentence}`, cause === undefined ? undefined : { cause });
     this.node = node;
     this.round = round;
+    this.sentence = sentence;
+    this.failure = failure;
   }
 }
 

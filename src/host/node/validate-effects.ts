@@ -1,6 +1,8 @@
 import type { CreateNode, Effect, GossipEvent, GossipNode, Message, NodeId, NodeSetup, Update } from '../../gossip/types.ts';
 import { brief } from '../../platform/text/brief.ts';
 import { callOf, FunctionFault, NodeFault } from './node-fault.ts';
+import type { Failure } from '../failure/failure.ts';
+import { describeLimit } from '../failure/describe.ts';
 
 /** One event must not be answered with this many effects or more: that is a mistake, not a protocol. */
 export const TOO_MANY_EFFECTS = 1000;
@@ -74,7 +76,10 @@ export class NodeCaller<M extends Message> {
     if (effects.length >= TOO_MANY_EFFECTS) {
       // Each update that came in may need an answer and a timer on top of that.
       const limit = TOO_MANY_EFFECTS + 2 * (event.type === 'message' ? (event.message.updates?.length ?? 0) : 0);
-      if (effects.length >= limit) this.#reject(id, event, `${effects.length} effects at once; expected fewer than ${limit}`);
+      if (effects.length >= limit) {
+        const failure: Failure = { kind: 'too-many-effects', count: effects.length, limit };
+        throw new NodeFault(id, this.#world.round, `${callOf(event)} returned ${describeLimit(failure)}`, undefined, failure);
+      }
     }
     for (let i = 0; i < effects.length; i++) this.#perform(id, event, effects[i]!);
     if (this.#world.haveMembersChanged(id)) this.#refuse(id, `${callOf(event)} ${CHANGED_MEMBERS}`);

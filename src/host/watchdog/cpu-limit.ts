@@ -1,15 +1,20 @@
 import { Session } from 'node:inspector';
 import { stopAfter } from './stop-after.ts';
 import { canWatch, watch, WORD } from './watch.ts';
+import type { Failure } from '../failure/failure.ts';
+import { describeLimit, whyEndless } from '../failure/describe.ts';
 
 /** Code that was stopped because it did not come back. */
 export class EndlessError extends Error {
   override readonly name = 'EndlessError';
   readonly because: string;
   readonly printed: number;
+  readonly failure: Failure;
 
   constructor(milliseconds: number, printed: number) {
-    super(`did not return within ${seconds(milliseconds)} of CPU time and was stopped`);
+    const failure: Failure = { kind: 'timeout', limit: seconds(milliseconds), printed };
+    super(`${describeLimit(failure)} and was stopped`);
+    this.failure = failure;
     this.printed = printed;
     this.because = whyEndless(printed);
   }
@@ -17,21 +22,6 @@ export class EndlessError extends Error {
 
 export function seconds(milliseconds: number): string {
   return `${Math.round(milliseconds / 100) / 10} s`;
-}
-
-/** So many bytes nobody reads. */
-const MUCH_PRINTED = 500_000;
-
-/** What to say to code that was stopped after so many bytes of output, if that is enough to have slowed it down. */
-export function tellPrinting(printed: number): string | undefined {
-  if (printed < MUCH_PRINTED) return undefined;
-  return `it printed ${(printed / 1e6).toFixed(1)} MB, which is slow: remove console.log calls, including those in earlier steps`;
-}
-
-/** Why code does not come back that has printed so many bytes by then. */
-export function whyEndless(printed: number): string {
-  const printing = tellPrinting(printed);
-  return printing === undefined ? 'this is probably an infinite loop' : `${printing}. If that does not help, look for an infinite loop`;
 }
 
 /** Where no second thread can look, the clock must do: so many times as long, since other programs want the processor too. */

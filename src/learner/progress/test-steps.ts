@@ -38,6 +38,8 @@ export async function* testSteps(root: string, code: string, steps: readonly Ste
 export interface Far {
   readonly step: Step;
   readonly far: string;
+  /** `done` with the learner's own code, `blocked` by an earlier step, or `broken` so that its tests cannot run. */
+  readonly status?: 'done' | 'blocked' | 'broken';
   readonly outcome?: StepOutcome;
 }
 
@@ -49,7 +51,7 @@ export async function* lookThrough(root: string, code: string, files: readonly W
     for (const [i, step] of STEPS.entries()) {
       if (isBegun(step, i)) {
         const [, outcome] = (await tested.next()).value as readonly [Step, StepOutcome];
-        yield { step, far: howFar(step, files[i]!, outcome), outcome };
+        yield { step, ...howFar(step, files[i]!, outcome), outcome };
       } else yield { step, far: tellUntested(resolve(root, code), step, files[i]!) };
     }
   } finally {
@@ -65,22 +67,26 @@ function tellUntested(folder: string, step: Step, { file }: Written): string {
 }
 
 /** What was seen is true, whatever was remembered of those files. */
-function howFar(step: Step, written: Written, outcome: StepOutcome): string {
+function howFar(step: Step, written: Written, outcome: StepOutcome): Pick<Far, 'far' | 'status'> {
   const { gaps, trouble } = outcome;
-  if (trouble?.inStep !== undefined && trouble.inStep < step.number) return `waits for step 0${trouble.inStep}`;
+  if (trouble?.inStep !== undefined && trouble.inStep < step.number) return { far: `waits for step 0${trouble.inStep}`, status: 'blocked' };
   const cause = trouble?.diagnosis && rootCause(trouble.diagnosis);
-  if (cause?.kind === 'merge-conflict') return 'git conflict';
-  if (cause?.kind === 'utf-16' && cause.role !== 'test') return 'saved in UTF-16';
-  if (trouble?.promise) return 'uses a promise';
-  if (trouble?.inGrader) return 'fails in the grader';
-  if (trouble !== undefined && outcome.tests.length === 0) return 'does not run';
-  if (gaps !== undefined && gaps.open.length > 0) return `${gaps.gaps.length - gaps.open.length} of ${gaps.gaps.length} written`;
+  if (cause?.kind === 'merge-conflict') return { far: 'git conflict' };
+  if (cause?.kind === 'utf-16' && cause.role !== 'test') return { far: 'saved in UTF-16' };
+  if (trouble?.promise) return { far: 'uses a promise' };
+  if (trouble?.inGrader) return { far: 'fails in the grader' };
+  if (trouble !== undefined && outcome.tests.length === 0) return { far: 'does not run', status: 'broken' };
+  if (gaps !== undefined && gaps.open.length > 0) return { far: `${gaps.gaps.length - gaps.open.length} of ${gaps.gaps.length} written` };
   const needed = required(outcome);
   const passed = needed.filter((test) => test.passed).length;
-  if (isDone(outcome)) return standingOf(written, { of: written.fingerprint, passed: true });
-  const [, open = step.number] = /TODO step (\d\d)/.exec(needed.find((test) => !test.passed)?.message ?? '') ?? [];
-  if (Number(open) < step.number) return `waits for step ${open}`;
-  return outcome.trouble === undefined ? `${passed} of ${needed.length} tests pass` : 'does not run';
+  if (isDone(outcome)) {
+    const standing = standingOf(written, { of: written.fingerprint, passed: true });
+    return { far: standing, status: standing === 'done' ? 'done' : undefined };
+  }
+  const failure = needed.find((test) => !test.passed)?.failure;
+  if (failure?.kind === 'todo' && failure.step < step.number) return { far: `waits for step 0${failure.step}`, status: 'blocked' };
+  if (trouble !== undefined) return { far: 'does not run', status: 'broken' };
+  return { far: `${passed} of ${needed.length} tests pass` };
 }
 
 /** `03  Merge               5 of 9 tests pass`. */

@@ -68,8 +68,8 @@ function showsOlder({ testing, outcome, early, panel }: LoopState): boolean {
 function placeOf(state: LoopState, columns: number): string {
   const place = (state.early === undefined ? state.outcome?.trouble : undefined)?.place ?? shownFailure(state)?.place;
   const file = place?.file ?? `${state.code}/${fileOf(stepOf(state))}`;
-  const told = shownFailure(state)?.message ?? state.outcome?.trouble?.message;
-  const at = place?.line ?? (told === undefined || told.startsWith('TODO') ? state.gap : undefined);
+  const told = shownFailure(state)?.message === undefined ? state.outcome?.trouble : shownFailure(state);
+  const at = place?.line ?? (told === undefined || told.failure?.kind === 'todo' ? state.gap : undefined);
   const full = at === undefined ? file : `${file}:${at}`;
   return full.length <= columns ? full : full.slice(full.lastIndexOf('/') + 1);
 }

@@ -107,10 +107,10 @@ function testLines({ outcome }: LoopState, columns: number): Line[] {
 }
 
 /** `opens`: v opens the run of this one. */
-function testLine(step: number, { title, further, passed, message, place }: TestOutcome, columns: number, opens = false): Line[] {
+function testLine(step: number, { title, further, passed, message, place, failure }: TestOutcome, columns: number, opens = false): Line[] {
   return [
     join(line(passed ? '  ok ' : further ? '  .  ' : '  x  ', passed ? 'good' : further ? 'plain' : 'bad'), line(title)),
-    ...(passed ? [] : explanation(message ?? '', place, { width: columns, keys: opens, step })),
+    ...(passed ? [] : explanation(message ?? '', place, { width: columns, keys: opens, step }, failure)),
   ];
 }
 

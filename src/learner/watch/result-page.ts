@@ -1,10 +1,10 @@
 import { drawFrame } from '../../view/frame.ts';
-import { join, line, textOf, type Line, type Size } from '../../terminal/line.ts';
+import { join, line, type Line, type Size } from '../../terminal/line.ts';
 import { STEPS } from '../../course/content/steps.ts';
 import { standingsOf } from '../progress/standing.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { tellPrinted } from '../../terminal/printable.ts';
-import { failureLines, verdictParts, tellBrokenEarlier } from '../../runner/tests/render-outcome.ts';
+import { failureLines, verdictParts, tellBrokenEarlier, partStartedBy } from '../../runner/tests/render-outcome.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { BUSY } from '../../terminal/progress.ts';
 import { guessLines, questionLines } from './guess.ts';
@@ -56,7 +56,7 @@ export function verdictBody(state: LoopState, size: Size, room: number, unicode:
 
 /** So many lines show what was expected, and the key to the rest. The picture shrinks for them. */
 function untilExpected(explained: readonly Line[]): number {
-  return explained.findIndex((each) => textOf(each).startsWith('    expected ')) + 2;
+  return explained.findIndex((each) => partStartedBy(each) === 'expected') + 2;
 }
 
 /** Where there is little room even so, the failure and where to look matter most: the first lines count the others anyway. */
@@ -89,7 +89,7 @@ function smallWorldLines(lines: readonly Line[], room: number): Line[] {
   const blank = lines.findIndex((each) => each.length === 0);
   const [heading, ...arrows] = lines.slice(0, blank);
   const below = lines.slice(blank + 1);
-  const caption = below.slice(0, below.findIndex((each) => each.length === 0 || textOf(each).startsWith('    because ')));
+  const caption = below.slice(0, below.findIndex((each) => each.length === 0 || partStartedBy(each) === 'because'));
   const shown = room - 2 - caption.length;
   return shown < LEAST_OF_A_WORLD * arrows.length ? [title] : [title, heading!, ...arrows.slice(-shown), ...caption];
 }
@@ -135,9 +135,9 @@ function dimmed(spans: Line): Line {
 export function earlierLines(state: LoopState, columns = Infinity): Line[] {
   const { progress, files, outcome } = state;
   if (outcome === undefined || isDone(outcome)) return [];
-  const told = shownFailure(state)?.message ?? outcome.trouble?.message ?? '';
+  const failure = shownFailure(state)?.failure ?? outcome.trouble?.failure;
   const broken = standingsOf(files, progress.tested).indexOf('open') + 1;
-  if (broken === 0 || broken >= progress.current || told.includes('TODO step')) return [];
+  if (broken === 0 || broken >= progress.current || failure?.kind === 'todo') return [];
   return wrap(`  ${tellBrokenEarlier(broken)}`, columns).map((text) => line(text));
 }
 
@@ -159,7 +159,7 @@ export function typeLines({ types }: Pick<LoopState, 'types'>, columns = Infinit
 
 /** Why there is no picture. A TODO, and a file that does not load, are told by the tests already. */
 export function faultLines({ fault, film, outcome }: LoopState, columns = Infinity): Line[] {
-  if (fault === undefined || film !== undefined || outcome?.trouble !== undefined || fault.sentence.includes('TODO')) return [];
+  if (fault === undefined || film !== undefined || outcome?.trouble !== undefined || fault.failure?.kind === 'todo') return [];
   const place = fault.place === undefined ? [] : [join(line('    at '), line(fault.place, 'place'))];
   return [...wrap(`  simulation: ${fault.sentence}`, columns).map((text) => line(text)), ...place];
 }

@@ -7,11 +7,11 @@ import type { LabTable } from '../../explore/lab/measure.ts';
 import type { Line } from '../../terminal/line.ts';
 import type { Written } from '../progress/standing.ts';
 import type { Progress } from '../progress/store.ts';
-import type { RunFault } from '../../runner/jobs/messages.ts';
 import { STEPS, type Step } from '../../course/content/steps.ts';
 import { holds, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import { explanationIn } from '../../runner/tests/explanation.ts';
 import { firstFailure } from '../../runner/tests/render-outcome.ts';
+import type { RunFault } from '../../runner/jobs/job.ts';
 
 /** What fills the space between the first lines and the menu. */
 export type Panel = 'verdict' | 'tests' | 'steps' | 'hint' | 'why' | 'end' | 'compare' | 'figures' | 'worlds' | 'help';

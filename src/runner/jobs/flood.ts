@@ -1,6 +1,8 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import type { TraceEvent } from '../../host/node/trace.ts';
+import type { Failure } from '../../host/failure/failure.ts';
+import { describeLimit } from '../../host/failure/describe.ts';
 
 /** So many messages between two nodes that talk in a round are no gossip any more. */
 const MOST_PER_PEER = 300;
@@ -10,6 +12,13 @@ const BY_CHANCE = 50;
 /** Messages that cause messages without end. A picture of them would fill the memory before it is seen. */
 export class FloodError extends Error {
   override readonly name = 'FloodError';
+  readonly failure: Failure;
+
+  constructor(limit: number) {
+    const failure: Failure = { kind: 'too-many-messages', limit };
+    super(`${describeLimit(failure)}; nodes are probably replying to each other in an infinite loop`);
+    this.failure = failure;
+  }
 }
 
 /** Throws a {@link FloodError} when a round takes more messages than any protocol here. */
@@ -41,6 +50,6 @@ export class Flood {
     if (type !== 'sent' || ++this.#sent <= this.#most) return;
     // A rumor about a member is answered like any key, and a push may arrive twice.
     const most = Math.max(this.#most, 2 * this.#pushes * (this.accused.size + 1));
-    if (this.#sent > most) throw new FloodError(`more than ${most} messages were sent; nodes are probably replying to each other in an infinite loop`);
+    if (this.#sent > most) throw new FloodError(most);
   };
 }

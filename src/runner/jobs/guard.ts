@@ -4,7 +4,7 @@ import { NodeFault } from '../../host/node/node-fault.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { workOf } from '../../sim/member-rumors.ts';
 import type { Simulation } from '../../sim/simulate.ts';
-import { EndlessError, stopIfEndless, tellPrinting } from '../../host/watchdog/cpu-limit.ts';
+import { EndlessError, stopIfEndless } from '../../host/watchdog/cpu-limit.ts';
 import { turns } from '../../host/watchdog/turns.ts';
 import { countCall, theyRun } from '../../host/watchdog/watch.ts';
 import { loadCode } from '../../course/source/load-code.ts';
@@ -14,7 +14,9 @@ import { isWritten } from '../../course/scenario/unwritten.ts';
 import { FIRST_WITH_MEMBERS, type Step } from '../../course/content/steps.ts';
 import { forbidWorld } from '../../host/node/forbid-globals.ts';
 import { FloodError } from './flood.ts';
-import type { RunFault } from './messages.ts';
+import type { RunFault } from './job.ts';
+import { tellPrinting } from '../../host/failure/describe.ts';
+import { type Failure, classifyTodo, isBareTodo } from '../../host/failure/failure.ts';
 
 /** How much of the processor a piece of a run may take, in milliseconds: two seconds, more for large groups. */
 function patienceFor(nodes: number, step = 1): number {
@@ -56,7 +58,14 @@ const now = performance.now.bind(performance);
 const LONG_CALL = 1000;
 
 /** A piece of a run that was stopped although no single call took long. */
-class TooSlowError extends Error {}
+class TooSlowError extends Error {
+  readonly failure: Failure;
+
+  constructor(stopped: EndlessError, why: string) {
+    super(`${stopped.message}: ${why}`);
+    this.failure = stopped.failure;
+  }
+}
 
 const TOO_SLOW =
   'your code is too slow for this many nodes, or sends too many messages. ' +
@@ -87,7 +96,7 @@ export function guarded<T>({ nodes, step, fanout = 1, keys = 1, accused = 0 }: S
   } catch (error) {
     if (!(error instanceof EndlessError) || now() - lastCall > LONG_CALL) throw error;
     const why = keys > Math.max(FEW_KEYS, nodes) ? TOO_SLOW_FOR_KEYS : TOO_SLOW;
-    throw new TooSlowError(`${error.message}: ${tellPrinting(error.printed) ?? why}`);
+    throw new TooSlowError(error, tellPrinting(error.printed) ?? why);
   } finally {
     restore?.();
   }
@@ -125,27 +134,27 @@ export async function loadGuarded(folder: string, step: Step, nodes: number): Pr
 export function faultOf(error: unknown, simulation: Simulation<Message> | undefined, code: string, asked = 'handle'): RunFault {
   if (error instanceof NodeFault) {
     const { cause, node, round = 0 } = error;
-    const isTodo = cause instanceof Error && cause.message.startsWith('TODO ');
+    const isTodo = cause instanceof Error && isBareTodo(cause.message);
     const sentence = isTodo ? `node ${node}, round ${round}: ${cause.message}` : error.message;
-    return { sentence, round, node, ...placeOf(error, code) };
+    return { sentence, round, node, failure: error.failure ?? classifyTodo(sentence), ...placeOf(error, code) };
   }
-  if (error instanceof FloodError && simulation !== undefined) return { sentence: `round ${simulation.round}: ${error.message}`, round: simulation.round };
+  if (error instanceof FloodError && simulation !== undefined) return { sentence: `round ${simulation.round}: ${error.message}`, round: simulation.round, failure: error.failure };
   if (error instanceof TooSlowError) {
     const round = simulation?.round ?? 0;
-    return { sentence: `round ${round} ${error.message}`, round };
+    return { sentence: `round ${round} ${error.message}`, round, failure: error.failure };
   }
   if (!(error instanceof EndlessError)) throw error;
   const sentence = `${error.message}: ${error.because}`;
-  if (simulation === undefined) return { sentence: `createNode(setup) ${sentence}`, round: 0 };
+  if (simulation === undefined) return { sentence: `createNode(setup) ${sentence}`, round: 0, failure: error.failure };
   const { current: node, round } = simulation;
-  return { sentence: `node ${node}, round ${round}: ${asked} ${sentence}`, node, round };
+  return { sentence: `node ${node}, round ${round}: ${asked} ${sentence}`, node, round, failure: error.failure };
 }
 
 /** The fault of a file that throws while it is loaded, or of code that throws where no node is at work. */
 export function faultOutside(error: unknown, code: string): RunFault {
   if (error instanceof Refusal) return { sentence: error.message, round: 0 };
   const sentence = error instanceof Error ? `${error.name}: ${error.message}` : `it threw ${brief(error)}`;
-  return { sentence, round: 0, ...placeOf(error, code) };
+  return { sentence, round: 0, failure: error instanceof EndlessError || error instanceof TooSlowError ? error.failure : classifyTodo(sentence), ...placeOf(error, code) };
 }
 
 /** The innermost line of the learner's code in the stack of an error, or of what caused it. */

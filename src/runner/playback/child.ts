@@ -7,28 +7,32 @@ import type { CreateNode, Message } from '../../gossip/types.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { Simulation } from '../../sim/simulate.ts';
 import { stopIfEndless } from '../../host/watchdog/cpu-limit.ts';
-import { watch, weRun, weWait } from '../../host/watchdog/watch.ts';
-import type { TraceEvent, TraceListener } from '../../host/node/trace.ts';
+import { weRun, weWait } from '../../host/watchdog/watch.ts';
+import type { TraceListener } from '../../host/node/trace.ts';
 import { FilmMaker } from '../../view/film/film-maker.ts';
 import type { Ending, Film } from '../../view/film/film.ts';
 import { topicNamed, type TopicName } from '../../view/topics/topics.ts';
 import { STEPS, type Step } from '../../course/content/steps.ts';
 import { faultOf, faultOutside, guarded, hasDecay, loadGuarded } from '../jobs/guard.ts';
-import { hangUp } from '../jobs/hang-up.ts';
 import { Flood } from '../jobs/flood.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { asksForVariant, runTitle, unwrittenNote } from '../../course/scenario/variant.ts';
-import { READER_GONE, type Outcome, type Report } from '../jobs/messages.ts';
 import { EndOfRun } from './end-of-run.ts';
+import { READER_GONE, type Outcome, type RoundProgress } from '../jobs/job.ts';
+import { serveJob, reportProgress } from '../jobs/serve-job.ts';
 
-watch();
-process.once('message', (request: RunRequest) => void play(request));
+export interface RecordJob {
+  readonly request: RunRequest;
+  readonly progress: RoundProgress;
+  readonly result: Outcome & { readonly film?: Film };
+}
 
-async function play(request: RunRequest): Promise<void> {
+serveJob<RecordJob>(play);
+
+async function play(request: RunRequest): Promise<RecordJob['result']> {
   const step = STEPS[request.step - 1]!;
   const { scenario } = request;
   const output = request.trace ? tracePrinter() : filmMaker(scenario, step);
-  report({ type: 'loading' });
   let run: Run;
   try {
     const createNode = await loadGuarded(request.code, step, scenario.nodes);
@@ -39,9 +43,7 @@ async function play(request: RunRequest): Promise<void> {
   weRun();
   if (run.fault !== undefined) run = { ...run, fault: { ...run.fault, sentence: `step ${step.folder.slice(0, 2)}, ${run.fault.sentence}` } };
   const { ending: _, ...outcome } = run;
-  const done: Report = { type: 'done', ...output.finish(run), ...outcome };
-  // A long film is many megabytes: whoever hangs up before all of it is sent loses it.
-  process.send!(done, hangUp);
+  return { ...output.finish(run), ...outcome };
 }
 
 /** How a run went, and why it is over. */
@@ -109,7 +111,7 @@ function playThrough({ step, scenario, code, whole = false }: RunRequest, create
     for (;;) {
       const ending = endingOf(playing, scenario, whole ? undefined : end.now);
       if (ending !== undefined) return { ...note, ending };
-      report({ type: 'playing', round: playing.round + 1 });
+      reportProgress<RecordJob>({ type: 'playing', round: playing.round + 1 });
       guarded({ ...size, accused: flood.accused.size }, () => playing.playRound());
     }
   } catch (error) {
@@ -122,10 +124,6 @@ function endingOf({ quiet, round }: Simulation<Message>, { rounds }: Scenario, s
   if (seen !== undefined) return seen;
   if (quiet) return 'quiet';
   return round < rounds ? undefined : 'rounds';
-}
-
-function report(message: Report): void {
-  process.send!(message);
 }
 
 /** Writes to standard output at once. A reader that has gone away (`| head`) ends the process quietly. */

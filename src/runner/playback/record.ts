@@ -5,19 +5,19 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import type { Film } from '../../view/film/film.ts';
-import { READER_GONE, type Outcome, type Report, type RunFault } from '../jobs/messages.ts';
-import { supervise } from '../jobs/supervise.ts';
 import { standIn } from './stand-ins.ts';
 import { refuseIfTooLarge } from './too-large.ts';
+import { READER_GONE, type Outcome, type RunFault, type RoundProgress } from '../jobs/job.ts';
+import { runJob } from '../jobs/run-job.ts';
+import type { RecordJob } from './child.ts';
 
 /** Milliseconds between two lines. */
 const EVERY = 15_000;
 
 /** Tells now and then how far a long run is: minutes of silence look like a hang. */
-export function progressTeller({ rounds }: Scenario): (report: Report) => void {
+export function progressTeller({ rounds }: Scenario): (report: RoundProgress) => void {
   let told: number | undefined;
   return (report) => {
-    if (report.type !== 'playing') return;
     // We count from the first round. A slow start comes from a busy machine, which has its own notice.
     told ??= performance.now();
     if (performance.now() - told < EVERY) return;
@@ -52,20 +52,17 @@ function asWritten(fault: RunFault, from: string, to: string): RunFault {
 }
 
 async function recordCode(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<Recording> {
-  const { last, printed, exitCode, epitaph } = await supervise<Report>(join(import.meta.dirname, 'child.ts'), request, {
+  const job = await runJob<RecordJob>(join(import.meta.dirname, 'child.ts'), request, {
     step: STEPS[request.step - 1]!,
     code: request.code,
     stdout: request.trace ? 'inherit' : 'pipe',
     onBusy,
     signal,
     // Only for callers that want to hear of a wait. The viewer does not: it has the screen.
-    ...(onBusy && { onReport: progressTeller(request.scenario) }),
+    ...(onBusy && { onProgress: progressTeller(request.scenario) }),
   });
   signal?.throwIfAborted();
-  if (last?.type === 'done') {
-    const { type: _, ...recorded } = last;
-    return { printed, ...recorded };
-  }
-  if (exitCode === READER_GONE) return { printed };
-  return { printed, fault: { sentence: epitaph, round: last?.type === 'playing' ? last.round : 0 } };
+  const { printed } = job;
+  if (job.ok) return { printed, ...job.result };
+  return job.exitCode === READER_GONE ? { printed } : { printed, fault: job.fault };
 }

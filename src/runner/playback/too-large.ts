@@ -4,10 +4,9 @@ import { ROOT } from '../../platform/fs/root.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { FIRST_WITH_MEMBERS, standardScenario, STEPS } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
-import type { Outcome } from '../jobs/messages.ts';
+import type { Outcome } from '../jobs/job.ts';
+import { describeLimit } from '../../host/failure/describe.ts';
 
-/** The limits at which code is stopped, as a fault names them. */
-const LIMIT = /\d+ effects at once.*|did not return.*? time|ran out of memory|more than \d+ messages were sent/;
 /** Up to so many nodes, keys, updates a round, and letters in all writes, right code is far from every limit. */
 const FEW_NODES = 1_000;
 const FEW_KEYS = 100;
@@ -35,7 +34,7 @@ export async function refuseIfTooLarge(
   if (standard.fault === undefined && !hasSolutions(ROOT, request.step)) {
     throw new UsageError(`this code handles the standard run, so this run is probably too large (${limit}): ${ADVICE}`);
   }
-  const isSlow = limit.startsWith('did not return');
+  const isSlow = outcome.fault?.failure?.kind === 'timeout';
   const rounds = isSlow ? Math.max(1, outcome.fault!.round) : request.scenario.rounds;
   const itsLimit = limitIn(await play({ ...request, code, scenario: { ...request.scenario, rounds }, trace: false }));
   if (itsLimit !== undefined) throw tooLarge(itsLimit);
@@ -52,7 +51,7 @@ function tooLarge(limit: string): UsageError {
 }
 
 function limitIn({ fault }: Outcome): string | undefined {
-  return LIMIT.exec(fault?.sentence ?? '')?.[0];
+  return fault?.failure && describeLimit(fault.failure);
 }
 
 function isSmall({ step, scenario: { nodes, fanout, proxies, writes } }: RunRequest): boolean {

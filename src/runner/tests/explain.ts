@@ -4,12 +4,12 @@ import type { EarlyFailure } from './heartbeat.ts';
 import type { TestOutcome, Trouble } from './outcome.ts';
 import { printable } from '../../terminal/printable.ts';
 import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
-import { type ProcessFailure, classifyExit } from '../../host/failure/failure.ts';
+import { type ProcessFailure, classifyExit, type Failure, classifyTodo } from '../../host/failure/failure.ts';
 import { describeError, describeTestFailure } from '../../host/failure/describe.ts';
 
 /** A failure that is told before its run is over. */
 export function early({ test, name, message }: EarlyFailure): TestOutcome {
-  return { title: test, further: false, passed: false, message: explain({ name, message }) };
+  return { title: test, further: false, passed: false, ...classify({ name, message }) };
 }
 
 export interface VitestError {
@@ -24,6 +24,12 @@ export interface VitestError {
 export function* causes(error: VitestError): Generator<VitestError> {
   if (error.cause !== undefined) yield* causes(error.cause);
   yield error;
+}
+
+/** Turns what a test threw into a message for the learner and a failure for the code that handles it. */
+export function classify(error: VitestError): { readonly message: string; readonly failure?: Failure } {
+  const message = explain(error);
+  return { message, failure: classifyTodo(message) };
 }
 
 export function explain(error: VitestError): string {

@@ -45,6 +45,6 @@ export function besideLabel(line: string): number {
   return partOf(line) === undefined ? 0 : WIDTH;
 }
 
-function partOf(line: string): keyof Explanation | undefined {
+export function partOf(line: string): keyof Explanation | undefined {
   return LABELS.find(([, label]) => line.startsWith(label.padEnd(WIDTH)))?.[0];
 }

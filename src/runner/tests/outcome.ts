@@ -1,6 +1,7 @@
 import type { Place } from '../../course/source/stack-location.ts';
 import type { SoFar } from '../../course/source/partial-step.ts';
 import type { Diagnosis } from '../../course/source/diagnosis.ts';
+import type { Failure } from '../../host/failure/failure.ts';
 
 /** How the title of a further task begins: shown, and not needed to go on. */
 export const FURTHER = 'further: ';
@@ -13,6 +14,7 @@ export interface TestOutcome {
   readonly passed: boolean;
   /** The explanation of a failure: a few lines for the learner. */
   readonly message?: string;
+  readonly failure?: Failure;
   /** The line of the learner's code that threw, if one did. */
   readonly place?: Place;
 }
@@ -24,6 +26,7 @@ export interface Trouble {
   /** Why a file could not be loaded, and the step it belongs to. */
   readonly diagnosis?: Diagnosis;
   readonly inStep?: number;
+  readonly failure?: Failure;
   /** A reset of the step would mend it. */
   readonly reset?: true;
   /** The tests were under way, and had to be stopped. */
@@ -62,8 +65,8 @@ export function holds(outcome: { readonly tests: readonly Pick<TestOutcome, 'fur
 }
 
 /** Does the test fail only because nothing is written there yet? */
-export function isWaiting(gaps: StepOutcome['gaps'], { message = '' }: TestOutcome): boolean {
-  return gaps?.open.some(({ todo }) => message.includes(todo)) === true;
+export function isWaiting(gaps: StepOutcome['gaps'], { failure }: TestOutcome): boolean {
+  return failure?.kind === 'todo' && gaps?.open.some(({ todo }) => failure.text.startsWith(todo)) === true;
 }
 
 /** A further task, and its tests. */

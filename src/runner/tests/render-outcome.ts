@@ -1,11 +1,12 @@
-import { join, line, type Line } from '../../terminal/line.ts';
+import { join, line, type Line, textOf } from '../../terminal/line.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { lostImport } from '../../course/source/lost-import.ts';
 import type { Place } from '../../course/source/stack-location.ts';
-import { besideLabel, explanationIn, explanationText } from './explanation.ts';
+import { besideLabel, explanationIn, explanationText, partOf, type Explanation } from './explanation.ts';
 import { furtherTasks, isDone, isWaiting, openFurther, required, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
 import { tellPrinted } from '../../terminal/printable.ts';
 import { wrap } from '../../terminal/wrap.ts';
+import type { Failure } from '../../host/failure/failure.ts';
 
 const BLANK: Line = [];
 /** Without this, a run that works before the code is written is a riddle. */
@@ -48,8 +49,8 @@ export function verdictParts(outcome: StepOutcome, telling: Telling = {}): { rea
 }
 
 /** One test that failed, explained. */
-export function failureLines({ title, message, place }: TestOutcome, telling: Telling = {}): Line[] {
-  return [join(line('  x ', 'bad'), line(title, 'bold')), ...explanation(message ?? '', place, telling)];
+export function failureLines({ title, message, place, failure }: TestOutcome, telling: Telling = {}): Line[] {
+  return [join(line('  x ', 'bad'), line(title, 'bold')), ...explanation(message ?? '', place, telling, failure)];
 }
 
 /** What is written holds. What is next, and what is it for? */
@@ -73,9 +74,9 @@ function listed(names: readonly string[]): string {
 }
 
 /** Why the tests could not be run. */
-export function troubleLines(step: number, { message, place, reset }: Trouble, telling: Telling = {}): Line[] {
+export function troubleLines(step: number, { message, place, reset, failure }: Trouble, telling: Telling = {}): Line[] {
   const how = telling.keys === true ? 'Press x' : `Run node rumor reset ${step}`;
-  return explanation(reset === true ? `${message}\n${how} to restore the starter.` : message, place, telling);
+  return explanation(reset === true ? `${message}\n${how} to restore the starter.` : message, place, telling, failure);
 }
 
 /** The test to look at first. */
@@ -84,14 +85,19 @@ export function firstFailure(outcome: StepOutcome): TestOutcome | undefined {
 }
 
 /** A failure message, and the line of the learner's code that threw. */
-export function explanation(message: string, place: Place | undefined, { width = Infinity, keys = false, step }: Telling = {}): Line[] {
+export function explanation(message: string, place: Place | undefined, { width = Infinity, keys = false, step }: Telling = {}, failure?: Failure): Line[] {
   const lines = fitted(message, width, keys).split('\n').flatMap((each) => wrap(each, width - 4, besideLabel(each)).map((part) => line(`    ${part}`)));
   if (place !== undefined) lines.push(join(line('    at '), line(placeWithin(place, width - 7), 'place')));
   if (step !== undefined) {
-    const besides = [...lostImport(message, place?.file), ...fromEarlier(message, place, step)];
+    const besides = [...lostImport(message, place?.file), ...fromEarlier(failure, place, step)];
     lines.push(...besides.flatMap((each) => wrap(`    ${each}`, width)).map((each) => line(each)));
   }
   return [...lines, BLANK];
+}
+
+/** Which part begins on a line that {@link explanation} rendered. */
+export function partStartedBy(rendered: Line): keyof Explanation | undefined {
+  return partOf(textOf(rendered).slice(4));
 }
 
 /**
@@ -117,8 +123,8 @@ export function tellBrokenEarlier(step: number): string {
 }
 
 /** A TODO, or an error, in the file of an earlier step: the reader looks for it in this one. */
-function fromEarlier(message: string, place: Place | undefined, step: number): string[] {
-  const open = Number(/TODO step (\d\d)/.exec(message)?.[1] ?? step);
+function fromEarlier(failure: Failure | undefined, place: Place | undefined, step: number): string[] {
+  const open = failure?.kind === 'todo' ? failure.step : step;
   if (open < step) return [`This comes from step ${open}, which is unfinished. This step depends on it.`];
   const earlier = STEPS.find((each) => each.number < step && place?.file.endsWith(`/${fileOf(each)}`));
   return earlier === undefined ? [] : [`This line is in step ${earlier.number}, which step ${step} depends on.`];

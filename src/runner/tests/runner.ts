@@ -1,4 +1,4 @@
-import { join, relative, resolve, sep } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { Writable } from 'node:stream';
 import { createVitest, type TestCase, type TestModule, type Vitest } from 'vitest/node';
 import { codeFrom } from './code-plugin.ts';
@@ -8,7 +8,7 @@ import { howFar, isBegun } from '../../course/source/partial-step.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { cannotBeRead, savedBeside, unreadableTests } from './cannot-be-read.ts';
-import { causes, doesNotParse, early, ended, explain, type VitestError } from './explain.ts';
+import { causes, doesNotParse, early, ended, type VitestError, classify } from './explain.ts';
 import { missingExportIn } from './exports.ts';
 import { GuardedWorker, type Ending } from './guarded-worker.ts';
 import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyFailure, type EarlyPass } from './heartbeat.ts';
@@ -266,7 +266,7 @@ export class TestRunner {
       title: test.name.startsWith(FURTHER) ? test.name.slice(FURTHER.length) : test.name,
       further: test.name.startsWith(FURTHER),
       passed: result.state === 'passed' || (result.state === 'pending' && told.includes(test.name)),
-      message: error && explain(error),
+      ...(error && classify(error)),
       place,
     };
   }
@@ -296,7 +296,7 @@ export class TestRunner {
     const known = unreadable ?? unreadableTests(this.#root, step) ?? doesNotParse(error);
     if (known !== undefined) return known;
     const place = this.#placeOf(error);
-    return { message: explain(error), place };
+    return { ...classify(error), place };
   }
 
   /** Reads `source` in place of the step's file in this run, and no other file in place of its own. */

@@ -4,9 +4,9 @@ import { solutionOf } from '../../../course/content/material.ts';
 import { fileOf, type Step } from '../../../course/content/steps.ts';
 import { alternativesOf, mistakesOf, type Variant } from '../../../course/content/variants.ts';
 import { isHuntable } from '../../../explore/hunt/worlds.ts';
-import { supervise } from '../../../runner/jobs/supervise.ts';
 import type { Finding } from '../finding.ts';
-import type { Report, Request } from './messages.ts';
+import { runJob } from '../../../runner/jobs/run-job.ts';
+import type { Request, SearchJob } from './child.ts';
 
 /** What small worlds say of some steps. */
 export interface SmallWorlds {
@@ -29,13 +29,16 @@ export async function searchSmallWorlds(root: string, steps: readonly Step[]): P
   const ways = steps.filter(isHuntable).flatMap((step) => waysOf(root, step));
   if (ways.length === 0) return { findings: [], shown: new Set() };
   const request: Request = { root, sources: ways.map(({ step, source }) => ({ step: step.number, source })) };
-  const about = { step: steps[0]!, code: join(root, 'solutions'), stdout: 'pipe' } as const;
-  const { last, epitaph } = await supervise<Report>(join(import.meta.dirname, 'child.ts'), request, about);
-  if (last?.type !== 'done') {
-    const { where } = ways[last?.round ?? 0]!;
-    return { findings: [{ where, problem: `crashed the counterexample search: ${epitaph}` }], shown: new Set() };
+  const about = { step: steps[0]!, code: join(root, 'solutions') };
+  const job = await runJob<SearchJob>(join(import.meta.dirname, 'child.ts'), request, about);
+  if (!job.ok) {
+    const { where } = ways[job.fault.round]!;
+    return {
+      findings: [{ where, problem: `crashed the counterexample search: ${job.fault.sentence}` }],
+      shown: new Set(),
+    };
   }
-  const broken = ways.map((way, i) => ({ ...way, did: last.broken[i] })).filter(({ did }) => did !== undefined);
+  const broken = ways.map((way, i) => ({ ...way, did: job.result[i] })).filter(({ did }) => did !== undefined);
   return {
     findings: broken
       .filter(({ isRight }) => isRight)

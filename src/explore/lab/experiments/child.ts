@@ -1,28 +1,47 @@
 /** The process in which the lab plays an experiment through somebody's steps: it reports column after column, and is gone. */
 import type { CreateNode, Message } from '../../../gossip/types.ts';
-import { watch } from '../../../host/watchdog/watch.ts';
 import { STEPS } from '../../../course/content/steps.ts';
 import { faultOf, faultOutside, guarded, hasDecay, loadGuarded, type Size } from '../../../runner/jobs/guard.ts';
-import { hangUp } from '../../../runner/jobs/hang-up.ts';
-import type { RunFault } from '../../../runner/jobs/messages.ts';
 import type { Simulation } from '../../../sim/simulate.ts';
-import { quietConsoleWhenFull, reporting } from '../reporting.ts';
+import { quietConsoleWhenFull, reporting, type LabProgress } from '../reporting.ts';
 import { Unfit, type Experiment, type Series } from './experiment.ts';
 import { EXPERIMENTS } from './experiments.ts';
-import type { Report, Request } from './messages.ts';
+import type { RunFault } from '../../../runner/jobs/job.ts';
+import { serveJob, reportProgress } from '../../../runner/jobs/serve-job.ts';
 
-const { report, reportRound, advance } = reporting<Report>();
-
-watch();
-quietConsoleWhenFull();
-process.once('message', (request: Request) => void answer(request));
-
-async function answer(request: Request): Promise<void> {
-  report({ type: 'loading' });
-  const fault = await playAll(request, EXPERIMENTS.find(({ name }) => name === request.experiment)!);
-  const done: Report = fault === undefined ? { type: 'done' } : { type: 'done', fault };
-  process.send!(done, hangUp);
+/** What the child is asked to do. */
+export interface Request {
+  /** The absolute path of the folder the code is loaded from. */
+  readonly code: string;
+  readonly experiment: string;
+  /** How many runs each column is the mean of. Run i has the seed `seed` + i, i from 0. */
+  readonly trials: number;
+  readonly seed: number;
 }
+
+/** A column of a block, each counted from 0. */
+interface ColumnIndex {
+  readonly block: number;
+  readonly series: number;
+}
+
+export type Report =
+  | LabProgress
+  /** For each run a value a row. */
+  | (ColumnIndex & { readonly type: 'measured'; readonly outcomes: readonly (readonly number[])[] })
+  | (ColumnIndex & { readonly type: 'unwritten'; readonly why: string });
+
+export interface ExperimentJob {
+  readonly request: Request;
+  readonly progress: Report;
+  readonly result: RunFault | undefined;
+}
+
+const report = reportProgress<ExperimentJob>;
+const { reportRound, advance } = reporting();
+
+quietConsoleWhenFull();
+serveJob<ExperimentJob>((request) => playAll(request, EXPERIMENTS.find(({ name }) => name === request.experiment)!));
 
 /** Plays column after column. A later step that is not written yet is passed by, once something was measured without it. */
 async function playAll(request: Request, experiment: Experiment): Promise<RunFault | undefined> {
@@ -35,7 +54,7 @@ async function playAll(request: Request, experiment: Experiment): Promise<RunFau
         measured = true;
         report({ type: 'measured', block, series, ...result });
       } else if ('why' in result) report({ type: 'unwritten', block, series, ...result });
-      else if (measured && result.sentence.includes('TODO step ')) report({ type: 'unwritten', block, series, why: result.sentence });
+      else if (measured && result.failure?.kind === 'todo') report({ type: 'unwritten', block, series, why: result.sentence });
       else return result;
     }
   }

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
-import type { RunFault } from '../../../runner/jobs/messages.ts';
-import { supervise } from '../../../runner/jobs/supervise.ts';
 import { STEPS } from '../../../course/content/steps.ts';
 import { meanOf, type Estimate } from '../estimate.ts';
 import { paceTeller } from '../pace.ts';
 import { stepsOf, type Block, type Experiment } from './experiment.ts';
-import type { Report, Request } from './messages.ts';
+import type { RunFault } from '../../../runner/jobs/job.ts';
+import { runJob } from '../../../runner/jobs/run-job.ts';
+import type { Request, Report, ExperimentJob } from './child.ts';
 
 /** What came of one column: an estimate a row, or why there is none. */
 export type Column = { readonly label: string; readonly estimates: readonly Estimate[] } | { readonly label: string; readonly why: string };
@@ -28,7 +28,7 @@ export async function runExperiment(request: Request, experiment: Experiment, on
   const tellPace = paceTeller(onSlow);
   const sheets: Sheet[] = [];
   let columns: Column[] = [];
-  const onReport = (report: Report): void => {
+  const onProgress = (report: Report): void => {
     tellPace(report);
     if (report.type !== 'measured' && report.type !== 'unwritten') return;
     const block = experiment.blocks[report.block]!;
@@ -41,7 +41,7 @@ export async function runExperiment(request: Request, experiment: Experiment, on
     onSheet(sheet);
   };
   const step = STEPS[stepsOf(experiment).at(-1)! - 1]!;
-  const { last, printed, epitaph } = await supervise<Report>(join(import.meta.dirname, 'child.ts'), request, { step, code: request.code, stdout: 'pipe', onReport, onBusy });
-  const fault = last?.type === 'done' ? last.fault : { sentence: epitaph, round: 0 };
-  return { sheets, printed, fault };
+  const job = await runJob<ExperimentJob>(join(import.meta.dirname, 'child.ts'), request, { step, code: request.code, onProgress, onBusy });
+  const fault = job.ok ? job.result : job.fault;
+  return { sheets, printed: job.printed, fault };
 }

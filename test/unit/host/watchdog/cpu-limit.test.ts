@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { EndlessError, stopIfEndless, whyEndless } from '../../../../src/host/watchdog/cpu-limit.ts';
+import { EndlessError, stopIfEndless } from '../../../../src/host/watchdog/cpu-limit.ts';
+import { whyEndless } from '../../../../src/host/failure/describe.ts';
 
 const LITTLE = 200;
 

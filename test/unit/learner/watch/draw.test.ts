@@ -12,6 +12,7 @@ import { AT_THE_START } from '../../../../src/learner/progress/store.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { callerNode } from '../../../../src/host/node/caller-node.ts';
 import type { StepOutcome } from '../../../../src/runner/tests/outcome.ts';
+import { classifyTodo } from '../../../../src/host/failure/failure.ts';
 
 const FAILED: StepOutcome = {
   step: 1,
@@ -290,7 +291,7 @@ describe('the screen', () => {
     const failed = (message: string, file: string): LoopState => ({
       ...STATE,
       progress: { ...STATE.progress, current: 4 },
-      outcome: { step: 4, printed: '', tests: [{ title: 'one', further: false, passed: false, message, place: { file, line: 12 } }] },
+      outcome: { step: 4, printed: '', tests: [{ title: 'one', further: false, passed: false, message, failure: classifyTodo(message), place: { file, line: 12 } }] },
     });
     const first = 'steps/01-peer-selection/select-peers.ts';
     expect(text(failed('TODO step 01: choose the peers to call', first), 80, 24)).toContain(`    at ${first}:12\n    This comes from step 1, which is unfinished. This step depends on it.`);
@@ -298,7 +299,7 @@ describe('the screen', () => {
     const own = 'steps/04-rumor-decay/rumor-decay.ts';
     for (const message of ['TODO step 04: tell', 'TypeError: no']) expect(text(failed(message, own), 80, 24)).not.toMatch(/comes from|is in step/);
     const { outcome: _outcome, ...running } = failed('', own);
-    expect(text({ ...running, testing: true, early: { title: 'one', further: false, passed: false, message: 'TODO step 01: choose' } }, 80, 24)).toContain('This comes from step 1, which is unfinished');
+    expect(text({ ...running, testing: true, early: { title: 'one', further: false, passed: false, message: 'TODO step 01: choose', failure: classifyTodo('TODO step 01: choose') } }, 80, 24)).toContain('This comes from step 1, which is unfinished');
   });
 
   test('names the key that mends what stopped the tests', () => {

@@ -21,7 +21,7 @@ test('messages that cause messages are stopped before they fill the memory', () 
   }
   const sentence =
     'round 1: more than 48000 messages were sent; nodes are probably replying to each other in an infinite loop';
-  expect(fault).toEqual({ sentence, round: 1 });
+  expect(fault).toEqual({ sentence, round: 1, failure: { kind: 'too-many-messages', limit: 48000 } });
 });
 
 test.each([1, 2, 3])('answers to late and doubled pushes are no flood: seed %i', (seed) => {

@@ -7,7 +7,8 @@ import { refuseIfTooLarge } from '../../../../src/runner/playback/too-large.ts';
 import { toggleCut } from '../../../../src/sim/changes.ts';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
 
-const STOPPED = { fault: { sentence: 'handle did not return within 3 s of CPU time', round: 1 } };
+const TIMEOUT = { kind: 'timeout', limit: '3 s', printed: 0 } as const;
+const STOPPED = { fault: { sentence: 'any wording', round: 1, failure: TIMEOUT } };
 const LARGE = { step: 4, code: 'mine', scenario: defineScenario({ nodes: 20_000 }), trace: false };
 
 test('code that runs out of time only in a large group is called slow, and not endless', async () => {

@@ -1,0 +1,37 @@
+import type { FilmFault } from '../../view/film/film.ts';
+import type { Failure } from '../../host/failure/failure.ts';
+
+/** The contract between `runJob` in the parent and `serveJob` in the child: one request, any progress, one result. */
+export interface Job {
+  readonly request: object;
+  /** If the child crashes, the `round` of its last progress report says where. */
+  readonly progress: { readonly type: string; readonly round?: number };
+  readonly result: unknown;
+}
+
+export type JobMessage<J extends Job> =
+  | { readonly type: 'started' }
+  | { readonly type: 'progress'; readonly progress: J['progress'] }
+  | { readonly type: 'result'; readonly result: J['result'] };
+
+export interface RoundProgress {
+  readonly type: 'playing';
+  readonly round: number;
+}
+
+/** Why a run ended early. Round 0 means before the first round. */
+export interface RunFault extends FilmFault {
+  /** `file:line` in the step code. */
+  readonly place?: string;
+  readonly failure?: Failure;
+}
+
+/** How a run ended, apart from its recording. */
+export interface Outcome {
+  readonly fault?: RunFault;
+  /** How the run differs from the one that was requested. */
+  readonly note?: string;
+}
+
+/** The exit code of a child whose output is no longer read (`| head`). Shells report SIGPIPE the same way. */
+export const READER_GONE = 141;

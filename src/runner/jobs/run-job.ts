@@ -1,0 +1,113 @@
+import { relative } from 'node:path';
+import { fork, type ChildProcess } from 'node:child_process';
+import { tellNoEsbuild } from '../../course/source/esbuild.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
+import { fileOf, type Step } from '../../course/content/steps.ts';
+import { tellTornFile } from '../../platform/fs/merge-conflicts.js';
+import { seconds } from '../../host/watchdog/cpu-limit.ts';
+import { hearChild, reporting, type Judgement } from '../../host/watchdog/hear-child.ts';
+import { classifyExit, type ProcessFailure, formatExit } from '../../host/failure/failure.ts';
+import { describeJobFailure } from '../../host/failure/describe.ts';
+import type { Job, JobMessage, RunFault } from './job.ts';
+
+const MAX_PRINTED = 20_000;
+const HEAP_MEGABYTES = 4096;
+
+export interface StartOptions {
+  /** Whether the child's standard output is collected (the default) or passed through. */
+  readonly stdout?: 'pipe' | 'inherit';
+  readonly heapMegabytes?: number;
+  readonly nodeFlags?: readonly string[];
+}
+
+export interface JobOptions<J extends Job> extends StartOptions {
+  /** The step that the job runs and its code folder, for failure messages. */
+  readonly step: Step;
+  readonly code: string;
+  readonly onProgress?: (progress: J['progress']) => void;
+  /** Called once if other programs leave the job little CPU time. */
+  readonly onBusy?: () => void;
+  /** Aborting kills the child. */
+  readonly signal?: AbortSignal;
+}
+
+export type JobOutcome<J extends Job> = { readonly printed: string } & (
+  | { readonly ok: true; readonly result: J['result'] }
+  | { readonly ok: false; readonly fault: RunFault; readonly exitCode: number | null }
+);
+
+/** Starts a program that calls `serveJob`. Call this ahead of {@link runJob} to hide the startup time. */
+export function startJob(program: string, options: StartOptions = {}): ChildProcess {
+  const { stdout = 'pipe', heapMegabytes = HEAP_MEGABYTES, nodeFlags = ['--max-semi-space-size=64'] } = options;
+  return fork(program, [], {
+    execArgv: ['--import', import.meta.resolve('tsx'), `--max-old-space-size=${heapMegabytes}`, ...nodeFlags],
+    env: { ...process.env, ...reporting.env },
+    stdio: reporting.stdio('ignore', stdout, 'pipe'),
+    serialization: 'advanced',
+  });
+}
+
+/** Runs one request in a child process, and kills the child if its watchdog reports that it is stuck. */
+export function runJob<J extends Job>(
+  program: string | ChildProcess,
+  request: J['request'],
+  options: JobOptions<J>,
+): Promise<JobOutcome<J>> {
+  const child = typeof program === 'string' ? startJob(program, options) : program;
+  const kill = (): void => void child.kill('SIGKILL');
+  let printed = '';
+  let last: JobMessage<J> | undefined;
+  let stopped: ProcessFailure | undefined;
+
+  // A failed send means that the child has exited, which the close handler reports.
+  child.send(request, () => undefined);
+  options.signal?.addEventListener('abort', kill);
+  const stopWatching = hearChild(child, {
+    onBusy: options.onBusy,
+    onJudgement(judgement) {
+      stopped = classifyJudgement(judgement);
+      kill();
+    },
+  });
+  for (const stream of [child.stdout, child.stderr]) {
+    stream?.on('data', (data: Buffer) => {
+      if (printed.length < MAX_PRINTED) printed += data.toString().slice(0, MAX_PRINTED - printed.length);
+    });
+  }
+  child.on('message', (message: JobMessage<J>) => {
+    last = message;
+    if (message.type === 'progress') options.onProgress?.(message.progress);
+  });
+
+  const outcomeOf = (exitCode: number | null, signal: string | null): JobOutcome<J> => {
+    if (last?.type === 'result') return { ok: true, result: last.result, printed };
+    // If the child could not load one of our own files, the step is not to blame.
+    const sentence = last === undefined ? (tellTornFile(printed) ?? tellNoEsbuild(printed)) : undefined;
+    if (sentence !== undefined) return { ok: false, fault: { sentence, round: 0 }, exitCode, printed: '' };
+    const failure = stopped ?? classifyExit(formatExit(exitCode, signal));
+    const round = last?.type === 'progress' ? last.progress.round : undefined;
+    return { ok: false, fault: crashFault(failure, round, options), exitCode, printed };
+  };
+  return new Promise((resolve) => {
+    child.on('close', (exitCode, signal) => {
+      stopWatching();
+      options.signal?.removeEventListener('abort', kill);
+      resolve(outcomeOf(exitCode, signal));
+    });
+  });
+}
+
+function classifyJudgement({ verdict, patience, printed }: Judgement): ProcessFailure {
+  return verdict === 'waits' ? { kind: 'idle' } : { kind: 'timeout', limit: seconds(patience), printed };
+}
+
+function crashFault<J extends Job>(
+  failure: ProcessFailure,
+  round: number | undefined,
+  options: JobOptions<J>,
+): RunFault {
+  const { code, step, heapMegabytes = HEAP_MEGABYTES } = options;
+  const file = `${slashed(relative(ROOT, code))}/${fileOf(step)}`;
+  return { sentence: describeJobFailure(failure, { file, round, heapMegabytes }), round: round ?? 0, failure };
+}
