@@ -1,4 +1,5 @@
-import { execFileSync } from 'node:child_process';
+import { freemem } from 'node:os';
+import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { STEPS } from '../../course/content/steps.ts';
 import type { Task, BenchJob } from './child.ts';
@@ -14,7 +15,7 @@ export const LEGEND = `
 time: wall-clock time per run; contacts/s: per second of CPU time, including garbage collection
 bare loop: the same rules as a loop over typed arrays; factor: how much faster that loop is
 bytes/node: live heap at the end of a run; peak: maximum memory of the process
-Medians of 9 runs (5 above 10,000 nodes, 3 above 100,000), alternating simulator and bare loop.
+Medians of 9 runs (3 above 10,000 nodes, 1 above 100,000), alternating simulator and bare loop.
 Step 02 runs until every node has the rumor, step 04 (k = 2) until none is infective. Node ${process.version}.`;
 
 /** A result as a line under {@link HEADER}. */
@@ -73,10 +74,11 @@ const HEAP_MEGABYTES = 1200;
 
 /**
  * A virtual machine is slow to hand out memory for the first time: a run that grows would measure
- * that. So somebody else takes as much as a million nodes need, and gives it back, before the first.
+ * that. So somebody else takes as much as the largest run needs, and gives it back, before the first.
  */
-function touchMemory(): void {
-  execFileSync(process.execPath, ['-e', `Buffer.alloc(${1.5e9}, 1)`]);
+function touchMemory(nodes: number): void {
+  const bytes = Math.floor(Math.min(1500 * nodes, 1.5e9, freemem() / 2));
+  spawnSync(process.execPath, ['-e', `Buffer.alloc(${bytes}, 1)`]);
 }
 
 /**
@@ -86,7 +88,7 @@ function touchMemory(): void {
 export async function bench({ code, sizes = SIZES }: BenchOptions, write: (text: string) => void): Promise<readonly MeasuredGroup[]> {
   const all: MeasuredGroup[] = [];
   write(`${HEADER}\n`);
-  touchMemory();
+  touchMemory(Math.max(...sizes));
   for (const step of MEASURED) {
     for (const nodes of sizes) {
       const measured = await measureApart({ code, step, nodes, repetitions: repetitionsFor(nodes) });
@@ -100,7 +102,7 @@ export async function bench({ code, sizes = SIZES }: BenchOptions, write: (text:
 
 function repetitionsFor(nodes: number): number {
   if (nodes <= 10_000) return 9;
-  return nodes <= 100_000 ? 5 : 3;
+  return nodes <= 100_000 ? 3 : 1;
 }
 
 async function measureApart(task: Task): Promise<Measured> {

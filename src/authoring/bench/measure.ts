@@ -44,10 +44,12 @@ export function measure(step: MeasuredStep, createNode: CreateNode, nodes: numbe
     contactsOf(step, play(step, createNode, WARM_UP_NODES, seed));
     loop(step, WARM_UP_NODES, seed);
   }
-  const bytesPerNode = bytesHeld(step, createNode, nodes);
+  const simulate = (seed: number): Timing => timed(() => contactsOf(step, play(step, createNode, nodes, seed)));
+  const { bytesPerNode, timing } = bytesHeld(step, createNode, nodes);
   const runs = Array.from({ length: repetitions }, (_, i) => ({
     bare: timed(() => loop(step, nodes, i + 1)),
-    simulated: timed(() => contactsOf(step, play(step, createNode, nodes, i + 1))),
+    // A large run takes many seconds, so the one that measured memory is also the first repetition.
+    simulated: i === 0 && nodes >= NODES_HELD ? timing : simulate(i + 1),
   }));
   const perSecond = median(runs.map(({ simulated }) => simulated.perSecond));
   const yardstickPerSecond = median(runs.map(({ bare }) => bare.perSecond));
@@ -82,8 +84,10 @@ function contactsOf(step: MeasuredStep, { sent }: { readonly sent: number }): nu
   return step === 2 ? sent : sent / 2;
 }
 
+type Timing = Pick<Measured, 'contacts' | 'milliseconds' | 'perSecond'>;
+
 /** `run` answers with its number of contacts. */
-function timed(run: () => number): { contacts: number; milliseconds: number; perSecond: number } {
+function timed(run: () => number): Timing {
   const start = performance.now();
   const before = processorTime();
   let runs = 0;
@@ -103,12 +107,16 @@ function processorTime(): number {
 }
 
 /** What the heap holds for a node at the end of a run. Needs `--expose-gc`; without it, garbage counts too. */
-function bytesHeld(step: MeasuredStep, createNode: CreateNode, nodes: number): number {
+function bytesHeld(step: MeasuredStep, createNode: CreateNode, nodes: number): { bytesPerNode: number; timing: Timing } {
   const groups = Math.ceil(NODES_HELD / nodes);
   const before = bytesUsed();
-  const held = Array.from({ length: groups }, () => play(step, createNode, nodes, 1));
+  let held: Simulation<never>[] = [];
+  const timing = timed(() => {
+    held = Array.from({ length: groups }, () => play(step, createNode, nodes, 1));
+    return groups * contactsOf(step, held[0]!);
+  });
   const after = bytesUsed();
-  return (after - before) / (held.length * nodes);
+  return { bytesPerNode: (after - before) / (held.length * nodes), timing };
 }
 
 function bytesUsed(): number {

@@ -17,11 +17,19 @@ export class SeededRandom implements Random {
     this.#c = scramble(this.#b ^ scramble(stream + 0x9e3779b9));
     this.#counter = 1;
     for (let i = 0; i < 12; i++) this.#step();
+    // Bound, so that `random.next` can be passed around like `Math.random`. Arrow fields would double the size of
+    // a node: tsx redefines each closure's name, which gives every one of them its own property dictionary.
+    this.next = this.next.bind(this);
+    this.int = this.int.bind(this);
   }
 
-  // These are arrow functions, so that you can pass `random.next` on as you would `Math.random`.
-  readonly next = (): number => (this.#step() >>> 0) / 2 ** 32;
-  readonly int = (below: number): number => Math.floor(this.next() * below);
+  next(): number {
+    return (this.#step() >>> 0) / 2 ** 32;
+  }
+
+  int(below: number): number {
+    return Math.floor(this.next() * below);
+  }
 
   #step(): number {
     const out = (((this.#a + this.#b) | 0) + this.#counter) | 0;
