@@ -30,7 +30,7 @@ export async function openOurs(code: string, step: Step): Promise<Answerer> {
       await new Promise<void>((done) => (saved = done));
       return new Promise((done, fail) => {
         const [onFailure, onPass] = [(): void => done(false), (): void => done(true)];
-        runner.run(step, { onFailure, onPass }).then((outcome) => done(isDone(outcome)), fail);
+        runner.run(step, { onFailure, onPass, onTodo: onFailure }).then((outcome) => done(isDone(outcome)), fail);
       });
     },
     async close() {

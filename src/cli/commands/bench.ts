@@ -26,7 +26,8 @@ const SECTIONS: Readonly<Record<string, Section>> = {
     return measured;
   },
   async loop(args, code, write) {
-    const measured = await measureLoop(code, pickStep(args.text('step') ?? '1'));
+    const saves = args.wholeNumber('saves', 1, 1000) ?? (args.positionals.length === 0 ? SAVES_IN_OVERVIEW : SAVES);
+    const measured = await measureLoop(code, pickStep(args.text('step') ?? '1'), saves);
     write(renderLoop(measured));
     return measured;
   },
@@ -44,6 +45,8 @@ const SECTIONS: Readonly<Record<string, Section>> = {
   },
 };
 
+const SAVES = 21;
+const SAVES_IN_OVERVIEW = 5;
 const SECONDS = 5;
 const DATAGRAMS = 100_000;
 const MOST_DATAGRAMS = 1e8;
@@ -57,6 +60,7 @@ export const bench: Command = {
     code: { ...codeFlag, help: 'code to run: solutions (the default), steps, or a folder with the same layout' },
     nodes: { type: 'string', multiple: true, value: 'N', help: 'sim: measure only this cluster size (repeatable)' },
     step: { type: 'string', value: 'N', help: 'loop: the step to save in watch mode (default 1)' },
+    saves: { type: 'string', value: 'N', help: `loop: saves per case (default ${SAVES}, or ${SAVES_IN_OVERVIEW} if no section is named)` },
     datagrams: { type: 'string', value: 'N', help: `wire: number of datagrams (default ${DATAGRAMS})` },
     seconds: { type: 'string', value: 'N', help: `readers: how long to fuzz the file parsers (default ${SECONDS})` },
     seed: { type: 'string', value: 'N', help: 'wire and readers: random seed for fuzzing (default 1)' },

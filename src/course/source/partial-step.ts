@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { gapsIn, starterOf, todoIn, type Gap } from '../content/gaps.ts';
+import { gapsIn, starterOf, todoIn, type Gap, fillGaps } from '../content/gaps.ts';
 import { earlierSolutionsOf, solutionIfGiven } from '../content/material.ts';
 import { fileOf, type Step } from '../content/steps.ts';
 import { withoutComments } from '../content/without-comments.ts';
@@ -74,22 +74,44 @@ export function howFar(root: string, code: string, step: Step): SoFar | undefine
   if (mine === undefined || solution === undefined) return undefined;
   const far = soFar(mine, solution);
   if (far === undefined || far.open.length === 0) return undefined;
-  // The reference of today may call helpers that a file of an earlier version does not have.
-  const versions = [solution, ...earlierSolutionsOf(root, step)];
-  const starters = versions.map((version) => starterOf(version, step.number));
-  const origin = originOf(mine, starters);
-  const best = soFar(mine, versions[starters.indexOf(origin)]!) ?? far;
-  if (!isBegun(best)) return best;
+  if (!isBegun(far)) {
+    // Watch mode runs an untouched starter as it is, so it should not have to wait for the version search.
+    return {
+      gaps: far.gaps,
+      open: far.open,
+      get completed() {
+        return (soFar(mine, matchingSolution(root, step, mine, solution)) ?? far).completed;
+      },
+    };
+  }
+  const version = matchingSolution(root, step, mine, solution);
+  const best = soFar(mine, version) ?? far;
   const lines = mine.split(/\r?\n/);
   const standIns = best.completed.split('\n').filter((line, i) => line !== lines[i]);
   const { imports, isNameLost } = standInNeeds(
     standIns.join('\n'),
     best.open.map(({ name }) => name),
     mine,
-    origin,
+    starterOf(version, step.number),
   );
   // Imports count wherever they stand, and at the end they move no line.
   return isNameLost ? undefined : { ...best, completed: [best.completed, ...imports].join('\n') };
+}
+
+let lastMatch: { readonly key: string; readonly solution: string } | undefined;
+
+/**
+ * The solution for the starter that `mine` began as; today's may call helpers that an older file lacks. The search
+ * is slow and ignores what is inside the gaps, so most saves reuse its last result.
+ */
+function matchingSolution(root: string, step: Step, mine: string, current: string): string {
+  const versions = [current, ...earlierSolutionsOf(root, step)];
+  const key = [fillGaps(mine, () => []), ...versions].join('\0');
+  if (lastMatch?.key !== key) {
+    const starters = versions.map((version) => starterOf(version, step.number));
+    lastMatch = { key, solution: versions[starters.indexOf(originOf(mine, starters))]! };
+  }
+  return lastMatch.solution;
 }
 
 /** Is something written beside what is open? */

@@ -70,6 +70,7 @@ export class Answers {
       onFailure: (test: TestOutcome) => this.#tell(save, { type: 'failing', test }),
       // What is said stays said: the plain form waits until all is known.
       onPass: (passed: StepOutcome) => plain || this.#tell(save, { type: 'tested', outcome: passed, more: true }),
+      onTodo: plain ? undefined : (waiting) => this.#tell(save, { type: 'tested', outcome: waiting, more: true }),
       onBusy: () => this.#tell(save, { type: 'busy' }),
     });
     if (!this.#tell(save, { type: 'tested', outcome })) return;

@@ -59,6 +59,11 @@ export interface RunOptions {
    * What the code printed is known at the end only.
    */
   readonly onPass?: (outcome: StepOutcome) => void;
+  /**
+   * Called instead of `onFailure` when the first failure is the TODO of an open gap. That is not a mistake, so it
+   * comes as a provisional outcome that names the gap to write next.
+   */
+  readonly onTodo?: (outcome: StepOutcome) => void;
   /** Hears that the verdict takes longer because the tests mostly stand in line for the processor. */
   readonly onBusy?: () => void;
 }
@@ -159,12 +164,15 @@ export class TestRunner {
   async #runWritten(step: Step, options: RunOptions): Promise<StepOutcome> {
     const far = options.source === undefined ? howFar(this.#root, this.#code, step) : undefined;
     if (far === undefined) return this.#runOnce(step, options);
-    const { onPass, onFailure } = options;
+    const { onPass, onFailure, onTodo } = options;
     const outcome = await this.#runOnce(step, {
       ...options,
       ...(isBegun(far) ? { source: far.completed } : {}),
       onPass: onPass && ((passed) => onPass(withStandIns(passed, far))),
-      onFailure: onFailure && ((test) => isWaiting(far, test) || onFailure(test)),
+      onFailure: (test) => {
+        if (isWaiting(far, test)) onTodo?.(withStandIns({ step: step.number, tests: [test], printed: '' }, far));
+        else onFailure?.(test);
+      },
     });
     // Somebody may do without the last one.
     const whole = far.open.length === 1 && holds(outcome) ? await this.#runOnce(step, { ...options, onPass: undefined, onFailure: undefined }) : undefined;

@@ -188,13 +188,14 @@ describe('a step that is written in part', () => {
   const written = gapsIn(solution)[0]!.lines;
 
   /** The verdict on a starter of step 03 with the reference in its first gap, changed. */
-  async function withFirstGap(change: (code: string) => string): Promise<{ outcome: StepOutcome; failures: TestOutcome[] }> {
+  async function withFirstGap(change: (code: string) => string): Promise<{ outcome: StepOutcome; failures: TestOutcome[]; todos: StepOutcome[] }> {
     const starter = starterOf(solution, step.number);
     const folder = solutionsWith(fileOf(step), () => fillGaps(starter, (_gap, i) => (i === 0 ? change(written.join('\n')).split('\n') : undefined)));
     const runner = await TestRunner.open({ root: ROOT, code: folder });
     onTestFinished(() => runner.close());
     const failures: TestOutcome[] = [];
-    return { outcome: await runner.run(step, { onFailure: (failure) => failures.push(failure) }), failures };
+    const todos: StepOutcome[] = [];
+    return { outcome: await runner.run(step, { onFailure: (failure) => failures.push(failure), onTodo: (todo) => todos.push(todo) }), failures, todos };
   }
 
   test('holds as far as it is right, and is not done', async () => {
@@ -212,7 +213,9 @@ describe('a step that is written in part', () => {
   });
 
   test('waits for its first line without a failure', async () => {
-    const { outcome, failures } = await withFirstGap(() => gapsIn(starterOf(solution, step.number))[0]!.lines.join('\n'));
+    const { outcome, failures, todos } = await withFirstGap(() => gapsIn(starterOf(solution, step.number))[0]!.lines.join('\n'));
     expect([firstFailure(outcome), failures]).toEqual([undefined, []]);
+    // The early report already shows what the final one will.
+    expect(todos.map((todo) => verdictLines(todo))).toEqual([verdictLines(outcome)]);
   });
 });
