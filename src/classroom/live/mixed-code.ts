@@ -8,10 +8,10 @@ import { solutionOf } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { howFar, isBegun } from '../../course/source/partial-step.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
-import { tellWorkBeside } from '../../course/source/misplaced-steps.ts';
 import { misnamedIn, diagnoseForCopy } from '../../course/source/diagnose.ts';
 import { buildWorkspace } from '../../course/source/workspace.ts';
 import { describeDiagnosis } from '../../course/source/diagnosis.ts';
+import { tellWorkBeside } from '../../course/source/misplaced-files.ts';
 
 /** Code as far as somebody has come. */
 export interface MixedCode {

@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
-import { tellNearFile } from '../../course/source/near-file.ts';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
@@ -25,6 +24,7 @@ import { displayOf } from '../../terminal/display.ts';
 import { progressBar } from '../../terminal/progress.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { expandStars } from '../arguments/shell-repairs.ts';
+import { tellNearFile } from '../../course/source/misplaced-files.ts';
 
 export const grade: Command = {
   name: 'grade',

@@ -10,9 +10,9 @@ import { runLink } from '../../course/scenario/link.ts';
 import type { Spot } from '../../course/scenario/replay.ts';
 import { RUN_FLAGS, wantedRun, type RunRequest } from '../../course/scenario/wanted-run.ts';
 import { STEPS } from '../../course/content/steps.ts';
-import { savedBeside } from '../../runner/tests/cannot-be-read.ts';
 import type { Film } from '../../view/film/film.ts';
 import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/export.ts';
+import { savedBeside } from '../../runner/tests/source-troubles.ts';
 
 export const play: Command = {
   name: 'play',

@@ -3,13 +3,13 @@ import { join, resolve } from 'node:path';
 import { UNLIMITED, type Kind } from '../../sim/kinds.ts';
 import { checkKnobs, KNOB_NAMES, knobRow } from '../../sim/knobs.ts';
 import { defineScenario, numberVersions, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
-import { tellNearFile } from '../source/near-file.ts';
 import { jsonIn } from '../source/read-json.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { existing, FAULT_FLAGS, flagNames, type FaultFlag } from './fault-flags.ts';
 import { checkSize } from './size-limits.ts';
 import { standardScenario, type Step } from '../content/steps.ts';
 import { UsageError, type Arguments, type Flag, type Flags } from '../../terminal/usage.ts';
+import { tellNearFile } from '../source/misplaced-files.ts';
 
 /** The flags that change a run. `replay.ts` writes them, this file reads them. */
 export const SCENARIO_FLAGS: Flags = {

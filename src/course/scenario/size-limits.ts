@@ -23,7 +23,7 @@ function losesPings({ nodes, loss, rounds, faults }: Scenario): boolean {
   return nodes * loss * rounds > 10 || faults.some(({ type, at }) => type === 'crash' && at + 5 < rounds);
 }
 
-/** Refuses a run past the stated limits. Whether a smaller one is too large, recording/too-large.ts finds out. */
+/** Refuses a run past the stated limits. Whether a smaller one is too large, playback/too-large.ts finds out. */
 export function checkSize({ number }: Step, scenario: Scenario): void {
   const { nodes, fanout, writes, probeOrder } = scenario;
   const hasCalls = number === 1 || writes.length > 0;

@@ -1,11 +1,10 @@
 import { existsSync, statSync } from 'node:fs';
 import { isAbsolute, join, resolve } from 'node:path';
-import { tellNearFile } from './near-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf, type Step } from '../content/steps.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { UsageError, type Flag } from '../../terminal/usage.ts';
-import { insteadOf } from './misplaced-steps.ts';
+import { insteadOf, tellNearFile } from './misplaced-files.ts';
 
 /** The absolute path, without links, of a folder that holds the code of `step`. A name without a slash may be `steps` or `solutions`. */
 export function codeFolder(named: string, step: Step, flag = '--code'): string {

@@ -13,7 +13,7 @@ import { withoutComments } from '../content/without-comments.ts';
 import { tryTransform } from './esbuild.ts';
 import { type Diagnosis, describeDiagnosis } from './diagnosis.ts';
 import { MARK, hasConflict } from './conflict-markers.ts';
-import { insteadOf, renamedIn } from './misplaced-steps.ts';
+import { insteadOf, renamedIn } from './misplaced-files.ts';
 
 /** TypeScript allows these, but Node does not. */
 const NOT_IN_NODE = {

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { tellNearFile } from '../../course/source/near-file.ts';
 import { decode } from '../../platform/fs/decode.ts';
 import { STEPS } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { Report, Shard } from './report.ts';
 import type { Marked, SubmissionResult } from '../result.ts';
 import { findTwins, fingerprintsOfSolutions } from '../scoring/same-files.ts';
+import { tellNearFile } from '../../course/source/misplaced-files.ts';
 
 /** What `--json` writes, as far as it is read again. */
 interface Part {

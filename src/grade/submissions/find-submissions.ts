@@ -1,7 +1,7 @@
 import { existsSync, lstatSync, realpathSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { tellNearFile } from '../../course/source/near-file.ts';
 import { IntakeError } from '../archives/limits.ts';
+import { tellNearFile } from '../../course/source/misplaced-files.ts';
 
 /** Something that is handed over: a folder or an archive. */
 export interface Handed {

@@ -7,7 +7,6 @@ import { basename, join, posix, relative, resolve } from 'node:path';
 import { copyFolder, filesBelow } from '../../platform/fs/copy-folder.ts';
 import { decode } from '../../platform/fs/decode.ts';
 import { helpersOf, isFile, NOT_THEIRS } from '../../course/source/imported-files.ts';
-import { tellNearFile } from '../../course/source/near-file.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
@@ -18,6 +17,7 @@ import { replace } from './replace-files.ts';
 import { lookAt } from './standing.ts';
 import { STATE_FILE } from './store.ts';
 import { isUtf16, misnamedIn } from '../../course/source/diagnose.ts';
+import { tellNearFile } from '../../course/source/misplaced-files.ts';
 
 /**
  * Copies the steps, the learner's files beside them and the progress. Returns the backup of the steps it replaced.

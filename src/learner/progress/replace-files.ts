@@ -13,8 +13,8 @@ import { fileOf, type Step, STEPS } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { backUp, dropBackup, type Reason } from './backups.ts';
 import { loadProgress, moveTo, STATE_FILE } from './store.ts';
-import { insteadOf } from '../../course/source/misplaced-steps.ts';
 import { misnamedIn } from '../../course/source/diagnose.ts';
+import { insteadOf } from '../../course/source/misplaced-files.ts';
 
 /** What was done: which step files changed, and where the old ones are. */
 export interface Change {

@@ -4,8 +4,8 @@ import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.t
 import { TestRunner, type SecondOpinion } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { standingOf, type Written } from './standing.ts';
-import { insteadOf, workBeside } from '../../course/source/misplaced-steps.ts';
 import { rootCause } from '../../course/source/diagnosis.ts';
+import { insteadOf, workBeside } from '../../course/source/misplaced-files.ts';
 
 /** The score of a step that does not load. */
 export const DOES_NOT_RUN = -1;

@@ -10,13 +10,13 @@ import { countCall, theyRun } from '../../host/watchdog/watch.ts';
 import { loadCode } from '../../course/source/load-code.ts';
 import { placeIn } from '../../course/source/stack-location.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { isWritten } from '../../course/scenario/unwritten.ts';
 import { FIRST_WITH_MEMBERS, type Step } from '../../course/content/steps.ts';
 import { forbidWorld } from '../../host/node/forbid-globals.ts';
 import { FloodError } from './flood.ts';
 import type { RunFault } from './job.ts';
 import { tellPrinting } from '../../host/failure/describe.ts';
 import { type Failure, classifyTodo, isBareTodo } from '../../host/failure/failure.ts';
+import { isWritten } from '../../course/scenario/variant.ts';
 
 /** How much of the processor a piece of a run may take, in milliseconds: two seconds, more for large groups. */
 function patienceFor(nodes: number, step = 1): number {

@@ -7,7 +7,6 @@ import { slashed } from '../../platform/fs/slashed.ts';
 import { howFar, isBegun } from '../../course/source/partial-step.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
-import { cannotBeRead, savedBeside, unreadableTests } from './cannot-be-read.ts';
 import { causes, doesNotParse, early, ended, type VitestError, classify } from './explain.ts';
 import { missingExportIn } from './exports.ts';
 import { GuardedWorker, type Ending } from './guarded-worker.ts';
@@ -15,9 +14,9 @@ import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyFailure, type EarlyPas
 import { Nursery } from './spare-workers.ts';
 import { printable } from '../../terminal/printable.ts';
 import { FURTHER, holds, isDone, isWaiting, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
-import { promiseIn } from './async-code.ts';
 import { withStandIns } from './stand-ins.ts';
 import { stepTests } from './step-tests.ts';
+import { cannotBeRead, savedBeside, unreadableTests, promiseIn } from './source-troubles.ts';
 
 export interface RunnerOptions {
   /** The folder of the repository. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { STEPS } from '../../../src/course/content/steps.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
-import { insteadOf } from '../../../src/course/source/misplaced-steps.ts';
+import { insteadOf } from '../../../src/course/source/misplaced-files.ts';
 
 test.each(['02-Push', '02-push (1)', '02_push'])('the file of a step is named where its folder is %s', (name) => {
   const folder = temporaryFolder();

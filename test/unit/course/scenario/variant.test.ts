@@ -2,8 +2,7 @@ import { expect, test } from 'vitest';
 import { createNode as decay } from '../../../../solutions/04-rumor-decay/rumor-decay.ts';
 import { createNode as detection } from '../../../../solutions/05-failure-detection/failure-detection.ts';
 import type { CreateNode, Decay } from '../../../../src/gossip/types.ts';
-import { isWritten } from '../../../../src/course/scenario/unwritten.ts';
-import { runTitle } from '../../../../src/course/scenario/variant.ts';
+import { runTitle, isWritten } from '../../../../src/course/scenario/variant.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
 
 const VARIANTS: readonly Decay[] = ['feedback-counter', 'feedback-coin', 'blind-counter', 'blind-coin'];

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { loadCode } from '../../../../src/course/source/load-code.ts';
 import { NPM } from '../../../../src/platform/process/npm-command.js';
 import { STEPS } from '../../../../src/course/content/steps.ts';
-import { cannotBeRead } from '../../../../src/runner/tests/cannot-be-read.ts';
 import { solutionsWith, temporaryFolder } from '../../support/code-folder.ts';
+import { cannotBeRead } from '../../../../src/runner/tests/source-troubles.ts';
 
 const SENTENCE = 'is encoded as UTF-16 and cannot be run: save it as UTF-8 (node rumor update converts files in steps/)';
 

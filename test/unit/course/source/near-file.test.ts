@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { tellNearFile } from '../../../../src/course/source/near-file.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
+import { tellNearFile } from '../../../../src/course/source/misplaced-files.ts';
 
 test.each([
   ['sub/a.json', 'a.txt'],

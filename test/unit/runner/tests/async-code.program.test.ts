@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { promiseIn } from '../../../../src/runner/tests/async-code.ts';
 import { rumor } from '../../support/cli.ts';
 import { solutionsWith } from '../../support/code-folder.ts';
+import { promiseIn } from '../../../../src/runner/tests/source-troubles.ts';
 
 test('a step that fails because it waits for a promise is told so, with the line', async () => {
   const later = (code: string): string =>

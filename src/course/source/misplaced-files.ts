@@ -1,5 +1,6 @@
-import { basename, join } from 'node:path';
-import { statSync } from 'node:fs';
+/** Finds files that were saved under a slightly different name, or in the wrong folder. */
+import { basename, join, dirname } from 'node:path';
+import { statSync, existsSync, readdirSync } from 'node:fs';
 import { isFile } from './imported-files.ts';
 import { filesIn, readText } from '../content/material.ts';
 import { nearMiss, plainName } from './misnamed-steps.ts';
@@ -39,4 +40,33 @@ export function tellWorkBeside(folder: string, step: Step): string | undefined {
   const other = workBeside(folder, step);
   const advice = `if it is your work, rename it to ${step.file}; otherwise move it out of the folder`;
   return other && `${step.folder}/${other} has more gaps filled in than ${step.file}: ${advice}`;
+}
+
+/** Says so if a file is not there, but one with another letter case or ending is. */
+export function tellNearFile(file: string, noun: 'file' | 'folder' = 'file'): string | undefined {
+  const near = existsSync(file) ? undefined : nearPath(file);
+  return near === undefined ? undefined : `no such ${noun}, but ${near} exists`;
+}
+
+function nearPath(path: string): string | undefined {
+  if (existsSync(path)) return path;
+  const folder = dirname(path) === path ? undefined : nearPath(dirname(path));
+  if (folder === undefined) return undefined;
+  const names = namesIn(folder);
+  const meant = plainName(basename(path));
+  const found =
+    names.find((name) => plainName(name) === meant) ?? names.find((name) => stemOf(plainName(name)) === stemOf(meant));
+  return found === undefined ? undefined : join(folder, found);
+}
+
+function stemOf(name: string): string {
+  return name.replace(/(?<=.)\.\w+(\.rtf)?$/, '');
+}
+
+function namesIn(folder: string): string[] {
+  try {
+    return readdirSync(folder);
+  } catch {
+    return [];
+  }
 }

@@ -1,12 +1,14 @@
+/** Problems in source files that explain a failed test run better than the tests can. */
 import { relative, resolve } from 'node:path';
 import { isFile } from '../../course/source/imported-files.ts';
 import { tellMissingFile } from '../../platform/fs/missing-file.js';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import type { Trouble } from './outcome.ts';
-import { tellWorkBeside } from '../../course/source/misplaced-steps.ts';
 import { isUtf16, diagnoseFailedStep } from '../../course/source/diagnose.ts';
 import { type Diagnosis, describeDiagnosis } from '../../course/source/diagnosis.ts';
+import { withoutText } from '../../course/content/without-comments.ts';
+import { tellWorkBeside } from '../../course/source/misplaced-files.ts';
 
 /**
  * A file that a step needs, its own or that of an earlier one, and that is not there or cannot be run. Those in
@@ -50,4 +52,18 @@ export function unreadableTests(root: string, step: Step): Trouble | undefined {
 export function savedBeside(root: string, code: string, step: Step): Trouble | undefined {
   const sentence = tellWorkBeside(resolve(root, code), step);
   return sentence === undefined ? undefined : { message: `${slashed(code)}/${sentence}.` };
+}
+
+const WAITS = /\bawait\s+[\w(]|\.then\(|\bnew Promise\b|\bqueueMicrotask\(/;
+
+/** The tests run in one go, so code that waits for a promise fails them for reasons that make no sense. */
+export function promiseIn(source: string, file: string): Trouble | undefined {
+  const lines = withoutText(source).split('\n');
+  const line = lines.findIndex((text) => WAITS.test(text)) + 1;
+  if (line === 0) return undefined;
+  const message =
+    'Your code uses a promise, but the tests are synchronous.\n' +
+    'Remove `await` and `.then`. To do something later, pass a callback to `this.world.after` ' +
+    'in step 08, or return a timer effect in earlier steps.';
+  return { message, place: { file, line }, promise: true };
 }
