@@ -1,6 +1,7 @@
 import type { NodeId, Random } from '../src/gossip/types.ts';
 import { selectPeers } from '../steps/01-peer-selection/select-peers.ts';
 import { countingReads } from './support/counting-reads.ts';
+import { LARGE_ID, WHY_LARGE_ID } from './support/large-values.ts';
 import { further } from './support/further.ts';
 import { EXTREMES, stuckAt } from './support/scripted-random.ts';
 import { seeded } from './support/seed.ts';
@@ -56,6 +57,13 @@ test('returns only IDs from the member list', () => {
       because: strange(peers),
     }));
   }
+  const large = numbered(4).map((n) => LARGE_ID + n);
+  const { peers, did } = select(LARGE_ID, large, 2);
+  ensure(peers.every((peer) => large.includes(peer)), () => ({
+    did: did(),
+    expected: 'IDs from the member list, unchanged',
+    because: WHY_LARGE_ID,
+  }));
 });
 
 /** Why an answer that is not made of members will not do, as far as the answer shows it. */

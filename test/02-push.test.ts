@@ -4,6 +4,7 @@ import { DEFAULTS, defineScenario } from '../src/sim/scenario.ts';
 import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, push, type Push } from '../steps/02-push/push.ts';
 import { limited } from './support/limited.ts';
+import { LARGE_ID } from './support/large-values.ts';
 import { oneNode, told, type OneNode, type Sent } from './support/one-node.ts';
 import { replayOf } from './support/run.ts';
 import { seed, seeded } from './support/seed.ts';
@@ -88,6 +89,12 @@ test('forwards updates unchanged', () => {
 });
 
 test('sends to `fanout` distinct peers, never to itself', () => {
+  const [toFour, toZero] = [4, 0].map((peer) => toWhom(pushed([RUMOR], { id: 2, fanout: 1, members: [2, peer] })));
+  ensure(toFour !== '4' || toZero !== '', {
+    did: 'sent nothing when its only peer was node 0. With node 4 instead, it sent a message',
+    expected: 'a message to node 0',
+    because: '0 is a valid node ID, but `if (peer)` and `filter(Boolean)` treat it as false',
+  });
   for (const n of numbered(10)) {
     const sent = pushed([RUMOR], { id: 2, fanout: 4, members: numbered(7), random: seeded(n) });
     const peers = new Set(sent.map(({ to }) => to));
@@ -284,6 +291,16 @@ test('lets the given merge function decide what to store', () => {
           : 'step 03 plugs in your own merge. Does every update go through this.merge(this.known, …)?',
     }));
   }
+  for (const updates of [[later, OTHER], [OTHER, later]]) {
+    const one = knowing([RUMOR]);
+    one.tell(7, pushOf(...updates));
+    const values = ['rumor', 'other'].map((key) => one.node.read(key)?.value);
+    ensure(values.join() === 'a,b', () => ({
+      did: `with firstHeard, held ${listed(values)} after one message brought\n'z' for a key that already held 'a', and 'b' for a new key`,
+      expected: "'a', 'b': this merge rejects one update and stores the other",
+      because: 'a message can mix stale and new updates. this.merge decides for each one, and stores it for you',
+    }));
+  }
 });
 
 /** Node 0 of three, which calls both others, and what it should know by now. */
@@ -347,7 +364,7 @@ test('handles a random mix of messages, writes and rounds', () => {
 test('follows changes to the member list', () => {
   const members: NodeId[] = [];
   const one = knowing([RUMOR], { members, fanout: 10 });
-  for (const group of [[0, 1, 2, 3], [0, 1, 2, 70_000], [0]]) {
+  for (const group of [[0, 1, 2, 3], [0, 1, 2, 70_000], [0, LARGE_ID], [0]]) {
     members.splice(0, members.length, ...group);
     const sent = one.round();
     ensure(toWhom(sent) === listed(group.slice(1)), () => ({

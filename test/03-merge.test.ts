@@ -4,6 +4,7 @@ import { defineScenario, type Write } from '../src/sim/scenario.ts';
 import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, isNewer, merge } from '../steps/03-merge/merge.ts';
 import { replayOf } from './support/run.ts';
+import { LARGE_ID, manyUpdates } from './support/large-values.ts';
 import { seed } from './support/seed.ts';
 import { lostInAnObject, snapshot } from './support/show.ts';
 import { ensure, test } from './support/step-test.ts';
@@ -66,6 +67,7 @@ test('prefers the higher version, regardless of writer', () => {
       [9, 0],
       [5000, 3],
       [2 ** 40, 0],
+      [2 * LARGE_ID - 1, 0],
     ] as const) {
       const because = 'compare versions first: the writer only breaks a tie';
       ordered(update(older, first), update(newer, second), because);
@@ -91,8 +93,10 @@ test('breaks ties the same way in either argument order', () => {
     [9, 10],
     [3, 20],
     [70, 5000],
+    [0, LARGE_ID],
+    [LARGE_ID, LARGE_ID + 1],
   ] as const) {
-    for (const version of [1, 2, 10]) {
+    for (const version of [1, 2, 10, 40_000]) {
       const because = 'if the versions are equal, the higher writer ID wins';
       ordered(update(version, lesser), update(version, greater), because);
     }
@@ -253,6 +257,14 @@ test('returns exactly the new updates, in arrival order', () => {
     expected: versions(newest),
     because: 'each key has its own version, and keys missing from the message are kept',
   }));
+  const many = manyUpdates();
+  const replica = knownFrom();
+  const stored = merged(replica, copies(many));
+  ensure(replica.size === many.length && same(stored, many), {
+    did: `received ${many.length} new keys at once, stored ${replica.size} and returned ${stored.length}`,
+    expected: 'all of them, in arrival order',
+    because: 'a node that joins late receives the whole state in one message',
+  });
 });
 
 test('keeps the newest of several updates in one array, in any order', () => {

@@ -4,6 +4,7 @@ import { defineScenario } from '../src/sim/scenario.ts';
 import { createNode, type Feedback } from '../steps/04-rumor-decay/rumor-decay.ts';
 import type { Push } from '../steps/02-push/push.ts';
 import { successBounds } from './support/chernoff.ts';
+import { manyUpdates } from './support/large-values.ts';
 import { further } from './support/further.ts';
 import { medianRun, RUNS } from './support/median-of-runs.ts';
 import { oneNode, only, told, type OneNode } from './support/one-node.ts';
@@ -100,6 +101,13 @@ test('sends all hot rumors in one message to each peer', () => {
     expected: 'a copy for each peer: push makes them',
     because: 'if one node changes a shared object, it changes for the other node too',
   });
+  const many = manyUpdates();
+  const count = only('push', spreading(many).round())[0]?.message.updates.length ?? 0;
+  ensure(count === many.length, {
+    did: `pushed ${count} of its ${many.length} hot rumors`,
+    expected: 'all of them, in one message',
+    because: 'a rumor that is left out does not spread',
+  });
 });
 
 test('replies news: true when an update is new', () => {
@@ -124,6 +132,12 @@ test('replies news: false when it has known the rumor for a round', () => {
     did: `${told(sent)}\non receiving a rumor it had known for a round`,
     expected: 'one reply to node 8, with news: false',
     because: "the sender's rumor cools only if it learns that the push was redundant",
+  }));
+  const replaced = tellStale(spreading([NEWER]), [RUMOR], `it received ${nameOf(RUMOR)}, and knew version 2`);
+  ensure(newsOf(replaced) !== 'true', () => ({
+    did: `${told(replaced)}\non receiving version 1, when it had known version 2 for a round`,
+    expected: 'news: false',
+    because: NOT_FRESH,
   }));
 });
 
@@ -151,6 +165,10 @@ const tellStale = (one: Rumors, updates: readonly Update[], when: string): Retur
     () => one.tell(7, pushOf(...updates)),
   );
 
+const NOT_FRESH =
+  'an update is news only while its rumor is fresh. If rumorAbout finds no rumor,\n' +
+  'the update is stale or has cooled, so it is not news';
+
 test('replies to each update in a push, with the same key, version and writer', () => {
   // The newer of two versions comes first: the other way round, both are news to code that learns one at a time.
   const cases = [
@@ -165,12 +183,24 @@ test('replies to each update in a push, with the same key, version and writer', 
     const answers = only('feedback', tellStale(spreading([known]), updates, when));
     const says = ({ message }: (typeof answers)[number]): string => `${nameOf(message)}: ${message.news}`;
     const right = updates.map((update) => `${nameOf(update)}: ${update === news}`);
+    const isEchoed = updates.every((update) => answers.some(({ message }) => nameOf(message) === nameOf(update)));
+    const claimsNews = answers.some(({ message }) => message.news && (!news || nameOf(message) !== nameOf(news)));
     ensure(answers.map(says).sort().join() === right.sort().join(), () => ({
       did: `replied ${answers.map(says).join(', ') || 'nothing'}\nwhen ${when}`,
       expected: right.join(', '),
-      because: 'each rumor cools independently, so the sender needs feedback on the exact update it sent',
+      because:
+        isEchoed && claimsNews
+          ? NOT_FRESH
+          : 'each rumor cools independently, so the sender needs feedback on the exact update it sent',
     }));
   }
+  const many = manyUpdates();
+  const replies = only('feedback', start().tell(7, pushOf(...many))).length;
+  ensure(replies === many.length, {
+    did: `sent ${replies} replies to a push with ${many.length} updates`,
+    expected: 'one reply for each update',
+    because: 'a rumor that gets no feedback never cools',
+  });
 });
 
 test('cools a rumor after exactly k redundant pushes in a row', () => {

@@ -11,6 +11,7 @@ import {
   type PingReq,
 } from '../steps/05-failure-detection/failure-detection.ts';
 import { oneNode, only, told, type OneNode, type Sent } from './support/one-node.ts';
+import { LARGE_ID, WHY_LARGE_ID } from './support/large-values.ts';
 import { run } from './support/run.ts';
 import { seeded } from './support/seed.ts';
 import { KEEP_SELF, numbered, snapshot } from './support/show.ts';
@@ -184,6 +185,15 @@ test('keeps its probe order when a peer dies, and skips that peer', () => {
         next === undefined ? 'that wastes a round. Remove dead peers first, then check whether any are left' : OLDER,
     });
   }
+  const survivor = start({ members: numbered(60) });
+  const [alive] = targets(survivor, 1);
+  for (const peer of numbered(60)) if (peer !== 0 && peer !== alive) hearsOfDeath(survivor, peer);
+  const pinged = only('ping', survivor.round()).map(({ to }) => to);
+  ensure(pinged.join() === String(alive), {
+    did: `pinged ${list(pinged)} after hearing that all 58 peers left in this pass are dead`,
+    expected: `a ping to node ${alive}, the only live peer`,
+    because: 'a partition can take out any number of peers at once. Skip them all',
+  });
 });
 
 /** Somebody tells it that `dead` is dead. */
@@ -267,6 +277,7 @@ test('pings the target of a ping-req', () => {
     [4, 6],
     [0, 6],
     [4, 0],
+    [LARGE_ID, LARGE_ID + 1],
   ] as const) {
     const sent = one.tell(from, { type: 'ping-req', seq: 7, target });
     const [first] = only('ping', sent);
@@ -276,7 +287,9 @@ test('pings the target of a ping-req', () => {
       because:
         sent.length === 0
           ? ANYBODY
-          : `node ${from} is waiting for an ack with seq 7. Make it the origin, so you need not remember who asked`,
+          : from === LARGE_ID
+            ? WHY_LARGE_ID
+            : `node ${from} is waiting for an ack with seq 7. Make it the origin, so you need not remember who asked`,
     });
   }
 });
@@ -329,7 +342,9 @@ test('never modifies a message it received or sent', () => {
 test('starts an indirect probe after the timeout, and not before', () => {
   for (const pingTimeout of [TIMEOUT, 80]) {
     const one = start({ pingTimeout });
-    probe(one);
+    const { ping } = probe(one);
+    // This only selects the message: correct code may track its probe in another field.
+    const isUnrecorded = 'probe' in one.node && one.node.probe === undefined;
     const early = one.wait(pingTimeout - 1);
     ensure(early.length === 0, {
       did: `${told(early)}\nbefore ${pingTimeout} ms had passed without an ack`,
@@ -346,7 +361,9 @@ test('starts an indirect probe after the timeout, and not before', () => {
         `${ids === '' ? 'and no timer had fired' : `and its timer ${ids} fired`}`,
       expected: `ping-reqs to proxies, and no peer declared dead yet: pingTimeout is ${pingTimeout} ms`,
       because: ignored
-        ? 'askOthers receives the timer ID. Does it check for the same ID that startProbe set?'
+        ? isUnrecorded
+          ? '`this.probe` was still undefined after the ping. startProbe must record the target and seq there'
+          : `the timer was ignored. Do its ID and \`this.probe\` both match the ping, which had seq ${ping.seq}?`
         : ids === ''
           ? 'a node has no clock, only timers. Does startProbe set one, with after: this.setup.pingTimeout?'
           : 'the problem may be just the link between these two nodes, so a proxy may get through',
@@ -587,6 +604,20 @@ test('keeps its probe order after it declares a node dead', () => {
       },
     );
   }
+  const one = start({ members: numbered(5), fanout: 4 });
+  const { target } = probe(one);
+  hearsOfDeath(one, target);
+  const reached = only('push', one.round()).map(({ to }) => to);
+  const living = [1, 2, 3, 4].filter((peer) => peer !== target);
+  ensure(
+    living.every((peer) => reached.includes(peer)),
+    {
+      did: `pinged node ${target}, heard that it is dead, declared it dead too,\nand then gossiped only to ${list(reached)}, with fanout 4`,
+      expected: `${list(living)} still in the live list`,
+      because:
+        'a rumor may remove the peer first. Then indexOf returns -1, and splice removes another node. Use `bury`',
+    },
+  );
 });
 
 test('ignores an ack for an earlier ping', () => {
@@ -608,6 +639,20 @@ test('ignores an ack for an earlier ping', () => {
       'second time',
     expected: `node 1 dead: ping ${second.ping.seq} has no ack`,
     because: 'node 1 was alive when it answered the earlier ping. It may have died since',
+  });
+  const busy = start({ members: [0, 1] });
+  const earlier = numbered(11).map(() => {
+    const { ping } = probe(busy);
+    answered(busy, 1, ping);
+    return ping;
+  });
+  const latest = probe(busy).ping;
+  for (const ping of earlier) answered(busy, 1, ping);
+  busy.round();
+  ensure(deadFor(busy).join() === '1', {
+    did: `counted ping ${latest.seq} as answered when the acks for its eleven earlier pings arrived again`,
+    expected: `node 1 dead: ping ${latest.seq} has no ack`,
+    because: "compare sequence numbers exactly. As strings, '12' starts with '1' and sorts before '9'",
   });
 });
 

@@ -5,6 +5,7 @@ import type { Push } from '../steps/02-push/push.ts';
 import type { Ping } from '../steps/05-failure-detection/failure-detection.ts';
 import { createNode, statement, type State, type SuspicionMessage } from '../steps/06-suspicion/suspicion.ts';
 import { oneNode, only, told, type OneNode, type Sent } from './support/one-node.ts';
+import { LARGE_ID, WHY_LARGE_ID } from './support/large-values.ts';
 import { run } from './support/run.ts';
 import { numbered } from './support/show.ts';
 import { ensure, test } from './support/step-test.ts';
@@ -48,6 +49,12 @@ const inWords = (update: Update): string => `${words(update)} (version ${update.
 function knownOf({ node }: Node, member: NodeId): string {
   const update = node.read(`member/${member}`);
   return update === undefined ? 'nothing' : `${update.value}, version ${update.version}`;
+}
+
+/** The suspicion timers that have fired, with their IDs, so that a wrong member or version is visible. */
+function firedTimers({ timers }: Node): string {
+  const ids = [...new Set(timers.gone)].filter((id) => !id.startsWith('ping')).slice(-3);
+  return `suspicion timers fired: ${ids.map((id) => brief(id)).join(', ') || 'none'}`;
 }
 
 /** The statements in what was sent. */
@@ -112,6 +119,7 @@ test('builds updates whose versions increase with incarnation and state', () => 
     [17, 1],
     [0, 0],
     [3, 2 ** 40],
+    [LARGE_ID, 0],
   ] as const) {
     for (const state of STATES) {
       const right = said(member, incarnation, state);
@@ -120,9 +128,11 @@ test('builds updates whose versions increase with incarnation and state', () => 
         did: `statement(${member}, ${incarnation}, '${state}') returned ${brief(made, 100)}`,
         expected: brief(right, 100),
         because:
-          made?.writer === right.writer
-            ? 'alive, suspect and dead are versions 1, 2, 3 in incarnation 0, and 4, 5, 6 in incarnation 1'
-            : 'the writer is the member the update is about, so nodes that agree write identical updates',
+          member === LARGE_ID
+            ? WHY_LARGE_ID
+            : made?.writer === right.writer
+              ? 'alive, suspect and dead are versions 1, 2, 3 in incarnation 0, and 4, 5, 6 in incarnation 1'
+              : 'the writer is the member the update is about, so nodes that agree write identical updates',
       }));
     }
   }
@@ -167,7 +177,7 @@ test('gives a suspect `suspicionTimeout` to refute', () => {
     ensure(timers.length > 0 && timers.every(({ after }) => after === suspicionTimeout), {
       did:
         'heard that node 42 is suspect, and set ' +
-        `${timers.map(({ after }) => `a timer of ${String(after)} ms`).join(' and ') || 'no timer'}`,
+        `${timers.map(({ id, after }) => `the timer ${brief(id)} of ${String(after)} ms`).join(' and ') || 'no timer'}`,
       expected: `a timer of ${suspicionTimeout} ms: \`this.setup.suspicionTimeout\``,
       because:
         timers.length === 0
@@ -267,7 +277,7 @@ test('does not keep setting timers for a dead node', () => {
   ensure(gone.length <= 1, {
     did:
       `heard that node 3 is dead, and ${gone.length} timers for it fired in the next ${5 * PATIENCE} ms, one ` +
-      'after the other',
+      `after the other;\n${firedTimers(one)}`,
     expected: 'none: only a suspect is given time to refute',
     because: 'each of these timers sets another when it fires, so they never stop',
   });
@@ -383,25 +393,28 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
     const { one, silent } = accuser({ suspicionTimeout });
     pass(one, suspicionTimeout - 1);
     ensure(beliefOf(one, silent) === 'suspect', {
-      did: `considered node ${silent} ${beliefOf(one, silent)} within ${suspicionTimeout} ms`,
+      did: `considered node ${silent} ${beliefOf(one, silent)} within ${suspicionTimeout} ms;\n${firedTimers(one)}`,
       expected: `suspect: suspicionTimeout is ${suspicionTimeout} ms`,
       because: 'a suspect gets that long to hear about the suspicion and refute it',
     });
     one.wait(1);
     const right = said(silent, 0, 'dead');
     const written = same(one.node.read(right.key), right);
-    const timers = one.timers.set.filter((id) => id.startsWith('suspect'));
+    const timers = one.timers.set.filter((id) => !id.startsWith('ping'));
+    const timerId = `suspect ${silent} 2`;
     ensure(beliefOf(one, silent) === 'dead' && written, {
       did:
         `considered node ${silent} ${beliefOf(one, silent)}, and held ${knownOf(one, silent)},\n` +
         `when ${suspicionTimeout} ms had passed without a ` +
-        `refutation${timers.length === 0 ? '; it had set no timer for the suspicion' : ''}`,
+        `refutation${timers.length === 0 ? '; it had set no timer for the suspicion' : `;\n${firedTimers(one)}`}`,
       expected: `dead, and ${inWords(right)}, in the incarnation that was suspect`,
       because: written
         ? 'writing to the detector does not update your own `beliefs`. Do you also call `hear`?'
         : timers.length === 0
           ? '`hear` returns the timer in an array. Does `suspect` return that array?'
-          : 'a node that really is dead never refutes, so you cannot wait forever',
+          : timers.includes(timerId)
+            ? 'a node that really is dead never refutes, so you cannot wait forever'
+            : `the timer ID must name the member and the version of the suspicion: '${timerId}'`,
     });
     const sent = numbered(9).flatMap(() => answeredRound(one));
     const wasted = sent.filter(({ to }) => to === silent);
@@ -418,24 +431,29 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
 
 test('does not let an old timer end a new suspicion', () => {
   // One of them is 0, and one is not among the members that the node began with.
-  for (const member of [0, 42]) {
+  // Incarnations 2 and 3 are suspect in versions 8 and 11, which sort the other way as strings.
+  for (const [member, first] of [
+    [0, 0],
+    [42, 2],
+    [LARGE_ID, 0],
+  ] as const) {
     const one = start({ id: 3 });
-    const story = `heard of two suspicions of node ${member}, 1,000 ms apart (incarnations 0 and 1)`;
-    hears(one, said(member, 0, 'suspect'));
+    const story = `heard of two suspicions of node ${member}, 1,000 ms apart (versions ${3 * first + 2} and ${3 * first + 5})`;
+    hears(one, said(member, first, 'suspect'));
     pass(one, 1000);
-    hears(one, said(member, 1, 'suspect'));
+    hears(one, said(member, first + 1, 'suspect'));
     pass(one, PATIENCE - 1000 + 500);
     ensure(beliefOf(one, member) === 'suspect', {
       did:
         `${story}, and considered it ${beliefOf(one, member)}\n` +
-        'when only the timer of the first suspicion had fired',
+        `when only the first had timed out; ${firedTimers(one)}`,
       expected: 'suspect: it refuted the first suspicion, and gets the full timeout for the second',
       because: 'the timer ID holds the version it was set for. Is that still the latest version?',
     });
     pass(one, 500);
-    const right = said(member, 1, 'dead');
+    const right = said(member, first + 1, 'dead');
     ensure(same(one.node.read(right.key), right), {
-      did: `${story}, and held ${knownOf(one, member)}\nwhen the second suspicion had timed out, too`,
+      did: `${story}, and held ${knownOf(one, member)}\nwhen the second suspicion had timed out, too; ${firedTimers(one)}`,
       expected: inWords(right),
       because: 'the second suspicion timed out without a refutation',
     });
@@ -491,7 +509,7 @@ function ensureHolds({ story, one, setup, holds }: Life): void {
     const belief = one.node.beliefs?.get(member);
     const right = update.value === 'alive' ? undefined : update.value;
     story.ensure(belief === right && same(one.node.read(update.key), update), () => ({
-      did: `considered node ${member} ${belief ?? 'alive'}, and held ${knownOf(one, member)}`,
+      did: `considered node ${member} ${belief ?? 'alive'}, and held ${knownOf(one, member)}; ${firedTimers(one)}`,
       expected: `${update.value}, and ${inWords(update)}`,
       because:
         member === setup.id

@@ -4,8 +4,10 @@ import type { Fault } from '../src/sim/scenario.ts';
 import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, type Delta, type Digest, type RepairMessage, type Version } from '../steps/07-anti-entropy/anti-entropy.ts';
 import { further } from './support/further.ts';
+import { manyUpdates } from './support/large-values.ts';
 import { oneNode, only, told, type OneNode, type Sent } from './support/one-node.ts';
 import { replayOf, scenarioOf } from './support/run.ts';
+import { seeded } from './support/seed.ts';
 import { KEEP_SELF, lostInAnObject, numbered, snapshot } from './support/show.ts';
 import { ensure, test } from './support/step-test.ts';
 import { Story, tellStories, type Choice } from './support/story.ts';
@@ -108,6 +110,25 @@ test('puts every known key in the digest, without values', () => {
     expected: 'just the key, version and writer of the stored update',
     because: 'value' in wrong! ? 'a digest is small because it has no values' : 'those fields decide which of two updates is newer',
   }));
+  const many = manyUpdates();
+  const one = start();
+  for (const update of many) one.node.write(update);
+  const count = comparison(one).message.versions.length;
+  ensure(count === many.length, {
+    did: `knew ${many.length} keys, and sent a digest with ${count} entries`,
+    expected: 'an entry for every key',
+    because: 'if you leave a key out, the other node thinks you need it and sends it',
+  });
+  const changing = start();
+  for (const update of [updateOf('a', 9), updateOf('a', 10), updateOf('a', 10, 5)]) {
+    changing.node.write(update);
+    const entries = comparison(changing).message.versions;
+    ensure(versionsOf(entries) === versionOf(update), {
+      did: `stored ${versionOf(update)}, and then sent a digest with ${versionsOf(entries)}`,
+      expected: versionOf(update),
+      because: 'a key can be overwritten while the number of keys stays the same. Build a new digest for each sync',
+    });
+  }
 });
 
 // ---- repair
@@ -120,7 +141,7 @@ test('sends a digest to one other node every `repairEvery` rounds', () => {
     expected: 'a digest to node 0, the only peer',
     because: ZERO,
   });
-  for (const [repairEvery, members] of [[3, [2, 5]], [1, numbered(10)]] as const) {
+  for (const [repairEvery, members] of [[3, [2, 5]], [1, numbered(10)], [4, numbered(3)]] as const) {
     const one = knowing([updateOf('news')], { repairEvery, id: 2, members });
     const when: number[] = [];
     for (let at = 1; at <= 4 * repairEvery; at++) {
@@ -130,13 +151,22 @@ test('sends a digest to one other node every `repairEvery` rounds', () => {
     const right = when.length === 4 && when.every((at, i) => i === 0 || at - when[i - 1]! === repairEvery);
     const given = `repairEvery ${repairEvery}${members.length === 2 ? ' and one other node' : ''}`;
     const digests = when.length === 0 ? 'no digest' : `digests in round ${when.slice(0, 12).join(', ')}`;
-    ensure(right, {
+    ensure(right, () => ({
       did: `with ${given}, sent ${digests} over ${4 * repairEvery} rounds`,
       expected: `four digests, ${repairEvery === 1 ? 'one per round' : `${repairEvery} rounds apart`}`,
-      because: whyOtherRounds(repairEvery, when),
-    });
+      because: countsRoundsTwice() ? COUNTED : whyOtherRounds(repairEvery, when),
+    }));
   }
 });
+
+const COUNTED = '`handle` already increments `this.round`, so each round is counted twice. Only read it';
+
+/** Only selects a message: no result depends on the private field. */
+function countsRoundsTwice(): boolean {
+  const one = start();
+  round(one);
+  return 'round' in one.node && one.node.round === 2;
+}
 
 function whyOtherRounds(repairEvery: number, when: readonly number[]): string {
   if (repairEvery === 1 && when.length === 0) return '`this.round % 1` is always 0, never 1. What do you compare it with?';
@@ -161,6 +191,16 @@ test('eventually syncs with every peer, and never with itself', () => {
     did: `in 60 syncs as node 0 in a group of four, picked only ${[...chosen].sort().join(', ')}`,
     expected: 'each of the three peers at least once: pick one with `selectPeers(…, 1, …)`',
     because: 'you never repair a peer you never pick. If selectPeers returns several, the first is often the same one',
+  });
+  // Two random sequences of 12 picks among 29 peers match with probability below 1e-16.
+  const [first, second] = [1, 2].map((n) => {
+    const node = start({ members: numbered(30), repairEvery: 1, random: seeded(n) });
+    return numbered(12).map(() => comparison(node).to).join(', ');
+  });
+  ensure(first !== second, {
+    did: `synced with ${first}, and in the same order with another seed`,
+    expected: 'a random peer for each sync',
+    because: 'in a fixed order, all nodes send their digests to the same peer at once',
   });
 });
 

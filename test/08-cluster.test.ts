@@ -4,6 +4,7 @@ import { KNOB_DEFAULTS, nodeKnobs } from '../src/sim/knobs.ts';
 import type { RepairMessage } from '../steps/07-anti-entropy/anti-entropy.ts';
 import { createNode, decode, encode, run, type Member } from '../steps/08-cluster/cluster.ts';
 import { playedNode, type Part, type PlayedNode } from './support/played-node.ts';
+import { LARGE_ID, WHY_LARGE_ID } from './support/large-values.ts';
 import { seeded } from './support/seed.ts';
 import { KEEP_SELF, numbered } from './support/show.ts';
 import { SmallNetwork, type Place } from './support/small-world.ts';
@@ -242,6 +243,12 @@ function ensureCarriedOut(on: Happening): void {
 
 test("encodes and sends the node's messages", () => {
   for (const on of ['round', 'message'] as const) ensureCarriedOut(on);
+  const { place } = answering('round', [{ type: 'send', to: LARGE_ID, message: MESSAGES[3]! }]);
+  ensure(place.sent[0]?.to === LARGE_ID, {
+    did: `${lines(place.sent)}\nwhen the node returned a message for node ${LARGE_ID}`,
+    expected: `one datagram to ${LARGE_ID}`,
+    because: WHY_LARGE_ID,
+  });
 });
 
 test('passes each message and sender to the node', () => {
@@ -347,6 +354,14 @@ test('tries one seed node per round until it gets a reply', () => {
       because: 'a reply takes time to arrive',
     });
   }
+  const { network, member, place } = alone();
+  member.join(['a']);
+  network.pass(150 * ROUND);
+  ensure((place.sent.at(-1)?.at ?? 0) > 145 * ROUND, {
+    did: `gave up after ${place.sent.length} attempts without a reply`,
+    expected: 'an attempt in every round, until a peer answers or you leave',
+    because: 'a seed node may start minutes later. A node that gives up stays alone forever',
+  });
 });
 
 test('stops retrying after a reply', () => {
