@@ -10,17 +10,23 @@ export const BUSY_LINE = 'This machine is busy with other programs, so this is t
 export const BUSY_TOLD = `${BUSY_LINE} Press Ctrl-C to stop.\n`;
 
 let said = false;
+let isScreenOwned = false;
 
 /** For a command that draws the whole screen: a stray line would land in its picture. */
 export function neverTellBusy(): void {
-  said = true;
+  isScreenOwned = true;
+}
+
+/** Prints a status line from background work, unless a full-screen command owns the terminal. */
+export function printStatus(text: string): void {
+  if (!isScreenOwned) process.stderr.write(text);
 }
 
 /** Says so once, apart from what is printed on standard output. */
 export function tellBusy(): void {
   if (said) return;
   said = true;
-  process.stderr.write(BUSY_TOLD);
+  printStatus(BUSY_TOLD);
 }
 
 /** Tells how far a long job is: a bar on a terminal, a line each anywhere else. */

@@ -4,6 +4,7 @@ import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import { printStatus } from '../../terminal/progress.ts';
 import type { Film } from '../../view/film/film.ts';
 import { standIn } from './stand-ins.ts';
 import { refuseIfTooLarge } from './too-large.ts';
@@ -22,7 +23,7 @@ export function progressTeller({ rounds }: Scenario): (report: RoundProgress) =>
     told ??= performance.now();
     if (performance.now() - told < EVERY) return;
     told = performance.now();
-    process.stderr.write(`Still running: round ${report.round} of at most ${rounds}. Press Ctrl-C to stop.\n`);
+    printStatus(`Still running: round ${report.round} of at most ${rounds}. Press Ctrl-C to stop.\n`);
   };
 }
 
