@@ -98,13 +98,18 @@ export function beside(...blocks: readonly { readonly lines: readonly Line[]; re
 
 /** Text that a terminal shows one column a character: what is not printable ASCII is replaced. */
 export function ascii(text: string): string {
+  return /^[\x20-\x7e]*$/.test(text) ? text : inline(text).replaceAll(/[^\x20-\x7e]/gu, '?');
+}
+
+/** A user's text on one line, in any script, without characters that a terminal would obey. */
+export function inline(text: string): string {
   return text
     .replaceAll('…', '...')
     .replaceAll(/[–—−]/g, '-')
     .replaceAll(/[‘’]/g, "'")
     .replaceAll(/[“”]/g, '"')
     .replaceAll(/\s/g, ' ')
-    .replaceAll(/[^\x20-\x7e]/gu, '?');
+    .replaceAll(/[\p{Cc}\p{Cf}\p{Cs}\p{Noncharacter_Code_Point}]/gu, '?');
 }
 
 /** `1 call`, `2 calls`. */

@@ -1,8 +1,11 @@
-import { cut, cutMark, line, type Line, type Size } from '../terminal/line.ts';
+import { ascii, cut, cutMark, line, type Line, type Size } from '../terminal/line.ts';
 import { wrap } from '../terminal/wrap.ts';
 import { figureRow } from './figures.ts';
 import type { Film } from './film/film.ts';
 import { faultRows, header } from './header.ts';
+import { drawMemberTable } from './member-table.ts';
+import { drawPickBars } from './pick-bars.ts';
+import { drawSinglePanel } from './single-panel.ts';
 import { nodeRows } from './node-panel.ts';
 import { sceneOf, type FrameOptions, type Parts, type Scene } from './scene.ts';
 import { drawStacked } from './stacked.ts';
@@ -19,8 +22,17 @@ export function drawFrame(film: Film, position: number, size: Size, options: Fra
   const budget = size.rows - 1;
   if (budget < 1 || size.columns < 1) return [];
   const scene = sceneOf(film, position, size, options);
-  const lines = isWide(size) ? drawWide(scene, partsOf(scene), budget) : drawStacked(scene, partsOf(scene), budget);
-  return lines.slice(0, budget).map((row) => cut(row, size.columns, cutMark(options.unicode)));
+  return layOut(scene, partsOf(scene), budget)
+    .slice(0, budget)
+    .map((row) => (options.unicode ? row : row.map(({ text, style }) => ({ text: ascii(text), style }))))
+    .map((row) => cut(row, size.columns, cutMark(options.unicode)));
+}
+
+function layOut(scene: Scene, parts: Parts, budget: number): Line[] {
+  if (scene.topic.name === 'calls') return drawSinglePanel(drawPickBars, scene, parts, budget);
+  const isRealCluster = scene.film.paused !== undefined;
+  if (isRealCluster) return drawSinglePanel(drawMemberTable, scene, parts, budget);
+  return (isWide(scene.size) ? drawWide : drawStacked)(scene, parts, budget);
 }
 
 function partsOf({ film, frame, position, size: { columns }, options, topic, about }: Scene): Parts {

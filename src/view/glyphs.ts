@@ -25,9 +25,6 @@ export interface Glyphs extends Signs {
   readonly ramp: string;
   /** What the numbers or the letters are about, where that is not plain. */
   readonly heading?: string;
-  /** A number to show beside a node, and how many digits it may take. */
-  readonly number?: (node: NodeId) => number;
-  readonly digits?: number;
 }
 
 export const DOWN: Span = { text: 'x', style: 'dead' };

@@ -21,13 +21,13 @@ interface Room {
   readonly rows: number;
 }
 
-/** The most telling layout that fits. `digits` is the width of the number beside a node, 0 for none. */
-export function planGrid(nodes: number, room: Room, digits = 0): GridPlan {
-  return planCells(nodes, room, digits) ?? planDense(nodes, room) ?? planPacked(nodes, room);
+/** The most telling layout that fits. */
+export function planGrid(nodes: number, room: Room): GridPlan {
+  return planCells(nodes, room) ?? planDense(nodes, room) ?? planPacked(nodes, room);
 }
 
-function planCells(nodes: number, { columns, rows }: Room, digits: number): GridPlan | undefined {
-  const cell = String(nodes - 1).length + 3 + (digits === 0 ? 0 : digits + 1);
+function planCells(nodes: number, { columns, rows }: Room): GridPlan | undefined {
+  const cell = String(nodes - 1).length + 3;
   const fitting = Math.floor(columns / cell);
   const widths = fitting < 10 ? [5] : Array.from({ length: Math.floor(fitting / 10) }, (_, i) => 10 * (i + 1));
   const perRow = widths.find((width) => width <= fitting && Math.ceil(nodes / width) <= rows);
@@ -66,7 +66,7 @@ export function drawGrid(plan: GridPlan, nodes: number, glyphs: Glyphs, marks: M
   });
 }
 
-function cellRow(plan: GridPlan, nodes: number, glyphs: Glyphs, { mark, way }: Marks, first: NodeId, last: NodeId): Line {
+function cellRow(_plan: GridPlan, nodes: number, glyphs: Glyphs, { mark, way }: Marks, first: NodeId, last: NodeId): Line {
   const digits = String(nodes - 1).length;
   const pieces: Line[] = [];
   for (let node = first; node < last; node++) {
@@ -75,20 +75,11 @@ function cellRow(plan: GridPlan, nodes: number, glyphs: Glyphs, { mark, way }: M
     const marked = node === mark;
     pieces.push(
       line(marked ? '[' : way.has(node) ? '>' : ' ', marked ? 'marked' : 'bold'),
-      glyphs.number === undefined
-        ? [{ text: name + shape.text, style: shape.style }]
-        : [{ text: `${name} `, style: 'dim' }, { text: numbered(glyphs.number(node), plan.cell - digits - 4, shape), style: shape.style }],
+      [{ text: name + shape.text, style: shape.style }],
       line(marked ? ']' : ' ', marked ? 'marked' : 'plain'),
     );
   }
   return join(...pieces);
-}
-
-/** The number, and the shape if it says more than the number does. */
-function numbered(value: number, digits: number, shape: Span): string {
-  const text = String(value);
-  const shown = text.length <= digits ? text.padStart(digits) : '9'.repeat(digits);
-  return shown + (shape.text === '+' || shape.text === '-' ? shape.text : ' ');
 }
 
 function shapeRow(plan: GridPlan, nodes: number, glyphs: Glyphs, { mark, way }: Marks, first: number, last: number): Line {

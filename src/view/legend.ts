@@ -1,5 +1,5 @@
 import type { Entry } from './glyphs.ts';
-import { join, line, widthOf, type Line, type Style } from '../terminal/line.ts';
+import { fit, join, line, widthOf, type Line, type Style } from '../terminal/line.ts';
 
 /** Dim the rows whose count is 0. */
 function styleOf({ style, count }: Entry): Style {
@@ -12,8 +12,8 @@ export function legendColumn(legend: readonly Entry[], heading: string | undefin
     const { text, meaning, count } = entry;
     const style = styleOf(entry);
     const number = String(count);
-    const words = `${text} ${meaning}`.slice(0, columns - number.length - 1);
-    return join(line(words.padEnd(columns - number.length), style), line(number, style));
+    const words = fit(line(`${text} ${meaning}`, style), columns - number.length - 1);
+    return join(words, line(` ${number}`, style));
   });
   return heading === undefined ? rows : [line(heading, 'dim'), ...rows];
 }

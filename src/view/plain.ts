@@ -1,11 +1,12 @@
 import type { NodeId } from '../gossip/types.ts';
 import { percent } from '../platform/text/brief.ts';
 import { isCutIn, lossIn } from '../sim/changes.ts';
-import { ascii, textOf } from '../terminal/line.ts';
+import { inline, textOf } from '../terminal/line.ts';
 import type { Film, Frame } from './film/film.ts';
 import { decays, isDown, messagesOf } from './film/reading.ts';
 import { messageWord } from './messages.ts';
 import { firstHeard } from './order.ts';
+import { plainPickBars } from './pick-bars.ts';
 import { drawRow, planRaster, rasterHeading, type Pointed } from './raster.ts';
 import { topicOf } from './topics/topics.ts';
 import { ENDINGS, MOST_NAMED, named } from './words.ts';
@@ -25,7 +26,7 @@ function plainRaster(film: Film): string[] {
   const stride = Math.ceil(film.frames.length / MOST_ROWS);
   const shown = film.frames.flatMap((_, at) => (at % stride === 0 || at === film.frames.length - 1 ? [at] : []));
   const every = stride === 1 ? '' : `, every ${stride} rounds`;
-  const legend = plan.bucket > 1 ? topic.glyphs(film, last, about).ramp : topic.traceKey ?? topic.glyphs(film, last, about).legend.map(({ text, meaning }) => `${text} ${meaning}`).join(', ');
+  const legend = plan.bucket > 1 ? topic.glyphs(film, last, about).ramp : topic.glyphs(film, last, about).legend.map(({ text, meaning }) => `${text} ${meaning}`).join(', ');
   return [
     `timeline: ${textOf(rasterHeading(film, plan, pointed)).trim()}${every}: ${legend}.${spreadSentence(film, about)}`,
     ...shown.map((at) => `${String(film.frames[at]!.round).padStart(plan.label - 1)} ${textOf(drawRow(film, at, plan, pointed))}`),
@@ -50,7 +51,7 @@ function spreadSentence(film: Film, about: number | undefined): string {
  * that the screen shows, for pipes, logs and screen readers. Lines are as long as they need to be.
  */
 export function plainLines(film: Film): string[] {
-  return [...plainStory(film), ...plainRaster(film)];
+  return [...plainStory(film), ...(topicOf(film).name === 'calls' ? plainPickBars(film) : plainRaster(film))];
 }
 
 /** The same without the raster, for whoever is told the run after every save. */
@@ -62,7 +63,7 @@ function plainTitle(film: Film): string {
   const { nodes, fanout, k, loss, duplicate, seed } = film.scenario;
   const key = topicOf(film).key?.(film);
   const twice = duplicate === 0 ? '' : `, duplicate ${percent(duplicate, 1)}`;
-  return `${ascii(film.title)}: ${nodes} nodes, fanout ${fanout}${decays(film) ? `, k ${k}` : ''}, loss ${percent(loss, 1)}${twice}, seed ${seed}${key === undefined ? '' : `. ${key}`}`;
+  return `${inline(film.title)}: ${nodes} nodes, fanout ${fanout}${decays(film) ? `, k ${k}` : ''}, loss ${percent(loss, 1)}${twice}, seed ${seed}${key === undefined ? '' : `. ${key}`}`;
 }
 
 function plainRound(film: Film, frame: Frame): string {
@@ -110,7 +111,7 @@ function plainSummary(film: Film): string[] {
     topic.summary(film, last),
     ...(film.ending === undefined ? [] : [`finished after round ${last.round}: ${ENDINGS[film.ending].sentence}.`]),
     `legend: ${topic.signs.plain}.`,
-    ...(film.fault === undefined ? [] : [`stopped in round ${film.fault.round}: ${ascii(film.fault.sentence)}`]),
+    ...(film.fault === undefined ? [] : [`stopped in round ${film.fault.round}: ${inline(film.fault.sentence)}`]),
   ];
 }
 

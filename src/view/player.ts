@@ -8,7 +8,7 @@ import type { FrameOptions } from './scene.ts';
 import { drawHelp } from './help.ts';
 import type { Io } from '../terminal/io.ts';
 import { listenToKeys } from '../terminal/keys.ts';
-import { textOf, type Line } from '../terminal/line.ts';
+import { ascii, textOf, type Line } from '../terminal/line.ts';
 import { wrap } from '../terminal/wrap.ts';
 import { paint, painter } from '../terminal/paint.ts';
 import { plainLines, plainSpot } from './plain.ts';
@@ -49,7 +49,9 @@ export async function playFilm(film: Film, io: Io, options: PlayOptions = {}): P
   if (options.plain === true || stdout.isTTY !== true || wantsPlain(env)) {
     const spot = plainSpot(film, options.round, options.mark);
     const why = options.mark === undefined ? [] : whyLines(film, options.round ?? Infinity, options.mark).map(textOf);
-    const lines = [...plainLines(film), ...spot, ...why];
+    // Only the encoding matters here: a dumb terminal can print letters, even if it cannot draw charts.
+    const isUtf8 = knowsUnicode({ ...env, TERM: undefined }, io.platform);
+    const lines = [...plainLines(film), ...spot, ...why].map((text) => (isUtf8 ? text : ascii(text)));
     stdout.write(`${lines.flatMap((text) => withinTerminal(text, io)).join('\n')}\n`);
     return { film, round: film.frames.at(-1)!.round, interrupted: false };
   }

@@ -42,8 +42,8 @@ export interface Pointed {
 export function rasterHeading(film: Film, plan: RasterPlan, { mark, about }: Pointed): Line {
   const many = plan.bucket === 1 ? '' : `, ${plan.bucket} per column`;
   if (mark === undefined) {
-    const { traceHeading = 'nodes by round', orderWords } = topicOf(film);
-    return line(` ${traceHeading}, ${orderWords?.(plan.order) ?? ORDER_WORDS[plan.order]}${many}`, 'dim');
+    const { orderWords } = topicOf(film);
+    return line(` nodes by round, ${orderWords?.(plan.order) ?? ORDER_WORDS[plan.order]}${many}`, 'dim');
   }
   const at = Math.floor(layoutOf(film, plan.order, about).indexOf(mark) / plan.bucket);
   const name = `node ${mark}`;
@@ -97,7 +97,7 @@ function firstRow(position: number, rows: number): number {
 export function drawRow(film: Film, at: number, { order, columns, bucket }: RasterPlan, { about }: Pointed): Line {
   const topic = topicOf(film);
   const frame = film.frames[at]!;
-  const signs = topic.trace?.(film, frame) ?? topic.glyphs(film, frame, about);
+  const signs = topic.glyphs(film, frame, about);
   const nodes = layoutOf(film, order, about);
   const cells = Array.from({ length: columns }, (_, column): Span =>
     bucket === 1 ? signs.of(nodes[column]!) : signs.ofMany(nodes.slice(column * bucket, (column + 1) * bucket)));

@@ -71,8 +71,8 @@ export function sceneOf(film: Film, position: number, size: Size, options: Frame
   return { film, frame, marks, way, position: at, size, options, topic, about, order: options.order ?? topic.order, glyphs: topic.glyphs(film, frame, about) };
 }
 
-export function gridPlan({ film, glyphs }: Scene, columns: number, rows: number): GridPlan {
-  return planGrid(film.scenario.nodes, { columns, rows: Math.max(1, rows) }, glyphs.digits);
+export function gridPlan({ film }: Scene, columns: number, rows: number): GridPlan {
+  return planGrid(film.scenario.nodes, { columns, rows: Math.max(1, rows) });
 }
 
 /** The raster below its heading, in at most so many rows; nothing where there is no room. */
@@ -88,6 +88,7 @@ export function rasterBlock({ film, position, order, about, way, options }: Scen
 
 /** The chart below its title, in so many rows; nothing where there is no room. */
 export function chartBlock({ film, position, topic, about, options }: Scene, columns: number, rows: number): Line[] {
+  if (topic.curves === undefined) return [];
   const { title, series, axes } = topic.curves(film, position, about, options.unicode);
   const drawn = chart(series, axes, columns, rows - 1, options.unicode);
   return drawn.length === 0 ? [] : [title, ...drawn];

@@ -22,7 +22,7 @@ export function drawStacked(scene: Scene, parts: Parts, budget: number): Line[] 
   const mostNews = options.brief === true ? 0 : scene.topic.news(film, frame).told === undefined ? 1 : 2;
   const rest = rowsWithin(parts, budget - least, budget >= 9 ? LEAST_RASTER : 0, mostNews);
   // The last row of the raster says what the grid does, so an overview that is short of rows does without the grid.
-  const isGridless = options.overview === true && columns >= 60 && rest.raster > 0 && budget < ROWS_FOR_BOTH && scene.topic.trace === undefined;
+  const isGridless = options.overview === true && columns >= 60 && rest.raster > 0 && budget < ROWS_FOR_BOTH;
   const grid = isGridless ? [legendRow(scene.glyphs.legend, columns)] : gridAndLegend(scene, budget - rest.used, budget - rest.used >= 6 ? Math.min(film.frames.length + 1, WANTED_RASTER) : rest.raster);
   let left = budget - rest.used - grid.length + rest.raster;
   const natural = film.frames.length + 1;

@@ -1,7 +1,7 @@
 import type { Belief, NodeId } from '../../gossip/types.ts';
 import type { Frame } from './film.ts';
 
-const MOST_SUBJECTS = 16;
+export const MOST_SUBJECTS = 16;
 /** A belief as a number, as `Changes` keeps it. */
 export const BELIEF_CODES: Record<Belief | 'alive', number> = { alive: 0, suspect: 1, dead: 2 };
 

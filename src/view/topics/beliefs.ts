@@ -1,6 +1,6 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Series } from '../../terminal/chart.ts';
-import { ascii, join, line, plural, type Span } from '../../terminal/line.ts';
+import { inline, join, line, plural, type Span } from '../../terminal/line.ts';
 import { percent } from '../../platform/text/brief.ts';
 import { roundAxes } from '../figures.ts';
 import { CRASHED, FRESH, type Film, type Frame } from '../film/film.ts';
@@ -45,7 +45,7 @@ function believersOf(film: Film, frame: Frame): number {
 
 /** How many messages of each type were sent. */
 function kindWords(film: Film, frame: Frame): string[] {
-  return film.kinds.flatMap((kind, i) => ((frame.kinds[i] ?? 0) > 0 ? [`${frame.kinds[i]} ${ascii(kind)}`] : []));
+  return film.kinds.flatMap((kind, i) => ((frame.kinds[i] ?? 0) > 0 ? [`${frame.kinds[i]} ${inline(kind)}`] : []));
 }
 
 function beliefGlyphs(film: Film, frame: Frame, subject: NodeId | undefined): Glyphs {
@@ -182,8 +182,8 @@ function denialSentence({ denials }: Film, { round }: Frame): string {
 /** Where clients write as well: who has heard of which value last. An empty one is a delete. */
 function writtenWords({ scenario, key, values }: Film, { holders }: Frame): string[] {
   if (scenario.writes.length === 0) return [];
-  const heard = values.flatMap((value, i) => ((holders[i] ?? 0) === 0 ? [] : [`${value === '' ? 'deleted' : `"${ascii(value)}"`} on ${plural(holders[i]!, 'node')}`]));
-  return [heard.length === 0 ? 'no value has been written yet' : `"${ascii(key)}" is ${heard.join(', ')}`];
+  const heard = values.flatMap((value, i) => ((holders[i] ?? 0) === 0 ? [] : [`${value === '' ? 'deleted' : `"${inline(value)}"`} on ${plural(holders[i]!, 'node')}`]));
+  return [heard.length === 0 ? 'no value has been written yet' : `"${inline(key)}" is ${heard.join(', ')}`];
 }
 
 function summary(film: Film, last: Frame): string {

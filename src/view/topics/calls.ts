@@ -1,26 +1,22 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { join, line, plural, type Span } from '../../terminal/line.ts';
+import { plural, type Span } from '../../terminal/line.ts';
 import type { Film, Frame } from '../film/film.ts';
-import { messagesOf, shareOf, sharesOf, type Share } from '../film/reading.ts';
-import { downEntry, type Glyphs, type Signs } from '../glyphs.ts';
+import { isDown, messagesOf, shareOf, sharesOf, type Share } from '../film/reading.ts';
+import { DOWN, downEntry, type Glyphs } from '../glyphs.ts';
 import type { Order } from '../order.ts';
-import type { Curves, Figure, Topic } from './topic.ts';
+import type { Figure, Topic } from './topic.ts';
 
 /** Who calls whom, and how evenly the calls fall. */
 export const CALLS: Topic = {
   name: 'calls',
   messages: 'all',
   keeps: 'calls',
-  note: '"Too rarely" and "too often" mark counts that uniform random selection would almost never produce.',
+  note: 'Each bar shows how often a node was picked, and the line is the fair share. "Too rarely" and "too often" mark counts that uniform random selection would almost never produce.',
   signs: { screen: '(3>7: 3 picks 7)', plain: '3>7 delivered, 3!7 lost', duplicates: false, kinds: false },
   order: 'number',
   glyphs: callGlyphs,
-  trace,
-  traceHeading: 'picks per round',
-  traceKey: 'digits count picks, . means none',
   layout,
   orderWords: (order) => (order === 'heard' ? 'most picked first' : undefined),
-  curves,
   figures,
   news: (_, { now: { sent, lost }, callers }) => ({ rest: [`${plural(sent, 'message')} from ${plural(callers, 'node')}`, ...(lost > 0 ? [`${lost} lost`] : [])] }),
   nodeWords: callerWords,
@@ -37,16 +33,15 @@ export const CALLS: Topic = {
 };
 
 const SHARES: Record<Share, Span> = {
-  fair: { text: '.', style: 'susceptible' },
+  fair: { text: ' ', style: 'other' },
   never: { text: '0', style: 'suspect' },
-  neglected: { text: '-', style: 'removed' },
-  favoured: { text: '+', style: 'dead' },
+  neglected: { text: '<', style: 'removed' },
+  favoured: { text: '>', style: 'dead' },
 };
 
 function callGlyphs(film: Film, frame: Frame): Glyphs {
   const { called } = frame;
   const shares = sharesOf(frame);
-  const end = film.frames.at(-1)!;
   const worst = (nodes: readonly NodeId[]): Share => {
     let found: Share = 'fair';
     for (const node of nodes) {
@@ -58,18 +53,14 @@ function callGlyphs(film: Film, frame: Frame): Glyphs {
   };
   return {
     of: (node) => SHARES[shareOf(called[node]!, shares)],
-    ofMany: (nodes) => SHARES[worst(nodes)],
-    number: (node) => called[node]!,
-    digits: String(end.called[sharesOf(end).most]!).length,
-    heading: 'number: times picked',
+    ofMany: (nodes) => (nodes.every((node) => isDown(frame, node)) ? DOWN : SHARES[worst(nodes)]),
     legend: [
-      { ...SHARES.fair, meaning: 'as expected', short: 'ok', count: called.length - shares.never - shares.neglected - shares.favoured },
       { ...SHARES.never, meaning: 'never picked', short: 'never', count: shares.never },
       { ...SHARES.neglected, meaning: 'too rarely', short: 'few', count: shares.neglected },
       { ...SHARES.favoured, meaning: 'too often', short: 'many', count: shares.favoured },
       ...downEntry(film, frame),
     ],
-    ramp: '. as expected   0 some never picked   - too rarely   + too often',
+    ramp: '0 some never picked   < too rarely   > too often',
   };
 }
 
@@ -88,33 +79,6 @@ function figures(film: Film, position: number): Figure[] {
       ],
     },
   ];
-}
-
-/** How often each node was called, beside the mean: a flat line is fair. */
-function curves(film: Film, position: number, _about: undefined, unicode: boolean): Curves {
-  const { called } = film.frames[position]!;
-  const { mean, most } = sharesOf(film.frames[position]!);
-  const top = Math.max(1, called[most]!);
-  const last = called.length - 1;
-  return {
-    title: join(line('times picked, by node', 'infective'), line(unicode ? '  ⠂⠂ mean' : '  - mean')),
-    series: [
-      { values: Array.from(called, (count) => count / top), style: 'infective', shape: 'solid', sign: '#' },
-      { values: new Array<number>(called.length).fill(mean / top), style: 'plain', shape: 'dots', sign: '-' },
-    ],
-    axes: { points: called.length, top: String(top), from: '0', to: String(last), name: 'node' },
-  };
-}
-
-/** How often each node was called in one round. Stripes are nodes that are called again and again, or never. */
-function trace(film: Film, frame: Frame): Signs {
-  const before = film.frames[frame.round - 1]?.called;
-  const count = (node: NodeId): number => frame.called[node]! - (before?.[node] ?? 0);
-  // Chance alone makes some busy rounds. Only what is far above the mean is bright, so that a stripe is seen.
-  const much = (2 * frame.now.sent) / frame.called.length + 2;
-  const sign = (calls: number): Span =>
-    calls < 0.5 ? SHARES.fair : { text: calls >= 9.5 ? '9' : String(Math.round(calls)), style: calls > much ? 'fresh' : 'susceptible' };
-  return { of: (node) => sign(count(node)), ofMany: (nodes) => sign(nodes.reduce((sum, node) => sum + count(node), 0) / nodes.length) };
 }
 
 /** In place of hearing: who is called most comes first. */

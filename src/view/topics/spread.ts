@@ -1,5 +1,5 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { ascii, plural } from '../../terminal/line.ts';
+import { inline, plural } from '../../terminal/line.ts';
 import { CRASHED, FRESH, INFECTIVE, REMOVED, STATE_BITS, VALUE_BITS, VALUE_SHIFT, type Film, type Frame } from '../film/film.ts';
 import { isDown, toldBy } from '../film/reading.ts';
 import { wayTo, wayWords } from '../order.ts';
@@ -47,7 +47,7 @@ export function knowerWords(film: Film, frame: Frame, node: NodeId, withValue: b
   const state = `${isDown(frame, node) ? 'down, ' : ''}${STATE_WORDS[cell & STATE_BITS] ?? 'susceptible'}`;
   const way = wayTo(film, node, frame.round);
   const value = (cell >> VALUE_SHIFT) & VALUE_BITS;
-  const holds = withValue && value > 0 ? `, holds "${ascii(film.values[value - 1]!)}"` : '';
+  const holds = withValue && value > 0 ? `, holds "${inline(film.values[value - 1]!)}"` : '';
   const how = way.length === 0 ? 'not reached yet' : way.length === 1 ? `received a client write in round ${way[0]!.round}` : `heard it ${wayWords(way)}`;
   const others = toldBy(film, node, frame.round);
   return [`node ${node}: ${state}${holds}, ${how}`, others.length === 0 ? 'has not informed any peers' : `informed ${others.join(' ')}`];

@@ -3,7 +3,7 @@ import type { Axes, Series } from '../../terminal/chart.ts';
 import type { Line, Style } from '../../terminal/line.ts';
 import type { Focus } from '../film/film-maker.ts';
 import type { Film, Frame } from '../film/film.ts';
-import type { Glyphs, Signs } from '../glyphs.ts';
+import type { Glyphs } from '../glyphs.ts';
 import type { Order } from '../order.ts';
 
 /** How messages are listed. */
@@ -53,16 +53,11 @@ export interface Topic extends Focus {
   about?(film: Film, frame: Frame, mark: NodeId | undefined): NodeId | undefined;
   /** How the nodes of a frame are drawn. */
   glyphs(film: Film, frame: Frame, about?: NodeId): Glyphs;
-  /** How they are drawn in the raster, where that is about one round and the grid about all. */
-  trace?(film: Film, frame: Frame): Signs;
-  /** What a row of it is, and what its signs mean, if not what those of the grid do. */
-  readonly traceHeading?: string;
-  readonly traceKey?: string;
   /** The nodes in an order that only this topic knows, and what it is called. */
   layout?(film: Film, order: Order): NodeId[] | undefined;
   orderWords?(order: Order): string | undefined;
   /** The chart up to a position. */
-  curves(film: Film, position: number, about: NodeId | undefined, unicode: boolean): Curves;
+  curves?(film: Film, position: number, about: NodeId | undefined, unicode: boolean): Curves;
   /** The figures, a row each, the most important first. Their number does not change from round to round. */
   figures(film: Film, position: number, about: NodeId | undefined): Figure[];
   news(film: Film, frame: Frame): News;

@@ -1,5 +1,6 @@
+import { firstColumns } from '../../terminal/width.ts';
 import type { Series } from '../../terminal/chart.ts';
-import { ascii, join, line, type Span, type Style } from '../../terminal/line.ts';
+import { inline, join, line, type Span, type Style } from '../../terminal/line.ts';
 import { percent } from '../../platform/text/brief.ts';
 import { roundAxes } from '../figures.ts';
 import { CRASHED, FRESH, STATE_BITS, SUSCEPTIBLE, VALUE_BITS, VALUE_SHIFT, type Film, type Frame } from '../film/film.ts';
@@ -19,7 +20,7 @@ export const VALUES: Topic = {
   figures,
   news: (_, frame) => spreadNews(frame),
   nodeWords: (film, frame, node) => knowerWords(film, frame, node, true),
-  key: (film) => film.values.map((value, i) => `${valueShape(i).text} is "${ascii(value)}"`).join(', '),
+  key: (film) => film.values.map((value, i) => `${valueShape(i).text} is "${inline(value)}"`).join(', '),
   story: (film, frame) => [
     film.values.map((_, i) => `${frame.holders[i] ?? 0} hold ${valueShape(i).text}`).join(', ') + `, ${film.scenario.nodes - frame.knowing} empty`,
     newcomers(frame),
@@ -56,8 +57,8 @@ function valueGlyphs(film: Film, frame: Frame): Glyphs {
     legend: [
       ...film.values.map((value, i) => ({
         ...valueShape(i),
-        meaning: `holds "${ascii(value)}"`,
-        short: `holds "${ascii(value).slice(0, 6)}"`,
+        meaning: `holds "${inline(value)}"`,
+        short: `holds "${firstColumns(inline(value), 6)}"`,
         count: frame.holders[i] ?? 0,
       })),
       { ...STATES[SUSCEPTIBLE]!, meaning: 'no value yet', short: 'none', count: cells.length - frame.knowing },
@@ -94,6 +95,6 @@ function curves(film: Film, position: number, _about: undefined, unicode: boolea
 function summary(film: Film, last: Frame): string {
   const { sent, duplicates, lost } = last.total;
   const agreed = Math.max(0, ...last.holders) === film.scenario.nodes;
-  const held = film.values.map((value, i) => `${last.holders[i] ?? 0} hold "${ascii(value)}"`).join(', ');
+  const held = film.values.map((value, i) => `${last.holders[i] ?? 0} hold "${inline(value)}"`).join(', ');
   return `end: ${agreed ? 'all replicas converged' : `not converged: ${held}`}. ${sent} sent, ${duplicates} redundant, ${lost} lost.`;
 }

@@ -35,7 +35,7 @@ describe('the order of the columns', () => {
   });
 
   it('holds every node once, whatever the topic', () => {
-    for (const name of ['push', 'merge', 'decay', 'calls'] as const) {
+    for (const name of ['push', 'merge', 'decay'] as const) {
       const film = filmOf(name);
       for (const order of ['heard', 'number', 'teller'] as const) expect(inOrder(film, order).sort((a, b) => a - b)).toEqual(Array.from({ length: 40 }, (_, node) => node));
     }
@@ -117,18 +117,6 @@ describe('the raster', () => {
     expect(textOf(rasterHeading(film, planOf(60, 20), pointed))).toBe(`${' '.repeat(column)}v node 17`);
     expect(rows[2]![column]).toBe('*');
     expect(rows.join('').replaceAll(/[^*]/g, '')).toHaveLength(way.length);
-  });
-
-  it('shows a favoured node of step 01 as a stripe, and one that is never called as a gap', () => {
-    const maker = new FilmMaker(defineScenario({ nodes: 10, writes: [] }), topicNamed('calls'), 'stripes');
-    for (let round = 1; round <= 4; round++) {
-      maker.listen({ type: 'round', round, at: round * 1000 });
-      for (let node = 0; node < 9; node++) maker.listen({ type: 'sent', round, at: round * 1000, from: node, to: node % 2 === 0 ? 3 : node, message: { type: 'call' } });
-    }
-    const calls = maker.finish();
-    const rows = drawRaster(calls, 4, planRaster(calls, 'number', 40, 9)!, NOBODY);
-    for (const row of text(rows).slice(1)) expect(row.slice(3)).toBe('.1.6.1.1..');
-    expect(rows[1]!.find(({ text: signs }) => signs === '6')!.style).toBe('fresh');
   });
 });
 

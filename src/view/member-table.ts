@@ -1,0 +1,59 @@
+/** The live cluster view: one row per process, with its real state apart from what it believes. */
+import type { NodeId } from '../gossip/types.ts';
+import { beside, cut, cutMark, join, line, type Line } from '../terminal/line.ts';
+import { BELIEF_CODES, MOST_SUBJECTS } from './film/beliefs.ts';
+import { beliefsAbout, isDown } from './film/reading.ts';
+import { chartBlock, type Scene } from './scene.ts';
+import { upOrPaused } from './topics/believer.ts';
+
+const TABLE_WIDTH = 70;
+const MIN_CHART_WIDTH = 36;
+const MAX_CHART_ROWS = 14;
+const NAME_WIDTH = 12;
+const STATE_WIDTH = 12;
+
+export function drawMemberTable(scene: Scene, rows: number): Line[] {
+  const table = tableRows(scene, rows);
+  const { columns } = scene.size;
+  const chartWidth = columns - TABLE_WIDTH - 3;
+  if (chartWidth < MIN_CHART_WIDTH) {
+    const chart = chartBlock(scene, columns - 3, Math.min(MAX_CHART_ROWS, rows - table.length - 1));
+    return chart.length === 0 ? table : [...table, [], ...chart.map((row) => join(line(' '), row))];
+  }
+  return beside(
+    { lines: table.map((row) => cut(row, TABLE_WIDTH, cutMark(scene.options.unicode))), columns: TABLE_WIDTH + 2 },
+    { lines: chartBlock(scene, chartWidth, Math.min(MAX_CHART_ROWS, rows)), columns: chartWidth },
+  );
+}
+
+function tableRows({ film, frame, options }: Scene, rows: number): Line[] {
+  const { nodes } = film.scenario;
+  const count = nodes < rows ? nodes : Math.max(1, rows - 2);
+  const first = Math.max(0, Math.min(nodes - count, (options.mark ?? 0) - Math.floor(count / 2)));
+  const beliefs = film.subjects.map((subject) => beliefsAbout(film, subject, frame.round));
+  const believed = (node: NodeId, code: number): NodeId[] =>
+    film.subjects.filter((peer, i) => peer !== node && beliefs[i]![node] === code).sort((a, b) => a - b);
+
+  const members = Array.from({ length: count }, (_, i) => {
+    const node = first + i;
+    const isSelected = node === options.mark;
+    const name = line(` ${isSelected ? '>' : ' '} node ${node}`.padEnd(NAME_WIDTH), isSelected ? 'bold' : 'plain');
+    if (isDown(frame, node)) return join(name, line('DOWN', 'dead'));
+    const state = upOrPaused(film, node);
+    const view = describeView(believed(node, BELIEF_CODES.dead), believed(node, BELIEF_CODES.suspect));
+    return join(name, line(state.padEnd(STATE_WIDTH), state === 'up' ? 'other' : 'infective'), view);
+  });
+  const peers = film.subjects.length < MOST_SUBJECTS ? 'its peers' : `the first ${MOST_SUBJECTS} suspected peers`;
+  const heading = line(`${''.padEnd(NAME_WIDTH)}${'real state'.padEnd(STATE_WIDTH)}view of ${peers}`, 'dim');
+  const more = count < nodes ? [line(`   ${nodes - count} more: the arrow keys scroll`, 'dim')] : [];
+  return [heading, ...members, ...more].slice(0, rows);
+}
+
+function describeView(dead: readonly NodeId[], suspects: readonly NodeId[]): Line {
+  if (dead.length + suspects.length === 0) return line('sees no failures', 'dim');
+  return join(
+    dead.length > 0 ? line(`believes ${dead.join(', ')} ${dead.length === 1 ? 'is' : 'are'} dead`, 'removed') : [],
+    dead.length > 0 && suspects.length > 0 ? line('; ') : [],
+    suspects.length > 0 ? line(`suspects ${suspects.join(', ')}`, 'suspect') : [],
+  );
+}
