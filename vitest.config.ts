@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { readableSteps } from './src/course/source/readable-steps.ts';
+import { learnerTestFiles } from './src/learner/progress/vitest-selection.ts';
 import { codeFrom } from './src/runner/tests/code-plugin.ts';
 import { guardedEnv, guardedPool } from './src/runner/tests/guarded-pool.ts';
 import { noWebFonts } from './src/runner/tests/no-web-fonts.ts';
@@ -26,11 +27,18 @@ const PROGRAMS = ['test/unit/**/[^.]*.program.test.ts'];
 /** Often they wait for what they have started: one worker more than cores leaves no core idle meanwhile. Vitest wants a place in its order for that. */
 const WAITING = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder: 1 } };
 
+const learnerFiles = learnerTestFiles(root, process.argv);
+
+const steps = {
+  test: { name: 'steps', ...stepTests, include: learnerFiles ?? stepTests.include, pool: guardedPool('steps'), env: guardedEnv },
+  plugins: [codeFrom(root, 'steps'), readableSteps(root)],
+};
+
 export default defineConfig({
   plugins: [noWebFonts()],
   test: {
     maxWorkers: '100%',
-    projects: [
+    projects: learnerFiles ? [steps] : [
       { test: { name: 'rooms', include: ROOMS, exclude: [...INSTRUCTOR, ...PROGRAMS], ...SHARED, ...PATIENT } },
       { test: { name: 'programs', include: PROGRAMS, ...SHARED, ...WAITING, ...PATIENT } },
       { test: { name: 'instructor', include: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
@@ -38,7 +46,7 @@ export default defineConfig({
       { test: { name: 'windows', include: ['test/windows/**/[^.]*.test.ts'], ...PATIENT } },
       // The tests that learners read import from `steps/`; what answers is up to the project.
       { test: { name: 'solutions', ...stepTests, ...SHARED }, plugins: [codeFrom(root, 'solutions')] },
-      { test: { name: 'steps', ...stepTests, pool: guardedPool('steps'), env: guardedEnv }, plugins: [codeFrom(root, 'steps'), readableSteps(root)] },
+      steps,
     ],
   },
 });

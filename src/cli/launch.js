@@ -19,7 +19,7 @@ const VITEST = {
   'test:programs': ['run', '--project', 'programs'],
   'test:instructor': ['run', '--project', 'instructor'],
   'test:windows': ['run', '--project', 'windows'],
-  ui: ['--ui', '--project', 'steps'],
+  ui: ['--ui'],
 };
 
 /** tsx reads all that is loaded after it, and Vitest is so large that this would take a second. */

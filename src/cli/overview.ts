@@ -25,7 +25,7 @@ const GROUPS: readonly Group[] = [
   {
     title: 'More commands',
     wishes: [
-      ['doctor', 'check that this machine is ready'],
+      ['ui, doctor', 'see your tests in a browser; check this machine'],
       ['update', 'update the starter code around your gaps'],
       ['hunt 4, liar 4', 'search your step 4 for bugs, or diagnose one that we hid'],
       ['cluster, serf', 'run real processes over UDP; join a HashiCorp Serf cluster'],
@@ -45,7 +45,7 @@ const GROUPS: readonly Group[] = [
 ];
 
 /** Commands of who works on the workshop itself. */
-export const AUTHORS = ['test', 'verify', 'typecheck', 'bench', 'maelstrom', 'ui'] as const;
+export const AUTHORS = ['test', 'verify', 'typecheck', 'bench', 'maelstrom'] as const;
 
 /** The commands that the overview describes, a list for each group. */
 export function grouped(): string[][] {

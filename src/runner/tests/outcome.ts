@@ -4,7 +4,7 @@ import type { Diagnosis } from '../../course/source/diagnosis.ts';
 import type { Failure } from '../../host/failure/failure.ts';
 
 /** How the title of a further task begins: shown, and not needed to go on. */
-export const FURTHER = 'further: ';
+export const FURTHER = 'bonus: ';
 
 /** What became of one test. */
 export interface TestOutcome {
