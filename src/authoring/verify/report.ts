@@ -7,7 +7,7 @@ export function tellReport({ step, findings, checked, caught = [] }: Report, det
   const verdict = findings.length === 0 ? 'ok' : `${findings.length} failed`;
   const lines = [
     `${name.padEnd(22)}  ${verdict.padEnd(8)}  ${checked.join(', ')}`,
-    ...(details ? caught.map((mistake) => `      “${mistake.name}” is caught by “${mistake.by}”${mistake.small ? ', and by hunt' : ''}`) : []),
+    ...(details ? caught.map((mistake) => `      “${mistake.name}” is caught by “${mistake.by}”${mistake.small ? ', and by hunt' : ''}${mistake.hinted === false ? '; its hint is for another gap' : ''}`) : []),
     ...findings.map((finding) => `    x ${tellFinding(finding)}`),
   ];
   return `${lines.join('\n')}\n`;

@@ -6,6 +6,7 @@ import { alternativesOf, mistakesOf, type Variant } from '../../course/content/v
 import type { StepOutcome } from '../../runner/tests/outcome.ts';
 import type { Finding } from './finding.ts';
 import { judgeGap, judgeMistake, judgeRight, judgeStarter, seenFailure } from './judge.ts';
+import { isHintRight } from './hint-share.ts';
 import { readsOf, type Reads } from './messages.ts';
 import type { Trial } from '../../runner/quick/run-tests.ts';
 import type { Runners } from './runners.ts';
@@ -26,6 +27,8 @@ export interface Seen {
   /** The first test that fails. */
   readonly by: string;
   readonly reads: Reads;
+  /** Is the hint for the faulty gap? Undefined if there is no choice of gaps. */
+  readonly hinted: boolean | undefined;
 }
 
 export interface RunsOptions {
@@ -84,7 +87,7 @@ export async function runStep(root: string, step: Step, runners: Runners, option
       runVariant(each, { untilFailure: true }, (outcome, source) => {
         const failure = seenFailure(outcome);
         const reads = failure === undefined ? [] : readsOf(root, step, source, failure);
-        if (failure !== undefined) seen.set(each, { mistake: each, by: failure.title, reads });
+        if (failure !== undefined) seen.set(each, { mistake: each, by: failure.title, reads, hinted: isHintRight(outcome, source, solution) });
         // Under other seeds a message may name other nodes.
         const kept = options.outerSeeds === undefined ? each : { ...each, reads: { language: 'text', line: 0, lines: reads } };
         return judgeMistake(kept, outcome, reads);

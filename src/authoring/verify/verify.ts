@@ -7,6 +7,7 @@ import type { Commands } from '../../terminal/usage.ts';
 import { checkCommandReference } from './command-reference.ts';
 import { checkEarlier, keepEarlier } from './earlier.ts';
 import type { Finding } from './finding.ts';
+import { checkHintShare, describeHintShare } from './hint-share.ts';
 import { checkHints, checkLesson } from './lessons.ts';
 import { checkLinks, countLinks } from './links.ts';
 import { updateMessages } from './messages.ts';
@@ -57,6 +58,8 @@ export interface Caught {
   readonly by: string;
   /** Does a small world show it, too? */
   readonly small: boolean;
+  /** Is the hint for the faulty gap? Undefined if there is no choice of gaps. */
+  readonly hinted?: boolean | undefined;
 }
 
 const DOCUMENTS = ['README.md', 'CONTRIBUTING.md', 'WORKSHOP.md', 'AGENTS.md'];
@@ -82,7 +85,8 @@ export async function* verify(options: VerifyOptions): AsyncGenerator<Report> {
   };
   try {
     // All at once, so that nobody stands idle while the last run of a step is under way.
-    const reports = [...steps.map((step) => verifyStep(step, staff, options)), ...(options.whole ? [verifyWhole(staff, options)] : [])];
+    const reports = steps.map((step) => verifyStep(step, staff, options));
+    if (options.whole) reports.push(withHintShare(verifyWhole(staff, options), isWhole ? [...reports] : []));
     // Whoever fails first is heard when it is their turn.
     for (const report of reports) report.catch(() => undefined);
     for (const report of reports) yield await report;
@@ -90,6 +94,16 @@ export async function* verify(options: VerifyOptions): AsyncGenerator<Report> {
     staff.printer.close();
     await staff.runners?.close();
   }
+}
+
+/** The share is checked over the whole course: in a single step, one mistake moves it by several points. */
+async function withHintShare(whole: Promise<Report>, steps: readonly Promise<Report>[]): Promise<Report> {
+  const [report, ...others] = await Promise.all([whole, ...steps]);
+  const caught = others.flatMap((step) => step.caught ?? []);
+  return {
+    findings: [...report.findings, ...checkHintShare(caught)],
+    checked: [...report.checked, ...describeHintShare(caught)],
+  };
 }
 
 async function verifyStep(step: Step, staff: Staff, options: VerifyOptions): Promise<Report> {
@@ -128,9 +142,10 @@ async function verifyTests(step: Step, { runners, smallWorlds }: Staff, options:
       `${runs.gaps} ${runs.gaps === 1 ? 'gap' : 'gaps'}`,
       `${runs.mistakes} mistakes${found === 0 ? '' : `, ${found} also found by hunt`}`,
       `${runs.alternatives} alternatives`,
+      ...describeHintShare(runs.seen),
       ...(outerSeeds === 0 ? [] : [`${outerSeeds} more seeds`]),
     ],
-    caught: runs.seen.map(({ mistake, by }: Seen) => ({ name: mistake.title, by, small: shown.has(mistake.source!) })),
+    caught: runs.seen.map(({ mistake, by, hinted }: Seen) => ({ name: mistake.title, by, hinted, small: shown.has(mistake.source!) })),
   };
 }
 

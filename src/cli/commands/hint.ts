@@ -3,13 +3,16 @@ import { join } from 'node:path';
 import { onlyStep } from '../../course/content/pick-step.ts';
 import { STATE_FILE } from '../../learner/progress/store.ts';
 import { hintsOf, whyOf } from '../../course/content/hints.ts';
-import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
+import { focusHints, loadProgress, saveProgress } from '../../learner/progress/store.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
 import { lookAt, standingsOf } from '../../learner/progress/standing.ts';
 import { solutionIfGiven } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { lastHint, shuffledGaps } from '../../course/source/shuffled-hints.ts';
+import { lastHint, orderHints, shuffledGaps } from '../../course/source/shuffled-hints.ts';
 import { howFar } from '../../course/source/partial-step.ts';
+import { fileOf, type Step } from '../../course/content/steps.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { gapToHint } from '../../runner/tests/hint-choice.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { wrap } from '../../terminal/wrap.ts';
 
@@ -24,18 +27,21 @@ export const hint: Command = {
   async run(args) {
     const step = onlyStep(args.positionals);
     if (!existsSync(join(ROOT, 'steps', step.folder))) refuseMisnamed(ROOT, step);
-    const shuffled = shuffledGaps(solutionIfGiven(ROOT, step) ?? '');
-    const gap = howFar(ROOT, 'steps', step)?.open[0]?.name ?? Object.keys(shuffled).at(-1);
-    const hints = [...hintsOf(ROOT, step), ...lastHint(gap, shuffled)];
-    if (hints.length === 0) throw new UsageError(`step ${step.number} has no hints`);
     const file = join(ROOT, STATE_FILE);
-    const { progress, found, writable } = loadProgress(file);
+    const { progress: saved, found, writable } = loadProgress(file);
     const why = whyOf(ROOT, step);
-    const standing = standingsOf(lookAt(ROOT, 'steps'), progress.tested)[step.number - 1]!;
+    const standing = standingsOf(lookAt(ROOT, 'steps'), saved.tested)[step.number - 1]!;
     if (why !== undefined && !args.on('again') && ['done', 'caught up'].includes(standing)) {
       process.stdout.write(`This step is done. Notes on the reference solution:\n\n${wrapped(why)}\n\nTo see the hints: node rumor hint ${step.number} --again\n`);
       return 0;
     }
+    const shuffled = shuffledGaps(solutionIfGiven(ROOT, step) ?? '');
+    const tested = await testedGap(step);
+    const gap = tested ?? howFar(ROOT, 'steps', step)?.open[0]?.name ?? Object.keys(shuffled).at(-1);
+    const all = hintsOf(ROOT, step);
+    const hints = tested === undefined ? [...all, ...lastHint(gap, shuffled)] : orderHints(all, shuffled, gap, true);
+    if (hints.length === 0) throw new UsageError(`step ${step.number} has no hints`);
+    const progress = focusHints(saved, step.number, gap);
     const seen = progress.hints[step.number] ?? 0;
     const shown = Math.min(hints.length, args.on('again') ? seen : seen + 1);
     for (const [i, { title, text }] of hints.slice(0, shown).entries()) {
@@ -47,3 +53,12 @@ export const hint: Command = {
     return 0;
   },
 };
+
+/** Runs the tests to find the gap that needs a hint. An untouched step is not worth the wait. */
+async function testedGap(step: Step): Promise<string | undefined> {
+  if (lookAt(ROOT, 'steps')[step.number - 1]!.file !== 'own') return undefined;
+  const { testSteps } = await import('../../learner/progress/test-steps.ts');
+  const source = readIfThere(join(ROOT, 'steps', fileOf(step))) ?? '';
+  for await (const [, outcome] of testSteps(ROOT, 'steps', [step])) return gapToHint(outcome, source);
+  return undefined;
+}

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
+import { onlyStep } from '../../course/content/pick-step.ts';
 import { STEPS } from '../../course/content/steps.ts';
 import { showOnce } from '../../learner/watch/once.ts';
 import { commandWords } from '../../learner/editor/editor-call.ts';
@@ -9,7 +10,7 @@ import type { Arguments, Command } from '../../terminal/usage.ts';
 export const start: Command = {
   name: 'start',
   summary: "Start watch mode: rerun the current step's tests and simulation on every save.",
-  usage: '[flags]',
+  usage: '[step] [flags]',
   flags: {
     code: codeFlag,
     once: { type: 'boolean', help: 'run once and exit (automatic without a terminal)' },
@@ -19,14 +20,15 @@ export const start: Command = {
     'no-open': { type: 'boolean', help: 'do not open an editor in this session' },
   },
   async run(args) {
+    const step = args.positionals.length > 0 ? onlyStep(args.positionals) : undefined;
     const code = args.text('code') ?? 'steps';
     codeFolder(code, STEPS[0]!);
     const display = displayOf({ plain: args.on('plain') });
     if (display.keys && !args.on('once')) {
       const { runLoop } = await import('../../learner/watch/watch-mode.ts');
-      return runLoop({ code, plain: !display.animated, poll: args.on('poll'), open: !args.on('no-open'), editor: editorIn(args) });
+      return runLoop({ code, step, plain: !display.animated, poll: args.on('poll'), open: !args.on('no-open'), editor: editorIn(args) });
     }
-    await showOnce(code, args.on('plain'));
+    await showOnce(code, args.on('plain'), step);
     return 0;
   },
 };

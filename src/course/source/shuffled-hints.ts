@@ -3,6 +3,22 @@ import { gapsIn } from '../content/gaps.ts';
 import type { Hint } from '../content/hints.ts';
 import { soFar } from './partial-step.ts';
 
+/**
+ * The hints for `gap`, followed by its shuffled lines. With `includeOthers`, the remaining hints come after those,
+ * in case the fault is in another gap.
+ */
+export function orderHints(
+  hints: readonly Hint[],
+  shuffled: Readonly<Record<string, readonly string[]>>,
+  gap: string | undefined,
+  includeOthers: boolean,
+): Hint[] {
+  const own = hints.filter(({ title }) => title.startsWith(`${gap}: `));
+  const lines = lastHint(gap !== undefined && gap in shuffled ? gap : Object.keys(shuffled).at(-1), shuffled);
+  if (own.length === 0) return [...hints, ...lines];
+  return [...own, ...lines, ...hints.filter((hint) => includeOthers && !own.includes(hint))];
+}
+
 /** The last hint for a gap: to put its lines in order teaches as much as to write them. None for a single line. */
 export function lastHint(gap: string | undefined, shuffled: Readonly<Record<string, readonly string[]>>): Hint[] {
   const lines = gap === undefined ? [] : (shuffled[gap] ?? []);

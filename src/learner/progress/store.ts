@@ -16,6 +16,8 @@ export interface Progress {
   readonly tested: Readonly<Record<number, Tested>>;
   /** How many hints were shown, by step. */
   readonly hints: Readonly<Record<number, number>>;
+  /** The gap that those hints were about, by step. */
+  readonly hintGaps?: Readonly<Record<number, string>>;
   /** How many rounds the loop has played through the learner's code. */
   readonly rounds: number;
   /** What the learner predicted, by step. */
@@ -32,6 +34,14 @@ const VERSION = 1;
 export function choosingEditor(progress: Progress, editor: string | undefined): Progress {
   if (editor === undefined) return progress;
   return { ...progress, openEditor: true, editor: editor === 'auto' ? undefined : editor };
+}
+
+/** Restarts a step's hints when they move on to another gap. */
+export function focusHints(progress: Progress, step: number, gap: string | undefined): Progress {
+  const previous = progress.hintGaps?.[step];
+  if (gap === undefined || gap === previous) return progress;
+  const hints = previous === undefined ? progress.hints : { ...progress.hints, [step]: 0 };
+  return { ...progress, hints, hintGaps: { ...progress.hintGaps, [step]: gap } };
 }
 
 export const AT_THE_START: Progress = { current: 1, tested: {}, hints: {}, guesses: {}, rounds: 0, openEditor: true };
@@ -102,7 +112,8 @@ function progressIn(value: Record<string, unknown>): Progress | undefined {
     current,
     tested: testedIn(tested),
     hints: Object.fromEntries(counts),
-    guesses: guessesIn(guesses),
+    ...(value.hintGaps === undefined ? {} : { hintGaps: stringsByStep(value.hintGaps) }),
+    guesses: stringsByStep(guesses),
     rounds: Number.isSafeInteger(rounds) ? (rounds as number) : 0,
     openEditor: openEditor !== false,
     editor: typeof editor === 'string' ? editor : undefined,
@@ -120,7 +131,7 @@ function testedIn(value: unknown): Record<number, Tested> {
   );
 }
 
-function guessesIn(value: unknown): Record<number, string> {
+function stringsByStep(value: unknown): Record<number, string> {
   if (typeof value !== 'object' || value === null) return {};
   return Object.fromEntries(Object.entries(value).filter(([step, guess]) => isStep(Number(step)) && typeof guess === 'string'));
 }

@@ -12,13 +12,14 @@ import { TestRunner } from '../../runner/tests/runner.ts';
 import { renderVerdict } from '../../runner/tests/render-outcome.ts';
 import { lookAt, standingsOf, type Standing, type Tested } from '../progress/standing.ts';
 import { tellBusy } from '../../terminal/progress.ts';
-import { loadProgress, STATE_FILE, type Progress } from '../progress/store.ts';
+import { loadProgress, moveTo, STATE_FILE, type Progress } from '../progress/store.ts';
 
 /** Where you are, the tests of that step, and its spread. */
-export async function showOnce(code: string, plain: boolean): Promise<void> {
+export async function showOnce(code: string, plain: boolean, step?: Step): Promise<void> {
   const display = displayOf({ plain });
   const { progress, notice } = loadProgress(joinPath(ROOT, STATE_FILE));
-  const { current, outcome, standings } = await findCurrent(code, progress);
+  const { current, outcome, standings } = await findCurrent(code, progress, step);
+  if (step !== undefined && code === 'steps') moveTo(joinPath(ROOT, STATE_FILE), step.number);
   if (notice !== undefined) display.print([line(notice), []]);
   display.print([...progressLines(current, standings), ...renderVerdict(current, outcome, code)]);
   const request = { step: current.number, code: codeFolder(code, current), scenario: standardScenario(current), trace: false };
@@ -27,7 +28,7 @@ export async function showOnce(code: string, plain: boolean): Promise<void> {
 }
 
 /** The first step from the remembered one on that is not done, the last one when all are; and how far each step is. */
-async function findCurrent(code: string, progress: Progress): Promise<{ current: Step; outcome: StepOutcome; standings: readonly Standing[] }> {
+async function findCurrent(code: string, progress: Progress, chosen?: Step): Promise<{ current: Step; outcome: StepOutcome; standings: readonly Standing[] }> {
   const runner = await TestRunner.open({ root: ROOT, code, secondOpinion: graderOf(code) });
   const files = lookAt(ROOT, code);
   const tested: Record<number, Tested> = { ...progress.tested };
@@ -37,9 +38,9 @@ async function findCurrent(code: string, progress: Progress): Promise<{ current:
     return outcome;
   };
   try {
-    let current = STEPS[progress.current - 1]!;
+    let current = chosen ?? STEPS[progress.current - 1]!;
     let outcome = await run(current);
-    while (isDone(outcome) && current !== STEPS.at(-1)) {
+    while (chosen === undefined && isDone(outcome) && current !== STEPS.at(-1)) {
       current = STEPS[current.number]!;
       outcome = await run(current);
     }
@@ -74,6 +75,7 @@ function nextMove(step: Step, done: boolean, standings: readonly Standing[]): Li
       line(`After saving a change, run: node rumor step ${step.number}`),
     ];
   }
+  if (step !== STEPS.at(-1)) return [[], line(`This step is done. Next: node rumor start ${step.number + 1}`)];
   const open = STEPS.filter((_, i) => standings[i] === 'open').map(({ number }) => number);
   return [
     [],

@@ -1,8 +1,8 @@
-import type { Progress } from '../progress/store.ts';
+import { focusHints, type Progress } from '../progress/store.ts';
 import { holds, isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { firstAsked } from './guess.ts';
 import { answered, NOT_YET, pressed, WAIT, waited } from './keys.ts';
-import { gapAtHand, isLast, type LoopEvent, type LoopState, type Look, type Next } from './state.ts';
+import { gapAtHand, hintGap, isLast, type LoopEvent, type LoopState, type Look, type Next } from './state.ts';
 
 /** Before anything has happened. The learner enters a step next. */
 export function firstState(progress: Progress, code: string, notice?: string): LoopState {
@@ -63,8 +63,8 @@ function stay(state: LoopState): Next {
  * Who saves wants the verdict. A notice is about what was before, and so is a question about the
  * solution; a page would hide the failure, but for that of the tests, and h shows a hint again.
  */
-function testing(before: LoopState, saved: boolean, { files, gap }: Look): LoopState {
-  const state = { ...before, files, gap, early: undefined, busy: undefined, testing: true };
+function testing(before: LoopState, saved: boolean, { files, gap, source }: Look): LoopState {
+  const state = { ...before, files, gap, source, early: undefined, busy: undefined, testing: true };
   if (!saved) return state;
   const question = state.question?.ask === 'compare' ? undefined : state.question;
   return { ...state, notice: undefined, asked: undefined, question, ...(state.panel === 'tests' ? {} : { panel: 'verdict', scroll: 0 }) };
@@ -85,8 +85,8 @@ function withNotice(state: LoopState, text: string): LoopState {
 function entered(state: LoopState, { step, hints, shuffled, why, questions, look }: Extract<LoopEvent, { type: 'entered' }>): Next {
   const { busy, opening, question, written } = state;
   const first = firstState({ ...state.progress, current: step }, state.code, state.notice);
-  const { files, gap } = look;
-  const next = { ...first, files, gap, hints, shuffled, why, questions, busy, opening, question, written };
+  const { files, gap, source } = look;
+  const next = { ...first, files, gap, source, hints, shuffled, why, questions, busy, opening, question, written };
   return { state: { ...next, asked: firstAsked(next) }, todo: [{ do: 'remember' }, { do: 'test' }] };
 }
 
@@ -100,10 +100,10 @@ function tested(state: LoopState, outcome: StepOutcome, more: true | undefined):
   const passed = outcome.tests.filter((test) => test.passed).length;
   const told = remembering(next, current, state.files[current - 1]?.fingerprint, isDone(outcome), passed);
   // Each gap has hints of its own.
-  const hints = state.outcome === undefined || gapAtHand(state) === gapAtHand(next) ? told.progress.hints : { ...told.progress.hints, [current]: 0 };
+  const progress = focusHints(told.progress, current, hintGap(next));
   const finished = state.finished === true || (isLast(state) && isDone(outcome));
   const isFinale = finished && state.finished !== true && state.outcome !== undefined;
-  return { state: { ...told, finished, progress: { ...told.progress, hints } }, todo: isFinale ? [{ do: 'remember' }, { do: 'finale' }] : [{ do: 'remember' }] };
+  return { state: { ...told, finished, progress }, todo: isFinale ? [{ do: 'remember' }, { do: 'finale' }] : [{ do: 'remember' }] };
 }
 
 function remembering(state: LoopState, step: number, of: string | undefined, passed: boolean, tests = state.progress.tested[step]?.tests): LoopState {

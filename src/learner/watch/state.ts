@@ -1,3 +1,4 @@
+import { gapToHint } from '../../runner/tests/hint-choice.ts';
 import type { BeforeAndNow } from './before-and-now.ts';
 import type { Comparison } from './compare.ts';
 import type { Film } from '../../view/film/film.ts';
@@ -8,7 +9,7 @@ import type { Line } from '../../terminal/line.ts';
 import type { Written } from '../progress/standing.ts';
 import type { Progress } from '../progress/store.ts';
 import { STEPS, type Step } from '../../course/content/steps.ts';
-import { holds, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
+import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import { explanationIn } from '../../runner/tests/explanation.ts';
 import { firstFailure } from '../../runner/tests/render-outcome.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
@@ -26,6 +27,8 @@ export type Question =
 
 /** Everything the screen is made of. */
 export interface LoopState {
+  /** The text of the current step's file. */
+  readonly source?: string;
   readonly progress: Progress;
   /** Whose code: `steps`, as a rule. */
   readonly code: string;
@@ -92,6 +95,8 @@ export interface Reach {
 
 /** What was read when the files were looked at. */
 export interface Look {
+  /** The text of the current step's file. */
+  readonly source?: string;
   readonly files: readonly Written[];
   readonly gap?: number;
 }
@@ -166,14 +171,15 @@ export function shownFailure({ early, outcome }: LoopState): TestOutcome | undef
 }
 
 /**
- * The gap that the learner is at: the next one when what is written holds, else the last one that is written.
- * Undefined when all are.
+ * The gap that the hints are about: the likely cause of the failure, or else the next one to write.
  */
-export function gapAtHand({ outcome }: LoopState): string | undefined {
-  const open = outcome?.gaps?.open ?? [];
-  if (open.length === 0) return undefined;
-  const written = outcome!.gaps!.gaps.filter((name) => open.every((gap) => gap.name !== name));
-  return holds(outcome!) || written.length === 0 ? open[0]!.name : written.at(-1);
+export function hintGap({ outcome, source = '' }: LoopState): string | undefined {
+  return outcome && gapToHint(outcome, source);
+}
+
+/** The gap that the learner is working on. Undefined once all are written. */
+export function gapAtHand(state: LoopState): string | undefined {
+  return state.outcome?.gaps?.open.length ? hintGap(state) : undefined;
 }
 
 /** The command that shows the run in which a test failed, if it failed in one. */

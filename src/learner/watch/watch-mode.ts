@@ -37,6 +37,8 @@ import { watchFiles, type Watcher } from './watcher.ts';
 export interface LoopOptions {
   /** The folder of the code, relative to the root: `steps`. */
   readonly code: string;
+  /** The step to open, instead of the saved one. */
+  readonly step?: Step | undefined;
   readonly poll: boolean;
   /** Append to the screen, and never repaint it. */
   readonly plain: boolean;
@@ -87,7 +89,7 @@ class Loop {
     this.#options = options;
     this.#stateFile = stateFile;
     this.#writable = loaded.writable;
-    this.#searching = !loaded.found;
+    this.#searching = !loaded.found && options.step === undefined;
     this.#remembered = loaded.progress.current;
     this.#runner = runner;
     this.#state = firstState(choosingEditor(loaded.progress, options.editor), options.code, loaded.notice);
@@ -99,7 +101,7 @@ class Loop {
       // Ctrl-C in an editor is for the editor.
       process.on(signal, () => (signal === 'SIGINT' && this.#surface.lent === 'editor' ? undefined : this.#quit(code)));
     }
-    this.#enter(stepOf(this.#state));
+    this.#enter(options.step ?? stepOf(this.#state));
   }
 
   #dispatch(event: LoopEvent): void {
@@ -198,7 +200,8 @@ class Loop {
   }
 
   #look(step: Step): Look {
-    return { files: lookAt(ROOT, this.#options.code), gap: openGap(readIfThere(this.#path(step)) ?? '') };
+    const source = readIfThere(this.#path(step)) ?? '';
+    return { files: lookAt(ROOT, this.#options.code), gap: openGap(source), source };
   }
 
   /** The lines in the gaps of the files that are the learner's own. */
