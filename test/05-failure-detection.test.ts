@@ -612,7 +612,9 @@ test('keeps its probe order after it declares a node dead', () => {
   ensure(
     living.every((peer) => reached.includes(peer)),
     {
-      did: `pinged node ${target}, heard that it is dead, declared it dead too,\nand then gossiped only to ${list(reached)}, with fanout 4`,
+      did:
+        `pinged node ${target}, heard that it is dead, declared it dead too,\n` +
+        `and then gossiped only to ${list(reached)}, with fanout 4`,
       expected: `${list(living)} still in the live list`,
       because:
         'a rumor may remove the peer first. Then indexOf returns -1, and splice removes another node. Use `bury`',

@@ -438,7 +438,8 @@ test('does not let an old timer end a new suspicion', () => {
     [LARGE_ID, 0],
   ] as const) {
     const one = start({ id: 3 });
-    const story = `heard of two suspicions of node ${member}, 1,000 ms apart (versions ${3 * first + 2} and ${3 * first + 5})`;
+    const story =
+      `heard of two suspicions of node ${member}, ` + `1,000 ms apart (versions ${3 * first + 2} and ${3 * first + 5})`;
     hears(one, said(member, first, 'suspect'));
     pass(one, 1000);
     hears(one, said(member, first + 1, 'suspect'));
@@ -453,7 +454,9 @@ test('does not let an old timer end a new suspicion', () => {
     pass(one, 500);
     const right = said(member, first + 1, 'dead');
     ensure(same(one.node.read(right.key), right), {
-      did: `${story}, and held ${knownOf(one, member)}\nwhen the second suspicion had timed out, too; ${firedTimers(one)}`,
+      did:
+        `${story}, and held ${knownOf(one, member)}\n` +
+        `when the second suspicion had timed out, too; ${firedTimers(one)}`,
       expected: inWords(right),
       because: 'the second suspicion timed out without a refutation',
     });
