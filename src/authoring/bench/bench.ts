@@ -70,7 +70,7 @@ const HEAP_FLAGS = [
   '--min-semi-space-size=128',
   '--initial-old-space-size=1000',
 ];
-const HEAP_MEGABYTES = 1200;
+const HEAP_MEGABYTES = 1600;
 
 /**
  * A virtual machine is slow to hand out memory for the first time: a run that grows would measure

@@ -18,7 +18,11 @@ type Section = (args: Arguments, code: string, write: (text: string) => void) =>
 const SECTIONS: Readonly<Record<string, Section>> = {
   async sim(args, code, write) {
     const sizes = args.wholeNumbers('nodes', 2, MOST_NODES);
-    return measureAll({ code, ...(sizes.length === 0 ? {} : { sizes }) }, write);
+    if (sizes.length > 0) return measureAll({ code, sizes }, write);
+    if (args.positionals.length > 0) return measureAll({ code }, write);
+    const measured = await measureAll({ code, sizes: SIZES_IN_OVERVIEW }, write);
+    write('Run node rumor bench sim to include 1,000,000 nodes, which takes a few minutes.\n');
+    return measured;
   },
   async frames(_args, code, write) {
     const measured = await measureAllFrames(code);
@@ -45,6 +49,7 @@ const SECTIONS: Readonly<Record<string, Section>> = {
   },
 };
 
+const SIZES_IN_OVERVIEW = [1_000, 10_000, 100_000];
 const SAVES = 21;
 const SAVES_IN_OVERVIEW = 5;
 const SECONDS = 5;
