@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { readIfThere } from '../../platform/fs/files.ts';
 
 /** What learners clone, and the folder that they then have. */
 export interface Repository {
@@ -30,4 +31,10 @@ export function repositoryOf(origin: string | undefined): Repository {
   if (ONLY_HERE.test(host) || (web !== origin && ONLY_SSH.test(host))) return UNKNOWN;
   const [, folder = UNKNOWN.folder] = /([^/]+?)(?:\.git)?\/*$/.exec(pathname) ?? [];
   return { address: `${protocol}//${host}${pathname}`, folder };
+}
+
+/** Would the setup slide show a placeholder where the clone address belongs? */
+export function lacksCloneAddress(root: string): boolean {
+  const opening = readIfThere(join(root, 'slides', 'content', 'opening.md')) ?? '';
+  return opening.includes('{repository}') && repositoryOf(originOf(root)) === UNKNOWN;
 }

@@ -3,9 +3,12 @@ import { STEPS } from '../../course/content/steps.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { join, line, type Line } from '../../terminal/line.ts';
 import type { Command } from '../../terminal/usage.ts';
+import { lacksCloneAddress } from '../../classroom/deck/repository.ts';
+import { ROOT } from '../../platform/fs/root.ts';
 
 /** Raised when a reader of the old shape would misread the new one. */
 const VERSION = 1;
+const NO_CLONE_ADDRESS = 'the slides have no clone address; see "Set the clone address" in docs/slides.md';
 
 export const check: Command = {
   name: 'check',
@@ -21,9 +24,11 @@ export const check: Command = {
     const bad = checks.filter(({ problems }) => problems.length > 0).length;
     const slides = await problemOfSlides();
     const ready = bad === 0 && slides === undefined;
+    const warnings = lacksCloneAddress(ROOT) ? [NO_CLONE_ADDRESS] : [];
     const findings = { schema: 'rumor-has-it/check', version: VERSION, node: process.version, ready, steps: checks };
-    if (json) process.stdout.write(`${JSON.stringify({ ...findings, slides }, null, 2)}\n`);
+    if (json) process.stdout.write(`${JSON.stringify({ ...findings, slides, warnings }, null, 2)}\n`);
     if (slides !== undefined) say(`\nThe slides have a problem: ${slides}\n`);
+    for (const warning of warnings) say(`\nWarning: ${warning}\n`);
     if (bad > 0) say(`\nFound problems in ${bad} of ${STEPS.length} steps.\n`);
     if (ready) say('\nAll checks passed. To check this machine, run node rumor doctor\n');
     return ready ? 0 : 1;
