@@ -98,8 +98,13 @@ function share(tests: readonly TestResult[]): Share {
 }
 
 /** What a step is worth, or null where nobody can tell. */
-export function pointsOf({ state, inDoubt, own, reference }: StepResult): number | null {
-  return state === 'unread' || inDoubt ? null : Math.max(own.points, reference.points);
+export function pointsOf(step: StepResult): number | null {
+  return step.state === 'unread' || step.inDoubt ? null : countedRun(step).points;
+}
+
+/** The run that determines a step's score, in every report format. */
+export function countedRun({ own, reference }: StepResult): Marked {
+  return reference.points > own.points ? reference : own;
 }
 
 /** Is the step done, as the loop would say, and can that be said? */

@@ -25,6 +25,7 @@ import { progressBar } from '../../terminal/progress.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { expandStars } from '../arguments/shell-repairs.ts';
 import { tellNearFile } from '../../course/source/misplaced-files.ts';
+import { renderGradescope } from '../../grade/report/gradescope.ts';
 
 export const grade: Command = {
   name: 'grade',
@@ -34,9 +35,12 @@ export const grade: Command = {
     steps: { type: 'string', value: 'LIST', help: 'steps to grade, such as 1-5 (default: all)' },
     into: { type: 'string', value: 'FILE', help: 'write the scores into a gradebook exported from Moodle or Canvas' },
     column: { type: 'string', value: 'NAME', help: 'with --into: the start of the column name, if there are several columns' },
+    'out-of': { type: 'string', value: 'N', help: "with --into: scale to this maximum instead of the gradebook's" },
     html: { type: 'string', value: 'FILE', help: 'write an HTML report that shows where learners are stuck' },
     csv: { type: 'string', value: 'FILE', help: 'write a CSV file with one row per submission' },
     junit: { type: 'string', value: 'FILE', help: 'write JUnit XML for CI servers' },
+    gradescope: { type: 'string', value: 'FILE', help: "write Gradescope's results.json for a single submission" },
+    'min-points': { type: 'string', value: 'N', help: 'exit with code 1 unless every submission earns at least N points' },
     json: { type: 'boolean', help: 'print the full results as JSON instead of a table' },
     jobs: { type: 'string', value: 'N', help: 'submissions to grade in parallel (default: number of CPU cores)' },
     shard: { type: 'string', value: 'I/N', help: 'grade shard I of N, to split the work across machines; use with --json' },
@@ -46,21 +50,47 @@ export const grade: Command = {
   examples: ['node rumor grade submissions --steps 1-5', 'node rumor grade export.zip --steps 1-5 --into grades.csv', 'node rumor grade --merge part-*.json --html class.html'],
   async run(args) {
     const sheet = sheetOf(args);
+    const threshold = pointsFlag(args, 'min-points');
     const report = args.on('merge') ? mergeParts(args) : await gradePeople(args);
-    const most = mostPoints(report);
+    checkThreshold(args, report);
+    writeReport(args, 'gradescope', () => renderGradescope(report));
     writeReport(args, 'csv', () => renderCsv(report));
     writeReport(args, 'junit', () => renderJunit(report));
     writeReport(args, 'html', () => renderHtml(report));
     if (args.on('json')) process.stdout.write(renderJson(report));
     else displayOf({ plain: true }).print(renderTable(report));
-    if (sheet !== undefined) {
-      const filled = fill(sheet.bytes, report.results, most, args.text('column'));
-      const earlier = writing('--into', () => writeKeeping(sheet.file, filled.bytes));
-      process.stderr.write(`${tellFilled(filled, sheet.file, earlier, most).join('\n')}\n`);
-    }
-    return report.results.some(({ problem }) => problem !== undefined) ? 1 : 0;
+    const isEntered = sheet === undefined || fillGradebook(args, sheet.file, sheet.bytes, report);
+    const isPassed = threshold === undefined || meetsThreshold(report, threshold);
+    return isEntered && isPassed && report.results.every(({ problem }) => problem === undefined) ? 0 : 1;
   },
 };
+
+/** Returns whether any row was filled in. */
+function fillGradebook(args: Arguments, file: string, bytes: Buffer, report: Report): boolean {
+  const most = mostPoints(report);
+  const filled = fill(bytes, report.results, most, args.text('column'), pointsFlag(args, 'out-of'));
+  const earlier = filled.count === 0 ? undefined : writing('--into', () => writeKeeping(file, filled.bytes));
+  process.stderr.write(`${tellFilled(filled, file, earlier, most).join('\n')}\n`);
+  return filled.count > 0;
+}
+
+function meetsThreshold({ results }: Report, threshold: number): boolean {
+  const below = results.filter(({ total }) => total === null || total < threshold);
+  if (below.length > 0) process.stderr.write(`Below ${threshold} points, or not scored: ${below.map(({ name }) => name).join('; ')}\n`);
+  return below.length === 0;
+}
+
+function checkThreshold(args: Arguments, report: Pick<Report, 'steps'>): void {
+  const threshold = pointsFlag(args, 'min-points') ?? 0;
+  if (threshold > mostPoints(report)) throw new UsageError(`--min-points ${threshold}: these steps are worth only ${mostPoints(report)} points`);
+}
+
+function pointsFlag(args: Arguments, flag: string): number | undefined {
+  const text = args.text(flag);
+  if (text === undefined) return undefined;
+  if (!/^\d+(\.\d+)?$/.test(text) || Number(text) === 0) throw new UsageError(`--${flag} ${text}: expected a positive number, such as 40 or 12.5`);
+  return Number(text);
+}
 
 function mergeParts(args: Arguments): Report {
   if (args.positionals.length === 0) throw new UsageError('no files to merge; for example: node rumor grade --merge part-*.json');
@@ -72,6 +102,7 @@ async function gradePeople(args: Arguments): Promise<Report> {
   if (args.positionals.length === 0) throw new UsageError('nothing to grade; pass folders or archives, or one folder that contains them: node rumor grade submissions');
   checkWalls();
   const [steps, shard] = [stepsFrom(args.text('steps') ?? `1-${STEPS.length}`), shardOf(args)];
+  checkThreshold(args, { steps });
   const handed = findSubmissions(args.positionals.flatMap(expandStars));
   const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: args.on('fresh') });
   const progress = progressBar(process.stderr);
@@ -107,6 +138,7 @@ function sheetOf(args: Arguments): { readonly file: string; readonly bytes: Buff
   const file = args.text('into');
   if (file === undefined) {
     if (args.text('column') !== undefined) throw new UsageError('--column needs --into FILE');
+    if (args.text('out-of') !== undefined) throw new UsageError('--out-of needs --into FILE');
     return undefined;
   }
   if (args.text('shard') !== undefined) throw new UsageError('--into needs results for the whole class; use it with --merge, not --shard');
@@ -117,7 +149,7 @@ function sheetOf(args: Arguments): { readonly file: string; readonly bytes: Buff
     const why = tellNearFile(file) ?? 'no such file. Export the gradebook from Moodle or Canvas first';
     throw new UsageError(`--into ${file}: ${why}`);
   }
-  fill(bytes, [], 1, args.text('column'));
+  fill(bytes, [], 1, args.text('column'), pointsFlag(args, 'out-of'));
   return { file, bytes };
 }
 

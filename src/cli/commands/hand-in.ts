@@ -10,6 +10,8 @@ import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { userName } from '../arguments/user-name.ts';
+import { RECORD_FILE } from '../../course/content/submission-record.ts';
+import { catchUpHistory } from '../../learner/progress/catch-up-history.ts';
 
 export const handIn: Command = {
   name: 'hand-in',
@@ -21,7 +23,7 @@ export const handIn: Command = {
     const [name, ...more] = args.positionals;
     if (more.length > 0) throw new UsageError(`hand-in takes one name; put it in quotes: node rumor hand-in "${args.positionals.join(' ')}"`);
     const file = archiveFor(name ?? userName());
-    const packed = packSteps(ROOT);
+    const packed = packSteps(ROOT, catchUpHistory(ROOT));
     await tellHowFar(packed);
     const earlier = writeKeeping(resolve(file), packed.bytes);
     const lines = [...told(packed), '', `Submit this file: ${resolve(file)}`, ...(earlier === undefined ? [] : [`The previous file was renamed to ${earlier}.`]), ...(name === undefined ? ['It is named after your username. To change that, run node rumor hand-in <your name>.'] : [])];
@@ -49,6 +51,7 @@ function told({ bytes, files, left, unread, submission }: HandIn): string[] {
     '',
     `Archive contents (${Math.ceil(bytes.length / 1024)} kB):`,
     ...files.map((name) => `  steps/${printableName(name)}`),
+    ...(submission.record?.size ? [`  steps/${RECORD_FILE} (any steps you caught up on, with your own attempts)`] : []),
     ...(submission.note === undefined ? [] : [`Warning: ${submission.note}.`]),
     ...unread.map((each) => `Not included: steps/${printableName(each)}`),
     ...left.slice(0, MOST_NAMES).map((name) => `Not included: steps/${printableName(name)} (not part of any step)`),

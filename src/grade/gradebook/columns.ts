@@ -18,6 +18,8 @@ export interface Columns {
   /** The column with the most points there are, or those of everybody. */
   readonly most?: number;
   readonly outOf?: string;
+  /** Moodle's "Grade can be changed". It ignores an uploaded grade where this says no. */
+  readonly editable?: number;
   /** Numbers in it have commas, as in much of Europe. */
   readonly hasCommas: boolean;
 }
@@ -30,6 +32,10 @@ const POINTS_POSSIBLE = /points possible/i;
 /** In the title of a column: `[Total Pts: 100 Score]` of Blackboard, `<Numeric MaxPoints:100>` of Brightspace. */
 const OUT_OF = /(?:\[Total Pts|MaxPoints): ?(\d+(?:[.,]\d\d?)?)[ \]>]/;
 const MAXIMUM = /\b(m[aá]x|out of|possible|bestwertung)/i;
+const SCALE = /^(scale|(bewertungs)?skala|barème|e?scala|schaal|asteikko)$/i;
+const STATUS = /^(status|statut|estado|stato|tila)$/i;
+const YES = /^(yes|ja|oui|s[iíì]|sim|tak|kyllä)$/i;
+export const NO = /^(no|nein|non|não|nee|nie|nej|nei|ei)$/i;
 const FIRST_NAME = /^(first ?name|vorname|nombre|pr[eé]nom|nome|voornaam)$/i;
 const LAST_NAME = /^(last ?name|surname|nachname|apellido\(?s?\)?|nom|cognome|achternaam)$/i;
 
@@ -40,7 +46,7 @@ export function columnsIn(rows: readonly (readonly Cell[])[], wanted?: string): 
     throw new UsageError(
       'this is not a usable gradebook: its first line has no columns. Export it from your LMS as CSV',
     );
-  const possible = rows.findIndex((row) => POINTS_POSSIBLE.test(row[0]?.text ?? ''));
+  const possible = rows.findIndex(isPointsPossible);
   const isCanvas = possible !== -1 || head.includes('Section');
   const points = pointsIn(
     head,
@@ -57,6 +63,17 @@ export function columnsIn(rows: readonly (readonly Cell[])[], wanted?: string): 
   const until = section !== -1 ? section : Math.min(points, numbers === -1 ? points : numbers);
   const next = rows[1]?.[points + 1]?.text.trim() ?? '';
   const outOf = rows[possible]?.[points]?.text ?? OUT_OF.exec(head[points]!)?.[1];
+  if (isMoodle(rows) && (SCALE.test(head[points + 1] ?? '') || isScaleList(rows, points + 1))) {
+    throw new UsageError(
+      `"${head[points]}" uses a scale, so Moodle would ignore points on upload. ` +
+        'Set the grade type to Point and export it again, or use --csv and enter the grades manually',
+    );
+  }
+  if (/^\(.*\)$/.test(outOf?.trim() ?? '')) {
+    throw new UsageError(
+      `"${head[points]}" is read-only, so Canvas would ignore it on upload; use --column to pick an assignment`,
+    );
+  }
   const most = !isCanvas && outOf === undefined && isMaximum(rows, points + 1) ? points + 1 : undefined;
   return {
     firstRow: possible === -1 ? 1 : possible + 1,
@@ -70,8 +87,26 @@ export function columnsIn(rows: readonly (readonly Cell[])[], wanted?: string): 
     title: head[points]!,
     most,
     outOf,
-    hasCommas: /^\d+,\d+$/.test((isCanvas ? outOf : next) ?? ''),
+    editable: isMoodle(rows) ? editableIn(rows, points) : undefined,
+    hasCommas: /^[\d.\s]+,(\d\d?|\d{4,})$/.test((isCanvas ? outOf : next) ?? ''),
   };
+}
+
+/** Canvas translates this label, but the row is always near the top, indented, and has no student ID. */
+function isPointsPossible([label, id]: readonly Cell[], index: number): boolean {
+  const text = label?.text ?? '';
+  return POINTS_POSSIBLE.test(text) || (index <= 2 && /^ {4}\S/.test(text) && id?.text === '');
+}
+
+/** In place of a maximum, Moodle lists the options of a scale in every row, one per line. */
+function isScaleList(rows: readonly (readonly Cell[])[], column: number): boolean {
+  const cells = rows.slice(1).flatMap((row) => row[column]?.text ?? []);
+  return cells.length > 1 && cells.every((text) => text.includes('\n') && text === cells[0]);
+}
+
+/** It follows the maximum, or the marking workflow state if there is one. */
+function editableIn(rows: readonly (readonly Cell[])[], points: number): number | undefined {
+  return [points + 2, points + 3].find((column) => [YES, NO].some((word) => word.test(rows[1]?.[column]?.text ?? '')));
 }
 
 /** In any language, Moodle's rows begin like "Participant 11". */
@@ -88,13 +123,15 @@ function internalIn(rows: readonly (readonly Cell[])[], hasMaximum: boolean): Co
 /** Has this column the most points there are, and not those of another assignment? */
 function isMaximum(rows: readonly (readonly Cell[])[], column: number): boolean {
   const [title = '', first = '', ...others] = rows.flatMap((row) => row[column]?.text.trim() ?? []);
-  if (MAXIMUM.test(title)) return /^\d+([.,]\d+)?$/.test(first);
+  if (MAXIMUM.test(title)) return isMoodle(rows) || /^max(imum)?\b/i.test(title) || /^\d+([.,]\d+)?$/.test(first);
   // In Moodle's worksheet, all have the same maximum.
   return isMoodle(rows) && /^\d+([.,]\d+)?$/.test(first) && others.every((text) => text === first || text === '');
 }
 
 /** The first column with words, and no number, in it. */
 function nameIn(rows: readonly (readonly Cell[])[], until: number): number {
+  // With anonymous marking, Moodle's worksheet has no names: the status follows the participant number.
+  if (isMoodle(rows) && STATUS.test(rows[0]![1]!.text)) return 0;
   for (let column = 0; column < until; column++) if (/^[^\d@]+$/.test(rows[1]?.[column]?.text ?? '')) return column;
   return 0;
 }

@@ -46,6 +46,21 @@ export function keysOfRow(row: readonly Cell[], { people, name, surname }: Colum
   };
 }
 
+const GROUP = /^(team|group|groupe|gruppe|grupo|gruppo|groep|grupa|grupp|ryhmä)$/i;
+
+/** The groups that a row belongs to, as {@link groupKey} spells them. */
+export function groupsIn(row: readonly Cell[], { titles }: Columns): string[] {
+  const cells = row.filter((_, column) => GROUP.test(titles[column] ?? ''));
+  return cells.map(({ text }) => groupKey(text)).filter(Boolean);
+}
+
+/** In folder names, Moodle replaces underscores and drops characters that are unsafe in a path. */
+export function groupKey(name: string): string {
+  return plain(name)
+    .replaceAll(/&amp;|amp;|[&<>"`|':\\/]/g, '')
+    .replaceAll(/[\s_]+/g, ' ');
+}
+
 export function nameIn(row: readonly Cell[], { name, surname = -1 }: Columns): string {
   return `${row[name]?.text ?? ''} ${row[surname]?.text ?? ''}`.trim();
 }

@@ -9,6 +9,7 @@ import { zip } from '../../platform/fs/zip-writer.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { folderEntries } from '../archives/folder.ts';
 import { takeIn, type Submission } from '../submissions/take-in.ts';
+import { RECORD_FILE, serializeRecord, type SubmissionRecord } from '../../course/content/submission-record.ts';
 
 /** What somebody hands in, and what they might think that they do. */
 export interface HandIn {
@@ -32,7 +33,7 @@ class HandInError extends Refusal {
  * Packs what the grader reads of the repository in `root`: it comes in by the grader's own door, so what
  * is worth points in the folder is worth them in the archive.
  */
-export function packSteps(root: string): HandIn {
+export function packSteps(root: string, record: SubmissionRecord = new Map()): HandIn {
   // The grader follows no links, but a learner may keep their steps elsewhere.
   const isLink = lstatSync(join(root, 'steps'), { throwIfNoEntry: false })?.isSymbolicLink() === true;
   const [submission, ...others] = [...takeIn(isLink ? truePath(join(root, 'steps')) : root)];
@@ -41,13 +42,15 @@ export function packSteps(root: string): HandIn {
   if (files.size === 0) throw new HandInError('nothing was packed: steps/ has no readable step files');
   const names = [...files.keys()].sort();
   const bytesOf = (name: string): Buffer => inCodePage(join(root, 'steps', name)) ?? Buffer.from(files.get(name)!);
-  const bytes = Buffer.concat([...zip(names.map((name) => ({ name: `steps/${name}`, bytes: bytesOf(name) })))]);
+  const entries = names.map((name) => ({ name: `steps/${name}`, bytes: bytesOf(name) }));
+  if (record.size > 0) entries.push({ name: `steps/${RECORD_FILE}`, bytes: Buffer.from(serializeRecord(record)) });
+  const bytes = Buffer.concat([...zip(entries)]);
   return {
     bytes,
     files: names,
     left: leftIn(join(root, 'steps'), files),
     unread: STEPS.map(fileOf).flatMap((name) => (files.has(name) ? [] : [`${name} ${unread.get(name) ?? 'is missing'}`])),
-    submission: submission!,
+    submission: { ...submission!, record },
   };
 }
 
@@ -60,7 +63,7 @@ function inCodePage(file: string): Buffer | undefined {
 function leftIn(steps: string, files: ReadonlyMap<string, string>): string[] {
   const isTheirs = (name: string): boolean => ![NOT_THEIRS, NOBODYS].some((other) => other.test(basename(name)));
   const names = folderEntries(steps).filter(({ kind }) => kind !== 'folder').map(({ name }) => name);
-  return names.filter((name) => !files.has(name) && isTheirs(name)).sort();
+  return names.filter((name) => name !== RECORD_FILE && !files.has(name) && isTheirs(name)).sort();
 }
 
 const MOST_LETTERS = 60;

@@ -53,7 +53,7 @@ const SIGNS: Readonly<Partial<Record<StepResult['state'], string>>> = {
 };
 
 function cellOf(step: StepResult): string {
-  const [sign, points] = [SIGNS[step.inDoubt ? 'unread' : step.state], pointsOf(step)];
+  const [sign, points] = [pointsOf(step) ? undefined : SIGNS[step.inDoubt ? 'unread' : step.state], pointsOf(step)];
   if (sign !== undefined) return `<td class="off">${sign}</td>`;
   return `<td class="${points === 10 ? 'full' : points === 0 ? 'none' : 'some'}">${points}</td>`;
 }

@@ -1,16 +1,20 @@
-import type { StepResult, SubmissionResult } from '../result.ts';
+import { countedRun, pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
 import type { Report } from './report.ts';
 
-/** The JUnit form that build servers read: a suite for each submission and step, on their own earlier steps. */
+/** The JUnit form that build servers read: a suite for each submission and step, from the run that counts. */
 export function renderJunit({ results }: Report): string {
   const suites = results.flatMap((result) => result.steps.map((step) => suiteOf(result, step)));
   return ['<?xml version="1.0" encoding="UTF-8"?>', '<testsuites name="rumor-has-it">', ...suites, '</testsuites>', ''].join('\n');
 }
 
-function suiteOf({ name, problem }: SubmissionResult, { folder, own }: StepResult): string {
-  const failed = own.tests.filter(({ passed }) => !passed);
-  const reason = problem ?? own.refusal ?? own.trouble?.message;
-  const cases = own.tests.map(({ title, passed, message, further }) => {
+function suiteOf({ name, problem }: SubmissionResult, step: StepResult): string {
+  const { folder } = step;
+  const run = countedRun(step);
+  // Tests that passed for refused code earn nothing, so they must not be reported as passing.
+  const tests = run.tests.map((test) => ({ ...test, passed: test.passed && run.refusal === undefined }));
+  const failed = tests.filter(({ passed }) => !passed);
+  const reason = problem ?? run.refusal ?? run.trouble?.message;
+  const cases = tests.map(({ title, passed, message, further }) => {
     const open = `    <testcase classname="${xml(`${name}.${folder}`)}" name="${xml(further ? `further: ${title}` : title)}"`;
     if (passed) return `${open}/>`;
     if (further) return `${open}><skipped/></testcase>`;
@@ -18,7 +22,8 @@ function suiteOf({ name, problem }: SubmissionResult, { folder, own }: StepResul
   });
   const open = failed.filter(({ further }) => further).length;
   return [
-    `  <testsuite name="${xml(`${name}.${folder}`)}" tests="${own.tests.length}" failures="${failed.length - open}" skipped="${open}">`,
+    `  <testsuite name="${xml(`${name}.${folder}`)}" tests="${tests.length}" failures="${failed.length - open}" skipped="${open}">`,
+    `    <properties><property name="state" value="${xml(step.state)}"/><property name="points" value="${xml(String(pointsOf(step) ?? ''))}"/></properties>`,
     ...cases,
     '  </testsuite>',
   ].join('\n');

@@ -10,9 +10,9 @@ const MOST_LINES = 5;
 export function renderTable(report: Report): Line[] {
   const { results, steps, passedOver = [] } = report;
   const areNamed = results.some(({ id }) => id !== undefined);
-  const areTimed = areNamed && results.some(({ time }) => time !== undefined);
+  const areTimed = areNamed && results.some((result) => submittedAt(result) !== '');
   const head = ['name', ...(areNamed ? ['id'] : []), ...(areTimed ? ['submitted'] : []), ...steps.map(({ folder }) => folder.slice(0, 2)), 'points', 'bonus', ''];
-  const rows = results.map((result) => [result.name, ...(areNamed ? [result.id ?? ''] : []), ...(areTimed ? [result.time ?? ''] : []), ...cellsOf(result)]);
+  const rows = results.map((result) => [result.name, ...(areNamed ? [result.id ?? ''] : []), ...(areTimed ? [submittedAt(result)] : []), ...cellsOf(result)]);
   const widths = head.map((title, i) => Math.max(title.length, ...rows.map((row) => columnsOf(row[i]!))));
   const row = (cells: readonly string[]): string => cells.map((cell, i) => (i === 0 || i === cells.length - 1 ? padTo(cell, widths[i]!) : cell.padStart(widths[i]!))).join('  ').trimEnd();
   return [
@@ -27,12 +27,17 @@ export function renderTable(report: Report): Line[] {
   ];
 }
 
+/** Only an LMS knows when work was submitted. */
+function submittedAt({ system, time }: SubmissionResult): string {
+  return system === undefined ? '' : (time ?? '');
+}
+
 const SIGNS: Readonly<Partial<Record<StepResult['state'], string>>> = { missing: '-', untouched: '=', refused: '!', unread: '?', 'caught-up': 'c' };
 
 function cellsOf(result: SubmissionResult): string[] {
   const { passed, of } = furtherOf(result);
   const flag = result.problem !== undefined ? 'not read' : result.steps.some(({ state }) => state === 'refused') ? 'refused' : notesOf(result).length > 0 ? 'see below' : '';
-  return [...result.steps.map((step) => SIGNS[step.inDoubt ? 'unread' : step.state] ?? String(pointsOf(step))), String(result.total ?? '?'), result.problem === undefined ? `${passed}/${of}` : '', flag];
+  return [...result.steps.map((step) => String(pointsOf(step) || (SIGNS[step.inDoubt ? 'unread' : step.state] ?? 0))), String(result.total ?? '?'), result.problem === undefined ? `${passed}/${of}` : '', flag];
 }
 
 function failures({ results }: Report): Line[] {

@@ -1,11 +1,10 @@
 import { starterOf } from '../../course/content/gaps.ts';
 import { earlierSolutionsOf, solutionOf } from '../../course/content/material.ts';
-import { isCopyOf } from '../../course/source/origin.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { compileAll, compileModule, type Compiled } from '../sandbox/compile.ts';
-import { nearlyCaughtUp, whyNoVerdict } from './doubts.ts';
+import { whyNoVerdict } from './doubts.ts';
 import { explain } from '../sandbox/explain.ts';
 import type { Submission } from '../submissions/take-in.ts';
 import { compileKit, type Kit } from '../sandbox/bundle-tests.ts';
@@ -16,6 +15,7 @@ import { isDoneHere, mark, pointsOf, sum, type Marked, type RunResult, type Step
 import { Cell, type CellResult } from '../sandbox/run-cell.ts';
 import { keyOf, type Store } from './result-cache.ts';
 import { fingerprintsOf, fingerprintsOfSolutions, normalised } from './same-files.ts';
+import { authorshipNotes, authorshipOf, beforeCatchUp } from './authorship.ts';
 
 type Modules = ReadonlyMap<string, Compiled>;
 
@@ -126,20 +126,26 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
   const started = performance.now();
   const submission = withLooseHelpers(await withWorkFound(handedIn, bench.copies));
   const own = await compileAll(submission.files);
+  const authorship = new Map(bench.steps.map((step) => [step, authorshipOf(step, submission, own, bench)]));
+  const attempts = beforeCatchUp(submission);
+  const attemptModules = [...authorship.values()].some(({ graded }) => graded === 'attempt') ? await compileAll(attempts.files) : own;
   const cell = new Cell(bench.kit, bench.titles, bench.patience);
   const judged: StepResult[] = [];
   try {
-    for (const step of bench.steps) {
-      judged.push(submission.problem === undefined ? await judgeStep(bench, cell, submission, own, step, judged) : absent(bench, step, 'unread', submission));
+    for (const [step, { graded }] of authorship) {
+      if (submission.problem !== undefined) judged.push(absent(bench, step, 'unread', submission));
+      else if (graded === 'nothing') judged.push(absent(bench, step, 'caught-up', submission));
+      else if (graded === 'attempt') judged.push(await judgeStep(bench, cell, attempts, attemptModules, step, judged));
+      else judged.push(await judgeStep(bench, cell, submission, own, step, judged));
     }
   } finally {
     cell.close();
   }
-  const doubts = judged.map((step) => whyNoVerdict(step, submission.files));
+  const doubts = judged.map((step) => whyNoVerdict(step, attempts.files));
   const steps = judged.map((step, i): StepResult => (doubts[i] !== undefined || mayLieElsewhere(step, judged, submission) ? { ...step, inDoubt: true } : step));
   const worth = steps.map(pointsOf);
   const borrowed = bench.steps.map(fileOf).filter((file) => importsSolution(file, own)).map((file) => `${file} imports from solutions/, which counts as catching up`);
-  const notes = [submission.note ?? [], borrowed, doubts.flatMap((why) => why ?? []), nearlyCaughtUp(steps, own, bench.reference), workElsewhere(steps, submission)].flat();
+  const notes = [submission.note ?? [], borrowed, doubts.flatMap((why) => why ?? []), authorshipNotes(authorship), workElsewhere(steps, submission)].flat();
   return {
     name: submission.name,
     path: submission.path,
@@ -152,7 +158,7 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
     total: submission.problem !== undefined || worth.includes(null) ? null : sum(worth as number[]),
     points: { own: sum(steps.map(({ own: { points } }) => points)), reference: sum(steps.map(({ reference: { points } }) => points)) },
     seconds: Math.round(performance.now() - started) / 1000,
-    fingerprints: Object.fromEntries(fingerprintsOf(bench.steps, submission, bench.starters)),
+    fingerprints: Object.fromEntries(fingerprintsOf(bench.steps, attempts, bench.starters)),
   };
 }
 
@@ -160,8 +166,7 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   const file = fileOf(step);
   const text = submission.files.get(file);
   if (text === undefined) return absent(bench, step, submission.unread?.has(file) === true ? 'unread' : 'missing', submission);
-  const isCopy = isCopyOf(text, bench.copies.get(file)!);
-  if (isCopy || importsSolution(file, own)) return absent(bench, step, 'caught-up', submission);
+  if (importsSolution(file, own)) return absent(bench, step, 'caught-up', submission);
   if (bench.starters.get(file)!.includes(normalised(text))) return absent(bench, step, 'untouched', submission);
   const free = bench.free[step.folder] ?? 0;
   // An earlier step that imports its solution is that solution, as after catching up.
@@ -183,12 +188,11 @@ function upTo(step: Step, modules: Modules): Modules {
 
 const WHY = { unread: 'cannot be read', missing: 'is missing', untouched: 'is the unchanged starter', 'caught-up': 'is the reference solution: the learner caught up' };
 
-/** Nothing to run. The tests are listed all the same: each of them failed, or, for the solution, passed without being theirs. */
+/** Nothing to run. The tests are listed all the same: each of them failed. */
 function absent(bench: Bench, step: Step, state: keyof typeof WHY, { unread }: Submission): StepResult {
   const message = `${fileOf(step)} ${unread?.get(fileOf(step)) ?? WHY[state]}`;
-  const passed = state === 'caught-up';
-  const tests = (bench.titles[step.folder] ?? []).map((title) => ({ title, passed }));
-  const run: RunResult = explain({ tests, ...(passed ? {} : { trouble: { message, frames: [] } }), printed: '' }, new Map());
+  const tests = (bench.titles[step.folder] ?? []).map((title) => ({ title, passed: false }));
+  const run: RunResult = explain({ tests, trouble: { message, frames: [] }, printed: '' }, new Map());
   const marked: Marked = { ...mark(run, 0), points: 0 };
   return { step: step.number, folder: step.folder, state, own: marked, reference: marked };
 }

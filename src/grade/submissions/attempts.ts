@@ -69,7 +69,11 @@ export function readAttempts(attempts: readonly Attempt[]): Steps {
     ...failed.filter((each) => lost.includes(each) || !each.isPiece).map(whyNotRead),
     ...[...used].flatMap((each) => each.notes ?? []),
   ];
-  return { files, unread: new Map(unread), others, notes: [...new Set(notes)] };
+  // A record describes only the files it was submitted with.
+  const record = new Map(
+    read.flatMap((each) => [...(each.record ?? [])].filter(([file]) => sources.get(file) === each)),
+  );
+  return { files, record, unread: new Map(unread), others, notes: [...new Set(notes)] };
 }
 
 function tryReading(attempt: Attempt): Read | Failed {

@@ -54,6 +54,8 @@ type Parts = Readonly<Record<string, string | undefined>>;
 const MOODLE = /^(?<name>.+?)(?:_(?<id>\d+))?_assignsubmission_[a-z]+(?:_(?<rest>.*))?$/i;
 /** `exampleann_LATE_12345_678901_steps.zip`, and `anon_Ab1Cd_678901_steps.zip` where names are hidden. */
 const CANVAS = /^(?:(?<name>[^_].*?)?_)??(?<late>LATE_)?(?<id>\d+|anon_[A-Za-z0-9]+)_(?:(?<file>\d+)_)?(?<rest>.+)$/;
+/** Canvas makes a repeated file name unique with a counter, or after many uploads with a UUID. */
+const CANVAS_SUFFIX = /-(\d+|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12})(?=\.ts$)/;
 /** `ann_2026_01_31.zip` and `IMG_20260131_120000_1.jpg` only look so. */
 const DATED = /^\D*20\d\d(_[01]\d_[0-3]\d|[01]\d[0-3]\d_[0-2]\d[0-5]\d[0-5]\d_\w{1,3}\.(jpe?g|png))/i;
 /** `Gossip_ann_attempt_2026-01-31-23-59-00_steps.zip`, and a text of the same name without a file. */
@@ -119,7 +121,7 @@ function named(name: string): Named | undefined {
     who,
     key: `${canvas['name']}_${canvas['id']}`,
     attempt: '',
-    rest: [canvas['file'] ?? '', canvas['rest']!.replace(/-\d+(?=\.ts$)/, '')].join('/'),
+    rest: [canvas['file'] ?? '', canvas['rest']!.replace(CANVAS_SUFFIX, '')].join('/'),
   };
 }
 

@@ -3,6 +3,7 @@ import type { Entry } from '../archives/entry.ts';
 import { anyStepFile, IGNORED, stepFileOf } from '../archives/limits.ts';
 import { nearTo, type Missed } from './near.ts';
 import { isBelow, isSeen, outermostOf, rootOf, type Candidate, type Item, type StepFile } from './part.ts';
+import { RECORD_FILE } from '../../course/content/submission-record.ts';
 
 /** Folders with steps of their own. What lies below one, a copy of the steps say, is the same person's. */
 export function ownersOf(items: readonly Item[], missed: readonly Missed[], most: number): Candidate[] {
@@ -30,13 +31,13 @@ export function ownersOf(items: readonly Item[], missed: readonly Missed[], most
   return [...owners, ...crowds.map((crowd) => told(crowd, most))];
 }
 
-/** Finds files that a step could import, by their paths. Few have any, so nothing is sorted before it is asked for. */
+/** Finds files that a step could import, and the submission's record, by their paths. Few have any, so nothing is sorted before it is asked for. */
 function scriptsIn(items: readonly Item[]): (path: string) => Entry | undefined {
   let known: ReadonlyMap<string, Entry> | undefined;
   return (path) => {
     known ??= new Map(
       items
-        .filter(({ parts, entry }) => entry.kind === 'file' && /\.[cm]?[jt]s$/.test(parts.at(-1)!) && isSeen(parts))
+        .filter(({ parts, entry }) => entry.kind === 'file' && (/\.[cm]?[jt]s$/.test(parts.at(-1)!) || parts.at(-1) === RECORD_FILE) && isSeen(parts))
         .map(({ parts, entry }) => [parts.join('/'), entry]),
     );
     return known.get(path);

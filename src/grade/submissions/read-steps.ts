@@ -4,6 +4,7 @@ import { DamagedFile, IntakeError, megabytes, MOST_FILE, MOST_FILES, MOST_OF_A_P
 import { filesMeantBy } from '../../course/source/files-meant-by.ts';
 import { pathOfImport } from '../sandbox/guest/imports.ts';
 import type { Part, StepFile } from './part.ts';
+import { parseRecord, RECORD_FILE, type SubmissionRecord } from '../../course/content/submission-record.ts';
 
 /** What one person wrote. */
 export interface Steps {
@@ -14,6 +15,7 @@ export interface Steps {
   /** What whoever reads the row should know. */
   readonly notes?: readonly string[];
   readonly others?: readonly OtherFile[];
+  readonly record?: SubmissionRecord;
 }
 
 /** A file in a hand-in that was not taken for a step, and could be their work. */
@@ -61,7 +63,21 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
   }
   // Of what is there twice, neither counts.
   for (const [name, why] of unread) if (why === TWICE) files.delete(name);
-  return { files, unread, notes: instead.flatMap(([name, { path }]) => (files.has(name) ? [`${name} was read from ${path}`] : [])) };
+  const notes = instead.flatMap(([name, { path }]) => (files.has(name) ? [`${name} was read from ${path}`] : []));
+  const recordEntry = other?.([found[0]?.root, RECORD_FILE].filter(Boolean).join('/'));
+  const record = recordEntry && readRecord(recordEntry);
+  if (recordEntry !== undefined && record === undefined) notes.push(`${RECORD_FILE} is invalid and was ignored`);
+  return { files, unread, notes, record };
+}
+
+function readRecord(entry: Entry): SubmissionRecord | undefined {
+  try {
+    const bytes = entry.bytes(MOST_OF_A_PERSON);
+    return bytes.length > MOST_OF_A_PERSON ? undefined : parseRecord(bytes.toString());
+  } catch (error) {
+    if (error instanceof IntakeError) return undefined;
+    throw error;
+  }
 }
 
 function checkCount(count: number): void {

@@ -8,7 +8,7 @@ import type { Person, System } from './person.ts';
 import type { Steps } from './read-steps.ts';
 
 /** What somebody handed in: the text of their step files, by names such as `02-push/push.ts`. */
-export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'unread' | 'others'>> {
+export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'unread' | 'others' | 'record'>> {
   /** What the row is called: the person's name, or that of their folder or archive. */
   readonly name: string;
   /** Where it lies; for what lies in an archive, the path goes on inside. */
@@ -45,7 +45,8 @@ export function* findPeople(handed: Handed, among = false, listener: Listener = 
       // In somebody's own archive, who is called what is theirs to say: it is no proof of who they are.
       id: who?.id === undefined || label.length !== 1 ? undefined : onOneLine(who.id),
       system: who?.system,
-      time,
+      // Files in an LMS export carry the time of the download.
+      time: who?.system === undefined ? time : who.time,
     };
     yield {
       ...found,

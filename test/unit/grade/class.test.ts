@@ -98,8 +98,8 @@ describe('a class', () => {
     expect(listing(submissions)).toBe(before);
   });
 
-  test('has copies of the solution pointed out, and what differs from it is not', () => {
-    const same = report.twins.find(({ folder: step, solution }) => step === '03-merge' && solution === true)!;
+  test('has identical files pointed out, and no others', () => {
+    const same = report.twins.find(({ folder: step, names }) => step === '03-merge' && names.includes('solved'))!;
     expect(same.names).toEqual(expect.arrayContaining(['solved', 'solved-zip', 'solved-tar']));
     expect(same.names).not.toContain('untouched');
     expect(same.names.filter((name) => /^(mistaken|other)-3$/.test(name))).toEqual([]);
@@ -127,7 +127,7 @@ describe('a class', () => {
     const csv = renderCsv(report).trimEnd().split('\r\n');
     expect(csv).toHaveLength(expected.length + 1);
     const further = stepsOf('solved').reduce((sum, { own }) => sum + own.further.passed, 0);
-    expect(csv.find((line) => line.startsWith('"solved",'))).toMatch(new RegExp(`^"solved","","[-0-9 :]{16}",${MOST},${MOST},${MOST}${',10,10'.repeat(STEPS.length)},${further},"01, .* comments and formatting",""$`));
+    expect(csv.find((line) => line.startsWith('"solved",'))).toMatch(new RegExp(`^"solved","","[-0-9 :]{16}",${MOST},${MOST},${MOST}${',10,10'.repeat(STEPS.length)},${further},"",""$`));
     // What could not be read is not nothing.
     expect(csv.find((line) => line.startsWith('"climber",'))).toMatch(new RegExp(`^"climber","","[-0-9 :]*",,,${',,'.repeat(STEPS.length)},,"",".*points outside`));
     const junit = renderJunit(report);

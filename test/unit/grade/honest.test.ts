@@ -11,7 +11,7 @@ import type { Report } from '../../../src/grade/report/report.ts';
 import { renderTable } from '../../../src/grade/report/table.ts';
 import type { SubmissionResult } from '../../../src/grade/result.ts';
 import { textOf } from '../../../src/terminal/line.ts';
-import { benchFor, ownOf } from './bench.ts';
+import { benchFor, ownOf, solutionOf } from './bench.ts';
 import { ODDITIES, rowOf, rowsOf, writeOddity } from './oddities.ts';
 
 const [first, second] = STEPS as readonly [Step, Step, ...Step[]];
@@ -114,12 +114,12 @@ describe('honest oddities', () => {
 });
 
 test('the solution is told in the row also after a formatter, or with a name above it', async () => {
-  const formatted = ownOf(second).replaceAll("'", '"').replaceAll(';\n', '\n').replace('(to) =>', 'to =>');
+  const formatted = solutionOf(second).replaceAll("'", '"').replaceAll(';\n', '\n').replace('(to) =>', 'to =>');
   const { note, total } = await gradeWith({
     [fileOf(first)]: ownOf(first).replaceAll('chosen', 'picked'),
     [fileOf(second)]: `// Ann Example\n${formatted}`,
   });
-  expect([note, total]).toEqual(['02: counted, but matches the reference solution except for comments and formatting', 20]);
+  expect([note, total]).toEqual(['02: matches the reference solution and has no catch-up record, so it is treated as caught up', 10]);
 });
 
 test('a file beside a step that is missing or not begun is named: the work may be in it', async () => {

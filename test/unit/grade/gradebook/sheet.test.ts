@@ -172,7 +172,10 @@ test('a name may be hidden, changed, or spelled without its accents', () => {
 test("Excel's sep= line and empty rows are nobody, and points that are replaced are told", () => {
   const filled = fill(Buffer.from('sep=;\nName;Grade\nAnn;3\n;\n'), [person('Ann', 7)], 50);
   expect(filled.bytes.toString()).toBe('sep=;\nName;Grade\nAnn;7\n;\n');
-  expect(tellFilled(filled, 'a.csv', undefined, 50).slice(2)).toEqual(['Previous points replaced: Ann (3)']);
+  expect(tellFilled(filled, 'a.csv', undefined, 50).slice(2)).toEqual([
+    expect.stringContaining('states no maximum'),
+    'Previous points replaced: Ann (3)',
+  ]);
 });
 
 test('a workbook is refused, and so are points in place of the names', () => {

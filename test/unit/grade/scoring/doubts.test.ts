@@ -21,7 +21,12 @@ test.each<[string, Record<string, string>, number | null, RegExp]>([
   ['a document with the right name', { [FILE]: '{\\rtf1' }, null, /^$/],
   ['solutions/', { ...CHECKOUT, [`solutions/${FILE}`]: 'export const mine = 1;' }, null, /solutions\/01/],
   ['no file of a checkout', { ...CHECKOUT, [`solutions/${FILE}`]: solutionOf(step) }, 0, /^$/],
-  ['a comment in solutions/', { ...CHECKOUT, [`solutions/${FILE}`]: ownOf(step) }, null, /solutions\/01/],
+  [
+    'a comment in solutions/',
+    { ...CHECKOUT, [`solutions/${FILE}`]: `${solutionOf(step)}// mine\n` },
+    null,
+    /solutions\/01/,
+  ],
   ['a file of any name', { ...CHECKOUT, 'mine.ts': ownOf(step) }, 10, /read from mine\.ts/],
   ['one of two copies', { [FILE]: STARTER, 'a.ts': ownOf(step), 'step1.ts': 'a();' }, null, /a\.ts.*step1\.ts/],
   ['who knows what', { [FILE]: STARTER, 'answers.pdf': 'x' }, null, /answers\.pdf/],

@@ -1,0 +1,33 @@
+/** The part of a submission that says which steps were caught up. It is self-reported, like the code itself. */
+
+/** Relative to `steps/`. */
+export const RECORD_FILE = 'submission.json';
+const VERSION = 1;
+
+export interface StepRecord {
+  readonly caughtUp: boolean;
+  /** The learner's file as it was before catching up. */
+  readonly attempt?: string;
+}
+
+/** Keyed by step file, such as `02-push/push.ts`. A step with no entry has no known history. */
+export type SubmissionRecord = ReadonlyMap<string, StepRecord>;
+
+export function serializeRecord(record: SubmissionRecord): string {
+  return `${JSON.stringify({ version: VERSION, steps: Object.fromEntries(record) }, null, 2)}\n`;
+}
+
+/** Returns undefined if the text is not a valid record of this version. */
+export function parseRecord(text: string): SubmissionRecord | undefined {
+  try {
+    const { version, steps } = JSON.parse(text) as { version: unknown; steps: Record<string, StepRecord> };
+    const entries = Object.entries(steps);
+    return version === VERSION && entries.every(([, entry]) => isValid(entry)) ? new Map(entries) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function isValid({ caughtUp, attempt }: StepRecord): boolean {
+  return typeof caughtUp === 'boolean' && (attempt === undefined || typeof attempt === 'string');
+}

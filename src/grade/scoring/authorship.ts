@@ -1,0 +1,64 @@
+/** Decides which code in a submission is the learner's own. Comments and formatting never affect the answer. */
+import { fileOf, type Step } from '../../course/content/steps.ts';
+import { isCopyOf } from '../../course/source/origin.ts';
+import type { Compiled } from '../sandbox/compile.ts';
+import type { Submission } from '../submissions/take-in.ts';
+import { normalised } from './same-files.ts';
+
+type Modules = ReadonlyMap<string, Compiled>;
+
+/** The workshop's own versions of each step file, from every release. */
+interface KnownCode {
+  readonly copies: ReadonlyMap<string, readonly string[]>;
+  readonly starters: ReadonlyMap<string, readonly string[]>;
+  readonly reference: Modules;
+}
+
+export interface Authorship {
+  /** What to grade: the submitted file, the attempt from before catching up, or nothing. */
+  readonly graded: 'file' | 'attempt' | 'nothing';
+  /** What the instructor should know about the decision. */
+  readonly flags: readonly string[];
+}
+
+const MATCHES_REFERENCE = 'counted, but matches the reference solution except for comments and formatting';
+const NO_RECORD = 'matches the reference solution and has no catch-up record, so it is treated as caught up';
+const ATTEMPT_GRADED = 'graded as it was before catching up';
+const EDITED = 'edits made after catching up are not graded (undo or reset the step to redo it)';
+
+export function authorshipOf(step: Step, submission: Submission, modules: Modules, known: KnownCode): Authorship {
+  const file = fileOf(step);
+  const text = submission.files.get(file);
+  if (text === undefined) return { graded: 'file', flags: [] };
+
+  const solutions = known.copies.get(file)!.map(normalised);
+  const compilesToReference = normalised(modules.get(file)!.code) === normalised(known.reference.get(file)!.code);
+  const isReference = compilesToReference || isCopyOf(normalised(text), solutions);
+  const record = submission.record?.get(file);
+  if (record === undefined && isReference) return { graded: 'nothing', flags: [NO_RECORD] };
+  if (record?.caughtUp !== true) return { graded: 'file', flags: isReference ? [MATCHES_REFERENCE] : [] };
+
+  const flags = isReference ? [] : [EDITED];
+  const attempt = normalised(record.attempt ?? '');
+  if (attempt === '' || known.starters.get(file)!.includes(attempt)) return { graded: 'nothing', flags };
+  if (isCopyOf(attempt, solutions)) flags.push(MATCHES_REFERENCE);
+  return { graded: 'attempt', flags: [ATTEMPT_GRADED, ...flags] };
+}
+
+/** The submission as it was before catching up. Attempts run together, because one may import from another. */
+export function beforeCatchUp(submission: Submission): Submission {
+  const files = new Map(submission.files);
+  for (const [file, { caughtUp, attempt }] of submission.record ?? []) {
+    if (caughtUp && attempt !== undefined && files.has(file)) files.set(file, attempt);
+  }
+  return { ...submission, files };
+}
+
+/** One note per flag, such as `01, 02: graded as it was before catching up`. */
+export function authorshipNotes(decisions: ReadonlyMap<Step, Authorship>): string[] {
+  const stepsByFlag = new Map<string, string[]>();
+  for (const [{ folder }, { flags }] of decisions) {
+    for (const flag of flags) stepsByFlag.set(flag, [...(stepsByFlag.get(flag) ?? []), folder.slice(0, 2)]);
+  }
+  return [...stepsByFlag].map(([flag, steps]) => `${steps.join(', ')}: ${flag}`);
+}
