@@ -119,7 +119,7 @@ test('uses only the randomness it is given', () => {
   ensure(new Set(drawn).size > 1, () => ({
     did: `selectPeers(9, [6, 7, 8, 9], 1, …) returned [${drawn[0]}] for each of thirty seeds`,
     expected: 'different seeds to give different peers',
-    because: 'if the choice never varies, the rest of the group never hears from you',
+    because: 'if the choice never varies, the rest of the cluster never hears from you',
   }));
 });
 
@@ -139,7 +139,7 @@ test('can pick every peer', () => {
   }
 });
 
-test('picks from every part of a large group', () => {
+test('picks from every part of a large cluster', () => {
   const [random, size] = [seeded(6), 1000];
   const called = numbered(50).flatMap(() => selectPeers(0, numbered(size), 4, random));
   for (const quarter of numbered(4)) {
@@ -147,7 +147,7 @@ test('picks from every part of a large group', () => {
     // A quarter is missed by 200 fair choices with probability (3/4)^200, below 2e-25.
     ensure(called.some((peer) => peer >= from && peer < from + size / 4), () => ({
       did: `never picked a node from ${from} to ${from + size / 4 - 1} in 50 calls with fanout 4, as node 0 of ${size}`,
-      expected: 'about 50 picks from each quarter of the group',
+      expected: 'about 50 picks from each quarter of the cluster',
       because: 'a node you never pick never hears from you',
     }));
   }
@@ -189,9 +189,9 @@ test('keeps no state between calls', () => {
   }
 });
 
-// From here on the fanout may cover the group. Code that draws until it is somebody new then waits for a peer
+// From here on the fanout may cover the cluster. Code that draws until it is somebody new then waits for a peer
 // that does not exist, and all that can be said of it is that it did not come back: so this comes late.
-test('returns all other members when the fanout is at least the group size', () => {
+test('returns all other members when the fanout is at least the cluster size', () => {
   for (const self of numbered(4)) {
     for (const fanout of [3, 4, 5, 100]) {
       const { peers, did } = select(self, numbered(4), fanout);
@@ -264,25 +264,25 @@ function ensureEven(what: string, chosen: readonly { readonly who: string; reado
   });
 }
 
-further('costs the same in a small group and in a large one', () => {
+further('costs the same in a small cluster and in a large one', () => {
   const reads = [100, 10_000].map((size) => {
     const members = countingReads(numbered(size));
     const peers = selectPeers(5, members.list, 3, seeded(3));
     ensure(new Set(peers).size === 3 && peers.every((id) => id !== 5 && id >= 0 && id < size), () => ({
-      did: `selectPeers(5, members, 3, …) returned [${listed(peers)}] in a group of ${size}`,
+      did: `selectPeers(5, members, 3, …) returned [${listed(peers)}] in a cluster of ${size}`,
       expected: 'three distinct peers from the given member list',
       because: 'a fast answer still has to be right',
     }));
-    // Such code would take too long in the large group, and look like a loop that never ends.
+    // Such code would take too long in the large cluster, and look like a loop that never ends.
     ensure(size > 100 || members.reads <= 20 * size, () => ({
-      did: `read the member list ${members.reads} times in a group of ${size}`,
+      did: `read the member list ${members.reads} times in a cluster of ${size}`,
       expected: 'about as many reads as the fanout, whatever the size',
       because: 'your code scans the array repeatedly, and every node does this every round',
     }));
     return members.reads;
   });
   ensure(reads[1]! <= 2 * reads[0]! && reads[1]! <= 30, () => ({
-    did: `read the member list ${reads[0]} times in a group of 100, and ${reads[1]} times in a group of 10,000`,
+    did: `read the member list ${reads[0]} times in a cluster of 100, and ${reads[1]} times in a cluster of 10,000`,
     expected: 'about as many reads as the fanout, whatever the size',
     because: 'every node does this every round: if each copies the array, a round costs O(n^2)',
   }));

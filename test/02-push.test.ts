@@ -177,7 +177,7 @@ test('picks peers and pushes again in every round', () => {
         expected: 'three messages with the rumor, as in the first round',
         because:
           sent.length > 3
-            ? 'extra messages flood the group'
+            ? 'extra messages flood the cluster'
             : 'some nodes may not have heard it yet. Step 04 covers when to stop',
       }));
       return toWhom(sent);
@@ -223,7 +223,7 @@ test('sends nothing while it handles a message', () => {
     ensure(sent.length === 0, () => ({
       did: `${told(sent)}\nwhile handling a message from 7, with ${brief(RUMOR)}\nwhen it knew ${knew[0] ? brief(knew[0]) : 'nothing'}`,
       expected: 'no message before the next round',
-      because: 'a rumor moves one hop per round; otherwise it would cross the whole group in a single round',
+      because: 'a rumor moves one hop per round; otherwise it would cross the whole cluster in a single round',
     }));
   }
 });
@@ -283,7 +283,7 @@ test('lets the given merge function decide what to store', () => {
     });
     const known = one.node.read('rumor')?.value;
     ensure(known === right.value && tells[1] === right.value, () => ({
-      did: `with ${name}, stored ${brief(known)} and sent ${brief(tells[1])}\nafter receiving 'a' and then 'z' for one key, as version ${second.version} by ${second.writer}`,
+      did: `with ${name}, stored ${brief(known)} and sent ${brief(tells[1])}\nafter receiving 'a' and then 'z' for one key, the latter with version ${second.version} and writer ${second.writer}`,
       expected: `to store '${right.value}' and send '${right.value}'`,
       because:
         known === right.value
@@ -403,7 +403,7 @@ test('ignores timers', () => {
 });
 
 test('eventually reaches every node, even with 50% message loss', () => {
-  // Once half the group pushes, who does not know is missed in a round with probability below
+  // Once half the cluster pushes, who does not know is missed in a round with probability below
   // e^(−(1−loss)/2). 40 nodes, 280 rounds, loss 1/2: 40·e^(−70), below 1e-28.
   for (const nodes of [2, 10, 40]) {
     const changes = { nodes, rounds: 300, fanout: 1, loss: 0.5, seed: seed(1) };

@@ -356,7 +356,7 @@ test('idempotent: receiving an update again changes nothing', () => {
 const write = (node: number, value: string): Write => ({ round: 1, node, key: 'rumor', value, version: 1 });
 
 /**
- * Plays 40 nodes until everybody holds `winner`. When half of the group is convinced, a node hears
+ * Plays 40 nodes until everybody holds `winner`. When half of the cluster is convinced, a node hears
  * nothing from them in a round with probability below e^(−1/2), and in the last 100 of 150 rounds
  * below e^(−50).
  */

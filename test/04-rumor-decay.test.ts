@@ -91,7 +91,7 @@ test('sends all hot rumors in one message to each peer', () => {
   ensure(sent.length === 2 && peers === 2 && counts.every((count) => count === 4), () => ({
     did: [
       `with four hot rumors and fanout 2, sent ${sent.length} messages to ${peers} peers,`,
-      `with ${counts.join(', ')} of the rumors`,
+      `with this many rumors each: ${counts.join(', ')}`,
     ].join('\n'),
     expected: '2 messages to 2 peers, with all four in each: call push once, with all hot updates',
     because: 'the fanout limits your messages, no matter how many rumors you have',
@@ -350,7 +350,7 @@ function begin(choice: Choice): Life {
 function ensureHeat(life: Life): void {
   const { story, one, k, peers, known, unnecessary } = life;
   story.ensure(one.node.isHot('rumor') === isHot(life), () => ({
-    did: `with k = ${k}, in a group of ${peers + 1}, treated the rumor as ${isHot(life) ? 'cooled' : 'hot'}`,
+    did: `with k = ${k}, in a cluster of ${peers + 1}, treated the rumor as ${isHot(life) ? 'cooled' : 'hot'}`,
     expected: `${isHot(life) ? 'hot' : 'cooled'}: ${nameOf(known ?? RUMOR)} has had ${contacts(unnecessary)} in a row`,
     because: 'only feedback for this exact update counts, and only a newer update makes the key hot again',
   }));
@@ -505,7 +505,7 @@ further('blind-counter: cools a rumor after k pushes, useful or not', () => {
     one.node.write({ ...RUMOR });
     const sent = pushesIn(5, one);
     const { k, fanout = 1 } = changes as Partial<NodeSetup>;
-    const group = 'members' in changes ? ', in a group of two' : '';
+    const group = 'members' in changes ? ', in a cluster of two' : '';
     ensure(sent === expected, {
       did: `with k = ${k} and fanout ${fanout}${group}, sent ${sent} pushes in rounds 1 to 5`,
       expected: `${expected}: ${why}`,

@@ -26,7 +26,7 @@ const TIMEOUT = 300;
 
 const start = (changes: Partial<NodeSetup> = {}): Detector => oneNode<AnyMessage>(createNode, changes);
 
-/** Begins a round, and returns the one ping that belongs to it. `where` is the group, where that matters. */
+/** Begins a round, and returns the one ping that belongs to it. `where` is the cluster, where that matters. */
 function probe(one: Detector, where = ''): { readonly target: NodeId; readonly ping: Ping } {
   const sent = one.round();
   const pings = only('ping', sent);
@@ -70,7 +70,7 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
     for (const n of numbered(30)) {
       const { ping } = probe(
         start({ probeOrder, id: 3, members: [3, 4], random: seeded(n) }),
-        ' in a group of two, 3 and 4',
+        ' in a cluster of two, 3 and 4',
       );
       ensure(ping.origin === 3, {
         did: `sent ${brief(ping)}, as node 3`,
@@ -512,7 +512,7 @@ test('picks proxies at random', () => {
 test('gives a peer until the next round to answer', () => {
   for (const [where, changes] of [
     ['', {}],
-    [' in a group of two', { members: [0, 1] }],
+    [' in a cluster of two', { members: [0, 1] }],
     [' with proxies = 0', { proxies: 0 }],
   ] as const) {
     const one = start(changes);

@@ -677,7 +677,7 @@ test('ignores membership updates that are inconsistent or cannot be refuted', ()
   }
 });
 
-test('a slow node refutes suspicions in a small group', () => {
+test('a slow node refutes suspicions in a small cluster', () => {
   const faults: Fault[] = [{ type: 'link', from: [3], to: 'all', latency: 600, at: 2 }];
   const { simulation, replay } = run<SuspicionMessage>(6, createNode, { nodes: 6, rounds: 12, writes: [], faults });
   for (const { id, beliefs = [] } of simulation.nodes) {

@@ -61,7 +61,7 @@ const names = (list: readonly string[]): string => (list.length === 0 ? 'nothing
 function toldKeys(sent: readonly Sent<RepairMessage>[]): string {
   if (!sent.some(({ message }) => message.type === 'delta')) return told(sent);
   const lines = sent.slice(0, 3).map(({ to, message }) =>
-    message.type === 'delta' ? `  to ${to}: a delta with ${keys(message.updates)} that wants ${names(message.wanted)}` : `  to ${to}: ${brief(message, 80)}`,
+    message.type === 'delta' ? `  to ${to}: a delta with ${keys(message.updates)} that requests ${names(message.wanted)}` : `  to ${to}: ${brief(message, 80)}`,
   );
   return ['sent', ...lines, ...(sent.length > 3 ? [`  and ${sent.length - 3} more`] : [])].join('\n');
 }
@@ -188,7 +188,7 @@ test('eventually syncs with every peer, and never with itself', () => {
   });
   // One of three missing in 60 draws: 3·(2/3)^60 = 8e-11.
   ensure(chosen.size === 3, {
-    did: `in 60 syncs as node 0 in a group of four, picked only ${[...chosen].sort().join(', ')}`,
+    did: `in 60 syncs as node 0 in a cluster of four, picked only ${[...chosen].sort().join(', ')}`,
     expected: 'each of the three peers at least once: pick one with `selectPeers(…, 1, …)`',
     because: 'you never repair a peer you never pick. If selectPeers returns several, the first is often the same one',
   });
@@ -437,8 +437,8 @@ function learns({ setup, knows, others }: Life, update: Update): void {
 }
 
 const versionOf = (one: Version | Update): string =>
-  `“${one.key}” version ${one.version} by ${one.writer}${'value' in one && one.value === '' ? ', a tombstone' : ''}`;
-const versionsOf = (list: readonly Version[]): string => list.map(versionOf).join(', ') || 'nothing';
+  `“${one.key}” version ${one.version} by writer ${one.writer}${'value' in one && one.value === '' ? ', a tombstone' : ''}`;
+const versionsOf = (list: readonly Version[]): string => list.map(versionOf).join(', ') || 'no entries';
 
 const LEFT_OUT = 'An update is missing: what made your code skip it?';
 
@@ -450,7 +450,7 @@ function ensureDelta({ story, one }: Life, sent: readonly Sent<RepairMessage>[],
   const known = updates.every((update) => right.some((each) => isSame(['key', 'value', 'version', 'writer'], update, each)));
   story.ensure(sent.length === count && sent.every((each) => each.to === to) && same && known, () => ({
     did: toldKeys(sent),
-    expected: count === 0 ? 'nothing sent' : `to ${to}: a delta with ${versionsOf(right)} that wants ${names(wanted)}`,
+    expected: count === 0 ? 'nothing sent' : `to ${to}: a delta with ${versionsOf(right)} that requests ${names(wanted)}`,
     because: right.some(({ key }) => !updates.some((update) => update.key === key)) ? `${because}.\n${LEFT_OUT}` : because,
   }));
   story.ensure(updates.every((update) => update !== one.node.read(update.key)), () => ({
@@ -514,7 +514,7 @@ const HAPPENINGS = {
     const from = choice.of([1, 2, 7, 8].filter((peer) => peer !== life.setup.id));
     const updates = someUpdates(life, choice);
     const wanted = [...new Set([...someUpdates(life, choice), ...updates.slice(1)].map(({ key }) => key))];
-    story.happens(() => `node ${from} sent it a delta with ${versionsOf(updates)} that wants ${names(wanted)}`);
+    story.happens(() => `node ${from} sent it a delta with ${versionsOf(updates)} that requests ${names(wanted)}`);
     for (const update of updates) learns(life, update);
     const sent = one.tell(from, deltaOf(updates, wanted));
     for (const update of knows.values()) {

@@ -453,7 +453,7 @@ test('notifies three live peers when it leaves', () => {
     const told = left({ known: PEOPLE, beliefs: DEAD }, network).sent.map(({ to }) => to as NodeId);
     for (const to of told) ever.add(to);
     ensure(told.length === 3 && new Set(told).size === 3, {
-      did: `notified ${told.join(', ') || 'no peers'} when it left a group of eight`,
+      did: `notified ${told.join(', ') || 'no peers'} when it left a cluster of eight`,
       expected: 'three distinct peers: selectPeers(…, this.living(), TOLD, …)',
       because: 'one datagram may be lost, and three peers are enough to start a rumor',
     });
@@ -477,7 +477,7 @@ test('notifies three live peers when it leaves', () => {
   });
   const two = left({ known: [about(3, 'alive', 1), about(0, 'alive', 1), about(4, 'alive', 1)] }).sent.map(({ to }) => to);
   ensure(two.includes(0) || !two.includes(4), {
-    did: `notified ${two.join(', ')} when node 3 left a group of 0, 3 and 4`,
+    did: `notified ${two.join(', ')} when node 3 left a cluster of 0, 3 and 4`,
     expected: 'both peers',
     because: ZERO,
   });
@@ -488,7 +488,7 @@ test('notifies three live peers when it leaves', () => {
     because: 'a suspect may well be alive: most refute within a round',
   });
   const few = left({ known: [about(3, 'alive', 1), ...others(2)] }).sent;
-  ensure(few.length === 2, { did: `notified ${few.length} when it left a group of three`, expected: 'both peers', because: 'with fewer than three peers, notify them all' });
+  ensure(few.length === 2, { did: `notified ${few.length} when it left a cluster of three`, expected: 'both peers', because: 'with fewer than three peers, notify them all' });
 });
 
 test('stays silent after it has left, even if timers are still set', () => {

@@ -103,7 +103,7 @@ describe('whatever the code does, there is a verdict', () => {
   ])('%s in a further task leaves the step done', async (_what, statement, message) => {
     const outcome = await inBody(`if (members.length === 10_000) ${statement}`, { patience: SOON });
     expect(isDone(outcome)).toBe(true);
-    expect(outcome.tests.filter(({ passed }) => !passed)).toMatchObject([{ further: true, title: 'costs the same in a small group and in a large one', message: expect.stringContaining(message) }]);
+    expect(outcome.tests.filter(({ passed }) => !passed)).toMatchObject([{ further: true, title: 'costs the same in a small cluster and in a large one', message: expect.stringContaining(message) }]);
   });
 
   test('leaving the process is no way out', async () => {
@@ -132,7 +132,7 @@ describe('whatever the code does, there is a verdict', () => {
     const { outcome, passes } = await toldOf("if (fanout === 100) void Promise.reject(new Error('nobody waits for me'));");
     expect(outcome.trouble).toBe(undefined);
     const failed = outcome.tests.filter((test) => !test.passed);
-    expect(failed[0]!.title).toBe('returns all other members when the fanout is at least the group size');
+    expect(failed[0]!.title).toBe('returns all other members when the fanout is at least the cluster size');
     expect(failed.every(({ title }) => /fanout/.test(title))).toBe(true);
     expect(failed[0]!.message).toMatch(/^your code  caused an unhandled promise rejection: .*nobody waits for me/);
     expect(failed[0]!.place).toEqual({ file: `solutions/${FILE}`, line: LINE });
