@@ -8,11 +8,12 @@ import { slashed } from '../../platform/fs/slashed.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
 import type { Badge } from './badge.ts';
 import { blame, type Fault } from './blame.ts';
-import { isWhole, mixCode, savedIn, whyNotLoaded, type MixedCode } from './mixed-code.ts';
+import { mixCode, savedIn, whyNotLoaded, type MixedCode } from './mixed-code.ts';
 import type { Notice } from './notice.ts';
 import type { Beliefs, Birth, Order, Said } from './seat-words.ts';
 import { describeMemberFailure } from '../../host/failure/describe.ts';
 import { type MemberProcess, spawnMember } from '../../cluster/member-process.ts';
+import { isRunning } from '../../platform/process/is-running.ts';
 
 export interface AttendSetup extends Pick<Birth, 'host' | 'wall' | 'secret'> {
   readonly name: string;
@@ -50,14 +51,14 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
   let child: MemberProcess<Order>;
   let leaving = false;
   let lives = 0;
-  let saved = savedIn(code);
+  let loaded = savedIn(code);
+  let lastSeen = loaded;
 
   const begin = (): MixedCode => {
     // A folder of its own each time: Node keeps what it has loaded.
     const here = join(folder, String(lives++));
     mkdirSync(here, { recursive: true });
     mixed = mixCode(code, here, failed);
-    badge = { ...badge, steps: mixed.own.join('') };
     child = start({ ...place, id, badge, code: join(here, fileOf(STEPS.at(-1)!)) });
     return mixed;
   };
@@ -97,16 +98,19 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
     begin();
   };
 
-  /** When somebody has finished a step meanwhile, or mended one that had failed, their node begins a new life. */
+  /** Restarts the node after an edit. It waits for the saves to pause, because an editor may autosave as you type. */
   const lookAgain = (): void => {
     const now = savedIn(code);
-    const changed = now.flatMap((time, i) => (time === saved[i] ? [] : [i + 1]));
-    saved = now;
-    const mended = changed.filter((step) => failed.delete(step));
-    const isFurther = changed.some((step) => !mixed.own.includes(step) && isWhole(code, step));
-    if (leaving || (mended.length === 0 && !isFurther)) return;
+    const isSettled = now.join() === lastSeen.join();
+    lastSeen = now;
+    const changed = now.flatMap((time, i) => (time === loaded[i] ? [] : [i + 1]));
+    if (leaving || !isSettled || changed.length === 0) return;
+    loaded = now;
+    for (const step of changed) failed.delete(step);
     const old = child;
-    onChanged(`Your node restarted with your code for ${begin().own.join(' ')}.`);
+    const { own, begun } = begin();
+    const steps = [...own, ...begun].toSorted((a, b) => a - b).join(' ');
+    onChanged(`Your node restarted with ${steps === '' ? 'the reference solution' : `your code for ${steps}`}.`);
     old.kill();
   };
 
@@ -137,12 +141,4 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
 function removeOld(): void {
   if (!existsSync(FOLDERS)) return;
   for (const pid of readdirSync(FOLDERS)) if (!isRunning(Number(pid))) removeFolder(join(FOLDERS, pid));
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
-  }
 }

@@ -3,7 +3,7 @@ import type { NodeId, StoringNode, Update } from '../../gossip/types.ts';
 /** What a member of the room tells everybody about itself. Nothing else is told. */
 export interface Badge {
   readonly name: string;
-  /** The numbers of the steps that are its owner's own code: `1234`. */
+  /** The steps that its owner has finished without catching up: `1234`. */
   readonly steps?: string;
   /** The number of a question, and which of its three answers: `7b`. */
   readonly guess?: string;

@@ -14,6 +14,8 @@ const TELL_AGAIN = [0, 1_000, 3_000];
 export interface Heard {
   readonly version: number;
   readonly ago: number;
+  /** The peer that sent it. Members of earlier releases omit this. */
+  readonly via?: NodeId;
 }
 
 export interface GuestSetup {
@@ -23,6 +25,7 @@ export interface GuestSetup {
   readonly life: number;
   readonly badge: Badge;
   readonly onNotice?: (notice: Notice) => void;
+  readonly onRumor?: (via: NodeId) => void;
   /** Only the wall is told this. */
   readonly onHeard?: (from: NodeId, heard: Heard) => void;
 }
@@ -34,7 +37,7 @@ export interface Guest {
   wear(changes: Partial<Badge>): void;
 }
 
-export function enterRoom({ node, world, life, badge, onNotice = () => {}, onHeard }: GuestSetup): Guest {
+export function enterRoom({ node, world, life, badge, onNotice = () => {}, onRumor, onHeard }: GuestSetup): Guest {
   let [wearing, version] = [badge, life];
   let fault: Fault | undefined;
   const seen = { notice: 0, rumor: 0 };
@@ -52,15 +55,15 @@ export function enterRoom({ node, world, life, badge, onNotice = () => {}, onHea
       if (fault === next) fault = undefined;
     });
   };
-  const tellWall = (wall: NodeId, heard: number): void => {
+  const tellWall = (wall: NodeId, heard: number, via: NodeId): void => {
     for (const ago of TELL_AGAIN) {
       world.after(ago, () =>
-        send(wall, new TextEncoder().encode(JSON.stringify({ type: 'heard', version: heard, ago }))),
+        send(wall, new TextEncoder().encode(JSON.stringify({ type: 'heard', version: heard, ago, via }))),
       );
     }
   };
   /** Has a message brought something for this member? */
-  const look = (): void => {
+  const look = (from: NodeId): void => {
     const [notice, rumor] = [node.read(NOTICE), node.read(RUMOR)];
     if (notice !== undefined && notice.version > seen.notice) {
       seen.notice = notice.version;
@@ -70,7 +73,8 @@ export function enterRoom({ node, world, life, badge, onNotice = () => {}, onHea
     }
     if (rumor !== undefined && rumor.version > seen.rumor) {
       seen.rumor = rumor.version;
-      if (rumor.writer !== node.id) tellWall(rumor.writer, rumor.version);
+      if (rumor.writer !== node.id) tellWall(rumor.writer, rumor.version, from);
+      onRumor?.(from);
     }
   };
 
@@ -87,7 +91,7 @@ export function enterRoom({ node, world, life, badge, onNotice = () => {}, onHea
           // A cut works both ways; what a bad network loses was lost when it was sent.
           if (parts(fault, node.id, from)) return;
           hear(from, bytes);
-          look();
+          look(from);
         }),
     },
     wear(changes) {
@@ -100,7 +104,11 @@ export function enterRoom({ node, world, life, badge, onNotice = () => {}, onHea
 /** No message of a node looks like that. */
 function heardIn(bytes: Uint8Array): Heard | undefined {
   if (bytes.length > 100) return undefined;
-  const { type, version, ago } = fieldsIn(new TextDecoder().decode(bytes));
+  const { type, version, ago, via } = fieldsIn(new TextDecoder().decode(bytes));
   if (type !== 'heard' || typeof version !== 'number' || typeof ago !== 'number') return undefined;
-  return { version, ago: Math.min(Math.max(0, ago), TELL_AGAIN.at(-1)!) };
+  return {
+    version,
+    ago: Math.min(Math.max(0, ago), TELL_AGAIN.at(-1)!),
+    via: typeof via === 'number' ? via : undefined,
+  };
 }

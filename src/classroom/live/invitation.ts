@@ -3,6 +3,8 @@ import { isHere } from '../../wire/own-addresses.ts';
 
 /** Over UDP for nodes, and over TCP for those that UDP does not reach. */
 export const PORT = 7946;
+/** The pages have a port of their own, the next one. */
+export const PAGES = 1;
 
 /** What stands on the wall for others to type. The port is told where it is not the usual one. */
 export function joinLine(address: string, secret: string): string {

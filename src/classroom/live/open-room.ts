@@ -9,7 +9,7 @@ import { Want } from '../../host/watchdog/cpu-starvation.ts';
 import { addressesOf, isHere } from '../../wire/own-addresses.ts';
 import { openRelay } from '../../wire/relay.ts';
 import { playAlone, type Played } from './simulated-class.ts';
-import { adviceOn, joinLine } from './invitation.ts';
+import { adviceOn, joinLine, PAGES } from './invitation.ts';
 import { buildPages } from './pages.ts';
 import { openSeats } from './phone-gateway.ts';
 import type { View } from './view.ts';
@@ -17,9 +17,11 @@ import { openWall, type Wall } from './projector.ts';
 import { controlWall } from './projector-controls.ts';
 import { openWays, WALL_NAME_ON_RELAY, type Ways } from './transports.ts';
 import { openWeb } from './web.ts';
+import { ProgressBoard } from './board/board.ts';
+import { rehearseProgress } from './board/rehearsal.ts';
+import { REPORT_PATH, reportRoute } from './board/reporting.ts';
+import { serveBoard } from './board/server.ts';
 
-/** The pages have a port of their own, the next one. */
-const PAGES = 1;
 /** Those who are only played come after the wall, and phones after them. */
 const MOST_PLAYED = 400;
 /** In milliseconds. Where nobody gets in, the instructor moves to a hotspot, and the invitation must follow. */
@@ -39,6 +41,8 @@ export interface Room {
   readonly wall: Wall;
   /** The page for the projector. */
   readonly page: string;
+  /** The instructor's private progress board. */
+  readonly boardPage: string;
   /** What the instructor should know about the invitation. */
   readonly advice: () => readonly string[];
   close(): Promise<void>;
@@ -64,7 +68,8 @@ export async function openRoom({ host, port, secret, alone, open }: RoomSetup): 
       return open ? { join: joinLine(address, secret), phone } : {};
     };
     const played: Played[] = [];
-    const wall = openWall({ id: first, code, secret, ways, seeds: [], played, places });
+    const board = new ProgressBoard(() => performance.now());
+    const wall = openWall({ id: first, code, secret, ways, seeds: [], played, places, totals: () => board.totals() });
     closers.push(() => wall.guest.leave());
     const following = setInterval(() => {
       const now = addressesOf(host, relay.port);
@@ -79,14 +84,24 @@ export async function openRoom({ host, port, secret, alone, open }: RoomSetup): 
       ...{ secret, ticket, wall: seeds[0]!, node, first: first + MOST_PLAYED, openWays: waysOf },
     });
     closers.push(() => phones.close());
-    const routes = { ...controlWall(wall, key), '/phone/talk': phones.route };
+    const routes = {
+      ...controlWall(wall, key),
+      '/phone/talk': phones.route,
+      [REPORT_PATH]: reportRoute(board, secret),
+    };
     const web = await openWeb(host, relay.port + PAGES, pages, routes);
     closers.push(() => web.close());
+    const boardServer = await serveBoard(board);
+    closers.push(() => boardServer.close());
     played.push(...(await playAlone({ count: alone, first: first + 1, code, secret, seeds, openWays: waysOf })));
+    if (alone > 0) {
+      const stopRehearsal = rehearseProgress(board, played);
+      closers.push(async () => stopRehearsal());
+    }
     const want = new Want(() => wall.tellBusy(), false);
     closers.push(async () => want.stop(), ...played.map((guest) => () => guest.leave()));
     const advice = (): string[] => (open ? adviceOn(addressesOf(host, relay.port), secret) : []);
-    return { wall, advice, page: `http://${here.host}:${web.port}/wall?${key}`, close };
+    return { wall, advice, boardPage: boardServer.url, page: `http://${here.host}:${web.port}/wall?${key}`, close };
   } catch (error) {
     await close();
     throw error;

@@ -22,17 +22,29 @@ export async function buildPages(): Promise<ReadonlyMap<string, Page>> {
     bundled(`import ${JSON.stringify(join(import.meta.dirname, 'page', 'wall.ts'))};`),
     bundled(phone),
   ]);
-  const html = (name: string): Page => ({
-    type: 'text/html; charset=utf-8',
-    text: readFileSync(join(PAGE, name), 'utf8'),
-  });
-  const script = (text: string): Page => ({ type: 'text/javascript; charset=utf-8', text });
   return new Map([
     ['/wall', html('wall.html')],
     ['/wall.js', script(wallScript)],
     ['/', html('phone.html')],
     ['/phone.js', script(phoneScript)],
   ]);
+}
+
+/** Kept apart from the other pages, which every machine in the room can fetch. */
+export async function buildBoardPages(): Promise<ReadonlyMap<string, Page>> {
+  const code = await bundled(`import ${JSON.stringify(join(import.meta.dirname, 'page', 'board.ts'))};`);
+  return new Map([
+    ['/board', html('board.html')],
+    ['/board.js', script(code)],
+  ]);
+}
+
+function html(name: string): Page {
+  return { type: 'text/html; charset=utf-8', text: readFileSync(join(PAGE, name), 'utf8') };
+}
+
+function script(text: string): Page {
+  return { type: 'text/javascript; charset=utf-8', text };
 }
 
 async function bundled(contents: string): Promise<string> {

@@ -9,6 +9,7 @@ import type { Heard } from './guest.ts';
 import { FAULT_BEGINS, FAULT_LASTS, NOTICE, parts, RUMOR, type Notice } from './notice.ts';
 import { openGuest, type OpenGuest, type OpenGuestSetup } from './open-guest.ts';
 import type { View } from './view.ts';
+import type { Hop } from './view-parts.ts';
 
 const IDLE = 'Each dot is one of you. The projector is a node too, so it shows only what it learns through gossip.';
 const CHOOSE_FIRST = 'Select a node first: click it or use the arrow keys.';
@@ -36,6 +37,7 @@ export interface WallSetup extends Omit<OpenGuestSetup, 'badge' | 'onNotice' | '
   readonly played: readonly Played[];
   /** Asked anew each time: this machine may move to another network. */
   readonly places: () => Pick<View, 'join' | 'phone'>;
+  readonly totals?: () => View['totals'];
 }
 
 /** An act from its question on. */
@@ -50,20 +52,22 @@ interface Playing {
 }
 
 /** The instructor's member: it sees what every member sees, and what it writes concerns all. */
-export function openWall({ played, places, clock = machineClock, ...setup }: WallSetup): Wall {
+export function openWall({ played, places, totals = () => [], clock = machineClock, ...setup }: WallSetup): Wall {
   const born = Date.now();
   let written = born;
   // Badges may still hold a guess from before this program was started again.
   let asked = Math.floor(born / 1_000) % 100_000;
   let on: Playing | undefined;
   let rumor = { version: 0, at: 0, heard: new Map<NodeId, number>() };
+  let hops: Hop[] = [];
   let cut: { readonly cut: NodeId } | undefined;
   let hinted = -Infinity;
   let isBusy = false;
 
-  const onHeard = (from: NodeId, { version, ago }: Heard): void => {
+  const onHeard = (from: NodeId, { version, ago, via }: Heard): void => {
     if (rumor.version !== version || rumor.heard.has(from)) return;
     rumor.heard.set(from, Math.max(0, clock.now() - rumor.at - ago) / 1_000);
+    if (via !== undefined) hops.push({ from: via === setup.id ? 'projector' : via, to: from });
   };
   const guest = openGuest({ ...setup, clock, badge: { name: WALL_NAME }, onHeard });
   const { node, id: self } = guest;
@@ -83,6 +87,13 @@ export function openWall({ played, places, clock = machineClock, ...setup }: Wal
     clock.after(FAULT_BEGINS, () => (cut = next));
     clock.after(FAULT_BEGINS + FAULT_LASTS, () => void (cut === next && (cut = undefined)));
   };
+  /** Otherwise a node that restarts after an edit would find the old notice and replay the fault. */
+  const withdrawAfterFault = (version: number): void => {
+    clock.after(FAULT_BEGINS + FAULT_LASTS, () => {
+      if (written === version) tell({});
+    });
+  };
+
   const anyOf = (here: View['dots']): NodeId | undefined => {
     const living = here.filter(({ id, belief }) => belief === 'alive' && played.some((each) => each.id === id));
     return living[guest.world.random.int(Math.max(1, living.length))]?.id;
@@ -100,8 +111,10 @@ export function openWall({ played, places, clock = machineClock, ...setup }: Wal
       closed: act === 'lid' ? closeLid(played, dots.chosen ?? anyOf(here)) : undefined,
     };
     tell(fault === undefined ? {} : { fault });
+    if (fault !== undefined) withdrawAfterFault(written);
     if (act === 'rumor') {
       rumor = { version: ++written, at, heard: new Map() };
+      hops = [];
       node.write({ key: RUMOR, value: 'psst', version: rumor.version, writer: self });
     }
     return { ...playing, begun: { at, guesses: guessesOn(playing), look: ACTS[act].begin(cast) } };
@@ -118,6 +131,8 @@ export function openWall({ played, places, clock = machineClock, ...setup }: Wal
       const here = dots.at(at, on?.begun?.at);
       return {
         ...{ ...places(), ...now(at, here), dots: here, cut: cut?.cut, chosen: dots.chosen, act: on?.act },
+        hops: on?.act === 'rumor' && on.begun !== undefined ? [...hops] : undefined,
+        totals: totals(),
         asked: on?.begun && ACTS[on.act].question.split('. ').at(-1),
         guesses: on && (on.begun?.guesses ?? guessesOn(on)),
         hint: at < hinted + HINT_LASTS ? CHOOSE_FIRST : undefined,

@@ -66,6 +66,7 @@ export interface AloneSetup extends Pick<OpenGuestSetup, 'secret' | 'seeds' | 'c
 }
 
 export interface Played extends OpenGuest {
+  readonly name: string;
   readonly laptop: PlayedLaptop;
 }
 
@@ -78,8 +79,8 @@ export async function playAlone({ count, first, openWays, clock, ...setup }: Alo
     const { transport, addresses } = await openWays(id);
     const laptop = playLaptop(transport, clock ?? machineClock);
     if (i >= AT_ONCE) laptop.close((i + 1 - AT_ONCE) * APART);
-    // How far they are differs, as it does in a class.
-    const badge = { name, steps: '12345678'.slice(0, 1 + ((i * 5) % 8)) };
+    // The rehearsal is set in step 04, and some learners caught up on step 03.
+    const badge = { name, steps: i % 5 === 4 ? '12' : '123' };
     const guest = openGuest({
       ...{ ...setup, id, badge, clock: laptop.clock, ways: { transport: laptop.transport, addresses } },
       onNotice: ({ question }) => {
@@ -90,7 +91,7 @@ export async function playAlone({ count, first, openWays, clock, ...setup }: Alo
         );
       },
     });
-    guests.push({ ...guest, laptop });
+    guests.push({ ...guest, name, laptop });
   }
   return guests;
 }

@@ -6,12 +6,18 @@ export interface Curve {
   readonly of: number;
 }
 
+/** The message that first brought the rumor to a node. */
+export interface Hop {
+  readonly from: NodeId | 'projector';
+  readonly to: NodeId;
+}
+
 export interface Dot {
   readonly id: NodeId;
   readonly name: string;
   /** What the wall's own node believes of it. */
   readonly belief: Belief | 'alive';
-  /** Which steps are its owner's own code. */
+  /** The steps that its owner has finished without catching up. */
   readonly steps?: string | undefined;
   readonly help?: boolean | undefined;
 }

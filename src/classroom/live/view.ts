@@ -1,6 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { ActName } from './acts/acts.ts';
-import type { Curve, Dot } from './view-parts.ts';
+import type { Curve, Dot, Hop } from './view-parts.ts';
+import type { StepTotal } from './board/board.ts';
 
 /** What a phone is told when it comes in. */
 export interface Welcome {
@@ -32,6 +33,9 @@ export interface View {
   readonly curve?: Curve | undefined;
   /** Who has heard the rumor, while that is the act. */
   readonly knowing?: readonly NodeId[] | undefined;
+  readonly hops?: readonly Hop[] | undefined;
+  /** How many learners are working on each step. */
+  readonly totals: readonly StepTotal[];
   /** The dot that the keys are about. */
   readonly chosen?: NodeId | undefined;
   /** Members below this id are cut off from the others. */

@@ -17,6 +17,7 @@ import { UsageError, type Arguments } from '../../terminal/usage.ts';
 import { isMistyped } from '../../wire/own-addresses.ts';
 import { keysLine, untilQuit } from './until-quit.ts';
 import { userName } from '../arguments/user-name.ts';
+import { shareProgress, WHAT_IS_SHARED } from './share-progress.ts';
 
 const PLACE = /^([\w.-]{1,253})(?::(\d{1,5}))?$/;
 /** Where nobody answers for so many seconds, something is wrong. */
@@ -28,7 +29,7 @@ const ALONE = ' If this continues, press q and rejoin with the command on the pr
 /** Is a member of the room at `where` until its owner leaves. */
 export async function joinRoom(where: string, secret: string | undefined, args: Arguments): Promise<number> {
   const [, host, port = String(PORT)] = PLACE.exec(where) ?? [];
-  if (host === undefined || isMistyped(host) || Number(port) < 1 || Number(port) > 65_535) {
+  if (host === undefined || isMistyped(host) || Number(port) < 1 || Number(port) > 65_534) {
     throw new UsageError(
       `${where} is not a valid address; use the command on the projector: node rumor room 192.168.1.5 k7f3-9qmx-2wtb`,
     );
@@ -44,18 +45,21 @@ export async function joinRoom(where: string, secret: string | undefined, args: 
   }
   const name = await nameOf(args);
   if (name === undefined) return 0;
+  const wall = { host, port: Number(port) };
   const teller = new Teller();
   const attending = attend({
     ...{ name, code, secret },
     host: host.startsWith('127.') ? '127.0.0.1' : '0.0.0.0',
-    wall: { host, port: Number(port) },
+    wall,
     onNotice: (notice) => teller.ask(notice),
     onBeliefs: (beliefs) => teller.tellBeliefs(beliefs),
     onChanged: (sentence) => teller.say(sentence),
   });
   teller.greet(name, attending);
   for (const why of STEPS.flatMap((step) => whyOverlooked(code, step) ?? [])) teller.say(`${why}.`);
+  const stopSharing = shareProgress({ name, code, secret, wall, attending, wantsHelp: () => teller.wantsHelp });
   await untilQuit((key) => teller.press(key, attending));
+  stopSharing();
   await attending.leave();
   return 0;
 }
@@ -98,6 +102,10 @@ class Teller {
   #withoutWall = 0;
   #help = false;
 
+  get wantsHelp(): boolean {
+    return this.#help;
+  }
+
   say(sentence: string): void {
     process.stdout.write(`${printableName(sentence)}\n`);
   }
@@ -110,9 +118,7 @@ class Teller {
     const some = theirs.filter((each) => each !== '').join(', and ');
     const runs = some === '' ? 'the reference solution' : `${some}; the reference solution fills in the rest`;
     this.say(`${name}, your node runs ${own.length === STEPS.length ? 'all of your steps' : runs}.`);
-    this.say(
-      'The projector shows your name, which steps you wrote, your guesses and help requests. Nothing else is shared.',
-    );
+    for (const line of WHAT_IS_SHARED) this.say(line);
     this.say(keysLine('a b c: guess   h: ask for help   q: leave'));
   }
 

@@ -19,9 +19,10 @@ const KEYS =
 const EVERY = 1_000;
 
 /** Tells in lines what the wall shows, each when it changes, and takes the same keys. Ends when somebody quits. */
-export async function showRoom({ wall, page, advice }: Room, host = ''): Promise<void> {
+export async function showRoom({ wall, page, boardPage, advice }: Room, host = ''): Promise<void> {
   let { join } = wall.view();
   say(`Open this on the projector: ${page}`);
+  say(`Your private progress board: ${boardPage}`);
   if (join !== undefined) say(`Join with: ${join}`);
   let told = new Set(advice());
   told.forEach(say);

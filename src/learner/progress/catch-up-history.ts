@@ -6,7 +6,8 @@ import type { StepRecord, SubmissionRecord } from '../../course/content/submissi
 import { decode } from '../../platform/fs/decode.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { backupsIn, bytesIn, type Backup } from './backups.ts';
-import { STATE_FILE } from './store.ts';
+import { lookAt, standingsOf } from './standing.ts';
+import { loadProgress, STATE_FILE } from './store.ts';
 
 const OWN_WORK: StepRecord = { caughtUp: false };
 
@@ -20,6 +21,18 @@ export function catchUpHistory(root: string): SubmissionRecord {
   // A fresh clone of a learner's repository knows nothing about how its files came to be.
   if (backups.length === 0 && !existsSync(join(root, STATE_FILE))) return imported ?? new Map();
   return new Map(STEPS.map((step) => [fileOf(step), replay(root, step, backups, imported?.get(fileOf(step)))]));
+}
+
+export function isCaughtUp(root: string, step: Step): boolean {
+  return catchUpHistory(root).get(fileOf(step))?.caughtUp === true;
+}
+
+/** The steps whose tests last passed on the files as they are now, without catching up. */
+export function solvedSteps(root: string, code: string): number[] {
+  const standings = standingsOf(lookAt(root, code), loadProgress(join(root, STATE_FILE)).progress.tested);
+  const history = catchUpHistory(root);
+  const solved = STEPS.filter((step, i) => standings[i] === 'done' && !history.get(fileOf(step))?.caughtUp);
+  return solved.map(({ number }) => number);
 }
 
 function replay(root: string, step: Step, backups: readonly Backup[], initial: StepRecord = OWN_WORK): StepRecord {

@@ -33,6 +33,7 @@ import { stepOf, type LoopEvent, type LoopState, type Look, type Todo } from './
 import { Surface } from './surface.ts';
 import { runToView, titled } from './view-run.ts';
 import { watchFiles, type Watcher } from './watcher.ts';
+import { StatusWriter } from './status-file.ts';
 
 export interface LoopOptions {
   /** The folder of the code, relative to the root: `steps`. */
@@ -72,6 +73,7 @@ class Loop {
   readonly #runner: TestRunner;
   readonly #io = processIo();
   readonly #recordings = new Recordings();
+  readonly #status = new StatusWriter(ROOT);
   /** Without a remembered step, the first start walks on to the first step that is not done. */
   #searching: boolean;
   readonly #surface: Surface;
@@ -108,6 +110,7 @@ class Loop {
     const { state, todo } = reduce(this.#state, event);
     this.#state = state;
     this.#surface.draw();
+    if (event.type === 'tested' && this.#writable) this.#status.write(state);
     for (const each of todo) this.#perform(each);
   }
 

@@ -2,7 +2,7 @@ import type { Message, StoringNode, World } from '../../../gossip/types.ts';
 import type { ClusterCode } from '../../../cluster/code.ts';
 import { SeededRandom } from '../../../host/node/random.ts';
 import { GuardedNode } from '../../../wire/guarded-node.ts';
-import { whyNoName } from '../badge.ts';
+import { badgeOf, WALL_NAME, whyNoName } from '../badge.ts';
 import { enterRoom, type Guest } from '../guest.ts';
 import type { Notice, Question } from '../notice.ts';
 import type { Welcome } from '../view.ts';
@@ -87,6 +87,7 @@ function live(
     life,
     badge: { name },
     onNotice: (notice) => ask(notice, guest),
+    onRumor: (via) => showRumor(badgeOf(via, (key) => node.read(key))?.name),
   });
   code.run(node, guest.world).join(['the wall']);
   letAskForHelp(guest);
@@ -105,7 +106,13 @@ function tellBeliefs(node: StoringNode): void {
     others < 1 ? 'Joining …' : `You are a node. Known peers: ${others} (${doubts.join(', ') || 'all alive'}).`;
 }
 
+function showRumor(sender: string = 'a peer'): void {
+  const from = sender === WALL_NAME ? 'the projector' : sender;
+  byId('rumor').textContent = `You heard the rumor from ${from} at ${new Date().toLocaleTimeString()}.`;
+}
+
 function ask({ question }: Notice, guest: Guest): void {
+  if (question !== undefined) byId('rumor').textContent = '';
   byId('question').textContent = question?.text ?? '';
   byId('answers').replaceChildren(
     ...(question?.answers ?? []).map((answer, i) => answerButton(answer, 'abc'[i]!, question!, guest)),

@@ -12,6 +12,7 @@ import type { ActName } from '../acts/acts.ts';
 import type { View } from '../view.ts';
 import { paintHeard } from './curve.ts';
 import { spotsAround, spotsBeside } from './labels.ts';
+import { paintSpread } from './spread.ts';
 
 const LOOKS: Readonly<Record<View['dots'][number]['belief'], Look>> = {
   alive: { word: 'alive', shape: 'disc', color: GREEN },
@@ -49,7 +50,7 @@ const over = button('Stop (esc)', () => tell({ do: 'act' }));
 const hide = button('Hide a name (h)', () => tell({ do: 'hide' }));
 
 ring.append(surface.canvas);
-byId('legend').append(legend.list, el('p', {}, '1–6: running their own code for steps 1 to 6'));
+byId('legend').append(legend.list);
 byId('acts').append(...acts.map(([, control]) => control), over, hide);
 
 function draw(): void {
@@ -67,21 +68,26 @@ function draw(): void {
   );
   surface.paint((ctx, width, height) => {
     paintNetwork(ctx, width, height, { ...scene, chosen: chosen < 0 ? undefined : chosen }, kept);
+    paintSpread(ctx, viewOf(width, height, at.length), { x: width / 2, y: height / 2 }, at, view!);
     placeNames(view!, width, height);
   });
   legend.show(KINDS, looks, undefined, NO_SETTINGS);
   showWords(view);
+  showTotals(view);
 }
 
-/** `123457` are the steps 1–5, 7. */
-function inRanges(steps: string): string {
-  const runs: string[][] = [];
-  for (const step of steps) {
-    const run = runs.at(-1);
-    if (run !== undefined && Number(run.at(-1)) + 1 === Number(step)) run.push(step);
-    else runs.push([step]);
-  }
-  return runs.map((run) => (run.length > 1 ? `${run[0]}–${run.at(-1)}` : run[0])).join(', ');
+/** Progress is shown only as totals, so that no learner is singled out for being behind. */
+function showTotals({ dots, totals, act }: View): void {
+  const finished = dots.flatMap(({ steps = '' }) => Array.from(steps, Number));
+  const steps = [...new Set([...finished, ...totals.map(({ step }) => step)])].sort((a, b) => a - b);
+  const row = (title: string, cell: (step: number) => number): HTMLElement =>
+    el('tr', {}, el('th', {}, title), ...steps.map((step) => el('td', {}, String(cell(step)))));
+  byId('totals').hidden = act !== undefined || steps.length === 0;
+  byId('totals').replaceChildren(
+    row('Step', (step) => step),
+    row('Working', (step) => totals.find((total) => total.step === step)?.working ?? 0),
+    row('Solved', (step) => finished.filter((each) => each === step).length),
+  );
 }
 
 /** More do not stand on a ring, and have no room for all names: then those have one who need a look. */
@@ -92,18 +98,14 @@ function placeNames({ dots, chosen }: View, width: number, height: number): void
   const port = viewOf(width, height, dots.length);
   const spots = dots.length > MOST_NAMED ? spotsBeside(at, port) : spotsAround(at, port, size * 1.2);
   ring.style.setProperty('--size', `${size}px`);
-  dots.forEach(({ id, name, belief, steps, help }, i) => {
+  dots.forEach(({ id, name, belief, help }, i) => {
     const label = names.get(id) ?? el('span', { dir: 'auto' });
     if (!names.has(id)) ring.append(label);
     names.set(id, label);
     const { x, y, isLeft } = spots[i]!;
     label.className = `name ${belief} ${help === true ? 'help' : ''}`;
     label.hidden = dots.length > MOST_NAMED && belief === 'alive' && help !== true && id !== chosen;
-    const text = `${name}\n${steps ?? ''}`;
-    if (label.dataset['text'] !== text) {
-      label.dataset['text'] = text;
-      label.replaceChildren(name, ...(steps === undefined ? [] : [' ', el('small', {}, inRanges(steps))]));
-    }
+    setText(label, name);
     label.style.left = `${width / 2 + x}px`;
     label.style.top = `${height / 2 + y}px`;
     label.style.setProperty('--x', isLeft ? '-100%' : '0');

@@ -53,3 +53,23 @@ test.each<[string, string, string, Record<string, string | Buffer>?]>([
   expect(changes[0]).toContain('Switched to the reference solution for step 04: ');
   expect(changes[0]).toContain(why);
 });
+
+test('an edit to a step that was already written is loaded', async () => {
+  const relay = await openRelay({ host: '127.0.0.1', port: 0 });
+  onTestFinished(() => relay.close());
+  const code = codeWith('');
+  const changes: string[] = [];
+  const attending = attend({
+    host: '127.0.0.1',
+    wall: { host: '127.0.0.1', port: relay.port },
+    secret: 'secret',
+    name: 'Ann',
+    code,
+    onNotice: () => {},
+    onBeliefs: () => {},
+    onChanged: (sentence) => changes.push(sentence),
+  });
+  onTestFinished(() => attending.leave());
+  appendFileSync(join(code, '04-rumor-decay', 'rumor-decay.ts'), "throw new Error('the edit ran');\n");
+  await expect.poll(() => changes.join(), { timeout: 120_000 }).toContain('the edit ran');
+});

@@ -1,0 +1,51 @@
+/** The instructor's progress board. Names and titles come from learners, so they are only ever added as text nodes. */
+import { el, setText } from '../../../canvas/draw/controls.ts';
+import type { StepStatus } from '../../../course/content/step-status.ts';
+import type { BoardRow, BoardView, FailureGroup } from '../board/board.ts';
+
+const ROW_CLASS: Partial<Record<BoardRow['need'], string>> = {
+  'asked for help': 'urgent',
+  stuck: 'urgent',
+  finished: 'finished',
+  offline: 'offline',
+};
+const summary = document.getElementById('summary')!;
+
+function render({ rows, groups }: BoardView): void {
+  const needs = [...new Set(rows.map(({ need }) => need))];
+  const counts = needs.map((need) => `${rows.filter((row) => row.need === need).length} ${need}`);
+  setText(summary, counts.join(' · ') || 'No laptops have joined yet. The join command is on the projector.');
+  document.getElementById('rows')!.replaceChildren(...rows.map(renderRow));
+  document.getElementById('groups')!.replaceChildren(...groups.map(renderGroup));
+}
+
+function renderRow({ name, need, status }: BoardRow): HTMLElement {
+  const label = need === 'finished' && status?.state === 'caught-up' ? 'caught up' : need;
+  const details =
+    status === undefined ? [el('td', { colspan: '5' })] : detailsOf(status).map((text) => el('td', {}, text));
+  return el(
+    'tr',
+    { class: ROW_CLASS[need] ?? '' },
+    el('th', { scope: 'row' }, el('bdi', {}, name)),
+    el('td', {}, label),
+    ...details,
+  );
+}
+
+function detailsOf({ idleSeconds, step, state, gap = '', passed, total, failure = '' }: StepStatus): string[] {
+  const lastProgress = idleSeconds < 60 ? 'just now' : `${Math.floor(idleSeconds / 60)} min ago`;
+  const where = [lastProgress, String(step).padStart(2, '0'), gap];
+  if (state === 'broken') return [...where, '', 'the code does not run'];
+  // The reference fills open gaps during a test run, so a full count would look like a finished step.
+  if (state === 'writing') return [...where, '', 'this gap is not written yet'];
+  return [...where, `${passed} of ${total}`, failure];
+}
+
+function renderGroup({ step, title, names }: FailureGroup): HTMLElement {
+  const heading = `${names.length} in step ${String(step).padStart(2, '0')}`;
+  return el('li', {}, el('b', {}, heading), el('span', {}, title), el('small', {}, names.join(', ')));
+}
+
+const events = new EventSource(`/board/events${location.search}`);
+events.onmessage = ({ data }: MessageEvent<string>) => render(JSON.parse(data) as BoardView);
+events.onerror = () => setText(summary, 'The room has closed, so this board is no longer updating.');

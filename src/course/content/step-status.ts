@@ -1,0 +1,40 @@
+/** Everything that classroom mode shares about a learner's current step. It never contains code. */
+export interface StepStatus {
+  readonly step: number;
+  /** `writing`: nothing fails yet, but gaps are open. `broken`: the tests cannot run. */
+  readonly state: (typeof STATES)[number];
+  /** The function being worked on. */
+  readonly gap?: string;
+  readonly passed: number;
+  readonly total: number;
+  /** The title of the first failing test. */
+  readonly failure?: string;
+  /** Time since the learner last reached a new step, gap or number of passing tests. */
+  readonly idleSeconds: number;
+}
+
+const STATES = ['writing', 'failing', 'broken', 'done', 'caught-up'] as const;
+const MAX_TEXT_LENGTH = 160;
+
+/** Copies the known fields out of untrusted data. Returns undefined if any required one is invalid. */
+export function parseStatus(data: unknown): StepStatus | undefined {
+  const fields = Object(data) as Record<string, unknown>;
+  const { step, passed, total, idleSeconds } = fields;
+  const state = STATES.find((each) => each === fields.state);
+  if (state === undefined || !isCount(step) || !isCount(passed) || !isCount(total) || !isCount(idleSeconds)) {
+    return undefined;
+  }
+  return { step, state, gap: shortText(fields.gap), passed, total, failure: shortText(fields.failure), idleSeconds };
+}
+
+export function isFinished({ state }: StepStatus): boolean {
+  return state === 'done' || state === 'caught-up';
+}
+
+function isCount(value: unknown): value is number {
+  return Number.isSafeInteger(value) && (value as number) >= 0;
+}
+
+function shortText(value: unknown): string | undefined {
+  return typeof value === 'string' ? value.slice(0, MAX_TEXT_LENGTH) : undefined;
+}

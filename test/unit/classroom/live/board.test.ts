@@ -1,0 +1,128 @@
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { ProgressBoard, type ProgressReport } from '../../../../src/classroom/live/board/board.ts';
+import { REPORT_PATH, reportRoute, sendReport } from '../../../../src/classroom/live/board/reporting.ts';
+import { serveBoard } from '../../../../src/classroom/live/board/server.ts';
+import { NOTICE } from '../../../../src/classroom/live/notice.ts';
+import { openWeb } from '../../../../src/classroom/live/web.ts';
+import type { StepStatus } from '../../../../src/course/content/step-status.ts';
+import { STEPS } from '../../../../src/course/content/steps.ts';
+import { solvedSteps } from '../../../../src/learner/progress/catch-up-history.ts';
+import { catchUp } from '../../../../src/learner/progress/replace-files.ts';
+import { lookAt } from '../../../../src/learner/progress/standing.ts';
+import { AT_THE_START, saveProgress, STATE_FILE } from '../../../../src/learner/progress/store.ts';
+import { firstState } from '../../../../src/learner/watch/reduce.ts';
+import { readStatus, StatusWriter } from '../../../../src/learner/watch/status-file.ts';
+import { learnersRepository } from '../../learner/progress/repository.ts';
+import { openVirtualWall } from './virtual-wall.ts';
+
+function report(name: string, changes: Partial<StepStatus> = {}, help = false): ProgressReport {
+  const status = { step: 3, state: 'failing', passed: 9, total: 15, failure: 'breaks ties', idleSeconds: 0 } as const;
+  return { learner: name, name, help, status: { ...status, ...changes } };
+}
+
+test('the board sorts by need, groups by failure, and gives the projector only totals', () => {
+  let now = 0;
+  const board = new ProgressBoard(() => now);
+  board.receive(report('Gone', {}, true));
+  now = 20_000;
+  board.receive(report('Done', { state: 'done', failure: undefined, idleSeconds: 900 }));
+  board.receive(report('Busy'));
+  board.receive(report('Ann', { idleSeconds: 200 }));
+  board.receive(report('Ben', { idleSeconds: 600 }));
+  board.receive(report('Hand', { step: 2 }, true));
+
+  const { rows, groups } = board.view();
+  expect(rows.map(({ name, need }) => `${name}: ${need}`)).toEqual([
+    'Hand: asked for help',
+    'Ben: stuck',
+    'Ann: stuck',
+    'Busy: working',
+    'Done: finished',
+    'Gone: offline',
+  ]);
+  expect(groups.map(({ names }) => names)).toEqual([['Ben', 'Ann', 'Busy'], ['Hand']]);
+  expect(board.totals()).toEqual([
+    { step: 2, working: 1 },
+    { step: 3, working: 3 },
+  ]);
+});
+
+test('reports need the secret, cannot be read back, and fail quietly once the room is gone', async () => {
+  const board = new ProgressBoard(() => 0);
+  const web = await openWeb('127.0.0.1', 0, new Map(), { [REPORT_PATH]: reportRoute(board, 'secret') });
+  onTestFinished(web.close);
+  expect(await sendReport('127.0.0.1', web.port, 'secret', report('Ann'))).toBe(true);
+  expect(await sendReport('127.0.0.1', web.port, 'wrong', report('Eve'))).toBe(false);
+  expect(board.view().rows).toEqual([{ name: 'Ann', need: 'working', status: report('Ann').status }]);
+  expect((await fetch(`http://127.0.0.1:${web.port}${REPORT_PATH}`)).status).toBe(404);
+  await web.close();
+  expect(await sendReport('127.0.0.1', web.port, 'secret', report('Ann'))).toBe(false);
+});
+
+test("the board's data needs the key in its URL", async () => {
+  const { url, close } = await serveBoard(new ProgressBoard(() => 0));
+  onTestFinished(close);
+  const { origin, search } = new URL(url);
+  expect((await fetch(`${origin}/board/events`)).status).toBe(403);
+  expect((await fetch(`${origin}/board/events${search}`)).status).toBe(200);
+});
+
+test('the status has no messages or output, and only a new best counts as progress', () => {
+  const { root } = learnersRepository();
+  const writer = new StatusWriter(root);
+  const save = (passing: number, seconds: number) => {
+    const tests = ['a', 'b', 'c'].map((title, i) => ({
+      title,
+      further: false,
+      passed: i < passing,
+      message: 'private',
+    }));
+    writer.write(
+      { ...firstState(AT_THE_START, 'steps', undefined), outcome: { step: 1, tests, printed: 'private' } },
+      seconds * 1000,
+    );
+    return readStatus(root, join(root, 'steps'), seconds * 1000);
+  };
+  expect(JSON.stringify(save(1, 0))).not.toContain('private');
+  save(0, 100);
+  expect(save(1, 200)).toMatchObject({
+    step: 1,
+    state: 'failing',
+    passed: 1,
+    total: 3,
+    failure: 'b',
+    idleSeconds: 200,
+  });
+  expect(save(3, 300)).toMatchObject({ state: 'done', idleSeconds: 0 });
+});
+
+test('a caught-up, failing or since-edited step is not solved', () => {
+  const { root, write, solution } = learnersRepository();
+  catchUp(root, STEPS[1]!, new Date(0));
+  write(1, `${solution(1)}// mine\n`);
+  const results = lookAt(root, 'steps').map(({ fingerprint }, i) => [i + 1, { of: fingerprint, passed: i !== 2 }]);
+  saveProgress(join(root, STATE_FILE), { ...AT_THE_START, tested: Object.fromEntries(results) });
+  write(4, 'edited');
+  expect(solvedSteps(root, 'steps')).toEqual([2]);
+});
+
+test('the hops of a rumor form a tree rooted at the projector', async () => {
+  const { wall, pass } = await openVirtualWall(10);
+  wall.act('rumor');
+  wall.act('rumor');
+  const reached = new Set<unknown>(['projector']);
+  for (const { from, to } of pass(25).at(-1)!.hops!) {
+    expect([reached.has(from), reached.has(to)]).toEqual([true, false]);
+    reached.add(to);
+  }
+  expect(reached.size).toBe(11);
+});
+
+test('a fault that has ended is withdrawn, so that a reloaded node does not replay it', async () => {
+  const { wall, pass } = await openVirtualWall(4);
+  wall.act('loss');
+  wall.act('loss');
+  pass(40);
+  expect(wall.guest.node.read(NOTICE)?.value).toBe('{}');
+});
