@@ -1,63 +1,93 @@
 /**
- * What a datagram looks like. It is sealed with the secret, so nobody else can read, change or send one.
+ * The datagram format, shared with the workshop's `node rumor cluster`. Sizes are in bytes.
  *
- *     version (1 byte) | nonce (12) | sealed: envelope (24) and a part of a message | tag (16)
- *     envelope: from (6) | to (6) | life (6) | number (4) | part (1) | parts (1)
- *
- * `node rumor cluster` of the workshop speaks the same, so its members understand yours.
+ *     version (1) | nonce (12) | encrypted: header (24) and payload | authentication tag (16)
+ *     header: from (6) | to (6) | life (6) | number (4) | part (1) | parts (1)
  */
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import type { NodeId } from '../src/gossip/types.ts';
 
 export interface Datagram {
   readonly from: NodeId;
-  /** ANYBODY, where it is not known yet who is at the address. */
+  /** `ANYBODY` if the sender knows only the address. */
   readonly to: NodeId;
-  /** When the sender started, in milliseconds since 1970. */
+  /** Identifies one run of the sender, and increases with each restart. It is normally the start time. */
   readonly life: number;
-  /** Counts the messages of that life. */
+  /** The message's sequence number within that life. */
   readonly number: number;
-  /** A long message travels in parts, counted from 0. */
+  /** The index of this fragment, and the number of fragments in the message. */
   readonly part: number;
   readonly parts: number;
   readonly bytes: Buffer;
 }
 
-export const ANYBODY = 2 ** 48 - 1;
-const [VERSION, NONCE, ENVELOPE, TAG] = [1, 12, 24, 16];
-/** So many bytes of a message fit into a datagram of 1,400, which every network on the way carries. */
-export const ROOM = 1_400 - 1 - NONCE - ENVELOPE - TAG;
+export interface Cipher {
+  seal(datagram: Datagram): Buffer;
+  /** Returns undefined if the datagram was altered, or uses a different secret or version. */
+  open(sealed: Buffer): Datagram | undefined;
+}
 
-/** AES-256 in Galois/Counter Mode. Nonces count up from a random start: random ones are safe only 2^32 times. */
-export function sealWith(secret: string) {
-  const key = Buffer.from(hkdfSync('sha256', secret.normalize('NFC'), 'rumor has it', `datagrams ${VERSION}`, 32));
-  const about = Buffer.concat([Buffer.of(VERSION), Buffer.from('rumor has it')]);
-  const nonce = randomBytes(NONCE);
+export const ANYBODY = 2 ** 48 - 1;
+/** Ethernet carries 1,500 bytes. The rest is left for IP, UDP and tunnel headers. */
+export const MAX_DATAGRAM_BYTES = 1_400;
+
+const VERSION = 1;
+const LABEL = 'rumor has it';
+const NONCE_BYTES = 12;
+const HEADER_BYTES = 24;
+const TAG_BYTES = 16;
+const OVERHEAD = 1 + NONCE_BYTES + HEADER_BYTES + TAG_BYTES;
+
+export const MAX_PAYLOAD_BYTES = MAX_DATAGRAM_BYTES - OVERHEAD;
+
+/** AES-256-GCM. HKDF turns the secret into a key, but does not make a weak secret harder to guess. */
+export function sealWith(secret: string): Cipher {
+  const key = Buffer.from(hkdfSync('sha256', secret.normalize('NFC'), LABEL, `datagrams ${VERSION}`, 32));
+  const associatedData = Buffer.concat([Buffer.of(VERSION), Buffer.from(LABEL)]);
+  // Nonces count up from a random start, because purely random ones are safe for only 2^32 messages.
+  const nonce = randomBytes(NONCE_BYTES);
   return {
-    seal({ from, to, life, number, part, parts, bytes }: Datagram): Buffer {
-      const envelope = Buffer.alloc(ENVELOPE);
-      [from, to, life].forEach((each, i) => envelope.writeUIntBE(each, 6 * i, 6));
-      envelope.writeUInt32BE(number % 2 ** 32, 18);
-      envelope.set([part, parts], 22);
+    seal(datagram) {
       nonce.writeBigUInt64BE(BigInt.asUintN(64, nonce.readBigUInt64BE(4) + 1n), 4);
-      const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(about);
-      const sealed = [cipher.update(envelope), cipher.update(bytes), cipher.final()];
-      return Buffer.concat([Buffer.of(VERSION), nonce, ...sealed, cipher.getAuthTag()]);
+      const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(associatedData);
+      const encrypted = [cipher.update(serialize(datagram)), cipher.final()];
+      return Buffer.concat([Buffer.of(VERSION), nonce, ...encrypted, cipher.getAuthTag()]);
     },
-    /** Undefined for what has another secret or version, or was changed on the way. */
-    open(datagram: Buffer): Datagram | undefined {
-      if (datagram.length < 1 + NONCE + ENVELOPE + TAG || datagram[0] !== VERSION) return undefined;
-      const decipher = createDecipheriv('aes-256-gcm', key, datagram.subarray(1, 1 + NONCE), { authTagLength: TAG });
-      decipher.setAAD(about).setAuthTag(datagram.subarray(-TAG));
-      const opened = decipher.update(datagram.subarray(1 + NONCE, -TAG));
+    open(sealed) {
+      if (sealed.length < OVERHEAD || sealed[0] !== VERSION) return undefined;
+      const senderNonce = sealed.subarray(1, 1 + NONCE_BYTES);
+      const decipher = createDecipheriv('aes-256-gcm', key, senderNonce, { authTagLength: TAG_BYTES });
+      decipher.setAAD(associatedData).setAuthTag(sealed.subarray(-TAG_BYTES));
+      const plaintext = decipher.update(sealed.subarray(1 + NONCE_BYTES, -TAG_BYTES));
       try {
         decipher.final();
       } catch {
         return undefined;
       }
-      const [from, to, life] = [0, 6, 12].map((at) => opened.readUIntBE(at, 6)) as [number, number, number];
-      const [number, part, parts] = [opened.readUInt32BE(18), opened[22]!, opened[23]!];
-      return { from, to, life, number, part, parts, bytes: opened.subarray(ENVELOPE) };
+      return deserialize(plaintext);
     },
+  };
+}
+
+function serialize({ from, to, life, number, part, parts, bytes }: Datagram): Buffer {
+  const header = Buffer.alloc(HEADER_BYTES);
+  header.writeUIntBE(from, 0, 6);
+  header.writeUIntBE(to, 6, 6);
+  header.writeUIntBE(life, 12, 6);
+  header.writeUInt32BE(number % 2 ** 32, 18);
+  header.writeUInt8(part, 22);
+  header.writeUInt8(parts, 23);
+  return Buffer.concat([header, bytes]);
+}
+
+function deserialize(plaintext: Buffer): Datagram {
+  return {
+    from: plaintext.readUIntBE(0, 6),
+    to: plaintext.readUIntBE(6, 6),
+    life: plaintext.readUIntBE(12, 6),
+    number: plaintext.readUInt32BE(18),
+    part: plaintext.readUInt8(22),
+    parts: plaintext.readUInt8(23),
+    bytes: plaintext.subarray(HEADER_BYTES),
   };
 }

@@ -1,130 +1,135 @@
-/** Carries the messages of your node over UDP: knows where the others are, and cuts what is too long for a datagram. */
-import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
-import { once } from 'node:events';
-import type { NodeId, World } from '../src/gossip/types.ts';
-import { ANYBODY, ROOM, sealWith } from './datagram.ts';
+/** Carries encrypted messages between members, and tracks the address of each member's latest life. */
+import type { NodeId } from '../src/gossip/types.ts';
+import { ANYBODY, MAX_DATAGRAM_BYTES, sealWith, type Cipher, type Datagram } from './datagram.ts';
+import { fragment, MAX_MESSAGE_BYTES, Reassembler } from './fragments.ts';
+import type { UdpSocket } from './socket.ts';
 
-const MOST_PARTS = 48;
-/** So many incomplete messages are kept, and so many warnings: what others send must not fill the memory. */
-const MOST_KEPT = 100;
+/** A member, or an address whose member is not known yet. */
+export type Destination = NodeId | string;
 
-export interface WireOptions {
-  readonly id: NodeId;
-  readonly secret: string;
-  readonly host: string;
-  /** The first that is free is taken. 0 is any that is free. */
-  readonly ports: readonly number[];
-  /** When this life of the member began, in milliseconds since 1970. */
+/** Where a member is, and the life and sequence number of the message that said so. */
+export interface Route {
+  readonly addresses: readonly string[];
   readonly life: number;
+  readonly number: number;
 }
 
-/** Where a member is, and what said so: a message of one of its lives. */
-type Place = Readonly<{ addresses: readonly string[]; life: number; number: number }>;
+const MAX_ADDRESSES = 8;
+const MAX_WARNINGS = 100;
+const NAME_CONFLICT = 'two members have the same name; the earlier one is ignored';
 
-export async function openWire({ id, secret, host, ports, life }: WireOptions) {
-  const { seal, open } = sealWith(secret);
-  const places = new Map<NodeId, Place>();
-  const incomplete = new Map<string, Buffer[]>();
-  const warnings = new Set<string>();
-  const timers = new Set<NodeJS.Timeout>();
-  const closing = new AbortController();
-  let listener: Parameters<World['listen']>[0] = () => {};
-  let number = 0;
+export class Transport {
+  onMessage: (from: NodeId, bytes: Uint8Array) => void = () => {};
+  /** A datagram came from an earlier life than the known one. Return true unless that is a name conflict. */
+  onStaleSender: (from: NodeId, source: string, current: Route) => boolean = () => false;
+  /** A peer has returned one of this member's datagrams as stale. Return true unless that is a name conflict. */
+  onRejected: (source: string) => boolean = () => false;
 
-  const warnOnce = (sentence: string): boolean => {
-    if (warnings.has(sentence) || warnings.size >= MOST_KEPT) return false;
-    process.emitWarning(sentence);
-    return warnings.add(sentence).size > 0;
-  };
+  readonly #socket: UdpSocket;
+  readonly #id: NodeId;
+  readonly #cipher: Cipher;
+  readonly #routes = new Map<NodeId, Route>();
+  readonly #reassembler = new Reassembler();
+  readonly #warnings = new Set<string>();
+  /** Every life that this process has used, the current one last. */
+  readonly #lives: number[];
+  #sequence = 0;
 
-  const post = (datagram: Uint8Array, address: string): void => {
-    const [ip, port] = address.split(':');
-    try {
-      socket.send(datagram, Number(port), ip, () => {});
-    } catch {
-      // Others can say that they are anywhere. What is no address gets nothing.
-    }
-  };
+  constructor(socket: UdpSocket, id: NodeId, secret: string, life: number) {
+    this.#socket = socket;
+    this.#id = id;
+    this.#cipher = sealWith(secret);
+    this.#lives = [life];
+    socket.onDatagram = (sealed, source) => this.#receive(sealed, source);
+  }
 
-  /** Believes the later life, and in one life the later message. False where a later life is known. */
-  const learn = (about: NodeId, place: Place): boolean => {
-    const { life = 0, number = 0 } = places.get(about) ?? {};
-    if (place.life > life || (place.life === life && place.number > number)) places.set(about, place);
-    return place.life >= life;
-  };
+  get life(): number {
+    return this.#lives.at(-1)!;
+  }
 
-  const receive = (datagram: Buffer, sender: RemoteInfo): void => {
-    const address = `${sender.address}:${sender.port}`;
-    const opened = open(datagram);
-    if (opened === undefined) {
-      // They cannot read the answer either, so they are warned, too.
-      const nothing = { from: id, to: ANYBODY, life, number: 0, part: 0, parts: 0, bytes: Buffer.alloc(0) };
-      if (warnOnce(`ignoring ${address}: it uses a different secret or version`)) post(seal(nothing), address);
+  beginLife(life: number): void {
+    this.#lives.push(life);
+  }
+
+  send(destination: Destination, message: Uint8Array): void {
+    if (message.length > MAX_MESSAGE_BYTES) {
+      this.warnOnce(`dropped a message of more than ${MAX_MESSAGE_BYTES} bytes`);
       return;
     }
-    const { from, to, life: born, number: count, part, parts, bytes } = opened;
-    if (from === id) {
-      if (warnOnce('two members have the same name; the earlier one is ignored')) post(datagram, address);
-      return;
-    }
-    if ((to !== id && to !== ANYBODY) || part >= parts || parts > MOST_PARTS) return;
-    if (!learn(from, { addresses: [address], life: born, number: count })) {
-      // An earlier life that still speaks is another member of that name. Whoever hears itself knows it, too.
-      return [address, ...places.get(from)!.addresses].forEach((each) => post(datagram, each));
-    }
-    const message = `${from} ${born} ${count}`;
-    const pieces = incomplete.get(message) ?? Array<Buffer>(parts);
-    pieces[part] = bytes;
-    incomplete.set(message, pieces);
-    if (incomplete.size > MOST_KEPT) incomplete.delete(incomplete.keys().next().value!);
-    if (Object.keys(pieces).length < parts) return;
-    incomplete.delete(message);
-    listener(from, new Uint8Array(Buffer.concat(pieces)));
-  };
-
-  const listenAt = async ([port, ...others]: readonly number[]): Promise<Socket> => {
-    const opened = createSocket({ type: 'udp4', signal: closing.signal }).on('message', receive);
-    try {
-      await once(opened.bind(port, host), 'listening');
-    } catch (error) {
-      opened.close();
-      if (others.length === 0) throw error;
-      return listenAt(others);
-    }
-    return opened.on('error', (error) => process.emitWarning(error)).once('error', () => (opened.close(), reopen()));
-  };
-  let socket = await listenAt(ports);
-  const { port } = socket.address();
-  /** After an error, a socket on Windows receives no more. A new one takes its port, as soon as that can be had. */
-  const reopen = (): void => void wire.after(250, () => void listenAt([port]).then((next) => (socket = next), reopen));
-
-  const wire = {
-    address: `${host}:${port}`,
-    send(to: NodeId | string, bytes: Uint8Array): void {
-      const addresses = typeof to === 'string' ? [to] : (places.get(to)?.addresses ?? []);
-      const parts = Math.ceil(bytes.length / ROOM);
-      if (parts > MOST_PARTS) return void warnOnce('too many keys for one message: some values may never arrive');
-      number++;
-      for (let part = 0; part < parts; part++) {
-        const piece = Buffer.from(bytes.subarray(part * ROOM, (part + 1) * ROOM));
-        const envelope = { from: id, to: typeof to === 'string' ? ANYBODY : to, life, number, part, parts };
-        for (const address of addresses) post(seal({ ...envelope, bytes: piece }), address);
+    const isAddress = typeof destination === 'string';
+    const addresses = isAddress ? [destination] : this.addressesOf(destination);
+    const header = { from: this.#id, to: isAddress ? ANYBODY : destination, life: this.life, number: ++this.#sequence };
+    const fragments = fragment(message);
+    for (const address of addresses) {
+      for (const [part, bytes] of fragments.entries()) {
+        this.#socket.send(this.#cipher.seal({ ...header, part, parts: fragments.length, bytes }), address);
       }
-    },
-    listen: (next: typeof listener): void => void (listener = next),
-    after(milliseconds: number, then: () => void): () => void {
-      const timer = setTimeout(() => (timers.delete(timer), then()), milliseconds);
-      timers.add(timer);
-      return () => clearTimeout(timer);
-    },
-    /** A member has said that it is at these addresses, in the life that began then. */
-    stated(about: NodeId, addresses: string, since: number): void {
-      learn(about, { addresses: addresses.split(' ').slice(0, 8), life: since, number: 0 });
-    },
-    close(): void {
-      timers.forEach(clearTimeout);
-      closing.abort();
-    },
-  };
-  return wire;
+    }
+  }
+
+  addressesOf(member: NodeId): readonly string[] {
+    return this.#routes.get(member)?.addresses ?? [];
+  }
+
+  /** Records the space-separated addresses that a member advertises. The source of its datagrams overrides them. */
+  addRoute(member: NodeId, advertised: string, life: number): void {
+    this.#updateRoute(member, { addresses: advertised.split(' ').slice(0, MAX_ADDRESSES), life, number: 0 });
+  }
+
+  forget(member: NodeId): void {
+    this.#routes.delete(member);
+  }
+
+  /** Returns false if the warning was suppressed. */
+  warnOnce(warning: string): boolean {
+    if (this.#warnings.has(warning) || this.#warnings.size >= MAX_WARNINGS) return false;
+    this.#warnings.add(warning);
+    process.emitWarning(warning);
+    return true;
+  }
+
+  #updateRoute(member: NodeId, route: Route): void {
+    const { life = 0, number = 0 } = this.#routes.get(member) ?? {};
+    const isNewer = route.life > life || (route.life === life && route.number > number);
+    if (isNewer && member < ANYBODY) this.#routes.set(member, route);
+  }
+
+  #receive(sealed: Buffer, source: string): void {
+    if (sealed.length > MAX_DATAGRAM_BYTES) return;
+    const datagram = this.#cipher.open(sealed);
+    if (datagram === undefined) {
+      this.#warnBothSides(`ignoring ${source}: it uses a different secret or version`, source);
+    } else if (datagram.from === this.#id) {
+      this.#receiveOwnId(datagram, source);
+    } else if (datagram.to === this.#id || datagram.to === ANYBODY) {
+      this.#receiveFromPeer(datagram, sealed, source);
+    }
+  }
+
+  #receiveFromPeer(datagram: Datagram, sealed: Buffer, source: string): void {
+    const { from, life, number } = datagram;
+    const current = this.#routes.get(from);
+    if (current !== undefined && life < current.life) {
+      if (this.onStaleSender(from, source, current)) return;
+      // Receiving their own ID tells both processes about the conflict.
+      for (const address of [source, ...current.addresses]) this.#socket.send(sealed, address);
+      return;
+    }
+    this.#updateRoute(from, { addresses: [source], life, number });
+    const message = this.#reassembler.add(datagram);
+    if (message !== undefined) this.onMessage(from, new Uint8Array(message));
+  }
+
+  #receiveOwnId({ life }: Datagram, source: string): void {
+    if (this.#socket.isOwnAddress(source)) return;
+    if (!this.#lives.includes(life)) this.#warnBothSides(NAME_CONFLICT, source);
+    else if (life === this.life && !this.onRejected(source)) this.warnOnce(NAME_CONFLICT);
+  }
+
+  /** Replies with an empty datagram, which triggers the same warning at the other end. */
+  #warnBothSides(warning: string, address: string): void {
+    if (!this.warnOnce(warning)) return;
+    const header = { from: this.#id, to: ANYBODY, life: this.life, number: 0, part: 0, parts: 0 };
+    this.#socket.send(this.#cipher.seal({ ...header, bytes: Buffer.alloc(0) }), address);
+  }
 }

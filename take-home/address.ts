@@ -1,0 +1,102 @@
+/** Parses and resolves addresses. Each gets one canonical spelling, so that addresses can be compared as strings. */
+import { lookup } from 'node:dns/promises';
+import { BlockList, isIP, isIPv4, isIPv6, SocketAddress } from 'node:net';
+import { networkInterfaces } from 'node:os';
+
+export interface Endpoint {
+  readonly host: string;
+  readonly port: number;
+}
+
+const LOOPBACK = '127.0.0.1';
+
+function canonicalHost(spelling: string): string {
+  const host = spelling.trim().replace(/^\[(.*)\]$/, '$1');
+  if (!isIPv6(host)) return host.toLowerCase();
+  // A zone, as in fe80::1%eth0, names an interface and must be kept as it is.
+  const [address, ...zone] = host.split('%');
+  const shortest = new SocketAddress({ address, family: 'ipv6' }).address;
+  return [shortest.replace(/^::ffff:(?=\d+\.)/, ''), ...zone].join('%');
+}
+
+export function formatAddress({ host, port }: Endpoint): string {
+  const canonical = canonicalHost(host);
+  return isIPv6(canonical) ? `[${canonical}]:${port}` : `${canonical}:${port}`;
+}
+
+export function parseAddress(address: string): Endpoint | undefined {
+  const [, host, digits] = /^(\[[^\]\s]+\]|[^/:\s]+):(\d+)$/.exec(address.trim()) ?? [];
+  const port = Number(digits);
+  if (host === undefined || port < 1 || port > 65_535) return undefined;
+  return { host: canonicalHost(host), port };
+}
+
+export function parseSeed(seed: string): Endpoint {
+  const endpoint = parseAddress(String(seed));
+  if (endpoint !== undefined) return endpoint;
+  throw new TypeError(`invalid seed ${seed}: expected host:port, such as 127.0.0.1:7001 or [::1]:7001`);
+}
+
+function isWildcard(host: string): boolean {
+  return host === '0.0.0.0' || host === '::';
+}
+
+function isLoopback(ip: string): boolean {
+  return ip.startsWith('127.') || ip === '::1';
+}
+
+/** Returns all IP addresses of a host, IPv4 first. */
+async function resolveHost(host: string): Promise<string[]> {
+  if (isIP(host)) return [host];
+  if (/^localhost\.?$/.test(host)) return [LOOPBACK, '::1'];
+  const records = await lookup(host, { all: true });
+  return records.toSorted((a, b) => a.family - b.family).map(({ address }) => canonicalHost(address));
+}
+
+/** Skips names that don't resolve: the seed's machine may not exist yet. */
+export async function resolveSeeds(seeds: readonly Endpoint[]): Promise<Endpoint[]> {
+  const lookups = seeds.map(async ({ host, port }) => {
+    const ips = await resolveHost(isWildcard(host) ? 'localhost' : host).catch(() => []);
+    return ips.map((ip) => ({ host: ip, port }));
+  });
+  return (await Promise.all(lookups)).flat();
+}
+
+/** Picks the IP address to listen on, preferring one that the resolved seeds mention. */
+export async function chooseBindHost(host: string | undefined, seeds: readonly Endpoint[]): Promise<string> {
+  const seedIps = seeds.map((seed) => seed.host);
+  const candidates = host ? await resolveHost(canonicalHost(host)) : [LOOPBACK, ...seedIps.filter(isLoopback)];
+  return candidates.find((ip) => seedIps.includes(ip)) ?? candidates[0]!;
+}
+
+/** A socket reaches only its own address family, except on `::`, which serves both. */
+export function canReach(bindHost: string, ip: string): boolean {
+  return bindHost === '::' || isIPv6(bindHost) === isIPv6(ip);
+}
+
+function localInterfaces() {
+  return Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
+}
+
+/** Does a socket bound to `bindHost` receive what is sent to `ip`? */
+export function listensOn(bindHost: string, ip: string): boolean {
+  if (!isWildcard(bindHost)) return bindHost === ip;
+  return canReach(bindHost, ip) && (isLoopback(ip) || localInterfaces().some(({ address }) => address === ip));
+}
+
+/** Peers cannot send to a wildcard, so advertise an interface instead: if possible, one on a seed's subnet. */
+export function advertisedHost(bindHost: string, seeds: readonly Endpoint[]): string {
+  if (!isWildcard(bindHost)) return bindHost;
+  const candidates = localInterfaces()
+    .filter(({ address }) => canReach(bindHost, address) && !address.startsWith('fe80:'))
+    .toSorted((a, b) => Number(a.internal) - Number(b.internal));
+  const nearSeed = candidates.find(({ cidr }) => cidr !== null && seeds.some(({ host }) => isInSubnet(host, cidr)));
+  return (nearSeed ?? candidates[0])?.address ?? LOOPBACK;
+}
+
+function isInSubnet(ip: string, cidr: string): boolean {
+  const [network = '', prefixLength] = cidr.split('/');
+  const subnet = new BlockList();
+  subnet.addSubnet(network, Number(prefixLength), isIPv4(network) ? 'ipv4' : 'ipv6');
+  return subnet.check(ip, isIPv4(ip) ? 'ipv4' : 'ipv6');
+}

@@ -1,0 +1,68 @@
+/**
+ * Keeps looking for members. Step 08 stops at the first seed that replies, so groups that formed separately would
+ * never meet. A ping is enough to connect them: its receiver syncs with any sender that it doesn't know.
+ */
+import { canReach, formatAddress, parseSeed, resolveSeeds, type Endpoint } from './address.ts';
+import type { Context } from './context.ts';
+import { random } from './options.ts';
+import type { Reaper } from './reaper.ts';
+import { statusPing } from './records.ts';
+import type { UdpSocket } from './socket.ts';
+
+const RETRY_ROUNDS = 5;
+
+export class Discovery {
+  readonly #context: Context;
+  readonly #socket: UdpSocket;
+  readonly #reaper: Reaper;
+  #resolved: readonly Endpoint[];
+  #isResolving = false;
+  #round = 0;
+
+  constructor(context: Context, socket: UdpSocket, reaper: Reaper, resolvedSeeds: readonly Endpoint[]) {
+    this.#context = context;
+    this.#socket = socket;
+    this.#reaper = reaper;
+    this.#resolved = resolvedSeeds;
+  }
+
+  /** The addresses of the seeds, apart from this member's own. */
+  seeds(): string[] {
+    const reachable = this.#resolved.filter(({ host }) => canReach(this.#socket.host, host)).map(formatAddress);
+    return [...new Set(reachable)].filter((address) => !this.#socket.isOwnAddress(address));
+  }
+
+  /** Call once per round. Tries every seed at first, and later one seed and one lost member at a time. */
+  tick(): void {
+    this.#round++;
+    if (this.#round === 1) {
+      for (const seed of this.#unconnected(this.seeds())) this.#ping(seed);
+    }
+    if (this.#round % RETRY_ROUNDS !== 0) return;
+    const seeds = this.#unconnected(this.seeds());
+    if (seeds.length > 0) this.#ping(seeds[(this.#round / RETRY_ROUNDS) % seeds.length]!);
+    const lost = this.#unconnected(this.#reaper.lostAddresses());
+    // Skew the choice toward recent losses, which are the most likely to return.
+    if (lost.length > 0) this.#ping(lost[Math.floor(random.next() ** 4 * lost.length)]!);
+    void this.#resolveAgain();
+  }
+
+  #unconnected(addresses: readonly string[]): string[] {
+    const { membership, transport } = this.#context;
+    const connected = new Set(membership.livePeers().flatMap((peer) => transport.addressesOf(peer)));
+    return addresses.filter((address) => !connected.has(address));
+  }
+
+  #ping(address: string): void {
+    this.#context.outbox.send(address, statusPing(this.#context.node.id));
+  }
+
+  /** A replaced seed often keeps its host name but gets a new IP address. */
+  async #resolveAgain(): Promise<void> {
+    if (this.#isResolving) return;
+    this.#isResolving = true;
+    const resolved = await resolveSeeds(this.#context.config.seeds.map(parseSeed));
+    if (resolved.length > 0) this.#resolved = resolved;
+    this.#isResolving = false;
+  }
+}

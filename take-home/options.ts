@@ -1,0 +1,63 @@
+/** The options of `join`, and the settings that the library gives to the steps. */
+import type { NodeId, NodeSetup, Random } from '../src/gossip/types.ts';
+
+export interface Options {
+  /** Unique in the cluster. A member keeps its name when it restarts. */
+  readonly name: string;
+  /** A random string that all members share. It encrypts and authenticates every datagram. */
+  readonly secret: string;
+  /** Where to look for members, as `host:port`. A member listens on the first one that is free on its own host. */
+  readonly seeds?: readonly string[];
+  /** The IP address or host name to listen on; `0.0.0.0` or `::` for all interfaces. Default: loopback. */
+  readonly host?: string;
+  /** The probe and gossip interval in milliseconds, the same for all members. Default: 1000. */
+  readonly round?: number;
+  /**
+   * How long a deletion is remembered, in milliseconds. A member that is unreachable for longer can bring the deleted
+   * key back. Default: 24 hours.
+   */
+  readonly tombstoneLifetime?: number;
+}
+
+export type Config = Options & Required<Omit<Options, 'host'>>;
+
+/** The steps assume that a round lasts this many milliseconds. Their timers are scaled to the `round` option. */
+export const STEP_ROUND = 1_000;
+/** A rumor cools after this many redundant pushes in a row. */
+export const REDUNDANT_PUSHES = 3;
+const DAY = 24 * 60 * 60 * 1_000;
+
+export const random: Random = {
+  next: () => Math.random(),
+  int: (below) => Math.floor(Math.random() * below),
+};
+
+/** Validates the options and fills in defaults. */
+export function configure(options: Options): Config {
+  const { name, secret, seeds = [], round = STEP_ROUND, tombstoneLifetime = DAY } = options;
+  if (!name || !secret) throw new TypeError('join needs a unique name and a shared secret');
+  if (!Array.isArray(seeds)) throw new TypeError("seeds must be an array, such as ['127.0.0.1:7001']");
+  for (const [option, value] of Object.entries({ round, tombstoneLifetime })) {
+    if (!(value > 0)) throw new RangeError(`${option} must be a positive number of milliseconds, but is ${value}`);
+  }
+  return { ...options, seeds, round, tombstoneLifetime };
+}
+
+export function nodeSetup(id: NodeId): NodeSetup {
+  return {
+    id,
+    members: [id],
+    random,
+    fanout: 2,
+    k: REDUNDANT_PUSHES,
+    decay: 'feedback-counter',
+    pingTimeout: 300,
+    proxies: 3,
+    probeOrder: 'round-robin',
+    suspicionTimeout: 4_500,
+    repairEvery: 5,
+    // These two belong to bonus tasks, so the library expires tombstones and paces deltas itself.
+    graceRounds: Infinity,
+    budget: Infinity,
+  };
+}

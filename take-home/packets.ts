@@ -1,0 +1,100 @@
+/**
+ * Encodes packets: the messages of the steps, plus three that the library adds. There are two formats:
+ *
+ * - Basic: one message of the steps, as JSON. Every member reads it, including the workshop's `cluster`.
+ * - Extended: a zero byte, then any number of packets as compressed lines of JSON.
+ *
+ * A member signals that it reads both by ending its basic messages with a tab, which JSON parsers ignore.
+ */
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import type { RepairMessage, Version } from '../steps/07-anti-entropy/anti-entropy.ts';
+import { decode, encode } from '../steps/08-cluster/cluster.ts';
+import { MAX_PAYLOAD_BYTES } from './datagram.ts';
+
+/** The sender's hashes for some ranges of its Merkle tree. */
+export type Hashes = { readonly type: 'hashes'; readonly hashes: Readonly<Record<string, number>> };
+/** A digest of one range. */
+export type RangeDigest = { readonly type: 'range'; readonly range: string; readonly versions: readonly Version[] };
+/** The sender knows a later life of the receiver. `isRunning` is true if that process still seems to be alive. */
+export type Superseded = { readonly type: 'superseded'; readonly life: number; readonly isRunning: boolean };
+export type Packet = RepairMessage | Hashes | RangeDigest | Superseded;
+
+export type Format = 'basic' | 'extended';
+
+const EXTENDED_MARKER = 0;
+const TAB = 9;
+const MAX_INFLATED_BYTES = 1024 * 1024;
+/** Common substrings, which let even a single ping compress. Changing them breaks the wire format. */
+const dictionary = Buffer.from(
+  [
+    '{"type":"range","range":"","versions":[{"type":"delta","wanted":[{"type":"push"',
+    '{"type":"feedback","key":"name/address/,"news":false}{"type":"hashes","hashes":{"":',
+    '{"type":"ack","seq":{"type":"ping","seq":,"origin":',
+    ',"updates":[{"key":"member/","value":"alive","version":1,"writer":',
+  ].join(''),
+);
+
+/** Encodes packets as payloads that fit one datagram where possible, so that each is useful if another is lost. */
+export function pack(packets: readonly Packet[], format: Format): Buffer[] {
+  if (format === 'basic' && packets.length > 1) return packets.flatMap((packet) => pack([packet], format));
+  const text = Buffer.from(packets.map((packet) => JSON.stringify(packet)).join('\n'));
+  const payload =
+    format === 'basic'
+      ? Buffer.concat([text, Buffer.of(TAB)])
+      : Buffer.concat([Buffer.of(EXTENDED_MARKER), deflateRawSync(text, { dictionary })]);
+  if (payload.length <= MAX_PAYLOAD_BYTES) return [payload];
+  const pieces = packets.length > 1 ? packets : split(packets[0]!);
+  return pieces.length > 1 ? halve(pieces).flatMap((half) => pack(half, format)) : [payload];
+}
+
+/** Splits a push or delta in two. A digest stays whole, because a missing key has a meaning there. */
+export function split(packet: Packet): Packet[] {
+  if (packet.type === 'push' && packet.updates.length > 1) {
+    return halve(packet.updates).map((updates) => ({ type: 'push', updates }));
+  }
+  if (packet.type === 'delta' && (packet.updates.length > 1 || packet.wanted.length > 1)) {
+    const wanted = halve(packet.wanted);
+    return halve(packet.updates).map((updates, index) => ({ type: 'delta', updates, wanted: wanted[index]! }));
+  }
+  return [packet];
+}
+
+function halve<T>(items: readonly T[]): T[][] {
+  const middle = Math.ceil(items.length / 2);
+  return [items.slice(0, middle), items.slice(middle)];
+}
+
+/** The best format that the sender of this payload can read. */
+export function senderFormat(payload: Uint8Array): Format {
+  return payload[0] === EXTENDED_MARKER || payload.at(-1) === TAB ? 'extended' : 'basic';
+}
+
+/** Drops malformed input, and never throws. */
+export function unpack(payload: Uint8Array): Packet[] {
+  if (payload[0] !== EXTENDED_MARKER) {
+    const message = decode(payload);
+    return message === undefined ? [] : [message];
+  }
+  try {
+    const text = inflateRawSync(payload.subarray(1), { dictionary, maxOutputLength: MAX_INFLATED_BYTES }).toString();
+    return text.split('\n').flatMap((line) => parsePacket(line) ?? []);
+  } catch {
+    return [];
+  }
+}
+
+function parsePacket(line: string): Packet | undefined {
+  const packet = JSON.parse(line) as Packet;
+  switch (packet.type) {
+    case 'hashes':
+      return Object.values(packet.hashes).every(Number.isSafeInteger) ? packet : undefined;
+    case 'range': {
+      const digest = decode(encode({ type: 'digest', versions: packet.versions }));
+      return typeof packet.range === 'string' && digest !== undefined ? packet : undefined;
+    }
+    case 'superseded':
+      return Number.isSafeInteger(packet.life) && typeof packet.isRunning === 'boolean' ? packet : undefined;
+    default:
+      return decode(Buffer.from(line));
+  }
+}

@@ -1,0 +1,53 @@
+/**
+ * Limits how much application data is hot at once. Step 04 pushes every hot rumor in every round, so thousands of
+ * writes would crowd out the probes. Updates over the budget are left to anti-entropy, which sends only differences.
+ */
+import type { NodeId, Update } from '../src/gossip/types.ts';
+import { REDUNDANT_PUSHES } from './options.ts';
+import { redundant, type StepNode } from './records.ts';
+
+/** In characters of JSON. */
+const BUDGET = 12_000;
+/** Feedback needs a sender, but step 04 counts it the same from any peer. */
+const ANY_PEER: NodeId = 0;
+
+export class RumorBudget {
+  readonly #node: StepNode;
+  readonly #costs = new Map<string, number>();
+  #spent = 0;
+
+  constructor(node: StepNode) {
+    this.#node = node;
+  }
+
+  /** Charges a newly stored update to the budget. If it doesn't fit, cools its rumor and returns false. */
+  admit(update: Update): boolean {
+    this.#release(update.key);
+    const cost = JSON.stringify(update).length;
+    if (this.#spent + cost > BUDGET) {
+      this.#cool(update);
+      return false;
+    }
+    this.#costs.set(update.key, cost);
+    this.#spent += cost;
+    return true;
+  }
+
+  /** Call once per round. */
+  tick(): void {
+    for (const key of this.#costs.keys()) {
+      if (!this.#node.isHot(key)) this.#release(key);
+    }
+  }
+
+  #release(key: string): void {
+    this.#spent -= this.#costs.get(key) ?? 0;
+    this.#costs.delete(key);
+  }
+
+  #cool(update: Update): void {
+    for (let count = 0; count < REDUNDANT_PUSHES; count++) {
+      this.#node.handle({ type: 'message', from: ANY_PEER, message: redundant(update) });
+    }
+  }
+}
