@@ -1,4 +1,4 @@
-/** Five members in one terminal, each a process. One of them is killed. What do the others believe? */
+/** Starts five members as separate processes, kills one, and shows the others detecting the crash. */
 import { fork } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { join } from './index.ts';
@@ -7,17 +7,17 @@ const NAMES = ['anna', 'ben', 'cleo', 'dan', 'eva'];
 const VICTIM = 'cleo';
 const [, program, name] = process.argv;
 
-await (name === undefined ? watch() : live(name));
+await (name === undefined ? runDemo() : runMember(name));
 
-/** A member joins, and tells its parent what it believes about the one that will be killed. */
-async function live(name: string): Promise<void> {
+/** Joins the cluster, and reports its view of the victim to the parent process. */
+async function runMember(name: string): Promise<void> {
   process.on('disconnect', () => process.exit());
   const gossip = await join({ name, secret: 'five friends', seeds: ['127.0.0.1:7101', '127.0.0.1:7102'] });
   gossip.on('member', () => process.send!(gossip.members().find((peer) => peer.name === VICTIM)?.state ?? ''));
 }
 
-/** Starts this file once for each name, and prints a line a second until all know. */
-async function watch(): Promise<void> {
+/** Forks this file once per member, and prints their views every second until all have detected the crash. */
+async function runDemo(): Promise<void> {
   const beliefs = new Map(NAMES.map((who) => [who, '']));
   const members = NAMES.map((who) => fork(program!, [who]).on('message', (state) => beliefs.set(who, state as string)));
   const print = (...cells: string[]) => console.log(cells.map((cell) => cell.padEnd(9)).join(''));

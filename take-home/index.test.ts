@@ -14,10 +14,10 @@ async function start(t: TestContext, name: string, seeds: string[] = []): Promis
   return member;
 }
 
-/** Gossip takes as long as it takes: wait until it is so, but not for ever. */
-async function until(isSo: () => boolean): Promise<void> {
-  for (let i = 0; i < 400 && !isSo(); i++) await sleep(50);
-  assert.ok(isSo(), 'timed out after 20 seconds');
+/** Polls until the condition holds, and fails after 20 seconds. */
+async function until(condition: () => boolean): Promise<void> {
+  for (let i = 0; i < 400 && !condition(); i++) await sleep(50);
+  assert.ok(condition(), 'timed out after 20 seconds');
 }
 
 const stateOf = (member: Gossip, name: string) => member.members().find((peer) => peer.name === name)?.state;
@@ -25,10 +25,10 @@ const stateOf = (member: Gossip, name: string) => member.members().find((peer) =
 await test('a value reaches every member, and the last writer wins', async (t) => {
   const anna = await start(t, 'anna');
   const [ben, cleo] = [await start(t, 'ben', [anna.address]), await start(t, 'cleo', [anna.address])];
-  ben.set('colour', 'red');
-  await until(() => anna.get('colour') === 'red' && cleo.get('colour') === 'red');
-  cleo.set('colour', 'blue');
-  await until(() => anna.get('colour') === 'blue' && ben.get('colour') === 'blue');
+  ben.set('color', 'red');
+  await until(() => anna.get('color') === 'red' && cleo.get('color') === 'red');
+  cleo.set('color', 'blue');
+  await until(() => anna.get('color') === 'blue' && ben.get('color') === 'blue');
 });
 
 await test('a killed member is reported as dead, and a graceful leave as left', async (t) => {

@@ -31,7 +31,7 @@ export class Outbox {
   }
 
   sendPaced(to: Destination, packet: Packet): void {
-    if (!this.hasBacklog(to)) {
+    if (!this.#backlogs.has(to)) {
       this.#backlogs.set(to, []);
       queueMicrotask(() => this.#sendBurst(to));
     }
@@ -39,7 +39,7 @@ export class Outbox {
   }
 
   hasBacklog(to: Destination): boolean {
-    return this.#backlogs.has(to);
+    return (this.#backlogs.get(to)?.length ?? 0) > 0;
   }
 
   close(): void {

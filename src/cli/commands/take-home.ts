@@ -23,32 +23,18 @@ const TRIALS = 50;
 export const takeHome: Command = {
   name: 'take-home',
   summary: 'Export your steps as a standalone repository: a gossip library with a demo cluster.',
-  usage: '<folder>',
-  flags: {},
-  examples: ['node rumor take-home ../my-gossip'],
-  async run({ positionals: [named, ...more] }) {
+  usage: '<folder> [flags]',
+  flags: { code: { type: 'string', value: 'FOLDER', help: 'code to export: steps (yours, the default) or solutions' } },
+  examples: ['node rumor take-home ../my-gossip', 'node rumor take-home ../my-gossip --code solutions'],
+  async run(args) {
+    const [named, ...more] = args.positionals;
     if (named === undefined || more.length > 0) {
       throw new UsageError('take-home needs one new folder: node rumor take-home ../my-gossip');
     }
     const folder = resolve(named);
     refusePlace(ROOT, folder);
-    for (const step of STEPS) refuseMisnamed(ROOT, step);
-    // Otherwise the reference would quietly take the place of work that may be finished.
-    const unreadable = firstUnreadable(join(ROOT, 'steps'), STEPS.at(-1)!);
-    if (unreadable !== undefined) throw new UsageError(`steps/${unreadable}`);
-    const own = new Set<number>();
-    const files = lookAt(ROOT, 'steps');
-    for await (const { step, status, far } of lookThrough(ROOT, 'steps', files, graderOf('steps'))) {
-      const isOwn = files[step.number - 1]!.file === 'own';
-      const isDone = status === 'done' || (isOwn && (await passesOnReference(ROOT, step, own, graderOf)));
-      if (isDone) own.add(step.number);
-      process.stdout.write(`${rowOf(step, isDone ? 'done' : `${far}: using the reference solution`)}\n`);
-    }
-    if (own.size === 0) throw new UsageError('none of your own steps passes yet: run npm start to continue');
-    if (own.size < STEPS.length && !hasSolutions(ROOT)) {
-      throw new UsageError('finish all steps first: this copy of the workshop has no solutions to fill in the rest');
-    }
-    process.stdout.write('\nRecording a run and measuring your code …\n');
+    const own = await stepsToKeep(args.text('code') ?? 'steps');
+    process.stdout.write('\nRecording a run and measuring the code …\n');
     // A signal alone would end us without the clean-up, and leave half a repository.
     for (const signal of ENDINGS) process.once(signal, () => process.exit(exitCodeOf(signal)));
     const wanted = { root: ROOT, folder, own, trials: TRIALS, onBusy: tellBusy, onSlow: tellSlow };
@@ -72,6 +58,35 @@ export const takeHome: Command = {
     return 0;
   },
 };
+
+/** The numbers of the steps to export as the learner wrote them. The solutions fill in the rest. */
+async function stepsToKeep(code: string): Promise<ReadonlySet<number>> {
+  const named = relative(ROOT, resolve(ROOT, code));
+  if (named === 'steps') return passingSteps();
+  if (named !== 'solutions') throw new UsageError(`--code ${code}: expected steps or solutions`);
+  if (!hasSolutions(ROOT)) throw new UsageError('--code solutions: this copy of the workshop has no solutions');
+  return new Set();
+}
+
+async function passingSteps(): Promise<ReadonlySet<number>> {
+  for (const step of STEPS) refuseMisnamed(ROOT, step);
+  // Otherwise the reference would quietly take the place of work that may be finished.
+  const unreadable = firstUnreadable(join(ROOT, 'steps'), STEPS.at(-1)!);
+  if (unreadable !== undefined) throw new UsageError(`steps/${unreadable}`);
+  const own = new Set<number>();
+  const files = lookAt(ROOT, 'steps');
+  for await (const { step, status, far } of lookThrough(ROOT, 'steps', files, graderOf('steps'))) {
+    const isOwn = files[step.number - 1]!.file === 'own';
+    const isDone = status === 'done' || (isOwn && (await passesOnReference(ROOT, step, own, graderOf)));
+    if (isDone) own.add(step.number);
+    process.stdout.write(`${rowOf(step, isDone ? 'done' : `${far}: using the reference solution`)}\n`);
+  }
+  if (own.size === 0) throw new UsageError('none of your own steps passes yet: run npm start to continue');
+  if (own.size < STEPS.length && !hasSolutions(ROOT)) {
+    throw new UsageError('finish all steps first: this copy of the workshop has no solutions to fill in the rest');
+  }
+  return own;
+}
 
 function tellSlow(time: string): void {
   process.stderr.write(`Time remaining: ${time}. Press Ctrl-C to stop. The bonus task in step 01 speeds this up.\n`);

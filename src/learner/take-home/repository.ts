@@ -47,7 +47,7 @@ const GIVEN = 'take-home';
 /** The name of the new repository in those files. */
 const MODEL = 'my-gossip';
 /** npm packs no files with these names, so they are no files here. */
-const HIDDEN = { '.gitignore': 'node_modules/\ndist/\n', '.npmrc': 'update-notifier=false\n' };
+const HIDDEN = { '.gitignore': 'node_modules/\ndist/\n.env\n', '.npmrc': 'update-notifier=false\n' };
 
 class PlaceError extends Refusal {}
 class TornError extends Refusal {}
@@ -133,8 +133,11 @@ function packageName(folder: string): string {
   );
 }
 
-/** A sentence about the steps that come from the reference. */
+/** Says who wrote the steps. */
 function whose(own: ReadonlySet<number>): string {
+  if (own.size === 0) return 'The protocol in `steps/` is the reference solution of the *Rumor Has It* workshop. ';
+  const claim = 'I wrote the protocol in `steps/` during the *Rumor Has It* workshop. ';
   const others = STEPS.filter(({ number }) => !own.has(number)).map(({ folder }) => `\`${folder}\``);
-  return others.length === 0 ? '' : `The code in ${new Intl.ListFormat('en').format(others)} comes from the workshop. `;
+  if (others.length === 0) return claim;
+  return `${claim}The code in ${new Intl.ListFormat('en').format(others)} comes from the workshop. `;
 }

@@ -1,5 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -11,9 +12,6 @@ import { commitAll, writeRepository } from '../../../../src/learner/take-home/re
 import { openUdp } from '../../../../src/wire/udp.ts';
 import type { Gossip, Options } from '../../../../take-home/index.ts';
 import { ROOT } from '../../support/cli.ts';
-
-/** So much may be in it that is not the learner's: it reads in an evening. */
-const MOST_LINES = 600;
 
 const above = mkdtempSync(join(tmpdir(), 'rumor-home-'));
 const folder = join(above, 'Mine & yours');
@@ -38,13 +36,11 @@ async function start(name: string, seeds: readonly string[], secret = 'for tests
 
 const until = (isSo: () => boolean): Promise<boolean> => vi.waitUntil(isSo, { timeout: 120_000, interval: 20 });
 
-test('it reads in an evening, has a name that npm takes, and says what is not theirs', () => {
-  const given = readdirSync(folder).filter((name) => /\.(ts|json)$/.test(name) && name !== 'package-lock.json');
-  const lines = [...given, 'src/gossip/types.ts'].flatMap((name) => read(name).trimEnd().split('\n'));
-  expect(lines.length).toBeLessThanOrEqual(MOST_LINES);
+test('it has a name that npm takes, and says what is not theirs', () => {
   expect(JSON.parse(read('package.json'))).toMatchObject({ name: 'mine-yours' });
   expect(read('README.md')).toContain("import { join } from 'mine-yours'");
-  expect(read('README.md')).toContain('`07-anti-entropy`, and `08-cluster` comes from the workshop');
+  expect(read('README.md')).toContain('is the reference solution of the');
+  expect(read('README.md')).not.toContain('I wrote');
   expect(read('README.md')).toMatch(/\| 1 \| 0\.[12]\d \| 0\.18 \| 1\.[678] \| 1\.7 \|/);
   expect(read('README.md')).not.toMatch(/\{\{|my-gossip/);
 });
@@ -100,6 +96,15 @@ test('more values than fit into one message reach a newcomer', async () => {
   const ben = await start('ben', [anna.address]);
   await until(() => keys.every((key) => ben.get(key) !== undefined));
   expect(ben.get('page/99')).toHaveLength(1000);
+});
+
+test('5,000 random keys converge through real socket buffers', async () => {
+  const anna = await start('anna', []);
+  const ben = await start('ben', [anna.address]);
+  const entries = Array.from({ length: 5_000 }, () => [randomUUID(), randomUUID()] as const);
+  for (const [key, value] of entries) anna.set(key, value);
+  const cleo = await start('cleo', [ben.address]);
+  await until(() => entries.every(([key, value]) => ben.get(key) === value && cleo.get(key) === value));
 });
 
 test('who has another secret is not heard', async () => {

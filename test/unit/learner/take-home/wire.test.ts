@@ -3,14 +3,22 @@ import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { SeededRandom } from '../../../../src/host/node/random.ts';
 import { decodeEnvelope, encodeEnvelope } from '../../../../src/wire/envelope.ts';
 import { sealWith } from '../../../../src/wire/encryption.ts';
-import { machineClock } from '../../../../src/wire/transport.ts';
+import { machineClock, MOST_BYTES } from '../../../../src/wire/transport.ts';
 import { openUdp } from '../../../../src/wire/udp.ts';
-import { openWorld } from '../../../../src/wire/world.ts';
-import { ANYBODY, sealWith as sealAtHome } from '../../../../take-home/datagram.ts';
-import { openWire } from '../../../../take-home/transport.ts';
+import { MOST_PARTS } from '../../../../src/wire/fragments.ts';
+import { openWorld, ROOM } from '../../../../src/wire/world.ts';
+import {
+  ANYBODY,
+  MAX_DATAGRAM_BYTES,
+  MAX_PAYLOAD_BYTES,
+  sealWith as sealAtHome,
+} from '../../../../take-home/datagram.ts';
+import { MAX_FRAGMENTS } from '../../../../take-home/fragments.ts';
+import { UdpSocket } from '../../../../take-home/socket.ts';
+import { Transport } from '../../../../take-home/transport.ts';
 
 /*
- * What people take home has a transport of its own, a fifth as long as src/wire. They speak the same.
+ * What people take home has a transport of its own, with the same wire format as src/wire.
  */
 
 const [SECRET, LABEL] = ['any words', 'rumor has it'];
@@ -33,6 +41,10 @@ test('both read a datagram of version 1', () => {
   expect(sealAtHome(SECRET).open(datagram)).toEqual({ ...HELLO, to: ANYBODY, bytes: Buffer.from(HELLO.bytes) });
 });
 
+test('both have the same size limits', () => {
+  expect([MAX_DATAGRAM_BYTES, MAX_PAYLOAD_BYTES, MAX_FRAGMENTS]).toEqual([MOST_BYTES, ROOM, MOST_PARTS]);
+});
+
 test('each reads what the other one seals', () => {
   const [here, there] = [sealWith(SECRET, LABEL), sealAtHome(SECRET)];
   const home = { ...HELLO, to: 9, bytes: Buffer.from(HELLO.bytes) };
@@ -53,7 +65,15 @@ test('what is no datagram of ours is not read', () => {
 
 /** A member with the transport that people take home. */
 async function atHome(id: number, { secret = SECRET, life = 1 } = {}) {
-  const wire = await openWire({ id, secret, host: '127.0.0.1', ports: [0], life });
+  const socket = await UdpSocket.open('127.0.0.1', []);
+  const transport = new Transport(socket, id, secret, life);
+  const wire = {
+    address: `127.0.0.1:${socket.port}`,
+    send: transport.send.bind(transport),
+    stated: transport.addRoute.bind(transport),
+    listen: (listener: Transport['onMessage']) => void (transport.onMessage = listener),
+    close: () => socket.close(),
+  };
   onTestFinished(() => wire.close());
   return { ...wire, heard: heardBy(wire) };
 }

@@ -1,0 +1,39 @@
+/** Loads the take-home library on any folder of steps, with replacements for the modules and globals that it uses. */
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { compileFunction } from 'node:vm';
+import { build, type Plugin } from 'esbuild';
+import { ROOT } from '../../../platform/fs/root.ts';
+import type * as TakeHome from '../../../../take-home/index.ts';
+
+export type Library = typeof TakeHome;
+type Replacements = Readonly<Record<string, unknown>>;
+
+export async function bundleLibrary(code: string): Promise<string> {
+  const steps: Plugin = {
+    name: 'steps',
+    setup(bundler) {
+      bundler.onResolve({ filter: /^\.\.\/steps\// }, ({ path }) => ({
+        path: join(code, path.replace('../steps/', '')),
+      }));
+    },
+  };
+  const { outputFiles } = await build({
+    entryPoints: [join(ROOT, 'take-home', 'index.ts')],
+    bundle: true,
+    write: false,
+    format: 'cjs',
+    platform: 'node',
+    logLevel: 'silent',
+    plugins: [steps],
+  });
+  return outputFiles[0]!.text;
+}
+
+export function loadLibrary(bundle: string, modules: Replacements, globals: Replacements = {}): Library {
+  const realRequire = createRequire(import.meta.url);
+  const module = { exports: {} };
+  const scope = { ...globals, module, require: (name: string): unknown => modules[name] ?? realRequire(name) };
+  compileFunction(bundle, Object.keys(scope))(...Object.values(scope));
+  return module.exports as Library;
+}
