@@ -6,6 +6,8 @@ import { measureAllFrames, renderFrames } from '../../authoring/bench/frames.ts'
 import { besiege, renderSiege } from '../../authoring/bench/fuzz-datagrams.ts';
 import { measureLoop, renderLoop } from '../../authoring/bench/watch-latency.ts';
 import { feedAll, renderFeast } from '../../authoring/bench/fuzz-parsers.ts';
+import { compareWithSerf, renderComparison, SERF_SIZES } from '../../authoring/bench/serf/compare.ts';
+import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
@@ -47,6 +49,16 @@ const SECTIONS: Readonly<Record<string, Section>> = {
     write(renderFeast(feast));
     return feast;
   },
+  async serf(args, code, write) {
+    const sizes = args.wholeNumbers('nodes', SERF_SIZES.min, SERF_SIZES.max);
+    const comparison = await compareWithSerf(code, sizes.length === 0 ? SERF_SIZES.usual : sizes, () => {
+      // The agents are stopped on exit, which a signal alone would skip.
+      for (const signal of ENDINGS) process.once(signal, () => process.exit(exitCodeOf(signal)));
+      write('Measuring the take-home library and Serf. This takes about three minutes.\n\n');
+    });
+    write(renderComparison(comparison));
+    return comparison;
+  },
 };
 
 const SIZES_IN_OVERVIEW = [1_000, 10_000, 100_000];
@@ -63,7 +75,7 @@ export const bench: Command = {
   usage: `${NAMES.map((name) => `[${name}]`).join(' ')} [flags]`,
   flags: {
     code: { ...codeFlag, help: 'code to run: solutions (the default), steps, or a folder with the same layout' },
-    nodes: { type: 'string', multiple: true, value: 'N', help: 'sim: measure only this cluster size (repeatable)' },
+    nodes: { type: 'string', multiple: true, value: 'N', help: 'sim and serf: measure only this cluster size (repeatable)' },
     step: { type: 'string', value: 'N', help: 'loop: the step to save in watch mode (default 1)' },
     saves: { type: 'string', value: 'N', help: `loop: saves per case (default ${SAVES}, or ${SAVES_IN_OVERVIEW} if no section is named)` },
     datagrams: { type: 'string', value: 'N', help: `wire: number of datagrams (default ${DATAGRAMS})` },
@@ -71,7 +83,7 @@ export const bench: Command = {
     seed: { type: 'string', value: 'N', help: 'wire and readers: random seed for fuzzing (default 1)' },
     json: { type: 'boolean', help: 'print one JSON object, keyed by section, instead of tables' },
   },
-  examples: ['node rumor bench', 'node rumor bench frames', 'node rumor bench loop --step 2', 'node rumor bench loop --json', 'node rumor bench wire --datagrams 1000000', 'node rumor bench readers --seconds 3600', 'node rumor bench sim --nodes 1000 --nodes 100000 --code steps'],
+  examples: ['node rumor bench', 'node rumor bench frames', 'node rumor bench serf', 'node rumor bench loop --step 2', 'node rumor bench loop --json', 'node rumor bench wire --datagrams 1000000', 'node rumor bench readers --seconds 3600', 'node rumor bench sim --nodes 1000 --nodes 100000 --code steps'],
   async run(args) {
     const code = codeFolder(args.text('code') ?? 'solutions', STEPS[0]!);
     const sections = sectionsOf(args.positionals);
@@ -92,9 +104,9 @@ export const bench: Command = {
   },
 };
 
-/** What to measure: everything, unless some sections are named. */
+/** What to measure: everything that needs no other program, unless some sections are named. */
 function sectionsOf(named: readonly string[]): readonly string[] {
   const unknown = named.find((section) => !NAMES.includes(section));
-  if (unknown !== undefined) throw new UsageError(`bench ${unknown}: expected ${NAMES.join(', ')}, or no argument to run them all`);
-  return named.length === 0 ? NAMES : NAMES.filter((name) => named.includes(name));
+  if (unknown !== undefined) throw new UsageError(`bench ${unknown}: expected ${NAMES.join(', ')}, or no argument to run all but serf`);
+  return named.length === 0 ? NAMES.filter((name) => name !== 'serf') : NAMES.filter((name) => named.includes(name));
 }

@@ -1,0 +1,166 @@
+/** Puts the take-home library and Serf through the same scenario, at the same time, on loopback sockets. */
+import { spawnSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { UsageError } from '../../../terminal/usage.ts';
+import { LibraryCluster } from './library-cluster.ts';
+import { bundleLibrary } from './load-library.ts';
+import { SerfCluster } from './serf-cluster.ts';
+import type { Subject } from './subject.ts';
+
+export const SERF_SIZES = { usual: [8, 32], min: 4, max: 64 } as const;
+
+/** The length of each phase, in seconds. The idle phase spans one of Serf's push/pull intervals. */
+const PHASES = { join: 20, settle: 10, idle: 30, partition: 20, heal: 45, crash: 20 };
+const CRASHES = 3;
+const KEYS = 500;
+
+/** Null means that the cluster did not reach the expected state in time. */
+interface Figures {
+  readonly joinSeconds: number | null;
+  readonly joinDatagrams: number;
+  readonly joinBytes: number;
+  readonly idleBytesPerSecond: number;
+  readonly idleBytesPerSecondWithKeys?: number | null;
+  readonly falseDeaths: number | null;
+  readonly crashSeconds: number | null;
+}
+
+export interface Comparison {
+  readonly serfVersion: string;
+  readonly clusters: readonly { readonly members: number; readonly library: Figures; readonly serf: Figures }[];
+}
+
+export async function compareWithSerf(
+  code: string,
+  sizes: readonly number[],
+  onStart: () => void,
+): Promise<Comparison> {
+  const { status, stdout } = spawnSync('serf', ['version'], { encoding: 'utf8' });
+  if (status !== 0) {
+    throw new UsageError('bench serf needs HashiCorp Serf on the PATH; on Debian or Ubuntu, run: apt install serf');
+  }
+  const bundle = await bundleLibrary(code);
+  onStart();
+  const clusters = sizes.map(async (members, index) => {
+    // Joining is the only phase that needs much CPU, so the clusters start a few seconds apart.
+    const offset = index / sizes.length;
+    const [library, serf, idleBytesPerSecondWithKeys] = await Promise.all([
+      run(new LibraryCluster(members, bundle), 10 * offset, measure),
+      run(new SerfCluster(members), 10 + 10 * offset, measure),
+      run(new LibraryCluster(members, bundle), 25 + 10 * offset, measureWithKeys),
+    ]);
+    return { members, library: { ...library, idleBytesPerSecondWithKeys }, serf };
+  });
+  return { serfVersion: stdout.split('\n')[0]!.trim(), clusters: await Promise.all(clusters) };
+}
+
+async function run<S extends Subject, T>(subject: S, delay: number, scenario: (subject: S) => Promise<T>): Promise<T> {
+  await wait(delay);
+  try {
+    return await scenario(subject);
+  } finally {
+    await subject.stop();
+  }
+}
+
+async function measure(subject: Subject): Promise<Figures> {
+  const joined = secondsUntil(() => isComplete(subject), PHASES.join);
+  await Promise.all([subject.start(), wait(PHASES.join)]);
+  return {
+    joinSeconds: await joined,
+    joinDatagrams: subject.datagrams / subject.size,
+    joinBytes: subject.bytes / subject.size,
+    idleBytesPerSecond: await measureIdle(subject),
+    falseDeaths: await countFalseDeaths(subject),
+    crashSeconds: await measureCrashes(subject),
+  };
+}
+
+async function measureWithKeys(cluster: LibraryCluster): Promise<number | null> {
+  await cluster.start();
+  const keys = Array.from({ length: KEYS }, () => randomUUID());
+  for (const key of keys) cluster.members[0]!.set(key, randomUUID());
+  const hasConverged = (): boolean => cluster.members.every((member) => keys.every((key) => member.get(key)));
+  if ((await secondsUntil(hasConverged, PHASES.heal)) === null) return null;
+  await wait(PHASES.settle);
+  return measureIdle(cluster);
+}
+
+async function measureIdle(subject: Subject): Promise<number> {
+  await wait(PHASES.settle);
+  const before = subject.bytes;
+  await wait(PHASES.idle);
+  return (subject.bytes - before) / PHASES.idle / subject.size;
+}
+
+async function countFalseDeaths(subject: Subject): Promise<number | null> {
+  const returner = subject.size - 1;
+  subject.deaths.length = 0;
+  subject.isolated = returner;
+  await wait(PHASES.partition);
+  subject.isolated = undefined;
+  if ((await secondsUntil(() => isComplete(subject), PHASES.heal)) === null) return null;
+  await wait(PHASES.settle);
+  const mistakes = subject.deaths.filter(({ observer, member }) => observer !== returner && member !== returner);
+  return new Set(mistakes.map(({ member }) => member)).size;
+}
+
+/** The median time until every survivor has declared a crashed member dead. */
+async function measureCrashes(subject: Subject): Promise<number | null> {
+  const times: number[] = [];
+  for (let victim = 0; victim < CRASHES; victim++) {
+    const survivors = subject.views.slice(victim + 1);
+    subject.crash(victim);
+    times.push((await secondsUntil(() => survivors.every((view) => !view.has(victim)), PHASES.crash)) ?? Infinity);
+  }
+  const median = times.sort((a, b) => a - b)[Math.floor(CRASHES / 2)]!;
+  return Number.isFinite(median) ? median : null;
+}
+
+function isComplete({ views, size }: Subject): boolean {
+  return views.every((view) => view.size === size);
+}
+
+function wait(seconds: number): Promise<void> {
+  return sleep(seconds * 1_000);
+}
+
+async function secondsUntil(condition: () => boolean, limit: number): Promise<number | null> {
+  const start = performance.now();
+  const elapsed = (): number => (performance.now() - start) / 1_000;
+  while (!condition()) {
+    if (elapsed() > limit) return null;
+    await wait(0.05);
+  }
+  return elapsed();
+}
+
+const ROWS: readonly (readonly [label: string, figure: keyof Figures, decimals: number])[] = [
+  ['Seconds until all have joined', 'joinSeconds', 1],
+  [`Datagrams in the first ${PHASES.join} s`, 'joinDatagrams', 0],
+  [`Bytes in the first ${PHASES.join} s`, 'joinBytes', 0],
+  ['Idle bytes/s', 'idleBytesPerSecond', 0],
+  [`Idle bytes/s with ${KEYS} keys`, 'idleBytesPerSecondWithKeys', 0],
+  ['False deaths after one returns', 'falseDeaths', 0],
+  ['Seconds until all detect a crash', 'crashSeconds', 1],
+];
+
+export function renderComparison({ serfVersion, clusters }: Comparison): string {
+  const line = (label: string, cells: string[]): string =>
+    label.padEnd(32) + cells.map((cell) => cell.padStart(12)).join('');
+  const headings = clusters.flatMap(({ members }) => [`library ${members}`, `Serf ${members}`]);
+  const columns = clusters.flatMap(({ library, serf }) => [library, serf]);
+  const rows = ROWS.map(([label, figure, decimals]) => {
+    const cells = columns.map(({ [figure]: value }) =>
+      value === null ? 'timed out' : (value?.toFixed(decimals) ?? 'n/a'),
+    );
+    return line(label, cells);
+  });
+  return `${[line('Members', headings), ...rows].join('\n')}
+
+${serfVersion}, LAN profile. Both encrypt, and probe once per second.
+Traffic is per member. Bytes include IP and UDP headers, and Serf's TCP payload.
+The library's members share one process. Crash detection is a median of ${CRASHES}.
+`;
+}

@@ -1,0 +1,53 @@
+import { randomUUID } from 'node:crypto';
+import { createSocket, type Socket, type SocketOptions } from 'node:dgram';
+import { loadLibrary, type Library } from './load-library.ts';
+import { Subject } from './subject.ts';
+
+/** Members of the take-home library in this process, each on its own loopback socket. */
+export class LibraryCluster extends Subject {
+  readonly members: Awaited<ReturnType<Library['join']>>[] = [];
+  readonly #library: Library;
+  readonly #secret = randomUUID();
+  readonly #ports: number[] = [];
+  readonly #crashed = new Set<number>();
+
+  constructor(size: number, bundle: string) {
+    super(size);
+    const dgram = { createSocket: (options: SocketOptions): Socket => this.#meter(createSocket(options)) };
+    this.#library = loadLibrary(bundle, { 'node:dgram': dgram });
+  }
+
+  async start(): Promise<void> {
+    await this.#join(0, []);
+    const seeds = [this.members[0]!.address];
+    await Promise.all(Array.from({ length: this.size - 1 }, (_, index) => this.#join(index + 1, seeds)));
+  }
+
+  crash(member: number): void {
+    this.#crashed.add(member);
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.members.map((member) => member.leave()));
+  }
+
+  async #join(index: number, seeds: readonly string[]): Promise<void> {
+    const member = await this.#library.join({ name: String(index), secret: this.#secret, seeds });
+    this.members[index] = member;
+    this.#ports[index] = Number(member.address.split(':')[1]);
+    member.on('member', ({ name, state }) => {
+      // Until its name arrives, a member is listed by its numeric ID.
+      if (Number(name) < this.size) this.observe(index, Number(name), state === 'dead');
+    });
+  }
+
+  #meter(socket: Socket): Socket {
+    const realSend = socket.send.bind(socket);
+    const send = (datagram: Uint8Array, port: number, host: string, onSent: () => void): void => {
+      const from = this.#ports.indexOf(socket.address().port);
+      if (this.#crashed.has(from)) return;
+      if (this.transmit(from, this.#ports.indexOf(port), datagram.length)) realSend(datagram, port, host, onSent);
+    };
+    return Object.assign(socket, { send });
+  }
+}
