@@ -3,6 +3,9 @@ import { Observer } from '../host/node/observer.ts';
 import { SeededRandom } from '../host/node/random.ts';
 import type { TraceEvent } from '../host/node/trace.ts';
 import type { NodeKnobs } from '../sim/knobs.ts';
+import { withBatchedReplies } from '../wire/batched-replies.ts';
+import { DoubtingNode } from '../wire/doubting-node.ts';
+import { LocalHealth } from '../wire/local-health.ts';
 import type { Unfit } from '../wire/guard.ts';
 import { GuardedNode } from '../wire/guarded-node.ts';
 import type { Seal } from '../wire/encryption.ts';
@@ -10,6 +13,7 @@ import type { Clock, Transport } from '../wire/transport.ts';
 import { WatchedNode } from '../wire/watched-node.ts';
 import { openWorld, ROOM, type Dropped, type WiredWorld } from '../wire/world.ts';
 import type { ClusterCode } from './code.ts';
+import { recordsForStaleJoiner, withAddressReclaim } from './restart.ts';
 
 const ADDRESS = /^address\/(\d+)$/;
 const [NODE_STREAM, WORLD_STREAM] = [1, 2];
@@ -30,7 +34,11 @@ export interface Parts {
 
 /** Puts the node of step 08, which is not run yet, and its world together. What it hears of addresses, the world hears. */
 export function assemble({ id, code, knobs, transport, clock, seal, life, seed, listener, onDropped = () => {} }: Parts): { readonly node: StoringNode; readonly world: WiredWorld } {
-  const world = openWorld({ id, transport, clock, seal, random: new SeededRandom(seed, WORLD_STREAM), life, onDropped });
+  const health = new LocalHealth(clock);
+  const onStaleJoin = (joiner: NodeId, address: string): void => {
+    world.send(address, code.encode({ type: 'push', updates: recordsForStaleJoiner(node, joiner) }));
+  };
+  const world = openWorld({ id, transport, clock: health, seal, random: new SeededRandom(seed, WORLD_STREAM), life, onDropped, onStaleJoin });
   const observer = new Observer(
     1,
     (event) => {
@@ -41,7 +49,7 @@ export function assemble({ id, code, knobs, transport, clock, seal, life, seed, 
   );
   const bare = code.createNode({ ...knobs, id, members: [id], random: new SeededRandom(seed, NODE_STREAM) }) as StoringNode;
   const node = new GuardedNode(new WatchedNode(bare, observer), { sizeOf: (message) => code.encode(message).length, room: ROOM, onUnfit: onDropped });
-  return { node, world };
+  return { node: new DoubtingNode(node, () => health.isDegraded()), world: withBatchedReplies(withAddressReclaim(world, node)) };
 }
 
 /** The update by which a node states where it can be reached. */
@@ -59,10 +67,25 @@ export function hasLeft(address: Update | undefined): boolean {
 
 /** Tells everybody of whom `node` has heard that it leaves. */
 export function sayGoodbye(node: StoringNode, world: WiredWorld, encode: ClusterCode['encode'], life: number): void {
-  const bytes = encode({ type: 'push', updates: [statedAddresses(node.id, NOWHERE, life + 1)] });
+  handOffWrites(node, world, encode);
+  const version = Math.max(life, node.read(`address/${node.id}`)?.version ?? 0) + 1;
+  const bytes = encode({ type: 'push', updates: [statedAddresses(node.id, NOWHERE, version)] });
   for (const { key } of node.readAll()) {
     const id = ADDRESS.exec(key)?.[1];
     if (id !== undefined && Number(id) !== node.id) world.send(Number(id), bytes);
+  }
+}
+
+const HANDOFF_PEERS = 3;
+
+/** A write made just before leaving has not been gossiped yet, so push it to a few live peers. */
+function handOffWrites(node: StoringNode, world: WiredWorld, encode: ClusterCode['encode']): void {
+  const known = node.readAll();
+  const writes = known.filter(({ key, writer }) => writer === node.id && !/^(member|address)\//.test(key) && node.isHot(key));
+  const peers = known.filter((update) => ADDRESS.test(update.key) && !hasLeft(update)).map(({ writer }) => writer);
+  const live = peers.filter((peer) => peer !== node.id && !node.beliefs?.has(peer));
+  for (const peer of live.slice(0, HANDOFF_PEERS)) {
+    for (const update of writes) world.send(peer, encode({ type: 'push', updates: [update] }));
   }
 }
 

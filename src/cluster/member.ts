@@ -15,6 +15,7 @@ import { openUdp, SocketError } from '../wire/udp.ts';
 import type { WiredWorld } from '../wire/world.ts';
 import { assemble, sayGoodbye, statedAddresses } from './assemble.ts';
 import { loadClusterCode, type ClusterCode } from './code.ts';
+import { retrySeeds } from './seed-retry.ts';
 import { lookOn } from './watchdog.ts';
 import type { Birth, Dropping, Order, Said } from './ipc-messages.ts';
 import { classifyTodo } from '../host/failure/failure.ts';
@@ -31,7 +32,7 @@ interface Life {
   readonly node: StoringNode;
   readonly world: WiredWorld;
   readonly network: FaultyTransport;
-  readonly member: ReturnType<ClusterCode['run']>;
+  join(seeds: readonly string[]): void;
   move(addresses: readonly string[]): void;
   leave(): void;
 }
@@ -68,14 +69,18 @@ async function live(birth: Birth): Promise<void> {
   node.write(statedAddresses(id, writeAddresses(addresses), version));
   const move = (now: readonly string[]): void => {
     world.addresses.moved(addresses.map(hostOf), hostOf(now[0]!));
-    [addresses, version] = [now, Math.max(Date.now(), version + 1)];
+    [addresses, version] = [now, Math.max(Date.now(), (node.read(`address/${id}`)?.version ?? version) + 1)];
     node.write(statedAddresses(id, writeAddresses(addresses), version));
   };
   const leave = (): void => {
     sayGoodbye(node, world, code.encode, version);
     member.leave();
   };
-  life = { node, world, network, member, move, leave };
+  const join = (seeds: readonly string[]): void => {
+    member.join(seeds);
+    retrySeeds(node, inProtocolTime(world, birth.round), code.encode, seeds);
+  };
+  life = { node, world, network, join, move, leave };
   setInterval(report, REPORT_EVERY);
   say({ type: 'open', addresses });
 }
@@ -99,10 +104,10 @@ function report(): void {
 function obey(order: Order): void {
   if (order.do === 'live') return void live(order.birth).catch(die);
   if (life === undefined) return;
-  const { node, world, network, member, move, leave } = life;
+  const { node, world, network, join, move, leave } = life;
   switch (order.do) {
     case 'join':
-      return member.join(order.seeds);
+      return join(order.seeds);
     case 'write':
       return node.write(order.update);
     case 'suffer':

@@ -58,6 +58,11 @@ export class AddressBook {
     }
   }
 
+  /** Has a later life of this node been heard from? */
+  isSuperseded({ from, life }: Pick<Envelope, 'from' | 'life'>): boolean {
+    return life < (this.#entries.get(from)?.youngest?.life ?? 0);
+  }
+
   /** All addresses to try; none where nobody has told. */
   find(id: NodeId): readonly Address[] {
     const { heard, places = [], isNews = false } = this.#entries.get(id) ?? {};

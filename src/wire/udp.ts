@@ -14,6 +14,8 @@ export interface UdpOptions {
 
 /** In milliseconds. */
 const TRY_AGAIN = 500;
+/** Holds the burst that a seed receives when a whole class joins at once. */
+const RECEIVE_BUFFER_BYTES = 2 * 1024 * 1024;
 
 /** Why a socket could not be opened, in a sentence. */
 export class SocketError extends Error {
@@ -50,6 +52,11 @@ export async function openUdp({ host, port, create = createSocket }: UdpOptions)
       opened.close();
       throw error;
     });
+    try {
+      opened.setRecvBufferSize(RECEIVE_BUFFER_BYTES);
+    } catch {
+      // Some systems refuse. The default size only loses more of a burst.
+    }
     opened.removeAllListeners('error');
     opened.once('error', () => void reopen());
     opened.on('message', (datagram: Buffer, from: RemoteInfo) => {

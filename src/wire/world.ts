@@ -33,12 +33,16 @@ export interface WorldSetup {
   readonly life: number;
   /** Called when a reason to drop is met for the first time. */
   readonly onDropped?: (why: Dropped, from: Address) => void;
+  /** Called when a node tries to join although a later life of it is known. */
+  readonly onStaleJoin?: (id: NodeId, from: Address) => void;
 }
 
 /** A world on a network. */
 export interface WiredWorld extends World {
   readonly traffic: Readonly<Traffic>;
   readonly addresses: AddressBook;
+  /** Sends from now on as this later life. */
+  beginLife(life: number): void;
   close(): Promise<void>;
 }
 
@@ -48,7 +52,7 @@ function isId(id: NodeId): boolean {
 }
 
 /** The world of one node over a transport: sealed, addressed, cut into datagrams that fit. */
-export function openWorld({ id, transport, clock, seal, random, life, onDropped }: WorldSetup): WiredWorld {
+export function openWorld({ id, transport, clock, seal, random, life, onDropped, onStaleJoin }: WorldSetup): WiredWorld {
   if (!isId(id)) throw new Error(`a node ID must be an integer from 0 to ${MOST_ID - 1}, but got ${id}`);
   const traffic: Traffic = { sent: 0, received: 0, bytesSent: 0, bytesReceived: 0, unsent: 0, dropped: {} };
   const addresses = new AddressBook();
@@ -79,9 +83,12 @@ export function openWorld({ id, transport, clock, seal, random, life, onDropped 
     const opened = seal.open(datagram);
     if (typeof opened === 'string') return drop(opened, address);
     const envelope = decodeEnvelope(opened);
+    // A seed list may include this member under another name.
+    if (envelope?.from === id && envelope.life === life && envelope.to === undefined) return;
     if (envelope === undefined || envelope.from === id) return drop('form', address);
     if (envelope.to !== undefined && envelope.to !== id) return drop('other', address);
     if (!limit.allows(envelope.from)) return drop('flood', address);
+    if (envelope.to === undefined && addresses.isSuperseded(envelope)) onStaleJoin?.(envelope.from, address);
     addresses.heard(envelope, address);
     const bytes = parts.take(envelope);
     if (bytes !== undefined) listener(envelope.from, bytes);
@@ -114,6 +121,7 @@ export function openWorld({ id, transport, clock, seal, random, life, onDropped 
       };
     },
     listen: (next) => void (listener = next),
+    beginLife: (later) => void (life = later),
     close() {
       closed = true;
       for (const cancel of timers) cancel();

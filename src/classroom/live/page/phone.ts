@@ -1,6 +1,7 @@
 import type { Message, StoringNode, World } from '../../../gossip/types.ts';
 import type { ClusterCode } from '../../../cluster/code.ts';
 import { SeededRandom } from '../../../host/node/random.ts';
+import { DoubtingNode } from '../../../wire/doubting-node.ts';
 import { GuardedNode } from '../../../wire/guarded-node.ts';
 import { badgeOf, WALL_NAME, whyNoName } from '../badge.ts';
 import { enterRoom, type Guest } from '../guest.ts';
@@ -80,7 +81,8 @@ function live(
 ): StoringNode {
   const random = new SeededRandom(life, id);
   const bare = code.createNode({ ...(knobs as object), id, members: [id], random } as never) as StoringNode;
-  const node = new GuardedNode<Message>(bare, { sizeOf: (message) => code.encode(message).length, room });
+  const guarded = new GuardedNode<Message>(bare, { sizeOf: (message) => code.encode(message).length, room });
+  const node = new DoubtingNode(guarded);
   const guest = enterRoom({
     node,
     world: worldWith(random),
