@@ -11,7 +11,7 @@ import type { Subject } from './subject.ts';
 export const SERF_SIZES = { usual: [8, 32], min: 4, max: 64 } as const;
 
 /** The length of each phase, in seconds. The idle phase spans one of Serf's push/pull intervals. */
-const PHASES = { join: 20, settle: 10, idle: 30, partition: 20, heal: 45, crash: 20 };
+const PHASES = { join: 20, settle: 10, idle: 30, partition: 20, heal: 40, crash: 20 };
 const CRASHES = 3;
 const KEYS = 500;
 
@@ -43,12 +43,12 @@ export async function compareWithSerf(
   const bundle = await bundleLibrary(code);
   onStart();
   const clusters = sizes.map(async (members, index) => {
-    // Joining is the only phase that needs much CPU, so the clusters start a few seconds apart.
+    // Joins and bulk writes need much CPU, so they take turns, and finish before the main idle measurements.
     const offset = index / sizes.length;
     const [library, serf, idleBytesPerSecondWithKeys] = await Promise.all([
-      run(new LibraryCluster(members, bundle), 10 * offset, measure),
-      run(new SerfCluster(members), 10 + 10 * offset, measure),
-      run(new LibraryCluster(members, bundle), 25 + 10 * offset, measureWithKeys),
+      run(new LibraryCluster(members, bundle), 15 + 8 * offset, measure),
+      run(new SerfCluster(members), 25 + 8 * offset, measure),
+      run(new LibraryCluster(members, bundle), 2 * offset, measureWithKeys),
     ]);
     return { members, library: { ...library, idleBytesPerSecondWithKeys }, serf };
   });

@@ -257,7 +257,7 @@ describe('compatibility', () => {
 
   // A step 04 that drops the provided `readAll` passes its own tests, but steps 07 and 08 cannot run on it.
   const alternatives = STEPS.map((step) =>
-    alternativesOf(ROOT, step).filter(({ source }) => step.number !== 4 || source.includes('readAll')),
+    alternativesOf(ROOT, step).filter(({ source }) => step.number !== 4 || source?.includes('readAll')),
   );
   const count = Math.max(...alternatives.map(({ length }) => length));
   test.each([...Array(count).keys()])('works on alternative solution %i of every step', async (index) => {
