@@ -5,7 +5,7 @@ import { filesIn } from '../../course/content/material.ts';
 
 /** What lies at the top of the repository, for copies that git knows nothing of: an archive from a website, say. */
 export const KNOWN = [
-  ...['.ci', '.devcontainer', '.vscode', 'docs', 'slides', 'solutions', 'src', 'steps', 'take-home', 'test'],
+  ...['.ci', '.devcontainer', '.github', '.vscode', 'docs', 'slides', 'solutions', 'src', 'steps', 'take-home', 'test'],
   ...['.gitattributes', '.gitignore', '.npmrc', 'AGENTS.md', 'CONTRIBUTING.md', 'LICENSE', 'README.md', 'WORKSHOP.md', 'package-lock.json', 'package.json', 'rumor.js', 'tsconfig.json', 'vitest.config.ts'],
   ...['pnpm-workspace.yaml', 'rumor.cmd'],
 ];

@@ -229,7 +229,7 @@ test('what nobody expected is shown, also while Vitest listens for it', () => {
 
 test('a missing program is one sentence also where nobody waits for it, as in a build of the slides', async () => {
   const root = temporaryFolder();
-  for (const part of ['rumor.js', 'tsconfig.json', 'src/cli', 'src/course', 'src/host']) {
+  for (const part of ['rumor.js', 'tsconfig.json', 'src/cli', 'src/course', 'src/platform']) {
     cpSync(join(ROOT, part), join(root, part), { recursive: true });
   }
   writeFileSync(join(root, 'package.json'), '{ "type": "module", "dependencies": {} }');

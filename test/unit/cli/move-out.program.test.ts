@@ -10,7 +10,7 @@ const PUT_AWAY = join('node_modules', 'rumor-has-it');
 /** A folder in which somebody has installed the workshop as a package. */
 function installed(): string {
   const home = join(temporaryFolder(), 'Übung 1');
-  const rooms = ['src/cli', 'src/course', 'src/host', 'src/wire'];
+  const rooms = ['src/cli', 'src/course', 'src/platform', 'src/wire'];
   for (const part of ['rumor.js', 'rumor.cmd', 'package.json', 'steps', ...rooms]) {
     cpSync(join(ROOT, part), join(home, PUT_AWAY, part), { recursive: true });
   }

@@ -50,7 +50,7 @@ test('three processes on standard streams: what one client broadcasts, every nod
 
 test.each([
   ["throw new Error('oops');", 'threw Error: oops'],
-  ['for (;;);', 'it is stuck in an infinite loop'],
+  ['for (;;);', 'this is probably an infinite loop'],
 ])('a step with %s ends the node with one sentence', (line, words) => {
   const code = solutionsWith('03-merge/merge.ts', (text) => text.replace(/.*your code starts/, `${line}$&`));
   const input = [{ type: 'init', node_id: 'n0', node_ids: NAMES }, { type: 'broadcast', message: 1 }]

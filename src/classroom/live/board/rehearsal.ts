@@ -26,7 +26,7 @@ export function rehearseProgress(board: ProgressBoard, learners: readonly Played
     const elapsed = HEAD_START_SECONDS + Math.round((performance.now() - started) / 1000);
     for (const [seed, learner] of learners.entries()) {
       const status = statusAfter(elapsed, seed, titles);
-      const help = status.state === 'failing' && status.idleSeconds > ASK_FOR_HELP_SECONDS;
+      const help = seed % 3 === 0 && status.state === 'failing' && status.idleSeconds > ASK_FOR_HELP_SECONDS;
       board.receive({ learner: String(learner.id), name: learner.name, help, status });
       if (status.state !== 'done' || finished.has(learner)) continue;
       finished.add(learner);
