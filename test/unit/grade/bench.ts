@@ -25,5 +25,5 @@ export function solutionOf(step: Step): string {
 
 /** The solution as somebody's own work: what catching up copies has no such line. */
 export function ownOf(step: Step): string {
-  return `${solutionOf(step)}const mine = 1;\n`;
+  return `${solutionOf(step)}const ownWork = true;\n`;
 }

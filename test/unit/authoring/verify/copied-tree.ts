@@ -15,7 +15,7 @@ export function treeWith(...changes: readonly Change[]): string {
     cpSync(join(ROOT, name), join(root, name), { recursive: true });
   }
   putStarters(root);
-  cpSync(join(ROOT, 'test'), join(root, 'test'), { recursive: true, filter: (path) => !/[\\/](workshop|slides)$/.test(path) });
+  cpSync(join(ROOT, 'test'), join(root, 'test'), { recursive: true, filter: (path) => !/[\\/](workshop|slides|node_modules)$/.test(path) });
   symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
   for (const each of changes) change(root, each);
   return root;

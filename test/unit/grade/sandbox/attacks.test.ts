@@ -45,7 +45,7 @@ describe('a submission that is hostile', () => {
 
   test('gains nothing by reads that go by descriptors', async () => {
     const { own } = await gradeFile(READS_UNCOUNTED);
-    const test = own.tests.find((each) => each.title === 'costs the same in a small group and in a large one');
+    const test = own.tests.find((each) => each.title === 'costs the same in a small cluster and in a large one');
     expect(test?.passed).toBe(false);
     expect(own.refusal).toBeUndefined();
   });

@@ -13,7 +13,7 @@ import { learnersRepository, numbers } from './repository.ts';
 function runnable() {
   const { root, read, write, solution } = learnersRepository();
   for (const name of ['src', 'test', 'package.json', 'tsconfig.json', 'vitest.config.ts'])
-    cpSync(join(ROOT, name), join(root, name), { recursive: true });
+    cpSync(join(ROOT, name), join(root, name), { recursive: true, filter: (path) => !path.endsWith('node_modules') });
   symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
   for (const { number } of STEPS) write(number, solution(number));
   return { root, read, write, solution };
