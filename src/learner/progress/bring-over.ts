@@ -13,6 +13,7 @@ import { fileOf, STEPS } from '../../course/content/steps.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { UsageError } from '../../terminal/usage.ts';
 import { BACKUPS, backupsIn, dropBackup } from './backups.ts';
+import { importHistory } from './catch-up-history.ts';
 import { replace } from './replace-files.ts';
 import { lookAt } from './standing.ts';
 import { STATE_FILE } from './store.ts';
@@ -61,7 +62,10 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
   for (const name of others) replaceFile(join(target, name), read(name));
   const { backup } = replace(root, begun, (step) => read(fileOf(step)), now, { why: 'update' });
   if (kept === 0 && isFile(resolve(from, STATE_FILE))) replaceFile(join(root, STATE_FILE), read(STATE_FILE, from));
-  if (!isFresh) return backup;
+  if (!isFresh) {
+    importHistory(root, resolve(from), begun, now, backup);
+    return backup;
+  }
 
   // Nothing of theirs was here, so undo can go on where it was in the old folder.
   if (backup !== undefined) dropBackup(root, backup);

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { starterOf } from '../../../../src/course/content/gaps.ts';
+import { fillGaps, starterOf } from '../../../../src/course/content/gaps.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { packSteps } from '../../../../src/grade/hand-in/pack.ts';
 import { renderGradescope } from '../../../../src/grade/report/gradescope.ts';
@@ -9,6 +9,7 @@ import { renderJunit } from '../../../../src/grade/report/junit.ts';
 import { pointsOf } from '../../../../src/grade/result.ts';
 import { judge } from '../../../../src/grade/scoring/judge.ts';
 import { takeIn } from '../../../../src/grade/submissions/take-in.ts';
+import { bringOver } from '../../../../src/learner/progress/bring-over.ts';
 import { catchUpHistory } from '../../../../src/learner/progress/catch-up-history.ts';
 import { catchUp, reset } from '../../../../src/learner/progress/replace-files.ts';
 import { undo, undoTo } from '../../../../src/learner/progress/undo.ts';
@@ -93,4 +94,37 @@ test.each(['caught-up', 'untouched'])('every report agrees when step 01 is %s an
       { number: '2', score: 10, max_score: 10 },
     ],
   });
+});
+
+test.each([
+  [true, false],
+  [false, true],
+  [true, true],
+])('imported steps keep their history (caught up there: %s, here: %s)', (there, here) => {
+  const source = learnersRepository();
+  const { root } = learnersRepository();
+  source.write(1, 'imported attempt');
+  if (there) catchUp(source.root, second, NOW);
+  reset(root, [first], NOW);
+  if (here) catchUp(root, second, NOW);
+  bringOver(root, source.root, NOW);
+  const expected = there ? { caughtUp: true, attempt: 'imported attempt' } : { caughtUp: false };
+  expect(catchUpHistory(root).get(fileOf(first))).toEqual(expected);
+});
+
+test('an attempt that is restored in an editor and continued counts, even after another catch-up', () => {
+  const { root, write } = learnersRepository();
+  const state = () => catchUpHistory(root).get(fileOf(first));
+  const withBody = (body: string) => fillGaps(solutionOf(first), () => [body]);
+  const begun = 'const pool = members.filter((id) => id !== self); const picked = [];';
+  const loop = 'while (pool.length && picked.length < fanout) picked.push(...pool.splice(random.int(pool.length), 1));';
+  const finished = withBody(`${begun} ${loop} return picked;`);
+  write(1, withBody(begun));
+  catchUp(root, second, NOW);
+  write(1, `${ownOf(first)}// ${begun}`);
+  expect(state()).toEqual({ caughtUp: true, attempt: withBody(begun) });
+  write(1, finished);
+  expect(state()).toEqual({ caughtUp: false });
+  catchUp(root, third, NOW);
+  expect(state()).toEqual({ caughtUp: true, attempt: finished });
 });
