@@ -23,6 +23,7 @@ export const COMMANDS: Commands = {
   'hand-in': async () => (await import('./commands/hand-in.ts')).handIn,
   'take-home': async () => (await import('./commands/take-home.ts')).takeHome,
   lab: async () => (await import('./commands/lab.ts')).lab,
+  scorecard: async () => (await import('./commands/scorecard.ts')).scorecard,
   serf: async () => (await import('./commands/serf.ts')).serf,
   maelstrom: async () => (await import('./commands/maelstrom.ts')).maelstrom,
   typecheck: async () => (await import('./commands/typecheck.ts')).typecheck,

@@ -26,7 +26,7 @@ const GROUPS: readonly Group[] = [
     title: 'More commands',
     wishes: [
       ['ui, doctor', 'see your tests in a browser; check this machine'],
-      ['update', 'update the starter code around your gaps'],
+      ['update, scorecard', 'update the starter code; measure your step 9 protocol'],
       ['hunt 4, liar 4', 'search your step 4 for bugs, or diagnose one that we hid'],
       ['cluster, serf', 'run real processes over UDP; join a HashiCorp Serf cluster'],
       ['take-home ../mine', 'export your steps as a standalone library'],

@@ -1,4 +1,4 @@
-import { STEPS, type Step } from '../course/content/steps.ts';
+import { ALL_STEPS, type Step } from '../course/content/steps.ts';
 import { UsageError } from '../terminal/usage.ts';
 
 /** The steps that a class did: `1-5`, or `1,3-5`. */
@@ -7,9 +7,9 @@ export function stepsFrom(text: string): readonly Step[] {
   for (const part of text.split(',')) {
     const [, first, last = first] = /^\s*0?(\d+)(?:\s*-\s*0?(\d+))?\s*$/.exec(part) ?? [];
     const [from, to] = [Number(first), Number(last)];
-    if (!(from >= 1 && to >= from && to <= STEPS.length))
-      throw new UsageError(`--steps ${text}; allowed: steps from 1 to ${STEPS.length}, such as 1-5 or 1,3-5`);
+    if (!(from >= 1 && to >= from && to <= ALL_STEPS.length))
+      throw new UsageError(`--steps ${text}; allowed: steps from 1 to ${ALL_STEPS.length}, such as 1-5 or 1,3-5`);
     for (let number = from; number <= to; number++) chosen.add(number);
   }
-  return STEPS.filter(({ number }) => chosen.has(number));
+  return ALL_STEPS.filter(({ number }) => chosen.has(number));
 }

@@ -41,6 +41,7 @@ export class Simulation<M extends Message> {
   readonly #nodes: GossipNode<M>[];
   readonly #caller: NodeCaller<M>;
   readonly #observer: Observer | undefined;
+  readonly #polled: readonly { readonly key: string }[] | undefined;
   readonly #awake: NodeSet;
   readonly #crashed: NodeSet;
   /** How often a node has begun anew. */
@@ -49,7 +50,9 @@ export class Simulation<M extends Message> {
   /** Means nothing: see {@link fetchAhead}. */
   #fetched = 0;
 
-  constructor(scenario: Scenario, createNode: CreateNode<M>, listener?: TraceListener) {
+  /** `polledKey` is read around every event, to trace a protocol whose messages do not list their updates. */
+  constructor(scenario: Scenario, createNode: CreateNode<M>, listener?: TraceListener, polledKey?: string) {
+    this.#polled = polledKey === undefined ? undefined : [{ key: polledKey }];
     this.#scenario = scenario;
     this.#createNode = createNode;
     this.#knobs = nodeKnobs(scenario);
@@ -201,7 +204,7 @@ export class Simulation<M extends Message> {
       return;
     }
     const node = this.#nodes[to]!;
-    const updates = message.updates?.map((update) => ({ ...update })) ?? [];
+    const updates = this.#polled ?? message.updates?.map((update) => ({ ...update })) ?? [];
     const before = this.#observer.remember(node, updates);
     const effects = this.#handle(to, event);
     const news = this.#observer.news(node, updates, before);
@@ -211,7 +214,15 @@ export class Simulation<M extends Message> {
   }
 
   #act(id: NodeId, event: GossipEvent<M>): void {
-    this.#carryOut(id, event, this.#handle(id, event));
+    if (this.#polled === undefined || this.#observer === undefined) {
+      this.#carryOut(id, event, this.#handle(id, event));
+      return;
+    }
+    const node = this.#nodes[id]!;
+    const before = this.#observer.remember(node, this.#polled);
+    const effects = this.#handle(id, event);
+    this.#observer.learned(node, this.#observer.news(node, this.#polled, before));
+    this.#carryOut(id, event, effects);
   }
 
   #handle(id: NodeId, event: GossipEvent<M>): Effect<M>[] {

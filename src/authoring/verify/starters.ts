@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fillGaps, gapsIn, starterOf, todosOf } from '../../course/content/gaps.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import type { Finding } from './finding.ts';
 import { earlierSolutionsOf, readText, solutionOf } from '../../course/content/material.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
@@ -70,7 +70,7 @@ export function stepsAreUntouched(root: string): boolean {
     return changed.every((line) => isStarter(root, line.slice(3)));
   } catch {
     // Without git, only the gaps can tell.
-    return STEPS.every((step) => isStarter(root, `steps/${fileOf(step)}`));
+    return ALL_STEPS.every((step) => isStarter(root, `steps/${fileOf(step)}`));
   }
 }
 

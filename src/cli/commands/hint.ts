@@ -10,7 +10,7 @@ import { solutionIfGiven } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { lastHint, orderHints, shuffledGaps } from '../../course/source/shuffled-hints.ts';
 import { howFar } from '../../course/source/partial-step.ts';
-import { fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { gapToHint } from '../../runner/tests/hint-choice.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
@@ -25,12 +25,12 @@ export const hint: Command = {
   usage: '<step>',
   flags: { again: { type: 'boolean', help: 'repeat the hints you have seen without revealing a new one' } },
   async run(args) {
-    const step = onlyStep(args.positionals);
+    const step = onlyStep(args.positionals, ALL_STEPS);
     if (!existsSync(join(ROOT, 'steps', step.folder))) refuseMisnamed(ROOT, step);
     const file = join(ROOT, STATE_FILE);
     const { progress: saved, found, writable } = loadProgress(file);
     const why = whyOf(ROOT, step);
-    const standing = standingsOf(lookAt(ROOT, 'steps'), saved.tested)[step.number - 1]!;
+    const standing = standingsOf(lookAt(ROOT, 'steps'), saved.tested, ALL_STEPS)[step.number - 1]!;
     if (why !== undefined && !args.on('again') && ['done', 'caught up'].includes(standing)) {
       process.stdout.write(`This step is done. Notes on the reference solution:\n\n${wrapped(why)}\n\nTo see the hints: node rumor hint ${step.number} --again\n`);
       return 0;

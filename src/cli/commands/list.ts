@@ -5,7 +5,7 @@ import { STATE_FILE } from '../../learner/progress/store.ts';
 import { lookAt, type Tested } from '../../learner/progress/standing.ts';
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, CHALLENGE, fileOf, STEPS } from '../../course/content/steps.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import type { Command } from '../../terminal/usage.ts';
@@ -18,12 +18,12 @@ export const list: Command = {
   flags: { code: codeFlag },
   async run(args) {
     const code = args.text('code') ?? 'steps';
-    const folder = codeFolder(code, STEPS[0]!);
+    const folder = codeFolder(code, ALL_STEPS[0]!);
     const files = lookAt(ROOT, folder);
     const tested: Record<number, Tested> = {};
     const unreadable = new Set<string>();
     for await (const { step, far, outcome } of lookThrough(ROOT, folder, files, graderOf(folder))) {
-      if (outcome !== undefined) tested[step.number] = { of: files[STEPS.indexOf(step)]!.fingerprint, passed: isDone(outcome) };
+      if (outcome !== undefined) tested[step.number] = { of: files[ALL_STEPS.indexOf(step)]!.fingerprint, passed: isDone(outcome) };
       // The file that cannot be read may be a helper or a test, so the row does not name the step's own.
       const trouble = outcome?.trouble;
       const kind = trouble?.diagnosis && rootCause(trouble.diagnosis).kind;
@@ -33,6 +33,9 @@ export const list: Command = {
       process.stdout.write(`${row}\n`);
     }
     for (const sentence of unreadable) process.stdout.write(`\n${sentence}\n`);
+    if (tested[STEPS.length]?.passed && files[CHALLENGE.number - 1]!.file === 'starter') {
+      process.stdout.write('\nOptional: design your own protocol with node rumor start 9\n');
+    }
     if (code === 'steps') remember(tested);
     return 0;
   },

@@ -8,8 +8,8 @@ import { UsageError, type Arguments, type Command } from '../../terminal/usage.t
 import { tellBusy } from '../../terminal/progress.ts';
 import { runLink } from '../../course/scenario/link.ts';
 import type { Spot } from '../../course/scenario/replay.ts';
-import { RUN_FLAGS, wantedRun, type RunRequest } from '../../course/scenario/wanted-run.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../course/scenario/wanted-run.ts';
+import { ALL_STEPS, CHALLENGE } from '../../course/content/steps.ts';
 import type { Film } from '../../view/film/film.ts';
 import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/export.ts';
 import { savedBeside } from '../../runner/tests/source-troubles.ts';
@@ -20,6 +20,7 @@ export const play: Command = {
   usage: '<step> [flags]',
   flags: {
     ...RUN_FLAGS,
+    ...LEVEL_FLAGS,
     code: codeFlag,
     plain: { type: 'boolean', help: 'print one line per round instead of redrawing the screen' },
     json: { type: 'boolean', help: 'print only the trace, as JSON Lines' },
@@ -31,6 +32,7 @@ export const play: Command = {
     'node rumor play 4 --nodes 200 --fanout 2 --k 2 --loss 0.1 --seed 7',
     'node rumor play 5 --kill 17@5 --code solutions',
     'node rumor play 3 --write 0=a@1 --write 20=b@1 --partition 20@1-8',
+    'node rumor play 9 --level 3',
     'node rumor play 4 --svg run.svg --animate',
   ],
   async run(args) {
@@ -40,7 +42,7 @@ export const play: Command = {
     const files = filesOf(args);
     if (files.length > 0 && (trace || plain)) throw new UsageError('--svg and --cast cannot be combined with --json or --plain');
     const recording = await record({ ...request, trace }, tellBusy);
-    const beside = recording.fault && savedBeside(ROOT, relative(ROOT, request.code), STEPS[request.step - 1]!);
+    const beside = recording.fault && savedBeside(ROOT, relative(ROOT, request.code), ALL_STEPS[request.step - 1]!);
     if (beside !== undefined) throw new UsageError(beside.message);
     if (files.length > 0) takeHome(files, recording, spot);
     else if (trace) tellAbout(recording, false);
@@ -54,7 +56,8 @@ export const play: Command = {
 
 /** For people only: whoever reads a pipe asked for the run, and for nothing else. */
 function tellLink({ step, scenario }: RunRequest): void {
-  const link = runLink(STEPS[step - 1]!, scenario);
+  if (step === CHALLENGE.number) return;
+  const link = runLink(ALL_STEPS[step - 1]!, scenario);
   if (link !== undefined) process.stdout.write(`Open this run in the slides (needs node rumor slides): ${link}\n`);
 }
 

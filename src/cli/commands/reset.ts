@@ -1,9 +1,10 @@
 import { pickStep } from '../../course/content/pick-step.ts';
 import { reset as putStarters } from '../../learner/progress/replace-files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { tellChange } from '../../learner/progress/change-summary.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
+import { activeSteps, lookAt } from '../../learner/progress/standing.ts';
 
 export const reset: Command = {
   name: 'reset',
@@ -12,8 +13,8 @@ export const reset: Command = {
   flags: {},
   examples: ['node rumor reset 2', 'node rumor reset all'],
   async run({ positionals }) {
-    if (positionals.length !== 1) throw new UsageError(`expected one step from 1 to ${STEPS.length}, or all`);
-    const steps = positionals[0] === 'all' ? STEPS : [pickStep(positionals[0])];
+    if (positionals.length !== 1) throw new UsageError(`expected one step from 1 to ${ALL_STEPS.length}, or all`);
+    const steps = positionals[0] === 'all' ? activeSteps(lookAt(ROOT, 'steps')) : [pickStep(positionals[0], ALL_STEPS)];
     tellChange(putStarters(ROOT, steps, new Date()), 'reset to the starter');
     return 0;
   },

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, STEPS } from '../../course/content/steps.ts';
 import { showOnce } from '../../learner/watch/once.ts';
 import { commandWords } from '../../learner/editor/editor-call.ts';
 import { displayOf } from '../../terminal/display.ts';
@@ -20,7 +20,7 @@ export const start: Command = {
     'no-open': { type: 'boolean', help: 'do not open an editor in this session' },
   },
   async run(args) {
-    const step = args.positionals.length > 0 ? onlyStep(args.positionals) : undefined;
+    const step = args.positionals.length > 0 ? onlyStep(args.positionals, ALL_STEPS) : undefined;
     const code = args.text('code') ?? 'steps';
     codeFolder(code, STEPS[0]!);
     const display = displayOf({ plain: args.on('plain') });

@@ -3,7 +3,7 @@ import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { isBegun } from '../../course/source/partial-step.ts';
-import { standardScenario, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, CHALLENGE, STEPS, standardScenario, type Step } from '../../course/content/steps.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { checkTypes, type TypeErrors } from '../../learner/watch/type-check.ts';
 import { typeLines } from '../../learner/watch/result-page.ts';
@@ -28,7 +28,7 @@ export const step: Command = {
   },
   examples: ['node rumor step 3', 'node rumor step 3 --code solutions'],
   async run(args) {
-    const wanted = onlyStep(args.positionals);
+    const wanted = onlyStep(args.positionals, ALL_STEPS);
     const done = await showStep(wanted, args.text('code') ?? 'steps', { plain: args.on('plain') });
     return done ? 0 : 1;
   },
@@ -63,7 +63,7 @@ async function firstBroken(
   { tests }: StepOutcome,
 ): Promise<Step | undefined> {
   const failure = tests.find(({ passed }) => !passed);
-  if (failure === undefined || failure.failure?.kind === 'todo') return undefined;
+  if (step === CHALLENGE || failure === undefined || failure.failure?.kind === 'todo') return undefined;
   const files = lookAt(ROOT, folder);
   const { tested } = loadProgress(join(ROOT, STATE_FILE)).progress;
   for (const earlier of STEPS.slice(0, step.number - 1)) {

@@ -74,7 +74,7 @@ async function passingSteps(): Promise<ReadonlySet<number>> {
   const unreadable = firstUnreadable(join(ROOT, 'steps'), STEPS.at(-1)!);
   if (unreadable !== undefined) throw new UsageError(`steps/${unreadable}`);
   const own = new Set<number>();
-  const files = lookAt(ROOT, 'steps');
+  const files = lookAt(ROOT, 'steps').slice(0, STEPS.length);
   for await (const { step, status, far } of lookThrough(ROOT, 'steps', files, graderOf('steps'))) {
     const isOwn = files[step.number - 1]!.file === 'own';
     const isDone = status === 'done' || (isOwn && (await passesOnReference(ROOT, step, own, graderOf)));

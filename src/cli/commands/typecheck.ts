@@ -6,7 +6,7 @@ import { hasSolutions } from '../../course/content/material.ts';
 import { NPM } from '../../platform/process/npm-command.js';
 import { tellMissingFile } from '../../platform/fs/missing-file.js';
 import { ROOT } from '../../platform/fs/root.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
 
@@ -20,7 +20,7 @@ export const typecheck: Command = {
   usage: '',
   flags: {},
   async run() {
-    const unreadable = firstUnreadable(join(ROOT, 'steps'), STEPS.at(-1)!);
+    const unreadable = firstUnreadable(join(ROOT, 'steps'), ALL_STEPS.at(-1)!);
     if (unreadable !== undefined) throw new UsageError(`steps/${unreadable}`);
     const { command, args } = await workingCompiler();
     if (!isFile(join(ROOT, 'steps', 'tsconfig.json'))) {

@@ -4,7 +4,7 @@ import { hasTodo } from '../../course/content/gaps.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { bringOver } from '../../learner/progress/bring-over.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
@@ -26,7 +26,7 @@ export const update: Command = {
     const isFolder = (word: string): boolean => existsSync(join(word, 'steps')) || !/^(\d\d?(-[a-z-]+)?|all)$/.test(word);
     const from = args.text('from') ?? args.positionals.find(isFolder);
     const kept = from === undefined ? 0 : await copyFrom(workshopIn(from));
-    const { left, spared, converted, ...change } = await putGivenCode(ROOT, STEPS, new Date());
+    const { left, spared, converted, ...change } = await putGivenCode(ROOT, ALL_STEPS, new Date());
     for (const file of converted) process.stdout.write(`Converted ${file} to UTF-8; the original is in ${BEFORE_UTF8}.\n`);
     const wasUpToDate = from === undefined && spared.length + converted.length === 0 && hasSolutions(ROOT);
     if (change.changed.length > 0 || wasUpToDate) tellChange(change, 'up to date around your gaps');

@@ -5,7 +5,7 @@ import { workingCompiler } from '../../course/source/compiler.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { UsageError, type Arguments, type Command, type Commands } from '../../terminal/usage.ts';
 
 const MOST_SEEDS = 99_999;
@@ -26,7 +26,7 @@ export const verify: Command = {
   async run(args, commands) {
     const started = performance.now();
     // What is missing is said once, before many processes stumble over it.
-    for (const step of STEPS) solutionOf(ROOT, step);
+    for (const step of ALL_STEPS) solutionOf(ROOT, step);
     await workingCompiler();
     const reports: Report[] = [];
     for await (const report of reportsFor(args, commands)) {
@@ -43,7 +43,7 @@ export const verify: Command = {
 
 function reportsFor(args: Arguments, commands: Commands): AsyncGenerator<Report> {
   const one = args.text('step');
-  const steps = one === undefined ? STEPS : [pickStep(one)];
+  const steps = one === undefined ? ALL_STEPS : [pickStep(one, ALL_STEPS)];
   const times = args.wholeNumber('soak', 1, MOST_SEEDS);
   if (times !== undefined) {
     if (args.on('update') || args.text('seeds') !== undefined) throw new UsageError('--soak cannot be combined with --update or --seeds');

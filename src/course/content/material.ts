@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { decode } from '../../platform/fs/decode.ts';
 import { NOBODYS } from '../../platform/fs/junk.ts';
-import { fileOf, STEPS, type Step } from './steps.ts';
+import { ALL_STEPS, fileOf, STEPS, type Step } from './steps.ts';
 
 /** Reads a file below `root`, with the line ends of this repository. */
 export function readText(root: string, where: string): string {
@@ -20,7 +20,7 @@ export function solutionIfGiven(root: string, step: Step): string | undefined {
 
 /** Are the solutions there, up to this step? */
 export function hasSolutions(root: string, upTo: number = STEPS.length): boolean {
-  return STEPS.slice(0, upTo).every((step) => existsSync(join(root, 'solutions', fileOf(step))));
+  return ALL_STEPS.slice(0, upTo).every((step) => existsSync(join(root, 'solutions', fileOf(step))));
 }
 
 /** The solutions of earlier versions, letter for letter. Some end in `.txt`, so that nobody lays them out anew. */

@@ -30,6 +30,7 @@ const STARTED_AGAIN: readonly Fault[] = [
   { type: 'restart', node: 17, at: 15 },
 ];
 
+/** Steps 01 to 08, which make up the workshop, the take-home library and the default grade. */
 export const STEPS: readonly Step[] = [
   {
     number: 1,
@@ -96,6 +97,18 @@ export const STEPS: readonly Step[] = [
     scenario: { rounds: 40, fanout: 2, k: 3, writes: [], faults: STARTED_AGAIN },
   },
 ];
+
+/** The optional final step, in which learners design their own protocol. */
+export const CHALLENGE: Step = {
+  number: 9,
+  folder: '09-own-protocol',
+  file: 'own-protocol.ts',
+  title: 'Your own protocol',
+  topic: 'replicas',
+  scenario: { nodes: 16, rounds: 40 },
+};
+
+export const ALL_STEPS: readonly Step[] = [...STEPS, CHALLENGE];
 
 function idsBelow(count: number): NodeId[] {
   return Array.from({ length: count }, (_, id) => id);

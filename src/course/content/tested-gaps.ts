@@ -58,4 +58,6 @@ export const TESTED_GAPS: Readonly<Record<number, readonly GapRule[]>> = {
     [/^(declares|notifies|a node that leaves)/, 'leave'],
     [/^/, 'happen'],
   ],
+  // Step 09 has one gap, so its hints are named after the levels instead.
+  9: [1, 2, 3, 4, 5].map((level) => [new RegExp(`^level ${level}`), `Level ${level}`]),
 };

@@ -1,9 +1,11 @@
 import type { Scenario } from '../../sim/scenario.ts';
-import type { Arguments, Flags } from '../../terminal/usage.ts';
+import { UsageError, type Arguments, type Flags } from '../../terminal/usage.ts';
 import { onlyStep } from '../content/pick-step.ts';
 import { codeFolder } from '../source/code-folder.ts';
 import type { Spot } from './replay.ts';
 import { SCENARIO_FLAGS, scenarioFromFlags } from './scenario-flags.ts';
+import { createLevel, LEVEL_COUNT } from '../challenge/levels.ts';
+import { ALL_STEPS, CHALLENGE, type Step } from '../content/steps.ts';
 
 /** A run of somebody's code that is to be recorded. */
 export interface RunRequest {
@@ -11,6 +13,8 @@ export interface RunRequest {
   /** The absolute path of the folder the code is loaded from. */
   readonly code: string;
   readonly scenario: Scenario;
+  /** Step 09: the key to visualize, instead of the first one written. */
+  readonly key?: string;
   /** Play all rounds of the scenario, also those in which there is nothing new to see. */
   readonly whole?: boolean;
   /** Print the trace as JSON Lines on standard output, instead of making a film. */
@@ -24,16 +28,35 @@ export const RUN_FLAGS: Flags = {
   node: { type: 'string', value: 'N', help: 'highlight this node' },
 };
 
+export const LEVEL_FLAGS: Flags = {
+  level: { type: 'string', value: 'N', help: `step 09: run this level, from 1 to ${LEVEL_COUNT}` },
+  key: { type: 'string', value: 'KEY', help: 'step 09: visualize this key instead of the first one written' },
+};
+
+/** The step with the scenario that `--level` selects, which other flags can then override. */
+function withLevel(step: Step, args: Arguments): Step {
+  const flag = Object.keys(LEVEL_FLAGS).find((name) => args.text(name) !== undefined);
+  if (flag !== undefined && step !== CHALLENGE) throw new UsageError(`--${flag} applies only to step 9`);
+  const level = args.wholeNumber('level', 1, LEVEL_COUNT);
+  if (level === undefined) return step;
+  const seed = args.wholeNumber('seed', 0, Number.MAX_SAFE_INTEGER) ?? 1;
+  return { ...step, scenario: createLevel(level, seed).scenario };
+}
+
 /** Reads the step, the scenario and the spot off a command line. */
 export function wantedRun(args: Arguments, code: string): { request: RunRequest; spot: Spot } {
-  const step = onlyStep(args.positionals);
+  const step = onlyStep(args.positionals, ALL_STEPS);
   const folder = codeFolder(code, step);
-  const scenario = scenarioFromFlags(step, args);
+  const scenario = scenarioFromFlags(withLevel(step, args), args);
+  const key = args.text('key');
+  if (key !== undefined && !scenario.writes.some((write) => write.key === key)) {
+    throw new UsageError(`--key ${key}: this run never writes that key`);
+  }
   const round = args.wholeNumber('round', 0, scenario.rounds);
   const node = args.wholeNumber('node', 0, scenario.nodes - 1);
   return {
     // Who asks for a round wants to see that round, and what a test saw after it.
-    request: { step: step.number, code: folder, scenario, whole: round !== undefined, trace: false },
+    request: { step: step.number, code: folder, scenario, key, whole: round !== undefined || args.text('level') !== undefined, trace: false },
     spot: { round, node },
   };
 }

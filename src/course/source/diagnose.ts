@@ -7,7 +7,7 @@ import { helpersOf, isFile } from './imported-files.ts';
 import { plainName } from './misnamed-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { fileOf, STEPS, type Step } from '../content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
 import { jsonIn } from './read-json.ts';
 import { withoutComments } from '../content/without-comments.ts';
 import { tryTransform } from './esbuild.ts';
@@ -125,7 +125,7 @@ export function diagnoseImportError(error: unknown): Diagnosis | undefined {
 
 /** Describes the first file up to `last` that cannot be loaded. */
 export function firstUnreadable(folder: string, last: Step): string | undefined {
-  for (const step of STEPS.slice(0, last.number)) {
+  for (const step of ALL_STEPS.slice(0, last.number)) {
     const diagnosis = diagnoseStep(folder, step);
     if (diagnosis !== undefined) return describeDiagnosis(diagnosis, fileOf(step));
   }
@@ -140,7 +140,7 @@ export function misnamedIn(folder: string, step: Step): string | undefined {
 
 /** Says so if an import failed because the file of a step is gone. */
 export function missingStep(folder: string, error: unknown): string | undefined {
-  const step = STEPS.find((each) => String(error).includes(each.file) && !existsSync(join(folder, fileOf(each))));
+  const step = ALL_STEPS.find((each) => String(error).includes(each.file) && !existsSync(join(folder, fileOf(each))));
   if (step === undefined) return undefined;
   const resetStep = resolve(folder) === join(ROOT, 'steps') ? step.number : undefined;
   return describeDiagnosis({ kind: 'missing', file: join(folder, fileOf(step)), resetStep }, fileOf(step));

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, resolve, sep } from 'node:path';
 import { decode } from '../../platform/fs/decode.ts';
 import { filesMeantBy } from './files-meant-by.ts';
-import { fileOf, STEPS, type Step } from '../content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
 import { withoutComments } from '../content/without-comments.ts';
 
 /** Files in `steps/` that the workshop has put there. */
@@ -13,7 +13,7 @@ const IMPORT = new RegExp(String.raw`(?:${STATEMENT.source}|\bawait import\(\s*)
 
 /** The paths of the learner's own files that a step imports, also through one another. They may not be there. */
 export function helpersOf(folder: string, step: Step, within = folder): string[] {
-  const given = STEPS.map((each) => resolve(folder, fileOf(each)));
+  const given = ALL_STEPS.map((each) => resolve(folder, fileOf(each)));
   const files = new Set([resolve(folder, fileOf(step))]);
   for (const file of files) {
     if (!isFile(file)) continue;

@@ -5,10 +5,12 @@ import { brief } from '../../platform/text/brief.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { tellNoEsbuild } from './esbuild.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { fileOf, type Step } from '../content/steps.ts';
+import { CHALLENGE, fileOf, type Step } from '../content/steps.ts';
 import { callerNode } from '../../host/node/caller-node.ts';
 import { firstUnreadable, missingStep, diagnose, diagnoseImportError } from './diagnose.ts';
 import { describeDiagnosis } from './diagnosis.ts';
+import { jsonNodes } from '../challenge/json-node.ts';
+import { loadIsolated } from '../challenge/load-isolated.ts';
 
 /** The nodes of a step, made by the code in `folder`. Throws what the code throws while it loads. */
 export async function loadCode(folder: string, step: Step): Promise<CreateNode> {
@@ -23,6 +25,7 @@ export async function loadCode(folder: string, step: Step): Promise<CreateNode> 
   if (typeof exported !== 'function') {
     throw new UsageError(`${fileOf(step)} must export a function named ${name}; got ${brief(exported)}`);
   }
+  if (step === CHALLENGE) return jsonNodes(loadIsolated(join(folder, fileOf(step))));
   return step.number === 1 ? callerNode(exported as SelectPeers) : (exported as CreateNode);
 }
 

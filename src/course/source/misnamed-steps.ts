@@ -1,4 +1,4 @@
-import { fileOf, STEPS } from '../content/steps.ts';
+import { ALL_STEPS, fileOf } from '../content/steps.ts';
 
 /**
  * The step file that a file nearly is: `02-push/push.ts`, for `02-push (1)/Push.ts.txt`. Nobody reads it for
@@ -10,7 +10,7 @@ export function nearMiss(parts: readonly string[]): string | undefined {
 
 /** Step files by all that people call them: after the file, and, as all will lie together, after the step. */
 const MEANT = new Map(
-  STEPS.flatMap((step) => {
+  ALL_STEPS.flatMap((step) => {
     const { number, file, folder } = step;
     const [stem, topic] = [plainName(file).replace(/\.ts$/, ''), plainName(folder.slice(3))];
     const numbers = [`${number}`, `0${number}`, `step${number}`, `step0${number}`];

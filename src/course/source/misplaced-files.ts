@@ -4,12 +4,15 @@ import { statSync, existsSync, readdirSync } from 'node:fs';
 import { isFile } from './imported-files.ts';
 import { filesIn, readText } from '../content/material.ts';
 import { nearMiss, plainName } from './misnamed-steps.ts';
-import { fileOf, STEPS, type Step } from '../content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
 
 /** What lies in place of the file of a step: `push.ts.txt`, `Push.ts`, or the file itself in another folder. */
 export function insteadOf(folder: string, step: Step): string | undefined {
   // A slip of the mouse in the editor's tree of files moves one.
-  const elsewhere = [step.file, ...STEPS.filter((each) => each !== step).map((each) => `${each.folder}/${step.file}`)];
+  const elsewhere = [
+    step.file,
+    ...ALL_STEPS.filter((each) => each !== step).map((each) => `${each.folder}/${step.file}`),
+  ];
   return renamedIn(folder, step) ?? elsewhere.find((name) => isFile(join(folder, name)));
 }
 

@@ -1,7 +1,7 @@
 import { join, resolve, sep } from 'node:path';
 import type { Plugin } from 'vite';
 import { isFile } from './imported-files.ts';
-import { fileOf, STEPS } from '../content/steps.ts';
+import { ALL_STEPS, fileOf } from '../content/steps.ts';
 import { diagnose, diagnoseStep } from './diagnose.ts';
 import { describeDiagnosis } from './diagnosis.ts';
 
@@ -14,7 +14,7 @@ export function readableSteps(root: string): Plugin {
     load(id) {
       const file = resolve(id);
       if (!file.startsWith(folder + sep)) return null;
-      const step = STEPS.find((each) => join(folder, fileOf(each)) === file);
+      const step = ALL_STEPS.find((each) => join(folder, fileOf(each)) === file);
       if (step === undefined && !isFile(file)) return null;
       const diagnosis = step === undefined ? diagnose(file) : diagnoseStep(folder, step);
       if (diagnosis === undefined) return null;

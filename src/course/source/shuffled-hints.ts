@@ -19,10 +19,13 @@ export function orderHints(
   return [...own, ...lines, ...hints.filter((hint) => includeOthers && !own.includes(hint))];
 }
 
+/** A whole protocol in random order would help no one. */
+const MAX_SHUFFLED_LINES = 40;
+
 /** The last hint for a gap: to put its lines in order teaches as much as to write them. None for a single line. */
 export function lastHint(gap: string | undefined, shuffled: Readonly<Record<string, readonly string[]>>): Hint[] {
   const lines = gap === undefined ? [] : (shuffled[gap] ?? []);
-  if (lines.length < 2) return [];
+  if (lines.length < 2 || lines.length > MAX_SHUFFLED_LINES) return [];
   const text = ['```', ...lines, '```', '', 'Closing brackets are omitted.'].join('\n');
   return [{ title: `The lines of ${gap}, shuffled`, text }];
 }

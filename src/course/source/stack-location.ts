@@ -18,7 +18,7 @@ export function placeIn(stack: string, folder: string, root: string): Place | un
 
 /** The innermost frame in `folder`; where calls called each other without end, the one that comes again and again: the innermost is chance. */
 export function placeAmong(frames: readonly Place[], message: string, folder: string, root: string): Place | undefined {
-  const inside = frames.filter(({ file }) => file.startsWith(folder + sep)).map(({ file, line }) => placeOf(file, line, root));
+  const inside = frames.filter(({ file }) => file.startsWith(folder + sep)).map(({ file, line }) => placeOf(file.replace(/\?isolated$/, ''), line, root));
   return message.includes('Maximum call stack size exceeded') ? mostFrequent(inside) : inside[0];
 }
 

@@ -1,5 +1,5 @@
 import { decodeByLine } from '../../platform/fs/decode.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
 
 /** A submission that is not taken in. The message says what was found and what is allowed. */
@@ -41,7 +41,7 @@ export const MOST_IN_A_CLASS = 20 * MOST_PEOPLE;
 const LEAST_UNPACKED = 50 * KILOBYTE * KILOBYTE;
 const LEAST_PEOPLE = 20;
 
-const FOLDERS = new Set(STEPS.map(({ folder }) => folder));
+const FOLDERS = new Set(ALL_STEPS.map(({ folder }) => folder));
 
 /** `02-push/push.ts`, from `some-repo/steps/02-push/push.ts`; undefined for whatever is no file of a step. */
 export function stepFileOf(path: string): { readonly root: string; readonly name: string } | undefined {

@@ -3,13 +3,15 @@ import { basename, join } from 'node:path';
 import { encodingOf } from '../../platform/fs/decode.ts';
 import { isFile, NOT_THEIRS } from '../../course/source/imported-files.ts';
 import { NOBODYS } from '../../platform/fs/junk.ts';
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, CHALLENGE, fileOf, STEPS } from '../../course/content/steps.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { zip } from '../../platform/fs/zip-writer.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { folderEntries } from '../archives/folder.ts';
 import { takeIn, type Submission } from '../submissions/take-in.ts';
 import { RECORD_FILE, serializeRecord, type SubmissionRecord } from '../../course/content/submission-record.ts';
+import { starterOf } from '../../course/content/gaps.ts';
+import { solutionIfGiven } from '../../course/content/material.ts';
 
 /** What somebody hands in, and what they might think that they do. */
 export interface HandIn {
@@ -40,7 +42,9 @@ export function packSteps(root: string, record: SubmissionRecord = new Map()): H
   const { files, unread = new Map<string, string>(), problem } = submission!;
   if (problem !== undefined || others.length > 0) throw new HandInError(`nothing was packed: ${problem ?? `${root} contains steps from several people`}`);
   if (files.size === 0) throw new HandInError('nothing was packed: steps/ has no readable step files');
-  const names = [...files.keys()].sort();
+  const packed = withoutUntouchedChallenge(root, files);
+  const expected = unread.has(fileOf(CHALLENGE)) ? ALL_STEPS : STEPS;
+  const names = [...packed.keys()].sort();
   const bytesOf = (name: string): Buffer => inCodePage(join(root, 'steps', name)) ?? Buffer.from(files.get(name)!);
   const entries = names.map((name) => ({ name: `steps/${name}`, bytes: bytesOf(name) }));
   if (record.size > 0) entries.push({ name: `steps/${RECORD_FILE}`, bytes: Buffer.from(serializeRecord(record)) });
@@ -49,9 +53,15 @@ export function packSteps(root: string, record: SubmissionRecord = new Map()): H
     bytes,
     files: names,
     left: leftIn(join(root, 'steps'), files),
-    unread: STEPS.map(fileOf).flatMap((name) => (files.has(name) ? [] : [`${name} ${unread.get(name) ?? 'is missing'}`])),
-    submission: { ...submission!, record },
+    unread: expected.map(fileOf).flatMap((name) => (files.has(name) ? [] : [`${name} ${unread.get(name) ?? 'is missing'}`])),
+    submission: { ...submission!, files: packed, record },
   };
+}
+
+/** Step 09 is optional, so it is submitted only once it differs from the starter. */
+function withoutUntouchedChallenge(root: string, files: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  const starter = starterOf(solutionIfGiven(root, CHALLENGE) ?? '', CHALLENGE.number);
+  return new Map([...files].filter(([name, text]) => name !== fileOf(CHALLENGE) || text.replaceAll('\r\n', '\n') !== starter));
 }
 
 /** Nobody can tell one Windows code page from another, so such a file is packed as it is. */

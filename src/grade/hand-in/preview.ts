@@ -1,16 +1,18 @@
-import type { Step } from '../../course/content/steps.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, CHALLENGE, fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import type { Submission } from '../submissions/take-in.ts';
 import { judge, setUp } from '../scoring/judge.ts';
 import { isDoneHere, type StepResult } from '../result.ts';
 import type { Store } from '../scoring/result-cache.ts';
+import { hasSolutions } from '../../course/content/material.ts';
+import { ROOT } from '../../platform/fs/root.ts';
 
 /** What the grader will say of each step, in a line: `03  Merge               5 of 9 tests pass`. */
 export async function rehearse(submission: Submission, store: Store): Promise<string[]> {
-  const bench = await setUp(STEPS, store);
+  const hasChallenge = submission.files.has(fileOf(CHALLENGE)) && hasSolutions(ROOT, CHALLENGE.number);
+  const bench = await setUp(hasChallenge ? ALL_STEPS : STEPS, store);
   // Only what is in the archive counts.
   const { steps, note } = await judge(bench, { ...submission, others: [], note: undefined });
-  const rows = steps.map((result, i) => rowOf(STEPS[i]!, result));
+  const rows = steps.map((result, i) => rowOf(ALL_STEPS[i]!, result));
   return note === undefined ? rows : [...rows, '', `Your instructor will see this note: ${note}.`];
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { decode } from '../../platform/fs/decode.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { Report, Shard } from './report.ts';
 import type { Marked, SubmissionResult } from '../result.ts';
@@ -36,7 +36,7 @@ export function merge(files: readonly string[]): Report {
         `shard ${index} of ${of} is ${count === 0 ? 'missing' : 'given more than once'}; pass each shard exactly once`,
       );
   }
-  const steps = STEPS.filter(({ number }) => numbers.includes(number));
+  const steps = ALL_STEPS.filter(({ number }) => numbers.includes(number));
   const results = parts.flatMap(({ submissions }) => submissions).sort((a, b) => (a.row ?? 0) - (b.row ?? 0));
   return {
     steps,

@@ -1,4 +1,4 @@
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { finderAmong, pathOfImport } from './guest/imports.ts';
 import type { Compiled } from './compile.ts';
 
@@ -30,7 +30,7 @@ export function withinReach(tests: string, modules: ReadonlyMap<string, Compiled
 
 /** Does the file of a step import from `solutions/`, itself or by a helper? Other steps answer for themselves. */
 export function importsSolution(file: string, modules: ReadonlyMap<string, Compiled>): boolean {
-  const own = new Map([...modules].filter(([name]) => name === file || !STEPS.some((step) => fileOf(step) === name)));
+  const own = new Map([...modules].filter(([name]) => name === file || !ALL_STEPS.some((step) => fileOf(step) === name)));
   return [...withinReach(`require("${file}")`, own)].some(([name, { code }]) =>
     importsIn(code).some((path) => /^solutions\//i.test(pathOfImport(name, path))),
   );

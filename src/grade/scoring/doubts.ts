@@ -1,4 +1,4 @@
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { isDoneHere, type StepResult } from '../result.ts';
 import { describeSandboxFailure } from '../../host/failure/describe.ts';
 import { classifySandboxErrors } from '../sandbox/classify-errors.ts';
@@ -7,7 +7,7 @@ import { classifySandboxErrors } from '../sandbox/classify-errors.ts';
 export function whyNoVerdict(result: StepResult, files: ReadonlyMap<string, string>): string | undefined {
   const { step, state, folder, own, reference } = result;
   if (state !== 'graded' || isDoneHere(own) || isDoneHere(reference)) return undefined;
-  const headed = /\* Step (\d\d): /.exec(files.get(fileOf(STEPS[step - 1]!))!)?.[1] ?? step;
+  const headed = /\* Step (\d\d): /.exec(files.get(fileOf(ALL_STEPS[step - 1]!))!)?.[1] ?? step;
   if (Number(headed) !== step) return `${folder.slice(0, 2)} seems to be the file for step ${headed}`;
   const failures = [reference.trouble, ...reference.tests.filter(({ further }) => !further)];
   const failure = classifySandboxErrors(failures.map((each) => each?.message ?? ''));

@@ -1,7 +1,7 @@
 import { starterOf } from '../../course/content/gaps.ts';
 import { earlierSolutionsOf, solutionOf } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { compileAll, compileModule, type Compiled } from '../sandbox/compile.ts';
 import { whyNoVerdict } from './doubts.ts';
@@ -51,7 +51,7 @@ class BenchError extends Refusal {
 export async function setUp(steps: readonly Step[], store: Store): Promise<Bench> {
   // A class that begins in the middle stands on the solutions before.
   const most = Math.max(...steps.map(({ number }) => number));
-  const solutions = new Map(STEPS.filter(({ number }) => number <= most).map((step) => [fileOf(step), solutionOf(ROOT, step)]));
+  const solutions = new Map(ALL_STEPS.filter(({ number }) => number <= most).map((step) => [fileOf(step), solutionOf(ROOT, step)]));
   const [kit, reference] = await Promise.all([compileKit(steps), compileAll(solutions)]);
   const copiesOf = (step: Step): string[] => [solutions.get(fileOf(step))!, ...earlierSolutionsOf(ROOT, step)];
   const startersOf = (step: Step): string[] => copiesOf(step).map((copy) => normalised(starterOf(copy, step.number)));
@@ -182,7 +182,7 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
 
 /** What a step may stand on when it stands on the reference: none of the later ones, which solve it too. */
 function upTo(step: Step, modules: Modules): Modules {
-  const later = new Set(STEPS.filter(({ number }) => number > step.number).map(fileOf));
+  const later = new Set(ALL_STEPS.filter(({ number }) => number > step.number).map(fileOf));
   return new Map([...modules].filter(([name]) => !later.has(name)));
 }
 

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { starterOf } from '../../course/content/gaps.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { filesMeantBy } from '../../course/source/files-meant-by.ts';
 import { MOST_FILES } from '../archives/limits.ts';
 import { isDoneHere, type StepResult } from '../result.ts';
@@ -44,7 +44,7 @@ export async function withWorkFound(submission: Submission, copies: Copies): Pro
   const files = new Map(submission.files);
   const notes = [submission.note ?? []].flat();
   let others = await writtenByThem(submission.others ?? [], copies);
-  for (const step of STEPS) {
+  for (const step of ALL_STEPS) {
     const file = fileOf(step);
     const [first, ...more] = others.filter((each) => each.file === file && each.code !== undefined);
     if (first === undefined || more.some(({ code }) => code !== first.code) || isInSolutions(first)) continue;
@@ -65,7 +65,9 @@ function startersOf(step: Step, copies: Copies): string[] {
 /** Leaves out steps that the class did not do, and our own files. A solution that a formatter changed is only named. */
 async function writtenByThem(all: readonly OtherFile[], copies: Copies): Promise<OtherFile[]> {
   const others = all.filter(({ file, code = '' }) => file === undefined || copies.get(file)?.includes(code) === false);
-  const steps = STEPS.filter((step) => others.some(({ file, code }) => file === fileOf(step) && code !== undefined));
+  const steps = ALL_STEPS.filter((step) =>
+    others.some(({ file, code }) => file === fileOf(step) && code !== undefined),
+  );
   const ours = steps.flatMap((step) => [...copies.get(fileOf(step))!, ...startersOf(step, copies)]);
   const texts = [...ours, ...others.flatMap(({ code }) => code ?? [])];
   const compiled = await compileAll(new Map(texts.map((text, i) => [`${i}.ts`, text])));
@@ -103,7 +105,7 @@ export function workElsewhere(steps: readonly StepResult[], { files, others = []
     .filter(({ file }) => (file === undefined ? open.length > 0 : isOf(open, file)))
     .map(({ path }) => path);
   const beside = [...files.keys()]
-    .filter((name) => !name.includes('/.') && !STEPS.some((step) => fileOf(step) === name) && isOf(notBegun, name))
+    .filter((name) => !name.includes('/.') && !ALL_STEPS.some((step) => fileOf(step) === name) && isOf(notBegun, name))
     .filter((name) => !paths.some((path) => path.endsWith(name)));
   const all = [...new Set([...paths, ...beside])].sort().map(onOneLine);
   const names = all.length > MOST_NAMES ? [...all.slice(0, MOST_NAMES), `${all.length - MOST_NAMES} more`] : all;

@@ -1,5 +1,5 @@
 /** One rule for all that a person hands in more than once, or in pieces: of each file, the last one counts. */
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { withoutExtension } from '../archives/limits.ts';
 import { NoSteps } from './other-files.ts';
@@ -60,7 +60,7 @@ export function readAttempts(attempts: readonly Attempt[]): Steps {
   const sources = new Map(read.flatMap((each) => [...each.files.keys()].map((file) => [file, each])));
   const files = new Map([...sources].map(([file, source]) => [file, source.files.get(file)!]));
   const mayBeLost = lost.flatMap(({ name }) =>
-    STEPS.map((step) => [fileOf(step), `may be in ${printableName(name)}`] as const),
+    ALL_STEPS.map((step) => [fileOf(step), `may be in ${printableName(name)}`] as const),
   );
   const unread = [...mayBeLost, ...read.flatMap((each) => [...each.unread])].filter(([file]) => !files.has(file));
   const used = new Set(sources.values());

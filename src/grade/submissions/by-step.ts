@@ -1,12 +1,12 @@
 import { NOBODYS } from '../../platform/fs/junk.ts';
 import { nearMiss } from '../../course/source/misnamed-steps.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import type { Entry } from '../archives/entry.ts';
 import { isOfAnExport } from './lms-exports.ts';
 import { isArchive, withoutExtension } from '../archives/limits.ts';
 import { saysWhat } from './one-person.ts';
 
-const BY_FOLDER: ReadonlyMap<string, Step> = new Map(STEPS.map((step) => [step.folder, step]));
+const BY_FOLDER: ReadonlyMap<string, Step> = new Map(ALL_STEPS.map((step) => [step.folder, step]));
 
 /** Something in the folder of a step: `02-push/ann/push.ts`, or `02-push/ann.zip`. */
 interface Inside {

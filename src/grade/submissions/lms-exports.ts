@@ -1,4 +1,4 @@
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { NOBODYS } from '../../platform/fs/junk.ts';
 import type { Entry } from '../archives/entry.ts';
 import { submittersIn } from './gradescope.ts';
@@ -64,13 +64,13 @@ const BLACKBOARD = /^(?<key>.+?)_attempt_(?<time>\d{4}(?:-\d\d){5})(?:_(?<rest>.
 const BRIGHTSPACE =
   /^(?<id>\d+)-\d+ ?- ?(?<name>.+?) ?- (?<time>[^-]*\d{4},? \d\d?[_:]?\d\d(?: ?[AP]M)?)(?: ?- ?(?<rest>.+))?$/;
 
-const STEP_FOLDERS = new Set(STEPS.map(({ folder }) => folder));
+const STEP_FOLDERS = new Set(ALL_STEPS.map(({ folder }) => folder));
 
 /** `ann-push.ts`, as people call a file before they send it. `02-push.ts` has the number of the step in front. */
 const LOOSE = new RegExp(
   [
     '^(?!(?:step)?[_ -]*\\d\\d?[_ -])(?<name>[^_ -].*?)[_ -]+',
-    `(?<rest>(?:${STEPS.map(({ file }) => file.replace('.ts', '')).join('|')})\\.ts)$`,
+    `(?<rest>(?:${ALL_STEPS.map(({ file }) => file.replace('.ts', '')).join('|')})\\.ts)$`,
   ].join(''),
   'i',
 );

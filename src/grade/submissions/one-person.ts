@@ -1,4 +1,4 @@
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { withoutExtension } from '../archives/limits.ts';
 import type { Part } from './part.ts';
 import type { Person } from './person.ts';
@@ -15,7 +15,7 @@ const SAYS_WHAT = new Set([
 /** `2`, `v2` or `step2`; more digits are somebody's number. */
 const COUNTED = /^(v|step|ex|hw|task|week|day|try|attempt)?\d{1,3}$/;
 
-const STEP_NAMES = new Set(STEPS.flatMap(({ folder, file }) => [folder, folder.slice(3), file.replace('.ts', '')]));
+const STEP_NAMES = new Set(ALL_STEPS.flatMap(({ folder, file }) => [folder, folder.slice(3), file.replace('.ts', '')]));
 
 /** What systems and people add to the name of a copy. */
 const COPY = /( ?\(\d+\)| ?-? ?\b(copy|kopie|copie|copia)( ?\(?\d+\)?)?|-before-\d+)$/i;

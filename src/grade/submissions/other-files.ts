@@ -1,6 +1,6 @@
 import { decode } from '../../platform/fs/decode.ts';
 import { NOBODYS } from '../../platform/fs/junk.ts';
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import type { Entry } from '../archives/entry.ts';
 import { IntakeError, MOST_FILE, MOST_FILES, OF_THE_WORKSHOP } from '../archives/limits.ts';
 import { meantBy } from './near.ts';
@@ -34,7 +34,7 @@ export function otherFilesIn(items: readonly Item[] = []): readonly OtherFile[] 
 /** How many people's steps these files may be: the most versions that there are of one step. */
 export function writersOf(others: readonly OtherFile[]): number {
   const versionsOf = (name: string): number => others.filter(({ file, code }) => file === name && code).length;
-  return Math.max(...STEPS.map(fileOf).map(versionsOf));
+  return Math.max(...ALL_STEPS.map(fileOf).map(versionsOf));
 }
 
 /** Adds what else in a hand-in could be somebody's work. Whether it matters is known when the steps are graded. */
@@ -45,7 +45,7 @@ export function withOtherFiles(steps: Steps, items: readonly Item[] = []): Steps
     if (parts.slice(0, -1).some((part) => part.startsWith('.'))) return false;
     return manifest === undefined || !OF_THE_WORKSHOP.test(parts[0]!);
   });
-  const graded = new Set(STEPS.flatMap((step) => steps.files.get(fileOf(step)) ?? []));
+  const graded = new Set(ALL_STEPS.flatMap((step) => steps.files.get(fileOf(step)) ?? []));
   const read = new Set(steps.files.values());
   const others = theirs.flatMap(({ entry, parts }, i): OtherFile[] => {
     const [name, path] = [parts.at(-1)!, parts.join('/')];
@@ -63,7 +63,7 @@ export function withOtherFiles(steps: Steps, items: readonly Item[] = []): Steps
 
 /** By the comment that each step file begins with, or else by its name without the ending. */
 function stepFilesIn(name: string, text: string): string[] {
-  const headed = STEPS.filter(({ folder }) => text.includes(`* Step ${folder.slice(0, 2)}: `)).map(fileOf);
+  const headed = ALL_STEPS.filter(({ folder }) => text.includes(`* Step ${folder.slice(0, 2)}: `)).map(fileOf);
   const bare = MAY_BE_WORK.test(name) ? name.replace(/^\./, '').replace(/(\.ts)?\.\w+$/i, '.ts') : name;
   return headed.length > 0 ? headed : [meantBy(bare) ?? []].flat();
 }

@@ -1,4 +1,4 @@
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import type { Entry } from '../archives/entry.ts';
 import { DamagedFile, IntakeError, megabytes, MOST_FILE, MOST_FILES, MOST_OF_A_PERSON, ofOneRoot, textOf } from '../archives/limits.ts';
 import { filesMeantBy } from '../../course/source/files-meant-by.ts';
@@ -113,7 +113,7 @@ function isAnother(before: string | undefined, text: string): boolean {
   return before !== undefined && before !== text;
 }
 
-const STEP_FILES = new Set(STEPS.map(fileOf));
+const STEP_FILES = new Set(ALL_STEPS.map(fileOf));
 
 /** Nobody writes such a file: it is what a crash, a cloud folder or a broken upload leaves of one. */
 function whyNoText(name: string, text: string): string | undefined {

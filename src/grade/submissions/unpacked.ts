@@ -1,4 +1,4 @@
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import type { Entry } from '../archives/entry.ts';
 import { isArchive, MOST_ARCHIVE } from '../archives/limits.ts';
 import { zipEntries } from '../archives/zip.ts';
@@ -6,7 +6,7 @@ import { isOfAnExport } from './lms-exports.ts';
 import { keyOf } from './one-person.ts';
 import { itemOf } from './part.ts';
 
-const OF_STEPS = new Set(['steps', ...STEPS.map(({ folder }) => folder)]);
+const OF_STEPS = new Set(['steps', ...ALL_STEPS.map(({ folder }) => folder)]);
 
 /**
  * What lies beside somebody's steps is theirs. But an instructor may unzip one hand-in among the others to look at

@@ -34,12 +34,12 @@ export class Observer {
   }
 
   /** What `node` knows under the keys of `updates`; compared by {@link news} afterwards. */
-  remember(node: GossipNode, updates: readonly Update[]): readonly (Update | undefined)[] {
+  remember(node: GossipNode, updates: readonly Pick<Update, 'key'>[]): readonly (Update | undefined)[] {
     return updates.map(({ key }) => this.#read(node, key));
   }
 
   /** What `node` knows now, under the keys of `updates`, that it did not know `before`: one for a key. */
-  news(node: GossipNode, updates: readonly Update[], before: readonly (Update | undefined)[]): Update[] {
+  news(node: GossipNode, updates: readonly Pick<Update, 'key'>[], before: readonly (Update | undefined)[]): Update[] {
     const seen = new Set<string>();
     return updates.flatMap(({ key }, i) => {
       if (seen.has(key)) return [];

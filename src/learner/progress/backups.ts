@@ -9,7 +9,7 @@ import { fileTrouble } from '../../platform/fs/file-errors.ts';
 import { makeFolder } from '../../platform/fs/files.ts';
 import { removeFile, removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 
 /** What a backup was made for. */
 export interface Reason {
@@ -65,7 +65,7 @@ export function backupsIn(root: string): Backup[] {
     .filter((name) => numberOf(name) === 0 || existsSync(join(root, BACKUPS, name, ABOUT)))
     .map((name) => ({
       name,
-      steps: STEPS.filter((step) => existsSync(join(root, BACKUPS, name, fileOf(step)))),
+      steps: ALL_STEPS.filter((step) => existsSync(join(root, BACKUPS, name, fileOf(step)))),
       ...reasonIn(join(root, BACKUPS, name, ABOUT)),
     }))
     .filter(({ steps }) => steps.length > 0);
@@ -90,7 +90,7 @@ export function bytesIn(root: string, { name }: Backup, step: Step): Buffer {
 function reasonIn(file: string): Reason {
   try {
     const { why, undid, at } = JSON.parse(readFileSync(file, 'utf8')) as { why?: unknown; undid?: unknown; at?: unknown };
-    return { why: typeof why === 'string' ? why : 'unknown', undid: typeof undid === 'string' ? undid : undefined, at: STEPS.find(({ number }) => number === at)?.number };
+    return { why: typeof why === 'string' ? why : 'unknown', undid: typeof undid === 'string' ? undid : undefined, at: ALL_STEPS.find(({ number }) => number === at)?.number };
   } catch {
     return { why: 'unknown' };
   }

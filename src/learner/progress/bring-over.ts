@@ -9,13 +9,13 @@ import { decode } from '../../platform/fs/decode.ts';
 import { helpersOf, isFile, NOT_THEIRS } from '../../course/source/imported-files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { UsageError } from '../../terminal/usage.ts';
 import { BACKUPS, backupsIn, dropBackup } from './backups.ts';
 import { importHistory } from './catch-up-history.ts';
 import { replace } from './replace-files.ts';
-import { lookAt } from './standing.ts';
+import { activeSteps, lookAt } from './standing.ts';
 import { STATE_FILE } from './store.ts';
 import { isUtf16, misnamedIn } from '../../course/source/diagnose.ts';
 import { tellNearFile } from '../../course/source/misplaced-files.ts';
@@ -29,11 +29,11 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
     throw new UsageError(`--from ${from}: ${why}`);
   };
   const [source, target] = [resolve(from, 'steps'), join(root, 'steps')];
-  const steps = STEPS.filter((step) => existsSync(join(source, fileOf(step))));
+  const steps = ALL_STEPS.filter((step) => existsSync(join(source, fileOf(step))));
   const noWorkshop = 'no workshop found there; pass the folder that contains your steps/';
   if (steps.length === 0) refuse(tellNearFile(from, 'folder') ?? tellNearFile(source, 'folder') ?? noWorkshop);
   if (truePath(resolve(from)) === truePath(root)) refuse('that is the current folder; run this command in the new one');
-  const misnamed = STEPS.map((step) => misnamedIn(source, step)).find(Boolean);
+  const misnamed = ALL_STEPS.map((step) => misnamedIn(source, step)).find(Boolean);
   if (misnamed !== undefined) refuse(`steps/${misnamed}`);
   const outside = steps
     .flatMap((step) => helpersOf(source, step, from).filter(isFile))
@@ -53,7 +53,8 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
   if (clash !== undefined) refuse(`the two folders have different files called steps/${clash}; remove one`);
 
   const here = lookAt(root, 'steps');
-  const isFresh = backupsIn(root).length === 0 && here.every(({ file }) => file === 'starter');
+  const isFresh =
+    backupsIn(root).length === 0 && activeSteps(here).every(({ number }) => here[number - 1]!.file === 'starter');
   // The old folder may lack the solutions by which we know a step that is not begun.
   const looks = [lookAt(resolve(from), 'steps'), lookAt(root, source)];
   const begun = steps
@@ -75,7 +76,7 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
 
 function isInOwnFolder(name: string): boolean {
   const folder = posix.dirname(name);
-  return /\.(md|json)$/.test(name) && folder !== '.' && !STEPS.some((step) => step.folder === folder);
+  return /\.(md|json)$/.test(name) && folder !== '.' && !ALL_STEPS.some((step) => step.folder === folder);
 }
 
 /** All but the step files, what the workshop has put there, and Vim's swap files. */
@@ -83,5 +84,5 @@ function otherFilesIn(steps: string): string[] {
   return filesBelow(steps)
     .filter((name) => !NOT_THEIRS.test(basename(name)) || isInOwnFolder(name))
     .filter((name) => !/\.sw[a-p]$|(^|\/)\.(git|idea)(\/|$)/.test(name))
-    .filter((name) => !STEPS.some((step) => fileOf(step) === name));
+    .filter((name) => !ALL_STEPS.some((step) => fileOf(step) === name));
 }

@@ -10,7 +10,7 @@ import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { backUp, BACKUPS, backupsIn, bytesIn, type Backup } from './backups.ts';
 import { resumesAttempt } from './resumed-attempt.ts';
-import { lookAt, standingsOf } from './standing.ts';
+import { activeSteps, lookAt, standingsOf } from './standing.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 
 const OWN_WORK: StepRecord = { caughtUp: false };
@@ -24,7 +24,12 @@ export function catchUpHistory(root: string): SubmissionRecord {
   const imported = parseRecord(readIfThere(join(root, 'steps', RECORD_FILE)) ?? '');
   // A fresh clone of a learner's repository knows nothing about how its files came to be.
   if (backups.length === 0 && !existsSync(join(root, STATE_FILE))) return imported ?? new Map();
-  return new Map(STEPS.map((step) => [fileOf(step), replay(root, step, backups, imported?.get(fileOf(step)))]));
+  return new Map(
+    activeSteps(lookAt(root, 'steps')).map((step) => [
+      fileOf(step),
+      replay(root, step, backups, imported?.get(fileOf(step))),
+    ]),
+  );
 }
 
 export function isCaughtUp(root: string, step: Step): boolean {

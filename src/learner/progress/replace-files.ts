@@ -9,7 +9,7 @@ import { starterOf } from '../../course/content/gaps.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { removeFile } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { fileOf, type Step, STEPS } from '../../course/content/steps.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { backUp, dropBackup, type Reason } from './backups.ts';
 import { loadProgress, moveTo, STATE_FILE } from './store.ts';
@@ -35,7 +35,7 @@ export function catchUp(root: string, step: Step, now: Date): Change {
 
 /** Puts steps back to where they started. After all of them, the learner is at the first one again. */
 export function reset(root: string, steps: readonly Step[], now: Date): Change {
-  const loaded = steps.length === STEPS.length ? loadProgress(join(root, STATE_FILE)) : undefined;
+  const loaded = steps.length >= STEPS.length ? loadProgress(join(root, STATE_FILE)) : undefined;
   const at = loaded?.found === true ? loaded.progress.current : undefined;
   const starter = (step: Step): string => starterOf(solutionOf(root, step), step.number);
   const change = replace(root, steps, starter, now, { why: 'reset', at });

@@ -5,7 +5,7 @@ import { helpersOf } from '../../course/source/imported-files.ts';
 import { earlierSolutionsOf } from '../../course/content/material.ts';
 import { isCopyOf } from '../../course/source/origin.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, CHALLENGE, fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 
 /** How far a step is. `unknown`: its tests have not been run on the files as they are now. */
 export type Standing = 'done' | 'caught up' | 'open' | 'unknown';
@@ -36,16 +36,22 @@ export function standingOf(written: Written, tested: Tested | undefined): Standi
   return written.file === 'reference' ? 'caught up' : 'done';
 }
 
-/** The standings of all steps. */
-export function standingsOf(files: readonly Written[], tested: Readonly<Record<number, Tested>>): Standing[] {
-  return STEPS.map(({ number }, i) => (files[i] === undefined ? 'unknown' : standingOf(files[i], tested[number])));
+/** Steps 01 to 08, plus the optional step 09 once the learner has started it. */
+export function activeSteps(files: readonly Written[]): readonly Step[] {
+  const file = files[CHALLENGE.number - 1]?.file;
+  return file === 'own' || file === 'reference' ? ALL_STEPS : STEPS;
+}
+
+/** The standings of `steps`, which start at step 01. */
+export function standingsOf(files: readonly Written[], tested: Readonly<Record<number, Tested>>, steps: readonly Step[] = STEPS): Standing[] {
+  return steps.map(({ number }, i) => (files[i] === undefined ? 'unknown' : standingOf(files[i], tested[number])));
 }
 
 /** Reads the files of all steps in the folder `code`. */
 export function lookAt(root: string, code: string): Written[] {
   const hash = createHash('sha256');
   let allReference = true;
-  return STEPS.map((step) => {
+  return ALL_STEPS.map((step) => {
     const text = read(resolve(root, code, fileOf(step)));
     const reference = read(resolve(root, 'solutions', fileOf(step)));
     const references = [reference ?? [], earlierSolutionsOf(root, step)].flat();

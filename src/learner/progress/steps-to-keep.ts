@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { copyFolder } from '../../platform/fs/copy-folder.ts';
 import { hasSolutions } from '../../course/content/material.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { DONE, lookThrough, passingIn, scoreOf } from './test-steps.ts';
 import { lookAt } from './standing.ts';
@@ -34,7 +34,7 @@ export async function stepsToKeep(root: string, from: string): Promise<number> {
   const mixed = await scoresWith(
     root,
     from,
-    STEPS.filter((_, i) => i < kept || there[i] === undefined),
+    ALL_STEPS.filter((_, i) => i < kept || there[i] === undefined),
   );
   const isBroken = here.some((score = 0, i) => score >= CAUGHT_UP && (mixed[i] ?? 0) < CAUGHT_UP);
   return isBroken ? lastPassing : kept;
@@ -58,7 +58,7 @@ async function scoresIn(root: string, code: string): Promise<(number | undefined
     else scores.push(outcome && Math.max(0, scoreOf(outcome)));
   }
   // An earlier step that is open keeps a finished one from passing.
-  for (const step of STEPS.slice(1)) {
+  for (const step of ALL_STEPS.slice(1)) {
     const i = step.number - 1;
     const isHeldBack = files[i]!.file === 'own' && scores.slice(0, i).some((score = 0) => score < CAUGHT_UP);
     if (!isHeldBack || !hasSolutions(root, i)) continue;
@@ -69,5 +69,5 @@ async function scoresIn(root: string, code: string): Promise<(number | undefined
 
 function scoreOnReference(root: string, code: string, step: Step): Promise<number> {
   const trial = (copy: string): Promise<number> => passingIn(root, copy, step);
-  return inCopyOfSteps(root, STEPS.slice(0, step.number - 1), trial, code);
+  return inCopyOfSteps(root, ALL_STEPS.slice(0, step.number - 1), trial, code);
 }

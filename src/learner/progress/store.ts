@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { decode } from '../../platform/fs/decode.ts';
 import { FileTrouble, nameOf } from '../../platform/fs/file-errors.ts';
 import { moveFile, replaceFile } from '../../platform/fs/replace-file.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, STEPS } from '../../course/content/steps.ts';
 import type { Tested } from './standing.ts';
 
 /** Where the workshop keeps what it remembers. Relative to the root; git ignores the folder. */
@@ -137,7 +137,7 @@ function stringsByStep(value: unknown): Record<number, string> {
 }
 
 function isStep(value: unknown): value is number {
-  return STEPS.some(({ number }) => number === value);
+  return ALL_STEPS.some(({ number }) => number === value);
 }
 
 function putAside(file: string): string {

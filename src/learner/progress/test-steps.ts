@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
-import { STEPS, type Step } from '../../course/content/steps.ts';
+import { type Step } from '../../course/content/steps.ts';
 import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner, type SecondOpinion } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
-import { standingOf, type Written } from './standing.ts';
+import { activeSteps, standingOf, type Written } from './standing.ts';
 import { rootCause } from '../../course/source/diagnosis.ts';
 import { insteadOf, workBeside } from '../../course/source/misplaced-files.ts';
 
@@ -46,9 +46,9 @@ export interface Far {
 /** Looks at all steps. Those that nobody has begun are not tested: all that it would say is that they are not begun. */
 export async function* lookThrough(root: string, code: string, files: readonly Written[], secondOpinion?: SecondOpinion): AsyncGenerator<Far> {
   const isBegun = (_: Step, i: number): boolean => files[i]!.file !== 'starter' && files[i]!.file !== 'missing';
-  const tested = testSteps(root, code, STEPS.filter(isBegun), secondOpinion);
+  const tested = testSteps(root, code, activeSteps(files).filter(isBegun), secondOpinion);
   try {
-    for (const [i, step] of STEPS.entries()) {
+    for (const [i, step] of activeSteps(files).entries()) {
       if (isBegun(step, i)) {
         const [, outcome] = (await tested.next()).value as readonly [Step, StepOutcome];
         yield { step, ...howFar(step, files[i]!, outcome), outcome };

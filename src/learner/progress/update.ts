@@ -7,7 +7,7 @@ import { join, relative } from 'node:path';
 import type { Message } from 'esbuild';
 import { gapsIn, hasTodo, starterOf, withoutMarks } from '../../course/content/gaps.ts';
 import { earlierSolutionsOf, readText, solutionIfGiven } from '../../course/content/material.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { withoutComments } from '../../course/content/without-comments.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
 import { helpersOf, isFile } from '../../course/source/imported-files.ts';
@@ -118,7 +118,7 @@ export async function update(root: string, steps: readonly Step[], now: Date, sc
   if (saved !== undefined) {
     throw new UsageError(`you saved step ${saved.number} during the update, so it stopped: run node rumor update`);
   }
-  for (const { number } of spared) merged.delete(STEPS[number - 1]!);
+  for (const { number } of spared) merged.delete(ALL_STEPS[number - 1]!);
   // A step that keeps its code must still be saved so that it can be read.
   converted.push(...saveInUtf8(root, spared.map((step) => `steps/${fileOf(step)}`)));
   const change = replace(root, [...merged.keys()], (step) => encodedFor(root, step, merged.get(step)!.text), now, { why: 'update' });

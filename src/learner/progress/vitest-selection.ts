@@ -1,6 +1,6 @@
 import { basename, join } from 'node:path';
 import { parseCLI } from 'vitest/node';
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { lookAt } from './standing.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 
@@ -13,7 +13,7 @@ export function learnerTestFiles(root: string, argv: readonly string[]): string[
   const { filter, options } = parseCLI(['vitest', ...argv.slice(2)], { allowUnknownOptions: true });
   if (options.project !== undefined || options.related !== undefined) return undefined;
 
-  const files = STEPS.map(({ folder }) => `test/${folder}.test.ts`);
+  const files = ALL_STEPS.map(({ folder }) => `test/${folder}.test.ts`);
   const paths = filter.map((text) => text.replaceAll('\\', '/').replace(/:\d+$/, '').toLowerCase());
   if (!paths.every((path) => files.some((file) => file.includes(path) || path.endsWith(file)))) return undefined;
   if (paths.length > 0 || options.testNamePattern !== undefined) return files;

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { basename, join } from 'node:path';
 import { hasTodo } from '../../course/content/gaps.ts';
 import { readText, solutionIfGiven } from '../../course/content/material.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { findCompiler } from '../../course/source/compiler.ts';
 import { howFar } from '../../course/source/partial-step.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
@@ -74,7 +74,7 @@ class Rehearsal {
     const lastBegun = files.findLastIndex((file) => file === 'own' || file === 'reference') + 1;
     const spared: Spared[] = [];
     let hasChanged = false;
-    for (const step of STEPS.slice(0, lastBegun)) {
+    for (const step of ALL_STEPS.slice(0, lastBegun)) {
       const file = files[step.number - 1];
       const mine = file === 'missing' ? '' : readText(before, fileOf(step));
       const text = merged.get(step) ?? mine;

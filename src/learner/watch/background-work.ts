@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { ROOT } from '../../platform/fs/root.ts';
-import { standardScenario, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, standardScenario, type Step } from '../../course/content/steps.ts';
 import type { Film } from '../../view/film/film.ts';
 import { openHunter, tellSmallWorlds } from '../../explore/hunt/small-worlds.ts';
 import { filmWorthShowing } from '../../runner/playback/show-run.ts';
@@ -84,10 +84,10 @@ export class Answers {
 
   /** Tests the other steps whose files are others than when they were last tested. The next save ends it. */
   async #survey(save: number): Promise<void> {
-    for (const step of STEPS) {
+    for (const step of ALL_STEPS) {
       const { files, progress } = this.#options.state();
       if (save !== this.#save) return;
-      if (standingsOf(files, progress.tested)[step.number - 1] !== 'unknown') continue;
+      if (standingsOf(files, progress.tested, ALL_STEPS)[step.number - 1] !== 'unknown') continue;
       const outcome = await this.#options.runner.run(step);
       if (!this.#tell(save, { type: 'surveyed', step: step.number, of: files[step.number - 1]!.fingerprint, passed: isDone(outcome) })) return;
     }

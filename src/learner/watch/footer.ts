@@ -1,5 +1,5 @@
 import { join, line, type Line } from '../../terminal/line.ts';
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { CHALLENGE, fileOf, STEPS } from '../../course/content/steps.ts';
 import { isHuntable } from '../../explore/hunt/worlds.ts';
 import { openFurther } from '../../runner/tests/outcome.ts';
 import { wrap } from '../../terminal/wrap.ts';
@@ -40,7 +40,7 @@ function furtherShown({ outcome }: LoopState): string {
 /** The keys, the most needed first: every save runs the tests again, so r is the least. What does not fit is behind `?`. */
 function menu(state: LoopState, columns: number): Line {
   const green = isGreen(state);
-  const reward = green ? (REWARDS[state.progress.current] ?? []) : [];
+  const reward = green || stepOf(state) === CHALLENGE ? (REWARDS[state.progress.current] ?? []) : [];
   const goOn = !green ? [] : isLast(state) ? ['n finish'] : ['n next step'];
   const hint = green && state.why !== undefined ? 'h why' : 'h hint';
   // Before the first line is written there is nothing to put back, and a guess is still a guess.

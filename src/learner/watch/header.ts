@@ -1,9 +1,9 @@
 import { join, line, widthOf, type Line, type Size } from '../../terminal/line.ts';
 import { standingsOf, type Standing } from '../progress/standing.ts';
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { fileOf } from '../../course/content/steps.ts';
 import { isDone, required } from '../../runner/tests/outcome.ts';
 import { BUSY } from '../../terminal/progress.ts';
-import { shownFailure, stepOf, type LoopState } from './state.ts';
+import { positionOf, shownFailure, stepOf, type LoopState } from './state.ts';
 
 /** From this height on, the lesson has a line of its own if it needs one. */
 const ROOMY = 20;
@@ -12,9 +12,9 @@ const ROOMY = 20;
 export function headLines(state: LoopState, { columns, rows }: Size): Line[] {
   const step = stepOf(state);
   const lefts = [
-    `${step.number} of ${STEPS.length}: ${step.title}`,
+    `${positionOf(step)}: ${step.title}`,
     `${step.number}: ${step.title}`,
-    `${step.number} of ${STEPS.length}`,
+    `${positionOf(step)}`,
     `${step.number}`,
   ].map((each) => line(` Step ${each}`, 'bold'));
   const place = join(line(' '), line(placeOf(state, columns - 1), 'place'));

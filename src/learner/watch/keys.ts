@@ -1,4 +1,4 @@
-import { STEPS } from '../../course/content/steps.ts';
+import { CHALLENGE, STEPS } from '../../course/content/steps.ts';
 import { answering } from './guess.ts';
 import { hintsNow } from './hints-now.ts';
 import { openFurther } from '../../runner/tests/outcome.ts';
@@ -15,6 +15,7 @@ export const WAIT = 'The tests are still running. Press d again when they finish
 export function pressed(before: LoopState, key: string, reach?: Reach): Next {
   const state = { ...before, notice: undefined };
   if (state.panel === 'steps' && /^[1-9]$/.test(key)) return jump(state, Number(key));
+  if (state.panel === 'end' && key === String(CHALLENGE.number)) return jump(state, CHALLENGE.number);
   const answer = answering(state, key);
   if (answer !== undefined) return answer;
   switch (key) {
@@ -40,6 +41,8 @@ export function pressed(before: LoopState, key: string, reach?: Reach): Next {
     case 'n':
       return next(state);
     case 'g':
+      if (state.panel === 'scorecard') return open(state, 'verdict');
+      if (state.progress.current === CHALLENGE.number) return { state, todo: [{ do: 'reward' }] };
       return REWARDS[state.progress.current] === undefined || !isGreen(state) ? stay(state) : { state, todo: [{ do: 'reward' }] };
     case 'w':
       // While tests run, the drawing is of the code before.
@@ -115,7 +118,6 @@ function next(state: LoopState): Next {
 }
 
 function jump(state: LoopState, step: number): Next {
-  if (step > STEPS.length) return stay({ ...state, notice: `There are only ${STEPS.length} steps.` });
   return { state: { ...state, panel: 'verdict' }, todo: [{ do: 'go to', step }] };
 }
 

@@ -1,7 +1,7 @@
 import { join as joinPath } from 'node:path';
 import { codeFolder } from '../../course/source/code-folder.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { standardScenario, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, CHALLENGE, STEPS, standardScenario, type Step } from '../../course/content/steps.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { record } from '../../runner/playback/record.ts';
 import { showRun } from '../../runner/playback/show-run.ts';
@@ -38,10 +38,10 @@ async function findCurrent(code: string, progress: Progress, chosen?: Step): Pro
     return outcome;
   };
   try {
-    let current = chosen ?? STEPS[progress.current - 1]!;
+    let current = chosen ?? ALL_STEPS[progress.current - 1]!;
     let outcome = await run(current);
-    while (chosen === undefined && isDone(outcome) && current !== STEPS.at(-1)) {
-      current = STEPS[current.number]!;
+    while (chosen === undefined && isDone(outcome) && current.number < STEPS.length) {
+      current = ALL_STEPS[current.number]!;
       outcome = await run(current);
     }
     for (const step of STEPS) if (standingsOf(files, tested)[step.number - 1] === 'unknown') await run(step);
@@ -75,10 +75,12 @@ function nextMove(step: Step, done: boolean, standings: readonly Standing[]): Li
       line(`After saving a change, run: node rumor step ${step.number}`),
     ];
   }
+  if (step === CHALLENGE) return [[], line('All five levels pass. To compare designs, run node rumor scorecard')];
   if (step !== STEPS.at(-1)) return [[], line(`This step is done. Next: node rumor start ${step.number + 1}`)];
   const open = STEPS.filter((_, i) => standings[i] === 'open').map(({ number }) => number);
   return [
     [],
+    line('Optional: design your own protocol with node rumor start 9'),
     line(
       open.length === 0
         ? 'You have finished all the steps.'

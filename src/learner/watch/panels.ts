@@ -1,4 +1,4 @@
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, CHALLENGE, STEPS } from '../../course/content/steps.ts';
 import { isDone, isWaiting, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import { explanation, firstFailure, troubleLines } from '../../runner/tests/render-outcome.ts';
 import { join, line, type Line } from '../../terminal/line.ts';
@@ -8,6 +8,7 @@ import { compareLines } from './compare.ts';
 import { hintsNow } from './hints-now.ts';
 import { figureLines } from './reward.ts';
 import type { LoopState } from './state.ts';
+import { scorecardLines } from '../../explore/scorecard/scorecard.ts';
 
 /** After the last step: what was built, what it took, and where to go. The picture of the last step stands below. */
 export function endLines(state: LoopState, columns = Infinity): Line[] {
@@ -21,7 +22,9 @@ export function endLines(state: LoopState, columns = Infinity): Line[] {
     ...(caughtUp.length === 0 ? [] : [`From the reference solutions: ${caughtUp.join(', ')}.`]),
     `${written} lines written, ${tests} tests passed, ${progress.rounds} rounds simulated.`,
     'Consul and Cassandra use gossip like this to keep track of their servers.',
-    'Press g to restart your cluster of real processes (node rumor cluster).',
+    ...(progress.current === CHALLENGE.number
+      ? ['Your own protocol passes all five levels. Press g for its scorecard.']
+      : ['Press g to restart your cluster of real processes (node rumor cluster).', 'Press 9 for an optional challenge: design your own protocol.']),
     'Export your code as a library: node rumor take-home ../my-gossip',
     'See docs/next-steps.md for what to try next, or press l to revisit a step.',
   ];
@@ -87,6 +90,8 @@ export function panelLines(state: LoopState, columns: number, plain = false): Li
       return [...(state.smallWorld ?? [])];
     case 'figures':
       return state.figures === undefined ? [] : figureLines(state.figures.table, state.figures.trials, columns);
+    case 'scorecard':
+      return state.scorecard === undefined ? [] : scorecardLines(state.scorecard, columns);
     case 'help':
       return helpLines(columns, plain);
   }
@@ -130,17 +135,18 @@ function markOf(standing: Standing, file: Written['file'] | undefined): string {
 }
 
 function stepLines({ progress, files }: LoopState, columns: number): Line[] {
-  const standings = standingsOf(files, progress.tested);
+  const steps = (files[CHALLENGE.number - 1]?.file ?? 'missing') === 'missing' ? STEPS : ALL_STEPS;
+  const standings = standingsOf(files, progress.tested, steps);
   const marks = standings.map((standing, i) => markOf(standing, files[i]?.file));
-  const rows = STEPS.map(({ number, title }, i) => {
+  const rows = steps.map(({ number, title }, i) => {
     const here = number === progress.current;
-    return line(`  ${number}  ${marks[i]!.padEnd(11)}  ${title}${here ? '   <- you are here' : ''}`, here ? 'bold' : 'plain');
+    return line(`  ${number}  ${marks[i]!.padEnd(11)}  ${title}${number === CHALLENGE.number ? ' (optional)' : ''}${here ? '   <- you are here' : ''}`, here ? 'bold' : 'plain');
   });
   const open = standings.indexOf('open');
   const notes = [
     ...(marks.includes('caught up') ? ['caught up: uses the reference solution'] : []),
     ...(marks.includes('not tested') ? ['not tested: this step or an earlier one has changed. Its tests will rerun automatically.'] : []),
-    ...(open >= 0 && marks.includes('not done', open + 1) ? [`not done: its tests fail. Each step builds on the earlier ones, and step ${open + 1} is unfinished.`] : []),
+    ...(open >= 0 && marks.slice(0, STEPS.length).includes('not done', open + 1) ? [`not done: its tests fail. Each step builds on the earlier ones, and step ${open + 1} is unfinished.`] : []),
   ];
   return [
     line('  Press a step number to jump to it. Your files will not change.'),

@@ -1,6 +1,5 @@
 import { line, textOf, widthOf, type Line } from '../../terminal/line.ts';
 import { plainStory } from '../../view/plain.ts';
-import { STEPS } from '../../course/content/steps.ts';
 import { tellPrinted } from '../../terminal/printable.ts';
 import { verdictLines } from '../../runner/tests/render-outcome.ts';
 import { wrap } from '../../terminal/wrap.ts';
@@ -9,7 +8,7 @@ import { questionOf } from './footer.ts';
 import { guessLines, questionLines } from './guess.ts';
 import { panelLines } from './panels.ts';
 import { BUSY_LINE } from '../../terminal/progress.ts';
-import { isGreen, isLast, stepOf, type LoopState } from './state.ts';
+import { positionOf, isGreen, isLast, stepOf, type LoopState } from './state.ts';
 
 /**
  * What there is to say when the loop goes from one state to the next. The plain form of the screen:
@@ -44,7 +43,7 @@ function greeting(state: LoopState): Line[] {
   const step = stepOf(state);
   return [
     [],
-    line(`Step ${step.number} of ${STEPS.length}: ${step.title}`, 'bold'),
+    line(`Step ${positionOf(step)}: ${step.title}`, 'bold'),
     line(`Lesson: steps/${step.folder}/README.md`),
     line(`Save the file to test it. Keys: h hint, v view, t tests, d compare, l list,${isLast(state) ? '' : ' n next step,'} ? help, q quit.`),
   ];

@@ -2,7 +2,8 @@ import { focusHints, type Progress } from '../progress/store.ts';
 import { holds, isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { firstAsked } from './guess.ts';
 import { answered, NOT_YET, pressed, WAIT, waited } from './keys.ts';
-import { gapAtHand, hintGap, isLast, type LoopEvent, type LoopState, type Look, type Next } from './state.ts';
+import { gapAtHand, hintGap, type LoopEvent, type LoopState, type Look, type Next } from './state.ts';
+import { STEPS } from '../../course/content/steps.ts';
 
 /** Before anything has happened. The learner enters a step next. */
 export function firstState(progress: Progress, code: string, notice?: string): LoopState {
@@ -48,6 +49,8 @@ export function reduce(state: LoopState, event: LoopEvent): Next {
       return stay({ ...state, panel: 'end', scroll: 0, written: event.written });
     case 'small world':
       return stay(event.open ? withNotice({ ...state, smallWorld: event.lines, panel: 'worlds', scroll: 0 }, '') : { ...state, smallWorld: event.lines, failingWorld: event.lines });
+    case 'scored':
+      return stay(withNotice({ ...state, panel: 'scorecard', scroll: 0, scorecard: event.scorecard }, ''));
     case 'measured':
       return stay(withNotice({ ...state, panel: 'figures', scroll: 0, figures: event.figures }, ''));
     case 'compare':
@@ -101,7 +104,7 @@ function tested(state: LoopState, outcome: StepOutcome, more: true | undefined):
   const told = remembering(next, current, state.files[current - 1]?.fingerprint, isDone(outcome), passed);
   // Each gap has hints of its own.
   const progress = focusHints(told.progress, current, hintGap(next));
-  const finished = state.finished === true || (isLast(state) && isDone(outcome));
+  const finished = state.finished === true || (current === STEPS.length && isDone(outcome));
   const isFinale = finished && state.finished !== true && state.outcome !== undefined;
   return { state: { ...told, finished, progress }, todo: isFinale ? [{ do: 'remember' }, { do: 'finale' }] : [{ do: 'remember' }] };
 }

@@ -1,6 +1,6 @@
 import { drawFrame } from '../../view/frame.ts';
 import { join, line, type Line, type Size } from '../../terminal/line.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { CHALLENGE, STEPS } from '../../course/content/steps.ts';
 import { standingsOf } from '../progress/standing.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { tellPrinted } from '../../terminal/printable.ts';
@@ -134,7 +134,7 @@ function dimmed(spans: Line): Line {
 /** A step that does not pass although an earlier one is broken: what fails here may be that one's fault. */
 export function earlierLines(state: LoopState, columns = Infinity): Line[] {
   const { progress, files, outcome } = state;
-  if (outcome === undefined || isDone(outcome)) return [];
+  if (outcome === undefined || isDone(outcome) || stepOf(state) === CHALLENGE) return [];
   const failure = shownFailure(state)?.failure ?? outcome.trouble?.failure;
   const broken = standingsOf(files, progress.tested).indexOf('open') + 1;
   if (broken === 0 || broken >= progress.current || failure?.kind === 'todo') return [];

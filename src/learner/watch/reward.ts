@@ -8,6 +8,7 @@ import { POPULATION } from '../../explore/lab/tables.ts';
 export const REWARDS: Readonly<Record<number, string>> = {
   4: 'g compare with the paper',
   8: 'g run your cluster',
+  9: 'g scorecard',
 };
 
 const WIDTHS = [3, 12, 10, 14, 10];

@@ -8,14 +8,15 @@ import type { LabTable } from '../../explore/lab/measure.ts';
 import type { Line } from '../../terminal/line.ts';
 import type { Written } from '../progress/standing.ts';
 import type { Progress } from '../progress/store.ts';
-import { STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, CHALLENGE, STEPS, type Step } from '../../course/content/steps.ts';
 import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import { explanationIn } from '../../runner/tests/explanation.ts';
 import { firstFailure } from '../../runner/tests/render-outcome.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
+import type { Scorecard } from '../../explore/scorecard/child.ts';
 
 /** What fills the space between the first lines and the menu. */
-export type Panel = 'verdict' | 'tests' | 'steps' | 'hint' | 'why' | 'end' | 'compare' | 'figures' | 'worlds' | 'help';
+export type Panel = 'verdict' | 'tests' | 'steps' | 'hint' | 'why' | 'end' | 'compare' | 'figures' | 'scorecard' | 'worlds' | 'help';
 
 /** Something that must be confirmed before it is done. */
 export type Question =
@@ -77,6 +78,7 @@ export interface LoopState {
   readonly failingWorld?: readonly Line[];
   /** The last step has passed since it was entered, so its cluster does not start by itself again. */
   readonly finished?: boolean;
+  readonly scorecard?: Scorecard;
   /** What step 04 does, in the figures of 1987. */
   readonly figures?: { readonly table: LabTable; readonly trials: number };
   /** How many lines stand in the gaps of the learner's own files, for the page after the last step. */
@@ -127,6 +129,7 @@ export type LoopEvent =
   /** The last step is done, and somebody asked what comes next. */
   | { readonly type: 'small world'; readonly lines: readonly Line[]; readonly open: boolean }
   | { readonly type: 'measured'; readonly figures: NonNullable<LoopState['figures']> }
+  | { readonly type: 'scored'; readonly scorecard: Scorecard }
   | { readonly type: 'ended'; readonly written: number }
   | { readonly type: 'compare'; readonly mine: string; readonly solution: string };
 
@@ -151,8 +154,13 @@ export interface Next {
   readonly todo: readonly Todo[];
 }
 
+/** `3 of 8`, or `9 (optional)`. */
+export function positionOf(step: Step): string {
+  return step === CHALLENGE ? `${step.number} (optional)` : `${step.number} of ${STEPS.length}`;
+}
+
 export function stepOf(state: LoopState): Step {
-  return STEPS[state.progress.current - 1]!;
+  return ALL_STEPS[state.progress.current - 1]!;
 }
 
 /** Do all tests pass, as far as is known? A failure of the run under way is known before its verdict. */
@@ -162,7 +170,7 @@ export function isGreen({ outcome, early }: LoopState): boolean {
 
 /** Where there is no step after this one, nothing should offer to go on to it. */
 export function isLast(state: LoopState): boolean {
-  return state.progress.current === STEPS.length;
+  return state.progress.current >= STEPS.length;
 }
 
 /** The failing test that the screen explains. */

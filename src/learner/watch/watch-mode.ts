@@ -11,7 +11,7 @@ import { readIfThere } from '../../platform/fs/files.ts';
 import { solutionIfGiven } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { shuffledGaps } from '../../course/source/shuffled-hints.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, CHALLENGE, fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { filmWorthShowing, showRun } from '../../runner/playback/show-run.ts';
 import { BUSY, neverTellBusy } from '../../terminal/progress.ts';
@@ -34,6 +34,7 @@ import { Surface } from './surface.ts';
 import { runToView, titled } from './view-run.ts';
 import { watchFiles, type Watcher } from './watcher.ts';
 import { StatusWriter } from './status-file.ts';
+import { measureScorecard } from '../../explore/scorecard/scorecard.ts';
 
 export interface LoopOptions {
   /** The folder of the code, relative to the root: `steps`. */
@@ -86,6 +87,7 @@ class Loop {
   #cluster: ChildProcess | undefined;
   /** A step that the update had to leave alone is still out of date, and asking again would not help. */
   #hasUpdated = false;
+  #scoring = false;
 
   constructor(options: LoopOptions, stateFile: string, loaded: ReturnType<typeof loadProgress>, runner: TestRunner) {
     this.#options = options;
@@ -122,7 +124,7 @@ class Loop {
       case 'remember':
         return this.#remember();
       case 'go to':
-        return this.#goTo(STEPS[todo.step - 1]!);
+        return this.#goTo(ALL_STEPS[todo.step - 1]!);
       case 'view':
         return void this.#view();
       case 'read both':
@@ -130,6 +132,7 @@ class Loop {
       case 'end':
         return this.#dispatch({ type: 'ended', written: this.#written() });
       case 'reward':
+        if (step === CHALLENGE) return void this.#score();
         return void (step.number === 4 ? this.#measure() : this.#runCluster());
       case 'finale':
         // Where text is only appended, a picture must not take the screen unasked.
@@ -140,11 +143,11 @@ class Loop {
       case 'reset':
         return void this.#change(() => reset(ROOT, [step], new Date()), 'Reset to the starter');
       case 'catch up':
-        return void this.#change(() => catchUp(ROOT, STEPS[todo.step - 1]!, new Date()), 'Caught up', todo.step);
+        return void this.#change(() => catchUp(ROOT, ALL_STEPS[todo.step - 1]!, new Date()), 'Caught up', todo.step);
       case 'update':
         this.#hasUpdated = true;
         this.#dispatch({ type: 'notice', text: 'Testing your steps with the new code …' });
-        return void this.#change(() => update(ROOT, STEPS, new Date()), 'Updated the starter code');
+        return void this.#change(() => update(ROOT, ALL_STEPS, new Date()), 'Updated the starter code');
       case 'quit':
         return this.#quit(0);
     }
@@ -176,7 +179,7 @@ class Loop {
 
   /** The steps, and the helpers that they import now. */
   #files(): string[] {
-    return STEPS.flatMap((step) => [this.#path(step), ...helpersOf(resolve(ROOT, this.#options.code), step)]);
+    return ALL_STEPS.flatMap((step) => [this.#path(step), ...helpersOf(resolve(ROOT, this.#options.code), step)]);
   }
 
   #watch(): void {
@@ -223,7 +226,7 @@ class Loop {
     if (this.#files().some((file) => !this.#watched.includes(file))) this.#watch();
     const { found, progress } = loadProgress(this.#stateFile);
     if (!this.#writable || !found || progress.current === this.#remembered) return this.#test(changed);
-    this.#goTo(STEPS[progress.current - 1]!);
+    this.#goTo(ALL_STEPS[progress.current - 1]!);
   }
 
   #test(changed: readonly string[]): void {
@@ -233,8 +236,8 @@ class Loop {
   }
 
   #walksOn(step: Step, outcome: StepOutcome): boolean {
-    const on = this.#searching && isDone(outcome) && step !== STEPS.at(-1);
-    if (on) this.#enter(STEPS[step.number]!);
+    const on = this.#searching && isDone(outcome) && step.number < STEPS.length;
+    if (on) this.#enter(ALL_STEPS[step.number]!);
     else this.#searching = false;
     return on;
   }
@@ -251,7 +254,7 @@ class Loop {
       const kept = backup === undefined ? '' : ` Your files are backed up in ${backup}; run node rumor undo to restore them.`;
       const told = changed.length === 0 ? [] : [`${done}: step ${names}.${kept}`];
       const text = [...told, ...spared.map(tellSpared), ...left.map(tellLeft)].join(' ') || 'No changes needed.';
-      this.#enter(STEPS[goTo - 1]!);
+      this.#enter(ALL_STEPS[goTo - 1]!);
       this.#dispatch({ type: 'notice', text });
     } catch (error) {
       const { message } = fileTrouble(error) ?? (error as Error);
@@ -265,7 +268,7 @@ class Loop {
     const { found, progress } = loadProgress(this.#stateFile);
     if (found && progress.current !== this.#remembered) {
       this.#remembered = progress.current;
-      return this.#goTo(STEPS[progress.current - 1]!);
+      return this.#goTo(ALL_STEPS[progress.current - 1]!);
     }
     const notice = saveProgress(this.#stateFile, this.#state.progress);
     if (notice === undefined) this.#remembered = this.#state.progress.current;
@@ -293,6 +296,17 @@ class Loop {
       if (played?.interrupted === true) this.#quit(0);
     });
     this.#dispatch({ type: 'viewed', text: '' });
+  }
+
+  async #score(): Promise<void> {
+    this.#dispatch({ type: 'notice', text: 'Running all five levels with each design, which takes a few seconds …' });
+    if (this.#scoring) return;
+    this.#scoring = true;
+    const { files } = this.#state;
+    const scorecard = await measureScorecard(resolve(ROOT, this.#options.code));
+    this.#scoring = false;
+    // A save or a jump to another step makes the result obsolete.
+    this.#dispatch(this.#state.files === files ? { type: 'scored', scorecard } : { type: 'notice', text: '' });
   }
 
   /** Plays the learner's rumors often enough to put them beside the figures of 1987. */

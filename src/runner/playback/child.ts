@@ -12,7 +12,7 @@ import type { TraceListener } from '../../host/node/trace.ts';
 import { FilmMaker } from '../../view/film/film-maker.ts';
 import type { Ending, Film } from '../../view/film/film.ts';
 import { topicNamed, type TopicName } from '../../view/topics/topics.ts';
-import { STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, CHALLENGE, type Step } from '../../course/content/steps.ts';
 import { faultOf, faultOutside, guarded, hasDecay, loadGuarded } from '../jobs/guard.ts';
 import { Flood } from '../jobs/flood.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
@@ -20,6 +20,7 @@ import { asksForVariant, runTitle, unwrittenNote } from '../../course/scenario/v
 import { EndOfRun } from './end-of-run.ts';
 import { READER_GONE, type Outcome, type RoundProgress } from '../jobs/job.ts';
 import { serveJob, reportProgress } from '../jobs/serve-job.ts';
+import { abbreviate } from '../../course/challenge/json-node.ts';
 
 export interface RecordJob {
   readonly request: RunRequest;
@@ -30,9 +31,9 @@ export interface RecordJob {
 serveJob<RecordJob>(play);
 
 async function play(request: RunRequest): Promise<RecordJob['result']> {
-  const step = STEPS[request.step - 1]!;
+  const step = ALL_STEPS[request.step - 1]!;
   const { scenario } = request;
-  const output = request.trace ? tracePrinter() : filmMaker(scenario, step);
+  const output = request.trace ? tracePrinter() : filmMaker(scenario, step, request.key);
   let run: Run;
   try {
     const createNode = await loadGuarded(request.code, step, scenario.nodes);
@@ -57,14 +58,21 @@ interface Output {
   finish(run: Run): { film?: Film };
 }
 
-function filmMaker(scenario: Scenario, step: Step): Output {
-  const maker = new FilmMaker(scenario, topicNamed(topicOf(step, scenario)), step.title);
+function filmMaker(scenario: Scenario, step: Step, key?: string): Output {
+  const maker = new FilmMaker(scenario, topicNamed(topicOf(step, scenario)), step.title, key);
   return {
-    listen: maker.listen,
+    listen: step === CHALLENGE ? withShortValues(maker.listen) : maker.listen,
     finish({ fault, note, ending }) {
       const title = runTitle(step, scenario.decay, note === undefined);
       return { film: { ...maker.finish(fault), title, ending } };
     },
+  };
+}
+
+function withShortValues(listen: TraceListener): TraceListener {
+  return (event) => {
+    if (event.type !== 'learned') return listen(event);
+    listen({ ...event, update: { ...event.update, value: abbreviate(event.update.value) } });
   };
 }
 
@@ -91,7 +99,7 @@ function tracePrinter(): Output {
 }
 
 /** Plays the scenario to its end, unless the code fails, takes too long over something, or floods the network. */
-function playThrough({ step, scenario, code, whole = false }: RunRequest, createNode: CreateNode, listen: TraceListener): Run {
+function playThrough({ step, scenario, code, key, whole = false }: RunRequest, createNode: CreateNode, listen: TraceListener): Run {
   const end = new EndOfRun(scenario);
   const flood = new Flood(scenario);
   const watch: TraceListener = (event) => {
@@ -103,10 +111,11 @@ function playThrough({ step, scenario, code, whole = false }: RunRequest, create
   let note: Outcome = {};
   try {
     const { decay } = scenario;
-    const written = !asksForVariant(STEPS[step - 1]!, decay) || hasDecay(createNode, decay);
+    const written = !asksForVariant(ALL_STEPS[step - 1]!, decay) || hasDecay(createNode, decay);
     if (!written) note = { note: unwrittenNote(decay) };
     const size = { nodes: scenario.nodes, step, fanout: scenario.fanout, keys: scenario.writes.length };
-    const playing = guarded(size, () => new Simulation(scenario, createNode, watch));
+    const polledKey = step === CHALLENGE.number ? (key ?? scenario.writes[0]?.key) : undefined;
+    const playing = guarded(size, () => new Simulation(scenario, createNode, watch, polledKey));
     simulation = playing;
     for (;;) {
       const ending = endingOf(playing, scenario, whole ? undefined : end.now);

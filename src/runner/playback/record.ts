@@ -1,5 +1,5 @@
 import { join, relative } from 'node:path';
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
@@ -36,7 +36,7 @@ export interface Recording extends Outcome {
 
 /** Plays a scenario through the code of a folder, in a process of its own. `onBusy`: the machine is so busy that it takes longer. */
 export async function record(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<Recording> {
-  const stoodIn = standIn(request.code, STEPS[request.step - 1]!);
+  const stoodIn = standIn(request.code, ALL_STEPS[request.step - 1]!);
   const played = { ...request, code: stoodIn?.folder ?? request.code };
   const recording = await recordCode(played, onBusy, signal);
   await refuseIfTooLarge(played, recording, (other) => recordCode(other, onBusy, signal));
@@ -54,7 +54,7 @@ function asWritten(fault: RunFault, from: string, to: string): RunFault {
 
 async function recordCode(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<Recording> {
   const job = await runJob<RecordJob>(join(import.meta.dirname, 'child.ts'), request, {
-    step: STEPS[request.step - 1]!,
+    step: ALL_STEPS[request.step - 1]!,
     code: request.code,
     stdout: request.trace ? 'inherit' : 'pipe',
     onBusy,

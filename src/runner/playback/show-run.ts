@@ -6,7 +6,7 @@ import { playFilm, type Played, type Rerun } from '../../view/player.ts';
 import { hangUpWithParents } from '../../terminal/signals.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { checkSize } from '../../course/scenario/size-limits.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { record, type Recording } from './record.ts';
 import { lostImport } from '../../course/source/lost-import.ts';
 import { tellPrinted } from '../../terminal/printable.ts';
@@ -56,7 +56,7 @@ export function tellAbout({ film, fault, note, printed }: Recording, shown: bool
 
 /** The run that a key of the viewer asks for. It has the same limits as one from the command line. */
 export async function rerun(request: RunRequest, signal: AbortSignal): Promise<Film> {
-  checkSize(STEPS[request.step - 1]!, request.scenario);
+  checkSize(ALL_STEPS[request.step - 1]!, request.scenario);
   const { film, fault } = await record(request, undefined, signal);
   if (film === undefined) throw new Error(fault?.sentence ?? 'the run produced no output');
   return film;

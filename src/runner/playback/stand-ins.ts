@@ -2,7 +2,7 @@ import { dirname, join, relative } from 'node:path';
 import { helpersOf } from '../../course/source/imported-files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { howFar, isBegun } from '../../course/source/partial-step.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
 import { buildWorkspace } from '../../course/source/workspace.ts';
 
@@ -23,7 +23,7 @@ export function standIn(code: string, step: Step): StoodIn | undefined {
   // One level down, so that a helper beside their folder has a place too.
   const folder = join(ROOT, '.workshop', 'so-far', 'steps');
   const filesOf = (each: Step): string[] => [join(code, fileOf(each)), ...helpersOf(code, each, dirname(code))];
-  const files = STEPS.slice(0, step.number)
+  const files = ALL_STEPS.slice(0, step.number)
     .flatMap(filesOf)
     .map((file) => relative(code, file));
   buildWorkspace(folder, { copy: { from: code, files }, sources: new Map([[step, far.completed]]) });

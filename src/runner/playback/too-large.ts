@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
-import { FIRST_WITH_MEMBERS, standardScenario, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, FIRST_WITH_MEMBERS, standardScenario } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { Outcome } from '../jobs/job.ts';
 import { describeLimit } from '../../host/failure/describe.ts';
@@ -29,7 +29,7 @@ export async function refuseIfTooLarge(
   if (request.code === code) throw tooLarge(limit);
   if (isSmall(request)) return;
   // The step's own run comes first: it takes seconds, and code that is stopped there was not stopped for the size.
-  const standard = await play({ ...request, scenario: standardScenario(STEPS[request.step - 1]!), trace: false });
+  const standard = await play({ ...request, scenario: standardScenario(ALL_STEPS[request.step - 1]!), trace: false });
   if (limitIn(standard) !== undefined) return;
   if (standard.fault === undefined && !hasSolutions(ROOT, request.step)) {
     throw new UsageError(`this code handles the standard run, so this run is probably too large (${limit}): ${ADVICE}`);

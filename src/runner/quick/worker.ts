@@ -1,4 +1,4 @@
-import { STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import type { StepOutcome } from '../tests/outcome.ts';
 import { runTests, type Trial } from './run-tests.ts';
 import { StepWorld } from './step-world.ts';
@@ -25,7 +25,7 @@ const isSpent = (): boolean => Date.now !== now;
 
 process.on('message', async ({ step, env, ...trial }: Request) => {
   Object.assign(process.env, env);
-  const outcome = await runTests(root, STEPS[step - 1]!, world, trial).catch(() => undefined);
+  const outcome = await runTests(root, ALL_STEPS[step - 1]!, world, trial).catch(() => undefined);
   process.send!({ outcome, spent: isSpent() } satisfies Answer);
 });
 process.send!('ready');

@@ -3,6 +3,10 @@ import type { Plugin } from 'vitest/config';
 import { fileMeantBy } from '../../course/source/imported-files.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { LOADING_BEGINS, LOADING_ENDS } from './heartbeat.ts';
+import { CHALLENGE, fileOf } from '../../course/content/steps.ts';
+
+/** What tests get when they import step 09: a `createNode` whose nodes share no module state. */
+const ISOLATED_CHALLENGE = '\0isolated-challenge';
 
 /**
  * The one door through which code under test comes in.
@@ -15,6 +19,7 @@ import { LOADING_BEGINS, LOADING_ENDS } from './heartbeat.ts';
 export function codeFrom(root: string, folder: string, standIns: ReadonlyMap<string, string> = new Map()): Plugin {
   const steps = join(root, 'steps');
   const code = resolve(root, folder);
+  const challenge = slashed(join(code, fileOf(CHALLENGE)));
 
   return {
     name: 'rumor-has-it:code',
@@ -26,18 +31,31 @@ export function codeFrom(root: string, folder: string, standIns: ReadonlyMap<str
       const from = isInside(code, importer) ? join(steps, relative(code, importer)) : importer;
       const target = resolve(dirname(from), source);
       if (!isInside(steps, target)) return from === importer ? null : slashed(target);
+      if (target === join(steps, fileOf(CHALLENGE)) && !isInside(code, importer)) return ISOLATED_CHALLENGE;
       return slashed(fileMeantBy(join(code, relative(steps, target))));
     },
     load(id) {
+      if (id === ISOLATED_CHALLENGE) return isolatingModule(root, challenge);
       const file = slashed(relative(code, resolve(id)));
       return standIns.get(file);
     },
     // No line of it moves. Its imports come first all the same, and say this for themselves.
     transform(text, id) {
       if (!isInside(code, id) || id.endsWith('.json')) return null;
-      return { code: `${LOADING_BEGINS}${text}\n${LOADING_ENDS}`, map: null };
+      const source = id === challenge ? `export const __source = ${JSON.stringify(text)};` : '';
+      return { code: `${LOADING_BEGINS}${text}\n${LOADING_ENDS}${source}`, map: null };
     },
   };
+}
+
+/** Importing the source from the step's own module lets Vite track changes and report load errors as usual. */
+function isolatingModule(root: string, file: string): string {
+  const loader = slashed(join(root, 'src/course/challenge/load-isolated.ts'));
+  return [
+    `import { loadIsolated } from ${JSON.stringify(loader)};`,
+    `import { __source } from ${JSON.stringify(file)};`,
+    `export const createNode = loadIsolated(${JSON.stringify(file)}, __source);`,
+  ].join('\n');
 }
 
 function isInside(folder: string, file: string): boolean {

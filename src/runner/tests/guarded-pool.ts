@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import type { PoolRunnerInitializer, WorkerRequest } from 'vitest/node';
-import { STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { ended } from './explain.ts';
 import { GuardedWorker } from './guarded-worker.ts';
 import { HEARTBEAT_VARIABLE } from './heartbeat.ts';
@@ -44,7 +44,7 @@ class ReportingWorker extends GuardedWorker {
   }
 
   #nameOf(test: string): string {
-    const step = STEPS.find(({ folder }) => basename(test).startsWith(folder));
+    const step = ALL_STEPS.find(({ folder }) => basename(test).startsWith(folder));
     return step === undefined ? 'the code' : `${this.#folder}/${fileOf(step)}`;
   }
 }

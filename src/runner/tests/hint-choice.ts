@@ -1,5 +1,5 @@
 /** Chooses the gap to give hints for. Everything here is pure, so it also runs in a browser. */
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { TESTED_GAPS } from '../../course/content/tested-gaps.ts';
 import { holds, isWaiting, type StepOutcome, type TestOutcome } from './outcome.ts';
 
@@ -26,7 +26,7 @@ export function gapToHint(outcome: StepOutcome, source: string): string | undefi
 }
 
 function contains(step: number, source: string, name: string, place: TestOutcome['place']): boolean {
-  if (!place?.file.endsWith(fileOf(STEPS[step - 1]!))) return false;
+  if (!place?.file.endsWith(fileOf(ALL_STEPS[step - 1]!))) return false;
   const found = findFunction(source, name);
   return found !== undefined && place.line >= found.line && place.line < found.line + found.text.split('\n').length;
 }

@@ -6,7 +6,7 @@ import { placeAmong, placeIn, type Place } from '../../course/source/stack-locat
 import { slashed } from '../../platform/fs/slashed.ts';
 import { howFar, isBegun } from '../../course/source/partial-step.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { causes, doesNotParse, early, ended, type VitestError, classify } from './explain.ts';
 import { missingExportIn } from './exports.ts';
 import { GuardedWorker, type Ending } from './guarded-worker.ts';
@@ -240,7 +240,7 @@ export class TestRunner {
 
   /** A file may have been read in the very moment in which it changed: what is run is what is there now. */
   #forgetChanged(step: Step): void {
-    for (const each of STEPS.slice(0, step.number)) {
+    for (const each of ALL_STEPS.slice(0, step.number)) {
       const file = resolve(this.#root, this.#code, fileOf(each));
       const text = readIfThere(file);
       if (text !== this.#run.get(file)) this.invalidate(file);

@@ -1,5 +1,5 @@
 import type { SoFar } from '../../course/source/partial-step.ts';
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { isWaiting, required, type StepOutcome, type TestOutcome } from './outcome.ts';
 
 /**
@@ -7,7 +7,7 @@ import { isWaiting, required, type StepOutcome, type TestOutcome } from './outco
  * and a line of it is none that the learner could look at.
  */
 export function withStandIns(outcome: StepOutcome, { gaps, open }: SoFar): StepOutcome {
-  const file = fileOf(STEPS[outcome.step - 1]!);
+  const file = fileOf(ALL_STEPS[outcome.step - 1]!);
   const tests = required(outcome).map((test): TestOutcome => {
     const { place } = test;
     const standsIn = open.find(({ line }) => place?.file.endsWith(file) === true && line === place.line);

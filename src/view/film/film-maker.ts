@@ -40,12 +40,12 @@ export class FilmMaker {
   /** Who was told something last, and by whom: the cause of a belief that follows. */
   #heard: { readonly node: NodeId; readonly from: NodeId } | undefined;
 
-  constructor(scenario: Scenario, focus: Focus, title: string) {
+  constructor(scenario: Scenario, focus: Focus, title: string, key?: string) {
     const { nodes, faults, writes } = scenario;
     this.#scenario = scenario;
     this.#focus = focus;
     this.#title = title;
-    this.#key = writes[0]?.key ?? 'rumor';
+    this.#key = key ?? writes[0]?.key ?? 'rumor';
     this.#cells = new Cells(nodes);
     this.#traffic = new Traffic({ watches: (message) => this.#watches(message), tellingFirst: focus.keeps === 'beliefs' });
     this.#calls = new Calls(nodes, focus.keeps === 'calls');

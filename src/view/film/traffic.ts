@@ -50,7 +50,7 @@ export class Traffic {
 
   arrived(from: NodeId, to: NodeId, message: Message, news: number): void {
     if (!this.#options.watches(message)) return;
-    if (message.updates === undefined) return this.#list(from, to, message, 'plain');
+    if (message.updates === undefined && news === 0) return this.#list(from, to, message, 'plain');
     if (news > 0) this.#now.news++;
     else this.#now.duplicates++;
     this.#list(from, to, message, news > 0 ? 'new' : 'duplicate');

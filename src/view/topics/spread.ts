@@ -41,10 +41,10 @@ export function newcomers(frame: Frame): string {
 
 const STATE_WORDS: Record<number, string> = { [FRESH]: 'new this round', [INFECTIVE]: 'infective', [REMOVED]: 'removed' };
 
-/** `withValue`: also which of several values it holds. */
-export function knowerWords(film: Film, frame: Frame, node: NodeId, withValue: boolean): [string, string] {
+/** `withValue`: also which of several values it holds. `role` replaces the epidemic state. */
+export function knowerWords(film: Film, frame: Frame, node: NodeId, withValue: boolean, role?: string): [string, string] {
   const cell = frame.cells[node]!;
-  const state = `${isDown(frame, node) ? 'down, ' : ''}${STATE_WORDS[cell & STATE_BITS] ?? 'susceptible'}`;
+  const state = `${isDown(frame, node) ? 'down, ' : ''}${role ?? STATE_WORDS[cell & STATE_BITS] ?? 'susceptible'}`;
   const way = wayTo(film, node, frame.round);
   const value = (cell >> VALUE_SHIFT) & VALUE_BITS;
   const holds = withValue && value > 0 ? `, holds "${inline(film.values[value - 1]!)}"` : '';

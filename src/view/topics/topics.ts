@@ -4,6 +4,7 @@ import { CALLS } from './calls.ts';
 import { RUMOR } from './rumor.ts';
 import type { Topic } from './topic.ts';
 import { VALUES } from './values.ts';
+import { REPLICAS } from './replicas.ts';
 
 /** All that a film can be about. A new topic is a file beside this one, and a row here. */
 const TOPICS = {
@@ -11,6 +12,7 @@ const TOPICS = {
   rumor: RUMOR,
   values: VALUES,
   beliefs: BELIEFS,
+  replicas: REPLICAS,
 } satisfies Record<string, Topic>;
 
 export type TopicName = keyof typeof TOPICS;

@@ -96,7 +96,7 @@ function compileTheirs(context: Context, source: string, filename: string): Para
 
 function compile(context: Context, source: string, filename: string): Parameters<Realm['load']>[0] {
   // The inner function, and the block in it, are the module's own scope: it may well declare a Set or a Proxy of its own.
-  const text = `(function (${NAMES}) {return function (exports, require, module, Proxy) {"use strict";{${source}\n}}})(${NAMES})`;
+  const text = `(function (${NAMES}) {return function (exports, require, module, Proxy, globalThis) {"use strict";{${source}\n}}})(${NAMES})`;
   return new Script(text, { filename }).runInContext(context) as Parameters<Realm['load']>[0];
 }
 

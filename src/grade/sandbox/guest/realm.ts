@@ -14,9 +14,11 @@ import { lockDown, removeGlobals } from './lockdown.ts';
 import { standInFor } from './node-stand-ins.ts';
 import { copyOf, Printer } from './stand-ins.ts';
 import { TextDecoder, TextEncoder } from './text.ts';
+import { withPrivateModules } from '../../../course/challenge/private-modules.ts';
+import { CHALLENGE, fileOf } from '../../../course/content/steps.ts';
 
 /** A module as compiled. Only the tests get `Proxy`: with one, a value can be anything to whoever looks. */
-type Factory = (exports: object, require: (name: string) => unknown, module: { exports: object }, proxy?: ProxyConstructor) => void;
+type Factory = (exports: object, require: (name: string) => unknown, module: { exports: object }, proxy: ProxyConstructor | undefined, globals: object) => void;
 
 /** What the host may ask of a realm. Nothing but texts and numbers comes back. */
 export interface Realm {
@@ -74,7 +76,7 @@ function strangersModule(name: string): object {
   if (factory === undefined) throw new Error(`steps/${name} is missing`);
   const module = { exports: {} };
   loaded.set(name, module);
-  factory(module.exports, (path) => importFrom(name, path), module);
+  factory(module.exports, (path) => importFrom(name, path), module, undefined, globalThis);
   return module.exports;
 }
 
@@ -91,9 +93,19 @@ function importFrom(importer: string, path: unknown): object {
   throw new Error(`steps/${importer} imports ${brief(path)}; ${IMPORT_RULE}`);
 }
 
+/** Step 09 needs no boundary checks: its tests copy or serialize every value that a node receives or returns. */
+function isolatedChallenge(): object {
+  const createNode = withPrivateModules(fileOf(CHALLENGE), {
+    resolve: (importer, path) => findFile(pathOfImport(importer, path)),
+    evaluate: (name, module, require, globals) => factories.get(name)!(module.exports, require, module, undefined, globals),
+  });
+  return { createNode };
+}
+
 function requireForTests(name: string): unknown {
   if (name === 'vitest') return vitest;
   if (!name.startsWith('steps/')) throw new Error(`the tests cannot import ${name}`);
+  if (name === `steps/${fileOf(CHALLENGE)}`) return isolatedChallenge();
   return doors.wrapExports(strangersModule(name.slice('steps/'.length)));
 }
 
@@ -141,7 +153,7 @@ export const realm: Realm = Object.freeze({
   place: (name: string, factory: Factory) => void factories.set(name, factory),
   load: (factory: Factory) => {
     findFile = finderAmong(factories.keys());
-    return attempt(() => factory({}, requireForTests, { exports: {} }, proxyForTests));
+    return attempt(() => factory({}, requireForTests, { exports: {} }, proxyForTests, globalThis));
   },
   titles: () => JSON.stringify(tests.map(({ title }) => title)),
   run: (index: number) => {

@@ -194,7 +194,7 @@ test.each(RELEASED)('step %i of the first version with eight steps gets the code
 test('what was caught up or not begun in an earlier version stays so, before an update and after it', async () => {
   const { root, read, write } = fromBefore();
   write(2, starterOf(read(2), 2));
-  const kinds = (): string[] => lookAt(root, 'steps').map(({ file }) => file);
+  const kinds = (): string[] => lookAt(root, 'steps').slice(0, STEPS.length).map(({ file }) => file);
   const expected = STEPS.map(({ number }) => (number === 2 ? 'starter' : 'reference'));
   expect(kinds()).toEqual(expected);
   await updateAll(root);

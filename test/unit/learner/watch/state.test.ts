@@ -144,7 +144,7 @@ describe('going on', () => {
   test('l lists the steps, and a number jumps to one', () => {
     expect(after(START, 'l').state.panel).toBe('steps');
     expect(after(START, 'l', '4').todo).toEqual([{ do: 'go to', step: 4 }]);
-    expect(after(START, 'l', '9')).toMatchObject({ todo: [], state: { notice: `There are only ${STEPS.length} steps.` } });
+    expect(after(START, 'l', '9').todo).toEqual([{ do: 'go to', step: 9 }]);
     expect(after(START, '4').todo).toEqual([]);
   });
 

@@ -1,0 +1,177 @@
+/** The workloads and limits of step 09. */
+import type { NodeId, Random } from '../../gossip/types.ts';
+import { SeededRandom } from '../../host/node/random.ts';
+import { defineScenario, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
+
+/** Within the level's deadline, counted from round `from`, `nodes` must hold the winners among `writes`. */
+export interface Checkpoint {
+  readonly from: number;
+  /** What happened in that round, as in "40 rounds after the last write". */
+  readonly after: string;
+  readonly nodes: readonly NodeId[];
+  readonly writes: readonly Write[];
+  /** What this checkpoint teaches. */
+  readonly because: string;
+}
+
+export interface Level {
+  readonly scenario: Scenario;
+  readonly deadline: number;
+  readonly checkpoints: readonly Checkpoint[];
+  /** The most that any one node may send in the whole run. */
+  readonly maxBytes?: number;
+  /** The limit on mean bytes per node per round, in rounds `from` to `to` inclusive. */
+  readonly idle?: { readonly from: number; readonly to: number; readonly maxBytes: number };
+}
+
+type Plan = Omit<Level, 'scenario'> & { readonly scenario: Partial<Scenario> };
+
+const NODES = Array.from({ length: 16 }, (_, id) => id);
+const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
+const LOSSY: Partial<Scenario> = { loss: 0.1, latency: [20, 200] };
+/** Far from the random streams of the network and the nodes. */
+const WORKLOAD_STREAM = 2 ** 31;
+const PLANS = [cleanNetwork, unreliableNetwork, failures, bandwidth, idleTraffic];
+
+export const LEVEL_COUNT = PLANS.length;
+
+export function createLevel(number: number, seed: number): Level {
+  const plan = PLANS[number - 1]!(new SeededRandom(seed, WORKLOAD_STREAM));
+  const rounds = plan.checkpoints.at(-1)!.from + plan.deadline - 1;
+  return { ...plan, scenario: defineScenario({ ...plan.scenario, nodes: NODES.length, seed, rounds }) };
+}
+
+function cleanNetwork(random: Random): Plan {
+  const writes = writeKeys(random, randomKeys(random, 10), { rounds: 5 });
+  const because = 'a client writes to one node, and the others can learn of it only through messages';
+  return { deadline: 40, scenario: { writes }, checkpoints: [afterWrites(writes, because)] };
+}
+
+function unreliableNetwork(random: Random): Plan {
+  const keys = randomKeys(random, 20);
+  const sides = halves(random);
+  const writes = [1, 2, 3].flatMap((version) =>
+    sides.flatMap((nodes) => writeKeys(random, keys, { nodes, version, from: version, rounds: 5 })),
+  );
+  const because = 'messages get lost or reordered, and the highest version, then the highest writer, must still win';
+  return {
+    deadline: 60,
+    scenario: { writes, loss: 0.3, duplicate: 0.2, latency: [20, 1500] },
+    checkpoints: [afterWrites(writes, because)],
+  };
+}
+
+function failures(random: Random): Plan {
+  const [healAt, crashAt, recoverAt] = [65, 125, 155];
+  const sides = halves(random);
+  const contested = randomKeys(random, 5);
+  const partitioned = sides.map((nodes) => {
+    const writes = [
+      ...writeKeys(random, contested, { nodes, rounds: 5 }),
+      ...nodes.flatMap((node) => writeKeys(random, randomKeys(random, 1), { nodes: [node], from: 5 })),
+    ];
+    return { ...afterWrites(writes, 'each side of a partition must converge without the other side'), nodes };
+  });
+  const early = partitioned.flatMap(({ writes }) => writes);
+  // Node 0 always crashes, because it is the obvious choice for a leader.
+  const dead = [0, 1 + random.int(NODES.length - 1)];
+  const alive = shuffledNodes(random).filter((node) => !dead.includes(node));
+  const [sleeper, reader, writer] = alive as [NodeId, NodeId, NodeId];
+  // One restarted node takes writes before it hears from a peer. The other restarts when the cluster is quiet.
+  const writes = [...early, ...writeKeys(random, randomKeys(random, 3), { nodes: [writer], from: crashAt })];
+  const faults: Fault[] = [
+    { type: 'link', from: sides[0], to: sides[1], loss: 1, at: 1, until: healAt },
+    ...[...dead, sleeper].map((node): Fault => ({ type: 'crash', node, at: crashAt })),
+    { type: 'restart', node: writer, at: crashAt },
+    { type: 'recover', node: sleeper, at: recoverAt },
+    { type: 'restart', node: reader, at: recoverAt },
+  ];
+  const healed: Checkpoint = {
+    from: healAt,
+    after: 'the partition healed',
+    nodes: NODES,
+    writes: early,
+    because: 'everything sent across the partition was lost, and nodes are not told when it heals',
+  };
+  const restarted: Checkpoint = {
+    from: recoverAt,
+    after: 'the last restart',
+    nodes: alive,
+    writes,
+    because:
+      `nodes ${writer} and ${reader} restarted with no data or counters, ` +
+      `node ${sleeper} was down for a while, and nodes ${dead.join(' and ')} never came back`,
+  };
+  return { deadline: 60, scenario: { ...LOSSY, writes, faults }, checkpoints: [...partitioned, healed, restarted] };
+}
+
+function bandwidth(random: Random): Plan {
+  const writes = writeKeys(random, randomKeys(random, 100), { rounds: 20, size: 500 });
+  const checkpoints = [afterWrites(writes, 'all 100 values must reach every node, despite 10% loss')];
+  return { deadline: 40, scenario: { ...LOSSY, writes }, checkpoints, maxBytes: 550_000 };
+}
+
+function idleTraffic(random: Random): Plan {
+  const keys = randomKeys(random, 300);
+  const [isolated, ...others] = shuffledNodes(random) as [NodeId, ...NodeId[]];
+  const early = writeKeys(random, keys, { rounds: 10 });
+  const writes = [...early, ...writeKeys(random, keys.slice(0, 3), { nodes: others, from: 71, version: 2 })];
+  const reconnected: Checkpoint = {
+    from: 95,
+    after: `node ${isolated} was reconnected`,
+    nodes: NODES,
+    writes,
+    because: 'a node cannot tell that it missed a write, so an idle cluster must keep checking',
+  };
+  const outage: Fault = { type: 'link', from: [isolated], to: others, loss: 1, at: 70, until: reconnected.from };
+  return {
+    deadline: 40,
+    scenario: { ...LOSSY, writes, faults: [outage] },
+    checkpoints: [afterWrites(early, 'all 300 keys must reach every node, despite 10% loss'), reconnected],
+    idle: { from: 50, to: 69, maxBytes: 450 },
+  };
+}
+
+function afterWrites(writes: readonly Write[], because: string): Checkpoint {
+  const from = Math.max(...writes.map(({ round }) => round));
+  return { from, after: 'the last write', nodes: NODES, writes, because };
+}
+
+interface WriteOptions {
+  readonly nodes?: readonly NodeId[];
+  readonly from?: number;
+  readonly rounds?: number;
+  readonly version?: number;
+  readonly size?: number;
+}
+
+/** Writes each key once, at a random one of `nodes`, spread evenly over `rounds` rounds. */
+function writeKeys(random: Random, keys: readonly string[], options: WriteOptions): Write[] {
+  const { nodes = NODES, from = 1, rounds = 1, version = 1, size = 16 } = options;
+  return keys.map((key, index) => ({
+    round: from + (index % rounds),
+    node: nodes[random.int(nodes.length)]!,
+    key,
+    value: randomText(random, size),
+    version,
+  }));
+}
+
+function randomKeys(random: Random, count: number): string[] {
+  return Array.from({ length: count }, () => randomText(random, 12));
+}
+
+/** Random text barely compresses, so a protocol has to save bytes by design. */
+function randomText(random: Random, length: number): string {
+  return Array.from({ length }, () => ALPHABET[random.int(ALPHABET.length)]).join('');
+}
+
+function shuffledNodes(random: Random): NodeId[] {
+  const ranks = NODES.map(() => random.next());
+  return NODES.toSorted((a, b) => ranks[a]! - ranks[b]!);
+}
+
+function halves(random: Random): [NodeId[], NodeId[]] {
+  const order = shuffledNodes(random);
+  return [order.slice(0, NODES.length / 2), order.slice(NODES.length / 2)];
+}

@@ -1,0 +1,85 @@
+/** Compiles step 09 for `withPrivateModules` in Node. */
+import { readFileSync } from 'node:fs';
+import { SourceMap } from 'node:module';
+import { dirname, resolve, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { compileFunction } from 'node:vm';
+import { transformSync } from 'esbuild';
+import { fileMeantBy, isFile } from '../source/imported-files.ts';
+import { REPLICA_METHODS, type CreateReplica, type Replica } from './json-node.ts';
+import { withPrivateModules } from './private-modules.ts';
+
+interface CompiledModule {
+  readonly run: ReturnType<typeof compileFunction>;
+  readonly sourceMap: string;
+  /** The file that each import refers to. */
+  readonly imports: Map<string, string>;
+}
+
+type Modules = ReadonlyMap<string, CompiledModule>;
+
+const PARAMETERS = ['module', 'exports', 'require', 'globalThis', 'global'];
+
+/** `source` replaces the contents of `file`, as for a known mistake. */
+export function loadIsolated(file: string, source: string = readFileSync(file, 'utf8')): CreateReplica {
+  const modules = compileWithImports(resolve(file), source);
+  const createReplica = withPrivateModules(resolve(file), {
+    resolve: (importer, path) => modules.get(importer)!.imports.get(path),
+    evaluate(name, module, require, globals) {
+      modules.get(name)!.run.call(undefined, module, module.exports, require, globals, globals);
+    },
+  });
+  return (setup) => {
+    const replica = withSourceLines(modules, () => createReplica(setup));
+    const methods = REPLICA_METHODS.filter((name) => typeof replica?.[name] === 'function').map((name) => [
+      name,
+      (argument: never) => withSourceLines(modules, () => replica[name](argument)),
+    ]);
+    return Object.fromEntries(methods) as Replica;
+  };
+}
+
+function compileWithImports(entry: string, entrySource: string): Modules {
+  const folder = dirname(dirname(entry)) + sep;
+  const modules = new Map<string, CompiledModule>();
+  const files = new Set([entry]);
+  for (const file of files) {
+    const source = file === entry ? entrySource : readFileSync(file, 'utf8');
+    const { code, map } = transformSync(source, {
+      loader: 'ts',
+      format: 'cjs',
+      target: 'es2023',
+      banner: '"use strict";',
+      sourcemap: 'external',
+      sourcefile: file,
+      logLevel: 'silent',
+    });
+    const imports = new Map<string, string>();
+    for (const [, path = ''] of code.matchAll(/\brequire\("(\.[^"]*)"\)/g)) {
+      const target = fileMeantBy(resolve(dirname(file), path));
+      if (!target.startsWith(folder) || !/\.[jt]s$/.test(target) || !isFile(target)) continue;
+      imports.set(path, target);
+      files.add(target);
+    }
+    const run = compileFunction(code, PARAMETERS, { filename: `isolated-module-${modules.size}` });
+    modules.set(file, { run, sourceMap: map, imports });
+  }
+  return modules;
+}
+
+/** Rewrites the stack of anything that `call` throws, so that it points at the learner's TypeScript. */
+function withSourceLines<T>(modules: Modules, call: () => T): T {
+  try {
+    return call();
+  } catch (error) {
+    if (!(error instanceof Error)) throw error;
+    error.stack = error.stack?.replace(/isolated-module-(\d+):(\d+):(\d+)/g, (frame, index, line, column) => {
+      const [file, { sourceMap }] = [...modules][Number(index)]!;
+      const entry = new SourceMap(JSON.parse(sourceMap)).findEntry(Number(line) - 1, Number(column) - 1);
+      if (!('originalLine' in entry)) return frame;
+      // The query keeps Vitest from applying its own source map on top of this one.
+      return `${pathToFileURL(file).href}?isolated:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
+    });
+    throw error;
+  }
+}

@@ -1,0 +1,153 @@
+/** Runs a level and judges it by what the nodes send and what `read` returns. */
+import type { GossipNode, NodeId, Update } from '../../gossip/types.ts';
+import { FunctionFault, NodeFault } from '../../host/node/node-fault.ts';
+import { brief } from '../../platform/text/brief.ts';
+import type { Write } from '../../sim/scenario.ts';
+import { Simulation } from '../../sim/simulate.ts';
+import { jsonNodes, type CreateReplica, type Envelope } from './json-node.ts';
+import type { Checkpoint, Level } from './levels.ts';
+
+/** Bytes sent, by message type. */
+export type Usage = Map<string, number>;
+
+interface StaleRead {
+  readonly node: NodeId;
+  readonly actual: Update | undefined;
+  readonly expected: Update;
+}
+
+export type Violation = { readonly round: number } & (
+  | ({ readonly kind: 'stale'; readonly checkpoint: Checkpoint } & StaleRead)
+  | { readonly kind: 'bytes'; readonly node: NodeId; readonly usage: Usage }
+  | { readonly kind: 'idle'; readonly usage: Usage }
+);
+
+export interface LevelResult {
+  readonly violations: readonly Violation[];
+  /** The rounds it took to converge, at the slowest checkpoint. Undefined if one was not reached. */
+  readonly rounds: number | undefined;
+  readonly busiestBytes: number;
+  /** Mean bytes per node per idle round. */
+  readonly idleBytes: number;
+}
+
+export interface LevelOptions {
+  readonly stopAtViolation?: boolean;
+  /** Wraps the setup and each round, so that the caller can stop an infinite loop. */
+  readonly guard?: <T>(work: () => T) => T;
+}
+
+const MAX_MESSAGES_PER_ROUND = 10_000;
+
+export function runLevel(level: Level, createReplica: CreateReplica, options: LevelOptions = {}): LevelResult {
+  const { guard = (work) => work(), stopAtViolation = false } = options;
+  const run = guard(() => new LevelRun(level, createReplica));
+  for (let round = 1; round <= level.scenario.rounds; round++) {
+    guard(() => run.playRound());
+    if (stopAtViolation && run.violations.length > 0) break;
+  }
+  return run.result();
+}
+
+export function totalBytes(usage: Usage): number {
+  return [...usage.values()].reduce((sum, bytes) => sum + bytes, 0);
+}
+
+class LevelRun {
+  readonly violations: Violation[] = [];
+  readonly #level: Level;
+  readonly #simulation: Simulation<Envelope>;
+  readonly #usage: Usage[];
+  readonly #idleUsage: Usage = new Map();
+  readonly #convergedAfter = new Map<Checkpoint, number>();
+  #messagesThisRound = 0;
+
+  constructor(level: Level, createReplica: CreateReplica) {
+    this.#level = level;
+    this.#usage = Array.from({ length: level.scenario.nodes }, () => new Map());
+    const createNode = jsonNodes(createReplica, (from, envelope) => this.#count(from, envelope));
+    this.#simulation = new Simulation(level.scenario, createNode);
+  }
+
+  playRound(): void {
+    const { checkpoints, idle, scenario, maxBytes = Infinity } = this.#level;
+    this.#messagesThisRound = 0;
+    this.#simulation.playRound();
+    const { round } = this.#simulation;
+    for (const checkpoint of checkpoints) this.#check(checkpoint, round);
+    if (round === idle?.to && this.result().idleBytes > idle.maxBytes) {
+      this.violations.push({ kind: 'idle', round, usage: this.#idleUsage });
+    }
+    if (round === scenario.rounds && this.result().busiestBytes > maxBytes) {
+      const node = this.#usage.map(totalBytes).indexOf(this.result().busiestBytes);
+      this.violations.push({ kind: 'bytes', round, node, usage: this.#usage[node]! });
+    }
+  }
+
+  result(): LevelResult {
+    const { checkpoints, idle, scenario } = this.#level;
+    const times = [...this.#convergedAfter.values()];
+    return {
+      violations: this.violations,
+      rounds: times.length === checkpoints.length ? Math.max(...times) : undefined,
+      busiestBytes: Math.max(...this.#usage.map(totalBytes)),
+      idleBytes: idle ? totalBytes(this.#idleUsage) / scenario.nodes / (idle.to - idle.from + 1) : 0,
+    };
+  }
+
+  #count(from: NodeId, { type, json }: Envelope): void {
+    if (++this.#messagesThisRound > MAX_MESSAGES_PER_ROUND) {
+      throw new FunctionFault(
+        `the nodes sent over ${MAX_MESSAGES_PER_ROUND} messages in one round, the last of type "${type}"; ` +
+          'batch your updates, and check that replies do not trigger replies forever',
+      );
+    }
+    const { idle } = this.#level;
+    const { round } = this.#simulation;
+    const bytes = /[^ -~]/.test(json) ? new TextEncoder().encode(json).length : json.length;
+    const meters = [this.#usage[from]!];
+    if (idle && round >= idle.from && round <= idle.to) meters.push(this.#idleUsage);
+    for (const usage of meters) usage.set(type, (usage.get(type) ?? 0) + bytes);
+  }
+
+  /** Polls until the nodes converge, and checks again at the deadline in case they regressed. */
+  #check(checkpoint: Checkpoint, round: number): void {
+    const { deadline } = this.#level;
+    const elapsed = round - checkpoint.from + 1;
+    const converged = this.#convergedAfter.has(checkpoint);
+    if (elapsed < 1 || elapsed > deadline || (converged && elapsed < deadline)) return;
+    const stale = this.#findStale(checkpoint, round);
+    if (stale === undefined) {
+      if (!converged) this.#convergedAfter.set(checkpoint, elapsed);
+    } else if (elapsed === deadline) {
+      this.#convergedAfter.delete(checkpoint);
+      this.violations.push({ kind: 'stale', round, checkpoint, ...stale });
+    }
+  }
+
+  #findStale({ nodes, writes }: Checkpoint, round: number): StaleRead | undefined {
+    for (const expected of winners(writes)) {
+      const { key, value, version, writer } = expected;
+      for (const node of nodes) {
+        const actual = read(this.#simulation.nodes[node]!, key, round);
+        const matches = actual?.value === value && actual.version === version && actual.writer === writer;
+        if (!matches) return { node, actual, expected };
+      }
+    }
+    return undefined;
+  }
+}
+
+function winners(writes: readonly Write[]): Iterable<Update> {
+  const ordered = writes.toSorted((a, b) => a.version - b.version || a.node - b.node);
+  return new Map(ordered.map(({ key, value, version, node }) => [key, { key, value, version, writer: node }])).values();
+}
+
+function read(node: GossipNode<Envelope>, key: string, round: number): Update | undefined {
+  try {
+    return node.read(key);
+  } catch (error) {
+    if (error instanceof FunctionFault) throw new NodeFault(node.id, round, error.message);
+    throw new NodeFault(node.id, round, `read(${brief(key)}) threw ${brief(error, 300)}`, error);
+  }
+}

@@ -1,0 +1,70 @@
+/** Runs a level of step 09 as a test, and explains its first violation. */
+import { abbreviate, type CreateReplica } from '../../src/course/challenge/json-node.ts';
+import { createLevel, type Level } from '../../src/course/challenge/levels.ts';
+import { runLevel, totalBytes, type Usage, type Violation } from '../../src/course/challenge/run-level.ts';
+import type { Update } from '../../src/gossip/types.ts';
+import { stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
+import { patienceSeconds } from '../../src/runner/tests/heartbeat.ts';
+import { seed } from './seed.ts';
+import { explained, type Explanation } from './step-test.ts';
+
+export function ensureLevel(number: number, createReplica: CreateReplica): void {
+  const level = createLevel(number, seed(1));
+  const { violations, idleBytes } = runLevel(level, createReplica, {
+    stopAtViolation: true,
+    // The time limit applies per round, so a wasteful design is not mistaken for an infinite loop.
+    guard: (work) => stopIfEndless(patienceSeconds() * 1000, work),
+  });
+  const [violation] = violations;
+  if (violation === undefined) return;
+  throw explained({ ...explain(violation, level, idleBytes), replay: () => replayCommand(number, violation) });
+}
+
+function explain(violation: Violation, { deadline, maxBytes, idle }: Level, idleBytes: number): Explanation {
+  switch (violation.kind) {
+    case 'stale': {
+      const { node, actual, expected, checkpoint } = violation;
+      return {
+        did: `left node ${node} with ${describe(actual)} for key ${expected.key}`,
+        expected: `${describe(expected)} within ${deadline} rounds after ${checkpoint.after}`,
+        because: checkpoint.because,
+      };
+    }
+    case 'bytes': {
+      const { node, usage } = violation;
+      return {
+        did: `sent ${Math.ceil(totalBytes(usage) / 1000)} kB from node ${node}: ${shares(usage)}`,
+        expected: `at most ${maxBytes! / 1000} kB from any one node`,
+        because: 'the values total only 50 kB, and each node needs each value only once',
+      };
+    }
+    case 'idle':
+      return {
+        did: `sent ${Math.ceil(idleBytes)} bytes per node per idle round: ${shares(violation.usage)}`,
+        expected: `at most ${idle!.maxBytes}, averaged over rounds ${idle!.from} to ${idle!.to}`,
+        because: 'the replicas already match, and confirming that should be cheap even with 300 keys',
+      };
+  }
+}
+
+function describe(update: Update | undefined): string {
+  if (update === undefined) return 'no value';
+  return `${JSON.stringify(abbreviate(update.value))} (version ${update.version}, writer ${update.writer})`;
+}
+
+/** The three message types that used the most bytes. */
+function shares(usage: Usage): string {
+  const largest = [...usage].sort((a, b) => b[1] - a[1]).slice(0, 3);
+  return largest
+    .map(([type, bytes]) => `${Math.round((100 * bytes) / totalBytes(usage))}% in "${type}" messages`)
+    .join(', ');
+}
+
+function replayCommand(number: number, violation: Violation): string {
+  const flags = [`--level ${number}`];
+  if (seed(1) !== 1) flags.push(`--seed ${seed(1)}`);
+  if (violation.kind === 'stale') flags.push(`--key ${violation.expected.key}`);
+  flags.push(`--round ${violation.round}`);
+  if (violation.kind !== 'idle') flags.push(`--node ${violation.node}`);
+  return `node rumor play 9 ${flags.join(' ')}`;
+}

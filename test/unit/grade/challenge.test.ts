@@ -1,0 +1,52 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { createLevel } from '../../../src/course/challenge/levels.ts';
+import { loadIsolated } from '../../../src/course/challenge/load-isolated.ts';
+import { runLevel } from '../../../src/course/challenge/run-level.ts';
+import { solutionOf } from '../../../src/course/content/material.ts';
+import { CHALLENGE, fileOf } from '../../../src/course/content/steps.ts';
+import { compileKit } from '../../../src/grade/sandbox/bundle-tests.ts';
+import { compileModule } from '../../../src/grade/sandbox/compile.ts';
+import { Cell, type CellResult } from '../../../src/grade/sandbox/run-cell.ts';
+import { ROOT } from '../../../src/platform/fs/root.ts';
+
+const FILE = fileOf(CHALLENGE);
+const kit = await compileKit([CHALLENGE]);
+
+async function runInSandbox(source: string): Promise<CellResult> {
+  const cell = new Cell(kit, {});
+  try {
+    return await cell.run({ step: CHALLENGE.folder, modules: { [FILE]: (await compileModule(FILE, source)).code } });
+  } finally {
+    cell.close();
+  }
+}
+
+function storingIn(place: string, effects = '[]'): string {
+  return `let shared;
+    export function createNode(setup) {
+      const store = (${place} ??= new Map());
+      return { handle: () => ${effects}, write: (u) => store.set(u.key, u), read: (key) => store.get(key) };
+    }`;
+}
+
+test('the reference passes all five levels in the sandbox', async () => {
+  const { tests } = await runInSandbox(solutionOf(ROOT, CHALLENGE));
+  expect(tests.map(({ passed }) => passed)).toEqual([true, true, true, true, true]);
+});
+
+test.each(['shared', 'globalThis.shared', 'setup.members.shared'])(
+  'nodes cannot share a store in %s',
+  async (place) => {
+    const source = storingIn(place);
+    const { violations } = runLevel(createLevel(1, 1), loadIsolated(join(ROOT, 'steps', FILE), source));
+    expect(violations).toMatchObject([{ kind: 'stale', actual: undefined }]);
+    expect((await runInSandbox(source)).tests[0]?.thrown?.message).toContain('with no value');
+  },
+);
+
+test('a node cannot send a live Map', async () => {
+  const source = storingIn('shared', "[{ type: 'send', to: (setup.id + 1) % 16, message: { store } }]");
+  expect(() => runLevel(createLevel(1, 1), loadIsolated(join(ROOT, 'steps', FILE), source))).toThrow('a Map or Set');
+  expect((await runInSandbox(source)).tests[0]?.thrown?.message).toContain('a Map or Set');
+});
