@@ -30,6 +30,7 @@ export const COMMANDS: Commands = {
   verify: async () => (await import('./commands/verify.ts')).verify,
   bench: async () => (await import('./commands/bench.ts')).bench,
   check: async () => (await import('./commands/check.ts')).check,
+  web: async () => (await import('./commands/web.ts')).web,
   kit: async () => (await import('./commands/kit.ts')).kit,
   grade: async () => (await import('./commands/grade.ts')).grade,
   slides: async () => (await import('./commands/slides.ts')).slides,

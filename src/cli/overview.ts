@@ -38,7 +38,7 @@ const GROUPS: readonly Group[] = [
     wishes: [
       ['check', 'check the course material before class'],
       ['slides, room', 'show the slides; run the whole class as one cluster'],
-      ['kit', 'build an offline kit'],
+      ['kit, web', 'build an offline kit; serve the browser edition'],
       ['grade submissions', "grade learners' submissions"],
     ],
   },

@@ -31,7 +31,7 @@ const KNOWS_ESCAPE_CODES = 'terminal';
 const ESCAPES = ['x1b', 'u001b', 'u{1b}', '033'];
 
 /** Who may import from `src`, beside `src` itself. What only a test imports is imported. */
-const OUTSIDE = ['rumor.js', 'vitest.config.ts', 'test', 'slides', 'steps', 'solutions'];
+const OUTSIDE = ['rumor.js', 'vitest.config.ts', 'test', 'slides', 'web', 'steps', 'solutions'];
 
 /** Do the arrows point one way, and does each room keep to itself what is its own? What a learner imports in `steps/` is looked at only `inSteps`. */
 export function checkRooms(root: string, options: { readonly inSteps: boolean }): Finding[] {

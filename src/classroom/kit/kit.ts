@@ -14,6 +14,7 @@ import { draftOf, moveFile } from '../../platform/fs/replace-file.ts';
 import { zip, type ZipEntry } from '../../platform/fs/zip-writer.ts';
 import { npm } from '../../platform/process/run-npm.ts';
 import { Refusal } from '../../platform/refusal.ts';
+import { EDITION_NAME } from '../browser/edition.ts';
 import { ANY_REGISTRY, neededPackages, PROCESSORS, SYSTEMS, withAddresses, withoutCopy, type Lockfile } from './lock.ts';
 import { repositoryFiles } from './repository-files.ts';
 
@@ -38,7 +39,13 @@ If PowerShell blocks npm, use npm.cmd instead. Then run:
 The manual is in rumor-has-it/docs.
 `;
 
+const BROWSER_README = `
+No Node? Open rumor-has-it/dist/${EDITION_NAME} in a browser instead.
+`;
+
 export interface KitOptions {
+  /** Builds the browser edition. If that fails, the kit is made without it. */
+  readonly buildPage?: () => Promise<string>;
   /** The folder of the repository. */
   readonly root: string;
   /** The archive to write. */
@@ -69,7 +76,7 @@ class KitError extends Refusal {
 }
 
 /** Makes one archive for a USB stick: the repository, and an npm cache with what it needs on every system. */
-export async function makeKit({ root, file, say }: KitOptions): Promise<KitReport> {
+export async function makeKit({ root, file, say, buildPage }: KitOptions): Promise<KitReport> {
   for (const name of ['package-lock.json', '.npmrc']) {
     if (existsSync(join(root, name))) continue;
     throw new KitError(`the kit needs ${name}, which is missing: copy src/cli/left-out/${name}.txt to ${name}`);
@@ -92,10 +99,12 @@ export async function makeKit({ root, file, say }: KitOptions): Promise<KitRepor
     ]);
     say('testing an offline install');
     await rehearse(folder, cache, forNpm);
+    const page = await buildPage?.().catch((error: Error) => say(`skipped the browser edition: ${error.message}`));
     say('packing');
     const { files, strangers } = repositoryFiles(root);
     if (strangers.length > 0) say(`skipped files that are not part of the repository: ${strangers.slice(0, MOST_NAMES).join(', ')}${strangers.length > MOST_NAMES ? ` and ${strangers.length - MOST_NAMES} more` : ''}`);
-    const entries = [...contentsOf(root, files, forNpm), ...filesBelow(cache, `${TOP}/${CACHE}`), { name: `${TOP}/README.txt`, read: () => Buffer.from(KIT_README) }];
+    const entries = [...contentsOf(root, files, forNpm), ...filesBelow(cache, `${TOP}/${CACHE}`), { name: `${TOP}/README.txt`, read: () => Buffer.from(KIT_README + (page ? BROWSER_README : '')) }];
+    if (page) entries.push({ name: `${TOP}/rumor-has-it/dist/${EDITION_NAME}`, read: () => Buffer.from(page) });
     await writeArchive(file, entries);
     return { file, megabytes: Math.ceil(statSync(file).size / 2 ** 20), packages: needed.length, files: entries.length };
   } finally {

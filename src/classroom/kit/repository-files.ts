@@ -7,7 +7,7 @@ import { filesIn } from '../../course/content/material.ts';
 export const KNOWN = [
   ...['.ci', '.devcontainer', '.github', '.vscode', 'docs', 'slides', 'solutions', 'src', 'steps', 'take-home', 'test'],
   ...['.gitattributes', '.gitignore', '.npmrc', 'AGENTS.md', 'CONTRIBUTING.md', 'LICENSE', 'README.md', 'WORKSHOP.md', 'package-lock.json', 'package.json', 'rumor.js', 'tsconfig.json', 'vitest.config.ts'],
-  ...['pnpm-workspace.yaml', 'rumor.cmd'],
+  ...['pnpm-workspace.yaml', 'rumor.cmd', 'web'],
 ];
 
 /** What is made here, at any depth of the folders that are known. */

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { builtEdition, NOT_BUILT } from '../browser/edition.ts';
 
 export interface Page {
   readonly type: string;
@@ -10,6 +11,14 @@ export interface Page {
 }
 
 const PAGE = join(import.meta.dirname, 'page');
+
+/** Read on each request, so that it can be built while the room is open. */
+const BROWSER_EDITION: Page = {
+  type: 'text/html; charset=utf-8',
+  get text() {
+    return builtEdition() ?? NOT_BUILT;
+  },
+};
 
 /** The wall's page and that of a phone, in which the reference's node is, by their addresses; and their scripts. */
 export async function buildPages(): Promise<ReadonlyMap<string, Page>> {
@@ -26,6 +35,7 @@ export async function buildPages(): Promise<ReadonlyMap<string, Page>> {
     ['/wall', html('wall.html')],
     ['/wall.js', script(wallScript)],
     ['/', html('phone.html')],
+    ['/workshop', BROWSER_EDITION],
     ['/phone.js', script(phoneScript)],
   ]);
 }

@@ -1,4 +1,5 @@
 import { join, relative, resolve } from 'node:path';
+import { buildEdition } from '../../classroom/browser/edition.ts';
 import { KIT_NAME, makeKit } from '../../classroom/kit/kit.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Command } from '../../terminal/usage.ts';
@@ -12,7 +13,7 @@ export const kit: Command = {
   async run(args) {
     const file = resolve(args.text('out') ?? join(ROOT, 'dist', `${KIT_NAME}.zip`));
     const say = (what: string): void => void process.stderr.write(`${what}\n`);
-    const { megabytes, packages } = await makeKit({ root: ROOT, file, say });
+    const { megabytes, packages } = await makeKit({ root: ROOT, file, say, buildPage: () => buildEdition(say) });
     process.stdout.write(`${relative(process.cwd(), file)}: ${megabytes} MB, ${packages} packages. Unpack it and follow README.txt.\n`);
     return 0;
   },

@@ -1,8 +1,12 @@
-import { existsSync } from 'node:fs';
+import { existsSync, mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { hasTodo } from '../../course/content/gaps.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
+import { isFile } from '../../course/source/imported-files.ts';
+import { unpackSteps } from '../../learner/progress/unpack-steps.ts';
+import { removeFolder } from '../../platform/fs/remove.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
@@ -19,13 +23,13 @@ export const update: Command = {
   name: 'update',
   summary: 'Update the starter code around your gaps, keeping the code you wrote.',
   usage: '',
-  flags: { from: { type: 'string', value: 'FOLDER', help: 'first import your work from an older copy of the workshop' } },
+  flags: { from: { type: 'string', value: 'FOLDER', help: 'first import your work from an older copy of the workshop, or a zip' } },
   examples: ['node rumor update --from ../old-folder'],
   async run(args) {
     // A word that is no step can only be a folder, so --from may be left out.
     const isFolder = (word: string): boolean => existsSync(join(word, 'steps')) || !/^(\d\d?(-[a-z-]+)?|all)$/.test(word);
     const from = args.text('from') ?? args.positionals.find(isFolder);
-    const kept = from === undefined ? 0 : await copyFrom(workshopIn(from));
+    const kept = from === undefined ? 0 : await importFrom(from);
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, ALL_STEPS, new Date());
     for (const file of converted) process.stdout.write(`Converted ${file} to UTF-8; the original is in ${BEFORE_UTF8}.\n`);
     const wasUpToDate = from === undefined && spared.length + converted.length === 0 && hasSolutions(ROOT);
@@ -37,15 +41,26 @@ export const update: Command = {
   },
 };
 
+async function importFrom(from: string): Promise<number> {
+  if (!/\.zip$/i.test(from) || !isFile(from)) return copyFrom(workshopIn(from));
+  const folder = mkdtempSync(join(tmpdir(), 'rumor-import-'));
+  try {
+    unpackSteps(from, folder);
+    return await copyFrom(folder, from);
+  } finally {
+    removeFolder(folder);
+  }
+}
+
 /** A package sets the workshop up one folder down. */
 function workshopIn(folder: string): string {
   return [folder, join(folder, 'rumor-has-it')].find((each) => existsSync(join(each, 'steps'))) ?? folder;
 }
 
 /** Returns how many steps stay as they are here. */
-async function copyFrom(from: string): Promise<number> {
-  const kept = await stepsToKeep(ROOT, from);
-  const backup = bringOver(ROOT, from, new Date(), kept);
+async function copyFrom(folder: string, from = folder): Promise<number> {
+  const kept = await stepsToKeep(ROOT, folder);
+  const backup = bringOver(ROOT, folder, new Date(), kept);
   const what = kept === 0 ? 'Copied your steps and progress' : `Kept your work here up to step ${kept}, and copied any other steps`;
   process.stdout.write(`${what} from ${from}. If you have slides or notes there, copy them manually.\n`);
   if (kept > 0) process.stdout.write('To import every step instead, run node rumor reset all first.\n');

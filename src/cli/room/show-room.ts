@@ -1,3 +1,4 @@
+import { builtEdition } from '../../classroom/browser/edition.ts';
 import type { ActName } from '../../classroom/live/acts/acts.ts';
 import type { Room } from '../../classroom/live/open-room.ts';
 import type { View } from '../../classroom/live/view.ts';
@@ -24,6 +25,8 @@ export async function showRoom({ wall, page, boardPage, advice }: Room, host = '
   say(`Open this on the projector: ${page}`);
   say(`Your private progress board: ${boardPage}`);
   if (join !== undefined) say(`Join with: ${join}`);
+  const setup = builtEdition() === undefined ? ' (run node rumor web build first)' : '';
+  say(`Browser edition${setup}: ${new URL('/workshop', wall.view().phone ?? page).href}`);
   let told = new Set(advice());
   told.forEach(say);
   say(keysLine(KEYS));

@@ -8,7 +8,8 @@ export interface Place {
   readonly line: number;
 }
 
-const FRAME = /^ *at (?:.*? \()?(.+?):(\d+):\d+\)?$/gm;
+/** V8 writes `at name (file:1:2)`; Firefox writes `name@file:1:2`. */
+const FRAME = /^(?: *at (?:.*? \()?|[^\s@]*@)(.+?):(\d+):\d+\)?$/gm;
 
 /** The place in `folder` that a stack leads to. Both paths are absolute. */
 export function placeIn(stack: string, folder: string, root: string): Place | undefined {

@@ -10,6 +10,8 @@ import { helpersOf, isFile, NOT_THEIRS } from '../../course/source/imported-file
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { parseRecord, RECORD_FILE, serializeRecord } from '../../course/content/submission-record.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { UsageError } from '../../terminal/usage.ts';
 import { BACKUPS, backupsIn, dropBackup } from './backups.ts';
@@ -42,7 +44,7 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
   if (outside !== undefined) refuse(`a step imports ${outside}; move that file into steps/ first`);
 
   const read = (name: string, folder = source): Buffer => readFileSync(join(folder, name));
-  const others = otherFilesIn(source);
+  const others = otherFilesIn(source).filter((name) => name !== RECORD_FILE);
   // Only step files get a backup, so no other file is written over.
   const isSame = (name: string): boolean => {
     const [old, here] = [read(name), read(name, target)];
@@ -62,6 +64,7 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
     .filter(({ number }) => looks.every((files) => files[number - 1]!.file !== 'starter'));
   for (const name of others) replaceFile(join(target, name), read(name));
   const { backup } = replace(root, begun, (step) => read(fileOf(step)), now, { why: 'update' });
+  importRecord(source, target, begun.map(fileOf));
   if (kept === 0 && isFile(resolve(from, STATE_FILE))) replaceFile(join(root, STATE_FILE), read(STATE_FILE, from));
   if (!isFresh) {
     importHistory(root, resolve(from), begun, now, backup);
@@ -72,6 +75,16 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
   if (backup !== undefined) dropBackup(root, backup);
   if (existsSync(resolve(from, BACKUPS))) copyFolder(resolve(from, BACKUPS), join(root, BACKUPS));
   return undefined;
+}
+
+/** The catch-up history follows the step files that were copied. */
+function importRecord(source: string, target: string, copied: readonly string[]): void {
+  const [incoming, existing] = [source, target].map((folder) =>
+    parseRecord(readIfThere(join(folder, RECORD_FILE)) ?? ''),
+  );
+  if (incoming === undefined) return;
+  const entries = [...incoming].filter(([file]) => copied.includes(file));
+  replaceFile(join(target, RECORD_FILE), serializeRecord(new Map([...(existing ?? []), ...entries])));
 }
 
 function isInOwnFolder(name: string): boolean {

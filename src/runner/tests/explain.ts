@@ -32,7 +32,7 @@ export function classify(error: VitestError): { readonly message: string; readon
   return { message, failure: classifyTodo(message) };
 }
 
-export function explain(error: VitestError): string {
+function explain(error: VitestError): string {
   const { stacks: _ofVitest, ...thrown } = error;
   // The message of an error is its own, but a rest leaves it out.
   const { name, message } = error;

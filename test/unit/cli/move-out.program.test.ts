@@ -50,7 +50,7 @@ test('your steps stay when the workshop is made again around them, and half a fi
 test('what npm leaves out of a package is in that folder too, as it is here', () => {
   const home = installed();
   start(home);
-  const settings = ['.', 'test/coverage', 'test/lint', 'test/slides'].map((folder) => join(folder, '.npmrc'));
+  const settings = ['.', 'test/coverage', 'test/lint', 'test/slides', 'web'].map((folder) => join(folder, '.npmrc'));
   for (const name of ['package-lock.json', '.gitignore', ...settings]) {
     const [there, here] = [join(home, 'rumor-has-it'), ROOT].map((folder) => readFileSync(join(folder, name), 'utf8'));
     expect(there, `copy ${name} to src/cli/left-out/${name}.txt`).toBe(here);

@@ -1,0 +1,41 @@
+/** Builds and finds the browser edition. Its source is in web/, with dependencies of its own. */
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { hasSolutions } from '../../course/content/material.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { npm } from '../../platform/process/run-npm.ts';
+import { Refusal } from '../../platform/refusal.ts';
+
+export const EDITION_NAME = 'workshop.html';
+export const EDITION_FILE = join(ROOT, 'dist', EDITION_NAME);
+export const NOT_BUILT = 'The browser edition is not built yet: run node rumor web build on the hosting machine.';
+const WEB = join(ROOT, 'web');
+
+class BuildError extends Refusal {}
+
+/** Returns the page's HTML. Rejects with a Refusal if it cannot be built, for example without a network. */
+export async function buildEdition(log: (message: string) => void): Promise<string> {
+  if (!hasSolutions(ROOT)) throw new BuildError('the browser edition needs the solutions: restore solutions/');
+  await installTools(log);
+  const builder = pathToFileURL(join(WEB, 'build', 'build.ts')).href;
+  const { buildHtml } = (await import(builder)) as { buildHtml: () => Promise<string> };
+  return buildHtml();
+}
+
+/** The last build, or the copy that came with the offline kit. */
+export function builtEdition(): string | undefined {
+  return readIfThere(EDITION_FILE);
+}
+
+async function installTools(log: (message: string) => void): Promise<void> {
+  const lock = readIfThere(join(WEB, 'package-lock.json'));
+  if (lock === undefined) throw new BuildError('web/package-lock.json is missing: restore the web folder');
+  // Written last, so that an interrupted or outdated install is repeated.
+  const stamp = join(WEB, 'node_modules', '.installed-lock');
+  if (readIfThere(stamp) === lock) return;
+  log("Installing the browser edition's build tools (first use only).");
+  await npm(['ci', '--prefix', WEB, '--prefer-offline', '--fetch-retries=0'], WEB);
+  replaceFile(stamp, lock);
+}

@@ -1,0 +1,79 @@
+/** Times edit to result in the page and in `vitest --watch`, alternating. Arguments: [step] [edits]. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { openVitest } from '../../src/authoring/bench/watchers.ts';
+import { solutionOf } from '../../src/course/content/material.ts';
+import { pickStep } from '../../src/course/content/pick-step.ts';
+import { fileOf } from '../../src/course/content/steps.ts';
+import { copyFolder } from '../../src/platform/fs/copy-folder.ts';
+import { removeFolder } from '../../src/platform/fs/remove.js';
+import { ROOT } from '../../src/platform/fs/root.ts';
+import { buildInto, launch, replaceCode } from './support.ts';
+
+const WARM_UPS = 3;
+const PAUSE_MS = 1500;
+const step = pickStep(process.argv[2] ?? '2');
+const edits = Number(process.argv[3] ?? 15);
+const source = solutionOf(ROOT, step);
+const folder = join(ROOT, '.workshop', `web-bench-${process.pid}`);
+copyFolder(join(ROOT, 'solutions'), folder);
+const browser = await launch();
+const page = await browser.newPage();
+const vitest = await openVitest(folder, step);
+
+/** From the end of the typing pause, when the status changes to "Testing…", until the result is in the document. */
+async function timePage(): Promise<number> {
+  const elapsed = page.evaluate(
+    () =>
+      new Promise<number>((resolve) => {
+        const status = document.getElementById('status')!;
+        let start = NaN;
+        new MutationObserver((_, observer) => {
+          if (status.className === 'dim') start = performance.now();
+          if (status.className !== 'good') return;
+          observer.disconnect();
+          resolve(performance.now() - start);
+        }).observe(status, { childList: true });
+      }),
+  );
+  await page.keyboard.insertText('// edit\n');
+  return elapsed;
+}
+
+async function timeVitest(edit: number): Promise<number> {
+  const result = vitest.verdict();
+  const start = performance.now();
+  writeFileSync(join(folder, fileOf(step)), `${source}// edit ${edit}\n`);
+  if (!(await result)) throw new Error('the solution failed in Vitest');
+  return performance.now() - start;
+}
+
+function median(times: readonly number[]): number {
+  return times.slice(WARM_UPS).sort((a, b) => a - b)[Math.floor(edits / 2)]!;
+}
+
+try {
+  await page.goto(`${await buildInto(folder)}#${step.number}`);
+  if (step.number > 1) {
+    await page.click('#catch-up');
+    await page.click('text=Use the solutions');
+  }
+  await replaceCode(page, source);
+  await page.waitForSelector('#status.good');
+  const pageTimes: number[] = [];
+  const vitestTimes: number[] = [];
+  for (let edit = 0; edit < WARM_UPS + edits; edit++) {
+    await sleep(PAUSE_MS);
+    pageTimes.push(await timePage());
+    await sleep(PAUSE_MS);
+    vitestTimes.push(await timeVitest(edit));
+  }
+  const [ours, theirs] = [median(pageTimes), median(vitestTimes)];
+  console.log(`Step ${step.number}, median of ${edits} edits:`);
+  console.log(`page ${ours.toFixed(0)} ms, vitest --watch ${theirs.toFixed(0)} ms, ${(theirs / ours).toFixed(1)}x`);
+} finally {
+  await vitest.close();
+  await browser.close();
+  removeFolder(folder);
+}

@@ -1,0 +1,146 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { readText, solutionOf } from '../../src/course/content/material.ts';
+import { STEPS } from '../../src/course/content/steps.ts';
+import { bringOver } from '../../src/learner/progress/bring-over.ts';
+import { catchUpHistory } from '../../src/learner/progress/catch-up-history.ts';
+import { unpackSteps } from '../../src/learner/progress/unpack-steps.ts';
+import { copyFolder } from '../../src/platform/fs/copy-folder.ts';
+import { removeFolder } from '../../src/platform/fs/remove.js';
+import { ROOT } from '../../src/platform/fs/root.ts';
+import type { Page } from '../slides/driver.ts';
+import { buildInto, launch, replaceCode } from './support.ts';
+
+const STEP_KEY = 'rumor-has-it:steps/01-peer-selection/select-peers.ts';
+const folder = mkdtempSync(join(tmpdir(), 'rumor-web-'));
+const url = await buildInto(folder);
+const browser = await launch();
+afterAll(async () => {
+  await browser.close();
+  removeFolder(folder);
+});
+
+/** Fails the test on any uncaught error or network request. */
+async function open(setup = ''): Promise<Page> {
+  const context = await browser.newContext();
+  const page = await context.newPage();
+  const problems: string[] = [];
+  page.on('pageerror', ({ message }) => problems.push(message));
+  page.on('request', (request) => /^http/.test(request.url()) && problems.push(request.url()));
+  onTestFinished(async () => {
+    await context.close();
+    expect(problems).toEqual([]);
+  });
+  await page.addInitScript(setup);
+  await page.goto(url);
+  return page;
+}
+
+async function expectText(page: Page, selector: string, text: string): Promise<void> {
+  await expect.poll(() => page.textContent(selector)).toContain(text);
+}
+
+test('the page is at most 6 MB', () => {
+  expect(statSync(new URL(url)).size).toBeLessThanOrEqual(6e6);
+});
+
+test('a learner solves five steps, catches up, and takes the work elsewhere', async () => {
+  const page = await open();
+  for (const step of STEPS.slice(0, 5)) {
+    await expectText(page, '#status', 'Next: write');
+    await page.locator(`[name="guess:${step.number}"]`).first().check();
+    await replaceCode(page, solutionOf(ROOT, step));
+    await expectText(page, '#tests', 'You guessed a)');
+    await expectText(page, '#compare', 'Yours');
+    await page.click('text=Continue to step');
+  }
+  await expectText(page, '#hints', 'statement');
+  await replaceCode(page, '// my attempt');
+  await page.click('nav [href="#7"]');
+  await page.click('#catch-up');
+  await page.click('text=Use the solutions');
+  await page.click('#download');
+  await page.fill('dialog input', 'ann');
+  const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
+  const zip = join(folder, download.suggestedFilename());
+  await download.saveAs(zip);
+
+  const grades = execFileSync(process.execPath, ['rumor.js', 'grade', zip], { cwd: ROOT, encoding: 'utf8' });
+  expect(grades).toMatch(/^ann +(10 +){5}c += += +50 /m);
+
+  const terminal = join(folder, 'terminal');
+  for (const part of ['steps', 'solutions']) copyFolder(join(ROOT, part), join(terminal, part));
+  unpackSteps(zip, join(folder, 'unpacked'));
+  bringOver(terminal, join(folder, 'unpacked'), new Date());
+  expect(readText(terminal, 'steps/02-push/push.ts')).toBe(solutionOf(ROOT, STEPS[1]!));
+  expect(catchUpHistory(terminal).get('06-suspicion/suspicion.ts')).toEqual({
+    caughtUp: true,
+    attempt: '// my attempt',
+  });
+
+  await page.click('nav [href="#6"]');
+  await page.click('#undo');
+  await page.click('button:text-is("Restore")');
+  await expectText(page, '#editor', '// my attempt');
+  await page.setInputFiles('#file', { name: 'bad.zip', mimeType: 'application/zip', buffer: Buffer.from('no') });
+  await expectText(page, 'dialog', 'it is not a zip file');
+  await expectText(page, '#editor', '// my attempt');
+  await page.click('text="Close"');
+  await page.setInputFiles('#file', zip);
+  await expectText(page, '#tests', 'Step 6 was caught up');
+  await page.click('text="Close"');
+  await page.click('#tests .play');
+  await expectText(page, '#round', 'of 40');
+});
+
+test('broken code gets a message, and work survives a reload and a second tab', async () => {
+  const page = await open();
+  await replaceCode(page, 'export function selectPeers() { console.log("<b>hi</b>"); while (true); }');
+  await page.reload();
+  await expectText(page, '#tests', 'loop iterations');
+  await expectText(page, '#tests', '<b>hi</b>');
+  await replaceCode(page, 'export const selectPeers = () => {\n\n  return 1 +;\n};');
+  await expectText(page, '#tests', 'select-peers.ts:3');
+  await replaceCode(page, 'export const count: number = "a";\ncount');
+  await expectText(page, '.cm-lintRange-error', 'count');
+  await page.keyboard.type('.');
+  await expectText(page, '.cm-tooltip-autocomplete', 'toFixed');
+
+  const second = await page.context().newPage();
+  await second.goto(url);
+  await replaceCode(second, '// from the second tab');
+  await expectText(page, '#editor', '// from the second tab');
+});
+
+test('a hang that has no loop is stopped, and the next edit runs', async () => {
+  const page = await open();
+  await expectText(page, '#status', 'Next: write');
+  await page.clock.install();
+  await replaceCode(page, 'const f = (n: number): number => n && f(n - 1) + f(n - 1); f(99);');
+  await page.clock.fastForward(11_000);
+  await expectText(page, '#tests', 'runaway recursion');
+  await replaceCode(page, solutionOf(ROOT, STEPS[0]!));
+  await expectText(page, '#tests', 'Step 1 is done');
+});
+
+test('the page works without storage, and says so', async () => {
+  const page = await open('Object.defineProperty(window, "localStorage", { get() { throw new Error("denied"); } })');
+  await expectText(page, '#warning', 'storage is unavailable');
+  await replaceCode(page, solutionOf(ROOT, STEPS[0]!));
+  await expectText(page, '#tests', 'Step 1 is done');
+});
+
+test('version 1 data opens', async () => {
+  const page = await open(`localStorage['${STEP_KEY}'] = '{"version":1,"value":{"source":"// v1","caughtUp":false}}'`);
+  await expectText(page, '#editor', '// v1');
+});
+
+test('data in a newer format is never overwritten', async () => {
+  const page = await open(`localStorage['${STEP_KEY}'] = '{"version":2}'`);
+  await replaceCode(page, '// edited');
+  await expectText(page, '#warning', 'newer version');
+  expect(await page.evaluate((key) => localStorage.getItem(key), STEP_KEY)).toBe('{"version":2}');
+});

@@ -1,0 +1,66 @@
+import { afterAll, describe, expect, test } from 'vitest';
+import { judgeRight, judgeStarter, messageProblems, seenFailure } from '../../src/authoring/verify/judge.ts';
+import { starterOf, todosOf } from '../../src/course/content/gaps.ts';
+import { readText, solutionOf } from '../../src/course/content/material.ts';
+import { fileOf, STEPS } from '../../src/course/content/steps.ts';
+import { mistakesOf } from '../../src/course/content/variants.ts';
+import { ROOT } from '../../src/platform/fs/root.ts';
+import { holds, type StepOutcome } from '../../src/runner/tests/outcome.ts';
+import { buildRunner } from '../../web/build/build.ts';
+import type { Recording, Reply, RunnerApi, TestReport } from '../../web/protocol.ts';
+import { launch } from './support.ts';
+
+const solutions = Object.fromEntries(STEPS.map((step) => [`steps/${fileOf(step)}`, solutionOf(ROOT, step)]));
+const browser = await launch();
+const page = await browser.newPage();
+const worker = await page.evaluateHandle(
+  (code) => new Worker(URL.createObjectURL(new Blob([code]))),
+  await buildRunner(),
+);
+afterAll(() => browser.close());
+
+/** Leaves out a recording's frames, which are slow to copy out of the browser. */
+function call<T>(method: keyof RunnerApi, ...args: unknown[]): Promise<T> {
+  return worker.evaluate(
+    (target, request) =>
+      new Promise<T>((resolve, reject) => {
+        target.onmessage = ({ data }: MessageEvent<Reply>) => {
+          if (data.kind === 'result') resolve({ ...(data.value as T), frames: [] });
+          if (data.kind === 'error') reject(new Error(data.message));
+        };
+        target.postMessage(request);
+      }),
+    { method, args },
+  );
+}
+
+describe.each(STEPS)('$folder', (step) => {
+  const solution = solutionOf(ROOT, step);
+  const report = (source: string, untilFailure = false): Promise<TestReport> =>
+    call('test', { ...solutions, [`steps/${fileOf(step)}`]: source }, step.number, untilFailure);
+  const run = async (source: string): Promise<StepOutcome> => (await report(source)).outcome;
+
+  test('the solution passes, the starter fails, and written gaps are tested while one is open', async () => {
+    expect(judgeRight(await run(solution), true)).toEqual([]);
+    expect(judgeStarter(await run(starterOf(solution, step.number)), todosOf(solution, step.number))).toEqual([]);
+    expect(holds(await run(starterOf(solution, step.number, 1)))).toBe(true);
+  });
+
+  test('every known mistake is caught by the same test as in the terminal', async () => {
+    for (const { source, where, reads } of mistakesOf(ROOT, step)) {
+      const { outcome, replays } = await report(source!, true);
+      const failure = seenFailure(outcome);
+      expect.soft(failure?.title, where).toBe(reads!.lines[0]!.replace(/^bonus: /, ''));
+      expect.soft(messageProblems(failure!), where).toEqual([]);
+      const replay = /rumor play (.*--scenario.*)/.exec(failure!.message!)?.[1];
+      if (replay) expect((await call<Recording>('play', { ...solutions, ...replays }, replay)).fault).toBeUndefined();
+    }
+  });
+
+  test("the lesson's play commands run", async () => {
+    const lesson = readText(ROOT, `steps/${step.folder}/README.md`).replaceAll(' --plain', '');
+    for (const args of new Set([String(step.number), ...(lesson.match(/(?<=rumor play )\d[^`\n]*/g) ?? [])])) {
+      expect.soft((await call<Recording>('play', solutions, args)).fault, args).toBeUndefined();
+    }
+  });
+});

@@ -1,0 +1,24 @@
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { browserFlags, findBrowser } from '../../src/classroom/deck/browser.ts';
+import { replaceFile } from '../../src/platform/fs/replace-file.ts';
+import { buildHtml } from '../../web/build/build.ts';
+import { chromium, type Browser, type Page } from '../slides/driver.ts';
+
+export function launch(): Promise<Browser> {
+  return chromium.launch({ executablePath: findBrowser(), args: browserFlags() });
+}
+
+/** Returns the page's file URL. */
+export async function buildInto(folder: string): Promise<string> {
+  const file = join(folder, 'workshop.html');
+  replaceFile(file, await buildHtml());
+  return pathToFileURL(file).href;
+}
+
+export async function replaceCode(page: Page, source: string): Promise<void> {
+  await page.focus('.cm-content');
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.insertText(source);
+  await page.keyboard.press('ControlOrMeta+Enter');
+}

@@ -1,0 +1,23 @@
+/** Modules that build/build.ts generates. */
+declare module 'generated:page' {
+  export const lessons: readonly import('./protocol.ts').Lesson[];
+  export const documents: import('./protocol.ts').Files;
+  /** Worker scripts, gzipped and base64-encoded. */
+  export const workers: { readonly runner: string; readonly language: string };
+}
+
+declare module 'generated:files' {
+  export const files: import('./protocol.ts').Files;
+}
+
+declare module 'generated:tests' {
+  /** Test files as CommonJS, evaluated again for every run. */
+  export const scripts: import('./protocol.ts').Files;
+  /** The modules they import from src, evaluated once. */
+  export const shared: Readonly<Record<string, object>>;
+}
+
+/** Shared modules import types from Node-only files, and the DOM's `performance` hides the Node method those call. */
+interface Performance {
+  eventLoopUtilization: typeof import('node:perf_hooks').performance.eventLoopUtilization;
+}

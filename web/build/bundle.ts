@@ -1,0 +1,55 @@
+import { join, relative } from 'node:path';
+import { build, type Plugin } from 'esbuild';
+import { ROOT } from '../../src/platform/fs/root.ts';
+import { slashed } from '../../src/platform/fs/slashed.ts';
+
+/** Every module that needs an operating system, and its browser implementation in web/platform. */
+const ADAPTERS: Readonly<Record<string, string>> = {
+  'src/host/watchdog/cpu-limit.ts': 'loop-limit.ts',
+  'src/runner/tests/heartbeat.ts': 'heartbeat.ts',
+  'src/platform/fs/root.ts': 'files.ts',
+  'src/platform/fs/decode.ts': 'files.ts',
+  'src/platform/fs/replace-file.ts': 'files.ts',
+  'src/course/source/misplaced-files.ts': 'files.ts',
+  'src/course/source/read-json.ts': 'files.ts',
+  'node:fs': 'files.ts',
+  'node:path': 'path.ts',
+  'node:url': 'path.ts',
+  'node:util': 'util.ts',
+  'node:crypto': 'util.ts',
+};
+
+/** Bundles a file in web/ into one script. `generated` holds the source of each `generated:` module. */
+export async function bundle(entry: string, generated: Readonly<Record<string, string>>): Promise<string> {
+  const { outputFiles } = await build({
+    entryPoints: [join(ROOT, 'web', entry)],
+    bundle: true,
+    write: false,
+    minify: true,
+    target: 'es2023',
+    logLevel: 'silent',
+    tsconfigRaw: { compilerOptions: { alwaysStrict: true } },
+    define: { 'process.env': '{}', 'process.platform': '"browser"' },
+    plugins: [browserPlatform(generated)],
+  });
+  return outputFiles[0]!.text;
+}
+
+function browserPlatform(generated: Readonly<Record<string, string>>): Plugin {
+  const load = (name: string): { contents: string; resolveDir: string } | undefined => {
+    // As CommonJS, an adapter may omit exports that only the terminal calls.
+    const adapter = ADAPTERS[name] && `module.exports = require('./web/platform/${ADAPTERS[name]}');`;
+    const contents = generated[name] ?? adapter;
+    return contents === undefined ? undefined : { contents, resolveDir: ROOT };
+  };
+  return {
+    name: 'browser-platform',
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter: /^(node:|generated:|\.)/ }, ({ path, resolveDir }) => {
+        const name = path.startsWith('.') ? slashed(relative(ROOT, join(resolveDir, path))) : path;
+        return load(name) && { path: name, namespace: 'browser' };
+      });
+      onLoad({ filter: /./, namespace: 'browser' }, ({ path }) => load(path));
+    },
+  };
+}

@@ -1,0 +1,98 @@
+/** The Tests, Hints and Compare panels. Everything that comes from learner code is inserted as text. */
+import { lessons } from 'generated:page';
+import { button, el } from '../../src/canvas/draw/controls.ts';
+import { gapsIn } from '../../src/course/content/gaps.ts';
+import { holds, isDone, isWaiting, required } from '../../src/runner/tests/outcome.ts';
+import { textOf, type Line } from '../../src/terminal/line.ts';
+import type { Files, Lesson, TestReport } from '../protocol.ts';
+import { byId } from './dom.ts';
+import { focusEditor } from './editor.ts';
+import { explainAnswer, renderMarkdown } from './lesson.ts';
+import { playButton } from './simulation.ts';
+import { load, save, workOn } from './store.ts';
+
+export function showStatus(text: string, style: 'good' | 'bad' | 'dim'): void {
+  byId('status').textContent = text;
+  byId('status').className = style;
+}
+
+export function showReport(lesson: Lesson, report: TestReport): void {
+  const { outcome, lines, replays } = report;
+  const tests = required(outcome);
+  const next = outcome.gaps?.open[0];
+  const panel = byId('tests');
+  if (next && !outcome.trouble && tests.every((test) => test.passed || isWaiting(outcome.gaps, test))) {
+    showStatus(`Next: write ${next.name}`, 'dim');
+    panel.replaceChildren(
+      el('h2', {}, holds(outcome) ? 'So far, so good. Now write ' : 'Write ', el('code', {}, next.name)),
+      el('p', {}, ...next.about.split('`').map((part, i) => (i % 2 === 1 ? el('code', {}, part) : part))),
+      el('p', { class: 'dim' }, 'Replace the TODO line with your code. The tests run as you type.'),
+      button(`Go to line ${next.line}`, () => focusEditor(next.line), 'primary'),
+    );
+  } else {
+    const count = `${tests.filter(({ passed }) => passed).length} of ${tests.length} tests pass`;
+    showStatus(outcome.trouble ? 'The tests cannot run' : count, isDone(outcome) ? 'good' : 'bad');
+    panel.replaceChildren(...lines.map((line) => renderLine(lesson, line, replays)));
+    if (isDone(outcome)) panel.prepend(renderSuccess(lesson));
+  }
+  if (outcome.printed) panel.append(el('h2', {}, 'Console output'), el('pre', {}, outcome.printed));
+  showHints(lesson, report);
+  showComparison(lesson, isDone(outcome));
+}
+
+function renderLine(lesson: Lesson, line: Line, replays: Files): HTMLElement {
+  const play = playButton(textOf(line), replays);
+  if (play) return el('div', { class: 'line' }, textOf(line).split('node rumor')[0]!, play);
+  const spans = line.map(({ text, style }) => {
+    const [path, number] = text.split(':');
+    const isLink = style === 'place' && path === lesson.path;
+    return isLink ? button(text, () => focusEditor(Number(number)), 'link') : el('span', { class: style }, text);
+  });
+  return el('div', { class: 'line' }, ...spans);
+}
+
+function renderSuccess(lesson: Lesson): HTMLElement {
+  const guess = load<string>(`guess:${lesson.number}`, '');
+  const next = lessons[lesson.number];
+  const onward = next
+    ? el('a', { href: `#${next.number}` }, `Continue to step ${next.number}: ${next.title}`)
+    : 'To run real processes, download your work and continue in the terminal.';
+  return el(
+    'div',
+    {},
+    el('h2', { class: 'good' }, `Step ${lesson.number} ${workOn(lesson).caughtUp ? 'was caught up' : 'is done'}`),
+    guess && el('p', {}, `You guessed ${guess}). ${explainAnswer(lesson.questions.guess, guess)}`),
+    el('p', { class: 'row' }, playButton(`node rumor play ${lesson.number}`)!, onward),
+  );
+}
+
+function showHints(lesson: Lesson, report: TestReport): void {
+  const { hints, gap = '' } = report;
+  const key = `hints:${lesson.number}:${gap}`;
+  const count = load<number>(key, 1);
+  const panel = byId('hints');
+  panel.replaceChildren(...hints.slice(0, count).map(({ title, text }) => renderMarkdown(`## ${title}\n${text}`)));
+  const reveal = (): void => {
+    save(key, count + 1);
+    showHints(lesson, report);
+    panel.focus();
+    panel.children[count]?.scrollIntoView({ block: 'nearest' });
+  };
+  if (count < hints.length) panel.append(button(`Show hint ${count + 1} of ${hints.length}`, reveal));
+}
+
+function showComparison(lesson: Lesson, isUnlocked: boolean): void {
+  const panel = byId('compare');
+  if (!isUnlocked) {
+    panel.replaceChildren(el('p', {}, 'Once your tests pass, you can compare your code with the reference solution.'));
+    return;
+  }
+  const written = gapsIn(workOn(lesson).source);
+  const column = (title: string, lines: readonly string[] = ['(The markers for this gap were removed.)']): Node =>
+    el('div', {}, el('span', { class: 'dim' }, title), el('pre', {}, lines.join('\n')));
+  const sections = gapsIn(lesson.solution).flatMap(({ task, lines }) => {
+    const own = written.find((gap) => gap.task === task);
+    return [el('h2', {}, task), el('div', { class: 'pair' }, column('Yours', own?.lines), column('Reference', lines))];
+  });
+  panel.replaceChildren(...sections, renderMarkdown(lesson.why));
+}

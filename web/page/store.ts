@@ -1,0 +1,91 @@
+/** Saved work. Each item has its own key and is read afresh, so that a tab never writes back stale data. */
+import { lessons } from 'generated:page';
+import type { StepRecord } from '../../src/course/content/submission-record.ts';
+import type { Files, Lesson } from '../protocol.ts';
+import { byId } from './dom.ts';
+
+const PREFIX = 'rumor-has-it:';
+const VERSION = 1;
+
+export interface Work extends StepRecord {
+  readonly source: string;
+}
+
+/** Keyed by the step file's path. */
+export type Snapshot = Readonly<Record<string, Work>>;
+
+interface Backup {
+  readonly reason: string;
+  readonly time: number;
+  readonly steps: Snapshot;
+}
+
+const unsaved = new Map<string, unknown>();
+/** Damaged items, and items from a newer format, are never overwritten. */
+const unreadable = new Set<string>();
+
+export function load<T>(key: string, fallback: T, isValid = (value: T) => typeof value === typeof fallback): T {
+  if (unsaved.has(key)) return unsaved.get(key) as T;
+  let text: string | null = null;
+  try {
+    text = localStorage.getItem(PREFIX + key);
+    if (text === null) return fallback;
+    const { version, value } = JSON.parse(text) as { version: unknown; value: T };
+    if (version === VERSION && isValid(value)) return value;
+  } catch {
+    // Reported below.
+  }
+  if (text !== null) unreadable.add(key);
+  updateWarning();
+  return fallback;
+}
+
+export function save(key: string, value: unknown): void {
+  unsaved.set(key, value);
+  try {
+    if (!unreadable.has(key)) {
+      localStorage.setItem(PREFIX + key, JSON.stringify({ version: VERSION, value }));
+      unsaved.delete(key);
+    }
+  } catch {
+    // The value stays in memory, and the warning says so.
+  }
+  updateWarning();
+}
+
+function updateWarning(): void {
+  const cause =
+    unreadable.size > 0
+      ? 'Some saved work is damaged or from a newer version, and was left untouched.'
+      : 'Browser storage is unavailable or full.';
+  const warning = `${cause} Changes may not be saved: use Download before you close this tab.`;
+  byId('warning').textContent = unsaved.size + unreadable.size > 0 ? warning : '';
+}
+
+export function hasUnsavedWork(): boolean {
+  return lessons.some(({ path }) => unsaved.has(path));
+}
+
+export function workOn({ path, starter }: Lesson): Work {
+  return load<Work>(path, { source: starter, caughtUp: false }, ({ source }) => typeof source === 'string');
+}
+
+export function currentFiles(): Files {
+  return Object.fromEntries(lessons.map((lesson) => [lesson.path, workOn(lesson).source]));
+}
+
+export function backups(): Backup[] {
+  return load<Backup[]>('backups', [], Array.isArray);
+}
+
+/** Replaces steps, after backing them up. */
+export function replaceWork(reason: string, changes: Snapshot): void {
+  const affected = lessons.filter(({ path }) => path in changes);
+  const steps = Object.fromEntries(affected.map((lesson) => [lesson.path, workOn(lesson)]));
+  save('backups', [{ reason, time: Date.now(), steps }, ...backups()]);
+  for (const { path } of affected) {
+    // Without a stored backup, the stored file is the only durable copy.
+    if (unsaved.has('backups')) unsaved.set(path, changes[path]);
+    else save(path, changes[path]);
+  }
+}

@@ -1,0 +1,47 @@
+/** An in-memory workshop folder, so that the modules that read solutions, hints and replays run unchanged. */
+import { files as material } from 'generated:files';
+import type { Files } from '../protocol.ts';
+import { relative } from './path.ts';
+
+export const ROOT = '/';
+let files = new Map<string, string>();
+
+export function mount(work: Files): void {
+  files = new Map(Object.entries({ ...material, ...work }));
+}
+
+export function filesBelow(folder: string): Files {
+  const prefix = `${relative(ROOT, folder)}/`;
+  return Object.fromEntries([...files].filter(([name]) => name.startsWith(prefix)));
+}
+
+export function readdirSync(folder: string): string[] {
+  return Object.keys(filesBelow(folder)).map((name) => relative(folder, name));
+}
+
+export function existsSync(path: string): boolean {
+  return files.has(relative(ROOT, path)) || readdirSync(path).length > 0;
+}
+
+export function readFileSync(path: string): string {
+  const text = files.get(relative(ROOT, path));
+  if (text === undefined) throw Object.assign(new Error(`${path} does not exist`), { code: 'ENOENT' });
+  return text;
+}
+
+export function replaceFile(path: string, text: string): void {
+  files.set(relative(ROOT, path), text);
+}
+
+/** Files are stored already decoded. */
+export function decode(text: string): string {
+  return text;
+}
+
+export function jsonIn(text: string): unknown {
+  return JSON.parse(text);
+}
+
+export function tellNearFile(): string {
+  return 'your own scenario files need the terminal edition';
+}

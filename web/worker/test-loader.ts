@@ -1,0 +1,40 @@
+import { scripts, shared } from 'generated:tests';
+import { fileOf } from '../../src/course/content/steps.ts';
+import type { TestLoader } from '../../src/runner/quick/run-tests.ts';
+import * as vitest from '../../src/runner/quick/vitest-stand-in.ts';
+import { patienceSeconds } from '../platform/heartbeat.ts';
+import { stopIfEndless } from '../platform/loop-limit.ts';
+import { join } from '../platform/path.ts';
+import { process, setImmediate } from '../platform/process.ts';
+import { createFactory, createLoader, type Factory } from './learner-code.ts';
+
+const factories: Record<string, Factory> = {};
+
+/** The browser's counterpart of StepWorld, for one run. */
+export function createTestLoader(console: object): TestLoader {
+  const loadStep = createLoader(console);
+  const modules: Record<string, object> = { ...shared, vitest };
+
+  function load(path: string): object {
+    return (modules[path] ??= path.startsWith('steps/') ? loadStep(path) : evaluate(path));
+  }
+
+  function evaluate(path: string): object {
+    const module = { exports: {} };
+    const require = (name: string): object => load(name.startsWith('.') ? join(path, '..', name) : name);
+    factories[path] ??= createFactory(path, 'module, require, process, setImmediate', scripts[path]!);
+    factories[path](module, require, process, setImmediate);
+    return module.exports;
+  }
+
+  return {
+    codeFolder: 'steps',
+    async load(step) {
+      for (const list of Object.values(vitest.registered)) list.length = 0;
+      stopIfEndless(patienceSeconds() * 1000, () => load(`steps/${fileOf(step)}`));
+      load('test/setup/rejections.ts');
+      load(`test/${step.folder}.test.ts`);
+      return vitest.registered;
+    },
+  };
+}
