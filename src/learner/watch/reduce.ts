@@ -21,7 +21,7 @@ export function reduce(state: LoopState, event: LoopEvent): Next {
     case 'busy':
       return stay({ ...state, busy: true });
     case 'failing':
-      return stay(state.testing ? { ...ofOtherCode(state), early: event.test } : state);
+      return stay(state.testing ? withFocusedHints({ ...ofOtherCode(state), early: event.test }) : state);
     case 'tested':
       return tested(state, event.outcome, event.more);
     case 'recorded': {
@@ -103,10 +103,18 @@ function tested(state: LoopState, outcome: StepOutcome, more: true | undefined):
   const passed = outcome.tests.filter((test) => test.passed).length;
   const told = remembering(next, current, state.files[current - 1]?.fingerprint, isDone(outcome), passed);
   // Each gap has hints of its own.
-  const progress = focusHints(told.progress, current, hintGap(next));
+  const { progress } = withFocusedHints(told);
   const finished = state.finished === true || (current === STEPS.length && isDone(outcome));
   const isFinale = finished && state.finished !== true && state.outcome !== undefined;
   return { state: { ...told, finished, progress }, todo: isFinale ? [{ do: 'remember' }, { do: 'finale' }] : [{ do: 'remember' }] };
+}
+
+/** Points the hints at the gap that now fails. An open hint page shows that gap's first hint instead of going blank. */
+function withFocusedHints(state: LoopState): LoopState {
+  const { current } = state.progress;
+  const progress = focusHints(state.progress, current, hintGap(state));
+  if (state.panel !== 'hint' || progress.hints[current] !== 0) return { ...state, progress };
+  return { ...state, progress: { ...progress, hints: { ...progress.hints, [current]: 1 } } };
 }
 
 function remembering(state: LoopState, step: number, of: string | undefined, passed: boolean, tests = state.progress.tested[step]?.tests): LoopState {

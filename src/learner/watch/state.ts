@@ -1,4 +1,4 @@
-import { gapToHint } from '../../runner/tests/hint-choice.ts';
+import { gapsOf, gapToHint } from '../../runner/tests/hint-choice.ts';
 import type { BeforeAndNow } from './before-and-now.ts';
 import type { Comparison } from './compare.ts';
 import type { Film } from '../../view/film/film.ts';
@@ -181,7 +181,11 @@ export function shownFailure({ early, outcome }: LoopState): TestOutcome | undef
 /**
  * The gap that the hints are about: the likely cause of the failure, or else the next one to write.
  */
-export function hintGap({ outcome, source = '' }: LoopState): string | undefined {
+export function hintGap({ outcome, early, progress, source = '' }: LoopState): string | undefined {
+  if (early !== undefined) {
+    // The tests are still running, so `outcome` describes the previous save, including which gaps were open.
+    return gapToHint({ step: progress.current, tests: [early], printed: '', gaps: gapsOf(progress.current, source) }, source);
+  }
   return outcome && gapToHint(outcome, source);
 }
 

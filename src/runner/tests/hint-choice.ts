@@ -25,6 +25,17 @@ export function gapToHint(outcome: StepOutcome, source: string): string | undefi
   return tested ?? (open.length > 0 ? written.at(-1) : undefined);
 }
 
+/** A step's gaps as the learner's file alone shows them, for use before the test run has finished. */
+export function gapsOf(step: number, source: string): StepOutcome['gaps'] {
+  const gaps = [...new Set((TESTED_GAPS[step] ?? []).flatMap(([, ...names]) => names))];
+  const open = gaps.flatMap((name) => {
+    const found = findFunction(source, name);
+    const todo = /^\s*throw new Error\(['"](TODO step [^'"]*)/m.exec(found?.text ?? '')?.[1];
+    return found && todo ? [{ name, line: found.line, todo, about: '' }] : [];
+  });
+  return { gaps, open: open.toSorted((a, b) => a.line - b.line) };
+}
+
 function contains(step: number, source: string, name: string, place: TestOutcome['place']): boolean {
   if (!place?.file.endsWith(fileOf(ALL_STEPS[step - 1]!))) return false;
   const found = findFunction(source, name);

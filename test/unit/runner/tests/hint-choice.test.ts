@@ -8,7 +8,7 @@ import { mistakesOf } from '../../../../src/course/content/variants.ts';
 import { soFar } from '../../../../src/course/source/partial-step.ts';
 import { AT_THE_START } from '../../../../src/learner/progress/store.ts';
 import { hintsNow } from '../../../../src/learner/watch/hints-now.ts';
-import { firstState } from '../../../../src/learner/watch/reduce.ts';
+import { firstState, reduce } from '../../../../src/learner/watch/reduce.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { gapToHint } from '../../../../src/runner/tests/hint-choice.ts';
 import type { StepOutcome, TestOutcome } from '../../../../src/runner/tests/outcome.ts';
@@ -50,4 +50,21 @@ test('verify requires 90% of the hints to be for the faulty gap', () => {
   const results = (right: number) => Array.from({ length: 100 }, (_, i) => ({ hinted: i < right }));
   expect(checkHintShare([...results(90), {}])).toEqual([]);
   expect(checkHintShare(results(89))).toHaveLength(1);
+});
+
+test('the hint follows the failure on screen while the other tests are still running', () => {
+  const solution = solutionOf(ROOT, DETECTION);
+  const state = { ...firstState({ ...AT_THE_START, current: 5 }, 'steps'), hints: hintsOf(ROOT, DETECTION) };
+  const early = failing(5, { title: 'gives a peer until the next round to answer' }).tests[0]!;
+  const firstHint = (source: string) =>
+    hintsNow(reduce({ ...state, source }, { type: 'failing', test: early }).state)[0];
+  expect(firstHint(solution)?.title).toMatch(/^declareDead/);
+  expect(firstHint(starterOf(solution, 5))?.title).toMatch(/^startProbe/);
+});
+
+test('an open hint page moves to the first hint when the result points to another gap', () => {
+  const state = firstState({ ...AT_THE_START, current: 5, hints: { 5: 2 }, hintGaps: { 5: 'startProbe' } }, 'steps');
+  const outcome = failing(5, { title: 'gives a peer until the next round to answer' });
+  const { progress } = reduce({ ...state, panel: 'hint' }, { type: 'tested', outcome }).state;
+  expect(progress).toMatchObject({ hints: { 5: 1 }, hintGaps: { 5: 'declareDead' } });
 });
