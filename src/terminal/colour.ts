@@ -38,6 +38,11 @@ export function knowsUnicode(env: Env, platform: string): boolean {
   return /utf-?8/i.test(locale);
 }
 
+/** Only the encoding matters here: a dumb terminal can print letters, even if it cannot draw charts. */
+export function printsUtf8(env: Env, platform: string): boolean {
+  return knowsUnicode({ ...env, TERM: undefined }, platform);
+}
+
 /** Does the reader want text that is only ever appended to? */
 export function wantsPlain(env: Env): boolean {
   const { ACCESSIBLE: accessible, TERM: term } = env;

@@ -1,7 +1,7 @@
 import type { NodeId } from '../gossip/types.ts';
 import { sentenceOf } from '../platform/text/brief.ts';
 import type { Scenario } from '../sim/scenario.ts';
-import { colourLevel, knowsUnicode, wantsPlain, type ColourLevel } from '../terminal/colour.ts';
+import { colourLevel, knowsUnicode, printsUtf8, wantsPlain, type ColourLevel } from '../terminal/colour.ts';
 import type { Film } from './film/film.ts';
 import { drawFrame } from './frame.ts';
 import type { FrameOptions } from './scene.ts';
@@ -48,9 +48,8 @@ export async function playFilm(film: Film, io: Io, options: PlayOptions = {}): P
   const mark = options.mark ?? film.fault?.node;
   if (options.plain === true || stdout.isTTY !== true || wantsPlain(env)) {
     const spot = plainSpot(film, options.round, options.mark);
-    const why = options.mark === undefined ? [] : whyLines(film, options.round ?? Infinity, options.mark).map(textOf);
-    // Only the encoding matters here: a dumb terminal can print letters, even if it cannot draw charts.
-    const isUtf8 = knowsUnicode({ ...env, TERM: undefined }, io.platform);
+    const isUtf8 = printsUtf8(env, io.platform);
+    const why = options.mark === undefined ? [] : whyLines(film, options.round ?? Infinity, options.mark, undefined, isUtf8).map(textOf);
     const lines = [...plainLines(film), ...spot, ...why].map((text) => (isUtf8 ? text : ascii(text)));
     stdout.write(`${lines.flatMap((text) => withinTerminal(text, io)).join('\n')}\n`);
     return { film, round: film.frames.at(-1)!.round, interrupted: false };
@@ -96,7 +95,7 @@ function openScreenOn({ stdout, host, writeNow }: Io, level: ColourLevel, onResi
 function drawViewer(viewer: Viewer, size: { columns: number; rows: number }, unicode: boolean): Line[] {
   const { help: page, canRerun } = viewer;
   if (page !== undefined) return drawHelp({ note: topicOf(viewer.film).note, canRerun, page }, size);
-  if (viewer.why) return drawWhy(viewer.film, viewer.position, viewer.mark!, size);
+  if (viewer.why) return drawWhy(viewer.film, viewer.position, viewer.mark!, size, unicode);
   const options: FrameOptions = {
     unicode,
     mark: viewer.mark,

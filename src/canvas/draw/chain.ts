@@ -22,7 +22,7 @@ export function paintChain(
   arrows: readonly Arrow[],
 ): void {
   const margin = choiceRadius(view.radius);
-  for (const { from, to, fate, text } of arrows) {
+  for (const { from, to, fate, probe } of arrows) {
     const [a, b] = [toScreen(view, places[from]!), toScreen(view, places[to]!)];
     const tip = Math.hypot(b.x - a.x, b.y - a.y) - margin;
     ctx.save();
@@ -30,7 +30,7 @@ export function paintChain(
     ctx.rotate(Math.atan2(b.y - a.y, b.x - a.x));
     ctx.strokeStyle = ctx.fillStyle = fate === 'arrives' ? INK : VERMILLION;
     // A probe is many messages, and must not hide the way of the news.
-    ctx.lineWidth = /^(?:ping-req|ping for|ack)\b/.test(text) ? 1.5 : 4;
+    ctx.lineWidth = probe === 'follow-up' ? 1.5 : 4;
     ctx.setLineDash(fate === 'arrives' ? [] : [9, 6]);
     ctx.stroke(new Path2D(`M ${Math.min(margin, tip - HEAD)} 0 H ${tip - HEAD}`));
     ctx.fill(new Path2D(`M ${tip} 0 l ${-HEAD} ${HEAD / 2} v ${-HEAD} z`));

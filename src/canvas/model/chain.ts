@@ -15,7 +15,7 @@ export function chainTo(film: Film, node: NodeId, round: number): Chain {
   const reason = howItKnows(film, node, round, subjectOf(film, film.frames[round]!, undefined));
   const arrows = (reason?.stories ?? []).flatMap(({ rows }) => rows).filter((row): row is Row & Arrow => 'from' in row);
   const [first] = arrows;
-  if (first === undefined || !/^ping(?::|$)/.test(first.text)) return { arrows };
+  if (first?.probe !== 'start') return { arrows };
   const probe = `${first.from} pinged ${first.to} and got no ack`;
   return { arrows, origin: `the arrows trace back to round ${first.round}, when ${probe}` };
 }

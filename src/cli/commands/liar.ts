@@ -11,6 +11,7 @@ import { choicesOf, liarsOf, type Liar } from '../../explore/liar/liars.ts';
 import { sideBySide } from '../../explore/liar/side-by-side.ts';
 import { record } from '../../runner/playback/record.ts';
 import { tellBusy } from '../../terminal/progress.ts';
+import { printsUtf8 } from '../../terminal/colour.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { join, line, type Line } from '../../terminal/line.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
@@ -64,6 +65,7 @@ async function besideEachOther(args: Arguments, step: Step, number: number, aske
   const wanted = wantedRun({ ...args, positionals: [String(step.number)] }, 'solutions');
   const request = { ...wanted.request, whole: true };
   const [right, wrong] = await Promise.all([record(request, tellBusy), record({ ...request, code }, tellBusy)]);
+  const unicode = printsUtf8(process.env, process.platform);
   const flags = flagsIn(args);
   const example = step.number === 4 ? '--nodes 1000 --k 1' : '--nodes 100 --loss 0.1';
   return [
@@ -73,7 +75,7 @@ async function besideEachOther(args: Arguments, step: Step, number: number, aske
     ),
     ...choicesOf(step).map(({ letter, liar: { is } }) => join(line(`  ${letter}  `, 'bold'), line(is))),
     [],
-    ...(right.film === undefined || wrong.film === undefined ? [] : sideBySide(right.film, wrong.film)),
+    ...(right.film === undefined || wrong.film === undefined ? [] : sideBySide(right.film, wrong.film, unicode)),
     ...stopped('The reference solution', right.fault),
     ...stopped('The liar', wrong.fault),
     [],

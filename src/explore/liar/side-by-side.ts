@@ -1,4 +1,5 @@
-import { ascii, line, type Line } from '../../terminal/line.ts';
+import { ascii, inline, line, type Line } from '../../terminal/line.ts';
+import { padTo } from '../../terminal/width.ts';
 import type { Film, Frame } from '../../view/film/film.ts';
 import { knownByAll, sharesOf } from '../../view/film/reading.ts';
 
@@ -8,18 +9,18 @@ const LABEL = 36;
 const CELL = 13;
 
 /** The figures of two runs as a table. Rows that are equal are dim. */
-export function sideBySide(right: Film, liar: Film): Line[] {
+export function sideBySide(right: Film, liar: Film, unicode: boolean): Line[] {
   const [ours, theirs] = [figuresOf(right), figuresOf(liar)];
   const rows = Object.keys({ ...ours, ...theirs }).map((name) => {
     const [one, other] = [String(ours[name] ?? 0), String(theirs[name] ?? 0)];
-    return line(row(name, one, other), one === other ? 'dim' : 'plain');
+    return line(row(unicode ? inline(name) : ascii(name), one, other), one === other ? 'dim' : 'plain');
   });
   const { nodes, fanout, seed } = right.scenario;
   return [line(row(`${nodes} nodes, fanout ${fanout}, seed ${seed}`, 'reference', 'liar'), 'bold'), ...rows];
 }
 
 function row(name: string, one: string, other: string): string {
-  return `  ${name.padEnd(LABEL)}${one.padStart(CELL)}${other.padStart(CELL)}`;
+  return `  ${padTo(name, LABEL)}${one.padStart(CELL)}${other.padStart(CELL)}`;
 }
 
 function figuresOf(film: Film): Figures {
@@ -44,14 +45,14 @@ const BY_TOPIC: Readonly<Record<string, (film: Film, last: Frame) => Figures>> =
     'messages sent per node': (last.total.sent / film.scenario.nodes).toFixed(2),
   }),
   values: ({ values, changes }, { holders }) => ({
-    ...Object.fromEntries(values.map((value, i) => [`nodes that end with "${ascii(value)}"`, holders[i] ?? 0])),
+    ...Object.fromEntries(values.map((value, i) => [`nodes that end with "${value}"`, holders[i] ?? 0])),
     'value changes': changes.rounds.length,
   }),
   beliefs: (film, last) => ({
     'live nodes ever declared dead': last.wronged,
     'false positives at the end': last.wrongPairs,
     refutations: film.denials.length,
-    ...Object.fromEntries(film.kinds.map((kind, i) => [`${ascii(kind)} messages sent`, sentOfKind(film, i)])),
+    ...Object.fromEntries(film.kinds.map((kind, i) => [`${kind} messages sent`, sentOfKind(film, i)])),
   }),
 };
 

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { ascii, cut, join, line, textOf, widthOf, type Line, type Style } from '../../terminal/line.ts';
+import { ascii, cut, inline, join, line, textOf, widthOf, type Line, type Style } from '../../terminal/line.ts';
+import { columnsOf, firstColumns } from '../../terminal/width.ts';
 
 /** What happened between a few nodes, in order. */
 export interface Story {
@@ -16,6 +17,8 @@ export interface Arrow {
   readonly text: string;
   /** `leaves` and `comes` are the two ends of a message that is long under way. */
   readonly fate: 'arrives' | 'lost' | 'leaves' | 'comes';
+  /** Set on the messages of a failed probe: its first ping, or any ping-req, proxied ping or ack that follows. */
+  readonly probe?: 'start' | 'follow-up';
 }
 
 /** Something that happens to one node, or that it believes from now on. */
@@ -33,7 +36,8 @@ const LABEL = 9;
 const WIDEST = 30;
 
 /** A column a node, time downwards, an arrow a message. */
-export function drawColumns({ nodes, rows }: Story, width = 80): Line[] {
+export function drawColumns({ nodes, rows }: Story, width = 80, unicode = false): Line[] {
+  const printable = unicode ? inline : ascii;
   const gap = Math.min(WIDEST, Math.floor((width - LABEL) / nodes.length));
   const place = (node: NodeId): number => LABEL + nodes.indexOf(node) * gap;
   const ended = new Set<NodeId>();
@@ -42,18 +46,15 @@ export function drawColumns({ nodes, rows }: Story, width = 80): Line[] {
     const bars = nodes.map((node): Mark => ({ at: place(node), piece: line(ended.has(node) ? '' : '|', 'dim') }));
     const label: Mark = { at: 0, piece: line(row.round === round ? '' : `round ${row.round}`, 'dim') };
     round = row.round;
+    const text = printable(row.text);
     if (!('node' in row)) {
-      return over(width, [label, ...bars, arrow(addressed(row, nodes), place(row.from), place(row.to))]);
+      return over(width, [label, ...bars, arrow(addressed({ ...row, text }, nodes), place(row.from), place(row.to))]);
     }
     if (row.ends === true) ended.add(row.node);
     // Where columns are narrow, a note may cover the next ones.
     const isLast = row.node === nodes.at(-1) || gap < NARROW;
     const room = isLast ? width - place(row.node) : gap - 1;
-    return over(width, [
-      label,
-      ...bars,
-      { at: place(row.node), piece: cut(line(ascii(row.text), row.style), room, '..') },
-    ]);
+    return over(width, [label, ...bars, { at: place(row.node), piece: cut(line(text, row.style), room, '..') }]);
   });
   return [heading(nodes, gap, place, width), ...drawn];
 }
@@ -88,23 +89,23 @@ function over(width: number, marks: readonly Mark[]): Line {
   return cut(row, width);
 }
 
-/** What is left of a row without its first columns. All of it is plain ASCII. */
+/** What is left of a row without its first columns. */
 function drop(row: Line, columns: number): Line {
   let left = columns;
   return row.flatMap(({ text, style }) => {
-    const rest = text.slice(left);
-    left = Math.max(0, left - text.length);
+    const rest = text.slice(firstColumns(text, left).length);
+    left = Math.max(0, left - columnsOf(text));
     return line(rest, style);
   });
 }
 
 function arrow({ text, fate }: Arrow, from: number, to: number): Mark {
   const room = Math.abs(to - from) - 1;
-  const words = wordsWithin(ascii(text), room - ENDS[fate]);
+  const words = wordsWithin(text, room - ENDS[fate]);
   const drawn = forward(words, room, fate);
   const style = fate === 'lost' ? 'dead' : 'plain';
-  if (from < to) return { at: from + 1 + (fate === 'comes' ? room - drawn.length : 0), piece: line(drawn, style) };
-  return { at: from - (fate === 'comes' ? room : drawn.length), piece: line(mirrored(drawn, words), style) };
+  if (from < to) return { at: from + 1 + (fate === 'comes' ? room - columnsOf(drawn) : 0), piece: line(drawn, style) };
+  return { at: from - (fate === 'comes' ? room : columnsOf(drawn)), piece: line(mirrored(drawn, words), style) };
 }
 
 /** Half an arrow does not show whom it is for, or who sent it, where another column stands between the two. */
@@ -119,15 +120,15 @@ const ENDS = { arrives: 2, lost: 3, leaves: 4, comes: 4 };
 
 /** Words with air around them, or without; and none where hardly one would be left. */
 function wordsWithin(text: string, room: number): string {
-  if (text.length + 2 <= room) return ` ${text} `;
-  if (text.length <= room) return text;
+  if (columnsOf(text) + 2 <= room) return ` ${text} `;
+  if (columnsOf(text) <= room) return text;
   return room < 8 ? '' : textOf(cut(line(text), room, '..'));
 }
 
 /** An arrow from left to right. Only what arrives goes all the way. */
 function forward(words: string, room: number, fate: Arrow['fate']): string {
-  const dashes = room - words.length - 1;
-  const tail = '-'.repeat(Math.max(1, Math.min(2, room - words.length - ENDS[fate] + 1)));
+  const dashes = room - columnsOf(words) - 1;
+  const tail = '-'.repeat(Math.max(1, Math.min(2, room - columnsOf(words) - ENDS[fate] + 1)));
   switch (fate) {
     case 'arrives':
       return `${'-'.repeat(Math.ceil(dashes / 2))}${words}${'-'.repeat(Math.floor(dashes / 2))}>`;

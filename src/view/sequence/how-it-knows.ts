@@ -116,7 +116,8 @@ function rowsOf(film: Film, change: Change): Row[] {
 }
 
 function probeRow(round: number, { from, to, message, fate }: ProbeMessage): Row {
-  return { round, from, to, text: wordsOf(message, from, to), fate };
+  const probe = message.type === 'ping' && message.origin === from ? 'start' : 'follow-up';
+  return { round, from, to, text: wordsOf(message, from, to), fate, probe };
 }
 
 function beliefIn(film: Film, { about, value }: Change): string {

@@ -2,6 +2,9 @@ import { expect, test } from 'vitest';
 import { STEPS } from '../../../../src/course/content/steps.ts';
 import { mistakeOf } from '../../../../src/explore/liar/liar-code.ts';
 import { choicesOf, liarsOf } from '../../../../src/explore/liar/liars.ts';
+import { sideBySide } from '../../../../src/explore/liar/side-by-side.ts';
+import { textOf } from '../../../../src/terminal/line.ts';
+import { filmOf } from '../../view/films.ts';
 import { ROOT, rumorHere } from '../../support/cli.ts';
 
 const LYING = STEPS.filter((step) => liarsOf(step).length > 0);
@@ -21,4 +24,11 @@ test('who is right sees the lines, and who is wrong where to look', async () => 
   const wrong = await rumorHere(['liar', '4', '3', '--say', letter === 'a' ? 'b' : 'a']);
   expect(wrong.stdout).toContain('No, that describes a different liar');
   expect(wrong.stdout).toContain('node rumor liar 4 3 --nodes 1000 --k 1');
+});
+
+test('gives each non-ASCII value its own row, with its letters if the terminal can print them', () => {
+  const film = { ...filmOf('decay'), topic: 'values' as const, values: ['ä', 'ö'] };
+  const table = (unicode: boolean): string => sideBySide(film, film, unicode).map(textOf).join('\n');
+  expect(table(true).match(/".*"/g)).toEqual(['"ä"', '"ö"']);
+  expect(table(false).match(/".*"/g)).toEqual(['"?"', '"?"']);
 });

@@ -50,3 +50,13 @@ test('what users wrote stays on its row and in its column', () => {
   expect(arrow).toBe('round 1  |-a?[2Jb ? and a gre..>|                      |');
   expect(note).toBe('         |                      a?[2Jb ? and a great.. |');
 });
+
+test('keeps non-ASCII letters in a UTF-8 terminal, and aligns wide ones', () => {
+  const rowsWith = (text: string): Row[] => [
+    { round: 1, from: 0, to: 1, text, fate: 'arrives' },
+    { round: 1, from: 1, to: 0, text, fate: 'lost' },
+    { round: 1, node: 0, text },
+  ];
+  const lines = drawColumns({ nodes: [0, 1], rows: rowsWith('Grüße世界\u001b') }, 80, true).map(textOf);
+  expect(lines).toEqual(drawn([0, 1], rowsWith('123456789?')).map((row) => row.replace('123456789', 'Grüße世界')));
+});

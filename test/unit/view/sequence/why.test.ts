@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { chainTo } from '../../../../src/canvas/model/chain.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
 import { drawWhy, whyLines } from '../../../../src/view/why.ts';
 import { filmOf } from '../films.ts';
@@ -34,4 +35,12 @@ test('who has heard of nothing says so, and a small screen shows how it ends', (
     expect(lines.length).toBeLessThan(Math.max(2, rows));
     for (const row of lines) expect(textOf(row).length).toBeLessThanOrEqual(columns);
   }
+});
+
+test('a chain recognizes a probe by its messages, not by their labels', () => {
+  const { arrows, origin } = chainTo(found, 5, 15);
+  expect([...new Set(arrows.map(({ probe }) => probe))]).toEqual(['start', 'follow-up', undefined]);
+  expect(origin).toContain('pinged 17');
+  const rumor = { ...filmOf('decay'), key: 'ping:' };
+  expect(chainTo(rumor, 12, rumor.frames.length - 1).origin).toBeUndefined();
 });
