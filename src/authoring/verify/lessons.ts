@@ -18,8 +18,6 @@ const PARTS = [
   'Recap',
 ];
 const NOT_ALWAYS = ['In the wild'];
-/** A lesson is read in five minutes. */
-const MOST_WORDS = 1100;
 
 const numberOf = (step: Step): string => String(step.number).padStart(2, '0');
 
@@ -28,7 +26,6 @@ export function checkLesson(step: Step, lesson: Document): Finding[] {
     ...checkTitle(lesson, `Step ${numberOf(step)}: ${step.title}`),
     ...checkParts(step, lesson),
     ...checkQuestions(step, lesson),
-    ...checkLength(lesson),
   ];
 }
 
@@ -57,13 +54,6 @@ function checkQuestions(step: Step, lesson: Document): Finding[] {
         `and the correct one collapsed under “${summary}”, as in “**c)** Round 6”`;
       return { where: lesson.where, problem };
     });
-}
-
-/** Counts as `wc -w` does. */
-function checkLength({ where, prose, fences }: Document): Finding[] {
-  const lines = [...prose.map(({ text }) => text), ...fences.flatMap(({ lines }) => ['```', ...lines, '```'])];
-  const words = lines.join('\n').split(/\s+/).filter((word) => word !== '').length;
-  return words <= MOST_WORDS ? [] : [{ where, problem: `has ${words} words; the limit is ${MOST_WORDS}` }];
 }
 
 export function checkHints(step: Step, hints: Document): Finding[] {

@@ -57,13 +57,6 @@ test('a lesson asks something, and from the second on also about the step before
   expect(checked(second, STEPS[1])).toEqual([asks('From last time')]);
 });
 
-test('a lesson has 1,100 words at most, code included', () => {
-  const words = lesson(PARTS).split(/\s+/).length;
-  const long = (more: number): string => `${lesson(PARTS)}\n\`\`\`text\n${'word '.repeat(more - 2)}\n\`\`\``;
-  expect(checked(long(1100 - words))).toEqual([]);
-  expect(checked(long(1101 - words))).toEqual(['steps/01-peer-selection/README.md: has 1101 words; the limit is 1100']);
-});
-
 test('hints are numbered and titled, as many as help, and then come answer and why', () => {
   const check = (text: string): string[] => checkHints(STEP, documentWith(`# Hints for step 01\n${text}`, 'hints.md').document).map(tellFinding);
   expect(check('## 1. A\n## 2. B\n## 3. C\n## Why')).toEqual([]);
