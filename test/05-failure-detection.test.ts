@@ -465,6 +465,11 @@ test('ignores the timer of an earlier ping', () => {
     const earlier = [...new Set(one.timers.set)];
     const { target, ping } = probe(one);
     const present = one.timers.set.at(-1)!;
+    ensure(!/^suspect \d+ \d+$/.test(present), {
+      did: `named the timer of its ping '${present}'`,
+      expected: 'the ID that `timerId` returns, in startProbe and askOthers',
+      because: 'step 06 uses IDs of that form for its own timers, so this one would never reach askOthers',
+    });
     for (const id of earlier) {
       const sent = one.node.handle({ type: 'timer', id });
       ensure(sent.length === 0 && deadFor(one).length === 0, () => ({

@@ -64,10 +64,12 @@ function courseModule(): string {
   const named = new Set([...slides.matchAll(/ mistake="([^"]+)"/g)].map(([, title]) => title));
   const solved = STEPS.filter((step) => hasSolutions(ROOT, step.number));
   const mistakes = solved.flatMap((step) =>
-    mistakesOf(ROOT, step).flatMap(({ title, source }, place) => {
-      if (source === undefined || !named.has(title)) return [];
+    mistakesOf(ROOT, step).flatMap(({ names, source }, place) => {
+      if (source === undefined) return [];
       const file = `${join(ROOT, 'solutions', fileOf(step))}?mistake=${place}`.replaceAll('\\', '/');
-      return [`${JSON.stringify(title)}: () => import(${JSON.stringify(file)})`];
+      return names
+        .filter((name) => named.has(name))
+        .map((name) => `${JSON.stringify(name)}: () => import(${JSON.stringify(file)})`);
     }),
   );
   return [

@@ -23,7 +23,7 @@ export function lostPictures(root: string): string[] {
 function whyLost(root: string, title: string): string | undefined {
   for (const step of STEPS) {
     if (!hasSolutions(root, step.number)) return `the solution for step ${step.number} is missing`;
-    const mistake = mistakesOf(root, step).find((each) => each.title === title);
+    const mistake = mistakesOf(root, step).find((each) => each.names.includes(title));
     if (mistake !== undefined) return mistake.source === undefined ? tellUnfit(step) : undefined;
   }
   const missing = STEPS.map((step) => join(root, mistakesFile(step))).find((file) => !existsSync(file));

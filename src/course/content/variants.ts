@@ -63,6 +63,8 @@ export interface Variant {
 
 /** What learners get wrong. */
 export interface Mistake extends Variant {
+  /** The heading, then its aliases: earlier headings that an instructor's slides may still use. */
+  readonly names: readonly string[];
   /** Why one might write it so. */
   readonly tempting: string | undefined;
   /** What the learner then reads: the test that fails, and its message. Not known of a new one. */
@@ -78,11 +80,13 @@ export function tellUnfit(step: Step): string {
 }
 
 const TEMPTING = 'Tempting: ';
+const ALIAS = /^<!-- alias: (.+) -->/;
 
 /** The wrong solutions of a step, as its file tells them from top to bottom. */
 export function mistakesOf(root: string, step: Step): Mistake[] {
   return sectionsOf(root, mistakesFile(step)).map((section) => ({
     ...variantOf(root, step, section),
+    names: [section.title, ...section.prose.flatMap(({ text }) => ALIAS.exec(text)?.[1] ?? [])],
     tempting: section.prose.find(({ text }) => text.startsWith(TEMPTING))?.text.slice(TEMPTING.length),
     reads: section.fences.find(({ language }) => language === 'text'),
   }));

@@ -13,95 +13,135 @@ export interface Liar {
 /** Four for each step, from easy to hard: so each is told apart from the three others. */
 const LIARS: Readonly<Record<number, readonly Liar[]>> = {
   1: [
-    { mistake: 'Takes the first of the others', is: 'It picks the same few peers every time.', shows: '' },
-    { mistake: 'Takes the id 0 for nobody', is: 'It never picks one particular node.', shows: '--nodes 4' },
+    { mistake: 'Always picks the first peers', is: 'It picks the same few peers every time.', shows: '' },
+    { mistake: 'Treats ID 0 as falsy', is: 'It never picks one particular node.', shows: '--nodes 4' },
     { mistake: 'Draws `fanout` times', is: 'It sometimes picks one peer too few.', shows: '--nodes 4 --rounds 100' },
     {
-      mistake: 'Sorts the others',
+      mistake: 'Sorts the peers with a random comparator',
       is: 'It can pick any peer, but is biased toward some.',
       shows: '--rounds 200',
     },
   ],
   2: [
     {
-      mistake: 'Passes news on while',
+      mistake: 'Forwards updates immediately on receipt',
       is: 'It forwards a rumor immediately instead of in the next round.',
       shows: '--fanout 3',
     },
-    { mistake: 'Asks for a peer more', is: 'It pushes to more peers than the fanout allows.', shows: '' },
-    { mistake: 'Tells a rumor five times', is: 'It pushes a rumor five times, then stops.', shows: '--nodes 200' },
-    { mistake: 'Stops telling when', is: 'It stops pushing a rumor once it hears it again.', shows: '--nodes 200' },
+    {
+      mistake: 'Selects one extra peer, then filters itself out',
+      is: 'It pushes to more peers than the fanout allows.',
+      shows: '',
+    },
+    {
+      mistake: 'Pushes a rumor only five times',
+      is: 'It pushes a rumor five times, then stops.',
+      shows: '--nodes 200',
+    },
+    {
+      mistake: 'Stops pushing a rumor after receiving a duplicate',
+      is: 'It stops pushing a rumor once it hears it again.',
+      shows: '--nodes 200',
+    },
   ],
   3: [
-    { mistake: 'Always says yes', is: 'The last update to arrive wins, regardless of version.', shows: '' },
-    { mistake: 'Compares the versions with `>`,', is: 'In a tie, the first value received wins.', shows: '' },
-    { mistake: 'Lets the smaller writer win', is: 'In a tie, the lower writer ID wins.', shows: '' },
     {
-      mistake: 'Lets a greater writer win',
+      mistake: 'Always returns true, so the last arrival wins',
+      is: 'The last update to arrive wins, regardless of version.',
+      shows: '',
+    },
+    {
+      mistake: 'Compares only versions with `>`, so the first arrival wins a tie',
+      is: 'In a tie, the first value received wins.',
+      shows: '',
+    },
+    { mistake: 'Lets the lower writer ID win a tie', is: 'In a tie, the lower writer ID wins.', shows: '' },
+    {
+      mistake: 'Lets a higher writer ID beat a higher version',
       is: 'The higher writer ID wins, regardless of version.',
       shows: '--write 20=a@1 --write 0=b@4',
     },
   ],
   4: [
-    { mistake: 'Calls a rumor news for as long', is: 'Its rumors never cool.', shows: '' },
+    { mistake: 'Reports a rumor as news while it is hot', is: 'Its rumors never cool.', shows: '' },
     {
-      mistake: 'Needs one contact too many',
+      mistake: 'Cools a rumor one push too late',
       is: 'It cools a rumor one redundant push too late.',
       shows: '--nodes 1000 --k 1',
     },
     {
-      mistake: 'Judges by what it knew before',
+      mistake: 'Decides what is news per push instead of per round',
       is: 'It tells the second sender in a round that its push was redundant.',
       shows: '--nodes 1000 --k 1',
     },
     {
-      mistake: 'Never sets the counter back',
+      mistake: 'Never resets the counter',
       is: 'It counts all redundant pushes instead of consecutive ones.',
       shows: '--nodes 1000 --k 2',
     },
   ],
   5: [
-    { mistake: 'The timer is set under one id', is: 'It never sends indirect probes.', shows: '--loss 0.05' },
-    { mistake: 'A peer that has died since', is: 'It keeps probing peers that it has declared dead.', shows: '' },
     {
-      mistake: 'An ack counts only if',
+      mistake: 'Sets one timer ID and checks for another',
+      is: 'It never sends indirect probes.',
+      shows: '--loss 0.05',
+    },
+    {
+      mistake: 'Probes a peer that has died since the shuffle',
+      is: 'It keeps probing peers that it has declared dead.',
+      shows: '',
+    },
+    {
+      mistake: 'Ignores acks relayed by a proxy',
       is: 'It sends indirect probes but ignores the acks that the proxies relay.',
       shows: '--loss 0.05',
     },
     {
-      mistake: 'Any ack ends the probe',
+      mistake: 'Accepts an ack with any sequence number',
       is: 'It mistakes a late ack for the reply to its current probe.',
       shows: '--slow 17@5:600',
     },
   ],
   6: [
-    { mistake: 'The timer kills, denied', is: 'It declares a suspect dead even after the suspect refutes.', shows: '' },
     {
-      mistake: 'The accused is not pinged',
+      mistake: 'Declares a suspect dead despite a refutation',
+      is: 'It declares a suspect dead even after the suspect refutes.',
+      shows: '',
+    },
+    {
+      mistake: 'Does not ping the suspect immediately',
       is: 'It suspects peers without notifying them.',
       shows: '--kill 17@5',
     },
     {
-      mistake: 'A suspect is not called any more',
+      mistake: 'Stops contacting suspects',
       is: 'It stops gossiping to suspected peers.',
       shows: '--loss 0.1',
     },
     {
-      mistake: 'Only the accuser sets a timer',
+      mistake: 'Sets a timer only for its own suspicions',
       is: 'It starts a suspicion timer only for suspicions that it raised itself.',
       shows: '--kill 17@5 --restart 17@15',
     },
   ],
   7: [
-    { mistake: 'Compares only with those', is: 'It syncs only with peers that it considers alive.', shows: '' },
-    { mistake: 'Answers a delta that asks', is: 'It replies to a delta even when nothing was requested.', shows: '' },
     {
-      mistake: 'Walks through the digest only',
+      mistake: 'Syncs only with peers it considers alive',
+      is: 'It syncs only with peers that it considers alive.',
+      shows: '',
+    },
+    {
+      mistake: 'Replies to a delta that requests nothing',
+      is: 'It replies to a delta even when nothing was requested.',
+      shows: '',
+    },
+    {
+      mistake: 'Compares only the keys in the digest',
       is: "It never sends keys that are missing from the peer's digest.",
       shows: '',
     },
     {
-      mistake: 'Compares in every round',
+      mistake: 'Syncs in every round',
       is: 'It syncs more often than configured.',
       shows: '--kill 17@5 --revive 17@15',
     },

@@ -8,8 +8,8 @@ export const mistaken = (step: Step, title: string): string => sourceOf(mistakes
 /** The same for another right way. */
 export const otherwise = (step: Step, title: string): string => sourceOf(alternativesOf(ROOT, step), title);
 
-function sourceOf(variants: readonly Variant[], title: string): string {
-  const found = variants.filter((each) => each.title.startsWith(title));
+function sourceOf(variants: readonly (Variant & { names?: readonly string[] })[], title: string): string {
+  const found = variants.filter((each) => (each.names ?? [each.title]).some((name) => name.startsWith(title)));
   const source = found.length === 1 ? found[0]!.source : undefined;
   if (source === undefined) throw new Error(`${found.length} titles begin with ${JSON.stringify(title)}`);
   return source;

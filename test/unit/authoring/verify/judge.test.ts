@@ -38,7 +38,7 @@ test('a right solution need not do the further tasks, unless it says that it doe
 
 /** A mistake with which learners are said to read this. */
 function mistake(...reads: readonly string[]): Mistake {
-  return { where: 'x.md:1', title: 'A', source: '', tempting: 'b', reads: { language: 'text', line: 3, lines: reads } };
+  return { where: 'x.md:1', title: 'A', source: '', names: [], tempting: 'b', reads: { language: 'text', line: 3, lines: reads } };
 }
 
 test('a mistake must be caught, and told in the words that are kept', () => {

@@ -35,3 +35,10 @@ test('a file of mistakes with another ending is named', () => {
   expect(lostPictures(root)).toEqual([expect.stringContaining('but test/mistakes/03-merge.txt exists')]);
   expect(() => mistakeOf(root, STEPS[2]!, liarsOf(STEPS[2]!)[0]!)).toThrow('03-merge.txt');
 });
+
+test('a slide can name a mistake by its earlier heading', () => {
+  const root = copy();
+  const slides = ['Forgets what has cooled', 'Forgets'].map((name) => `<gossip-sim step="4" mistake="${name}">`);
+  writeFileSync(join(root, 'slides/content/custom.md'), slides.join('\n'));
+  expect(lostPictures(root)).toEqual([expect.stringContaining('has no heading “Forgets”')]);
+});
