@@ -23,8 +23,8 @@ const EVERY = 1_000;
 export async function showRoom({ wall, page, boardPage, advice }: Room, host = ''): Promise<void> {
   let { join } = wall.view();
   say(`Open this on the projector: ${page}`);
-  say(`Your private progress board: ${boardPage}`);
   if (join !== undefined) say(`Join with: ${join}`);
+  say(`Your private progress board: ${boardPage}`);
   const setup = builtEdition() === undefined ? ' (run node rumor web build first)' : '';
   say(`Browser edition${setup}: ${new URL('/workshop', wall.view().phone ?? page).href}`);
   let told = new Set(advice());

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { removeFolder } from '../../../src/platform/fs/remove.js';
 import { starterOf } from '../../../src/course/content/gaps.ts';
-import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../../src/course/content/steps.ts';
 import { truePath } from '../../../src/platform/fs/true-path.js';
 import { ROOT } from './cli.ts';
 
@@ -19,7 +19,7 @@ export function temporaryFolder(): string {
 
 /** Puts every step of a copy of the repository at `root` back to its start, however far this one is. */
 export function putStarters(root: string): void {
-  for (const step of STEPS) {
+  for (const step of ALL_STEPS) {
     const solution = readFileSync(join(ROOT, 'solutions', fileOf(step)), 'utf8');
     writeFileSync(join(root, 'steps', fileOf(step)), starterOf(solution, step.number));
   }
@@ -29,7 +29,7 @@ export function putStarters(root: string): void {
 export function keepSteps(root: string, count: number): void {
   const file = join(root, 'src/course/content/steps.ts');
   const all = readFileSync(join(ROOT, 'src/course/content/steps.ts'), 'utf8').replace('export const STEPS', 'const ALL');
-  writeFileSync(file, `${all}\nexport const STEPS = ALL.slice(0, ${count});\n`);
+  writeFileSync(file, all.replace(/^export const ALL_STEPS.*/m, `export const STEPS = ALL.slice(0, ${count});\nexport const ALL_STEPS = STEPS;`));
 }
 
 /** The solutions in a folder of their own, with one file changed. */
