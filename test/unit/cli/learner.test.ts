@@ -27,3 +27,11 @@ test('in a pipe, a learner is told where they are, hinted, and brought back', as
   expect((await run('undo')).stdout).toContain('01-peer-selection/select-peers.ts is restored from');
   expect((await run('undo')).stderr).toMatch(/every backup has already been restored/);
 });
+
+test('catch-up can skip ahead to the optional step', async () => {
+  const root = workshopCopy();
+  const { code, stdout } = await rumor(['catch-up', '9'], {}, root);
+  expect(code).toBe(0);
+  expect(stdout).toContain('To continue with step 9');
+  expect(loadProgress(join(root, STATE_FILE)).progress.current).toBe(9);
+});
