@@ -42,6 +42,16 @@ export function callOf(event: GossipEvent): string {
     case 'timer':
       return `handle({ type: 'timer', id: ${brief(event.id)} })`;
     case 'message':
-      return `handle({ type: 'message', from: ${event.from}, message: ${brief(event.message)} })`;
+      return `handle({ type: 'message', from: ${event.from}, message: ${brief(asReceived(event.message))} })`;
+  }
+}
+
+/** Step 09 messages travel as `{ type, json }`, but the learner's code sees only the parsed JSON. */
+function asReceived(message: unknown): unknown {
+  try {
+    const { json } = message as { json?: unknown };
+    return typeof json === 'string' ? JSON.parse(json) : message;
+  } catch {
+    return message;
   }
 }

@@ -50,3 +50,18 @@ test('a node cannot send a live Map', async () => {
   expect(() => runLevel(createLevel(1, 1), loadIsolated(join(ROOT, 'steps', FILE), source))).toThrow('a Map or Set');
   expect((await runInSandbox(source)).tests[0]?.thrown?.message).toContain('a Map or Set');
 });
+
+test.each(['event.message.missing.length', 'undefined'])(
+  'a failure shows the message as the node received it, when handle returns %s',
+  (reply) => {
+    const source = `export const createNode = ({ id }) => ({
+      handle(event) {
+        return event.type === 'round' ? [{ type: 'send', to: (id + 1) % 16, message: { keys: [7] } }] : ${reply};
+      },
+      write() {},
+      read() {},
+    });`;
+    const createReplica = loadIsolated(join(ROOT, 'steps', FILE), source);
+    expect(() => runLevel(createLevel(1, 1), createReplica)).toThrow('message: { keys: [7] } })');
+  },
+);
