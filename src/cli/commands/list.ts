@@ -33,7 +33,7 @@ export const list: Command = {
       process.stdout.write(`${row}\n`);
     }
     for (const sentence of unreadable) process.stdout.write(`\n${sentence}\n`);
-    if (tested[STEPS.length]?.passed && files[CHALLENGE.number - 1]!.file === 'starter') {
+    if (tested[STEPS.length]?.passed && files[CHALLENGE.number - 1]?.file === 'starter') {
       process.stdout.write('\nOptional: design your own protocol with node rumor start 9\n');
     }
     if (code === 'steps') remember(tested);

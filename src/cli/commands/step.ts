@@ -49,6 +49,8 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   await runner.close();
   if (broken !== undefined) process.stdout.write(`  ${tellBrokenEarlier(broken.number)}\n`);
   const recorded = await recording;
+  // The standard run has no faults, so it would converge right below a level that failed.
+  if (step === CHALLENGE && !done) return false;
   const doesNotLoad = outcome.trouble !== undefined && recorded.fault?.round === 0;
   // In both cases the verdict has said all there is.
   if (!isWaitingForAll(outcome) && !doesNotLoad) await showRun(recorded, request, options);
