@@ -1,16 +1,17 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { readText, solutionOf } from '../../src/course/content/material.ts';
-import { STEPS } from '../../src/course/content/steps.ts';
+import { CHALLENGE, fileOf, STEPS } from '../../src/course/content/steps.ts';
 import { bringOver } from '../../src/learner/progress/bring-over.ts';
 import { catchUpHistory } from '../../src/learner/progress/catch-up-history.ts';
 import { unpackSteps } from '../../src/learner/progress/unpack-steps.ts';
 import { copyFolder } from '../../src/platform/fs/copy-folder.ts';
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
+import { zip as writeZip } from '../../src/platform/fs/zip-writer.ts';
 import type { Page } from '../slides/driver.ts';
 import { buildInto, launch, replaceCode } from './support.ts';
 
@@ -43,6 +44,15 @@ async function expectText(page: Page, selector: string, text: string): Promise<v
   await expect.poll(() => page.textContent(selector)).toContain(text);
 }
 
+async function downloadAs(page: Page, name: string): Promise<string> {
+  await page.click('#download');
+  await page.fill('dialog input', name);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
+  const zip = join(folder, download.suggestedFilename());
+  await download.saveAs(zip);
+  return zip;
+}
+
 test('the page is at most 6 MB', () => {
   expect(statSync(new URL(url)).size).toBeLessThanOrEqual(6e6);
 });
@@ -62,11 +72,7 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
   await page.click('nav [href="#7"]');
   await page.click('#catch-up');
   await page.click('text=Use the solutions');
-  await page.click('#download');
-  await page.fill('dialog input', 'ann');
-  const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
-  const zip = join(folder, download.suggestedFilename());
-  await download.saveAs(zip);
+  const zip = await downloadAs(page, 'ann');
 
   const grades = execFileSync(process.execPath, ['rumor.js', 'grade', zip], { cwd: ROOT, encoding: 'utf8' });
   expect(grades).toMatch(/^ann +(10 +){5}c += += +50 /m);
@@ -140,7 +146,49 @@ test('version 1 data opens', async () => {
 
 test('data in a newer format is never overwritten', async () => {
   const page = await open(`localStorage['${STEP_KEY}'] = '{"version":2}'`);
+  page.on('dialog', (dialog) => dialog.accept());
   await replaceCode(page, '// edited');
   await expectText(page, '#warning', 'newer version');
   expect(await page.evaluate((key) => localStorage.getItem(key), STEP_KEY)).toBe('{"version":2}');
+  await page.reload();
+  await page.click('#download');
+  await expectText(page, 'dialog', 'Your saved select-peers.ts could not be read');
+});
+
+test('helper files and step 09 survive Import and Download, and Undo removes them', async () => {
+  const files = {
+    'steps/01-peer-selection/select-peers.ts': "export { selectPeers } from './helper.ts';\n",
+    'steps/01-peer-selection/helper.ts': solutionOf(ROOT, STEPS[0]!),
+    [`steps/${fileOf(CHALLENGE)}`]: '// Grüße\n',
+  };
+  // `hand-in` packs a file that was saved in a Windows code page unchanged.
+  const encode = (text: string) => Buffer.from(text, text.includes('Grüße') ? 'latin1' : 'utf8');
+  const entries = Object.entries(files).map(([name, text]) => ({ name, bytes: encode(text) }));
+  const buffer = Buffer.concat([...writeZip(entries)]);
+  const page = await open();
+  await page.setInputFiles('#file', { name: 'bo.zip', mimeType: 'application/zip', buffer });
+  await expectText(page, 'dialog', 'helper.ts');
+  await page.reload();
+  await expectText(page, '#tests', 'Step 1 is done');
+  unpackSteps(await downloadAs(page, 'bo'), join(folder, 'bo'));
+  for (const [name, text] of Object.entries(files)) expect(readText(join(folder, 'bo'), name)).toBe(text);
+
+  await page.click('#undo');
+  await page.click('button:text-is("Restore")');
+  unpackSteps(await downloadAs(page, 'cy'), join(folder, 'cy'));
+  expect(existsSync(join(folder, 'cy', 'steps', fileOf(CHALLENGE)))).toBe(false);
+});
+
+test('stored code is not overwritten while its backup does not fit', async () => {
+  const page = await open(`const store = Storage.prototype.setItem;
+    Storage.prototype.setItem = function (key, value) {
+      if (key.endsWith('backups')) throw new Error('full');
+      store.call(this, key, value);
+    };`);
+  await replaceCode(page, '// my only copy');
+  await page.click('#reset');
+  await page.click('text=Restore the starter');
+  await replaceCode(page, '// typed after the reset');
+  await expectText(page, '#warning', 'full');
+  expect(await page.evaluate((key) => localStorage.getItem(key), STEP_KEY)).toContain('// my only copy');
 });

@@ -4,14 +4,23 @@ import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Lesson } from '../protocol.ts';
 import { exportZip, parseZip } from './archive.ts';
 import { closeDialog, showDialog } from './dom.ts';
-import { backups, currentFiles, replaceWork, workOn, type Snapshot, type Work } from './store.ts';
+import {
+  backups,
+  currentFiles,
+  otherFiles,
+  replaceWork,
+  unreadableSteps,
+  workOn,
+  type Snapshot,
+  type Work,
+} from './store.ts';
 import { stepsBefore, testStep } from './testing.ts';
 
 export const WORK_REPLACED = 'work-replaced';
 const BACKUP_NOTE = 'Your current code is backed up, and Undo restores it.';
 
-function apply(reason: string, changes: Snapshot): void {
-  replaceWork(reason, changes);
+function apply(reason: string, changes: Snapshot, others?: Snapshot): void {
+  replaceWork(reason, changes, others);
   closeDialog();
   dispatchEvent(new Event(WORK_REPLACED));
 }
@@ -49,13 +58,13 @@ export function reset({ number, path, starter }: Lesson): void {
 }
 
 export function undo(): void {
-  const rows = backups().map(({ reason, time, steps }) => {
+  const rows = backups().map(({ reason, time, steps, others }) => {
     const names = Object.keys(steps).map((path) => path.split('/').at(-1));
     const label = `Before ${reason}, ${new Date(time).toLocaleString()}: ${names.join(', ')}`;
     return el(
       'p',
       { class: 'row' },
-      button('Restore', () => apply('undo', steps)),
+      button('Restore', () => apply('undo', steps, others)),
       label,
     );
   });
@@ -73,13 +82,23 @@ export function download(): void {
     closeDialog();
   };
   const uses = 'Hand in the zip, import it in another browser, or continue in the terminal:';
-  showDialog('Download your work', uses, el('pre', {}, 'node rumor update --from NAME.zip'), form);
+  const warnings = unreadableSteps().map(
+    ({ file }) => `Your saved ${file} could not be read, so the zip contains what the editor shows instead.`,
+  );
+  showDialog('Download your work', ...warnings, uses, el('pre', {}, 'node rumor update --from NAME.zip'), form);
 }
 
 export async function importFile(file: File): Promise<void> {
   try {
-    apply('import', parseZip(new Uint8Array(await file.arrayBuffer())));
-    showDialog('Import complete', `Imported the step files from ${file.name}. Undo restores your previous code.`);
+    const { steps, others } = parseZip(new Uint8Array(await file.arrayBuffer()));
+    apply('import', steps, { ...otherFiles(), ...others });
+    const names = Object.keys(others).join(', ');
+    const notes = names ? [`These files cannot be edited here, but Download includes them: ${names}.`] : [];
+    showDialog(
+      'Import complete',
+      `Imported the step files from ${file.name}. Undo restores your previous code.`,
+      ...notes,
+    );
   } catch (error) {
     showDialog('Import failed', `Cannot import ${file.name}: ${(error as Error).message}. Nothing was changed.`);
   }

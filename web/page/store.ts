@@ -6,6 +6,7 @@ import { byId } from './dom.ts';
 
 const PREFIX = 'rumor-has-it:';
 const VERSION = 1;
+const OTHER_FILES = 'other-files';
 
 export interface Work extends StepRecord {
   readonly source: string;
@@ -18,11 +19,14 @@ interface Backup {
   readonly reason: string;
   readonly time: number;
   readonly steps: Snapshot;
+  readonly others?: Snapshot;
 }
 
 const unsaved = new Map<string, unknown>();
 /** Damaged items, and items from a newer format, are never overwritten. */
 const unreadable = new Set<string>();
+/** Items that were replaced without a stored backup. What is stored for them is the only durable copy. */
+const withoutBackup = new Set<string>();
 
 export function load<T>(key: string, fallback: T, isValid = (value: T) => typeof value === typeof fallback): T {
   if (unsaved.has(key)) return unsaved.get(key) as T;
@@ -43,7 +47,7 @@ export function load<T>(key: string, fallback: T, isValid = (value: T) => typeof
 export function save(key: string, value: unknown): void {
   unsaved.set(key, value);
   try {
-    if (!unreadable.has(key)) {
+    if (!unreadable.has(key) && !withoutBackup.has(key)) {
       localStorage.setItem(PREFIX + key, JSON.stringify({ version: VERSION, value }));
       unsaved.delete(key);
     }
@@ -70,22 +74,36 @@ export function workOn({ path, starter }: Lesson): Work {
   return load<Work>(path, { source: starter, caughtUp: false }, ({ source }) => typeof source === 'string');
 }
 
+export function unreadableSteps(): Lesson[] {
+  return lessons.filter(({ path }) => unreadable.has(path));
+}
+
+/** Imported files that the page keeps but cannot edit: helper files and step 09. */
+export function otherFiles(): Snapshot {
+  return load<Snapshot>(OTHER_FILES, {}, (all) => Object.values(all).every(({ source }) => typeof source === 'string'));
+}
+
+export function allWork(): Snapshot {
+  return { ...otherFiles(), ...Object.fromEntries(lessons.map((lesson) => [lesson.path, workOn(lesson)])) };
+}
+
 export function currentFiles(): Files {
-  return Object.fromEntries(lessons.map((lesson) => [lesson.path, workOn(lesson).source]));
+  return Object.fromEntries(Object.entries(allWork()).map(([path, { source }]) => [path, source]));
 }
 
 export function backups(): Backup[] {
   return load<Backup[]>('backups', [], Array.isArray);
 }
 
-/** Replaces steps, after backing them up. */
-export function replaceWork(reason: string, changes: Snapshot): void {
+/** Replaces steps, and the set of other files if given, after backing them up. */
+export function replaceWork(reason: string, changes: Snapshot, others?: Snapshot): void {
   const affected = lessons.filter(({ path }) => path in changes);
   const steps = Object.fromEntries(affected.map((lesson) => [lesson.path, workOn(lesson)]));
-  save('backups', [{ reason, time: Date.now(), steps }, ...backups()]);
-  for (const { path } of affected) {
-    // Without a stored backup, the stored file is the only durable copy.
-    if (unsaved.has('backups')) unsaved.set(path, changes[path]);
-    else save(path, changes[path]);
+  save('backups', [{ reason, time: Date.now(), steps, others: others && otherFiles() }, ...backups()]);
+  const items = others ? { ...changes, [OTHER_FILES]: others } : changes;
+  for (const [key, value] of Object.entries(items)) {
+    if (unsaved.has('backups')) withoutBackup.add(key);
+    else withoutBackup.delete(key);
+    save(key, value);
   }
 }

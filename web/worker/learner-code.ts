@@ -27,7 +27,8 @@ export function createLoader(console: object): (path: string) => Exports {
     modules.set(path, exports);
     const require = (specifier: string): Exports => {
       const target = join(path, '..', specifier).replace(/(\.[jt]s)?$/, '.ts');
-      if (!existsSync(target)) throw new Error(`Cannot import ${specifier}: here, a step can only import other steps.`);
+      if (!existsSync(target))
+        throw new Error(`Cannot import ${specifier}: here, a step can only import .ts files in steps/.`);
       return load(target);
     };
     compile(path)(exports, require, console, countIteration);
