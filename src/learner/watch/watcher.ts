@@ -8,6 +8,8 @@ export interface Watcher {
 
 /** A save may come as several events (truncate, write, rename): wait until so many milliseconds are quiet. */
 const SETTLE = 8;
+/** Once no file is truncated or missing, the save is almost certainly complete. If not, another event follows. */
+const SETTLE_WHEN_COMPLETE = 1;
 const POLL = 250;
 /** Even where events work, one may be lost; a slow look now and then finds it. */
 const SAFETY_NET = 2000;
@@ -28,9 +30,13 @@ export function watchFiles(files: readonly string[], poll: boolean, onChange: (c
     });
     if (changed.length > 0) onChange(changed);
   };
+  const lookUnlessMidSave = (): void => {
+    if (files.some((file) => contents.get(file) && !read(file))) timer = setTimeout(look, SETTLE);
+    else look();
+  };
   const soon = (): void => {
     clearTimeout(timer);
-    timer = setTimeout(look, SETTLE);
+    timer = setTimeout(lookUnlessMidSave, SETTLE_WHEN_COMPLETE);
   };
   const folders = new Set(files.map((file) => dirname(file)));
   const watchers = poll ? [] : [...folders].flatMap((folder) => watchFolder(folder, soon));

@@ -1,6 +1,7 @@
 // What a child in reserve does while nobody waits for it: it loads all that the tests of the steps
 // import and that no save changes, and runs it in.
 import { readdirSync } from 'node:fs';
+import { setFlagsFromString } from 'node:v8';
 import { register } from 'tsx/esm/api';
 
 const SUPPORT = new URL('../../../test/support/', import.meta.url);
@@ -13,6 +14,8 @@ let wanted = false;
 /** Node 20 cannot read TypeScript by itself. tsx goes again when all is read: it would slow down what Vitest loads afterwards. */
 async function load() {
   const unregister = register();
+  // Compile functions as they load, instead of on their first call, when the learner is waiting.
+  setFlagsFromString('--no-lazy');
   for (const folder of [SIM, SUPPORT]) {
     const files = readdirSync(folder).filter((file) => /^[^.].*\.ts$/.test(file));
     for (const file of files) await import(new URL(file, folder).href);
@@ -27,6 +30,7 @@ async function load() {
 /** Vitest must be listening first: a message goes to whoever listens when it comes. */
 function wait() {
   if (process.listenerCount('message') === 0) return void setTimeout(wait, MILLISECONDS_UNTIL_LOADED);
+  setFlagsFromString('--lazy');
   process.once('message', () => (wanted = true));
   playNext();
 }

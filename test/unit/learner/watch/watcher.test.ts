@@ -1,6 +1,6 @@
 import { renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { watchFiles } from '../../../../src/learner/watch/watcher.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
@@ -55,4 +55,26 @@ describe.each([['events', false], ['polling', true]])('with %s, a change is noti
     await noticed;
     expect(calls).toEqual([[file]]);
   });
+});
+
+test('a file that is truncated and then written is reported once, when it is complete', async () => {
+  const file = join(temporaryFolder(), 'push.ts');
+  writeFileSync(file, 'one');
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });
+  const onChange = vi.fn();
+  const watcher = watchFiles([file], false, onChange);
+  onTestFinished(() => {
+    watcher.close();
+    vi.useRealTimers();
+  });
+  const idleTimers = vi.getTimerCount();
+  while (vi.getTimerCount() === idleTimers) {
+    writeFileSync(file, '');
+    await new Promise(setImmediate);
+  }
+  vi.advanceTimersToNextTimer();
+  expect(onChange).not.toHaveBeenCalled();
+  writeFileSync(file, 'two');
+  vi.advanceTimersToNextTimer();
+  expect(onChange).toHaveBeenCalledOnce();
 });
