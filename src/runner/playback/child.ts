@@ -11,7 +11,7 @@ import { weRun, weWait } from '../../host/watchdog/watch.ts';
 import type { TraceListener } from '../../host/node/trace.ts';
 import { FilmMaker } from '../../view/film/film-maker.ts';
 import type { Ending, Film } from '../../view/film/film.ts';
-import { topicNamed, type TopicName } from '../../view/topics/topics.ts';
+import { topicFor } from '../../view/topics/topics.ts';
 import { ALL_STEPS, CHALLENGE, type Step } from '../../course/content/steps.ts';
 import { faultOf, faultOutside, guarded, hasDecay, loadGuarded } from '../jobs/guard.ts';
 import { Flood } from '../jobs/flood.ts';
@@ -59,7 +59,7 @@ interface Output {
 }
 
 function filmMaker(scenario: Scenario, step: Step, key?: string): Output {
-  const maker = new FilmMaker(scenario, topicNamed(topicOf(step, scenario)), step.title, key);
+  const maker = new FilmMaker(scenario, topicFor(step.topic, scenario), step.title, key);
   return {
     listen: step === CHALLENGE ? withShortValues(maker.listen) : maker.listen,
     finish({ fault, note, ending }) {
@@ -74,12 +74,6 @@ function withShortValues(listen: TraceListener): TraceListener {
     if (event.type !== 'learned') return listen(event);
     listen({ ...event, update: { ...event.update, value: abbreviate(event.update.value) } });
   };
-}
-
-/** Where clients write different values, who holds which is what there is to see, whatever the step. */
-function topicOf({ topic }: Step, { writes }: Scenario): TopicName {
-  const values = new Set(writes.map(({ value }) => value));
-  return topic === 'rumor' && values.size > 1 ? 'values' : topic;
 }
 
 /** Printing is our work, so after so many lines the code gets its time back. */

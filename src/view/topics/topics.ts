@@ -1,3 +1,4 @@
+import type { Scenario } from '../../sim/scenario.ts';
 import type { Film } from '../film/film.ts';
 import { BELIEFS } from './beliefs.ts';
 import { CALLS } from './calls.ts';
@@ -19,6 +20,15 @@ export type TopicName = keyof typeof TOPICS;
 
 export function topicNamed(name: TopicName): Topic {
   return TOPICS[name];
+}
+
+/** A run that spreads several values is about which node holds which, whatever the step's usual topic. */
+export function topicFor(usual: TopicName, scenario: Scenario): Topic {
+  return TOPICS[usual === 'rumor' && writesSeveralValues(scenario) ? 'values' : usual];
+}
+
+export function writesSeveralValues({ writes }: Scenario): boolean {
+  return new Set(writes.map(({ value }) => value)).size > 1;
 }
 
 export function topicOf({ topic }: Film): Topic {
