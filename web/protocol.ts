@@ -30,6 +30,10 @@ export interface TestReport {
 
 export interface Recording extends Pick<Film, 'scenario' | 'frames' | 'values' | 'fault'> {
   readonly step: Step;
+  readonly view: Step['topic'];
+  /** The run as `play --plain` prints it, which is what the lessons quote. */
+  readonly transcript: readonly string[];
+  readonly summary: string;
   readonly round: number | undefined;
   readonly node: number | undefined;
   readonly usesReference: boolean;
@@ -40,6 +44,8 @@ export interface Problem {
   readonly to: number;
   readonly line: number;
   readonly message: string;
+  /** False for a type error, which does not stop the code from running. */
+  readonly isSyntax: boolean;
 }
 
 export interface RunnerApi {

@@ -44,6 +44,11 @@ async function expectText(page: Page, selector: string, text: string): Promise<v
   await expect.poll(() => page.textContent(selector)).toContain(text);
 }
 
+async function goToStep(page: Page, number: number): Promise<void> {
+  await page.click(`nav [href="#${number}"]`);
+  await expectText(page, '#filename', STEPS[number - 1]!.file);
+}
+
 async function downloadAs(page: Page, name: string): Promise<string> {
   await page.click('#download');
   await page.fill('dialog input', name);
@@ -191,4 +196,46 @@ test('stored code is not overwritten while its backup does not fit', async () =>
   await replaceCode(page, '// typed after the reset');
   await expectText(page, '#warning', 'full');
   expect(await page.evaluate((key) => localStorage.getItem(key), STEP_KEY)).toContain('// my only copy');
+});
+
+test('code that was broken on purpose can be recovered after switching steps or reloading', async () => {
+  const page = await open();
+  await replaceCode(page, `${solutionOf(ROOT, STEPS[0]!)}// mine`);
+  await expectText(page, '#tests', 'Step 1 is done');
+  await replaceCode(page, '// broken');
+  await goToStep(page, 2);
+  await goToStep(page, 1);
+  await page.press('.cm-content', 'ControlOrMeta+z');
+  await expectText(page, '#editor', '// mine');
+
+  await replaceCode(page, '// broken');
+  await page.reload();
+  await page.click('#undo');
+  await page.click('button:text-is("Restore")');
+  await expectText(page, '#editor', '// mine');
+});
+
+test('imported steps that pass are marked as done without being opened', async () => {
+  const entries = STEPS.slice(0, 3).map((step) => ({
+    name: `steps/${fileOf(step)}`,
+    bytes: Buffer.from(`${solutionOf(ROOT, step)}// mine`),
+  }));
+  const page = await open();
+  await goToStep(page, 4);
+  await expectText(page, '#tests', 'Step 1 has not passed');
+  await page.setInputFiles('#file', {
+    name: 'di.zip',
+    mimeType: 'application/zip',
+    buffer: Buffer.concat([...writeZip(entries)]),
+  });
+  await expect.poll(() => page.locator('nav .done').count()).toBe(3);
+  expect(await page.textContent('#tests')).not.toContain('has not passed');
+});
+
+test('a type error is shown with the result, and never mistaken for the syntax error', async () => {
+  const page = await open();
+  await replaceCode(page, 'export const selectPeers = () => Math.abs();');
+  await expectText(page, '#tests', 'Type error on line 1: Expected 1 arguments');
+  await replaceCode(page, 'export const selectPeers = () => Math.abs();\nconst a = 1;\nconst a = 2;');
+  await expectText(page, '#tests', 'Syntax error: Cannot redeclare');
 });

@@ -1,6 +1,8 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { judgeRight, judgeStarter, messageProblems, seenFailure } from '../../src/authoring/verify/judge.ts';
+import { compareQuote, quotesIn } from '../../src/authoring/verify/quotes/quotes.ts';
 import { starterOf, todosOf } from '../../src/course/content/gaps.ts';
+import { readDocument } from '../../src/course/content/markdown.ts';
 import { readText, solutionOf } from '../../src/course/content/material.ts';
 import { fileOf, STEPS } from '../../src/course/content/steps.ts';
 import { mistakesOf } from '../../src/course/content/variants.ts';
@@ -63,4 +65,14 @@ describe.each(STEPS)('$folder', (step) => {
       expect.soft((await call<Recording>('play', solutions, args)).fault, args).toBeUndefined();
     }
   });
+});
+
+test('the page reports the runs that the lessons quote', async () => {
+  expect.hasAssertions();
+  for (const { lines } of STEPS.flatMap(({ folder }) => quotesIn(readDocument(ROOT, `steps/${folder}/README.md`)))) {
+    const args = /rumor play (.*) --plain/.exec(lines[0]!)?.[1];
+    if (args === undefined) continue;
+    const { transcript } = await call<Recording>('play', solutions, args);
+    expect.soft(compareQuote(lines.slice(1), transcript), args).toBeUndefined();
+  }
 });

@@ -1,4 +1,5 @@
 /** The toolbar's commands. Each one that replaces code makes a backup first. */
+import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Lesson } from '../protocol.ts';
@@ -14,7 +15,7 @@ import {
   type Snapshot,
   type Work,
 } from './store.ts';
-import { stepsBefore, testStep } from './testing.ts';
+import { lastPassing, stepsBefore, testStep } from './testing.ts';
 
 export const WORK_REPLACED = 'work-replaced';
 const BACKUP_NOTE = 'Your current code is backed up, and Undo restores it.';
@@ -58,18 +59,23 @@ export function reset({ number, path, starter }: Lesson): void {
 }
 
 export function undo(): void {
-  const rows = backups().map(({ reason, time, steps, others }) => {
-    const names = Object.keys(steps).map((path) => path.split('/').at(-1));
-    const label = `Before ${reason}, ${new Date(time).toLocaleString()}: ${names.join(', ')}`;
-    return el(
-      'p',
-      { class: 'row' },
-      button('Restore', () => apply('undo', steps, others)),
-      label,
+  const passing = lessons
+    .filter((lesson) => lastPassing(lesson).source !== workOn(lesson).source)
+    .map((lesson) =>
+      restoreRow(`The last version of ${lesson.file} that passed`, { [lesson.path]: lastPassing(lesson) }),
     );
+  const replaced = backups().map(({ reason, time, steps, others }) => {
+    const names = Object.keys(steps).map((path) => path.split('/').at(-1));
+    return restoreRow(`Before ${reason}, ${new Date(time).toLocaleString()}: ${names.join(', ')}`, steps, others);
   });
+  const rows = [...replaced, ...passing];
   const empty = 'There is nothing to undo. Catch up, Reset and Import each leave a backup here.';
   showDialog('Undo', rows.length > 0 ? 'Restoring also backs up your current code.' : empty, ...rows);
+}
+
+function restoreRow(label: string, steps: Snapshot, others?: Snapshot): HTMLElement {
+  const restore = button('Restore', () => apply('undo', steps, others));
+  return el('p', { class: 'row' }, restore, label);
 }
 
 export function download(): void {

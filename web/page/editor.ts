@@ -1,4 +1,4 @@
-import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete';
+import { acceptCompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
 import { indentWithTab } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { syntaxHighlighting } from '@codemirror/language';
@@ -16,6 +16,8 @@ import { WorkerClient } from './worker-client.ts';
 
 export const language = new WorkerClient<LanguageApi>(workers.language, 60_000);
 const view = new EditorView({ parent: byId('editor') });
+/** Keeps each step's undo history while another step is open. */
+const editedStates = new Map<Lesson, EditorState>();
 
 /** Opens a step at its current gap. Every change is saved immediately. */
 export function openEditor(lesson: Lesson, onEdit: () => void, onRun: () => void): void {
@@ -26,7 +28,14 @@ export function openEditor(lesson: Lesson, onEdit: () => void, onRun: () => void
   };
   const extensions = [
     basicSetup,
-    Prec.high(keymap.of([{ key: 'Mod-s', run }, { key: 'Mod-Enter', run }, indentWithTab])),
+    Prec.high(
+      keymap.of([
+        { key: 'Mod-s', run },
+        { key: 'Mod-Enter', run },
+        { key: 'Tab', run: acceptCompletion },
+        indentWithTab,
+      ]),
+    ),
     typescriptLanguage,
     typescriptLanguage.data.of({ autocomplete: (context: CompletionContext) => complete(lesson, context) }),
     syntaxHighlighting(classHighlighter),
@@ -36,10 +45,12 @@ export function openEditor(lesson: Lesson, onEdit: () => void, onRun: () => void
     EditorView.updateListener.of(({ docChanged, state }) => {
       if (!docChanged) return;
       save(lesson.path, { ...workOn(lesson), source: state.doc.toString() });
+      editedStates.set(lesson, state);
       onEdit();
     }),
   ];
-  view.setState(EditorState.create({ doc: source, extensions }));
+  const edited = editedStates.get(lesson);
+  view.setState(edited?.doc.toString() === source ? edited : EditorState.create({ doc: source, extensions }));
   moveToLine(openGap(source) ?? gapsIn(source)[0]?.from ?? 1);
 }
 

@@ -1,14 +1,15 @@
 import { lessons } from 'generated:page';
-import { el } from '../../src/canvas/draw/controls.ts';
+import { button, el } from '../../src/canvas/draw/controls.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
+import type { TestReport } from '../protocol.ts';
 import { catchUp, download, importFile, reset, undo, WORK_REPLACED } from './actions.ts';
 import { byId, closeDialog, showPanel } from './dom.ts';
 import { editorText, focusEditor, openEditor } from './editor.ts';
 import { renderLesson } from './lesson.ts';
-import { showReport, showStatus } from './panels.ts';
+import { showNotice, showReport, showStatus } from './panels.ts';
 import { setUpSimulation, simulate } from './simulation.ts';
 import { hasUnsavedWork, load, save, workOn } from './store.ts';
-import { hasPassed, stepsBefore, testStep } from './testing.ts';
+import { firstTypeError, hasPassed, retestOtherSteps, stepsBefore, testStep } from './testing.ts';
 
 const TYPING_PAUSE_MS = 400;
 const links = lessons.map(({ number }) => el('a', { href: `#${number}` }, String(number).padStart(2, '0')));
@@ -16,6 +17,9 @@ let lesson = lessons[0]!;
 let typingTimer: number | undefined;
 let isTesting = false;
 let isStale = false;
+let latestRun = 0;
+/** Cleared whenever the results of the other steps may have changed. */
+let retesting: Promise<void> | undefined;
 
 function openStep(): void {
   lesson = lessons[Number(location.hash.slice(1) || load('step', 1)) - 1] ?? lesson;
@@ -32,6 +36,7 @@ function openStep(): void {
   showPanel('tests');
   showProgress();
   openEditor(lesson, scheduleTests, runTests);
+  retesting = undefined;
   void runTests();
 }
 
@@ -54,6 +59,7 @@ function scheduleTests(): void {
 async function runTests(): Promise<void> {
   clearTimeout(typingTimer);
   showStatus('Testing…', 'dim');
+  latestRun++;
   isStale = isTesting;
   if (isTesting) return;
   isTesting = true;
@@ -63,17 +69,34 @@ async function runTests(): Promise<void> {
 
   showReport(lesson, report);
   showProgress();
+  void addNotices(report);
+  if (!byId('simulation').hidden && (!report.outcome.trouble || report.hasSyntaxError)) await simulate();
+}
+
+/** These checks are slower than the tests, so the result does not wait for them. */
+async function addNotices({ outcome, hasSyntaxError }: TestReport): Promise<void> {
+  const run = latestRun;
+  await (retesting ??= retestOtherSteps(lesson));
+  showProgress();
+  if (run !== latestRun) return;
   const unfinished = stepsBefore(lesson).find((each) => !hasPassed(each));
-  if (unfinished && !isDone(report.outcome)) {
-    const advice = `Step ${unfinished.number} has not passed yet. Finish it first, or use Catch up.`;
-    byId('tests').prepend(el('p', { class: 'notice' }, advice));
+  if (unfinished && !isDone(outcome)) {
+    showNotice(`Step ${unfinished.number} has not passed yet. Finish it first, or use Catch up.`);
   }
-  if (!byId('simulation').hidden && !report.outcome.trouble) await simulate();
+  const problem = hasSyntaxError ? undefined : await firstTypeError(lesson);
+  if (problem && run === latestRun) {
+    showNotice(
+      'Type error on ',
+      button(`line ${problem.line}`, () => focusEditor(problem.line), 'link'),
+      `: ${problem.message}`,
+    );
+  }
 }
 
 /** Picks up changes from a toolbar command or another tab. */
 function refresh(): void {
   if (editorText() !== workOn(lesson).source) openEditor(lesson, scheduleTests, runTests);
+  retesting = undefined;
   scheduleTests();
 }
 

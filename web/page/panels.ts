@@ -16,6 +16,10 @@ export function showStatus(text: string, style: 'good' | 'bad' | 'dim'): void {
   byId('status').className = style;
 }
 
+export function showNotice(...content: (string | Node)[]): void {
+  byId('tests').prepend(el('p', { class: 'notice' }, ...content));
+}
+
 export function showReport(lesson: Lesson, report: TestReport): void {
   const { outcome, lines, replays } = report;
   const tests = required(outcome);

@@ -1,6 +1,6 @@
 /** Plays back a run that a worker recorded, with the drawing code of the slides. */
 import { workers } from 'generated:page';
-import { button, setText } from '../../src/canvas/draw/controls.ts';
+import { button, el, setText } from '../../src/canvas/draw/controls.ts';
 import { heightsSoFar } from '../../src/canvas/draw/curves.ts';
 import { Legend } from '../../src/canvas/draw/legend.ts';
 import { Picture } from '../../src/canvas/draw/picture.ts';
@@ -11,7 +11,7 @@ import { places } from '../../src/canvas/model/place.ts';
 import { Run } from '../../src/canvas/model/run.ts';
 import { readSettings } from '../../src/canvas/model/settings.ts';
 import type { Files, Recording, RunnerApi } from '../protocol.ts';
-import { byId, closeDialog, showPanel } from './dom.ts';
+import { byId, closeDialog, showDialog, showPanel } from './dom.ts';
 import { currentFiles } from './store.ts';
 import { WorkerClient } from './worker-client.ts';
 
@@ -20,8 +20,8 @@ const SCALE = 0.55;
 const MAX_PLAYBACK_SECONDS = 20;
 
 class RecordedFilm extends Film {
-  constructor({ scenario, step, frames, values }: Recording) {
-    super(scenario, step.topic, () => {
+  constructor({ scenario, view, frames, values }: Recording) {
+    super({ ...scenario, rounds: frames.length }, view, () => {
       throw new Error('a recording cannot run nodes');
     });
     this.frames.push(...frames);
@@ -43,7 +43,7 @@ const ticker = new Ticker((seconds) => {
   shown?.run.advance(seconds);
   paint();
 });
-let shown: { run: Run; picture: Picture } | undefined;
+let shown: { run: Run; picture: Picture; recording: Recording } | undefined;
 let scenarioFiles: Files = {};
 let latestRequest = 0;
 
@@ -64,6 +64,10 @@ export function setUpSimulation(): void {
     if (shown?.run.head.playing) shown.run.pause();
     else shown?.run.play();
     ticker.start();
+  };
+  byId('transcript').onclick = () => {
+    const lines = shown?.recording.transcript ?? [];
+    showDialog('The run as text', el('pre', { class: 'line', tabindex: '0' }, lines.join('\n')));
   };
   slider.oninput = () => {
     shown?.run.seek(slider.valueAsNumber);
@@ -91,6 +95,7 @@ export async function simulate(): Promise<void> {
   showPanel('simulation');
   shown = undefined;
   byId('playback').hidden = true;
+  byId('summary').hidden = true;
   setText(byId('simulation-note'), 'Simulating…');
   try {
     const recording = await recorder.call('play', { ...scenarioFiles, ...currentFiles() }, flags.value);
@@ -104,14 +109,16 @@ function show(recording: Recording): void {
   const { scenario, step, frames, round, node, fault, usesReference } = recording;
   setText(byId('simulation-note'), fault ?? (usesReference ? 'The reference solution fills your open gaps.' : ''));
   if (frames.length === 0) return;
-  const defaults = readSettings({ getAttribute: (name) => (name === 'view' ? step.topic : null) });
+  const defaults = readSettings({ getAttribute: (name) => (name === 'view' ? recording.view : null) });
   const speed = Math.max(1, frames.length / MAX_PLAYBACK_SECONDS);
   const run = new Run({ ...defaults, ...scenario, step: step.number, node, speed }, heightsSoFar);
   run.film = new RecordedFilm(recording);
   run.places = places(scenario.nodes);
   if (round !== undefined || matchMedia('(prefers-reduced-motion: reduce)').matches) run.seek(round ?? frames.length);
   else run.play();
-  shown = { run, picture: new Picture(run) };
+  shown = { run, picture: new Picture(run), recording };
+  setText(byId('summary'), recording.summary);
+  byId('summary').hidden = recording.summary === '';
   slider.max = String(frames.length);
   byId('playback').hidden = false;
   ticker.start();

@@ -1,15 +1,16 @@
 import { lessons, workers } from 'generated:page';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import { line } from '../../src/terminal/line.ts';
-import type { Files, Lesson, RunnerApi, TestReport } from '../protocol.ts';
+import type { Files, Lesson, Problem, RunnerApi, TestReport } from '../protocol.ts';
 import { language } from './editor.ts';
-import { currentFiles, load, save, workOn } from './store.ts';
+import { currentFiles, load, save, workOn, type Work } from './store.ts';
 import { WorkerClient } from './worker-client.ts';
 
 const runner = new WorkerClient<RunnerApi>(workers.runner, 10_000);
 
 /** Tests a step and records whether it passed. A worker that had to be stopped also produces a report. */
 export async function testStep(lesson: Lesson, files: Files = currentFiles()): Promise<TestReport> {
+  const work = workOn(lesson);
   let report: TestReport;
   try {
     report = await runner.call('test', files, lesson.number);
@@ -20,7 +21,25 @@ export async function testStep(lesson: Lesson, files: Files = currentFiles()): P
     report = { outcome, lines: [line(message, 'bad')], hints: [], gap: undefined, replays: {}, hasSyntaxError: false };
   }
   save(`passed:${lesson.number}`, isDone(report.outcome) ? files[lesson.path] : '');
+  if (isDone(report.outcome) && work.source === files[lesson.path]) save(`last-pass:${lesson.number}`, work);
   return report;
+}
+
+/** Lessons ask learners to break working code, so the last version that passed is kept. */
+export function lastPassing(lesson: Lesson): Work {
+  return load<Work>(`last-pass:${lesson.number}`, workOn(lesson), ({ source }) => typeof source === 'string');
+}
+
+/** An import, or a fix in an earlier step, can make a step pass without an edit of its own. */
+export async function retestOtherSteps(current: Lesson): Promise<void> {
+  for (const lesson of lessons) {
+    if (lesson !== current && !hasPassed(lesson) && workOn(lesson).source !== lesson.starter) await testStep(lesson);
+  }
+}
+
+export async function firstTypeError({ path }: Lesson): Promise<Problem | undefined> {
+  const problems = await language.call('problems', currentFiles(), path);
+  return problems[0];
 }
 
 export function hasPassed(lesson: Lesson): boolean {
@@ -35,7 +54,7 @@ export function stepsBefore({ number }: Lesson): Lesson[] {
 /** Sucrase blames an error inside an arrow function on its first line, so TypeScript supplies the location. */
 async function locateSyntaxError(report: TestReport, files: Files): Promise<TestReport> {
   const { file } = report.outcome.trouble!.place!;
-  const [problem] = await language.call('problems', files, file);
+  const problem = (await language.call('problems', files, file)).find(({ isSyntax }) => isSyntax);
   if (!problem) return report;
   const lines = [line(`Syntax error: ${problem.message}`, 'bad'), line(`${file}:${problem.line}`, 'place')];
   return { ...report, lines };

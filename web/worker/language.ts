@@ -17,6 +17,10 @@ const OPTIONS: ts.CompilerOptions = {
   types: [],
 };
 
+// TypeScript reports some of JavaScript's syntax errors only with its semantic diagnostics.
+const FIRST_TYPE_ERROR = 2000;
+const REDECLARATIONS = [2300, 2451];
+
 const sources = { ...declarations };
 const readFile = (path: string): string | undefined => sources[path.slice(1)];
 const service = ts.createLanguageService({
@@ -35,11 +39,12 @@ serve<LanguageApi>({
     Object.assign(sources, files);
     const syntax = service.getSyntacticDiagnostics(`/${path}`);
     const found = syntax.length > 0 ? syntax : service.getSemanticDiagnostics(`/${path}`);
-    return found.map(({ start = 0, length = 0, messageText }) => ({
+    return found.map(({ start = 0, length = 0, messageText, code }) => ({
       from: start,
       to: start + length,
       line: files[path]!.slice(0, start).split('\n').length,
       message: ts.flattenDiagnosticMessageText(messageText, '\n'),
+      isSyntax: syntax.length > 0 || code < FIRST_TYPE_ERROR || REDECLARATIONS.includes(code),
     }));
   },
   completions(files, path, offset) {

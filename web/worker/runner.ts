@@ -12,12 +12,17 @@ import type { CreateNode } from '../../src/gossip/types.ts';
 import { Printer } from '../../src/grade/sandbox/guest/stand-ins.ts';
 import { callerNode } from '../../src/host/node/caller-node.ts';
 import { withoutWorld } from '../../src/host/node/forbid-globals.ts';
+import { EndOfRun } from '../../src/runner/playback/end-of-run.ts';
 import { runTests } from '../../src/runner/quick/run-tests.ts';
 import { gapToHint } from '../../src/runner/tests/hint-choice.ts';
 import type { StepOutcome, Trouble } from '../../src/runner/tests/outcome.ts';
 import { verdictLines } from '../../src/runner/tests/render-outcome.ts';
 import { withStandIns } from '../../src/runner/tests/stand-ins.ts';
+import type { Scenario } from '../../src/sim/scenario.ts';
 import { parse, type Flag } from '../../src/terminal/usage.ts';
+import { FilmMaker } from '../../src/view/film/film-maker.ts';
+import { plainLines } from '../../src/view/plain.ts';
+import { topicFor, writesSeveralValues } from '../../src/view/topics/topics.ts';
 import { filesBelow, mount, replaceFile, ROOT } from '../platform/files.ts';
 import { beat } from '../platform/heartbeat.ts';
 import { EndlessError, stopIfEndless } from '../platform/loop-limit.ts';
@@ -86,13 +91,27 @@ function play(files: Files, text: string): Recording {
   const partial = fillOpenGaps(step);
   const usesReference = code === 'steps' && partial !== undefined && isBegun(partial);
 
-  const film = new Film(
-    scenario,
-    step.topic,
-    guarded(() => loadNode(step, code)),
-  );
+  const createNode = guarded(() => loadNode(step, code));
+  return { ...record(step, scenario, createNode), step, scenario, round, node, usesReference };
+}
+
+/** Records one run both for the canvas and as text. It ends in the same round as in the terminal. */
+function record(
+  step: Step,
+  scenario: Scenario,
+  createNode: CreateNode,
+): Pick<Recording, 'view' | 'frames' | 'values' | 'fault' | 'transcript' | 'summary'> {
+  const topic = topicFor(step.topic, scenario);
+  const textMaker = new FilmMaker(scenario, topic, step.title);
+  const end = new EndOfRun(scenario);
+  // The canvas cannot show values and membership together.
+  const view = step.topic !== 'calls' && writesSeveralValues(scenario) ? 'values' : step.topic;
+  const film = new Film(scenario, view, createNode, (event) => {
+    end.listen(event);
+    textMaker.listen(event);
+  });
   let messages = 0;
-  while (messages <= MAX_MESSAGES && !guarded(() => film.over)) {
+  while (messages <= MAX_MESSAGES && !guarded(() => film.over) && end.now === undefined) {
     beat('round');
     guarded(() => film.record(film.frames.length + 1));
     messages += film.frames.at(-1)!.flights.length;
@@ -100,7 +119,10 @@ function play(files: Files, text: string): Recording {
   const isTooLarge = messages > MAX_MESSAGES;
   const frames = isTooLarge ? film.frames.slice(0, -1) : film.frames;
   const fault = isTooLarge ? `Stopped after round ${frames.length}: too many messages to draw.` : film.fault;
-  return { step, scenario, frames, values: film.values, fault, round, node, usesReference };
+  const ending = end.now ?? (frames.length < scenario.rounds ? 'quiet' : 'rounds');
+  const text = { ...textMaker.finish(undefined), ending: fault === undefined ? ending : undefined };
+  const summary = fault === undefined ? topic.summary(text, text.frames.at(-1)!) : '';
+  return { view, frames, values: film.values, fault, transcript: plainLines(text), summary };
 }
 
 function loadNode(step: Step, code: string): CreateNode {
