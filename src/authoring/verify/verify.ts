@@ -141,7 +141,7 @@ async function verifyTests(step: Step, { runners, smallWorlds }: Staff, options:
       `${runs.tests} tests`,
       `${runs.gaps} ${runs.gaps === 1 ? 'gap' : 'gaps'}`,
       `${runs.mistakes} mistakes${found === 0 ? '' : `, ${found} also found by hunt`}`,
-      `${runs.alternatives} alternatives`,
+      `${runs.alternatives} ${runs.alternatives === 1 ? 'alternative' : 'alternatives'}`,
       ...describeHintShare(runs.seen),
       ...(outerSeeds === 0 ? [] : [`${outerSeeds} more seeds`]),
     ],
