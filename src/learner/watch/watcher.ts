@@ -30,13 +30,14 @@ export function watchFiles(files: readonly string[], poll: boolean, onChange: (c
     });
     if (changed.length > 0) onChange(changed);
   };
-  const lookUnlessMidSave = (): void => {
-    if (files.some((file) => contents.get(file) && !read(file))) timer = setTimeout(look, SETTLE);
+  const checkAfterSave = (): void => {
+    const isSaveInProgress = files.some((file) => contents.get(file) && !read(file));
+    if (isSaveInProgress) timer = setTimeout(look, SETTLE);
     else look();
   };
   const soon = (): void => {
     clearTimeout(timer);
-    timer = setTimeout(lookUnlessMidSave, SETTLE_WHEN_COMPLETE);
+    timer = setTimeout(checkAfterSave, SETTLE_WHEN_COMPLETE);
   };
   const folders = new Set(files.map((file) => dirname(file)));
   const watchers = poll ? [] : [...folders].flatMap((folder) => watchFolder(folder, soon));

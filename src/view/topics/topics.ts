@@ -22,7 +22,7 @@ export function topicNamed(name: TopicName): Topic {
   return TOPICS[name];
 }
 
-/** A run that spreads several values is about which node holds which, whatever the step's usual topic. */
+/** The rumor view tracks a single value, so a scenario that writes several uses the values view instead. */
 export function topicFor(usual: TopicName, scenario: Scenario): Topic {
   return TOPICS[usual === 'rumor' && writesSeveralValues(scenario) ? 'values' : usual];
 }
