@@ -119,6 +119,10 @@ test('broken code gets a message, and work survives a reload and a second tab', 
   await expectText(page, '.cm-lintRange-error', 'count');
   await page.keyboard.type('.');
   await expectText(page, '.cm-tooltip-autocomplete', 'toFixed');
+  // CodeMirror ignores the key for a moment after the list opens.
+  await page.clock.setSystemTime(Date.now() + 60_000);
+  await page.keyboard.press('Tab');
+  await expectText(page, '.cm-content', 'count.toExponential');
 
   const second = await page.context().newPage();
   await second.goto(url);

@@ -76,3 +76,10 @@ test('the page reports the runs that the lessons quote', async () => {
     expect.soft(compareQuote(lines.slice(1), transcript), args).toBeUndefined();
   }
 });
+
+test('a scenario file from a failure message can be played', async () => {
+  const files = { ...solutions, '.workshop/replay.json': JSON.stringify({ nodes: 7 }) };
+  const { scenario, fault } = await call<Recording>('play', files, '2 --scenario .workshop/replay.json');
+  expect(scenario.nodes).toBe(7);
+  expect(fault).toBeUndefined();
+});

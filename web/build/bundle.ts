@@ -8,7 +8,6 @@ const ADAPTERS: Readonly<Record<string, string>> = {
   'src/host/watchdog/cpu-limit.ts': 'loop-limit.ts',
   'src/runner/tests/heartbeat.ts': 'heartbeat.ts',
   'src/platform/fs/root.ts': 'files.ts',
-  'src/platform/fs/decode.ts': 'files.ts',
   'src/platform/fs/replace-file.ts': 'files.ts',
   'src/course/source/misplaced-files.ts': 'files.ts',
   'src/course/source/read-json.ts': 'files.ts',

@@ -7,6 +7,7 @@ import {
   serializeRecord,
   type StepRecord,
 } from '../../src/course/content/submission-record.ts';
+import { decode } from '../../src/platform/fs/decode.ts';
 import type { Lesson } from '../protocol.ts';
 import { allWork, type Snapshot, type Work } from './store.ts';
 
@@ -59,15 +60,6 @@ function pathOf(entryName: string): string | undefined {
   return NOT_LEARNER_CODE.test(name) ? undefined : IN_STEPS.exec(name)?.[1];
 }
 
-/** Like the terminal, falls back to Windows-1252 for a file that is not UTF-8. */
-function decodeText(bytes: Uint8Array): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder('windows-1252').decode(bytes);
-  }
-}
-
 function readStepFiles(bytes: Uint8Array): Map<string, string> {
   let size = 0;
   let entries: Record<string, Uint8Array>;
@@ -88,7 +80,7 @@ function readStepFiles(bytes: Uint8Array): Map<string, string> {
     const path = pathOf(name)!;
     if (files.has(path)) throw new Error(`it has more than one ${path}`);
     if (content.includes(0)) throw new Error(`${path} is not UTF-8 text`);
-    files.set(path, decodeText(content).replace(/\r\n?/g, '\n'));
+    files.set(path, decode(content));
   }
   return files;
 }

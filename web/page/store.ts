@@ -70,8 +70,12 @@ export function hasUnsavedWork(): boolean {
   return lessons.some(({ path }) => unsaved.has(path));
 }
 
+export function isWork({ source }: Work): boolean {
+  return typeof source === 'string';
+}
+
 export function workOn({ path, starter }: Lesson): Work {
-  return load<Work>(path, { source: starter, caughtUp: false }, ({ source }) => typeof source === 'string');
+  return load<Work>(path, { source: starter, caughtUp: false }, isWork);
 }
 
 export function unreadableSteps(): Lesson[] {
@@ -80,7 +84,7 @@ export function unreadableSteps(): Lesson[] {
 
 /** Imported files that the page keeps but cannot edit: helper files and step 09. */
 export function otherFiles(): Snapshot {
-  return load<Snapshot>(OTHER_FILES, {}, (all) => Object.values(all).every(({ source }) => typeof source === 'string'));
+  return load<Snapshot>(OTHER_FILES, {}, (all) => Object.values(all).every(isWork));
 }
 
 export function allWork(): Snapshot {

@@ -3,7 +3,7 @@ import { isDone } from '../../src/runner/tests/outcome.ts';
 import { line } from '../../src/terminal/line.ts';
 import type { Files, Lesson, Problem, RunnerApi, TestReport } from '../protocol.ts';
 import { language } from './editor.ts';
-import { currentFiles, load, save, workOn, type Work } from './store.ts';
+import { currentFiles, isWork, load, save, workOn, type Work } from './store.ts';
 import { WorkerClient } from './worker-client.ts';
 
 const runner = new WorkerClient<RunnerApi>(workers.runner, 10_000);
@@ -27,7 +27,7 @@ export async function testStep(lesson: Lesson, files: Files = currentFiles()): P
 
 /** Lessons ask learners to break working code, so the last version that passed is kept. */
 export function lastPassing(lesson: Lesson): Work {
-  return load<Work>(`last-pass:${lesson.number}`, workOn(lesson), ({ source }) => typeof source === 'string');
+  return load<Work>(`last-pass:${lesson.number}`, workOn(lesson), isWork);
 }
 
 /** An import, or a fix in an earlier step, can make a step pass without an edit of its own. */
@@ -54,7 +54,8 @@ export function stepsBefore({ number }: Lesson): Lesson[] {
 /** Sucrase blames an error inside an arrow function on its first line, so TypeScript supplies the location. */
 async function locateSyntaxError(report: TestReport, files: Files): Promise<TestReport> {
   const { file } = report.outcome.trouble!.place!;
-  const problem = (await language.call('problems', files, file)).find(({ isSyntax }) => isSyntax);
+  const problems = await language.call('problems', files, file);
+  const problem = problems.find(({ isSyntax }) => isSyntax);
   if (!problem) return report;
   const lines = [line(`Syntax error: ${problem.message}`, 'bad'), line(`${file}:${problem.line}`, 'place')];
   return { ...report, lines };

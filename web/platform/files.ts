@@ -23,7 +23,12 @@ export function existsSync(path: string): boolean {
   return files.has(relative(ROOT, path)) || readdirSync(path).length > 0;
 }
 
-export function readFileSync(path: string): string {
+export function readFileSync(path: string, encoding?: 'utf8'): string | Uint8Array {
+  const text = readText(path);
+  return encoding === undefined ? new TextEncoder().encode(text) : text;
+}
+
+export function readText(path: string): string {
   const text = files.get(relative(ROOT, path));
   if (text === undefined) throw Object.assign(new Error(`${path} does not exist`), { code: 'ENOENT' });
   return text;
@@ -33,13 +38,8 @@ export function replaceFile(path: string, text: string): void {
   files.set(relative(ROOT, path), text);
 }
 
-/** Files are stored already decoded. */
-export function decode(text: string): string {
-  return text;
-}
-
-export function jsonIn(text: string): unknown {
-  return JSON.parse(text);
+export function jsonIn(bytes: Uint8Array): unknown {
+  return JSON.parse(new TextDecoder().decode(bytes));
 }
 
 export function tellNearFile(): string {

@@ -18,8 +18,8 @@ const OPTIONS: ts.CompilerOptions = {
 };
 
 // TypeScript reports some of JavaScript's syntax errors only with its semantic diagnostics.
-const FIRST_TYPE_ERROR = 2000;
-const REDECLARATIONS = [2300, 2451];
+const FIRST_TYPE_ERROR_CODE = 2000;
+const REDECLARATION_CODES = [2300, 2451];
 
 const sources = { ...declarations };
 const readFile = (path: string): string | undefined => sources[path.slice(1)];
@@ -44,7 +44,7 @@ serve<LanguageApi>({
       to: start + length,
       line: files[path]!.slice(0, start).split('\n').length,
       message: ts.flattenDiagnosticMessageText(messageText, '\n'),
-      isSyntax: syntax.length > 0 || code < FIRST_TYPE_ERROR || REDECLARATIONS.includes(code),
+      isSyntax: syntax.length > 0 || code < FIRST_TYPE_ERROR_CODE || REDECLARATION_CODES.includes(code),
     }));
   },
   completions(files, path, offset) {

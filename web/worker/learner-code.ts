@@ -1,7 +1,7 @@
 /** Compiles and loads the learner's files. No transformation moves a line, so stacks need no source map. */
 import { parser } from '@lezer/javascript';
 import { transform } from 'sucrase';
-import { existsSync, readFileSync } from '../platform/files.ts';
+import { existsSync, readText } from '../platform/files.ts';
 import { countIteration } from '../platform/loop-limit.ts';
 import { join } from '../platform/path.ts';
 
@@ -27,8 +27,9 @@ export function createLoader(console: object): (path: string) => Exports {
     modules.set(path, exports);
     const require = (specifier: string): Exports => {
       const target = join(path, '..', specifier).replace(/(\.[jt]s)?$/, '.ts');
-      if (!existsSync(target))
+      if (!existsSync(target)) {
         throw new Error(`Cannot import ${specifier}: here, a step can only import .ts files in steps/.`);
+      }
       return load(target);
     };
     compile(path)(exports, require, console, countIteration);
@@ -45,7 +46,7 @@ export function createFactory(path: string, parameters: string, code: string): F
 const compiled = new Map<string, { source: string; factory: Factory }>();
 
 function compile(path: string): Factory {
-  const source = readFileSync(path);
+  const source = readText(path);
   const cached = compiled.get(path);
   if (cached?.source === source) return cached.factory;
   try {
