@@ -1,6 +1,7 @@
 // What a child in reserve does while nobody waits for it: it loads all that the tests of the steps
 // import and that no save changes, and runs it in.
 import { readdirSync } from 'node:fs';
+import { register as registerHook } from 'node:module';
 import { setFlagsFromString } from 'node:v8';
 import { register } from 'tsx/esm/api';
 
@@ -25,6 +26,7 @@ async function load() {
   await unregister();
   // Vitest loads this at the start of a run.
   await import('vitest/runtime');
+  registerHook('./typescript-hook.js', import.meta.url);
 }
 
 /** Vitest must be listening first: a message goes to whoever listens when it comes. */
