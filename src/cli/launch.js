@@ -18,6 +18,7 @@ const VITEST = {
   test: ['run', '--project', 'rooms', '--project', 'solutions'],
   'test:programs': ['run', '--project', 'programs'],
   'test:instructor': ['run', '--project', 'instructor'],
+  'test:journeys': ['run', '--project', 'journeys'],
   'test:windows': ['run', '--project', 'windows'],
   ui: ['--ui'],
 };

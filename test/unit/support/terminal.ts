@@ -1,7 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { onTestFinished } from 'vitest';
+import { onTestFailed, onTestFinished } from 'vitest';
 import { STEPS } from '../../../src/course/content/steps.ts';
 import { ScreenModel } from '../view/fakes.ts';
 import { ROOT } from './cli.ts';
@@ -50,8 +50,9 @@ export function drive(root: string, args: readonly string[], wrapper = ''): Driv
     cwd: root,
     env: { ...env, TERM: 'xterm-256color', LANG: 'C.UTF-8', SHELL: '/bin/sh' },
   });
-  onTestFinished(() => void child.kill('SIGKILL'));
   const model = new ScreenModel(80, 24);
+  onTestFailed(() => console.error(`The terminal showed:\n${model.rows().join('\n')}`));
+  onTestFinished(() => void child.kill('SIGKILL'));
   const waiting = new Set<() => void>();
   let raw = '';
   let pending = '';

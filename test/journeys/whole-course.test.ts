@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { alternativesOf, mistakesOf } from '../../src/course/content/variants.ts';
+import { ROOT } from '../unit/support/cli.ts';
+import { HAS_TERMINAL, Workshop } from './workshop.ts';
+
+test.runIf(HAS_TERMINAL)(
+  'one watch-mode process leads through every step, and the work earns full points',
+  async () => {
+    const workshop = Workshop.fresh();
+    const watch = workshop.terminal('start', '--no-open');
+
+    for (const step of ALL_STEPS) {
+      await watch.shows(new RegExp(`Step ${step.number}\\b.*0 of \\d written`));
+
+      const mistake = mistakesOf(ROOT, step)[0]!;
+      workshop.save(step, mistake.source!);
+      const failure = await watch.shows(/\d+ of \d+ pass|failed to run/);
+      expect(failure).toContain(mistake.reads!.lines[0]!.slice(0, 60));
+
+      watch.press('h');
+      await watch.shows(/Hint 1 of \d/);
+
+      workshop.save(step, alternativesOf(ROOT, step)[0]!.source!);
+      if (step.number === 8) {
+        // Passing step 08 starts the learner's nodes as real processes.
+        await watch.shows(/\d+ (alive|members|nodes).*\n[^]*q back/);
+        watch.press('q');
+      }
+      await watch.shows(/all \d+ pass/);
+      await watch.shows(/round +\d+\/\d+/);
+
+      watch.press('n');
+      if (step.number === 8) {
+        await watch.shows('optional challenge');
+        watch.press('9');
+      }
+    }
+    await watch.shows('You finished the last step.');
+    watch.press('\x03');
+    expect(await watch.ended).toBe(0);
+
+    const handedIn = await workshop.run('hand-in', 'ann');
+    expect(handedIn.stdout.match(/^\d\d {2}.* done\b/gm), handedIn.stdout).toHaveLength(ALL_STEPS.length);
+
+    const graded = await workshop.run('grade', 'ann.zip', '--steps', '1-9', '--min-points', '90');
+    expect(graded.code, graded.stdout + graded.stderr).toBe(0);
+  },
+);

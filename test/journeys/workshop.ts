@@ -1,0 +1,61 @@
+/** A fresh copy of the workshop, used only the way a person uses it: through its commands and its files. */
+import { execFileSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileOf, type Step } from '../../src/course/content/steps.ts';
+import { ROOT, rumor, type Finished } from '../unit/support/cli.ts';
+import { putStarters, temporaryFolder } from '../unit/support/code-folder.ts';
+import { drive, type Drive } from '../unit/support/terminal.ts';
+
+export { HAS_TERMINAL } from '../unit/support/terminal.ts';
+
+export class Workshop {
+  readonly root: string;
+
+  /** Opens an existing copy, and gives it this checkout's packages instead of installing them again. */
+  constructor(root: string) {
+    this.root = root;
+    const packages = join(root, 'node_modules');
+    if (!existsSync(packages)) symlinkSync(join(ROOT, 'node_modules'), packages, 'junction');
+  }
+
+  /** What a learner gets from a download: every file that Git does not ignore, with untouched steps. */
+  static fresh(): Workshop {
+    const root = temporaryFolder();
+    const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
+    const files = execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' }).split('\0');
+    for (const file of files.filter((name) => name !== '' && existsSync(join(ROOT, name)))) {
+      cpSync(join(ROOT, file), join(root, file));
+    }
+    putStarters(root);
+    return new Workshop(root);
+  }
+
+  /** Runs `node rumor …` with its output piped. */
+  run(...args: string[]): Promise<Finished> {
+    return rumor(args, {}, this.root);
+  }
+
+  /** Runs `node rumor …` in a terminal of 80 by 24. */
+  terminal(...args: string[]): Drive {
+    return drive(this.root, args);
+  }
+
+  read(file: string): string {
+    return readFileSync(join(this.root, file), 'utf8');
+  }
+
+  write(file: string, text: string): void {
+    mkdirSync(dirname(join(this.root, file)), { recursive: true });
+    writeFileSync(join(this.root, file), text);
+  }
+
+  save(step: Step, code: string): void {
+    this.write(`steps/${fileOf(step)}`, code);
+  }
+
+  git(...args: string[]): string {
+    const identity = ['-c', 'user.name=Learner', '-c', 'user.email=learner@example.com'];
+    return execFileSync('git', [...identity, ...args], { cwd: this.root, encoding: 'utf8', stdio: 'pipe' });
+  }
+}
