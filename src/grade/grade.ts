@@ -1,4 +1,4 @@
-import { STEPS, type Step } from '../course/content/steps.ts';
+import { REQUIRED_STEPS, type Step } from '../course/content/steps.ts';
 import type { Handed } from './submissions/find-submissions.ts';
 import type { Listener } from './submissions/people.ts';
 import { findPeople, type Found, type Submission } from './submissions/take-in.ts';
@@ -23,7 +23,7 @@ export interface GradeOptions {
 }
 
 /** Grades a class, one after the other as they are read. One submission that goes wrong, in whatever way, never stops the rest. */
-export async function grade({ handed, steps = STEPS, jobs, store, shard = { index: 1, of: 1 }, onReady, onProgress }: GradeOptions): Promise<Report> {
+export async function grade({ handed, steps = REQUIRED_STEPS, jobs, store, shard = { index: 1, of: 1 }, onReady, onProgress }: GradeOptions): Promise<Report> {
   const bench = await openBench(steps, store, jobs);
   onReady?.();
   const rows: Row[] = [];

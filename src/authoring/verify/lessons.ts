@@ -1,7 +1,7 @@
 import { WHY } from '../../course/content/hints.ts';
 import type { Document } from '../../course/content/markdown.ts';
 import { PLACES, questionIn } from '../../course/content/questions.ts';
-import type { Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import type { Finding } from './finding.ts';
 
 /** What a lesson has, in this order. */
@@ -33,7 +33,7 @@ function checkParts(step: Step, { where, headings }: Document): Finding[] {
   const found = headings.filter(({ level }) => level === 2);
   const names = found.map(({ text }) => text);
   // Before the first step there is nothing to remember.
-  const parts = step.number === 1 ? PARTS.slice(1) : PARTS;
+  const parts = step === ALL_STEPS[0] ? PARTS.slice(1) : PARTS;
   const expected = parts.filter((part) => !NOT_ALWAYS.includes(part) || names.includes(part));
   const wrong = names.findIndex((name, i) => name !== expected[i]);
   if (wrong !== -1) {
@@ -44,7 +44,7 @@ function checkParts(step: Step, { where, headings }: Document): Finding[] {
 }
 
 function checkQuestions(step: Step, lesson: Document): Finding[] {
-  const places = step.number === 1 ? (['guess'] as const) : (['last', 'guess'] as const);
+  const places = step === ALL_STEPS[0] ? (['guess'] as const) : (['last', 'guess'] as const);
   return places
     .filter((place) => questionIn(lesson, place) === undefined)
     .map((place) => {

@@ -5,7 +5,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { starterOf } from '../../course/content/gaps.ts';
 import { solutionOf } from '../../course/content/material.ts';
-import { ALL_STEPS, CHALLENGE, fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { jsonIn } from '../../course/source/read-json.ts';
 import { fileTrouble } from '../../platform/fs/file-errors.ts';
 import { makeFolder } from '../../platform/fs/files.ts';
@@ -151,7 +151,7 @@ interface Content {
 /** The steps go out as learners start from them, however far whoever makes the kit has come. */
 function* contentsOf(root: string, files: readonly string[], forNpm: ReadonlyMap<string, string>): Generator<Content> {
   const instead = new Map(forNpm);
-  for (const step of files.includes(`steps/${fileOf(CHALLENGE)}`) ? ALL_STEPS : STEPS) instead.set(`steps/${fileOf(step)}`, starterOf(solutionOf(root, step), step.number));
+  for (const step of ALL_STEPS.filter((each) => each.optional !== true || files.includes(`steps/${fileOf(each)}`))) instead.set(`steps/${fileOf(step)}`, starterOf(solutionOf(root, step), step.number));
   for (const file of files) {
     const text = instead.get(file);
     yield { name: `${TOP}/rumor-has-it/${file}`, read: () => (text === undefined ? readFileSync(join(root, file)) : Buffer.from(text)) };

@@ -5,7 +5,7 @@ import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { REQUIRED_STEPS } from '../../course/content/steps.ts';
 import { grade as gradeAll } from '../../grade/grade.ts';
 import { findSubmissions } from '../../grade/submissions/find-submissions.ts';
 import { merge } from '../../grade/report/merge-shards.ts';
@@ -101,7 +101,7 @@ function mergeParts(args: Arguments): Report {
 async function gradePeople(args: Arguments): Promise<Report> {
   if (args.positionals.length === 0) throw new UsageError('nothing to grade; pass folders or archives, or one folder that contains them: node rumor grade submissions');
   checkWalls();
-  const [steps, shard] = [stepsFrom(args.text('steps') ?? `1-${STEPS.length}`), shardOf(args)];
+  const [steps, shard] = [stepsFrom(args.text('steps') ?? REQUIRED_STEPS.map(({ number }) => number).join()), shardOf(args)];
   checkThreshold(args, { steps });
   const handed = findSubmissions(args.positionals.flatMap(expandStars));
   const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: args.on('fresh') });

@@ -67,7 +67,7 @@ async function besideEachOther(args: Arguments, step: Step, number: number, aske
   const [right, wrong] = await Promise.all([record(request, tellBusy), record({ ...request, code }, tellBusy)]);
   const unicode = printsUtf8(process.env, process.platform);
   const flags = flagsIn(args);
-  const example = step.number === 4 ? '--nodes 1000 --k 1' : '--nodes 100 --loss 0.1';
+  const example = step.reward === 'paper' ? '--nodes 1000 --k 1' : '--nodes 100 --loss 0.1';
   return [
     line(
       `Step ${step.number}, liar ${number} of ${liarsOf(step).length}. This node has a hidden bug. Which one?`,

@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { STATE_FILE } from '../../learner/progress/store.ts';
-import { lookAt, type Tested } from '../../learner/progress/standing.ts';
+import { describeOffer, lookAt, offeredSteps, type Tested } from '../../learner/progress/standing.ts';
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS, CHALLENGE, fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import type { Command } from '../../terminal/usage.ts';
@@ -33,9 +33,7 @@ export const list: Command = {
       process.stdout.write(`${row}\n`);
     }
     for (const sentence of unreadable) process.stdout.write(`\n${sentence}\n`);
-    if (tested[STEPS.length]?.passed && files[CHALLENGE.number - 1]?.file === 'starter') {
-      process.stdout.write('\nOptional: design your own protocol with node rumor start 9\n');
-    }
+    for (const step of offeredSteps(files, tested)) process.stdout.write(`\n${describeOffer(step)}\n`);
     if (code === 'steps') remember(tested);
     return 0;
   },

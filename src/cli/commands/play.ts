@@ -9,7 +9,7 @@ import { tellBusy } from '../../terminal/progress.ts';
 import { runLink } from '../../course/scenario/link.ts';
 import type { Spot } from '../../course/scenario/replay.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../course/scenario/wanted-run.ts';
-import { ALL_STEPS, CHALLENGE } from '../../course/content/steps.ts';
+import { ALL_STEPS, STEPS } from '../../course/content/steps.ts';
 import type { Film } from '../../view/film/film.ts';
 import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/export.ts';
 import { savedBeside } from '../../runner/tests/source-troubles.ts';
@@ -56,8 +56,8 @@ export const play: Command = {
 
 /** For people only: whoever reads a pipe asked for the run, and for nothing else. */
 function tellLink({ step, scenario }: RunRequest): void {
-  if (step === CHALLENGE.number) return;
-  const link = runLink(ALL_STEPS[step - 1]!, scenario);
+  const inDeck = STEPS[step - 1];
+  const link = inDeck && runLink(inDeck, scenario);
   if (link !== undefined) process.stdout.write(`Open this run in the slides (needs node rumor slides): ${link}\n`);
 }
 

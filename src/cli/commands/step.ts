@@ -3,7 +3,7 @@ import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { isBegun } from '../../course/source/partial-step.ts';
-import { ALL_STEPS, CHALLENGE, STEPS, standardScenario, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, dependenciesOf, standardScenario, type Step } from '../../course/content/steps.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { checkTypes, type TypeErrors } from '../../learner/watch/type-check.ts';
 import { typeLines } from '../../learner/watch/result-page.ts';
@@ -50,7 +50,7 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   if (broken !== undefined) process.stdout.write(`  ${tellBrokenEarlier(broken.number)}\n`);
   const recorded = await recording;
   // The standard run has no faults, so it would converge right below a level that failed.
-  if (step === CHALLENGE && !done) return false;
+  if (step.entry === 'replica' && !done) return false;
   const doesNotLoad = outcome.trouble !== undefined && recorded.fault?.round === 0;
   // In both cases the verdict has said all there is.
   if (!isWaitingForAll(outcome) && !doesNotLoad) await showRun(recorded, request, options);
@@ -65,10 +65,10 @@ async function firstBroken(
   { tests }: StepOutcome,
 ): Promise<Step | undefined> {
   const failure = tests.find(({ passed }) => !passed);
-  if (step === CHALLENGE || failure === undefined || failure.failure?.kind === 'todo') return undefined;
+  if (failure === undefined || failure.failure?.kind === 'todo') return undefined;
   const files = lookAt(ROOT, folder);
   const { tested } = loadProgress(join(ROOT, STATE_FILE)).progress;
-  for (const earlier of STEPS.slice(0, step.number - 1)) {
+  for (const earlier of dependenciesOf(step)) {
     const written = files[earlier.number - 1]!;
     if (written.file !== 'own' || standingOf(written, tested[earlier.number]) === 'done') continue;
     if (!isDone(await runner.run(earlier, { onBusy: tellBusy }))) return earlier;

@@ -3,7 +3,7 @@ import { UsageError } from '../../terminal/usage.ts';
 
 /** The step that `text` names: `3`, `03` or `03-merge`. */
 export function pickStep(text: string | undefined, steps: readonly Step[] = STEPS): Step {
-  const allowed = `a step from 1 to ${steps.length}`;
+  const allowed = `a step from 1 to ${steps.at(-1)!.number}`;
   if (text === undefined) throw new UsageError(`missing step number; expected ${allowed}`);
   const step = ALL_STEPS.find(({ number, folder }) => text === folder || (/^\d{1,2}$/.test(text) && Number(text) === number));
   if (step === undefined) throw new UsageError(`there is no step ${JSON.stringify(text)}; expected ${allowed}`);

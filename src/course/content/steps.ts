@@ -1,8 +1,12 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { TopicName } from '../../view/topics/topics.ts';
+import type { NodeKnobs } from '../../sim/knobs.ts';
 import { DEFAULTS, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
 
-/** One step of the workshop: where its file is, and the run that shows it. */
+/** A node setting that a step's code reads. */
+export type Setting = keyof NodeKnobs;
+
+/** One step of the workshop. Other code asks for these properties instead of comparing step numbers. */
 export interface Step {
   readonly number: number;
   /** The name of its folder in `steps/`, `solutions/` and everywhere else code is loaded from. */
@@ -14,7 +18,30 @@ export interface Step {
   readonly topic: TopicName;
   /** The run that is shown when nobody asks for another. */
   readonly scenario: Partial<Scenario>;
+  /**
+   * What the file exports: `selectPeers` for a `picker`, and otherwise `createNode`. A `replica` sends arbitrary JSON,
+   * gets a private copy of its modules, and is judged by levels.
+   */
+  readonly entry: 'picker' | 'node' | 'replica';
+  /** The node settings that have an effect in this step. Network settings always do. */
+  readonly settings: readonly Setting[];
+  /** An optional step counts in lists, submissions and progress only once the learner has started it. */
+  readonly optional?: boolean;
+  /** Its code imports no earlier step, so an unfinished one cannot be the cause of a failure. */
+  readonly standalone?: boolean;
+  /** Each node keeps a full membership list, which limits the size of a run. */
+  readonly membership?: boolean;
+  /** The figure that watch mode compares with the previous step's, on this step's scenario. */
+  readonly improves?: 'values' | 'messages' | 'awareness' | 'accused' | 'falsePositives';
+  /** What the g key offers in watch mode. */
+  readonly reward?: 'paper' | 'cluster' | 'scorecard';
 }
+
+const PUSH: readonly Setting[] = ['fanout'];
+const DECAY: readonly Setting[] = [...PUSH, 'k', 'decay'];
+const PROBING: readonly Setting[] = [...DECAY, 'pingTimeout', 'proxies', 'probeOrder'];
+const SUSPICION: readonly Setting[] = [...PROBING, 'suspicionTimeout'];
+const REPAIR: readonly Setting[] = [...SUSPICION, 'repairEvery', 'graceRounds', 'budget'];
 
 const TWO_WRITERS: readonly Write[] = [
   { round: 1, node: 0, key: 'rumor', value: 'a', version: 1 },
@@ -30,8 +57,8 @@ const STARTED_AGAIN: readonly Fault[] = [
   { type: 'restart', node: 17, at: 15 },
 ];
 
-/** Steps 01 to 08, which make up the workshop, the take-home library and the default grade. */
-export const STEPS: readonly Step[] = [
+/** Every step, numbered from 1 without gaps. To add one, append it here. */
+export const ALL_STEPS: readonly Step[] = [
   {
     number: 1,
     folder: '01-peer-selection',
@@ -39,6 +66,9 @@ export const STEPS: readonly Step[] = [
     title: 'Peer selection',
     topic: 'calls',
     scenario: { fanout: 2, rounds: 20, writes: [] },
+    entry: 'picker',
+    settings: PUSH,
+    standalone: true,
   },
   {
     number: 2,
@@ -47,6 +77,8 @@ export const STEPS: readonly Step[] = [
     title: 'Push',
     topic: 'rumor',
     scenario: { rounds: 30 },
+    entry: 'node',
+    settings: PUSH,
   },
   {
     number: 3,
@@ -55,6 +87,9 @@ export const STEPS: readonly Step[] = [
     title: 'Merge',
     topic: 'values',
     scenario: { rounds: 30, writes: TWO_WRITERS },
+    entry: 'node',
+    settings: PUSH,
+    improves: 'values',
   },
   {
     number: 4,
@@ -63,6 +98,10 @@ export const STEPS: readonly Step[] = [
     title: 'Rumor decay',
     topic: 'rumor',
     scenario: { rounds: 100, k: 2 },
+    entry: 'node',
+    settings: DECAY,
+    improves: 'messages',
+    reward: 'paper',
   },
   {
     number: 5,
@@ -71,6 +110,10 @@ export const STEPS: readonly Step[] = [
     title: 'Failure detection',
     topic: 'beliefs',
     scenario: { rounds: 20, fanout: 2, k: 3, writes: [], faults: [{ type: 'crash', node: 17, at: 5 }] },
+    entry: 'node',
+    settings: PROBING,
+    membership: true,
+    improves: 'awareness',
   },
   {
     number: 6,
@@ -79,6 +122,10 @@ export const STEPS: readonly Step[] = [
     title: 'Suspicion',
     topic: 'beliefs',
     scenario: { rounds: 40, fanout: 2, k: 3, writes: [], faults: [{ type: 'link', from: [17], to: 'all', latency: 600, at: 5 }] },
+    entry: 'node',
+    settings: SUSPICION,
+    membership: true,
+    improves: 'accused',
   },
   {
     number: 7,
@@ -87,6 +134,10 @@ export const STEPS: readonly Step[] = [
     title: 'Anti-entropy',
     topic: 'beliefs',
     scenario: { rounds: 45, fanout: 2, k: 3, writes: [], faults: [TWO_HALVES] },
+    entry: 'node',
+    settings: REPAIR,
+    membership: true,
+    improves: 'falsePositives',
   },
   {
     number: 8,
@@ -95,20 +146,53 @@ export const STEPS: readonly Step[] = [
     title: 'Cluster',
     topic: 'beliefs',
     scenario: { rounds: 40, fanout: 2, k: 3, writes: [], faults: STARTED_AGAIN },
+    entry: 'node',
+    settings: REPAIR,
+    membership: true,
+    reward: 'cluster',
+  },
+  {
+    number: 9,
+    folder: '09-own-protocol',
+    file: 'own-protocol.ts',
+    title: 'Your own protocol',
+    topic: 'replicas',
+    scenario: { nodes: 16, rounds: 40 },
+    entry: 'replica',
+    settings: [],
+    optional: true,
+    standalone: true,
+    membership: true,
+    reward: 'scorecard',
   },
 ];
 
-/** The optional final step, in which learners design their own protocol. */
-export const CHALLENGE: Step = {
-  number: 9,
-  folder: '09-own-protocol',
-  file: 'own-protocol.ts',
-  title: 'Your own protocol',
-  topic: 'replicas',
-  scenario: { nodes: 16, rounds: 40 },
-};
+/** The steps that every learner does. They are graded by default. */
+export const REQUIRED_STEPS: readonly Step[] = ALL_STEPS.filter(({ optional }) => optional !== true);
 
-export const ALL_STEPS: readonly Step[] = [...STEPS, CHALLENGE];
+/** The step whose nodes run as real processes. */
+export const CLUSTER_STEP: Step = ALL_STEPS.find(({ reward }) => reward === 'cluster') ?? ALL_STEPS.at(-1)!;
+
+/** The steps that make up the protocol which `cluster`, `room`, the deck and the take-home library run. */
+export const STEPS: readonly Step[] = ALL_STEPS.slice(0, CLUSTER_STEP.number);
+
+/** The step that `scorecard` measures. */
+export const CHALLENGE: Step = ALL_STEPS.find(({ reward }) => reward === 'scorecard')!;
+
+/** The earlier steps whose code this step may import. */
+export function dependenciesOf(step: Step): readonly Step[] {
+  return step.standalone === true ? [] : REQUIRED_STEPS.filter(({ number }) => number < step.number);
+}
+
+/** The required step that follows this one, if any. */
+export function nextStep(step: Step): Step | undefined {
+  return REQUIRED_STEPS.find(({ number }) => number > step.number);
+}
+
+/** A step's number as folders and reports write it: `04`. */
+export function labelOf(number: number): string {
+  return String(number).padStart(2, '0');
+}
 
 function idsBelow(count: number): NodeId[] {
   return Array.from({ length: count }, (_, id) => id);
@@ -123,6 +207,3 @@ export function standardScenario(step: Step): Scenario {
 export function fileOf(step: Step): string {
   return `${step.folder}/${step.file}`;
 }
-
-/** From this step on, each node keeps a list of all others. */
-export const FIRST_WITH_MEMBERS = 5;

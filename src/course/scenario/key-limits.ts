@@ -1,6 +1,7 @@
 import { refuse } from '../../sim/checks.ts';
 import { workOf } from '../../sim/member-rumors.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import type { Step } from '../content/steps.ts';
 import { busiestRound } from './busiest-round.ts';
 
 type Writes = Scenario['writes'];
@@ -12,17 +13,16 @@ const MOST_CARRIED = 4_000_000;
 const ROUNDS_TO_SPREAD = 10;
 /** Where each update is answered, the work grows with the square of the keys that are hot together. */
 export const MOST_AT_ONCE = 1_500;
-const FIRST_THAT_COOLS = 4;
 /** Keys that are written within so many rounds are hot together. */
 const TOGETHER = 3;
 /** An estimate of the work at which a round of the reference gets too slow. */
 const MOST_WORK = 600_000_000;
 
 /** Refuses a run with more keys than its nodes can spread. */
-export function checkKeys(step: number, scenario: Scenario): void {
+export function checkKeys(step: Step, scenario: Scenario): void {
   const { nodes, writes, rounds, decay } = scenario;
   const spreading = writes.filter(({ round }) => round + ROUNDS_TO_SPREAD <= rounds);
-  const cools = step >= FIRST_THAT_COOLS;
+  const cools = step.settings.includes('decay') || step.entry === 'replica';
   const isAnswered = cools && !decay.startsWith('blind');
   if (isAnswered) checkOneRound(spreading, scenario);
   const all = new Set(spreading.map(({ key }) => key)).size;

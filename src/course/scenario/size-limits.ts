@@ -3,7 +3,7 @@ import { refuse } from '../../sim/checks.ts';
 import { firstRoundOver, workOf } from '../../sim/member-rumors.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { UsageError } from '../../terminal/usage.ts';
-import { FIRST_WITH_MEMBERS, type Step } from '../content/steps.ts';
+import type { Step } from '../content/steps.ts';
 import { busiestRound } from './busiest-round.ts';
 import { checkKeys } from './key-limits.ts';
 
@@ -24,19 +24,20 @@ function losesPings({ nodes, loss, rounds, faults }: Scenario): boolean {
 }
 
 /** Refuses a run past the stated limits. Whether a smaller one is too large, playback/too-large.ts finds out. */
-export function checkSize({ number }: Step, scenario: Scenario): void {
+export function checkSize(step: Step, scenario: Scenario): void {
   const { nodes, fanout, writes, probeOrder } = scenario;
-  const hasCalls = number === 1 || writes.length > 0;
+  const isPicker = step.entry === 'picker';
+  const hasCalls = isPicker || writes.length > 0;
   if (hasCalls && Math.min(fanout, nodes - 1) > MOST_CALLS) refuse('fanout', fanout, `at most ${MOST_CALLS}`);
   const mostFanout = Math.max(ALWAYS_ALLOWED, Math.floor(MOST_CALLS_A_ROUND / nodes));
-  if (number === 1 && fanout > mostFanout && nodes > mostFanout) {
+  if (isPicker && fanout > mostFanout && nodes > mostFanout) {
     refuse('fanout', fanout, `at most ${mostFanout} with ${nodes} nodes in step 01`);
   }
-  if (number > 1 && fanout > Math.max(mostFanout, ALWAYS_FOR_RUMORS) && busiestRound(scenario) > MOST_CALLS_A_ROUND) {
+  if (!isPicker && fanout > Math.max(mostFanout, ALWAYS_FOR_RUMORS) && busiestRound(scenario) > MOST_CALLS_A_ROUND) {
     refuse('fanout', fanout, `at most ${Math.max(mostFanout, ALWAYS_FOR_RUMORS)} with ${nodes} nodes`);
   }
-  if (number > 1) checkKeys(number, scenario);
-  if (number < FIRST_WITH_MEMBERS) return;
+  if (!isPicker) checkKeys(step, scenario);
+  if (step.membership !== true) return;
   if (Math.min(scenario.proxies, nodes - 2) > MOST_CALLS && losesPings(scenario)) {
     refuse('proxies', scenario.proxies, `at most ${MOST_CALLS}`);
   }

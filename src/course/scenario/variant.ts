@@ -8,7 +8,7 @@ const REQUIRED: Decay = 'feedback-counter';
 
 /** Does the run of a step ask for a variant that is a further task? */
 export function asksForVariant(step: Step, decay: Decay): boolean {
-  return step.number >= 4 && decay !== REQUIRED;
+  return step.settings.includes('decay') && decay !== REQUIRED;
 }
 
 /** The title of a run. It names the variant where it is a further task, and what is played in its place where that is not written. */

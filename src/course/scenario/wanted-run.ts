@@ -36,7 +36,7 @@ export const LEVEL_FLAGS: Flags = {
 /** The step with the scenario that `--level` selects, which other flags can then override. */
 function withLevel(step: Step, args: Arguments): Step {
   const flag = Object.keys(LEVEL_FLAGS).find((name) => args.text(name) !== undefined);
-  if (flag !== undefined && step !== CHALLENGE) throw new UsageError(`--${flag} applies only to step 9`);
+  if (flag !== undefined && step.entry !== 'replica') throw new UsageError(`--${flag} applies only to step ${CHALLENGE.number}`);
   const level = args.wholeNumber('level', 1, LEVEL_COUNT);
   if (level === undefined) return step;
   const seed = args.wholeNumber('seed', 0, Number.MAX_SAFE_INTEGER) ?? 1;

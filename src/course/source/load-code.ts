@@ -5,7 +5,7 @@ import { brief } from '../../platform/text/brief.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { tellNoEsbuild } from './esbuild.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { CHALLENGE, fileOf, type Step } from '../content/steps.ts';
+import { fileOf, type Step } from '../content/steps.ts';
 import { callerNode } from '../../host/node/caller-node.ts';
 import { firstUnreadable, missingStep, diagnose, diagnoseImportError } from './diagnose.ts';
 import { describeDiagnosis } from './diagnosis.ts';
@@ -20,13 +20,13 @@ export async function loadCode(folder: string, step: Step): Promise<CreateNode> 
     const reason = firstUnreadable(folder, step) ?? missingStep(folder, error) ?? whyNotCompiled(error, folder);
     throw reason === undefined ? error : new UsageError(reason);
   })) as Record<string, unknown>;
-  const name = step.number === 1 ? 'selectPeers' : 'createNode';
+  const name = step.entry === 'picker' ? 'selectPeers' : 'createNode';
   const exported = module[name];
   if (typeof exported !== 'function') {
     throw new UsageError(`${fileOf(step)} must export a function named ${name}; got ${brief(exported)}`);
   }
-  if (step === CHALLENGE) return jsonNodes(loadIsolated(join(folder, fileOf(step))));
-  return step.number === 1 ? callerNode(exported as SelectPeers) : (exported as CreateNode);
+  if (step.entry === 'replica') return jsonNodes(loadIsolated(join(folder, fileOf(step))));
+  return step.entry === 'picker' ? callerNode(exported as SelectPeers) : (exported as CreateNode);
 }
 
 function whyNotCompiled(error: unknown, folder: string): string | undefined {

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { readFileSync, mkdtempSync } from 'node:fs';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { removeFile, removeFolder } from '../../platform/fs/remove.js';
-import { STEPS, fileOf, type Step } from '../content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
 import { isFile } from './imported-files.ts';
 import { makeFolder } from '../../platform/fs/files.ts';
 import { solutionOf } from '../content/material.ts';
@@ -33,7 +33,7 @@ export function buildWorkspace(folder: string, { copy, sources }: WorkspaceConte
 
 /** Builds a workspace with `source` for `step`, and the reference solutions for the steps before it. */
 export function writeSteps(root: string, folder: string, step: Step, source: string): void {
-  const sources = referenceSources(root, STEPS.slice(0, step.number - 1)).set(step, source);
+  const sources = referenceSources(root, ALL_STEPS.slice(0, step.number - 1)).set(step, source);
   buildWorkspace(folder, { sources });
 }
 

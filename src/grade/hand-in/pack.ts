@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { encodingOf } from '../../platform/fs/decode.ts';
 import { isFile, NOT_THEIRS } from '../../course/source/imported-files.ts';
 import { NOBODYS } from '../../platform/fs/junk.ts';
-import { ALL_STEPS, CHALLENGE, fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { zip } from '../../platform/fs/zip-writer.ts';
 import { Refusal } from '../../platform/refusal.ts';
@@ -42,8 +42,8 @@ export function packSteps(root: string, record: SubmissionRecord = new Map()): H
   const { files, unread = new Map<string, string>(), problem } = submission!;
   if (problem !== undefined || others.length > 0) throw new HandInError(`nothing was packed: ${problem ?? `${root} contains steps from several people`}`);
   if (files.size === 0) throw new HandInError('nothing was packed: steps/ has no readable step files');
-  const packed = withoutUntouchedChallenge(root, files);
-  const expected = unread.has(fileOf(CHALLENGE)) ? ALL_STEPS : STEPS;
+  const packed = withoutUntouchedOptional(root, files);
+  const expected = ALL_STEPS.filter((step) => step.optional !== true || unread.has(fileOf(step)));
   const names = [...packed.keys()].sort();
   const bytesOf = (name: string): Buffer => inCodePage(join(root, 'steps', name)) ?? Buffer.from(files.get(name)!);
   const entries = names.map((name) => ({ name: `steps/${name}`, bytes: bytesOf(name) }));
@@ -58,10 +58,14 @@ export function packSteps(root: string, record: SubmissionRecord = new Map()): H
   };
 }
 
-/** Step 09 is optional, so it is submitted only once it differs from the starter. */
-function withoutUntouchedChallenge(root: string, files: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
-  const starter = starterOf(solutionIfGiven(root, CHALLENGE) ?? '', CHALLENGE.number);
-  return new Map([...files].filter(([name, text]) => name !== fileOf(CHALLENGE) || text.replaceAll('\r\n', '\n') !== starter));
+/** An optional step is submitted only once it differs from the starter. */
+function withoutUntouchedOptional(root: string, files: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  const packed = new Map(files);
+  for (const step of ALL_STEPS.filter(({ optional }) => optional === true)) {
+    const starter = starterOf(solutionIfGiven(root, step) ?? '', step.number);
+    if (files.get(fileOf(step))?.replaceAll('\r\n', '\n') === starter) packed.delete(fileOf(step));
+  }
+  return packed;
 }
 
 /** Nobody can tell one Windows code page from another, so such a file is packed as it is. */

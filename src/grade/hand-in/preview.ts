@@ -1,4 +1,4 @@
-import { ALL_STEPS, CHALLENGE, fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import type { Submission } from '../submissions/take-in.ts';
 import { judge, setUp } from '../scoring/judge.ts';
 import { isDoneHere, type StepResult } from '../result.ts';
@@ -8,11 +8,12 @@ import { ROOT } from '../../platform/fs/root.ts';
 
 /** What the grader will say of each step, in a line: `03  Merge               5 of 9 tests pass`. */
 export async function rehearse(submission: Submission, store: Store): Promise<string[]> {
-  const hasChallenge = submission.files.has(fileOf(CHALLENGE)) && hasSolutions(ROOT, CHALLENGE.number);
-  const bench = await setUp(hasChallenge ? ALL_STEPS : STEPS, store);
+  const isSubmitted = (step: Step): boolean => submission.files.has(fileOf(step)) && hasSolutions(ROOT, step.number);
+  const previewed = ALL_STEPS.filter((step) => step.optional !== true || isSubmitted(step));
+  const bench = await setUp(previewed, store);
   // Only what is in the archive counts.
   const { steps, note } = await judge(bench, { ...submission, others: [], note: undefined });
-  const rows = steps.map((result, i) => rowOf(ALL_STEPS[i]!, result));
+  const rows = steps.map((result, i) => rowOf(previewed[i]!, result));
   return note === undefined ? rows : [...rows, '', `Your instructor will see this note: ${note}.`];
 }
 

@@ -174,7 +174,7 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   const first = mark(explain(await runUnit(bench, cell, step, theirs), theirs), free);
   const mixed = upTo(step, new Map([...own, ...bench.reference, [file, own.get(file)!]]));
   // A second run could add nothing to a step that passes everything on earlier steps that are done.
-  const settled = step.number === 1 || (earlier.every((each) => isDoneHere(each.own)) && first.points > 0 && isDoneHere(first) && first.further.passed === first.further.of);
+  const settled = step === ALL_STEPS[0] || (earlier.every((each) => isDoneHere(each.own)) && first.points > 0 && isDoneHere(first) && first.further.passed === first.further.of);
   const second = settled ? first : mark(explain(await runUnit(bench, cell, step, mixed), mixed), free);
   const refused = first.refusal ?? second.refusal;
   return { step: step.number, folder: step.folder, state: refused === undefined ? 'graded' : 'refused', own: first, reference: second };

@@ -9,7 +9,7 @@ import { starterOf } from '../../course/content/gaps.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { removeFile } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { backUp, dropBackup, type Reason } from './backups.ts';
 import { loadProgress, moveTo, STATE_FILE } from './store.ts';
@@ -25,17 +25,17 @@ export interface Change {
 
 /** Puts the solutions of the steps before `step` into `steps/`. */
 export function catchUp(root: string, step: Step, now: Date): Change {
-  if (step.number === 1) throw new UsageError('there is nothing to catch up on before step 1');
+  if (step === ALL_STEPS[0]) throw new UsageError('there is nothing to catch up on before step 1');
   const { found, progress } = loadProgress(join(root, STATE_FILE));
   // If they were only looking at that step, undo leads to the last one that they had begun.
   const at = found && progress.current !== step.number ? progress.current : undefined;
   const reason = { why: `catch-up to step ${step.number}`, at };
-  return replace(root, STEPS.slice(0, step.number - 1), (earlier) => solutionOf(root, earlier), now, reason);
+  return replace(root, REQUIRED_STEPS.filter(({ number }) => number < step.number), (earlier) => solutionOf(root, earlier), now, reason);
 }
 
 /** Puts steps back to where they started. After all of them, the learner is at the first one again. */
 export function reset(root: string, steps: readonly Step[], now: Date): Change {
-  const loaded = steps.length >= STEPS.length ? loadProgress(join(root, STATE_FILE)) : undefined;
+  const loaded = steps.length >= REQUIRED_STEPS.length ? loadProgress(join(root, STATE_FILE)) : undefined;
   const at = loaded?.found === true ? loaded.progress.current : undefined;
   const starter = (step: Step): string => starterOf(solutionOf(root, step), step.number);
   const change = replace(root, steps, starter, now, { why: 'reset', at });

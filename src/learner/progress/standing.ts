@@ -5,7 +5,7 @@ import { helpersOf } from '../../course/source/imported-files.ts';
 import { earlierSolutionsOf } from '../../course/content/material.ts';
 import { isCopyOf } from '../../course/source/origin.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { ALL_STEPS, CHALLENGE, fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
 
 /** How far a step is. `unknown`: its tests have not been run on the files as they are now. */
 export type Standing = 'done' | 'caught up' | 'open' | 'unknown';
@@ -36,15 +36,32 @@ export function standingOf(written: Written, tested: Tested | undefined): Standi
   return written.file === 'reference' ? 'caught up' : 'done';
 }
 
-/** Steps 01 to 08, plus the optional step 09 once the learner has started it. */
+/** The required steps, plus each optional step that the learner has started. */
 export function activeSteps(files: readonly Written[]): readonly Step[] {
-  const file = files[CHALLENGE.number - 1]?.file;
-  return file === 'own' || file === 'reference' ? ALL_STEPS : STEPS;
+  return ALL_STEPS.filter(({ number, optional }) => {
+    const file = files[number - 1]?.file;
+    return optional !== true || file === 'own' || file === 'reference';
+  });
 }
 
-/** The standings of `steps`, which start at step 01. */
-export function standingsOf(files: readonly Written[], tested: Readonly<Record<number, Tested>>, steps: readonly Step[] = STEPS): Standing[] {
-  return steps.map(({ number }, i) => (files[i] === undefined ? 'unknown' : standingOf(files[i], tested[number])));
+/** The untouched optional steps whose preceding required step passes. */
+export function offeredSteps(files: readonly Written[], tested: Readonly<Record<number, Tested>>): readonly Step[] {
+  return ALL_STEPS.filter(({ number, optional }) => {
+    const previous = REQUIRED_STEPS.findLast((step) => step.number < number);
+    return optional === true && files[number - 1]?.file === 'starter' && tested[previous?.number ?? 0]?.passed === true;
+  });
+}
+
+export function describeOffer({ number, title }: Step): string {
+  return `Optional: step ${number}, ${title}. To try it, run node rumor start ${number}`;
+}
+
+/** The standings of `steps`, in the same order. */
+export function standingsOf(files: readonly Written[], tested: Readonly<Record<number, Tested>>, steps: readonly Step[] = REQUIRED_STEPS): Standing[] {
+  return steps.map(({ number }) => {
+    const written = files[number - 1];
+    return written === undefined ? 'unknown' : standingOf(written, tested[number]);
+  });
 }
 
 /** Reads the files of all steps in the folder `code`. */

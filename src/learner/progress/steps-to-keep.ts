@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { copyFolder } from '../../platform/fs/copy-folder.ts';
 import { hasSolutions } from '../../course/content/material.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, dependenciesOf, fileOf, type Step } from '../../course/content/steps.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { DONE, lookThrough, passingIn, scoreOf } from './test-steps.ts';
 import { lookAt } from './standing.ts';
@@ -54,13 +54,14 @@ async function scoresIn(root: string, code: string): Promise<(number | undefined
   const files = lookAt(root, code);
   const scores: (number | undefined)[] = [];
   for await (const { step, outcome } of lookThrough(root, code, files, graderOf(resolve(root, code)))) {
-    if (files[step.number - 1]!.file === 'reference') scores.push(CAUGHT_UP);
-    else scores.push(outcome && Math.max(0, scoreOf(outcome)));
+    if (files[step.number - 1]!.file === 'reference') scores[step.number - 1] = CAUGHT_UP;
+    else scores[step.number - 1] = outcome && Math.max(0, scoreOf(outcome));
   }
   // An earlier step that is open keeps a finished one from passing.
   for (const step of ALL_STEPS.slice(1)) {
     const i = step.number - 1;
-    const isHeldBack = files[i]!.file === 'own' && scores.slice(0, i).some((score = 0) => score < CAUGHT_UP);
+    const isUnfinished = dependenciesOf(step).some(({ number }) => (scores[number - 1] ?? 0) < CAUGHT_UP);
+    const isHeldBack = files[i]!.file === 'own' && isUnfinished;
     if (!isHeldBack || !hasSolutions(root, i)) continue;
     scores[i] = Math.max(scores[i] ?? 0, await scoreOnReference(root, code, step));
   }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { decode } from '../../platform/fs/decode.ts';
 import { FileTrouble, nameOf } from '../../platform/fs/file-errors.ts';
 import { moveFile, replaceFile } from '../../platform/fs/replace-file.ts';
-import { ALL_STEPS, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, REQUIRED_STEPS } from '../../course/content/steps.ts';
 import type { Tested } from './standing.ts';
 
 /** Where the workshop keeps what it remembers. Relative to the root; git ignores the folder. */
@@ -80,7 +80,7 @@ export function loadProgress(file: string): Loaded {
 export function saveProgress(file: string, progress: Progress): string | undefined {
   try {
     // For people who read the file, and for older versions of the workshop.
-    const done = STEPS.map(({ number }) => number).filter((step) => progress.tested[step]?.passed === true);
+    const done = REQUIRED_STEPS.map(({ number }) => number).filter((step) => progress.tested[step]?.passed === true);
     replaceFile(file, `${JSON.stringify({ version: VERSION, ...progress, done }, null, 2)}\n`);
     return undefined;
   } catch (error) {

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { type Step } from '../../course/content/steps.ts';
+import { labelOf, type Step } from '../../course/content/steps.ts';
 import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner, type SecondOpinion } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
@@ -45,14 +45,15 @@ export interface Far {
 
 /** Looks at all steps. Those that nobody has begun are not tested: all that it would say is that they are not begun. */
 export async function* lookThrough(root: string, code: string, files: readonly Written[], secondOpinion?: SecondOpinion): AsyncGenerator<Far> {
-  const isBegun = (_: Step, i: number): boolean => files[i]!.file !== 'starter' && files[i]!.file !== 'missing';
+  const isBegun = ({ number }: Step): boolean => !['starter', 'missing'].includes(files[number - 1]!.file);
   const tested = testSteps(root, code, activeSteps(files).filter(isBegun), secondOpinion);
   try {
-    for (const [i, step] of activeSteps(files).entries()) {
-      if (isBegun(step, i)) {
+    for (const step of activeSteps(files)) {
+      const written = files[step.number - 1]!;
+      if (isBegun(step)) {
         const [, outcome] = (await tested.next()).value as readonly [Step, StepOutcome];
-        yield { step, ...howFar(step, files[i]!, outcome), outcome };
-      } else yield { step, far: tellUntested(resolve(root, code), step, files[i]!) };
+        yield { step, ...howFar(step, written, outcome), outcome };
+      } else yield { step, far: tellUntested(resolve(root, code), step, written) };
     }
   } finally {
     await tested.return(undefined);
@@ -69,7 +70,7 @@ function tellUntested(folder: string, step: Step, { file }: Written): string {
 /** What was seen is true, whatever was remembered of those files. */
 function howFar(step: Step, written: Written, outcome: StepOutcome): Pick<Far, 'far' | 'status'> {
   const { gaps, trouble } = outcome;
-  if (trouble?.inStep !== undefined && trouble.inStep < step.number) return { far: `waits for step 0${trouble.inStep}`, status: 'blocked' };
+  if (trouble?.inStep !== undefined && trouble.inStep < step.number) return { far: `waits for step ${labelOf(trouble.inStep)}`, status: 'blocked' };
   const cause = trouble?.diagnosis && rootCause(trouble.diagnosis);
   if (cause?.kind === 'merge-conflict') return { far: 'git conflict' };
   if (cause?.kind === 'utf-16' && cause.role !== 'test') return { far: 'saved in UTF-16' };
@@ -84,7 +85,7 @@ function howFar(step: Step, written: Written, outcome: StepOutcome): Pick<Far, '
     return { far: standing, status: standing === 'done' ? 'done' : undefined };
   }
   const failure = needed.find((test) => !test.passed)?.failure;
-  if (failure?.kind === 'todo' && failure.step < step.number) return { far: `waits for step 0${failure.step}`, status: 'blocked' };
+  if (failure?.kind === 'todo' && failure.step < step.number) return { far: `waits for step ${labelOf(failure.step)}`, status: 'blocked' };
   if (trouble !== undefined) return { far: 'does not run', status: 'broken' };
   return { far: `${passed} of ${needed.length} tests pass` };
 }

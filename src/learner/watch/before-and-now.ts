@@ -1,4 +1,4 @@
-import { standardScenario, STEPS, type Step } from '../../course/content/steps.ts';
+import { dependenciesOf, standardScenario, type Step } from '../../course/content/steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import type { Film, Frame } from '../../view/film/film.ts';
 
@@ -15,23 +15,27 @@ interface Shown {
 }
 
 /** What each step changes in its own run. */
-const SHOWN: Readonly<Record<number, Shown>> = {
-  3: { what: 'distinct values at the end', of: ({ holders }) => holders.filter((count) => count > 0).length },
-  4: { what: 'messages in 100 rounds', of: ({ total }) => total.sent },
-  5: { what: 'nodes aware of the failure', of: ({ opinions }) => Math.max(0, ...opinions.map(({ dead }) => dead)) },
-  6: { what: 'live nodes declared dead', of: ({ wronged }) => wronged },
-  7: { what: 'false positives at the end', of: ({ wrongPairs }) => wrongPairs },
+const SHOWN: Readonly<Record<NonNullable<Step['improves']>, Shown>> = {
+  values: { what: 'distinct values at the end', of: ({ holders }) => holders.filter((count) => count > 0).length },
+  messages: { what: 'messages in 100 rounds', of: ({ total }) => total.sent },
+  awareness: {
+    what: 'nodes aware of the failure',
+    of: ({ opinions }) => Math.max(0, ...opinions.map(({ dead }) => dead)),
+  },
+  accused: { what: 'live nodes declared dead', of: ({ wronged }) => wronged },
+  falsePositives: { what: 'false positives at the end', of: ({ wrongPairs }) => wrongPairs },
 };
 
 /** The run of `step` through the code of the step before, where the two are worth comparing. */
 export function runBefore(step: Step, code: string): RunRequest | undefined {
-  if (SHOWN[step.number] === undefined) return undefined;
-  return { step: STEPS[step.number - 2]!.number, code, scenario: standardScenario(step), trace: false, whole: true };
+  const previous = dependenciesOf(step).at(-1);
+  if (step.improves === undefined || previous === undefined) return undefined;
+  return { step: previous.number, code, scenario: standardScenario(step), trace: false, whole: true };
 }
 
 /** Undefined where the step before did as well. */
 export function compareFilms(step: Step, before: Film, now: Film): BeforeAndNow | undefined {
-  const { what, of } = SHOWN[step.number]!;
+  const { what, of } = SHOWN[step.improves!];
   const [was, is] = [before, now].map((film) => of(film.frames.at(-1)!, film));
   return was === is ? undefined : { what, before: was!, now: is! };
 }

@@ -1,10 +1,10 @@
 import { join, line, type Line } from '../../terminal/line.ts';
-import { CHALLENGE, fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { isHuntable } from '../../explore/hunt/worlds.ts';
 import { openFurther } from '../../runner/tests/outcome.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { questionAsked } from './guess.ts';
-import { REWARDS } from './reward.ts';
+import { rewardOf } from './reward.ts';
 import { gapAtHand, isGreen, isLast, stepOf, type LoopState } from './state.ts';
 
 /** A question, or what was just done and the keys. */
@@ -26,7 +26,7 @@ const QUESTIONS = {
   reset: (state: LoopState) => `Reset ${fileOf(stepOf(state))} to the starter? Your file will be backed up. [y/N]`,
   compare: (state: LoopState) =>
     `${isGreen(state) ? furtherShown(state) : 'The tests do not pass yet.'} Show the solution${gapAtHand(state) === undefined ? '' : ` for ${gapAtHand(state)}`} anyway? [y/N]`,
-  'catch up': () => `Catch up to which step (2 to ${STEPS.length})? Earlier steps will be backed up and replaced with the solutions. Any other key cancels.`,
+  'catch up': () => `Catch up to which step (2 to ${ALL_STEPS.length})? Earlier steps will be backed up and replaced with the solutions. Any other key cancels.`,
   update: () =>
     'This step needs newer starter code in the earlier steps. Update them now? Your code in the gaps is kept, and your files will be backed up. [y/N]',
 } as const;
@@ -40,7 +40,7 @@ function furtherShown({ outcome }: LoopState): string {
 /** The keys, the most needed first: every save runs the tests again, so r is the least. What does not fit is behind `?`. */
 function menu(state: LoopState, columns: number): Line {
   const green = isGreen(state);
-  const reward = green || stepOf(state) === CHALLENGE ? (REWARDS[state.progress.current] ?? []) : [];
+  const reward = rewardOf(state) ?? [];
   const goOn = !green ? [] : isLast(state) ? ['n finish'] : ['n next step'];
   const hint = green && state.why !== undefined ? 'h why' : 'h hint';
   // Before the first line is written there is nothing to put back, and a guess is still a guess.

@@ -1,6 +1,6 @@
 import { join, line, widthOf, type Line, type Size } from '../../terminal/line.ts';
 import { standingsOf, type Standing } from '../progress/standing.ts';
-import { fileOf } from '../../course/content/steps.ts';
+import { fileOf, REQUIRED_STEPS } from '../../course/content/steps.ts';
 import { isDone, required } from '../../runner/tests/outcome.ts';
 import { BUSY } from '../../terminal/progress.ts';
 import { positionOf, shownFailure, stepOf, type LoopState } from './state.ts';
@@ -31,7 +31,7 @@ const SIGNS: Readonly<Record<Standing, string>> = { done: '#', 'caught up': '=',
 /** `[#=>..] 1 done, 1 caught up`, and what is left of it where there is less room. */
 function progressOf({ progress, files }: LoopState): string[] {
   const standings = standingsOf(files, progress.tested);
-  const bar = standings.map((standing, i) => (i + 1 === progress.current && SIGNS[standing] !== '#' && standing !== 'caught up' ? '>' : SIGNS[standing]));
+  const bar = standings.map((standing, i) => (REQUIRED_STEPS[i]!.number === progress.current && SIGNS[standing] !== '#' && standing !== 'caught up' ? '>' : SIGNS[standing]));
   const count = (wanted: Standing): number => standings.filter((standing) => standing === wanted).length;
   const caughtUp = count('caught up') === 0 ? '' : `, ${count('caught up')} caught up`;
   return [`  [${bar.join('')}] ${count('done')} done${caughtUp} `, `  [${bar.join('')}] `, ' ', ''];

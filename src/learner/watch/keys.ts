@@ -1,9 +1,9 @@
-import { CHALLENGE, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, nextStep, type Step } from '../../course/content/steps.ts';
 import { answering } from './guess.ts';
 import { hintsNow } from './hints-now.ts';
 import { openFurther } from '../../runner/tests/outcome.ts';
-import { REWARDS } from './reward.ts';
-import { isGreen, isLast, type LoopState, type Next, type Panel, type Question, type Reach } from './state.ts';
+import { rewardOf } from './reward.ts';
+import { isGreen, stepOf, type LoopState, type Next, type Panel, type Question, type Reach } from './state.ts';
 
 /** Gone when the step is done. */
 export const NOT_YET = 'This step is not passing yet. Press c to catch up or l to jump to a step.';
@@ -13,9 +13,12 @@ export const WAIT = 'The tests are still running. Press d again when they finish
 
 /** A key, while nothing is asked. It takes the notice away: whoever presses a key has read it. */
 export function pressed(before: LoopState, key: string, reach?: Reach): Next {
-  const state = { ...before, notice: undefined };
-  if (state.panel === 'steps' && /^[1-9]$/.test(key)) return jump(state, Number(key));
-  if (state.panel === 'end' && key === String(CHALLENGE.number)) return jump(state, CHALLENGE.number);
+  const state = { ...before, notice: undefined, digit: undefined };
+  if (state.panel === 'steps' || state.panel === 'end') {
+    const typed = typedStep(before, key);
+    if (typed === 'incomplete') return awaitDigit(state, key);
+    if (typed !== undefined) return jump(state, typed.number);
+  }
   const answer = answering(state, key);
   if (answer !== undefined) return answer;
   switch (key) {
@@ -42,8 +45,7 @@ export function pressed(before: LoopState, key: string, reach?: Reach): Next {
       return next(state);
     case 'g':
       if (state.panel === 'scorecard') return open(state, 'verdict');
-      if (state.progress.current === CHALLENGE.number) return { state, todo: [{ do: 'reward' }] };
-      return REWARDS[state.progress.current] === undefined || !isGreen(state) ? stay(state) : { state, todo: [{ do: 'reward' }] };
+      return rewardOf(state) === undefined ? stay(state) : { state, todo: [{ do: 'reward' }] };
     case 'w':
       // While tests run, the drawing is of the code before.
       if (state.panel === 'worlds' || (state.smallWorld !== undefined && !state.testing)) return open(state, 'worlds');
@@ -70,16 +72,29 @@ export function waited(state: LoopState, key: string): Next {
 
 /** The answer to a question. */
 export function answered(before: LoopState, question: Question, key: string): Next {
-  const state = { ...before, question: undefined, notice: undefined };
+  const state = { ...before, question: undefined, notice: undefined, digit: undefined };
   if (key === 'ctrl-c') return { state, todo: [{ do: 'quit' }] };
   if (question.ask === 'catch up') {
-    const step = Number(key);
-    if (Number.isInteger(step) && step >= 2 && step <= STEPS.length) return { state, todo: [{ do: 'catch up', step }] };
+    const typed = typedStep(before, key);
+    if (typed === 'incomplete') return awaitDigit({ ...state, question }, key);
+    if (typed !== undefined && typed !== ALL_STEPS[0]) return { state, todo: [{ do: 'catch up', step: typed.number }] };
     return stay({ ...state, notice: 'Nothing was changed.' });
   }
   if (question.ask === 'compare') return key === 'y' ? compare(state) : stay({ ...state, notice: 'The solution stays hidden.' });
   if (key !== 'y') return stay({ ...state, notice: question.ask === 'reset' ? 'Nothing was changed.' : 'Nothing was changed. You can run node rumor update later.' });
   return { state, todo: [{ do: question.ask }] };
+}
+
+/** The step whose number the learner has typed. With ten or more steps, a digit may need a second one, or Enter. */
+function typedStep({ digit = '' }: LoopState, key: string): Step | 'incomplete' | undefined {
+  const text = key === 'return' ? digit : digit + key;
+  const matches = ALL_STEPS.filter(({ number }) => String(number).startsWith(text));
+  if (key !== 'return' && matches.length > 1) return 'incomplete';
+  return matches.find(({ number }) => String(number) === text);
+}
+
+function awaitDigit(state: LoopState, digit: string): Next {
+  return stay({ ...state, digit, notice: `Type a second digit, or press enter for step ${digit}.` });
 }
 
 function stay(state: LoopState): Next {
@@ -113,8 +128,9 @@ function hint(state: LoopState): Next {
 
 function next(state: LoopState): Next {
   if (!isGreen(state)) return stay({ ...state, notice: NOT_YET });
-  if (isLast(state)) return state.panel === 'end' ? open(state, 'end') : { state, todo: [{ do: 'end' }] };
-  return jump(state, state.progress.current + 1);
+  const following = nextStep(stepOf(state));
+  if (following !== undefined) return jump(state, following.number);
+  return state.panel === 'end' ? open(state, 'end') : { state, todo: [{ do: 'end' }] };
 }
 
 function jump(state: LoopState, step: number): Next {

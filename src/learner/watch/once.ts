@@ -1,16 +1,16 @@
 import { join as joinPath } from 'node:path';
 import { codeFolder } from '../../course/source/code-folder.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS, CHALLENGE, STEPS, standardScenario, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, nextStep, REQUIRED_STEPS, standardScenario, type Step } from '../../course/content/steps.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { record } from '../../runner/playback/record.ts';
-import { showRun } from '../../runner/playback/show-run.ts';
+import { filmWorthShowing, showRun } from '../../runner/playback/show-run.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { join, line, type Line } from '../../terminal/line.ts';
 import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
 import { renderVerdict } from '../../runner/tests/render-outcome.ts';
-import { lookAt, standingsOf, type Standing, type Tested } from '../progress/standing.ts';
+import { describeOffer, lookAt, standingsOf, type Standing, type Tested } from '../progress/standing.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { loadProgress, moveTo, STATE_FILE, type Progress } from '../progress/store.ts';
 
@@ -23,7 +23,10 @@ export async function showOnce(code: string, plain: boolean, step?: Step): Promi
   if (notice !== undefined) display.print([line(notice), []]);
   display.print([...progressLines(current, standings), ...renderVerdict(current, outcome, code)]);
   const request = { step: current.number, code: codeFolder(code, current), scenario: standardScenario(current), trace: false };
-  await showRun(await record(request, tellBusy), request, { plain });
+  const recording = await record(request, tellBusy);
+  // The test result has already said which gap to write.
+  const isUnwritten = recording.fault?.failure?.kind === 'todo' && filmWorthShowing(recording) === undefined;
+  if (!isUnwritten) await showRun(recording, request, { plain });
   display.print(nextMove(current, isDone(outcome), standings));
 }
 
@@ -40,11 +43,11 @@ async function findCurrent(code: string, progress: Progress, chosen?: Step): Pro
   try {
     let current = chosen ?? ALL_STEPS[progress.current - 1]!;
     let outcome = await run(current);
-    while (chosen === undefined && isDone(outcome) && current.number < STEPS.length) {
-      current = ALL_STEPS[current.number]!;
+    while (chosen === undefined && isDone(outcome) && nextStep(current) !== undefined) {
+      current = nextStep(current)!;
       outcome = await run(current);
     }
-    for (const step of STEPS) if (standingsOf(files, tested)[step.number - 1] === 'unknown') await run(step);
+    for (const step of REQUIRED_STEPS) if (standingsOf(files, tested, [step])[0] === 'unknown') await run(step);
     return { current, outcome, standings: standingsOf(files, tested) };
   } finally {
     await runner.close();
@@ -54,7 +57,7 @@ async function findCurrent(code: string, progress: Progress, chosen?: Step): Pro
 const MARKS: Readonly<Record<Standing, string>> = { done: 'done', 'caught up': 'caught up', open: '', unknown: '' };
 
 function progressLines(current: Step, standings: readonly Standing[]): Line[] {
-  const rows = STEPS.map((step, i) => {
+  const rows = REQUIRED_STEPS.map((step, i) => {
     const mark = MARKS[standings[i]!];
     const here = step === current && mark === '';
     return line(`  ${(here ? 'here' : mark).padEnd(9)}  ${String(step.number).padStart(2, '0')}  ${step.title}`, here ? 'bold' : 'plain');
@@ -75,12 +78,13 @@ function nextMove(step: Step, done: boolean, standings: readonly Standing[]): Li
       line(`After saving a change, run: node rumor step ${step.number}`),
     ];
   }
-  if (step === CHALLENGE) return [[], line('All five levels pass. To compare designs, run node rumor scorecard')];
-  if (step !== STEPS.at(-1)) return [[], line(`This step is done. Next: node rumor start ${step.number + 1}`)];
-  const open = STEPS.filter((_, i) => standings[i] === 'open').map(({ number }) => number);
+  if (step.reward === 'scorecard') return [[], line('Every level passes. To compare designs, run node rumor scorecard')];
+  const next = nextStep(step);
+  if (next !== undefined) return [[], line(`This step is done. Next: node rumor start ${next.number}`)];
+  const open = REQUIRED_STEPS.filter((_, i) => standings[i] === 'open').map(({ number }) => number);
   return [
     [],
-    line('Optional: design your own protocol with node rumor start 9'),
+    ...ALL_STEPS.filter((each) => each.optional === true && each !== step).map((each) => line(describeOffer(each))),
     line(
       open.length === 0
         ? 'You have finished all the steps.'

@@ -1,4 +1,4 @@
-import { ALL_STEPS, CHALLENGE, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, dependenciesOf, REQUIRED_STEPS } from '../../course/content/steps.ts';
 import { isDone, isWaiting, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import { explanation, firstFailure, troubleLines } from '../../runner/tests/render-outcome.ts';
 import { join, line, type Line } from '../../terminal/line.ts';
@@ -7,24 +7,26 @@ import { standingsOf, type Standing, type Written } from '../progress/standing.t
 import { compareLines } from './compare.ts';
 import { hintsNow } from './hints-now.ts';
 import { figureLines } from './reward.ts';
-import type { LoopState } from './state.ts';
+import { stepOf, type LoopState } from './state.ts';
 import { scorecardLines } from '../../explore/scorecard/scorecard.ts';
 
 /** After the last step: what was built, what it took, and where to go. The picture of the last step stands below. */
 export function endLines(state: LoopState, columns = Infinity): Line[] {
   const { progress, files, written = 0 } = state;
   const standings = standingsOf(files, progress.tested);
-  const titlesOf = (wanted: string): string[] => STEPS.filter((_, i) => standings[i] === wanted).map(({ title }) => title.toLowerCase());
+  const titlesOf = (wanted: string): string[] => REQUIRED_STEPS.filter((_, i) => standings[i] === wanted).map(({ title }) => title.toLowerCase());
   const [own, caughtUp] = [titlesOf('done'), titlesOf('caught up')];
   const tests = Object.values(progress.tested).reduce((sum, { tests: passed = 0 }) => sum + passed, 0);
+  const { reward } = stepOf(state);
+  const others = ALL_STEPS.filter(({ number, optional }) => optional === true && number !== progress.current);
   const sentences = [
     ...(own.length === 0 ? [] : [`You built: ${own.join(', ')}.`]),
     ...(caughtUp.length === 0 ? [] : [`From the reference solutions: ${caughtUp.join(', ')}.`]),
     `${written} lines written, ${tests} tests passed, ${progress.rounds} rounds simulated.`,
     'Consul and Cassandra use gossip like this to keep track of their servers.',
-    ...(progress.current === CHALLENGE.number
-      ? ['Your own protocol passes all five levels. Press g for its scorecard.']
-      : ['Press g to restart your cluster of real processes (node rumor cluster).', 'Press 9 for an optional challenge: design your own protocol.']),
+    ...(reward === 'scorecard' ? ['Your own protocol passes every level. Press g for its scorecard.'] : []),
+    ...(reward === 'cluster' ? ['Press g to restart your cluster of real processes (node rumor cluster).'] : []),
+    ...others.map(({ number, title }) => `Press ${number} for an optional challenge: ${title.toLowerCase()}.`),
     'Export your code as a library: node rumor take-home ../my-gossip',
     'See docs/next-steps.md for what to try next, or press l to revisit a step.',
   ];
@@ -135,18 +137,19 @@ function markOf(standing: Standing, file: Written['file'] | undefined): string {
 }
 
 function stepLines({ progress, files }: LoopState, columns: number): Line[] {
-  const steps = (files[CHALLENGE.number - 1]?.file ?? 'missing') === 'missing' ? STEPS : ALL_STEPS;
+  const steps = ALL_STEPS.filter(({ number, optional }) => optional !== true || (files[number - 1]?.file ?? 'missing') !== 'missing');
   const standings = standingsOf(files, progress.tested, steps);
-  const marks = standings.map((standing, i) => markOf(standing, files[i]?.file));
-  const rows = steps.map(({ number, title }, i) => {
+  const marks = standings.map((standing, i) => markOf(standing, files[steps[i]!.number - 1]?.file));
+  const rows = steps.map(({ number, title, optional }, i) => {
     const here = number === progress.current;
-    return line(`  ${number}  ${marks[i]!.padEnd(11)}  ${title}${number === CHALLENGE.number ? ' (optional)' : ''}${here ? '   <- you are here' : ''}`, here ? 'bold' : 'plain');
+    return line(`  ${number}  ${marks[i]!.padEnd(11)}  ${title}${optional === true ? ' (optional)' : ''}${here ? '   <- you are here' : ''}`, here ? 'bold' : 'plain');
   });
-  const open = standings.indexOf('open');
+  const open = steps[standings.indexOf('open')];
+  const isHeldUp = steps.some((step, i) => marks[i] === 'not done' && open !== undefined && dependenciesOf(step).includes(open));
   const notes = [
     ...(marks.includes('caught up') ? ['caught up: uses the reference solution'] : []),
     ...(marks.includes('not tested') ? ['not tested: this step or an earlier one has changed. Its tests will rerun automatically.'] : []),
-    ...(open >= 0 && marks.slice(0, STEPS.length).includes('not done', open + 1) ? [`not done: its tests fail. Each step builds on the earlier ones, and step ${open + 1} is unfinished.`] : []),
+    ...(isHeldUp ? [`not done: its tests fail. Each step builds on the earlier ones, and step ${open!.number} is unfinished.`] : []),
   ];
   return [
     line('  Press a step number to jump to it. Your files will not change.'),

@@ -2,8 +2,7 @@ import { focusHints, type Progress } from '../progress/store.ts';
 import { holds, isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { firstAsked } from './guess.ts';
 import { answered, NOT_YET, pressed, WAIT, waited } from './keys.ts';
-import { gapAtHand, hintGap, type LoopEvent, type LoopState, type Look, type Next } from './state.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { gapAtHand, hintGap, stepOf, type LoopEvent, type LoopState, type Look, type Next } from './state.ts';
 
 /** Before anything has happened. The learner enters a step next. */
 export function firstState(progress: Progress, code: string, notice?: string): LoopState {
@@ -104,7 +103,7 @@ function tested(state: LoopState, outcome: StepOutcome, more: true | undefined):
   const told = remembering(next, current, state.files[current - 1]?.fingerprint, isDone(outcome), passed);
   // Each gap has hints of its own.
   const { progress } = withFocusedHints(told);
-  const finished = state.finished === true || (current === STEPS.length && isDone(outcome));
+  const finished = state.finished === true || (stepOf(state).reward === 'cluster' && isDone(outcome));
   const isFinale = finished && state.finished !== true && state.outcome !== undefined;
   return { state: { ...told, finished, progress }, todo: isFinale ? [{ do: 'remember' }, { do: 'finale' }] : [{ do: 'remember' }] };
 }

@@ -1,6 +1,6 @@
 import { drawFrame } from '../../view/frame.ts';
 import { join, line, type Line, type Size } from '../../terminal/line.ts';
-import { CHALLENGE, STEPS } from '../../course/content/steps.ts';
+import { CLUSTER_STEP, dependenciesOf } from '../../course/content/steps.ts';
 import { standingsOf } from '../progress/standing.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { tellPrinted } from '../../terminal/printable.ts';
@@ -70,7 +70,7 @@ function withoutPicture({ explained, advice, rest }: Words, room: number, state:
 function pictureOf({ film, position, early, busy, failingWorld, outcome }: LoopState, size: Size, unicode: boolean): Line[] {
   const small = failingWorld !== undefined && outcome !== undefined && !isDone(outcome) ? smallWorldLines(failingWorld, size.rows - 1) : [];
   if (small.length > 1 || (small.length === 1 && film === undefined)) return small;
-  const options = { unicode, brief: true, overview: true, status: outcome?.step === STEPS.length ? 'SIMULATED' : '' };
+  const options = { unicode, brief: true, overview: true, status: outcome?.step === CLUSTER_STEP.number ? 'SIMULATED' : '' };
   if (film !== undefined) return [...small, ...drawFrame(film, position, { ...size, rows: size.rows - small.length }, options)];
   return [
     line(
@@ -134,11 +134,12 @@ function dimmed(spans: Line): Line {
 /** A step that does not pass although an earlier one is broken: what fails here may be that one's fault. */
 export function earlierLines(state: LoopState, columns = Infinity): Line[] {
   const { progress, files, outcome } = state;
-  if (outcome === undefined || isDone(outcome) || stepOf(state) === CHALLENGE) return [];
+  if (outcome === undefined || isDone(outcome)) return [];
   const failure = shownFailure(state)?.failure ?? outcome.trouble?.failure;
-  const broken = standingsOf(files, progress.tested).indexOf('open') + 1;
-  if (broken === 0 || broken >= progress.current || failure?.kind === 'todo') return [];
-  return wrap(`  ${tellBrokenEarlier(broken)}`, columns).map((text) => line(text));
+  const earlier = dependenciesOf(stepOf(state));
+  const broken = earlier[standingsOf(files, progress.tested, earlier).indexOf('open')];
+  if (broken === undefined || failure?.kind === 'todo') return [];
+  return wrap(`  ${tellBrokenEarlier(broken.number)}`, columns).map((text) => line(text));
 }
 
 /** The first lines: what the code did, and what was expected. Why it matters comes last, and can wait. */

@@ -3,13 +3,22 @@ import { wrap } from '../../terminal/wrap.ts';
 import { short } from '../../explore/lab/render.ts';
 import type { LabTable } from '../../explore/lab/measure.ts';
 import { POPULATION } from '../../explore/lab/tables.ts';
+import type { Step } from '../../course/content/steps.ts';
+import { isGreen, stepOf, type LoopState } from './state.ts';
 
 /** What g does when a step is done, as the menu says it. */
-export const REWARDS: Readonly<Record<number, string>> = {
-  4: 'g compare with the paper',
-  8: 'g run your cluster',
-  9: 'g scorecard',
+const REWARDS: Readonly<Record<NonNullable<Step['reward']>, string>> = {
+  paper: 'g compare with the paper',
+  cluster: 'g run your cluster',
+  scorecard: 'g scorecard',
 };
+
+/** The menu entry for g, if it does anything now. A scorecard is useful before the tests pass. */
+export function rewardOf(state: LoopState): string | undefined {
+  const { reward } = stepOf(state);
+  if (reward === undefined) return undefined;
+  return reward === 'scorecard' || isGreen(state) ? REWARDS[reward] : undefined;
+}
 
 const WIDTHS = [3, 12, 10, 14, 10];
 

@@ -8,7 +8,7 @@ import type { LabTable } from '../../explore/lab/measure.ts';
 import type { Line } from '../../terminal/line.ts';
 import type { Written } from '../progress/standing.ts';
 import type { Progress } from '../progress/store.ts';
-import { ALL_STEPS, CHALLENGE, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, nextStep, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
 import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import { explanationIn } from '../../runner/tests/explanation.ts';
 import { firstFailure } from '../../runner/tests/render-outcome.ts';
@@ -59,6 +59,8 @@ export interface LoopState {
   readonly panel: Panel;
   readonly scroll: number;
   readonly question?: Question;
+  /** The first digit of a step number that may have a second one. */
+  readonly digit?: string;
   /** A sentence about what was just done. It is gone with the next key, and with the next save. */
   readonly notice?: string;
   readonly hints: readonly Hint[];
@@ -156,7 +158,7 @@ export interface Next {
 
 /** `3 of 8`, or `9 (optional)`. */
 export function positionOf(step: Step): string {
-  return step === CHALLENGE ? `${step.number} (optional)` : `${step.number} of ${STEPS.length}`;
+  return step.optional === true ? `${step.number} (optional)` : `${step.number} of ${REQUIRED_STEPS.at(-1)!.number}`;
 }
 
 export function stepOf(state: LoopState): Step {
@@ -170,7 +172,7 @@ export function isGreen({ outcome, early }: LoopState): boolean {
 
 /** Where there is no step after this one, nothing should offer to go on to it. */
 export function isLast(state: LoopState): boolean {
-  return state.progress.current >= STEPS.length;
+  return nextStep(stepOf(state)) === undefined;
 }
 
 /** The failing test that the screen explains. */

@@ -11,7 +11,7 @@ import { readIfThere } from '../../platform/fs/files.ts';
 import { solutionIfGiven } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { shuffledGaps } from '../../course/source/shuffled-hints.ts';
-import { ALL_STEPS, CHALLENGE, fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, nextStep, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
 import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { filmWorthShowing, showRun } from '../../runner/playback/show-run.ts';
 import { BUSY, neverTellBusy } from '../../terminal/progress.ts';
@@ -132,8 +132,8 @@ class Loop {
       case 'end':
         return this.#dispatch({ type: 'ended', written: this.#written() });
       case 'reward':
-        if (step === CHALLENGE) return void this.#score();
-        return void (step.number === 4 ? this.#measure() : this.#runCluster());
+        if (step.reward === 'scorecard') return void this.#score();
+        return void (step.reward === 'paper' ? this.#measure() : this.#runCluster());
       case 'finale':
         // Where text is only appended, a picture must not take the screen unasked.
         if (this.#options.plain) return this.#dispatch({ type: 'notice', text: 'Press g to run your nodes as real processes, then try killing one.' });
@@ -212,7 +212,7 @@ class Loop {
 
   /** The lines in the gaps of the files that are the learner's own. */
   #written(): number {
-    const own = STEPS.filter((_, i) => this.#state.files[i]?.file === 'own');
+    const own = REQUIRED_STEPS.filter(({ number }) => this.#state.files[number - 1]?.file === 'own');
     return own.flatMap((step) => gapsIn(readIfThere(this.#path(step)) ?? '')).flatMap(({ lines }) => lines.filter((text) => text.trim() !== '')).length;
   }
 
@@ -236,8 +236,9 @@ class Loop {
   }
 
   #walksOn(step: Step, outcome: StepOutcome): boolean {
-    const on = this.#searching && isDone(outcome) && step.number < STEPS.length;
-    if (on) this.#enter(ALL_STEPS[step.number]!);
+    const next = nextStep(step);
+    const on = this.#searching && isDone(outcome) && next !== undefined;
+    if (on) this.#enter(next);
     else this.#searching = false;
     return on;
   }
@@ -313,7 +314,7 @@ class Loop {
   async #measure(): Promise<void> {
     const trials = 50;
     const say = (time: string): void => {
-      if (stepOf(this.#state).number !== 4) return;
+      if (stepOf(this.#state).reward !== 'paper') return;
       this.#dispatch({ type: 'notice', text: `Running ${5 * trials} simulations of your code, which takes ${time} …` });
     };
     say('a few seconds');
@@ -321,7 +322,7 @@ class Loop {
     const request = { code: resolve(ROOT, this.#options.code), trials, seed: 1, decays: ['feedback-counter'] as const };
     const { tables, fault } = await runLab(request, undefined, () => say(`longer: ${BUSY}`), onSlow);
     // Somebody may have gone on meanwhile.
-    if (stepOf(this.#state).number !== 4) return;
+    if (stepOf(this.#state).reward !== 'paper') return;
     const table = tables[0];
     if (fault !== undefined || table === undefined) return this.#dispatch({ type: 'notice', text: fault?.sentence ?? 'There was nothing to measure.' });
     this.#dispatch({ type: 'measured', figures: { table, trials } });

@@ -10,7 +10,7 @@ import { countCall, theyRun } from '../../host/watchdog/watch.ts';
 import { loadCode } from '../../course/source/load-code.ts';
 import { placeIn } from '../../course/source/stack-location.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { FIRST_WITH_MEMBERS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { forbidWorld } from '../../host/node/forbid-globals.ts';
 import { FloodError } from './flood.ts';
 import type { RunFault } from './job.ts';
@@ -21,7 +21,7 @@ import { isWritten } from '../../course/scenario/variant.ts';
 /** How much of the processor a piece of a run may take, in milliseconds: two seconds, more for large groups. */
 function patienceFor(nodes: number, step = 1): number {
   // Where each node goes through a list of all others, the work of a round grows with the square of their number.
-  const pairs = step < FIRST_WITH_MEMBERS ? 0 : nodes ** 2;
+  const pairs = ALL_STEPS[step - 1]?.membership === true ? nodes ** 2 : 0;
   return 2000 + nodes / 20 + pairs / 2000;
 }
 

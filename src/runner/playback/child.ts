@@ -12,7 +12,7 @@ import type { TraceListener } from '../../host/node/trace.ts';
 import { FilmMaker } from '../../view/film/film-maker.ts';
 import type { Ending, Film } from '../../view/film/film.ts';
 import { topicFor } from '../../view/topics/topics.ts';
-import { ALL_STEPS, CHALLENGE, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { faultOf, faultOutside, guarded, hasDecay, loadGuarded } from '../jobs/guard.ts';
 import { Flood } from '../jobs/flood.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
@@ -61,7 +61,7 @@ interface Output {
 function filmMaker(scenario: Scenario, step: Step, key?: string): Output {
   const maker = new FilmMaker(scenario, topicFor(step.topic, scenario), step.title, key);
   return {
-    listen: step === CHALLENGE ? withShortValues(maker.listen) : maker.listen,
+    listen: step.entry === 'replica' ? withShortValues(maker.listen) : maker.listen,
     finish({ fault, note, ending }) {
       const title = runTitle(step, scenario.decay, note === undefined);
       return { film: { ...maker.finish(fault), title, ending } };
@@ -94,6 +94,7 @@ function tracePrinter(): Output {
 
 /** Plays the scenario to its end, unless the code fails, takes too long over something, or floods the network. */
 function playThrough({ step, scenario, code, key, whole = false }: RunRequest, createNode: CreateNode, listen: TraceListener): Run {
+  const { entry } = ALL_STEPS[step - 1]!;
   const end = new EndOfRun(scenario);
   const flood = new Flood(scenario);
   const watch: TraceListener = (event) => {
@@ -108,7 +109,7 @@ function playThrough({ step, scenario, code, key, whole = false }: RunRequest, c
     const written = !asksForVariant(ALL_STEPS[step - 1]!, decay) || hasDecay(createNode, decay);
     if (!written) note = { note: unwrittenNote(decay) };
     const size = { nodes: scenario.nodes, step, fanout: scenario.fanout, keys: scenario.writes.length };
-    const polledKey = step === CHALLENGE.number ? (key ?? scenario.writes[0]?.key) : undefined;
+    const polledKey = entry === 'replica' ? (key ?? scenario.writes[0]?.key) : undefined;
     const playing = guarded(size, () => new Simulation(scenario, createNode, watch, polledKey));
     simulation = playing;
     for (;;) {
@@ -119,7 +120,7 @@ function playThrough({ step, scenario, code, key, whole = false }: RunRequest, c
     }
   } catch (error) {
     // In step 01 the node is ours: the learner has written the function that it asks.
-    return { ...note, fault: faultOf(error, simulation, code, step === 1 ? 'selectPeers' : 'handle') };
+    return { ...note, fault: faultOf(error, simulation, code, entry === 'picker' ? 'selectPeers' : 'handle') };
   }
 }
 

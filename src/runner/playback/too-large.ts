@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
-import { ALL_STEPS, FIRST_WITH_MEMBERS, standardScenario } from '../../course/content/steps.ts';
+import { ALL_STEPS, standardScenario } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { Outcome } from '../jobs/job.ts';
 import { describeLimit } from '../../host/failure/describe.ts';
@@ -56,7 +56,7 @@ function limitIn({ fault }: Outcome): string | undefined {
 
 function isSmall({ step, scenario: { nodes, fanout, proxies, writes } }: RunRequest): boolean {
   // There may be a rumor about each member.
-  const keys = Math.max(1, writes.length) + (step < FIRST_WITH_MEMBERS ? 0 : nodes);
+  const keys = Math.max(1, writes.length) + (ALL_STEPS[step - 1]!.membership === true ? nodes : 0);
   if (writes.reduce((sum, { key, value }) => sum + key.length + value.length, 0) > FEW_LETTERS) return false;
   return nodes <= FEW_NODES && keys <= FEW_KEYS && nodes * Math.max(fanout, proxies) * keys <= FEW_UPDATES;
 }

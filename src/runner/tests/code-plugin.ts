@@ -3,10 +3,10 @@ import type { Plugin } from 'vitest/config';
 import { fileMeantBy } from '../../course/source/imported-files.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { LOADING_BEGINS, LOADING_ENDS } from './heartbeat.ts';
-import { CHALLENGE, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 
-/** What tests get when they import step 09: a `createNode` whose nodes share no module state. */
-const ISOLATED_CHALLENGE = '\0isolated-challenge';
+/** Prefixes the module that tests get when they import a replica step: its nodes share no module state. */
+const ISOLATED = '\0isolated-';
 
 /**
  * The one door through which code under test comes in.
@@ -19,7 +19,8 @@ const ISOLATED_CHALLENGE = '\0isolated-challenge';
 export function codeFrom(root: string, folder: string, standIns: ReadonlyMap<string, string> = new Map()): Plugin {
   const steps = join(root, 'steps');
   const code = resolve(root, folder);
-  const challenge = slashed(join(code, fileOf(CHALLENGE)));
+  const replicas = ALL_STEPS.filter(({ entry }) => entry === 'replica');
+  const pathOf = (step: Step): string => slashed(join(code, fileOf(step)));
 
   return {
     name: 'rumor-has-it:code',
@@ -31,18 +32,20 @@ export function codeFrom(root: string, folder: string, standIns: ReadonlyMap<str
       const from = isInside(code, importer) ? join(steps, relative(code, importer)) : importer;
       const target = resolve(dirname(from), source);
       if (!isInside(steps, target)) return from === importer ? null : slashed(target);
-      if (target === join(steps, fileOf(CHALLENGE)) && !isInside(code, importer)) return ISOLATED_CHALLENGE;
+      const replica = replicas.find((step) => target === join(steps, fileOf(step)));
+      if (replica !== undefined && !isInside(code, importer)) return ISOLATED + replica.folder;
       return slashed(fileMeantBy(join(code, relative(steps, target))));
     },
     load(id) {
-      if (id === ISOLATED_CHALLENGE) return isolatingModule(root, challenge);
+      const replica = replicas.find(({ folder: name }) => id === ISOLATED + name);
+      if (replica !== undefined) return isolatingModule(root, pathOf(replica));
       const file = slashed(relative(code, resolve(id)));
       return standIns.get(file);
     },
     // No line of it moves. Its imports come first all the same, and say this for themselves.
     transform(text, id) {
       if (!isInside(code, id) || id.endsWith('.json')) return null;
-      const source = id === challenge ? `export const __source = ${JSON.stringify(text)};` : '';
+      const source = replicas.some((step) => id === pathOf(step)) ? `export const __source = ${JSON.stringify(text)};` : '';
       return { code: `${LOADING_BEGINS}${text}\n${LOADING_ENDS}${source}`, map: null };
     },
   };

@@ -1,5 +1,5 @@
 import { join, line, type Line, textOf } from '../../terminal/line.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { lostImport } from '../../course/source/lost-import.ts';
 import type { Place } from '../../course/source/stack-location.ts';
 import { besideLabel, explanationIn, explanationText, partOf, type Explanation } from './explanation.ts';
@@ -126,7 +126,7 @@ export function tellBrokenEarlier(step: number): string {
 function fromEarlier(failure: Failure | undefined, place: Place | undefined, step: number): string[] {
   const open = failure?.kind === 'todo' ? failure.step : step;
   if (open < step) return [`This comes from step ${open}, which is unfinished. This step depends on it.`];
-  const earlier = STEPS.find((each) => each.number < step && place?.file.endsWith(`/${fileOf(each)}`));
+  const earlier = ALL_STEPS.find((each) => each.number < step && place?.file.endsWith(`/${fileOf(each)}`));
   return earlier === undefined ? [] : [`This line is in step ${earlier.number}, which step ${step} depends on.`];
 }
 

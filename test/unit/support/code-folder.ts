@@ -28,8 +28,8 @@ export function putStarters(root: string): void {
 /** Leaves a copy of the repository at `root` with its first steps: what a command does with eight, it does with two. */
 export function keepSteps(root: string, count: number): void {
   const file = join(root, 'src/course/content/steps.ts');
-  const all = readFileSync(join(ROOT, 'src/course/content/steps.ts'), 'utf8').replace('export const STEPS', 'const ALL');
-  writeFileSync(file, all.replace(/^export const ALL_STEPS.*/m, `export const STEPS = ALL.slice(0, ${count});\nexport const ALL_STEPS = STEPS;`));
+  const all = readFileSync(join(ROOT, 'src/course/content/steps.ts'), 'utf8');
+  writeFileSync(file, all.replace(/(export const ALL_STEPS[^]*?^\]);/m, `$1.slice(0, ${count});`));
 }
 
 /** The solutions in a folder of their own, with one file changed. */

@@ -15,7 +15,7 @@ import { standInFor } from './node-stand-ins.ts';
 import { copyOf, Printer } from './stand-ins.ts';
 import { TextDecoder, TextEncoder } from './text.ts';
 import { withPrivateModules } from '../../../course/challenge/private-modules.ts';
-import { CHALLENGE, fileOf } from '../../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../../course/content/steps.ts';
 
 /** A module as compiled. Only the tests get `Proxy`: with one, a value can be anything to whoever looks. */
 type Factory = (exports: object, require: (name: string) => unknown, module: { exports: object }, proxy: ProxyConstructor | undefined, globals: object) => void;
@@ -94,8 +94,8 @@ function importFrom(importer: string, path: unknown): object {
 }
 
 /** Step 09 needs no boundary checks: its tests copy or serialize every value that a node receives or returns. */
-function isolatedChallenge(): object {
-  const createNode = withPrivateModules(fileOf(CHALLENGE), {
+function isolatedReplica(step: Step): object {
+  const createNode = withPrivateModules(fileOf(step), {
     resolve: (importer, path) => findFile(pathOfImport(importer, path)),
     evaluate: (name, module, require, globals) => factories.get(name)!(module.exports, require, module, undefined, globals),
   });
@@ -105,7 +105,8 @@ function isolatedChallenge(): object {
 function requireForTests(name: string): unknown {
   if (name === 'vitest') return vitest;
   if (!name.startsWith('steps/')) throw new Error(`the tests cannot import ${name}`);
-  if (name === `steps/${fileOf(CHALLENGE)}`) return isolatedChallenge();
+  const step = ALL_STEPS.find((each) => name === `steps/${fileOf(each)}`);
+  if (step?.entry === 'replica') return isolatedReplica(step);
   return doors.wrapExports(strangersModule(name.slice('steps/'.length)));
 }
 

@@ -192,7 +192,7 @@ describe('what cannot be taken back is asked first', () => {
     expect(after(asked, 'n')).toMatchObject({ todo: [], state: { notice: 'Nothing was changed. You can run node rumor update later.' } });
   });
 
-  test.each([['3', [{ do: 'catch up', step: 3 }]], ['1', []], [String(STEPS.length + 1), []], ['y', []]])('catch up: %s', (key, todo) => {
+  test.each([['3', [{ do: 'catch up', step: 3 }]], ['1', []], ['9', [{ do: 'catch up', step: 9 }]], ['0', []], ['y', []]])('catch up: %s', (key, todo) => {
     expect(after(START, 'c', key).todo).toEqual(todo);
   });
 
