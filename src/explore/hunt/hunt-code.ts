@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { STEPS } from '../../course/content/steps.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
 import { startJob, runJob } from '../../runner/jobs/run-job.ts';
-import type { HuntRequest, HuntReport, HuntJob } from './child.ts';
+import type { HuntJob } from './child.ts';
+import type { HuntReport, HuntRequest } from './report.ts';
 
 /** What came of a search. */
 export type HuntResult = (HuntReport | { readonly fault: RunFault }) & {

@@ -6,17 +6,23 @@ import { explanationText } from '../../runner/tests/explanation.ts';
 import { drawColumns } from '../../view/sequence/columns.ts';
 import { SMALL_WORLDS } from './worlds.ts';
 import type { SmallFailure } from './story.ts';
-import type { HuntReport } from './child.ts';
+import type { HuntReport } from './report.ts';
 
 const KEY = 'Only relevant events are shown. "..." is a message in flight, "X" a lost one.';
 
 /** The columns, and below them what broke, in the form in which a failing test is told. */
-export function failureLines({ story, node, did, right, promise, failure }: SmallFailure, width = 80): Line[] {
+export function failureLines(found: SmallFailure, width = 80): Line[] {
+  if (found.failure?.kind === 'todo') return violationLines(found, width);
+  const key = wrap(KEY, width).map((text) => line(text, 'dim'));
+  return [...drawColumns(found.story, width), [], ...violationLines(found, width), ...key];
+}
+
+/** The explanation without the diagram. */
+export function violationLines({ node, did, right, promise, failure }: SmallFailure, width = 80): Line[] {
   if (failure?.kind === 'todo') return [line(`A gap is still unfinished: ${failure.text}`)];
   const what = `node ${node} ${did}`;
   const message = right === undefined ? what : explanationText({ did: what, expected: right, because: promise! });
-  const key = wrap(KEY, width).map((text) => line(text, 'dim'));
-  return [...drawColumns(story, width), [], ...explanation(message, undefined, { width }), ...key];
+  return explanation(message, undefined, { width });
 }
 
 /** What was looked at where nothing broke. */

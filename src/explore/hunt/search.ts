@@ -63,7 +63,7 @@ export class Memory {
 type Judged = Played & { readonly breach?: Breach };
 
 /** After so many states, whoever searches may look whether there is still time. */
-const PAUSE = 50;
+export const PAUSE = 50;
 
 /**
  * Looks at all states of a small world in which so many surprises happen at most, breadth first: so the first

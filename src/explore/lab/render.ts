@@ -1,5 +1,5 @@
 import { exponentOf } from './estimate.ts';
-import type { Compared, LabRow, LabTable } from './measure.ts';
+import type { Compared, LabRow, LabTable } from './comparison.ts';
 import { FIGURES, figuresOf, type Figure } from './tables.ts';
 
 /** A table as sentences, one a row and figure, for who does not see columns. */

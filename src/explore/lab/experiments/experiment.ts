@@ -10,6 +10,8 @@ export interface Series {
   readonly step: number;
   /** A further task of step 04 that the code must do for this. */
   readonly decay?: Decay;
+  /** How long a run takes, relative to the other series (default 1). */
+  readonly cost?: number;
   run(createNode: CreateNode, seed: number): Run;
 }
 

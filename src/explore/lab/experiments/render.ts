@@ -1,6 +1,6 @@
 import type { Estimate } from '../estimate.ts';
 import { percent, short } from '../render.ts';
-import type { Column, Sheet } from './run.ts';
+import type { Column, Sheet } from '../sheets.ts';
 
 /** A block as sentences, one a row and column, for who does not see columns. */
 export function plainSheet({ block, columns }: Sheet): string[] {
@@ -60,7 +60,7 @@ function cellOf(column: Column, row: number): string {
 }
 
 /** `827 ±7`: the mean, and its standard error where there are several runs. */
-function withError({ measured, standardError }: Estimate): string {
+export function withError({ measured, standardError }: Estimate): string {
   return `${rounded(measured)}${standardError === null || standardError === 0 ? '' : ` ±${short(standardError, 1)}`}`;
 }
 

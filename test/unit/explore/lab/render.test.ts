@@ -1,16 +1,17 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { exponentOf, meanOf } from '../../../../src/explore/lab/estimate.ts';
-import { rowOf, type LabTable } from '../../../../src/explore/lab/measure.ts';
+import { rowOf, type LabTable } from '../../../../src/explore/lab/comparison.ts';
 import { plainTable, renderTable } from '../../../../src/explore/lab/render.ts';
 
+const means = (outcomes: Record<string, number>[]) => ['s', 'm', 't_last'].map((figure) => meanOf(outcomes.map((outcome) => outcome[figure]!)));
 const OUTCOMES = [{ s: 0.17, m: 1.7, t_last: 16 }, { s: 0.19, m: 1.8, t_last: 18 }];
 const TABLE: LabTable = {
   number: 1,
   title: 'push, feedback and counter',
   decay: 'feedback-counter',
   written: true,
-  rows: [rowOf('feedback-counter', 1, OUTCOMES), rowOf('feedback-counter', 5, [{ s: 0, m: 6.7, t_last: 17 }])],
+  rows: [rowOf('feedback-counter', 1, means(OUTCOMES)), rowOf('feedback-counter', 5, means([{ s: 0, m: 6.7, t_last: 17 }]))],
 };
 
 test('a table puts paper and measured side by side', async () => {
@@ -34,7 +35,7 @@ test('the deviation is a share of what was published', () => {
 });
 
 test('a variant without a table is measured, and compared with nothing', () => {
-  const { figures } = rowOf('blind-counter', 2, OUTCOMES);
+  const { figures } = rowOf('blind-counter', 2, means(OUTCOMES));
   expect(figures.t_last).toEqual({ measured: 17, standardError: 1 });
 });
 
