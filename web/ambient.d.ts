@@ -1,9 +1,10 @@
 /** Modules that build/build.ts generates. */
 declare module 'generated:page' {
   export const lessons: readonly import('./protocol.ts').Lesson[];
+  export const articles: readonly import('./protocol.ts').Article[];
   export const documents: import('./protocol.ts').Files;
   /** Worker scripts, gzipped and base64-encoded. */
-  export const workers: { readonly runner: string; readonly language: string };
+  export const workers: Readonly<Record<'runner' | 'language' | 'intake', string>>;
 }
 
 declare module 'generated:files' {

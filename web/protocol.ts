@@ -1,10 +1,18 @@
 /** The data that passes between the build, the page and its workers. */
-import type { Film } from '../src/canvas/model/film.ts';
+import type { FilmData } from '../src/canvas/model/replay.ts';
+import type { View } from '../src/canvas/model/settings.ts';
 import type { Hint } from '../src/course/content/hints.ts';
 import type { Questions } from '../src/course/content/questions.ts';
 import type { Step } from '../src/course/content/steps.ts';
+import type { StepRecord } from '../src/course/content/submission-record.ts';
+import type { LabRequest } from '../src/explore/lab/request.ts';
+import type { Column } from '../src/explore/lab/sheets.ts';
+import type { Scorecard } from '../src/explore/scorecard/designs.ts';
+import type { RunFault } from '../src/runner/jobs/job.ts';
 import type { StepOutcome } from '../src/runner/tests/outcome.ts';
 import type { Line } from '../src/terminal/line.ts';
+import type { Row, Story } from '../src/view/sequence/columns.ts';
+import type { Reason } from '../src/view/sequence/how-it-knows.ts';
 
 /** File contents, by path from the workshop's root. */
 export type Files = Readonly<Record<string, string>>;
@@ -13,9 +21,29 @@ export interface Lesson extends Step {
   readonly path: string;
   readonly markdown: string;
   readonly questions: Questions;
+  readonly walkthrough: Walkthrough | undefined;
   readonly starter: string;
-  readonly solution: string;
+  /** Undefined if the solution is not released. */
+  readonly solution: string | undefined;
   readonly why: string;
+}
+
+/** A Markdown page that is not a step, such as an incident. */
+export interface Article {
+  /** Its folder, from the workshop's root. */
+  readonly id: string;
+  readonly title: string;
+  readonly markdown: string;
+}
+
+/** A row of a sequence diagram, with a sentence about it and the state that it leaves the node in. */
+export type CaptionedRow = Row & {
+  readonly caption?: string;
+  readonly state?: { readonly text: string; readonly kind: string } | undefined;
+};
+
+export interface Walkthrough extends Story {
+  readonly rows: readonly CaptionedRow[];
 }
 
 export interface TestReport {
@@ -28,15 +56,46 @@ export interface TestReport {
   readonly hasSyntaxError: boolean;
 }
 
-export interface Recording extends Pick<Film, 'scenario' | 'frames' | 'values' | 'fault'> {
-  readonly step: Step;
-  readonly view: Step['topic'];
+/**
+ * Whose code ran: the learner's; the learner's with the reference in its open gaps; the reference, because the step
+ * is unwritten; or the reference, on request.
+ */
+export type Author = 'learner' | 'mixed' | 'goal' | 'reference';
+
+export interface Recording extends FilmData {
+  readonly author: Author;
+  /** The views that have something to show for this run. */
+  readonly views: readonly View[];
+  readonly fault: RunFault | undefined;
+  /** How the run differs from the one that was requested. */
+  readonly note: string | undefined;
+  readonly printed: string;
   /** The run as `play --plain` prints it, which is what the lessons quote. */
   readonly transcript: readonly string[];
   readonly summary: string;
   readonly round: number | undefined;
   readonly node: number | undefined;
-  readonly usesReference: boolean;
+}
+
+/** A node at the end of one round. */
+export interface NodeReport {
+  readonly lines: readonly string[];
+  readonly reason: Reason | undefined;
+}
+
+/** What `lab`, `hunt` or `scorecard` has found so far. */
+export type Findings =
+  | { readonly kind: 'lab'; readonly request: LabRequest; readonly columns: readonly Column[] }
+  | { readonly kind: 'hunt'; readonly story: Story | undefined; readonly lines: readonly Line[] }
+  | { readonly kind: 'scorecard'; readonly card: Scorecard };
+
+export interface Exploration {
+  readonly author: Author;
+  /** The fraction of the work that is done. */
+  readonly share: number;
+  readonly findings?: Findings | undefined;
+  readonly fault?: RunFault | undefined;
+  readonly printed?: string;
 }
 
 export interface Problem {
@@ -48,14 +107,46 @@ export interface Problem {
   readonly isSyntax: boolean;
 }
 
+export interface SymbolInfo {
+  readonly signature: string;
+  readonly documentation: string;
+}
+
 export interface RunnerApi {
   test: (files: Files, step: number, untilFailure?: boolean) => Promise<TestReport>;
-  play: (files: Files, args: string) => Recording;
+  play: (files: Files, args: string, view?: View) => Promise<Recording>;
+  /** One report for each round, starting with round 0. */
+  inspect: (files: Files, args: string, view: View, node: number) => Promise<NodeReport[]>;
+  /** Runs a `lab`, `hunt` or `scorecard` command, and reports each intermediate `Exploration` as progress. */
+  explore: (files: Files, command: string) => Promise<Exploration>;
 }
 
 export interface LanguageApi {
   problems: (files: Files, path: string) => Problem[];
-  completions: (files: Files, path: string, offset: number) => { label: string; type: string }[];
+  completions: (files: Files, path: string, offset: number) => { label: string; type: string; detail?: string }[];
+  completionInfo: (files: Files, path: string, offset: number, label: string) => SymbolInfo | undefined;
+  hover: (files: Files, path: string, offset: number) => (SymbolInfo & { from: number; to: number }) | undefined;
 }
 
-export type Reply = { kind: 'heartbeat' } | { kind: 'result'; value: unknown } | { kind: 'error'; message: string };
+export interface Upload {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
+/** One learner's files, by path from the workshop's root. */
+export interface Intake {
+  readonly files: Readonly<Record<string, Partial<StepRecord> & { readonly source: string }>>;
+  readonly notes: readonly string[];
+}
+
+export interface IntakeApi {
+  read: (uploads: readonly Upload[]) => Intake;
+}
+
+export type Request = { kind: 'call'; method: string; args: unknown[] } | { kind: 'cancel' };
+
+export type Reply =
+  | { kind: 'heartbeat' }
+  | { kind: 'progress'; value: unknown }
+  | { kind: 'result'; value: unknown }
+  | { kind: 'error'; message: string };

@@ -13,6 +13,7 @@ import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { zip as writeZip } from '../../src/platform/fs/zip-writer.ts';
 import type { Page } from '../slides/driver.ts';
+import { expectText } from './expect-text.ts';
 import { buildInto, launch, replaceCode } from './support.ts';
 
 const STEP_KEY = 'rumor-has-it:steps/01-peer-selection/select-peers.ts';
@@ -36,12 +37,8 @@ async function open(setup = ''): Promise<Page> {
     expect(problems).toEqual([]);
   });
   await page.addInitScript(setup);
-  await page.goto(url);
+  await page.goto(`${url}#1`);
   return page;
-}
-
-async function expectText(page: Page, selector: string, text: string): Promise<void> {
-  await expect.poll(() => page.textContent(selector)).toContain(text);
 }
 
 async function goToStep(page: Page, number: number): Promise<void> {
@@ -97,14 +94,14 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
   await page.click('button:text-is("Restore")');
   await expectText(page, '#editor', '// my attempt');
   await page.setInputFiles('#file', { name: 'bad.zip', mimeType: 'application/zip', buffer: Buffer.from('no') });
-  await expectText(page, 'dialog', 'it is not a zip file');
+  await expectText(page, 'dialog', 'not a readable zip file');
   await expectText(page, '#editor', '// my attempt');
   await page.click('text="Close"');
   await page.setInputFiles('#file', zip);
   await expectText(page, '#tests', 'Step 6 was caught up');
   await page.click('text="Close"');
   await page.click('#tests .play');
-  await expectText(page, '#round', 'of 40');
+  await expectText(page, '#simulation .round', 'of 40');
 });
 
 test('broken code gets a message, and work survives a reload and a second tab', async () => {

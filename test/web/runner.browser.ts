@@ -32,7 +32,7 @@ function call<T>(method: keyof RunnerApi, ...args: unknown[]): Promise<T> {
         };
         target.postMessage(request);
       }),
-    { method, args },
+    { kind: 'call', method, args },
   );
 }
 

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { browserFlags, findBrowser } from '../../src/classroom/deck/browser.ts';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
-import { buildHtml } from '../../web/build/build.ts';
+import { buildHtml, type BuildOptions } from '../../web/build/build.ts';
 import { chromium, type Browser, type Page } from '../slides/driver.ts';
 
 export function launch(): Promise<Browser> {
@@ -10,9 +10,9 @@ export function launch(): Promise<Browser> {
 }
 
 /** Returns the page's file URL. */
-export async function buildInto(folder: string): Promise<string> {
+export async function buildInto(folder: string, options?: BuildOptions): Promise<string> {
   const file = join(folder, 'workshop.html');
-  replaceFile(file, await buildHtml());
+  replaceFile(file, await buildHtml(options));
   return pathToFileURL(file).href;
 }
 

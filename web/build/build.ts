@@ -1,42 +1,54 @@
 import { posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { transformSync } from 'esbuild';
-import { starterOf } from '../../src/course/content/gaps.ts';
-import { whyOf } from '../../src/course/content/hints.ts';
-import { filesIn, readText, solutionOf } from '../../src/course/content/material.ts';
-import { questionsOf } from '../../src/course/content/questions.ts';
-import { fileOf, STEPS, type Step } from '../../src/course/content/steps.ts';
+import { readText } from '../../src/course/content/material.ts';
+import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
-import type { Files, Lesson } from '../protocol.ts';
+import type { Files } from '../protocol.ts';
 import { bundle } from './bundle.ts';
+import { articlesIn, lessonOf, scenarioFilesIn } from './content.ts';
+import { Reference } from './reference.ts';
+
+export interface BuildOptions {
+  /** The last step whose solution the page may contain; 0 for none. By default, it has all that are present. */
+  readonly releasedThrough?: number;
+  /** The folder to read articles, such as incidents, from. */
+  readonly articleRoot?: string;
+}
+
+const STYLES = ['base', 'layout', 'prose', 'editor', 'simulation', 'diagrams', 'welcome'];
 
 /** The whole browser edition, as one HTML document. */
-export async function buildHtml(): Promise<string> {
-  const [runner, language] = await Promise.all([buildRunner(), buildLanguageService()]);
+export async function buildHtml(options: BuildOptions = {}): Promise<string> {
+  const reference = new Reference(options.releasedThrough);
+  const [runner, language, intake] = await Promise.all(
+    [buildRunner(options), buildLanguageService(), bundle('worker/intake.ts', {})].map(async (script) =>
+      gzipSync(await script).toString('base64'),
+    ),
+  );
   const script = await bundle('page/main.ts', {
     'generated:page': dataModule({
-      lessons: STEPS.map(lessonOf),
+      lessons: await Promise.all(ALL_STEPS.map((step) => lessonOf(step, reference))),
+      articles: articlesIn(options.articleRoot ?? ROOT),
       documents: readAll(['docs/node-api.md', 'docs/glossary.md']),
-      workers: { runner: gzipSync(runner).toString('base64'), language: gzipSync(language).toString('base64') },
+      workers: { runner, language, intake },
     }),
   });
+  const style = STYLES.map((name) => readText(ROOT, `web/page/style/${name}.css`)).join('\n');
   // esbuild escapes closing script tags, but an HTML comment opener also changes how a script element is parsed.
   const inline = script.replaceAll('<!--', '\\x3c!--');
   return readText(ROOT, 'web/page/index.html')
-    .replace('<!-- style -->', () => `<style>${readText(ROOT, 'web/page/style.css')}</style>`)
+    .replace('<!-- style -->', () => `<style>${style}</style>`)
     .replace('<!-- script -->', () => `<script>${inline}</script>`);
 }
 
-export function buildRunner(): Promise<string> {
-  const material = STEPS.flatMap((step) => [
-    `solutions/${fileOf(step)}`,
-    `steps/${step.folder}/hints.md`,
-    ...filesIn(ROOT, `test/earlier/${step.folder}`).map((name) => `test/earlier/${step.folder}/${name}`),
-  ]);
-  return bundle('worker/runner.ts', {
-    'generated:files': dataModule({ files: readAll([...material, 'src/gossip/types.ts']) }),
-    'generated:tests': testsModule(),
-  });
+export function buildRunner({ releasedThrough, articleRoot = ROOT }: BuildOptions = {}): Promise<string> {
+  const files = {
+    ...readAll([...ALL_STEPS.map(({ folder }) => `steps/${folder}/hints.md`), 'src/gossip/types.ts']),
+    ...new Reference(releasedThrough).files(),
+    ...scenarioFilesIn(articleRoot),
+  };
+  return bundle('worker/runner.ts', { 'generated:files': dataModule({ files }), 'generated:tests': testsModule() });
 }
 
 function buildLanguageService(): Promise<string> {
@@ -50,22 +62,9 @@ function buildLanguageService(): Promise<string> {
   return bundle('worker/language.ts', { 'generated:files': dataModule({ files }) });
 }
 
-function lessonOf(step: Step): Lesson {
-  const solution = solutionOf(ROOT, step);
-  return {
-    ...step,
-    path: `steps/${fileOf(step)}`,
-    markdown: readText(ROOT, `steps/${step.folder}/README.md`),
-    questions: questionsOf(ROOT, step),
-    starter: starterOf(solution, step.number),
-    solution,
-    why: whyOf(ROOT, step) ?? '',
-  };
-}
-
 /** Splits modules as StepWorld does: test code may hold state and is reloaded, while src is loaded once. */
 function testsModule(): string {
-  const paths = new Set(['test/setup/rejections.ts', ...STEPS.map(({ folder }) => `test/${folder}.test.ts`)]);
+  const paths = new Set(['test/setup/rejections.ts', ...ALL_STEPS.map(({ folder }) => `test/${folder}.test.ts`)]);
   const shared = new Set<string>();
   const scripts: Record<string, string> = {};
   for (const path of paths) {

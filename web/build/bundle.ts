@@ -6,6 +6,10 @@ import { slashed } from '../../src/platform/fs/slashed.ts';
 /** Every module that needs an operating system, and its browser implementation in web/platform. */
 const ADAPTERS: Readonly<Record<string, string>> = {
   'src/host/watchdog/cpu-limit.ts': 'loop-limit.ts',
+  'src/host/watchdog/watch.ts': 'loop-limit.ts',
+  'src/course/source/load-code.ts': 'load-code.ts',
+  'src/course/challenge/load-isolated.ts': 'load-code.ts',
+  'src/course/source/code-folder.ts': 'load-code.ts',
   'src/runner/tests/heartbeat.ts': 'heartbeat.ts',
   'src/platform/fs/root.ts': 'files.ts',
   'src/platform/fs/replace-file.ts': 'files.ts',
@@ -18,8 +22,17 @@ const ADAPTERS: Readonly<Record<string, string>> = {
   'node:crypto': 'util.ts',
 };
 
+/** The grader's intake reads uploaded files instead of the workshop folder. */
+const INTAKE_ADAPTERS: Readonly<Record<string, string>> = {
+  ...ADAPTERS,
+  'src/grade/archives/folder.ts': 'uploads.ts',
+  'node:fs': 'uploads.ts',
+  'node:zlib': 'zlib.ts',
+};
+
 /** Bundles a file in web/ into one script. `generated` holds the source of each `generated:` module. */
 export async function bundle(entry: string, generated: Readonly<Record<string, string>>): Promise<string> {
+  const isIntake = entry === 'worker/intake.ts';
   const { outputFiles } = await build({
     entryPoints: [join(ROOT, 'web', entry)],
     bundle: true,
@@ -29,15 +42,16 @@ export async function bundle(entry: string, generated: Readonly<Record<string, s
     logLevel: 'silent',
     tsconfigRaw: { compilerOptions: { alwaysStrict: true } },
     define: { 'process.env': '{}', 'process.platform': '"browser"' },
-    plugins: [browserPlatform(generated)],
+    inject: isIntake ? [join(ROOT, 'web', 'platform', 'buffer.ts')] : [],
+    plugins: [browserPlatform(generated, isIntake ? INTAKE_ADAPTERS : ADAPTERS)],
   });
   return outputFiles[0]!.text;
 }
 
-function browserPlatform(generated: Readonly<Record<string, string>>): Plugin {
+function browserPlatform(generated: Readonly<Record<string, string>>, adapters: typeof ADAPTERS): Plugin {
   const load = (name: string): { contents: string; resolveDir: string } | undefined => {
     // As CommonJS, an adapter may omit exports that only the terminal calls.
-    const adapter = ADAPTERS[name] && `module.exports = require('./web/platform/${ADAPTERS[name]}');`;
+    const adapter = adapters[name] && `module.exports = require('./web/platform/${adapters[name]}');`;
     const contents = generated[name] ?? adapter;
     return contents === undefined ? undefined : { contents, resolveDir: ROOT };
   };

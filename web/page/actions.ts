@@ -1,44 +1,41 @@
-/** The toolbar's commands. Each one that replaces code makes a backup first. */
+/** Catch up, Reset and Undo. Each one that replaces code makes a backup first. */
 import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Lesson } from '../protocol.ts';
-import { exportZip, parseZip } from './archive.ts';
 import { closeDialog, showDialog } from './dom.ts';
-import {
-  backups,
-  currentFiles,
-  otherFiles,
-  replaceWork,
-  unreadableSteps,
-  workOn,
-  type Snapshot,
-  type Work,
-} from './store.ts';
-import { lastPassing, stepsBefore, testStep } from './testing.ts';
+import { emit } from './events.ts';
+import { backups, currentFiles, replaceWork, workOn, type Snapshot, type Work } from './store.ts';
+import { lastPassing, testStep } from './testing.ts';
 
-export const WORK_REPLACED = 'work-replaced';
 const BACKUP_NOTE = 'Your current code is backed up, and Undo restores it.';
 
-function apply(reason: string, changes: Snapshot, others?: Snapshot): void {
+export function applyChanges(reason: string, changes: Snapshot, others?: Snapshot): void {
   replaceWork(reason, changes, others);
   closeDialog();
-  dispatchEvent(new Event(WORK_REPLACED));
+  emit('workReplaced');
 }
 
 export async function catchUp(target: Lesson): Promise<void> {
   const files = { ...currentFiles() };
   const failing: Lesson[] = [];
-  for (const lesson of stepsBefore(target)) {
+  const title = `Catch up to step ${target.number}`;
+  for (const lesson of lessons.filter(({ number, optional }) => number < target.number && !optional)) {
     if (isDone((await testStep(lesson, files)).outcome)) continue;
+    if (lesson.solution === undefined) {
+      return showDialog(
+        title,
+        `The solution to step ${lesson.number} is not released, and that step does not pass yet.`,
+      );
+    }
     failing.push(lesson);
     files[lesson.path] = lesson.solution;
   }
-  const title = `Catch up to step ${target.number}`;
   if (failing.length === 0) {
     return showDialog(title, 'No earlier step needs it. To skip this step, open the next one and catch up there.');
   }
-  const confirm = (): void => apply('catch-up', Object.fromEntries(failing.map((each) => [each.path, caughtUp(each)])));
+  const confirm = (): void =>
+    applyChanges('catch-up', Object.fromEntries(failing.map((each) => [each.path, caughtUp(each)])));
   const names = failing.map(({ file }) => file).join(', ');
   showDialog(
     title,
@@ -50,11 +47,11 @@ export async function catchUp(target: Lesson): Promise<void> {
 
 function caughtUp(lesson: Lesson): Work {
   const work = workOn(lesson);
-  return { source: lesson.solution, caughtUp: true, attempt: work.caughtUp ? work.attempt : work.source };
+  return { source: lesson.solution!, caughtUp: true, attempt: work.caughtUp ? work.attempt : work.source };
 }
 
 export function reset({ number, path, starter }: Lesson): void {
-  const confirm = (): void => apply('reset', { [path]: { source: starter, caughtUp: false } });
+  const confirm = (): void => applyChanges('reset', { [path]: { source: starter, caughtUp: false } });
   showDialog(`Reset step ${number}`, BACKUP_NOTE, button('Restore the starter', confirm, 'primary'));
 }
 
@@ -74,38 +71,6 @@ export function undo(): void {
 }
 
 function restoreRow(label: string, steps: Snapshot, others?: Snapshot): HTMLElement {
-  const restore = button('Restore', () => apply('undo', steps, others));
+  const restore = button('Restore', () => applyChanges('undo', steps, others));
   return el('p', { class: 'row' }, restore, label);
-}
-
-export function download(): void {
-  const name = el('input', { required: '', autofocus: '', autocomplete: 'name' });
-  const label = el('label', { class: 'row' }, 'Your name', name);
-  const form = el('form', { class: 'row' }, label, el('button', { class: 'primary' }, 'Save zip'));
-  form.onsubmit = (event) => {
-    event.preventDefault();
-    el('a', { href: URL.createObjectURL(exportZip()), download: `${name.value.trim() || 'steps'}.zip` }).click();
-    closeDialog();
-  };
-  const uses = 'Hand in the zip, import it in another browser, or continue in the terminal:';
-  const warnings = unreadableSteps().map(
-    ({ file }) => `Your saved ${file} could not be read, so the zip contains what the editor shows instead.`,
-  );
-  showDialog('Download your work', ...warnings, uses, el('pre', {}, 'node rumor update --from NAME.zip'), form);
-}
-
-export async function importFile(file: File): Promise<void> {
-  try {
-    const { steps, others } = parseZip(new Uint8Array(await file.arrayBuffer()));
-    apply('import', steps, { ...otherFiles(), ...others });
-    const names = Object.keys(others).join(', ');
-    const notes = names ? [`These files cannot be edited here, but Download includes them: ${names}.`] : [];
-    showDialog(
-      'Import complete',
-      `Imported the step files from ${file.name}. Undo restores your previous code.`,
-      ...notes,
-    );
-  } catch (error) {
-    showDialog('Import failed', `Cannot import ${file.name}: ${(error as Error).message}. Nothing was changed.`);
-  }
 }

@@ -8,16 +8,44 @@ export function showDialog(title: string, ...content: (Node | string)[]): void {
   byId('dialog-title').textContent = title;
   byId('dialog-body').replaceChildren(...content.map((part) => (typeof part === 'string' ? el('p', {}, part) : part)));
   byId<HTMLDialogElement>('dialog').showModal();
+  byId('dialog').scrollTop = 0;
 }
 
 export function closeDialog(): void {
   byId<HTMLDialogElement>('dialog').close();
 }
 
-export function showPanel(name: string): void {
-  for (const tab of document.querySelectorAll<HTMLElement>('[data-panel]')) {
-    const isSelected = tab.dataset.panel === name;
-    tab.setAttribute('aria-pressed', String(isSelected));
-    byId(tab.dataset.panel!).hidden = !isSelected;
+/** Marks the button whose `data-NAME` attribute has this value as pressed, and the others as not. */
+export function press(name: string, value: string): void {
+  for (const each of document.querySelectorAll(`button[data-${name}]`)) {
+    each.setAttribute('aria-pressed', String(each.getAttribute(`data-${name}`) === value));
   }
+}
+
+/** Calls `listener` with the attribute's value when a button with a `data-NAME` attribute is clicked. */
+export function onPress(name: string, listener: (value: string) => void): void {
+  for (const each of document.querySelectorAll(`button[data-${name}]`)) {
+    each.addEventListener('click', () => listener(each.getAttribute(`data-${name}`)!));
+  }
+}
+
+export function saveFile(name: string, content: Blob): void {
+  el('a', { href: URL.createObjectURL(content), download: name }).click();
+}
+
+export function prefersStillness(): boolean {
+  return matchMedia('(prefers-reduced-motion: reduce)').matches;
+}
+
+export function asSentence(text: string): string {
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.?!]$/.test(text) ? '' : '.'}`;
+}
+
+/** A table whose first column holds the row headings. */
+export function table(head: readonly string[], rows: readonly (readonly (string | Node)[])[]): HTMLElement {
+  const heads = head.map((text) => (text === '' ? el('td') : el('th', { scope: 'col' }, text)));
+  const body = rows.map(([first = '', ...cells]) =>
+    el('tr', {}, el('th', { scope: 'row' }, first), ...cells.map((cell) => el('td', {}, cell))),
+  );
+  return el('table', { tabindex: '0' }, el('thead', {}, el('tr', {}, ...heads)), el('tbody', {}, ...body));
 }

@@ -1,121 +1,115 @@
-import { lessons } from 'generated:page';
-import { button, el } from '../../src/canvas/draw/controls.ts';
-import { isDone } from '../../src/runner/tests/outcome.ts';
-import type { TestReport } from '../protocol.ts';
-import { catchUp, download, importFile, reset, undo, WORK_REPLACED } from './actions.ts';
-import { byId, closeDialog, showPanel } from './dom.ts';
-import { editorText, focusEditor, openEditor } from './editor.ts';
-import { renderLesson } from './lesson.ts';
-import { showNotice, showReport, showStatus } from './panels.ts';
-import { setUpSimulation, simulate } from './simulation.ts';
-import { hasUnsavedWork, load, save, workOn } from './store.ts';
-import { firstTypeError, hasPassed, retestOtherSteps, stepsBefore, testStep } from './testing.ts';
+/** Starts the page, and opens whatever its address names. */
+import { articles, lessons } from 'generated:page';
+import { el } from '../../src/canvas/draw/controls.ts';
+import { labelOf } from '../../src/course/content/steps.ts';
+import type { Article, Lesson } from '../protocol.ts';
+import { catchUp, reset, undo } from './actions.ts';
+import { byId, closeDialog, onPress } from './dom.ts';
+import { editorText, focusEditor, onRunShortcut, openEditor } from './editor/editor.ts';
+import { emit, on } from './events.ts';
+import { resetLab, setUpLab } from './lab/lab.ts';
+import { selectPanel, setUpLayout, showPane } from './layout.ts';
+import { discardFigures } from './lesson/figure.ts';
+import { renderArticle, renderLesson } from './lesson/lesson.ts';
+import { showDocument } from './lesson/markdown.ts';
+import { currentRoute, WELCOME } from './route.ts';
+import { play, resetSimulation, setUpSimulation } from './simulation/simulation.ts';
+import { adoptImportedSteps, hasUnsavedWork, load, save, workOn } from './store.ts';
+import { forgetOtherResults, runTests, scheduleTests } from './test-loop.ts';
+import { standingOf } from './testing.ts';
+import { download, importFiles } from './transfer.ts';
+import { setUpWelcome, showWelcome } from './welcome.ts';
 
-const TYPING_PAUSE_MS = 400;
-const links = lessons.map(({ number }) => el('a', { href: `#${number}` }, String(number).padStart(2, '0')));
-let lesson = lessons[0]!;
-let typingTimer: number | undefined;
-let isTesting = false;
-let isStale = false;
-let latestRun = 0;
-/** Cleared whenever the results of the other steps may have changed. */
-let retesting: Promise<void> | undefined;
+const links = lessons.map(({ number, title }) =>
+  el('a', { href: `#${number}` }, labelOf(number), el('span', {}, ` ${title}`)),
+);
+const reader = byId('lesson');
+/** The step in the editor. It is undefined until the learner leaves the welcome view. */
+let lesson: Lesson | undefined;
+let page = '';
 
-function openStep(): void {
-  lesson = lessons[Number(location.hash.slice(1) || load('step', 1)) - 1] ?? lesson;
-  history.replaceState(null, '', `#${lesson.number}`);
-  save('step', lesson.number);
-  document.title = `${lesson.title} · Rumor Has It`;
-  byId('lesson').replaceChildren(renderLesson(lesson));
-  byId('lesson').scrollTop = 0;
-  scrollTo(0, 0);
-  byId('filename').textContent = lesson.path;
-  byId<HTMLInputElement>('flags').value = String(lesson.number);
-  for (const id of ['tests', 'hints', 'compare']) byId(id).replaceChildren();
+function openRoute(): void {
+  const route = currentRoute();
+  const lastStep = lessons[load('step', 0) - 1];
+  const wanted = route.page || load('article', '') || String(lastStep?.number);
+  const article = articles.find(({ id }) => id === wanted);
+  const step = article ? stepBeside(article) : lessons[Number(wanted) - 1];
+  page = article?.id ?? String(step?.number ?? WELCOME);
+  if (route.page !== page) history.replaceState(null, '', `#${page}`);
   closeDialog();
-  showPanel('tests');
+  discardFigures();
+  document.body.classList.toggle('welcome', step === undefined);
+  byId('welcome').hidden = step !== undefined;
+  byId('workshop').hidden = step === undefined;
+  if (step === undefined) {
+    document.title = 'Rumor Has It';
+    showWelcome(lastStep);
+    return;
+  }
+  openStep(step, article);
+  if (route.run) play(route.run);
+}
+
+/** An article opens beside the latest step that it runs. */
+function stepBeside({ markdown }: Article): Lesson {
+  const numbers = [...markdown.matchAll(/node rumor play (\d+)/g)].map(([, number]) => Number(number));
+  return lessons[Math.max(1, ...numbers) - 1] ?? lessons[0]!;
+}
+
+function openStep(step: Lesson, article: Article | undefined): void {
+  lesson = step;
+  save('article', article?.id ?? '');
+  if (article === undefined) save('step', step.number);
+  document.title = `${(article ?? step).title} · Rumor Has It`;
+  byId('page-title').textContent = (article ?? step).title;
+  byId('filename').textContent = step.path;
+  showPane('lesson');
+  reader.replaceChildren(article ? renderArticle(article, step) : renderLesson(step));
+  reader.scrollTop = load(`scroll:${page}`, 0);
+  for (const id of ['tests', 'hints', 'compare']) byId(id).replaceChildren();
+  selectPanel('tests');
+  resetSimulation(step);
+  resetLab(step);
   showProgress();
-  openEditor(lesson, scheduleTests, runTests);
-  retesting = undefined;
-  void runTests();
+  links[step.number - 1]!.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  openEditor(step);
+  forgetOtherResults();
+  void runTests(step);
 }
 
 function showProgress(): void {
   for (const [index, each] of lessons.entries()) {
-    const finished = workOn(each).caughtUp ? 'caught-up' : 'done';
     const link = links[index]!;
-    link.className = hasPassed(each) ? finished : 'open';
+    link.className = standingOf(each);
     link.title = `${each.title} (${link.className})`;
-    link.setAttribute('aria-current', each === lesson ? 'step' : 'false');
-  }
-}
-
-function scheduleTests(): void {
-  clearTimeout(typingTimer);
-  typingTimer = window.setTimeout(runTests, TYPING_PAUSE_MS);
-}
-
-/** Edits made during a run cause one more run, and only the last result is shown. */
-async function runTests(): Promise<void> {
-  clearTimeout(typingTimer);
-  showStatus('Testing…', 'dim');
-  latestRun++;
-  isStale = isTesting;
-  if (isTesting) return;
-  isTesting = true;
-  const report = await testStep(lesson);
-  isTesting = false;
-  if (isStale) return runTests();
-
-  showReport(lesson, report);
-  showProgress();
-  void addNotices(report);
-  if (!byId('simulation').hidden && (!report.outcome.trouble || report.hasSyntaxError)) await simulate();
-}
-
-/** These checks are slower than the tests, so the result does not wait for them. */
-async function addNotices({ outcome, hasSyntaxError }: TestReport): Promise<void> {
-  const run = latestRun;
-  await (retesting ??= retestOtherSteps(lesson));
-  showProgress();
-  if (run !== latestRun) return;
-  const unfinished = stepsBefore(lesson).find((each) => !hasPassed(each));
-  if (unfinished && !isDone(outcome)) {
-    showNotice(`Step ${unfinished.number} has not passed yet. Finish it first, or use Catch up.`);
-  }
-  const problem = hasSyntaxError ? undefined : await firstTypeError(lesson);
-  if (problem && run === latestRun) {
-    showNotice(
-      'Type error on ',
-      button(`line ${problem.line}`, () => focusEditor(problem.line), 'link'),
-      `: ${problem.message}`,
-    );
+    link.setAttribute('aria-current', String(each.number) === page ? 'step' : 'false');
   }
 }
 
 /** Picks up changes from a toolbar command or another tab. */
 function refresh(): void {
-  if (editorText() !== workOn(lesson).source) openEditor(lesson, scheduleTests, runTests);
-  retesting = undefined;
-  scheduleTests();
+  if (lesson === undefined) return;
+  if (editorText() !== workOn(lesson).source) openEditor(lesson);
+  forgetOtherResults();
+  scheduleTests(lesson);
 }
 
 function setUpToolbar(): void {
   const picker = byId<HTMLInputElement>('file');
   picker.onchange = async () => {
-    if (picker.files?.[0]) await importFile(picker.files[0]);
+    const files = [...picker.files!];
     picker.value = '';
+    if (files.length > 0) await importFiles(files);
   };
   byId('steps').append(...links);
   byId('skip').onclick = () => focusEditor();
   byId('import').onclick = () => picker.click();
-  byId('catch-up').onclick = () => catchUp(lesson);
-  byId('reset').onclick = () => reset(lesson);
+  byId('catch-up').onclick = () => catchUp(lesson!);
+  byId('reset').onclick = () => reset(lesson!);
   byId('undo').onclick = undo;
   byId('download').onclick = download;
-  for (const tab of document.querySelectorAll<HTMLElement>('[data-panel]')) {
-    tab.onclick = () => (tab.dataset.panel === 'simulation' ? simulate() : showPanel(tab.dataset.panel!));
-  }
+  onPress('document', showDocument);
+  onRunShortcut(() => lesson && void runTests(lesson));
 }
 
 function setUpTheme(): void {
@@ -124,15 +118,25 @@ function setUpTheme(): void {
   byId('theme').onclick = () => save('dark', classList.toggle('dark'));
 }
 
-addEventListener('hashchange', openStep);
-addEventListener(WORK_REPLACED, refresh);
+on('edited', () => scheduleTests(lesson!));
+on('workReplaced', refresh);
+on('resultsChanged', showProgress);
+reader.addEventListener('scroll', () => {
+  // A hidden pane reports a position of zero.
+  if (reader.offsetParent !== null) save(`scroll:${page}`, Math.round(reader.scrollTop));
+});
+addEventListener('hashchange', openRoute);
 addEventListener('storage', ({ key }) => {
-  if (lessons.some(({ path }) => key?.endsWith(path))) refresh();
+  if (lessons.some(({ path }) => key?.endsWith(path))) emit('workReplaced');
 });
 addEventListener('beforeunload', (event) => {
   if (hasUnsavedWork()) event.preventDefault();
 });
+adoptImportedSteps();
 setUpTheme();
+setUpLayout();
 setUpToolbar();
+setUpWelcome();
 setUpSimulation();
-openStep();
+setUpLab();
+openRoute();

@@ -2,13 +2,15 @@
 import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { gapsIn } from '../../src/course/content/gaps.ts';
+import { isHuntable } from '../../src/explore/hunt/worlds.ts';
 import { holds, isDone, isWaiting, required } from '../../src/runner/tests/outcome.ts';
 import { textOf, type Line } from '../../src/terminal/line.ts';
 import type { Files, Lesson, TestReport } from '../protocol.ts';
 import { byId } from './dom.ts';
-import { focusEditor } from './editor.ts';
-import { explainAnswer, renderMarkdown } from './lesson.ts';
-import { playButton } from './simulation.ts';
+import { focusEditor } from './editor/editor.ts';
+import { commandButton } from './lesson/commands.ts';
+import { explainAnswer } from './lesson/lesson.ts';
+import { renderMarkdown } from './lesson/markdown.ts';
 import { load, save, workOn } from './store.ts';
 
 export function showStatus(text: string, style: 'good' | 'bad' | 'dim'): void {
@@ -38,6 +40,7 @@ export function showReport(lesson: Lesson, report: TestReport): void {
     showStatus(outcome.trouble ? 'The tests cannot run' : count, isDone(outcome) ? 'good' : 'bad');
     panel.replaceChildren(...lines.map((line) => renderLine(lesson, line, replays)));
     if (isDone(outcome)) panel.prepend(renderSuccess(lesson));
+    else if (!outcome.trouble && isHuntable(lesson)) panel.append(renderHuntOffer(lesson));
   }
   if (outcome.printed) panel.append(el('h2', {}, 'Console output'), el('pre', {}, outcome.printed));
   showHints(lesson, report);
@@ -45,7 +48,7 @@ export function showReport(lesson: Lesson, report: TestReport): void {
 }
 
 function renderLine(lesson: Lesson, line: Line, replays: Files): HTMLElement {
-  const play = playButton(textOf(line), replays);
+  const play = commandButton(textOf(line), replays);
   if (play) return el('div', { class: 'line' }, textOf(line).split('node rumor')[0]!, play);
   const spans = line.map(({ text, style }) => {
     const [path, number] = text.split(':');
@@ -53,6 +56,10 @@ function renderLine(lesson: Lesson, line: Line, replays: Files): HTMLElement {
     return isLink ? button(text, () => focusEditor(Number(number)), 'link') : el('span', { class: style }, text);
   });
   return el('div', { class: 'line' }, ...spans);
+}
+
+function renderHuntOffer({ number }: Lesson): HTMLElement {
+  return el('p', {}, 'Search for a minimal counterexample: ', commandButton(`node rumor hunt ${number}`)!);
 }
 
 function renderSuccess(lesson: Lesson): HTMLElement {
@@ -66,7 +73,7 @@ function renderSuccess(lesson: Lesson): HTMLElement {
     {},
     el('h2', { class: 'good' }, `Step ${lesson.number} ${workOn(lesson).caughtUp ? 'was caught up' : 'is done'}`),
     guess && el('p', {}, `You guessed ${guess}). ${explainAnswer(lesson.questions.guess, guess)}`),
-    el('p', { class: 'row' }, playButton(`node rumor play ${lesson.number}`)!, onward),
+    el('p', { class: 'row wrap' }, commandButton(`node rumor play ${lesson.number}`)!, onward),
   );
 }
 
@@ -87,6 +94,10 @@ function showHints(lesson: Lesson, report: TestReport): void {
 
 function showComparison(lesson: Lesson, isUnlocked: boolean): void {
   const panel = byId('compare');
+  if (lesson.solution === undefined) {
+    panel.replaceChildren(el('p', {}, 'The solution to this step is not released.'));
+    return;
+  }
   if (!isUnlocked) {
     panel.replaceChildren(el('p', {}, 'Once your tests pass, you can compare your code with the reference solution.'));
     return;

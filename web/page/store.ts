@@ -1,5 +1,6 @@
 /** Saved work. Each item has its own key and is read afresh, so that a tab never writes back stale data. */
 import { lessons } from 'generated:page';
+import type { Step } from '../../src/course/content/steps.ts';
 import type { StepRecord } from '../../src/course/content/submission-record.ts';
 import type { Files, Lesson } from '../protocol.ts';
 import { byId } from './dom.ts';
@@ -78,13 +79,44 @@ export function workOn({ path, starter }: Lesson): Work {
   return load<Work>(path, { source: starter, caughtUp: false }, isWork);
 }
 
+export function lessonOf({ number }: Step): Lesson {
+  return lessons[number - 1]!;
+}
+
+export function lessonAt(path: string): Lesson | undefined {
+  return lessons.find((lesson) => lesson.path === path);
+}
+
+/** An optional step is part of the download only once it is started. */
+export function isSubmitted(lesson: Lesson): boolean {
+  return lesson.optional !== true || workOn(lesson).source !== lesson.starter;
+}
+
 export function unreadableSteps(): Lesson[] {
   return lessons.filter(({ path }) => unreadable.has(path));
 }
 
-/** Imported files that the page keeps but cannot edit: helper files and step 09. */
+/** Imported helper files, which the page keeps but cannot edit. */
 export function otherFiles(): Snapshot {
   return load<Snapshot>(OTHER_FILES, {}, (all) => Object.values(all).every(isWork));
+}
+
+/** Earlier versions of the page kept step 09 among the other files. */
+export function adoptImportedSteps(): void {
+  const { steps, others } = separateSteps(otherFiles());
+  if (Object.keys(steps).length === 0) return;
+  const isStarted = Object.keys(steps).some((path) => workOn(lessonAt(path)!).source !== lessonAt(path)!.starter);
+  if (isStarted) return replaceWork('import', steps, others);
+  for (const [path, work] of Object.entries(steps)) save(path, work);
+  if (!hasUnsavedWork()) save(OTHER_FILES, others);
+}
+
+function separateSteps(files: Snapshot): { steps: Snapshot; others: Snapshot } {
+  const entries = Object.entries(files);
+  return {
+    steps: Object.fromEntries(entries.filter(([path]) => lessonAt(path))),
+    others: Object.fromEntries(entries.filter(([path]) => !lessonAt(path))),
+  };
 }
 
 export function allWork(): Snapshot {
@@ -96,7 +128,11 @@ export function currentFiles(): Files {
 }
 
 export function backups(): Backup[] {
-  return load<Backup[]>('backups', [], Array.isArray);
+  return load<Backup[]>('backups', [], Array.isArray).map((backup) => {
+    if (backup.others === undefined) return backup;
+    const { steps, others } = separateSteps(backup.others);
+    return { ...backup, steps: { ...steps, ...backup.steps }, others };
+  });
 }
 
 /** Replaces steps, and the set of other files if given, after backing them up. */

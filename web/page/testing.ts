@@ -2,26 +2,31 @@ import { lessons, workers } from 'generated:page';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import { line } from '../../src/terminal/line.ts';
 import type { Files, Lesson, Problem, RunnerApi, TestReport } from '../protocol.ts';
-import { language } from './editor.ts';
+import { language } from './editor/language.ts';
+import { emit } from './events.ts';
 import { currentFiles, isWork, load, save, workOn, type Work } from './store.ts';
-import { WorkerClient } from './worker-client.ts';
+import { CancelledError, WorkerClient } from './worker-client.ts';
 
-const runner = new WorkerClient<RunnerApi>(workers.runner, 10_000);
+export const TEST_TIMEOUT_MS = 10_000;
+/** For steps other than the open one, whose tests must not wait behind them. */
+const background = new WorkerClient<RunnerApi>(workers.runner, TEST_TIMEOUT_MS);
 
 /** Tests a step and records whether it passed. A worker that had to be stopped also produces a report. */
-export async function testStep(lesson: Lesson, files: Files = currentFiles()): Promise<TestReport> {
+export async function testStep(lesson: Lesson, files = currentFiles(), runner = background): Promise<TestReport> {
   const work = workOn(lesson);
   let report: TestReport;
   try {
     report = await runner.call('test', files, lesson.number);
     if (report.hasSyntaxError) report = await locateSyntaxError(report, files);
   } catch (error) {
+    if (error instanceof CancelledError) throw error;
     const { message } = error as Error;
     const outcome = { step: lesson.number, tests: [], printed: '', trouble: { message } };
     report = { outcome, lines: [line(message, 'bad')], hints: [], gap: undefined, replays: {}, hasSyntaxError: false };
   }
   save(`passed:${lesson.number}`, isDone(report.outcome) ? files[lesson.path] : '');
   if (isDone(report.outcome) && work.source === files[lesson.path]) save(`last-pass:${lesson.number}`, work);
+  emit('resultsChanged', lesson, report.outcome);
   return report;
 }
 
@@ -47,8 +52,9 @@ export function hasPassed(lesson: Lesson): boolean {
   return source === lesson.solution || (source !== '' && source === load<string>(`passed:${lesson.number}`, ''));
 }
 
-export function stepsBefore({ number }: Lesson): Lesson[] {
-  return lessons.slice(0, number - 1);
+export function standingOf(lesson: Lesson): 'done' | 'caught-up' | 'open' {
+  if (!hasPassed(lesson)) return 'open';
+  return workOn(lesson).caughtUp ? 'caught-up' : 'done';
 }
 
 /** Sucrase blames an error inside an arrow function on its first line, so TypeScript supplies the location. */

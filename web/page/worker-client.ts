@@ -1,45 +1,83 @@
-import type { Reply } from '../protocol.ts';
+import type { Reply, Request } from '../protocol.ts';
 
 const NO_RESPONSE = 'Your code did not return and was stopped. Look for an infinite loop or runaway recursion.';
+/** How long a cancelled call gets to end by itself. A worker that survives keeps its compiled code. */
+const CANCEL_GRACE_MS = 300;
+
+export class CancelledError extends Error {}
+
+const scriptUrls = new Map<string, Promise<string>>();
 
 /** Calls a worker, one request at a time, and replaces it if it stops responding. */
 export class WorkerClient<Api extends Record<keyof Api, (...args: never[]) => unknown>> {
-  readonly #url: Promise<string>;
+  /** Receives what the current call reports before its result. */
+  onProgress: ((value: unknown) => void) | undefined;
+  readonly #packedScript: string;
   readonly #timeoutMs: number;
   #worker: Worker | undefined;
   #queue: Promise<unknown> = Promise.resolve();
+  #calls = new AbortController();
 
   constructor(packedScript: string, timeoutMs: number) {
-    this.#url = unpack(packedScript);
+    this.#packedScript = packedScript;
     this.#timeoutMs = timeoutMs;
   }
 
   call<K extends keyof Api>(method: K, ...args: Parameters<Api[K]>): Promise<Awaited<ReturnType<Api[K]>>> {
-    const result = this.#queue.then(() => this.#send({ method, args }));
+    const { signal } = this.#calls;
+    const result = this.#queue
+      .then(() => this.#send({ kind: 'call', method: String(method), args }, signal))
+      .finally(() => signal.throwIfAborted());
     this.#queue = result.catch(() => {});
     return result as Promise<Awaited<ReturnType<Api[K]>>>;
   }
 
-  async #send(request: object): Promise<unknown> {
-    const worker = (this.#worker ??= new Worker(await this.#url));
-    return new Promise((resolve, reject) => {
+  /** Rejects the running call and all waiting calls with a `CancelledError`. */
+  cancel(): void {
+    this.#calls.abort(new CancelledError());
+    this.#calls = new AbortController();
+  }
+
+  async #send(request: Request, signal: AbortSignal): Promise<unknown> {
+    const worker = (this.#worker ??= new Worker(await scriptUrl(this.#packedScript)));
+    signal.throwIfAborted();
+    let timer: number | undefined;
+    const reply = new Promise((resolve, reject) => {
       const stop = (message: string): void => {
-        clearTimeout(timer);
         worker.terminate();
+        worker.onmessage = null;
         this.#worker = undefined;
         reject(new Error(message));
       };
-      let timer = setTimeout(stop, this.#timeoutMs, NO_RESPONSE);
+      const stopAfter = (milliseconds: number): void => {
+        clearTimeout(timer);
+        timer = window.setTimeout(stop, milliseconds, NO_RESPONSE);
+      };
+      signal.onabort = () => {
+        worker.postMessage({ kind: 'cancel' } satisfies Request);
+        stopAfter(CANCEL_GRACE_MS);
+      };
       worker.onerror = ({ message }) => stop(message || 'The browser could not start a Web Worker.');
       worker.onmessage = ({ data }: MessageEvent<Reply>) => {
-        clearTimeout(timer);
-        if (data.kind === 'result') resolve(data.value);
-        else if (data.kind === 'error') reject(new Error(data.message));
-        else timer = setTimeout(stop, this.#timeoutMs, NO_RESPONSE);
+        if (data.kind === 'result') return resolve(data.value);
+        if (data.kind === 'error') return reject(new Error(data.message));
+        if (signal.aborted) return;
+        stopAfter(this.#timeoutMs);
+        if (data.kind === 'progress') this.onProgress?.(data.value);
       };
+      stopAfter(this.#timeoutMs);
       worker.postMessage(request);
     });
+    return reply.finally(() => {
+      clearTimeout(timer);
+      signal.onabort = null;
+    });
   }
+}
+
+function scriptUrl(packedScript: string): Promise<string> {
+  if (!scriptUrls.has(packedScript)) scriptUrls.set(packedScript, unpack(packedScript));
+  return scriptUrls.get(packedScript)!;
 }
 
 async function unpack(base64: string): Promise<string> {

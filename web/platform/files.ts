@@ -43,5 +43,5 @@ export function jsonIn(bytes: Uint8Array): unknown {
 }
 
 export function tellNearFile(): string {
-  return 'your own scenario files need the terminal edition';
+  return 'this page has no such file';
 }

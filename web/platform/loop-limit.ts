@@ -3,22 +3,37 @@ import { whyEndless } from '../../src/host/failure/describe.ts';
 import type * as CpuLimit from '../../src/host/watchdog/cpu-limit.ts';
 
 const ITERATIONS_PER_MILLISECOND = 2500;
+/** For one execution of one loop. It stops a loop that allocates in each iteration before memory runs short. */
+const MAX_ITERATIONS_PER_LOOP = 300_000;
+let budget = Infinity;
 let remaining = Infinity;
 
 export class EndlessError extends Error {
   override readonly name = 'EndlessError';
-  override readonly message = 'did not return after millions of loop iterations and was stopped';
+  override readonly message = 'did not return after too many loop iterations and was stopped';
   readonly because = whyEndless(0);
+  /** The budget is renewed for each call, so one call used all of it. */
+  readonly isSingleCall = true;
 }
 
-/** The compiler inserts a call to this into each of the learner's loops. */
-export function countIteration(): void {
+/** The compiler inserts a call to this into each of the learner's loops, with that loop's own count. */
+export function countIteration(inThisLoop = 0): void {
+  if (inThisLoop > MAX_ITERATIONS_PER_LOOP) remaining = 0;
   if (--remaining < 0) throw new EndlessError();
 }
 
+/** Called before a node gets an event, so that a large cluster is not mistaken for an infinite loop. */
+export function countCall(): void {
+  if (remaining >= 0) remaining = budget;
+}
+
+/** The page's own timeout replaces the watchdog thread. */
+export function theyRun(): void {}
+
 export const stopIfEndless: typeof CpuLimit.stopIfEndless = (milliseconds, body) => {
-  const outer = remaining;
-  remaining = milliseconds * ITERATIONS_PER_MILLISECOND;
+  const outer = { budget, remaining };
+  budget = milliseconds * ITERATIONS_PER_MILLISECOND;
+  remaining = budget;
   try {
     const result = body();
     // The body may have swallowed the error, or wrapped it in another.
@@ -27,6 +42,11 @@ export const stopIfEndless: typeof CpuLimit.stopIfEndless = (milliseconds, body)
   } catch (error) {
     throw remaining < 0 ? new EndlessError() : error;
   } finally {
-    remaining = outer;
+    ({ budget, remaining } = outer);
   }
 };
+
+/** Forgets a loop that was stopped outside `stopIfEndless`. */
+export function resetLoopLimit(): void {
+  remaining = Infinity;
+}

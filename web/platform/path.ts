@@ -19,6 +19,10 @@ export function relative(folder: string, path: string): string {
   return resolve(path).slice(resolve(folder).length).replace(/^\//, '');
 }
 
+export function basename(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}
+
 export function fileURLToPath(url: string): string {
   return new URL(url).pathname;
 }

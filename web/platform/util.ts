@@ -8,7 +8,7 @@ interface ArgsConfig {
   readonly options: Readonly<Record<string, { type: string; multiple?: boolean }>>;
 }
 
-/** Supports long flags that take a value, which is all that describes a scenario. */
+/** Supports long flags that take a value, which is all that the page's commands need. */
 export function parseArgs({ args, options }: ArgsConfig): object {
   const values: Record<string, string | string[]> = {};
   const positionals: string[] = [];

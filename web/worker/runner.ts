@@ -1,43 +1,53 @@
 /** The only place where learner code runs. */
 import { hintsOf } from '../../src/course/content/hints.ts';
-import { solutionIfGiven, solutionOf } from '../../src/course/content/material.ts';
-import { onlyStep } from '../../src/course/content/pick-step.ts';
-import { fileOf, STEPS, type Step } from '../../src/course/content/steps.ts';
-import { SCENARIO_FLAGS, scenarioFromFlags } from '../../src/course/scenario/scenario-flags.ts';
-import { howFar, isBegun, type SoFar } from '../../src/course/source/partial-step.ts';
+import { solutionIfGiven } from '../../src/course/content/material.ts';
+import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
 import { orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints.ts';
 import { placeIn } from '../../src/course/source/stack-location.ts';
-import type { CreateNode } from '../../src/gossip/types.ts';
-import { Printer } from '../../src/grade/sandbox/guest/stand-ins.ts';
-import { callerNode } from '../../src/host/node/caller-node.ts';
+import { turns } from '../../src/host/watchdog/turns.ts';
 import { runTests } from '../../src/runner/quick/run-tests.ts';
 import { gapToHint } from '../../src/runner/tests/hint-choice.ts';
 import type { StepOutcome, Trouble } from '../../src/runner/tests/outcome.ts';
 import { verdictLines } from '../../src/runner/tests/render-outcome.ts';
 import { withStandIns } from '../../src/runner/tests/stand-ins.ts';
-import { parse, type Flag } from '../../src/terminal/usage.ts';
-import { filesBelow, mount, replaceFile, ROOT } from '../platform/files.ts';
-import { EndlessError } from '../platform/loop-limit.ts';
-import type { Files, Recording, RunnerApi, TestReport } from '../protocol.ts';
-import { CompileError, createLoader } from './learner-code.ts';
-import { guarded, record } from './record.ts';
+import { filesBelow, mount, ROOT } from '../platform/files.ts';
+import { EndlessError, resetLoopLimit } from '../platform/loop-limit.ts';
+import type { Files, RunnerApi, TestReport } from '../protocol.ts';
+import { fillOpenGaps } from './choose-code.ts';
+import { explore } from './explore.ts';
+import { captureConsole, CompileError } from './learner-code.ts';
+import { inspect, record } from './record.ts';
 import { serve } from './serve.ts';
-import { createTestLoader } from './test-loader.ts';
+import { createTestLoader, skipRemainingTests } from './test-loader.ts';
 
-const VALUE: Flag = { type: 'string', help: '' };
-const PLAY = { name: 'play', flags: { ...SCENARIO_FLAGS, round: VALUE, node: VALUE, code: VALUE } };
+serve<RunnerApi>(
+  { test, play: withFiles(record), inspect: withFiles(inspect), explore: withFiles(explore) },
+  skipRemainingTests,
+);
 
-serve<RunnerApi>({ test, play });
+function begin(files: Files): void {
+  mount(files);
+  resetLoopLimit();
+  // A simulation in this worker may have left its listener behind.
+  turns.onBegin = () => {};
+}
+
+function withFiles<A extends unknown[], R>(command: (...args: A) => R): (files: Files, ...args: A) => R {
+  return (files, ...args) => {
+    begin(files);
+    return command(...args);
+  };
+}
 
 async function test(files: Files, number: number, untilFailure = false): Promise<TestReport> {
-  mount(files);
-  const step = STEPS[number - 1]!;
+  begin(files);
+  const step = ALL_STEPS[number - 1]!;
   const partial = fillOpenGaps(step);
-  const printer = new Printer();
+  const printer = captureConsole();
   let outcome: StepOutcome;
   let hasSyntaxError = false;
   try {
-    outcome = await runTests(ROOT, step, createTestLoader(printer.console), { untilFailure });
+    outcome = await runTests(ROOT, step, createTestLoader(), { untilFailure });
   } catch (error) {
     hasSyntaxError = error instanceof CompileError;
     outcome = { step: number, tests: [], printed: '', trouble: troubleOf(error) };
@@ -47,18 +57,11 @@ async function test(files: Files, number: number, untilFailure = false): Promise
   return {
     outcome: { ...outcome, printed: printer.text },
     lines: verdictLines(outcome, { step: number }),
-    hints: orderHints(hintsOf(ROOT, step), shuffledGaps(solutionOf(ROOT, step)), gap, partial === undefined),
+    hints: orderHints(hintsOf(ROOT, step), shuffledGaps(solutionIfGiven(ROOT, step) ?? ''), gap, partial === undefined),
     gap,
     replays: filesBelow('.workshop'),
     hasSyntaxError,
   };
-}
-
-/** Once one gap is written, the reference solution fills the others so that it can be tested. */
-function fillOpenGaps(step: Step): SoFar | undefined {
-  const partial = howFar(ROOT, 'steps', step);
-  if (partial && isBegun(partial)) replaceFile(`steps/${fileOf(step)}`, partial.completed);
-  return partial;
 }
 
 function troubleOf(error: unknown): Trouble {
@@ -66,26 +69,4 @@ function troubleOf(error: unknown): Trouble {
   if (error instanceof EndlessError) return { message: `While loading, your code ${error.message}.` };
   const stack = error instanceof Error ? error.stack : undefined;
   return { message: String(error), place: placeIn(stack ?? '', '/steps', ROOT) };
-}
-
-function play(files: Files, text: string): Recording {
-  mount(files);
-  const args = parse(PLAY, text.match(/\S+/g) ?? []);
-  const step = onlyStep(args.positionals);
-  if (!solutionIfGiven(ROOT, step)) throw new Error(`step ${step.number} needs the terminal edition`);
-  const code = args.text('code') ?? 'steps';
-  if (code !== 'steps' && code !== 'solutions') throw new Error(`--code ${code}: expected steps or solutions`);
-  const scenario = scenarioFromFlags(step, args);
-  const round = args.wholeNumber('round', 0, scenario.rounds);
-  const node = args.wholeNumber('node', 0, scenario.nodes - 1);
-  const partial = fillOpenGaps(step);
-  const usesReference = code === 'steps' && partial !== undefined && isBegun(partial);
-
-  const createNode = guarded(() => loadNode(step, code));
-  return { ...record(step, scenario, createNode), step, scenario, round, node, usesReference };
-}
-
-function loadNode(step: Step, code: string): CreateNode {
-  const { selectPeers, createNode } = createLoader(new Printer().console)(`${code}/${fileOf(step)}`);
-  return step.number === 1 ? callerNode(selectPeers as Parameters<typeof callerNode>[0]) : (createNode as CreateNode);
 }

@@ -3,6 +3,7 @@ import { fileOf } from '../../src/course/content/steps.ts';
 import type { TestLoader } from '../../src/runner/quick/run-tests.ts';
 import * as vitest from '../../src/runner/quick/vitest-stand-in.ts';
 import { patienceSeconds } from '../platform/heartbeat.ts';
+import { loadIsolated } from '../platform/load-code.ts';
 import { stopIfEndless } from '../platform/loop-limit.ts';
 import { join } from '../platform/path.ts';
 import { process, setImmediate } from '../platform/process.ts';
@@ -10,9 +11,14 @@ import { createFactory, createLoader, type Factory } from './learner-code.ts';
 
 const factories: Record<string, Factory> = {};
 
+/** Ends a run after its current test. */
+export function skipRemainingTests(): void {
+  vitest.registered.tasks.length = 0;
+}
+
 /** The browser's counterpart of StepWorld, for one run. */
-export function createTestLoader(console: object): TestLoader {
-  const loadStep = createLoader(console);
+export function createTestLoader(): TestLoader {
+  const loadStep = createLoader();
   const modules: Record<string, object> = { ...shared, vitest };
 
   function load(path: string): object {
@@ -31,7 +37,9 @@ export function createTestLoader(console: object): TestLoader {
     codeFolder: 'steps',
     async load(step) {
       for (const list of Object.values(vitest.registered)) list.length = 0;
-      stopIfEndless(patienceSeconds() * 1000, () => load(`steps/${fileOf(step)}`));
+      const path = `steps/${fileOf(step)}`;
+      stopIfEndless(patienceSeconds() * 1000, () => load(path));
+      if (step.entry === 'replica') modules[path] = { createNode: loadIsolated(path) };
       load('test/setup/rejections.ts');
       load(`test/${step.folder}.test.ts`);
       return vitest.registered;

@@ -1,3 +1,4 @@
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import type { Frame } from '../model/frame.ts';
 import type { Settings } from '../model/settings.ts';
 import { el, setText } from './controls.ts';
@@ -46,6 +47,7 @@ export class Legend {
 
 function messagesOf({ view, step }: Settings): Look[] {
   if (view === 'calls') return [];
+  if (ALL_STEPS[step - 1]?.entry === 'replica') return [{ ...TALK, word: 'message' }];
   return step < FIRST_WITH_PROBES ? [NEWS, OLD_NEWS] : [NEWS, OLD_NEWS, TALK];
 }
 

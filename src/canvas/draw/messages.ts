@@ -37,7 +37,12 @@ export function paintLines(ctx: CanvasRenderingContext2D, view: Viewport, places
     ctx.lineWidth = width;
     ctx.setLineDash([...dash]);
     // One by one: a single path of hundreds of lines takes the processor half as long again.
+    const painted = new Set<string>();
     for (const moving of alike) {
+      // Translucent lines add up, so many messages on one link would outshine the nodes.
+      const link = `${moving.flight.from} ${moving.flight.to} ${Math.min(moving.progress, 1)}`;
+      if (painted.has(link)) continue;
+      painted.add(link);
       const from = toScreen(view, places[moving.flight.from]!);
       const to = placeOf(view, places, moving);
       ctx.beginPath();

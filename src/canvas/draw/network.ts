@@ -17,6 +17,8 @@ export interface Scene {
   readonly flights: readonly MovingFlight[];
   /** The line that cuts the network, or is being drawn. */
   readonly cut: Across | undefined;
+  /** One side of a partition that no straight line can show. */
+  readonly apart?: readonly NodeId[] | undefined;
   readonly chosen: NodeId | undefined;
   readonly pending: readonly Pending[];
   /** The message that was asked. */
@@ -35,17 +37,18 @@ export interface Kept {
 
 /** Draws the network into `width` by `height` CSS pixels. Nodes, and lines that are finished, are drawn when they change. */
 export function paintNetwork(ctx: CanvasRenderingContext2D, width: number, height: number, scene: Scene, kept: Kept): void {
-  const { places, looks, flights, cut, chain = [] } = scene;
+  const { places, looks, flights, cut, apart, chain = [] } = scene;
   const view = viewOf(width, height, places.length);
   const underWay = flights.filter(({ progress }) => progress > 0 && progress < 1);
   const finished = flights.filter(({ progress }) => progress >= 1);
   ctx.clearRect(0, 0, width, height);
   const drawn = places.length <= CROWD ? finished : [];
-  if (cut !== undefined || drawn.length > 0) {
-    kept.lines.put(ctx, width, height, [places, cut, drawn.length, drawn[0]?.flight], (under) => {
-      if (cut !== undefined) paintCut(under, view, cut);
+  if (cut !== undefined || apart !== undefined || drawn.length > 0) {
+    kept.lines.put(ctx, width, height, [places, cut, apart, drawn.length, drawn[0]?.flight], (under) => {
+      if (apart !== undefined) paintSide(under, view, apart.map((node) => places[node]!));
       paintLines(under, view, places, drawn);
       for (const { flight } of drawn) if (flight.outcome === 'lost') paintLost(under, view, places, flight);
+      if (cut !== undefined) paintCut(under, view, cut);
     });
   }
   if (places.length <= CROWD) paintLines(ctx, view, places, underWay);
@@ -74,14 +77,31 @@ function paintNodes(ctx: CanvasRenderingContext2D, view: Viewport, { places, loo
 function paintCut(ctx: CanvasRenderingContext2D, view: Viewport, [from, to]: Across): void {
   const a = toScreen(view, from);
   const b = toScreen(view, to);
-  ctx.strokeStyle = VERMILLION;
-  ctx.lineWidth = 3;
-  ctx.setLineDash([10, 7]);
   ctx.beginPath();
   ctx.moveTo(a.x, a.y);
   ctx.lineTo(b.x, b.y);
+  // Clear a strip first: lost messages pile up along a partition and would hide it.
+  ctx.globalCompositeOperation = 'destination-out';
+  ctx.strokeStyle = VERMILLION;
+  ctx.lineWidth = 18;
+  ctx.stroke();
+  ctx.globalCompositeOperation = 'source-over';
+  ctx.lineWidth = 3;
+  ctx.setLineDash([10, 7]);
   ctx.stroke();
   ctx.setLineDash([]);
+}
+
+/** Shades the area behind these nodes. */
+function paintSide(ctx: CanvasRenderingContext2D, view: Viewport, side: readonly Point[]): void {
+  const radius = view.radius * 2.2;
+  ctx.beginPath();
+  for (const { x, y } of side.map((place) => toScreen(view, place))) {
+    ctx.moveTo(x + radius, y);
+    ctx.arc(x, y, radius, 0, 2 * Math.PI);
+  }
+  ctx.fillStyle = `${VERMILLION}55`;
+  ctx.fill();
 }
 
 function paintChoice(ctx: CanvasRenderingContext2D, view: Viewport, place: Point): void {

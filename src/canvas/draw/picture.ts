@@ -1,3 +1,5 @@
+import type { LinkFault, Scenario } from '../../sim/scenario.ts';
+import { outlineOf, partitionIn, type Partition } from '../model/conditions.ts';
 import type { Chain } from '../model/chain.ts';
 import { NOBODY, type Flight, type Frame, type NodeState } from '../model/frame.ts';
 import type { Run } from '../model/run.ts';
@@ -32,6 +34,7 @@ export class Picture {
   readonly #axes = new Layer();
   readonly #reels = new WeakMap<Frame, Reel>();
   #looks: { readonly shows: readonly unknown[]; readonly kinds: Looks; readonly looks: readonly Look[] } | undefined;
+  #partition: (Partition & { readonly fault: LinkFault }) | undefined;
   #still: readonly unknown[] = [];
 
   constructor(run: Run) {
@@ -60,10 +63,11 @@ export class Picture {
     const run = this.#run;
     const { round } = roundAt(position);
     // A picture that stands still shows what a press on Play would meet.
-    const cut = dragged ?? (run.isCut(run.head.playing ? round : round + 1) ? run.cutLine : undefined);
+    const partition = run.film && this.#partitionIn(run.film.scenario, run.head.playing ? round : round + 1);
+    const cut = dragged ?? (partition && (run.cutLine ?? partition.line));
     const asked = run.film?.frames[round - 1]?.flights[run.asked?.message ?? -1];
     const scene = {
-      places: run.places, looks: this.looksAt(position), flights: this.flightsAt(position), cut, asked, chain: asked === undefined ? chain?.arrows : undefined,
+      places: run.places, looks: this.looksAt(position), flights: this.flightsAt(position), cut, apart: cut === undefined ? partition?.side : undefined, asked, chain: asked === undefined ? chain?.arrows : undefined,
       chosen: run.asked?.node ?? run.chosen, pending: run.head.playing ? [] : run.pending,
     };
     paintNetwork(ctx, width, height, scene, { lines: this.#lines, nodes: this.#nodes });
@@ -95,6 +99,14 @@ export class Picture {
       return `${name} ${top === undefined ? `${Math.round(share * 100)}%` : Math.round(share * top)}${grows ? '' : ' at the end'}`;
     });
     return `Chart up to round ${round}: ${lines.join(', ')}`;
+  }
+
+  /** The same object for as long as the partition lasts, so that its layer is not redrawn. */
+  #partitionIn(scenario: Scenario, round: number): Partition | undefined {
+    const fault = partitionIn(scenario, round);
+    if (fault === undefined) return undefined;
+    if (this.#partition?.fault !== fault) this.#partition = { fault, ...outlineOf(fault, this.#run.places) };
+    return this.#partition;
   }
 
   #looksAt(position: number): { readonly kinds: Looks; readonly looks: readonly Look[] } {

@@ -1,7 +1,9 @@
 import type { CreateNode, Message, NodeId } from '../../gossip/types.ts';
 import { ROUND } from '../../host/node/round.ts';
 import { Simulation } from '../../sim/simulate.ts';
-import { topicNamed } from '../../view/topics/topics.ts';
+import { brief } from '../../platform/text/brief.ts';
+import type { Film as TerminalFilm } from '../../view/film/film.ts';
+import { topicOf } from '../../view/topics/topics.ts';
 import { chainTo, type Chain } from './chain.ts';
 import { Diary } from './diary.ts';
 import type { Film } from './film.ts';
@@ -58,12 +60,17 @@ class Interview {
       // The code of a node has failed, which the picture says itself. What was known by then still holds.
     }
     const { inTerminal } = this.film;
-    const words = topicNamed(settings.view).nodeWords(inTerminal, inTerminal.frames[round]!, this.node);
     const known = settings.view === 'calls' ? [] : this.#diary.words(settings);
     this.chain = chainTo(inTerminal, this.node, round);
-    this.#lines = [...words, ...(this.chain.origin === undefined ? [] : [this.chain.origin]), ...known].map(([first = '', ...rest]) => `${first.toUpperCase()}${rest.join('')}.`);
+    this.#lines = describeNode(inTerminal, this.node, round, [...(this.chain.origin === undefined ? [] : [this.chain.origin]), ...known]);
     return this.#lines;
   }
+}
+
+/** The terminal's description of a node at the end of `round`, followed by `details`, as sentences. */
+export function describeNode(film: TerminalFilm, node: NodeId, round: number, details: readonly string[]): string[] {
+  const words = topicOf(film).nodeWords(film, film.frames[round]!, node);
+  return [...words, ...details].map(([first = '', ...rest]) => `${first.toUpperCase()}${rest.join('')}.`);
 }
 
 /** Answers questions about a run, and remembers whom it asked. */
@@ -109,7 +116,11 @@ function outcomeBy({ arrive, outcome }: Flight, at: number): Flight['outcome'] {
 
 function messageWords(frame: Frame | undefined, { message }: Asked, at: number): string | undefined {
   const flight = message === undefined ? undefined : frame?.flights[message];
-  if (flight === undefined || flight.depart > at) return undefined;
+  return flight === undefined || flight.depart > at ? undefined : describeFlight(flight, at);
+}
+
+/** A message, and what is known about it `at` milliseconds into its round. */
+export function describeFlight(flight: Flight, at = Infinity): string {
   const { from, to, depart, arrive } = flight;
   const outcome = outcomeBy(flight, at);
   const way = outcome === 'lost' ? 'was lost' : outcome === 'under way' || arrive >= ROUND ? 'is still in flight' : `arrived at ${arrive} ms: ${OUTCOMES[outcome]}`;
@@ -123,5 +134,5 @@ function contentWords(message: Message): string {
     return updates.length === 0 ? 'It carries no updates.' : `It carries ${updates.join('; ')}.`;
   }
   const fields = Object.entries(message).filter(([name]) => name !== 'type');
-  return fields.length === 0 ? '' : `Fields: ${fields.map(([name, value]) => `${name} ${String(value)}`).join(', ')}.`;
+  return fields.length === 0 ? '' : `Fields: ${fields.map(([name, value]) => `${name} ${typeof value === 'object' ? brief(value) : String(value)}`).join(', ')}.`;
 }

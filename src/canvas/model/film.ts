@@ -12,6 +12,13 @@ import { NOBODY, type Change, type Flight, type Frame, type NodeState, type Tota
 /** The key whose spread is drawn. */
 export const RUMOR = 'rumor';
 
+export interface FilmOptions {
+  /** The key to draw, if it is not {@link RUMOR}. */
+  readonly key?: string;
+  /** Reads the key around every event, for a protocol whose messages do not list their updates. */
+  readonly polls?: boolean;
+}
+
 /**
  * A run, played round by round and only as far as somebody looks. The terminal's film of it shows how each
  * round ended; what a picture that moves needs, the moments in between, is added here.
@@ -24,6 +31,9 @@ export class Film {
   readonly frames: Frame[] = [];
   /** The values that are written, in the order of writing. Who wrote them makes no difference. */
   readonly values: { readonly version: number; readonly value: string }[] = [];
+  /** What the code threw, if there is a {@link fault}. */
+  cause: unknown;
+  readonly #key: string;
   /** Makes the nodes. Thousands of them stand in a deck, and most slides are not looked at yet. */
   readonly #begin: () => Simulation<Message>;
   #simulation: Simulation<Message> | undefined;
@@ -40,22 +50,27 @@ export class Film {
   #latest = -1;
   #roundStart = 0;
 
-  constructor(scenario: Scenario, view: TopicName, createNode: CreateNode, listener?: TraceListener) {
+  constructor(scenario: Scenario, view: TopicName, createNode: CreateNode, listener?: TraceListener, { key = RUMOR, polls = false }: FilmOptions = {}) {
+    this.#key = key;
     this.scenario = scenario;
     this.#view = view;
     this.#states = Array.from({ length: scenario.nodes }, () => NOBODY);
     this.#doubted = Array.from({ length: scenario.nodes }, () => new Map<NodeId, Belief>());
-    for (const write of [...scenario.writes].sort((a, b) => a.round - b.round)) if (write.key === RUMOR) this.#indexOf(write);
+    for (const write of [...scenario.writes].sort((a, b) => a.round - b.round)) if (write.key === this.#key) this.#indexOf(write);
     this.#calls = new Uint32Array(scenario.nodes);
     const topic = topicNamed(view);
-    this.#maker = new FilmMaker(scenario, { ...topic, messages: topic.messages === 'all' ? 'all' : 'updates' }, '');
+    this.#maker = new FilmMaker(scenario, { ...topic, messages: topic.messages === 'all' ? 'all' : 'updates' }, '', key);
     this.#maker.endRound();
     const listen = (event: TraceEvent): void => {
       listener?.(event);
       this.#maker.listen(event);
       this.#note(event);
     };
-    this.#begin = () => new Simulation(scenario, createNode, listen);
+    this.#begin = () => new Simulation(scenario, createNode, listen, polls ? key : undefined);
+  }
+
+  get simulation(): Simulation<Message> | undefined {
+    return this.#simulation;
   }
 
   /** Why the recording had to stop, when the code of a node is at fault. */
@@ -64,6 +79,7 @@ export class Film {
     try {
       this.#simulation = this.#begin();
     } catch (error) {
+      this.cause = error;
       this.#fault = sentenceOf(error);
     }
     return this.#fault;
@@ -93,6 +109,7 @@ export class Film {
     try {
       this.#simulation!.playRound();
     } catch (error) {
+      this.cause = error;
       this.#fault = sentenceOf(error);
     }
     this.frames.push({ start, changes: this.#changes, flights: this.#flights, latest: this.#latest, totals: this.#total() });
@@ -101,13 +118,13 @@ export class Film {
   #note(event: TraceEvent): void {
     switch (event.type) {
       case 'wrote':
-        if (event.update.key === RUMOR) this.#latest = this.#indexOf(event.update);
+        if (event.update.key === this.#key) this.#latest = this.#indexOf(event.update);
         break;
       case 'learned':
-        if (event.update.key === RUMOR) this.#become(event.at, event.node, { value: this.#indexOf(event.update), hot: true });
+        if (event.update.key === this.#key) this.#become(event.at, event.node, { value: this.#indexOf(event.update), hot: true });
         break;
       case 'cooled':
-        if (event.key === RUMOR) this.#become(event.at, event.node, { hot: false });
+        if (event.key === this.#key) this.#become(event.at, event.node, { hot: false });
         break;
       case 'crashed':
       case 'recovered':

@@ -7,6 +7,8 @@ import { describeLimit, whyEndless } from '../failure/describe.ts';
 /** Code that was stopped because it did not come back. */
 export class EndlessError extends Error {
   override readonly name = 'EndlessError';
+  /** Whether one call is known to be the cause. Only the browser edition's loop counter can tell. */
+  readonly isSingleCall: boolean = false;
   readonly because: string;
   readonly printed: number;
   readonly failure: Failure;

@@ -94,7 +94,7 @@ export function guarded<T>({ nodes, step, fanout = 1, keys = 1, accused = 0 }: S
       return body();
     });
   } catch (error) {
-    if (!(error instanceof EndlessError) || now() - lastCall > LONG_CALL) throw error;
+    if (!(error instanceof EndlessError) || error.isSingleCall || now() - lastCall > LONG_CALL) throw error;
     const why = keys > Math.max(FEW_KEYS, nodes) ? TOO_SLOW_FOR_KEYS : TOO_SLOW;
     throw new TooSlowError(error, tellPrinting(error.printed) ?? why);
   } finally {

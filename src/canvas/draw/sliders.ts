@@ -1,0 +1,35 @@
+import type { Step } from '../../course/content/steps.ts';
+import type { Knobs } from '../../sim/knobs.ts';
+import { knobOf, type Knob } from './knobs.ts';
+
+const milliseconds = (value: number): string => (Number.isNaN(value) ? 'varies' : `${value} ms`);
+const rounds = (value: number): string => (value === 1 ? '1 round' : `${value} rounds`);
+
+const SLIDERS: readonly Knob[] = [
+  { name: 'suspicionTimeout', label: 'Suspicion timeout', min: 500, max: 10_000, step: 500, format: milliseconds },
+  { name: 'repairEvery', label: 'Sync every', min: 1, max: 20, step: 1, format: rounds },
+  { name: 'graceRounds', label: 'Keep tombstones', min: 1, max: 40, step: 1, format: rounds },
+  { name: 'pingTimeout', label: 'Ping timeout', min: 50, max: 950, step: 50, format: milliseconds },
+  { name: 'latency', label: 'Latency', min: 50, max: 800, step: 50, format: milliseconds },
+  { name: 'nodes', label: 'Nodes', min: 4, max: 200, step: 4, format: String },
+  { name: 'seed', label: 'Seed', min: 1, max: 20, step: 1, format: String },
+  {
+    name: 'probeOrder',
+    label: 'Probe order',
+    options: [
+      ['round-robin', 'round-robin'],
+      ['random', 'random'],
+    ],
+  },
+  ...['fanout', 'k', 'decay', 'proxies', 'loss'].map((name) => knobOf(name, [])),
+];
+
+/** The controls for a step: the settings that it introduces, then the network's, then those of earlier steps. */
+export function slidersFor(step: Step, previous: Step | undefined): Knob[] {
+  const inherited = step.settings.filter((name) => previous?.settings.includes(name));
+  const introduced = step.settings.filter((name) => !inherited.includes(name));
+  // A level of the challenge is written for a fixed number of nodes.
+  const size: (keyof Knobs)[] = step.entry === 'replica' ? [] : ['nodes'];
+  const names = [...introduced, 'loss', 'latency', ...size, 'seed', ...inherited];
+  return names.flatMap((name) => SLIDERS.filter((slider) => slider.name === name));
+}

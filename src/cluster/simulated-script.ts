@@ -1,0 +1,34 @@
+import type { Fault, LinkFault, Scenario, Write } from '../sim/scenario.ts';
+import { numberVersions } from '../sim/scenario.ts';
+import { readScript } from './script.ts';
+
+/** The simulator has no graceful leave, and models a paused process as a crash that keeps its state. */
+const FAILURES = { kill: 'crash', leave: 'crash', stop: 'crash', go: 'recover', start: 'restart' } as const;
+
+/** The simulator's equivalent of a `cluster --script`, for places that cannot start processes. */
+export function simulatedScript(script: string, rounds: number, nodes: number): Pick<Scenario, 'writes' | 'faults'> {
+  const ids = Array.from({ length: nodes }, (_, id) => id);
+  const deeds = readScript(script, rounds, nodes);
+  const writes: Omit<Write, 'version'>[] = [];
+  const faults: Fault[] = [];
+  for (const [index, deed] of deeds.entries()) {
+    const at = deed.round;
+    const endedBy = (...kinds: string[]): Pick<LinkFault, 'until'> => {
+      const end = deeds.slice(index + 1).find((later) => kinds.includes(later.do));
+      return end === undefined ? {} : { until: end.round };
+    };
+    if (deed.do === 'write') {
+      writes.push({ round: at, node: deed.id, key: 'rumor', value: deed.value });
+    } else if (deed.do === 'cut') {
+      const from = ids.slice(deed.first, deed.last + 1);
+      const to = ids.filter((id) => !from.includes(id));
+      faults.push({ type: 'link', from, to, loss: 1, at, ...endedBy('heal', 'cut') });
+    } else if (deed.do === 'loss') {
+      if (deed.share === 0) continue;
+      faults.push({ type: 'link', from: 'all', to: 'all', loss: deed.share, at, ...endedBy('loss') });
+    } else if (deed.do !== 'heal') {
+      faults.push({ type: FAILURES[deed.do], node: deed.id, at });
+    }
+  }
+  return { writes: numberVersions(writes), faults };
+}

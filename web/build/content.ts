@@ -1,0 +1,65 @@
+/** Collects what the page displays: lessons, their walkthroughs, and articles. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseScript, traceWalkthrough, type Row } from '../../slides/model/walkthrough.ts';
+import { readSettings, scenarioOf } from '../../src/canvas/model/settings.ts';
+import { filesIn, readText } from '../../src/course/content/material.ts';
+import { questionsOf } from '../../src/course/content/questions.ts';
+import { fileOf, type Step } from '../../src/course/content/steps.ts';
+import { readIfThere } from '../../src/platform/fs/files.ts';
+import { ROOT } from '../../src/platform/fs/root.ts';
+import type { Article, CaptionedRow, Files, Lesson, Walkthrough } from '../protocol.ts';
+import type { Reference } from './reference.ts';
+
+/** Each subfolder with a README.md is an article, and its JSON files are scenarios that the article can quote. */
+const ARTICLE_FOLDER = 'incidents';
+
+export async function lessonOf(step: Step, reference: Reference): Promise<Lesson> {
+  return {
+    ...step,
+    path: `steps/${fileOf(step)}`,
+    markdown: readText(ROOT, `steps/${step.folder}/README.md`),
+    questions: questionsOf(ROOT, step),
+    walkthrough: await walkthroughOf(step, reference),
+    starter: reference.starter(step),
+    solution: reference.solution(step),
+    why: reference.why(step),
+  };
+}
+
+export function articlesIn(root: string): Article[] {
+  return filesIn(root, ARTICLE_FOLDER)
+    .map((name) => `${ARTICLE_FOLDER}/${name}`)
+    .filter((id) => existsSync(join(root, id, 'README.md')))
+    .map((id) => {
+      const markdown = readText(root, `${id}/README.md`);
+      return { id, markdown, title: /^# (.+)/m.exec(markdown)?.[1] ?? id };
+    });
+}
+
+export function scenarioFilesIn(root: string): Files {
+  const paths = articlesIn(root).flatMap(({ id }) => filesIn(root, id).map((name) => `${id}/${name}`));
+  return Object.fromEntries(paths.filter((path) => path.endsWith('.json')).map((path) => [path, readText(root, path)]));
+}
+
+/** The walkthrough in the deck's section for this step: slides/content/push.md for 02-push. */
+async function walkthroughOf(step: Step, reference: Reference): Promise<Walkthrough | undefined> {
+  const slides = readIfThere(join(ROOT, 'slides', 'content', `${step.folder.replace(/^\d+-/, '')}.md`)) ?? '';
+  const [, attributes, script] = /<gossip-walkthrough( [^>]*)>([^<]*)</.exec(slides) ?? [];
+  if (attributes === undefined || script === undefined) return undefined;
+  const settings = readSettings({
+    getAttribute: (name) => new RegExp(` ${name}="([^"]*)"`).exec(attributes)?.[1] ?? null,
+  });
+  const cues = parseScript(script);
+  const createNode = await reference.nodeForRecording(step);
+  // Without the solution, the diagram has the script's events but no message contents or node states.
+  const rows = createNode
+    ? traceWalkthrough(scenarioOf(settings), createNode, cues)
+    : cues.map((cue) => ({ ...cue, label: cue.event, lost: false, state: undefined }));
+  return { nodes: Array.from({ length: settings.nodes }, (_, node) => node), rows: rows.map(diagramRow) };
+}
+
+function diagramRow({ round, from, node, label, lost, state, caption }: Row): CaptionedRow {
+  const common = { round, text: label, state, caption };
+  return from === undefined ? { ...common, node } : { ...common, from, to: node, fate: lost ? 'lost' : 'arrives' };
+}

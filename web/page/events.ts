@@ -1,0 +1,25 @@
+/** What the page's modules tell each other, without importing each other. */
+import type { StepOutcome } from '../../src/runner/tests/outcome.ts';
+import type { Lesson } from '../protocol.ts';
+
+interface Events {
+  /** Step files were replaced by a toolbar command or by another tab. */
+  workReplaced: [];
+  /** The learner typed in the editor. */
+  edited: [];
+  /** A step was tested. `standingOf` in testing.ts is now up to date for it. */
+  resultsChanged: [lesson: Lesson, outcome: StepOutcome];
+  /** The open step was tested, and its result is on screen. */
+  codeSettled: [];
+  panelShown: [name: string];
+}
+
+const target = new EventTarget();
+
+export function on<K extends keyof Events>(name: K, listener: (...args: Events[K]) => void): void {
+  target.addEventListener(name, (event) => listener(...(event as CustomEvent<Events[K]>).detail));
+}
+
+export function emit<K extends keyof Events>(name: K, ...detail: Events[K]): void {
+  target.dispatchEvent(new CustomEvent(name, { detail }));
+}

@@ -1,0 +1,99 @@
+/** Presents the results of `lab`, `hunt` and `scorecard`. */
+import { el } from '../../../src/canvas/draw/controls.ts';
+import { tableOf } from '../../../src/explore/lab/comparison.ts';
+import { withError } from '../../../src/explore/lab/experiments/render.ts';
+import { short } from '../../../src/explore/lab/render.ts';
+import { experimentOf, type LabRequest } from '../../../src/explore/lab/request.ts';
+import { sheetsOf, type Column, type Sheet } from '../../../src/explore/lab/sheets.ts';
+import { FIGURES, figuresOf, TABLES } from '../../../src/explore/lab/tables.ts';
+import { SCORECARD_KEY, scorecardRows } from '../../../src/explore/scorecard/rows.ts';
+import type { Line } from '../../../src/terminal/line.ts';
+import type { Findings } from '../../protocol.ts';
+import { asSentence, table } from '../dom.ts';
+import { renderSequence } from '../sequence.ts';
+import { renderPlot, type PlotSeries } from './plot.ts';
+
+export function renderFindings(findings: Findings): HTMLElement[] {
+  switch (findings.kind) {
+    case 'lab':
+      return renderExperiment(findings.request, findings.columns);
+    case 'hunt':
+      return [...findings.lines.map(renderLine), ...(findings.story ? [renderSequence(findings.story)] : [])];
+    case 'scorecard': {
+      const [head = [], ...rows] = scorecardRows(findings.card);
+      return [table(head, rows), el('p', { class: 'dim' }, SCORECARD_KEY)];
+    }
+  }
+}
+
+function renderLine(line: Line): HTMLElement {
+  return el('div', { class: 'line' }, ...line.map(({ text, style }) => el('span', { class: style }, text)));
+}
+
+function renderExperiment(request: LabRequest, columns: readonly Column[]): HTMLElement[] {
+  const experiment = experimentOf(request);
+  const { title, about, notes, nodes } = experiment;
+  const method = `${nodes} nodes, mean of ${request.trials} runs, starting at seed ${request.seed}.`;
+  return [
+    el('h2', {}, title),
+    ...sheetsOf(experiment, columns).flatMap((sheet) => [
+      el('h3', {}, asSentence(sheet.block.title).slice(0, -1)),
+      request.experiment === undefined ? renderComparison(sheet) : renderSheet(sheet),
+      ...reasonsIn(sheet).map((why) => el('p', { class: 'dim' }, asSentence(why))),
+    ]),
+    el('p', { class: 'dim' }, [...about, method].join(' ')),
+    el('p', {}, notes.join(' ')),
+  ];
+}
+
+function reasonsIn({ columns }: Sheet): string[] {
+  return [...new Set(columns.flatMap((column) => ('why' in column ? [column.why] : [])))];
+}
+
+/** A plot and a table for each of the paper's figures. */
+function renderComparison(sheet: Sheet): HTMLElement {
+  const { rows, decay } = tableOf(sheet);
+  const published = TABLES.find((each) => each.decay === decay)?.rows;
+  const ks = sheet.block.series.map((_, index) => String(index + 1));
+  const cards = figuresOf(rows).map((figure) => {
+    const results = rows.map(({ figures }) => figures[figure]!);
+    const series: PlotSeries[] = [{ label: 'measured', points: results }];
+    if (published)
+      series.push(
+        expected(
+          'paper',
+          published.map(({ figures }) => figures[figure]!),
+        ),
+      );
+    const cells = results.map(({ paper, measured, standardError }, index) => [
+      ks[index]!,
+      String(paper ?? '–'),
+      short(measured) + (standardError ? ` ±${short(standardError, 1)}` : ''),
+    ]);
+    const title = asSentence(FIGURES[figure]).slice(0, -1);
+    return el('div', {}, renderPlot({ title, axis: 'k', ticks: ks, series }), table(['k', 'paper', 'measured'], cells));
+  });
+  return el('div', { class: 'plots' }, ...cards);
+}
+
+function renderSheet({ block, columns }: Sheet): HTMLElement {
+  const { rows, rowsAre, theory, beside = [] } = block;
+  const known = theory ? [{ label: theory.label, values: theory.values.map((value) => short(value)) }] : beside;
+  const cells = rows.map((row, index) => [
+    row,
+    ...known.map(({ values }) => values[index]!),
+    ...columns.map((column) => ('why' in column ? 'not written' : withError(column.estimates[index]!))),
+  ]);
+  const results = table([rowsAre, ...[...known, ...columns].map(({ label }) => label)], cells);
+  // Without an axis, the rows are different quantities.
+  if (rowsAre === '') return results;
+  const series: PlotSeries[] = columns.flatMap((column) =>
+    'why' in column ? [] : [{ label: column.label, points: column.estimates }],
+  );
+  if (theory) series.push(expected(theory.label, theory.values));
+  return el('div', { class: 'plots' }, renderPlot({ title: '', axis: rowsAre, ticks: rows, series }), results);
+}
+
+function expected(label: string, values: readonly number[]): PlotSeries {
+  return { label, isExpected: true, points: values.map((measured) => ({ measured, standardError: null })) };
+}

@@ -1,0 +1,89 @@
+/** Panes, panels and splitters. On a small screen, the style sheet shows only the current pane. */
+import { byId, onPress, press } from './dom.ts';
+import { emit } from './events.ts';
+import { load, save } from './store.ts';
+
+type Pane = 'lesson' | 'code' | 'result';
+
+/** Default sizes, as a percentage of the parent. Panels with pictures get more room than panels with text. */
+const SIZES = { lesson: 36, text: 38, picture: 60 };
+const PICTURE_PANELS = ['simulation', 'lab'];
+const MIN_SIZE = 15;
+const MAX_SIZE = 85;
+const KEY_STEP = 3;
+
+const workshop = byId('workshop');
+let resultSize: keyof typeof SIZES = 'text';
+
+export function setUpLayout(): void {
+  onPress('pane', (pane) => showPane(pane as Pane));
+  onPress('panel', revealPanel);
+  byId('maximize').onclick = () => maximize(!workshop.classList.contains('maximized'));
+  byId('result').addEventListener('keydown', ({ key }) => {
+    if (key === 'Escape') maximize(false);
+  });
+  setUpSplitter(byId('split-lesson'), () => 'lesson');
+  setUpSplitter(byId('split-result'), () => resultSize);
+}
+
+export function showPane(pane: Pane): void {
+  workshop.dataset.pane = pane;
+  press('pane', pane);
+  if (pane !== 'result') maximize(false);
+}
+
+/** Selects a panel of the result pane, without leaving the current pane. */
+export function selectPanel(name: string): void {
+  press('panel', name);
+  for (const panel of byId('result').querySelectorAll<HTMLElement>(':scope > section')) {
+    panel.hidden = panel.id !== name;
+  }
+  resultSize = PICTURE_PANELS.includes(name) ? 'picture' : 'text';
+  applySizes();
+}
+
+export function revealPanel(name: string): void {
+  selectPanel(name);
+  showPane('result');
+  emit('panelShown', name);
+}
+
+function maximize(isMaximized: boolean): void {
+  workshop.classList.toggle('maximized', isMaximized);
+  byId('maximize').textContent = isMaximized ? 'Show the code' : 'Maximize';
+}
+
+function sizeOf(name: keyof typeof SIZES): number {
+  return load(`size:${name}`, SIZES[name]);
+}
+
+function applySizes(): void {
+  workshop.style.setProperty('--lesson', `${sizeOf('lesson')}%`);
+  workshop.style.setProperty('--result', `${sizeOf(resultSize)}%`);
+  byId('split-lesson').ariaValueNow = String(sizeOf('lesson'));
+  byId('split-result').ariaValueNow = String(sizeOf(resultSize));
+}
+
+function setUpSplitter(splitter: HTMLElement, name: () => keyof typeof SIZES): void {
+  const isVertical = splitter.ariaOrientation === 'vertical';
+  const resize = (size: number): void => {
+    save(`size:${name()}`, Math.round(10 * Math.min(MAX_SIZE, Math.max(MIN_SIZE, size))) / 10);
+    applySizes();
+  };
+  splitter.onpointerdown = (event) => {
+    event.preventDefault();
+    splitter.setPointerCapture(event.pointerId);
+  };
+  splitter.onpointermove = ({ pointerId, clientX, clientY }) => {
+    if (!splitter.hasPointerCapture(pointerId)) return;
+    const { left, bottom, width, height } = splitter.parentElement!.getBoundingClientRect();
+    resize(100 * (isVertical ? (clientX - left) / width : (bottom - clientY) / height));
+  };
+  splitter.ondblclick = () => resize(SIZES[name()]);
+  splitter.onkeydown = (event) => {
+    const direction = (isVertical ? ['ArrowLeft', 'ArrowRight'] : ['ArrowDown', 'ArrowUp']).indexOf(event.key);
+    if (direction === -1) return;
+    event.preventDefault();
+    resize(sizeOf(name()) + (direction === 0 ? -KEY_STEP : KEY_STEP));
+  };
+}

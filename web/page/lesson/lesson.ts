@@ -1,0 +1,66 @@
+import { button, el } from '../../../src/canvas/draw/controls.ts';
+import type { Question } from '../../../src/course/content/questions.ts';
+import type { Article, Lesson, Walkthrough } from '../../protocol.ts';
+import { renderSequence } from '../sequence.ts';
+import { load, save } from '../store.ts';
+import { adaptCode } from './commands.ts';
+import { renderMarkdown } from './markdown.ts';
+
+/** `lesson` is the step that is open beside the article. */
+export function renderArticle({ id, markdown }: Omit<Article, 'title'>, lesson: Lesson): HTMLElement {
+  const root = renderMarkdown(markdown, id);
+  for (const code of root.querySelectorAll('code')) adaptCode(code, lesson);
+  return root;
+}
+
+export function renderLesson(lesson: Lesson): HTMLElement {
+  const root = renderArticle({ id: `steps/${lesson.folder}`, markdown: lesson.markdown }, lesson);
+  const choices = [...root.querySelectorAll('p')].filter((p) => p.innerHTML.startsWith('a) '));
+  const { last, guess } = lesson.questions;
+  if (last) choices.shift()?.replaceWith(renderChoices(last, `review:${lesson.number}`, true));
+  choices.shift()?.replaceWith(renderChoices(guess, `guess:${lesson.number}`, false));
+  const headings = [...root.querySelectorAll('h2')];
+  const idea = headings.findIndex(({ textContent }) => textContent === 'The idea');
+  if (lesson.walkthrough && idea !== -1) headings[idea + 1]?.before(renderWalkthrough(lesson.walkthrough));
+  return root;
+}
+
+/** A sequence diagram that is explained one row at a time. */
+function renderWalkthrough(walkthrough: Walkthrough): HTMLElement {
+  const diagram = renderSequence(walkthrough);
+  const rows = [...diagram.querySelectorAll<HTMLElement>('.event')];
+  const caption = el('p', { role: 'status' });
+  const count = el('span', { class: 'dim' });
+  let current = 0;
+  const select = (index: number): void => {
+    current = (index + rows.length) % rows.length;
+    for (const row of rows) row.classList.toggle('current', row === rows[current]);
+    caption.textContent = walkthrough.rows[current]!.caption ?? '';
+    count.textContent = `${current + 1} of ${rows.length}`;
+  };
+  for (const [index, row] of rows.entries()) row.onclick = () => select(index);
+  select(0);
+  const back = button('Back', () => select(current - 1));
+  const next = button('Next', () => select(current + 1), 'primary');
+  const title = el('figcaption', {}, el('strong', {}, 'Message by message'), count, back, next);
+  return el('figure', { class: 'walkthrough' }, title, caption, diagram);
+}
+
+export function explainAnswer({ right, because }: Question, chosen: string): string {
+  return `${chosen === right ? 'Correct.' : `The answer is ${right}).`} ${because}`;
+}
+
+function renderChoices(question: Question, key: string, revealsAnswer: boolean): HTMLElement {
+  const feedback = el('p', { class: 'dim', role: 'status' });
+  const options = question.answers.map((answer, index) => {
+    const letter = 'abc'[index]!;
+    const input = el('input', { type: 'radio', name: key });
+    input.checked = load<string>(key, '') === letter;
+    input.onchange = () => {
+      save(key, letter);
+      feedback.textContent = revealsAnswer ? explainAnswer(question, letter) : 'Saved. The answer is further down.';
+    };
+    return el('label', {}, input, `${letter}) ${answer}`);
+  });
+  return el('div', {}, el('div', { role: 'radiogroup', 'aria-label': question.text }, ...options), feedback);
+}

@@ -1,0 +1,53 @@
+import { articles, documents, lessons } from 'generated:page';
+import { marked } from 'marked';
+import { button, el } from '../../../src/canvas/draw/controls.ts';
+import { showDialog } from '../dom.ts';
+import { focusEditor } from '../editor/editor.ts';
+
+/**
+ * Renders course material from `folder`, which relative links start at. Never pass it anything that a learner wrote:
+ * Markdown may contain HTML.
+ */
+export function renderMarkdown(markdown: string, folder = 'docs'): HTMLElement {
+  const root = el('div', { class: 'prose' });
+  root.innerHTML = marked(markdown, { async: false });
+  for (const link of root.querySelectorAll('a')) adaptLink(link, folder);
+  for (const block of root.querySelectorAll<HTMLElement>('pre, table')) block.tabIndex = 0;
+  for (const corner of root.querySelectorAll('th:empty')) corner.replaceWith(el('td'));
+  return root;
+}
+
+/** Opens the glossary or the node API, at a heading if `anchor` names one. */
+export function showDocument(path: string, anchor?: string): void {
+  const content = renderMarkdown(documents[path]!);
+  const title = content.querySelector('h1');
+  title?.remove();
+  showDialog(title?.textContent ?? 'Reference', content);
+  const headings = [...content.querySelectorAll('h2, h3')];
+  headings.find(({ textContent }) => textContent.toLowerCase().replaceAll(' ', '-') === anchor)?.scrollIntoView();
+}
+
+function adaptLink(link: HTMLAnchorElement, folder: string): void {
+  const href = link.getAttribute('href')!;
+  if (/^https?:/.test(href)) {
+    link.target = '_blank';
+    return;
+  }
+  const { pathname, hash } = new URL(href, `file:///${folder}/`);
+  const path = pathname.slice(1);
+  const label = link.textContent;
+  const isPage = (page: string): boolean => path.replace(/\/(README\.md)?$/, '') === page;
+  const page =
+    lessons.find((each) => isPage(`steps/${each.folder}`))?.number ?? articles.find(({ id }) => isPage(id))?.id;
+  if (href.startsWith('#')) {
+    link.replaceWith(...link.childNodes);
+  } else if (Object.hasOwn(documents, path)) {
+    link.replaceWith(button(label, () => showDocument(path, hash.slice(1)), 'link'));
+  } else if (page !== undefined) {
+    link.href = `#${page}`;
+  } else if (path.startsWith(folder) && lessons.some((each) => each.path === path)) {
+    link.replaceWith(button(label, () => focusEditor(), 'link'));
+  } else {
+    link.replaceWith(...link.childNodes, ` (${path} in the repository)`);
+  }
+}

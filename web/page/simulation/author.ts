@@ -1,0 +1,26 @@
+import { setText } from '../../../src/canvas/draw/controls.ts';
+import type { RunFault } from '../../../src/runner/jobs/job.ts';
+import type { Author } from '../../protocol.ts';
+import { asSentence } from '../dom.ts';
+
+const LABELS: Readonly<Record<Author, string>> = {
+  learner: 'Your code',
+  mixed: 'Your code, with the reference in its open gaps',
+  goal: 'The goal: the reference runs until you write this step',
+  reference: 'The reference solution, not your code',
+};
+
+/** Every picture and measurement carries this label. */
+export function showAuthor(label: HTMLElement, author: Author | undefined): HTMLElement {
+  label.className = `author ${author}`;
+  label.hidden = author === undefined;
+  setText(label, author === undefined ? '' : LABELS[author]);
+  return label;
+}
+
+export function describeFault({ sentence, place, failure }: RunFault): string {
+  if (failure?.kind === 'todo') {
+    return `This run needs step ${failure.step}, which still has an open gap. Finish it, or use Catch up.`;
+  }
+  return asSentence(place === undefined ? sentence : `${sentence} (${place})`);
+}

@@ -1,0 +1,214 @@
+/** The Simulation panel. Each control edits the `play` command, which a worker then runs. */
+import { lessons } from 'generated:page';
+import { button, el, knobControl, type KnobControl } from '../../../src/canvas/draw/controls.ts';
+import { slidersFor } from '../../../src/canvas/draw/sliders.ts';
+import { sides } from '../../../src/canvas/model/place.ts';
+import {
+  flagValue,
+  SCENARIO_FILE,
+  withFlag,
+  withoutFlags,
+  withScenario,
+  type PlayCommand,
+} from '../../../src/canvas/model/play-command.ts';
+import type { Playhead } from '../../../src/canvas/model/playhead.ts';
+import type { Across } from '../../../src/canvas/model/run-state.ts';
+import type { View } from '../../../src/canvas/model/settings.ts';
+import { isCutIn, cutBetween, toggleCut, type Change } from '../../../src/sim/changes.ts';
+import { knobRow, type Knobs } from '../../../src/sim/knobs.ts';
+import type { Scenario } from '../../../src/sim/scenario.ts';
+import type { Lesson } from '../../protocol.ts';
+import { asSentence, byId, closeDialog, onPress, press, saveFile, showDialog } from '../dom.ts';
+import { on } from '../events.ts';
+import { revealPanel } from '../layout.ts';
+import { linkTo, type LinkedRun } from '../route.ts';
+import { CancelledError } from '../worker-client.ts';
+import { Inspector } from './inspector.ts';
+import { createRecorder, filesFor } from './recorder.ts';
+import { Stage } from './stage.ts';
+
+const FROM_THE_START: Playhead = { position: 0, playing: true };
+
+const recorder = createRecorder();
+const flags = byId<HTMLInputElement>('flags');
+const stage = new Stage({
+  node: (node) => stage.select(node),
+  cut: partitionAlong,
+  changeView: (wanted) => {
+    view = wanted;
+    void rerun(command, sameMoment());
+  },
+  moved: showControls,
+});
+const inspector = new Inspector(stage, changeScenario, (node) =>
+  recorder.call('inspect', filesFor(command), command.args, stage.recording!.view, node),
+);
+let openLesson: Lesson | undefined;
+let command: PlayCommand = { args: '' };
+let view: View | undefined;
+let sliders: { step: number; controls: KnobControl[] } | undefined;
+/** The command or the code has changed since the picture was recorded. */
+let isStale = true;
+let isRecording = false;
+
+export function setUpSimulation(): void {
+  byId('stage').append(stage.element);
+  stage.element.querySelector('.transport')!.append(stepper('Round', 'stepRound'), stepper('Message', 'stepMessage'));
+  byId('scenario').onsubmit = (event) => {
+    event.preventDefault();
+    void rerun({ ...command, args: flags.value.replace(/^\s*(node rumor )?play |--plain/g, '').trim() });
+  };
+  byId('partition').onclick = () => changeScenario(toggleCut);
+  byId('reset-run').onclick = () => play({ args: String(stage.recording?.step ?? openLesson!.number) });
+  byId('share').onclick = share;
+  byId('save-scenario').onclick = () => saveFile(SCENARIO_FILE, new Blob([command.file!]));
+  byId('transcript').onclick = () => {
+    const lines = stage.recording?.transcript ?? [];
+    showDialog('The run as text', el('pre', { class: 'line', tabindex: '0' }, lines.join('\n')));
+  };
+  onPress('code', (code) => {
+    const edited = code === 'steps' ? withoutFlags(command, 'code') : withFlag(command, 'code', code);
+    void rerun(edited, sameMoment(), { compare: true });
+  });
+  on('edited', returnToOwnCode);
+  on('workReplaced', returnToOwnCode);
+  on('codeSettled', refreshIfShown);
+  on('panelShown', refreshIfShown);
+}
+
+/** Prepares the step's standard run, which is recorded when the panel is shown. */
+export function resetSimulation(lesson: Lesson): void {
+  recorder.cancel();
+  openLesson = lesson;
+  command = { args: String(lesson.number) };
+  view = undefined;
+  isStale = true;
+  isRecording = false;
+  stage.showNothing('Simulating…');
+}
+
+/** Opens the panel with this run. */
+export function play({ view: wanted, ...wantedCommand }: LinkedRun): void {
+  closeDialog();
+  view = wanted as View | undefined;
+  stage.showNothing('Simulating…');
+  void rerun(wantedCommand);
+  revealPanel('simulation');
+}
+
+/** Whoever edits code expects to see that code run, even if a lesson asked for the reference. */
+function returnToOwnCode(): void {
+  recorder.cancel();
+  command = withoutFlags(command, 'code');
+  isStale = true;
+  isRecording = false;
+}
+
+function refreshIfShown(): void {
+  if (isStale && !byId('simulation').hidden) void rerun(command);
+}
+
+/** The finished run stays finished, so that a change shows its effect on the outcome. */
+function sameMoment(): Playhead {
+  const { run } = stage;
+  if (run === undefined) return FROM_THE_START;
+  return run.head.position >= run.end ? { position: Infinity, playing: false } : run.head;
+}
+
+async function rerun(wanted: PlayCommand, head?: Playhead, { compare = false, said = '' } = {}): Promise<void> {
+  recorder.cancel();
+  command = flagValue(wanted, 'scenario') === SCENARIO_FILE ? wanted : { args: wanted.args };
+  isStale = false;
+  isRecording = true;
+  flags.value = command.args;
+  byId('simulation').ariaBusy = 'true';
+  byId('save-scenario').hidden = command.file === undefined;
+  press('code', flagValue(command, 'code') ?? 'steps');
+  try {
+    const recording = await recorder.call('play', filesFor(command), command.args, view);
+    const requested = recording.round === undefined ? FROM_THE_START : { position: recording.round, playing: false };
+    isRecording = false;
+    stage.said = said;
+    stage.show(recording, head ?? requested, { compare });
+    showSliders(lessons[recording.step - 1]!);
+    history.replaceState(null, '', linkTo({ ...command, view }));
+  } catch (error) {
+    if (error instanceof CancelledError) return;
+    isRecording = false;
+    stage.showNothing(asSentence((error as Error).message));
+  }
+  byId('simulation').ariaBusy = 'false';
+  byId('printed').hidden = !stage.recording?.printed;
+  byId('printed').querySelector('pre')!.textContent = stage.recording?.printed ?? '';
+}
+
+/** Applies a change from the next round on. The rounds before it stay the same, because runs are deterministic. */
+function changeScenario(change: (scenario: Scenario, round: number) => Change): void {
+  const { recording, run } = stage;
+  if (!recording || !run || isRecording) return;
+  const { round } = run.now;
+  const { scenario, said } = change(recording.scenario, round + 1);
+  const edited = withScenario(withoutSpot(), lessons[recording.step - 1]!, recording.scenario, scenario);
+  // After a write, the learner wants to see values.
+  if (scenario.writes.length > recording.scenario.writes.length) view = 'values';
+  void rerun(edited, { position: round, playing: true }, { said: asSentence(said) });
+}
+
+function withoutSpot(): PlayCommand {
+  return withoutFlags(command, 'round', 'node');
+}
+
+function partitionAlong(line: Across): void {
+  const groups = sides(stage.run?.places ?? [], ...line);
+  if (groups === undefined) return;
+  // `--partition` names the side that has node 0 first.
+  if (!groups[0].includes(0)) groups.reverse();
+  changeScenario((scenario, round) => cutBetween(scenario, groups, round));
+}
+
+function showControls(): void {
+  const { recording, run } = stage;
+  const isCut = recording && run && isCutIn(recording.scenario, run.now.round + 1);
+  byId('partition').textContent = isCut ? 'Heal partition' : 'Partition';
+  inspector.show();
+}
+
+function showSliders(lesson: Lesson): void {
+  if (sliders?.step !== lesson.number) {
+    const controls = slidersFor(lesson, lessons[lesson.number - 2]).map((knob) =>
+      knobControl(knob, (value) => {
+        const { flag } = knobRow(knob.name as keyof Knobs);
+        void rerun(withFlag(withoutSpot(), flag, value), sameMoment(), { compare: true });
+      }),
+    );
+    byId('sliders').replaceChildren(...controls.map(({ element }) => element));
+    sliders = { step: lesson.number, controls };
+  }
+  for (const control of sliders.controls) control.show(stage.run!.settings);
+}
+
+function stepper(label: string, method: 'stepRound' | 'stepMessage'): HTMLElement {
+  return el(
+    'div',
+    { class: 'stepper' },
+    button('‹', () => stage[method](-1), '', `Previous ${label.toLowerCase()}`),
+    label,
+    button('›', () => stage[method](1), '', `Next ${label.toLowerCase()}`),
+  );
+}
+
+function share(): void {
+  stage.pause();
+  let shared = withoutSpot();
+  if (stage.run?.chosen !== undefined) shared = withFlag(shared, 'node', stage.run.chosen);
+  if (stage.run && stage.run.now.round < stage.run.end) shared = withFlag(shared, 'round', stage.run.now.round);
+  const link = el('input', { readonly: '', autofocus: '', 'aria-label': 'Link', value: linkTo({ ...shared, view }) });
+  showDialog(
+    'Link to this run',
+    'The link holds the scenario and the round, but no code. It runs on the code of whoever opens it.',
+    el('p', { class: 'row' }, link),
+    'In the terminal:',
+    el('pre', { class: 'line' }, `node rumor play ${shared.args}`),
+  );
+  link.select();
+}

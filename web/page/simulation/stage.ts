@@ -1,0 +1,225 @@
+/** Plays back a recording with the deck's drawing code. The simulation and the lessons' figures each have a stage. */
+import { button, el, setText } from '../../../src/canvas/draw/controls.ts';
+import { heightsSoFar } from '../../../src/canvas/draw/curves.ts';
+import { Legend } from '../../../src/canvas/draw/legend.ts';
+import { Picture } from '../../../src/canvas/draw/picture.ts';
+import { listenToPointer, type Pointed } from '../../../src/canvas/draw/pointer.ts';
+import { Surface } from '../../../src/canvas/draw/surface.ts';
+import { Ticker } from '../../../src/canvas/draw/ticker.ts';
+import { describeFlight } from '../../../src/canvas/model/answer.ts';
+import { describeConditions } from '../../../src/canvas/model/conditions.ts';
+import type { Flight } from '../../../src/canvas/model/frame.ts';
+import type { Playhead } from '../../../src/canvas/model/playhead.ts';
+import { nextArrival, replayOf } from '../../../src/canvas/model/replay.ts';
+import type { Across } from '../../../src/canvas/model/run-state.ts';
+import type { Run } from '../../../src/canvas/model/run.ts';
+import type { View } from '../../../src/canvas/model/settings.ts';
+import type { Recording } from '../../protocol.ts';
+import { asSentence, prefersStillness } from '../dom.ts';
+import { describeFault, showAuthor } from './author.ts';
+import { NodeNumbers } from './node-numbers.ts';
+
+/** The chart code sizes its labels for a projector. */
+const CHART_SCALE = 0.48;
+
+export interface StageOptions extends Pick<Pointed, 'node'> {
+  /** Without this, dragging does nothing. */
+  readonly cut?: Pointed['cut'];
+  readonly changeView: (view: View) => void;
+  /** Called when the round or the selected node changes. */
+  readonly moved?: () => void;
+}
+
+export class Stage {
+  readonly element: HTMLElement;
+  readonly network = new Surface();
+  recording: Recording | undefined;
+  run: Run | undefined;
+  /** Explains the last action. It stays until the playhead is moved by hand. */
+  said = '';
+  readonly #options: StageOptions;
+  readonly #chart = new Surface();
+  readonly #legend = new Legend();
+  readonly #numbers = new NodeNumbers();
+  readonly #author = el('p', { hidden: '' });
+  readonly #views = el('select', { 'aria-label': 'What the nodes show', hidden: '' });
+  readonly #conditions = el('p', { class: 'conditions' });
+  readonly #problem = el('p', { class: 'notice', role: 'status' });
+  readonly #caption = el('p', { class: 'caption', role: 'status', tabindex: '0' });
+  readonly #toggle = button('Play', () => this.toggle(), 'toggle primary');
+  readonly #slider = el('input', { type: 'range', min: '0', max: '0', 'aria-label': 'Round' });
+  readonly #round = el('span', { class: 'round' });
+  readonly #ticker = new Ticker((seconds) => this.#tick(seconds));
+  #picture: Picture | undefined;
+  #message: Flight | undefined;
+  #dragged: Across | undefined;
+  #reported: readonly unknown[] = [];
+
+  constructor(options: StageOptions) {
+    this.#options = options;
+    const network = el('div', { class: 'network' }, this.network.canvas, this.#numbers.element);
+    const chart = el('div', { class: 'chart' }, this.#chart.canvas);
+    this.element = el(
+      'div',
+      { class: 'stage' },
+      el('div', { class: 'title' }, this.#author, this.#views, this.#problem),
+      network,
+      el('div', { class: 'key' }, this.#legend.list, this.#legend.counts, this.#conditions),
+      chart,
+      this.#caption,
+      el('div', { class: 'transport' }, this.#toggle, this.#slider, this.#round),
+    );
+    this.#slider.oninput = () => this.#move((run) => run.seek(this.#slider.valueAsNumber));
+    this.#views.onchange = () => options.changeView(this.#views.value as View);
+    const observer = new ResizeObserver(() => {
+      this.network.measureAgain();
+      this.#chart.measureAgain();
+      this.#paint();
+    });
+    observer.observe(network);
+    observer.observe(chart);
+    listenToPointer(this.network.canvas, {
+      places: () => this.run?.places ?? [],
+      flights: () => this.#picture?.flightsAt(this.run!.head.position) ?? [],
+      cuts: options.cut !== undefined,
+      node: options.node,
+      cut: (line) => options.cut?.(line),
+      message: ({ flight }) => this.#move((run) => run.pause(), flight),
+      drag: (line) => {
+        this.#dragged = line;
+        this.#paint();
+      },
+    });
+  }
+
+  /** With `compare`, the chart keeps the curve of the run that is being replaced. */
+  show(recording: Recording, head: Playhead, { compare = false } = {}): void {
+    const previous = this.run;
+    const run = replayOf(recording);
+    if (compare && previous !== undefined && this.recording?.view === recording.view) {
+      previous.seek(previous.end);
+      run.earlier = heightsSoFar(previous);
+    }
+    const chosen = recording.node ?? previous?.chosen;
+    run.chosen = chosen !== undefined && chosen < recording.scenario.nodes ? chosen : undefined;
+    run.moveTo(head.playing && prefersStillness() ? { position: Infinity, playing: false } : head);
+    this.recording = recording;
+    this.run = run;
+    this.#picture = new Picture(run);
+    this.#message = undefined;
+    this.#slider.max = String(recording.frames.length);
+    this.#views.replaceChildren(...recording.views.map((view) => el('option', { value: view }, `Show ${view}`)));
+    this.#views.value = recording.view;
+    this.#views.hidden = recording.views.length < 2;
+    showAuthor(this.#author, recording.author);
+    setText(this.#problem, recording.fault ? describeFault(recording.fault) : (recording.note ?? ''));
+    this.element.classList.remove('empty');
+    this.#update();
+  }
+
+  /** Replaces the picture with a message. */
+  showNothing(text: string): void {
+    this.recording = undefined;
+    this.run = undefined;
+    this.#picture = undefined;
+    this.#ticker.stop();
+    this.#views.hidden = true;
+    showAuthor(this.#author, undefined);
+    setText(this.#problem, text);
+    this.element.classList.add('empty');
+    this.#options.moved?.();
+  }
+
+  toggle(): void {
+    this.#move((run) => (run.head.playing ? run.pause() : run.moveTo({ position: restartAt(run), playing: true })));
+  }
+
+  pause(): void {
+    if (this.run?.head.playing) this.#move((run) => run.pause());
+  }
+
+  stepRound(direction: 1 | -1): void {
+    this.#move((run) => run.step(direction));
+  }
+
+  /** Follows the selected node's messages, or all messages if no node is selected. */
+  stepMessage(direction: 1 | -1): void {
+    const next = this.run && nextArrival(this.run, this.#message, direction);
+    if (next) this.#move((run) => run.seek(next.position), next.flight);
+  }
+
+  select(node: number | undefined): void {
+    this.#move((run) => {
+      run.chosen = node;
+      if (node !== undefined) run.seek(run.now.round);
+    });
+  }
+
+  #move(change: (run: Run) => void, message?: Flight): void {
+    if (this.run === undefined) return;
+    change(this.run);
+    this.#message = message;
+    this.said = '';
+    this.#update();
+  }
+
+  #update(): void {
+    if (this.run?.head.playing) this.#ticker.start();
+    else this.#ticker.stop();
+    this.#paint();
+  }
+
+  #tick(seconds: number): void {
+    const run = this.run!;
+    if (this.element.offsetParent === null) run.pause();
+    run.advance(seconds);
+    if (!run.head.playing) this.#ticker.stop();
+    this.#paint();
+  }
+
+  #paint(): void {
+    const { run, recording } = this;
+    const picture = this.#picture;
+    if (!run || !recording || !picture) return;
+    const { playing } = run.head;
+    const position = playing && prefersStillness() ? Math.floor(run.head.position) : run.head.position;
+    const { round } = run.now;
+    this.network.paint((context, width, height) => {
+      picture.paintNetwork(context, width, height, position, this.#dragged, this.#highlight());
+      this.#numbers.show(run.places, width, height, run.chosen);
+    });
+    this.#chart.paint((context, width, height) => {
+      context.scale(CHART_SCALE, CHART_SCALE);
+      picture.paintChart(context, width / CHART_SCALE, height / CHART_SCALE, position);
+    });
+    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), run.frame, run.settings);
+    setText(this.#conditions, describeConditions(recording.scenario, playing ? round : round + 1).join('\n'));
+    setText(this.#toggle, playing ? 'Pause' : 'Play');
+    setText(this.#caption, this.#captionOf(run, recording));
+
+    const state = [run, round, run.chosen];
+    if (state.every((each, index) => each === this.#reported[index])) return;
+    this.#reported = state;
+    this.network.canvas.ariaLabel = `The network of ${recording.scenario.nodes} nodes in round ${round}`;
+    this.#chart.canvas.ariaLabel = recording.view === 'calls' ? 'Picks per node' : picture.curveWords(position);
+    this.#slider.value = String(round);
+    setText(this.#round, `Round ${round} of ${recording.frames.length}`);
+    this.#options.moved?.();
+  }
+
+  #highlight(): Parameters<Picture['paintNetwork']>[5] {
+    if (this.#message === undefined) return undefined;
+    const { from, to, outcome } = this.#message;
+    return { arrows: [{ from, to, text: '', fate: outcome === 'lost' ? 'lost' : 'arrives' }] };
+  }
+
+  #captionOf({ head }: Run, { frames, summary }: Recording): string {
+    if (this.#message !== undefined) return describeFlight(this.#message);
+    if (head.position >= frames.length && summary !== '') return asSentence(summary.replace(/^end: /, ''));
+    return this.said;
+  }
+}
+
+function restartAt(run: Run): number {
+  return run.head.position >= run.end ? 0 : run.head.position;
+}

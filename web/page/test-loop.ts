@@ -1,0 +1,65 @@
+/** Tests the open step whenever typing pauses, and shows the result. */
+import { workers } from 'generated:page';
+import { button } from '../../src/canvas/draw/controls.ts';
+import { dependenciesOf } from '../../src/course/content/steps.ts';
+import { isDone } from '../../src/runner/tests/outcome.ts';
+import type { Lesson, RunnerApi, TestReport } from '../protocol.ts';
+import { focusEditor } from './editor/editor.ts';
+import { emit } from './events.ts';
+import { showNotice, showReport, showStatus } from './panels.ts';
+import { currentFiles, lessonOf } from './store.ts';
+import { firstTypeError, hasPassed, retestOtherSteps, TEST_TIMEOUT_MS, testStep } from './testing.ts';
+import { CancelledError, WorkerClient } from './worker-client.ts';
+
+const TYPING_PAUSE_MS = 400;
+const runner = new WorkerClient<RunnerApi>(workers.runner, TEST_TIMEOUT_MS);
+let typingTimer: number | undefined;
+let latestRun = 0;
+let retesting: Promise<void> | undefined;
+
+/** Cancels the running test, whose result would be out of date. */
+export function scheduleTests(lesson: Lesson): void {
+  cancelTests();
+  typingTimer = window.setTimeout(() => void runTests(lesson), TYPING_PAUSE_MS);
+}
+
+/** Call this whenever the results of the other steps may have changed. */
+export function forgetOtherResults(): void {
+  retesting = undefined;
+}
+
+function cancelTests(): void {
+  clearTimeout(typingTimer);
+  runner.cancel();
+  latestRun++;
+}
+
+export async function runTests(lesson: Lesson): Promise<void> {
+  cancelTests();
+  const run = latestRun;
+  showStatus('Testing…', 'dim');
+  try {
+    const report = await testStep(lesson, currentFiles(), runner);
+    if (run !== latestRun) return;
+    showReport(lesson, report);
+    emit('codeSettled');
+    await addNotices(lesson, report, () => run === latestRun);
+  } catch (error) {
+    if (!(error instanceof CancelledError)) throw error;
+  }
+}
+
+/** These checks are slower than the tests, so the result does not wait for them. */
+async function addNotices(lesson: Lesson, report: TestReport, isCurrent: () => boolean): Promise<void> {
+  await (retesting ??= retestOtherSteps(lesson));
+  if (!isCurrent()) return;
+  const unfinished = dependenciesOf(lesson).find((step) => !hasPassed(lessonOf(step)));
+  if (unfinished && !isDone(report.outcome)) {
+    showNotice(`Step ${unfinished.number} has not passed yet. Finish it first, or use Catch up.`);
+  }
+  const problem = report.hasSyntaxError ? undefined : await firstTypeError(lesson);
+  if (problem && isCurrent()) {
+    const link = button(`line ${problem.line}`, () => focusEditor(problem.line), 'link');
+    showNotice('Type error on ', link, `: ${problem.message}`);
+  }
+}

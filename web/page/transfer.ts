@@ -1,0 +1,97 @@
+/** Download and Import. */
+import { lessons, workers } from 'generated:page';
+import { button, el } from '../../src/canvas/draw/controls.ts';
+import { labelOf } from '../../src/course/content/steps.ts';
+import { isDone, required } from '../../src/runner/tests/outcome.ts';
+import type { IntakeApi, Lesson } from '../protocol.ts';
+import { applyChanges } from './actions.ts';
+import { exportZip } from './archive.ts';
+import { asSentence, closeDialog, saveFile, showDialog, table } from './dom.ts';
+import { isSubmitted, lessonAt, otherFiles, unreadableSteps, workOn, type Work } from './store.ts';
+import { lastPassing, testStep } from './testing.ts';
+import { WorkerClient } from './worker-client.ts';
+
+const MAX_UPLOAD_BYTES = 200 * 2 ** 20;
+const intake = new WorkerClient<IntakeApi>(workers.intake, 60_000);
+
+/** Opens the Download dialog. The zip can be saved while the preview is still running. */
+export function download(): void {
+  const name = el('input', { required: '', autofocus: '', autocomplete: 'name' });
+  const label = el('label', { class: 'row' }, 'Your name', name);
+  const form = el('form', { class: 'row' }, label, el('button', { class: 'primary' }, 'Save zip'));
+  form.onsubmit = (event) => {
+    event.preventDefault();
+    saveFile(`${name.value.trim() || 'steps'}.zip`, exportZip());
+    closeDialog();
+  };
+  const unreadable = unreadableSteps().map(
+    ({ file }) => `Your saved ${file} could not be read, so the zip contains what the editor shows instead.`,
+  );
+  const warnings = el('div', { role: 'status' });
+  const results = lessons.filter(isSubmitted).map((lesson) => ({ lesson, cell: el('span', { class: 'dim' }, '…') }));
+  const rows = results.map(({ lesson, cell }) => [`${labelOf(lesson.number)} ${lesson.title}`, cell]);
+  const uses = 'Hand in the zip, import it in another browser, or continue in the terminal:';
+  const command = el('pre', {}, 'node rumor update --from NAME.zip');
+  showDialog('Download your work', ...unreadable, warnings, table(['Step', 'Result'], rows), uses, command, form);
+  void preview(results, warnings);
+}
+
+async function preview(results: { lesson: Lesson; cell: HTMLElement }[], warnings: HTMLElement): Promise<void> {
+  for (const { lesson, cell } of results) {
+    if (!cell.checkVisibility()) return;
+    const { source, caughtUp } = workOn(lesson);
+    const outcome = source === lesson.starter ? undefined : (await testStep(lesson)).outcome;
+    if (outcome === undefined) {
+      cell.textContent = 'not started';
+    } else if (isDone(outcome)) {
+      cell.textContent = caughtUp ? '» caught up' : '✓ passes';
+      cell.className = 'good';
+      continue;
+    } else {
+      const tests = required(outcome);
+      const count = `${tests.filter(({ passed }) => passed).length} of ${tests.length} tests pass`;
+      const open = outcome.gaps?.open.length ? 'has open gaps' : count;
+      cell.textContent = `✗ ${outcome.trouble ? 'the tests cannot run' : open}`;
+      cell.className = 'bad';
+    }
+    if (lastPassing(lesson).source !== source) warnings.append(regression(lesson));
+  }
+}
+
+/** Lessons ask learners to break working code, and it is easy to forget to undo that. */
+function regression(lesson: Lesson): HTMLElement {
+  const restore = button('Restore the passing version', () => {
+    applyChanges('undo', { [lesson.path]: lastPassing(lesson) });
+    download();
+  });
+  return el('p', { class: 'notice' }, `Step ${lesson.number} used to pass, but fails now. `, restore);
+}
+
+/** Takes an archive or loose step files. */
+export async function importFiles(files: readonly File[]): Promise<void> {
+  const names = files.map(({ name }) => name).join(', ');
+  try {
+    if (files.reduce((sum, { size }) => sum + size, 0) > MAX_UPLOAD_BYTES) throw new Error('the limit is 200 MB');
+    const uploads = await Promise.all(
+      files.map(async (file) => ({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) })),
+    );
+    const found = await intake.call('read', uploads);
+    const steps: Record<string, Work> = {};
+    const others: Record<string, Work> = {};
+    for (const [path, file] of Object.entries(found.files)) {
+      const lesson = lessonAt(path);
+      const group = lesson ? steps : others;
+      // Without a record, the grader treats the reference solution as caught up too.
+      group[path] = { caughtUp: file.source === lesson?.solution, ...file };
+    }
+    applyChanges('import', steps, { ...otherFiles(), ...others });
+    const imported = Object.keys(steps).map((path) => lessonAt(path)!.file);
+    const notes = found.notes.map(asSentence);
+    if (Object.keys(others).length > 0) {
+      notes.push(`These files cannot be edited here, but Download includes them: ${Object.keys(others).join(', ')}.`);
+    }
+    showDialog('Import complete', `Imported ${imported.join(', ')}. Undo restores your previous code.`, ...notes);
+  } catch (error) {
+    showDialog('Import failed', `Cannot import ${names}: ${(error as Error).message}. Nothing was changed.`);
+  }
+}

@@ -1,0 +1,32 @@
+/** Presents uploaded files to the grader's intake as if they were on disk. */
+import type { Entry } from '../../src/grade/archives/entry.ts';
+import { seemsArchive } from '../../src/grade/submissions/sniff.ts';
+import type { Upload } from '../protocol.ts';
+
+const FOLDER = 'upload';
+let entries: Entry[] = [];
+
+/** Returns the path to read: a single archive stands for itself, and anything else is put in a folder. */
+export function mountUploads(uploads: readonly Upload[]): string {
+  entries = uploads.map(({ name, bytes }) => ({
+    name,
+    kind: 'file',
+    inCodePage: false,
+    bytes: () => Buffer.from(bytes),
+  }));
+  return entries.length === 1 && seemsArchive(entries[0]!) ? entries[0]!.name : FOLDER;
+}
+
+export function lstatSync(path: string): object {
+  const isFolder = path === FOLDER;
+  const size = isFolder ? 0 : readPlain().length;
+  return { size, isSymbolicLink: () => false, isDirectory: () => isFolder, isFile: () => !isFolder };
+}
+
+export function folderEntries(): Entry[] {
+  return entries;
+}
+
+export function readPlain(): Buffer {
+  return entries[0]!.bytes(Infinity);
+}

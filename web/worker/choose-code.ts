@@ -1,0 +1,42 @@
+/** Decides whose code a simulation or an experiment runs. */
+import { gapsIn, todoIn } from '../../src/course/content/gaps.ts';
+import { solutionIfGiven } from '../../src/course/content/material.ts';
+import { dependenciesOf, fileOf, labelOf, type Step } from '../../src/course/content/steps.ts';
+import { howFar, isBegun, type SoFar } from '../../src/course/source/partial-step.ts';
+import { readText, replaceFile, ROOT } from '../platform/files.ts';
+import { codeFolder } from '../platform/load-code.ts';
+import type { Author } from '../protocol.ts';
+
+export interface Choice {
+  /** The absolute path of the folder to load from. */
+  readonly code: string;
+  readonly author: Author;
+}
+
+/** Runs the reference in place of a step that is not started, so that the learner sees the goal instead of a TODO. */
+export function chooseCode(step: Step, requested = 'steps'): Choice {
+  const code = codeFolder(requested);
+  if (requested === 'solutions') return reference(step, 'reference');
+  if (isUnwritten(step)) return reference(step, 'goal');
+  const partial = fillOpenGaps(step);
+  return { code, author: partial !== undefined && isBegun(partial) ? 'mixed' : 'learner' };
+}
+
+/** Once one gap is written, the reference solution fills the others so that it can be tested. */
+export function fillOpenGaps(step: Step): SoFar | undefined {
+  const partial = howFar(ROOT, 'steps', step);
+  if (partial && isBegun(partial)) replaceFile(`steps/${fileOf(step)}`, partial.completed);
+  return partial;
+}
+
+function isUnwritten(step: Step): boolean {
+  const gaps = gapsIn(readText(`steps/${fileOf(step)}`));
+  return gaps.length > 0 && gaps.every((gap) => todoIn(gap) !== undefined);
+}
+
+function reference(step: Step, author: Author): Choice {
+  const missing = [step, ...dependenciesOf(step)].find((each) => solutionIfGiven(ROOT, each) === undefined);
+  if (missing === undefined) return { code: codeFolder('solutions'), author };
+  const advice = author === 'goal' ? ', so this runs once you have written the step' : '';
+  throw new Error(`The solution to step ${labelOf(missing.number)} is not released${advice}.`);
+}

@@ -1,0 +1,79 @@
+/** The `lab`, `hunt` and `scorecard` commands. */
+import { onlyStep } from '../../src/course/content/pick-step.ts';
+import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { MOST_STATES } from '../../src/explore/hunt/hunt.ts';
+import { coverage, violationLines } from '../../src/explore/hunt/render.ts';
+import { runHunt } from '../../src/explore/hunt/report.ts';
+import { isHuntable } from '../../src/explore/hunt/worlds.ts';
+import { stepsOf } from '../../src/explore/lab/experiments/experiment.ts';
+import { experimentOf, LAB_FLAGS, readLabRequest } from '../../src/explore/lab/request.ts';
+import type { Column } from '../../src/explore/lab/sheets.ts';
+import { runTrials } from '../../src/explore/lab/trials.ts';
+import { measureDesigns } from '../../src/explore/scorecard/designs.ts';
+import { parse, UsageError, type Arguments, type Flag, type Flags } from '../../src/terminal/usage.ts';
+import type { Exploration } from '../protocol.ts';
+import { chooseCode } from './choose-code.ts';
+import { captureConsole } from './learner-code.ts';
+import { reportProgress } from './serve.ts';
+
+const VALUE: Flag = { type: 'string', help: '' };
+const REPORT_INTERVAL_MS = 100;
+/** Learner code runs with the clocks disabled, so this one is kept aside. */
+const now = performance.now.bind(performance);
+let lastReport = -Infinity;
+
+const COMMANDS = new Map<string, { flags: Flags; run: (args: Arguments) => Promise<Exploration> }>([
+  ['lab', { flags: LAB_FLAGS, run: lab }],
+  ['hunt', { flags: { states: VALUE }, run: hunt }],
+  ['scorecard', { flags: { seed: VALUE }, run: scorecard }],
+]);
+
+export async function explore(text: string): Promise<Exploration> {
+  const [name = '', ...words] = text.match(/\S+/g) ?? [];
+  const command = COMMANDS.get(name);
+  if (command === undefined) throw new UsageError(`expected one of ${[...COMMANDS.keys()].join(', ')}`);
+  const printer = captureConsole();
+  const result = await command.run(parse({ name, flags: { ...command.flags, code: VALUE } }, words));
+  return { ...result, printed: printer.text };
+}
+
+function report(progress: Exploration): void {
+  if (now() - lastReport < REPORT_INTERVAL_MS) return;
+  lastReport = now();
+  reportProgress(progress);
+}
+
+async function lab(args: Arguments): Promise<Exploration> {
+  const wanted = readLabRequest(args);
+  const steps = stepsOf(experimentOf(wanted));
+  // An experiment that compares several steps is useful as soon as the first one is written.
+  const { code, author } = chooseCode(ALL_STEPS[steps[0]! - 1]!, args.text('code'));
+  const request = { ...wanted, code };
+  const columns: Column[] = [];
+  const findings = { kind: 'lab', request, columns } as const;
+  const fault = await runTrials(request, (progress) => {
+    if (progress.type === 'column') columns.push(progress.column);
+    else report({ author, share: progress.share, findings });
+  });
+  return { author, share: 1, findings, fault };
+}
+
+async function hunt(args: Arguments): Promise<Exploration> {
+  const step = onlyStep(args.positionals);
+  if (!isHuntable(step)) throw new UsageError(`hunt ${step.number}: this step cannot be searched`);
+  const states = args.wholeNumber('states', 1, 1_000_000) ?? MOST_STATES;
+  const { code, author } = chooseCode(step, args.text('code'));
+  const result = await runHunt({ step: step.number, code, states }, (share) => report({ author, share }));
+  if ('fault' in result) return { author, share: 1, fault: result.fault };
+  const { found } = result;
+  const lines = found === undefined ? coverage(step, result) : violationLines(found);
+  return { author, share: 1, findings: { kind: 'hunt', story: found?.story, lines } };
+}
+
+async function scorecard(args: Arguments): Promise<Exploration> {
+  const seed = args.wholeNumber('seed', 0, Number.MAX_SAFE_INTEGER) ?? 1;
+  // The scorecard has a column for the reference, so the learner's column is always the learner's code.
+  const author = 'learner';
+  const card = await measureDesigns('/steps', seed, (share) => report({ author, share }));
+  return { author, share: 1, findings: { kind: 'scorecard', card }, fault: card.fault };
+}

@@ -1,0 +1,39 @@
+/** Import: reads one learner's files with the grader's intake, so that both accept the same submissions. */
+import { takeIn, type Submission } from '../../src/grade/submissions/take-in.ts';
+import { mountUploads } from '../platform/uploads.ts';
+import type { Intake, IntakeApi } from '../protocol.ts';
+import { serve } from './serve.ts';
+
+/** Matches code and data below `steps/`, wherever that folder is. */
+const IN_STEPS = /(?:^|\/)(steps(?:\/[^./][^/]*)+\.(?:[cm]?[jt]s|json))$/;
+
+serve<IntakeApi>({
+  read(uploads) {
+    const all = [...takeIn(mountUploads(uploads))];
+    const [submission, another] = all.filter(({ files }) => files.size > 0);
+    if (another !== undefined) {
+      throw new Error(`it has the work of several people, such as ${submission!.name} and ${another.name}`);
+    }
+    if (submission === undefined) throw new Error(all[0]?.problem ?? unreadIn(all[0])[0] ?? 'it has no step files');
+    return intakeOf(submission);
+  },
+});
+
+function intakeOf(submission: Submission): Intake {
+  const { record, note, others = [] } = submission;
+  const files: Record<string, Intake['files'][string]> = {};
+  const skipped: string[] = [];
+  for (const { path, helper } of others) {
+    const inSteps = IN_STEPS.exec(path)?.[1];
+    if (inSteps !== undefined && helper !== undefined) files[inSteps] = { source: helper };
+    else skipped.push(path);
+  }
+  for (const [name, source] of submission.files) files[`steps/${name}`] = { ...record?.get(name), source };
+  const notes = [note ?? [], unreadIn(submission)].flat();
+  if (skipped.length > 0) notes.push(`not imported: ${skipped.join(', ')}`);
+  return { files, notes };
+}
+
+function unreadIn(submission: Submission | undefined): string[] {
+  return [...(submission?.unread ?? [])].map(([name, why]) => `${name} ${why}`);
+}
