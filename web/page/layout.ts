@@ -24,6 +24,7 @@ export function setUpLayout(): void {
   });
   setUpSplitter(byId('split-lesson'), () => 'lesson');
   setUpSplitter(byId('split-result'), () => resultSize);
+  applySizes();
 }
 
 export function showPane(pane: Pane): void {
