@@ -1,6 +1,7 @@
 import type { Finding } from './finding.ts';
 import { filesIn } from '../../course/content/material.ts';
 import type { Step } from '../../course/content/steps.ts';
+import { RECORD_FILE } from '../../course/content/submission-record.ts';
 
 /** What a folder holds. */
 type Content = readonly [folder: string, names: readonly string[]];
@@ -23,7 +24,7 @@ export function findStray(root: string, step: Step, options: { readonly inSteps:
 export function findStrayFolders(root: string, steps: readonly Step[], options: { readonly inSteps: boolean }): Finding[] {
   const folders = steps.map(({ folder }) => folder);
   const documents = folders.map((folder) => `${folder}.md`);
-  const inSteps: Content = ['steps', [...folders, 'tsconfig.json', 'console.d.ts']];
+  const inSteps: Content = ['steps', [...folders, 'tsconfig.json', 'console.d.ts', RECORD_FILE]];
   const expected: readonly Content[] = [
     ...(options.inSteps ? [inSteps] : []),
     ['solutions', [...folders, 'tsconfig.json']],

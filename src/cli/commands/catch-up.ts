@@ -3,25 +3,44 @@ import { catchUp as putSolutions } from '../../learner/progress/replace-files.ts
 import { lookAt } from '../../learner/progress/standing.ts';
 import { moveTo, STATE_FILE } from '../../learner/progress/store.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { tellChange } from '../../learner/progress/change-summary.ts';
-import type { Command } from '../../terminal/usage.ts';
+import { describeKept, tellChange } from '../../learner/progress/change-summary.ts';
+import { UsageError, type Command } from '../../terminal/usage.ts';
 
 export const catchUp: Command = {
   name: 'catch-up',
   summary: 'Skip ahead to a step by replacing the earlier steps with their solutions.',
-  usage: '<step>',
-  flags: {},
-  examples: ['node rumor catch-up 4     backs up steps 01 to 03 and replaces them with the solutions'],
+  usage: '<step> [flags]',
+  flags: {
+    keep: { type: 'boolean', help: 'keep your steps that pass their tests (the default in a terminal)' },
+    all: { type: 'boolean', help: 'replace every earlier step (the default in a script)' },
+  },
+  examples: [
+    'node rumor catch-up 4 --keep    replaces those of steps 01 to 03 that fail, after a backup',
+    'node rumor catch-up 4 --all     backs up steps 01 to 03 and replaces them with the solutions',
+  ],
   async run(args) {
     const step = onlyStep(args.positionals, ALL_STEPS);
-    const change = putSolutions(ROOT, step, new Date());
+    if (args.on('keep') && args.on('all')) throw new UsageError('--keep and --all cannot be used together');
+    const isInteractive = process.stdin.isTTY && process.stdout.isTTY;
+    const keeps = args.on('keep') || (isInteractive && !args.on('all'));
+    const kept = keeps ? await findPassing(step) : [];
+    const change = putSolutions(ROOT, step, new Date(), kept);
+    for (const sentence of describeKept(kept)) process.stdout.write(`${sentence}\n`);
     const start = moveTo(join(ROOT, STATE_FILE), step.number) ? 'npm start' : `npm start (then press l and ${step.number})`;
-    tellChange(change, 'now the reference solution', { then: `To continue with step ${step.number}, run ${start} or node rumor step ${step.number}` });
+    const then = `To continue with step ${step.number}, run ${start} or node rumor step ${step.number}`;
+    if (kept.length > 0 && change.changed.length === 0) process.stdout.write(`${then}\n`);
+    else tellChange(change, 'now the reference solution', { then });
     if (lookAt(ROOT, 'steps')[step.number - 1]!.file === 'reference') {
       process.stdout.write(`That step also contains the solution. Run node rumor reset ${step.number} to restore the starter.\n`);
     }
     return 0;
   },
 };
+
+/** The test runner is slow to load, and a scripted catch-up does not need it. */
+async function findPassing(step: Step): Promise<Step[]> {
+  const { passingStepsBefore } = await import('../../learner/progress/passing-steps.ts');
+  return passingStepsBefore(ROOT, step);
+}

@@ -11,7 +11,7 @@ import { printableName } from '../../terminal/printable.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { userName } from '../arguments/user-name.ts';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
-import { catchUpHistory } from '../../learner/progress/catch-up-history.ts';
+import { catchUpHistory, syncHistory } from '../../learner/progress/catch-up-history.ts';
 
 export const handIn: Command = {
   name: 'hand-in',
@@ -23,6 +23,7 @@ export const handIn: Command = {
     const [name, ...more] = args.positionals;
     if (more.length > 0) throw new UsageError(`hand-in takes one name; put it in quotes: node rumor hand-in "${args.positionals.join(' ')}"`);
     const file = archiveFor(name ?? userName());
+    syncHistory(ROOT);
     const packed = packSteps(ROOT, catchUpHistory(ROOT));
     await tellHowFar(packed);
     const earlier = writeKeeping(resolve(file), packed.bytes);

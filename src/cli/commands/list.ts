@@ -4,6 +4,7 @@ import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { STATE_FILE } from '../../learner/progress/store.ts';
 import { describeOffer, lookAt, offeredSteps, type Tested } from '../../learner/progress/standing.ts';
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
+import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
@@ -44,4 +45,5 @@ function remember(tested: Readonly<Record<number, Tested>>): void {
   const file = join(ROOT, STATE_FILE);
   const { progress, found, writable } = loadProgress(file);
   if (found && writable) saveProgress(file, { ...progress, tested });
+  syncHistory(ROOT);
 }

@@ -8,6 +8,7 @@ import { graderOf } from '../../grade/hand-in/second-opinion.ts';
 import { checkTypes, type TypeErrors } from '../../learner/watch/type-check.ts';
 import { typeLines } from '../../learner/watch/result-page.ts';
 import { lookAt, standingOf } from '../../learner/progress/standing.ts';
+import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { loadProgress, STATE_FILE } from '../../learner/progress/store.ts';
 import { record } from '../../runner/playback/record.ts';
 import { showRun } from '../../runner/playback/show-run.ts';
@@ -30,6 +31,7 @@ export const step: Command = {
   async run(args) {
     const wanted = onlyStep(args.positionals, ALL_STEPS);
     const done = await showStep(wanted, args.text('code') ?? 'steps', { plain: args.on('plain') });
+    if (args.text('code') === undefined) syncHistory(ROOT);
     return done ? 0 : 1;
   },
 };

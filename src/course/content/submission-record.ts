@@ -13,8 +13,9 @@ export interface StepRecord {
 /** Keyed by step file, such as `02-push/push.ts`. A step with no entry has no known history. */
 export type SubmissionRecord = ReadonlyMap<string, StepRecord>;
 
-export function serializeRecord(record: SubmissionRecord): string {
-  return `${JSON.stringify({ version: VERSION, steps: Object.fromEntries(record) }, null, 2)}\n`;
+/** A `tracked` record is updated by every command that replaces step files, so it already reflects all backups. */
+export function serializeRecord(record: SubmissionRecord, options: { readonly tracked?: true } = {}): string {
+  return `${JSON.stringify({ version: VERSION, ...options, steps: Object.fromEntries(record) }, null, 2)}\n`;
 }
 
 /** Returns undefined if the text is not a valid record of this version. */
@@ -26,6 +27,10 @@ export function parseRecord(text: string): SubmissionRecord | undefined {
   } catch {
     return undefined;
   }
+}
+
+export function isTracked(text: string): boolean {
+  return parseRecord(text) !== undefined && (JSON.parse(text) as { tracked?: unknown }).tracked === true;
 }
 
 function isValid({ caughtUp, attempt }: StepRecord): boolean {

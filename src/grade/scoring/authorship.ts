@@ -1,6 +1,8 @@
 /** Decides which code in a submission is the learner's own. Comments and formatting never affect the answer. */
-import { fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { isCopyOf } from '../../course/source/origin.ts';
+import { resumesAttempt } from '../../course/source/resumed-attempt.ts';
+import { ROOT } from '../../platform/fs/root.ts';
 import type { Compiled } from '../sandbox/compile.ts';
 import type { Submission } from '../submissions/take-in.ts';
 import { normalised } from './same-files.ts';
@@ -43,6 +45,19 @@ export function authorshipOf(step: Step, submission: Submission, modules: Module
   if (attempt === '' || known.starters.get(file)!.includes(attempt)) return { graded: 'nothing', flags };
   if (isCopyOf(attempt, solutions)) flags.push(MATCHES_REFERENCE);
   return { graded: 'attempt', flags: [ATTEMPT_GRADED, ...flags] };
+}
+
+/** A committed record can be older than the files: the learner may have restored an attempt in their editor since. */
+export function withResumedAttempts(submission: Submission): Submission {
+  if (submission.record === undefined) return submission;
+  const record = new Map(submission.record);
+  for (const step of ALL_STEPS) {
+    const text = submission.files.get(fileOf(step));
+    const attempt = record.get(fileOf(step))?.attempt;
+    if (text === undefined || attempt === undefined) continue;
+    if (resumesAttempt(ROOT, step, text, attempt)) record.set(fileOf(step), { caughtUp: false });
+  }
+  return { ...submission, record };
 }
 
 /** The submission as it was before catching up. Attempts run together, because one may import from another. */

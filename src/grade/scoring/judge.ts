@@ -15,7 +15,7 @@ import { isDoneHere, mark, pointsOf, sum, type Marked, type RunResult, type Step
 import { Cell, type CellResult } from '../sandbox/run-cell.ts';
 import { keyOf, type Store } from './result-cache.ts';
 import { fingerprintsOf, fingerprintsOfSolutions, normalised } from './same-files.ts';
-import { authorshipNotes, authorshipOf, beforeCatchUp } from './authorship.ts';
+import { authorshipNotes, authorshipOf, beforeCatchUp, withResumedAttempts } from './authorship.ts';
 
 type Modules = ReadonlyMap<string, Compiled>;
 
@@ -124,7 +124,7 @@ async function withText(bench: Bench, cell: Cell, step: Step, text: string): Pro
 /** Grades one submission. Whatever is wrong with it ends up in the result. */
 export async function judge(bench: Bench, handedIn: Submission): Promise<SubmissionResult> {
   const started = performance.now();
-  const submission = withLooseHelpers(await withWorkFound(handedIn, bench.copies));
+  const submission = withResumedAttempts(withLooseHelpers(await withWorkFound(handedIn, bench.copies)));
   const own = await compileAll(submission.files);
   const authorship = new Map(bench.steps.map((step) => [step, authorshipOf(step, submission, own, bench)]));
   const attempts = beforeCatchUp(submission);

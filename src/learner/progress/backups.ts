@@ -2,7 +2,7 @@
  * Copies of the learner's files, made before something replaces them: `.workshop/backups/<number>_<time>/`.
  * The number says which is later. A clock does not: it may be set back.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesIn } from '../../course/content/material.ts';
 import { fileTrouble } from '../../platform/fs/file-errors.ts';
@@ -73,6 +73,7 @@ export function backupsIn(root: string): Backup[] {
 
 /** In the order in which they were made. */
 function names(root: string): string[] {
+  if (statSync(join(root, BACKUPS), { throwIfNoEntry: false })?.isDirectory() !== true) return [];
   return filesIn(root, BACKUPS).sort((a, b) => numberOf(a) - numberOf(b) || (a < b ? -1 : 1));
 }
 

@@ -10,12 +10,11 @@ import { helpersOf, isFile, NOT_THEIRS } from '../../course/source/imported-file
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
-import { parseRecord, RECORD_FILE, serializeRecord } from '../../course/content/submission-record.ts';
-import { readIfThere } from '../../platform/fs/files.ts';
+import { RECORD_FILE } from '../../course/content/submission-record.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { UsageError } from '../../terminal/usage.ts';
 import { BACKUPS, backupsIn, dropBackup } from './backups.ts';
-import { importHistory } from './catch-up-history.ts';
+import { backUpAttempts, importHistory } from './catch-up-history.ts';
 import { replace } from './replace-files.ts';
 import { activeSteps, lookAt } from './standing.ts';
 import { STATE_FILE } from './store.ts';
@@ -63,28 +62,16 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
     .filter(({ number }) => number > kept || here[number - 1]!.file === 'starter')
     .filter(({ number }) => looks.every((files) => files[number - 1]!.file !== 'starter'));
   for (const name of others) replaceFile(join(target, name), read(name));
+  backUpAttempts(root, resolve(from), begun, now);
   const { backup } = replace(root, begun, (step) => read(fileOf(step)), now, { why: 'update' });
-  importRecord(source, target, begun.map(fileOf));
+  importHistory(root, resolve(from), begun);
   if (kept === 0 && isFile(resolve(from, STATE_FILE))) replaceFile(join(root, STATE_FILE), read(STATE_FILE, from));
-  if (!isFresh) {
-    importHistory(root, resolve(from), begun, now, backup);
-    return backup;
-  }
+  if (!isFresh) return backup;
 
   // Nothing of theirs was here, so undo can go on where it was in the old folder.
   if (backup !== undefined) dropBackup(root, backup);
   if (existsSync(resolve(from, BACKUPS))) copyFolder(resolve(from, BACKUPS), join(root, BACKUPS));
   return undefined;
-}
-
-/** The catch-up history follows the step files that were copied. */
-function importRecord(source: string, target: string, copied: readonly string[]): void {
-  const [incoming, existing] = [source, target].map((folder) =>
-    parseRecord(readIfThere(join(folder, RECORD_FILE)) ?? ''),
-  );
-  if (incoming === undefined) return;
-  const entries = [...incoming].filter(([file]) => copied.includes(file));
-  replaceFile(join(target, RECORD_FILE), serializeRecord(new Map([...(existing ?? []), ...entries])));
 }
 
 function isInOwnFolder(name: string): boolean {

@@ -1,35 +1,43 @@
+/**
+ * Tracks which steps are caught up. The record is kept in `steps/submission.json`, so it travels with the work in a
+ * zip, a commit or a second clone. Folders from earlier releases have only backups, from which it is reconstructed.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { starterOf } from '../../course/content/gaps.ts';
-import { solutionIfGiven } from '../../course/content/material.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
-import { parseRecord, RECORD_FILE, serializeRecord } from '../../course/content/submission-record.ts';
+import { ALL_STEPS, fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { isTracked, parseRecord, RECORD_FILE, serializeRecord } from '../../course/content/submission-record.ts';
 import type { StepRecord, SubmissionRecord } from '../../course/content/submission-record.ts';
+import { resumesAttempt } from '../../course/source/resumed-attempt.ts';
 import { decode } from '../../platform/fs/decode.ts';
+import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { backUp, BACKUPS, backupsIn, bytesIn, type Backup } from './backups.ts';
-import { resumesAttempt } from './resumed-attempt.ts';
+import { backUp, BACKUPS, backupsIn, bytesIn, type Backup, type Reason } from './backups.ts';
 import { activeSteps, lookAt, standingsOf } from './standing.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 
 const OWN_WORK: StepRecord = { caughtUp: false };
+/** In a backup, the record as it was before the change, which undo restores. */
+const PREVIOUS_RECORD = 'record-before.json';
 
-/**
- * Works out which steps are currently caught up by replaying the backups, which every release has written.
- * Work imported from elsewhere brings its earlier history in `steps/submission.json`.
- */
+/** The current record. It is empty in a folder that the workshop has never run in. */
 export function catchUpHistory(root: string): SubmissionRecord {
-  const backups = backupsIn(root);
-  const imported = parseRecord(readIfThere(join(root, 'steps', RECORD_FILE)) ?? '');
-  // A fresh clone of a learner's repository knows nothing about how its files came to be.
-  if (backups.length === 0 && !existsSync(join(root, STATE_FILE))) return imported ?? new Map();
-  return new Map(
-    activeSteps(lookAt(root, 'steps')).map((step) => [
-      fileOf(step),
-      replay(root, step, backups, imported?.get(fileOf(step))),
-    ]),
-  );
+  const text = readIfThere(join(root, 'steps', RECORD_FILE)) ?? '';
+  const stored = parseRecord(text);
+  const backups = isTracked(text) ? [] : backupsIn(root);
+  if (stored === undefined && backups.length === 0 && !existsSync(join(root, STATE_FILE))) return new Map();
+
+  const files = lookAt(root, 'steps');
+  function recordOf(step: Step): StepRecord {
+    const { file } = files[step.number - 1]!;
+    // Git or an editor may have restored the starter.
+    if (file === 'starter') return OWN_WORK;
+    const changes = backups.filter(({ steps }) => steps.includes(step));
+    const isUnexplained = file === 'reference' && changes.length === 0;
+    const initial = stored?.get(fileOf(step)) ?? { caughtUp: isUnexplained };
+    return unlessResumed(root, step, replay(root, step, changes, initial), 'steps');
+  }
+  return new Map(activeSteps(files).map((step) => [fileOf(step), recordOf(step)]));
 }
 
 export function isCaughtUp(root: string, step: Step): boolean {
@@ -38,66 +46,136 @@ export function isCaughtUp(root: string, step: Step): boolean {
 
 /** The steps whose tests last passed on the files as they are now, without catching up. */
 export function solvedSteps(root: string, code: string): number[] {
-  const standings = standingsOf(lookAt(root, code), loadProgress(join(root, STATE_FILE)).progress.tested);
+  const standings = standingsOf(lookAt(root, code), loadProgress(join(root, STATE_FILE)).progress.tested, STEPS);
   const history = catchUpHistory(root);
   const solved = STEPS.filter((step, i) => standings[i] === 'done' && !history.get(fileOf(step))?.caughtUp);
   return solved.map(({ number }) => number);
 }
 
-/** Stores the history of steps just copied from another folder. It goes into their backup, so undo reverts it too. */
-export function importHistory(root: string, from: string, steps: readonly Step[], now: Date, backup?: string): void {
+/** Writes the current record to `steps/`, once the learner has started. A read-only folder is not an error here. */
+export function syncHistory(root: string): void {
+  const isUntouched = lookAt(root, 'steps').every(({ file }) => file === 'starter' || file === 'missing');
+  if (isUntouched && !existsSync(join(root, 'steps', RECORD_FILE))) return;
+  try {
+    saveHistory(root, catchUpHistory(root));
+  } catch (error) {
+    if (!(error instanceof FileTrouble)) throw error;
+  }
+}
+
+/**
+ * Call this before replacing the files of `steps`, and call the result afterward with the backup's folder. It then
+ * records the change.
+ */
+export function trackChange(root: string, steps: readonly Step[], reason: Reason): (backup?: string) => void {
+  const files = lookAt(root, 'steps');
+  const before = new Map(catchUpHistory(root));
+  for (const step of activeSteps(files)) {
+    if (!before.has(fileOf(step))) before.set(fileOf(step), { caughtUp: files[step.number - 1]!.file === 'reference' });
+  }
+  const after = new Map(before);
+  for (const step of steps) {
+    const restored = restoredBackup(reason);
+    const state = before.get(fileOf(step)) ?? OWN_WORK;
+    const attempt = (): string | undefined => textOf(join(root, 'steps', fileOf(step)));
+    after.set(fileOf(step), restored === undefined ? advance(state, reason, attempt) : recordIn(root, restored, step));
+  }
+  return (backup) => {
+    if (backup !== undefined) replaceFile(join(root, backup, PREVIOUS_RECORD), serializeRecord(before));
+    saveHistory(root, after);
+  };
+}
+
+/** Takes over the history of steps that were just copied from another folder. */
+export function importHistory(root: string, from: string, steps: readonly Step[]): void {
   const history = catchUpHistory(from);
   const files = lookAt(root, 'steps');
   const recordOf = (step: Step): StepRecord =>
     history.get(fileOf(step)) ?? { caughtUp: files[step.number - 1]!.file === 'reference' };
-  const text = serializeRecord(new Map(steps.map((step) => [fileOf(step), recordOf(step)])));
-  if (backup !== undefined) replaceFile(join(root, backup, RECORD_FILE), text);
+  const imported = new Map(steps.map((step) => [fileOf(step), recordOf(step)]));
+  saveHistory(root, new Map([...catchUpHistory(root), ...imported]));
+}
 
-  // A step that was caught up in both folders was not replaced, so its attempt needs a backup of its own.
+/** Backs up this folder's attempts that `from` is about to override, although its step files are the same. */
+export function backUpAttempts(root: string, from: string, steps: readonly Step[], now: Date): void {
   const local = catchUpHistory(root);
-  const remaining = steps.filter((step) => {
-    const { attempt } = recordOf(step);
-    return attempt !== undefined && attempt !== local.get(fileOf(step))?.attempt && !isStarter(root, step, attempt);
+  const incoming = catchUpHistory(from);
+  const overridden = steps.filter((step) => {
+    const attempt = local.get(fileOf(step))?.attempt;
+    const isSameFile = textOf(join(root, 'steps', fileOf(step))) === textOf(join(from, 'steps', fileOf(step)));
+    return isSameFile && attempt !== undefined && attempt !== incoming.get(fileOf(step))?.attempt;
   });
-  const extra = backUp(root, remaining, now, { why: 'update' });
-  if (extra !== undefined) replaceFile(join(root, extra, RECORD_FILE), text);
+  const backup = backUp(root, overridden, now, { why: 'update' });
+  if (backup !== undefined) replaceFile(join(root, backup, PREVIOUS_RECORD), serializeRecord(local));
 }
 
-function isStarter(root: string, step: Step, text: string): boolean {
-  const solution = solutionIfGiven(root, step);
-  return solution !== undefined && text.replaceAll('\r\n', '\n') === starterOf(solution, step.number);
+function saveHistory(root: string, record: SubmissionRecord): void {
+  const file = join(root, 'steps', RECORD_FILE);
+  const entries = ALL_STEPS.map(fileOf).flatMap((name) =>
+    record.has(name) ? [[name, record.get(name)!] as const] : [],
+  );
+  const text = serializeRecord(new Map(entries), { tracked: true });
+  if (entries.length > 0 && textOf(file) !== text) replaceFile(file, text);
 }
 
-function replay(root: string, step: Step, backups: readonly Backup[], initial: StepRecord = OWN_WORK): StepRecord {
+/** `why` is part of the stored backup format. */
+function restoredBackup({ why, undid }: Reason): string | undefined {
+  return undid ?? /^undo to (.+)/.exec(why)?.[1];
+}
+
+function advance(state: StepRecord, { why }: Reason, attempt: () => string | undefined): StepRecord {
+  if (why === 'reset') return OWN_WORK;
+  if (why.startsWith('catch-up') && !state.caughtUp) return { caughtUp: true, attempt: attempt() };
+  return state;
+}
+
+/** A step's record as it was when the backup `name` was made. */
+function recordIn(root: string, name: string, step: Step): StepRecord {
+  const stored = parseRecord(readIfThere(join(root, BACKUPS, name, PREVIOUS_RECORD)) ?? '');
+  if (stored !== undefined) return stored.get(fileOf(step)) ?? OWN_WORK;
+  const changes = backupsIn(root).filter(({ steps }) => steps.includes(step));
+  const earlier = changes.slice(
+    0,
+    Math.max(
+      0,
+      changes.findIndex((backup) => backup.name === name),
+    ),
+  );
+  return unlessResumed(root, step, replay(root, step, earlier, OWN_WORK), join(BACKUPS, name));
+}
+
+/** Reconstructs a step's record from the backups that hold its file, oldest first. */
+function replay(root: string, step: Step, changes: readonly Backup[], initial: StepRecord): StepRecord {
   const stateInBackup = new Map<string, StepRecord>();
   let state = initial;
-  for (const backup of backups.filter(({ steps }) => steps.includes(step))) {
+  for (const backup of changes) {
     state = unlessResumed(root, step, state, join(BACKUPS, backup.name));
     stateInBackup.set(backup.name, state);
-    // `why` is part of the stored backup format.
-    const restored = backup.undid ?? /^undo to (.+)/.exec(backup.why)?.[1];
+    const restored = restoredBackup(backup);
     if (restored !== undefined) {
       state = stateInBackup.get(restored) ?? OWN_WORK;
     } else if (backup.why === 'update') {
       const imported = parseRecord(readIfThere(join(root, BACKUPS, backup.name, RECORD_FILE)) ?? '');
       state = imported?.get(fileOf(step)) ?? state;
-    } else if (backup.why === 'reset') {
-      state = OWN_WORK;
-    } else if (backup.why.startsWith('catch-up') && !state.caughtUp) {
-      state = { caughtUp: true, attempt: decode(bytesIn(root, backup, step)) };
+    } else {
+      state = advance(state, backup, () => decode(bytesIn(root, backup, step)));
     }
   }
-  return unlessResumed(root, step, state, 'steps');
+  return state;
 }
 
 /** Ends a catch-up if the step's file in `folder` continues the learner's own attempt. */
 function unlessResumed(root: string, step: Step, state: StepRecord, folder: string): StepRecord {
   if (state.attempt === undefined) return state;
+  const text = textOf(join(root, folder, fileOf(step)));
+  return text !== undefined && resumesAttempt(root, step, text, state.attempt) ? OWN_WORK : state;
+}
+
+/** Undefined for a missing file, or for one that an editor is saving. */
+function textOf(file: string): string | undefined {
   try {
-    const text = decode(readFileSync(join(root, folder, fileOf(step))));
-    return resumesAttempt(root, step, text, state.attempt) ? OWN_WORK : state;
+    return decode(readFileSync(file));
   } catch {
-    // A missing file, or one that an editor is saving, says nothing about its origin.
-    return state;
+    return undefined;
   }
 }

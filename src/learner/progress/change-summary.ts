@@ -1,11 +1,18 @@
 import type { Change } from './replace-files.ts';
-import { fileOf } from '../../course/content/steps.ts';
+import { fileOf, type Step } from '../../course/content/steps.ts';
 
 export interface ChangeTelling {
   /** The command that takes it back. */
   readonly way?: string;
   /** A last sentence. */
   readonly then?: string;
+}
+
+/** A sentence about the steps that a catch-up left alone, if there are any. */
+export function describeKept(kept: readonly Step[]): string[] {
+  if (kept.length === 0) return [];
+  const numbers = kept.map(({ number }) => number).join(', ');
+  return [kept.length === 1 ? `Kept your step ${numbers}, which passes.` : `Kept your steps ${numbers}, which pass.`];
 }
 
 /** Prints which files changed, and how to get the old ones back. */

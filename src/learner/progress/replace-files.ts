@@ -12,6 +12,7 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ALL_STEPS, fileOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { backUp, dropBackup, type Reason } from './backups.ts';
+import { trackChange } from './catch-up-history.ts';
 import { loadProgress, moveTo, STATE_FILE } from './store.ts';
 import { misnamedIn } from '../../course/source/diagnose.ts';
 import { insteadOf } from '../../course/source/misplaced-files.ts';
@@ -23,14 +24,15 @@ export interface Change {
   readonly backup?: string;
 }
 
-/** Puts the solutions of the steps before `step` into `steps/`. */
-export function catchUp(root: string, step: Step, now: Date): Change {
+/** Puts the solutions of the steps before `step` into `steps/`, except for those in `kept`. */
+export function catchUp(root: string, step: Step, now: Date, kept: readonly Step[] = []): Change {
   if (step === ALL_STEPS[0]) throw new UsageError('there is nothing to catch up on before step 1');
   const { found, progress } = loadProgress(join(root, STATE_FILE));
   // If they were only looking at that step, undo leads to the last one that they had begun.
   const at = found && progress.current !== step.number ? progress.current : undefined;
   const reason = { why: `catch-up to step ${step.number}`, at };
-  return replace(root, REQUIRED_STEPS.filter(({ number }) => number < step.number), (earlier) => solutionOf(root, earlier), now, reason);
+  const replaced = REQUIRED_STEPS.filter((each) => each.number < step.number && !kept.includes(each));
+  return replace(root, replaced, (earlier) => solutionOf(root, earlier), now, reason);
 }
 
 /** Puts steps back to where they started. After all of them, the learner is at the first one again. */
@@ -53,8 +55,10 @@ export function replace(root: string, steps: readonly Step[], wanted: (step: Ste
   const before = changed.map((step) => ({ file: fileIn(root, step), bytes: bytesOf(fileIn(root, step)) }));
   let backup: string | undefined;
   try {
+    const recordChange = trackChange(root, changed, reason);
     backup = backUp(root, changed, now, reason);
     for (const [step, content] of different) replaceFile(fileIn(root, step), content);
+    recordChange(backup);
   } catch (error) {
     if (!(error instanceof FileTrouble)) throw error;
     if (!putBack(before)) throw new FileTrouble(`${error.message}; your previous step files are in ${backup}`);

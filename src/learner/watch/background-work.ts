@@ -8,6 +8,7 @@ import { standIn } from '../../runner/playback/stand-ins.ts';
 import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import type { TestRunner } from '../../runner/tests/runner.ts';
 import { firstFailure } from '../../runner/tests/render-outcome.ts';
+import { syncHistory } from '../progress/catch-up-history.ts';
 import { standingsOf } from '../progress/standing.ts';
 import type { Recordings } from './recordings.ts';
 import { compareFilms, runBefore } from './before-and-now.ts';
@@ -74,6 +75,7 @@ export class Answers {
       onBusy: () => this.#tell(save, { type: 'busy' }),
     });
     if (!this.#tell(save, { type: 'tested', outcome })) return;
+    if (this.#options.code === 'steps') syncHistory(ROOT);
     if (onVerdict(step, outcome)) return;
     this.#types = checkTypes(ROOT, step, ({ first, count }) => this.#tell(save, { type: 'checked', first, count }));
     // The picture follows the verdict: nobody waits for it, and the next save need not either.

@@ -26,7 +26,7 @@ const QUESTIONS = {
   reset: (state: LoopState) => `Reset ${fileOf(stepOf(state))} to the starter? Your file will be backed up. [y/N]`,
   compare: (state: LoopState) =>
     `${isGreen(state) ? furtherShown(state) : 'The tests do not pass yet.'} Show the solution${gapAtHand(state) === undefined ? '' : ` for ${gapAtHand(state)}`} anyway? [y/N]`,
-  'catch up': () => `Catch up to which step (2 to ${ALL_STEPS.length})? Earlier steps will be backed up and replaced with the solutions. Any other key cancels.`,
+  'catch up': () => `Catch up to which step (2 to ${ALL_STEPS.length})? Earlier steps that fail will be backed up and replaced with the solutions. Any other key cancels.`,
   update: () =>
     'This step needs newer starter code in the earlier steps. Update them now? Your code in the gaps is kept, and your files will be backed up. [y/N]',
 } as const;

@@ -11,6 +11,7 @@ import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
 import { renderVerdict } from '../../runner/tests/render-outcome.ts';
 import { describeOffer, lookAt, standingsOf, type Standing, type Tested } from '../progress/standing.ts';
+import { syncHistory } from '../progress/catch-up-history.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { loadProgress, moveTo, STATE_FILE, type Progress } from '../progress/store.ts';
 
@@ -20,6 +21,7 @@ export async function showOnce(code: string, plain: boolean, step?: Step): Promi
   const { progress, notice } = loadProgress(joinPath(ROOT, STATE_FILE));
   const { current, outcome, standings } = await findCurrent(code, progress, step);
   if (step !== undefined && code === 'steps') moveTo(joinPath(ROOT, STATE_FILE), step.number);
+  if (code === 'steps') syncHistory(ROOT);
   if (notice !== undefined) display.print([line(notice), []]);
   display.print([...progressLines(current, standings), ...renderVerdict(current, outcome, code)]);
   const request = { step: current.number, code: codeFolder(code, current), scenario: standardScenario(current), trace: false };

@@ -23,6 +23,8 @@ import { editorCall } from '../editor/editor-call.ts';
 import { runEditor } from '../editor/run-editor.ts';
 import { runLab } from '../../explore/lab/measure.ts';
 import { catchUp, reset, type Change } from '../progress/replace-files.ts';
+import { describeKept } from '../progress/change-summary.ts';
+import { passingStepsBefore } from '../progress/passing-steps.ts';
 import { lookAt } from '../progress/standing.ts';
 import { choosingEditor, loadProgress, saveProgress, STATE_FILE } from '../progress/store.ts';
 import { outdated, tellLeft, tellSpared, update, type Updated } from '../progress/update.ts';
@@ -143,7 +145,8 @@ class Loop {
       case 'reset':
         return void this.#change(() => reset(ROOT, [step], new Date()), 'Reset to the starter');
       case 'catch up':
-        return void this.#change(() => catchUp(ROOT, ALL_STEPS[todo.step - 1]!, new Date()), 'Caught up', todo.step);
+        this.#dispatch({ type: 'notice', text: 'Checking which of your steps pass …' });
+        return void this.#change(() => this.#catchUp(ALL_STEPS[todo.step - 1]!), 'Caught up', todo.step);
       case 'update':
         this.#hasUpdated = true;
         this.#dispatch({ type: 'notice', text: 'Testing your steps with the new code …' });
@@ -247,14 +250,19 @@ class Loop {
     this.#dispatch({ type: 'compare', mine: readIfThere(this.#path(step)) ?? '', solution: solutionIfGiven(ROOT, step) ?? '// This copy of the workshop has no solution for this step.' });
   }
 
+  async #catchUp(step: Step): Promise<Change & { kept: readonly Step[] }> {
+    const kept = await passingStepsBefore(ROOT, step);
+    return { ...catchUp(ROOT, step, new Date(), kept), kept };
+  }
+
   async #change(make: () => Change | Promise<Change>, done: string, goTo = this.#state.progress.current): Promise<void> {
     this.#searching = false;
     try {
-      const { changed, backup, spared = [], left = [] }: Change & Partial<Updated> = await make();
+      const { changed, backup, spared = [], left = [], kept = [] }: Change & Partial<Updated> & { kept?: readonly Step[] } = await make();
       const names = changed.map(({ number }) => number).join(', ');
-      const kept = backup === undefined ? '' : ` Your files are backed up in ${backup}; run node rumor undo to restore them.`;
-      const told = changed.length === 0 ? [] : [`${done}: step ${names}.${kept}`];
-      const text = [...told, ...spared.map(tellSpared), ...left.map(tellLeft)].join(' ') || 'No changes needed.';
+      const backedUp = backup === undefined ? '' : ` Your files are backed up in ${backup}; run node rumor undo to restore them.`;
+      const told = changed.length === 0 ? [] : [`${done}: step ${names}.${backedUp}`];
+      const text = [...told, ...describeKept(kept), ...spared.map(tellSpared), ...left.map(tellLeft)].join(' ') || 'No changes needed.';
       this.#enter(ALL_STEPS[goTo - 1]!);
       this.#dispatch({ type: 'notice', text });
     } catch (error) {

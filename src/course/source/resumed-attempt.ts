@@ -1,8 +1,8 @@
 /** An editor's undo, or Git, can bring back a learner's code after a catch-up without leaving a backup. */
-import { starterOf } from '../../course/content/gaps.ts';
-import { earlierSolutionsOf, solutionIfGiven } from '../../course/content/material.ts';
-import type { Step } from '../../course/content/steps.ts';
-import { withoutComments } from '../../course/content/without-comments.ts';
+import { starterOf } from '../content/gaps.ts';
+import { earlierSolutionsOf, solutionIfGiven } from '../content/material.ts';
+import type { Step } from '../content/steps.ts';
+import { withoutComments } from '../content/without-comments.ts';
 
 const PHRASE_WORDS = 3;
 
