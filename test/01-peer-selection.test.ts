@@ -6,7 +6,7 @@ import { further } from './support/further.ts';
 import { EXTREMES, stuckAt } from './support/scripted-random.ts';
 import { seeded } from './support/seed.ts';
 import { call, listed, numbered } from './support/show.ts';
-import { ensure, test } from './support/step-test.ts';
+import { ensure, exercises, test } from './support/step-test.ts';
 import { chiSquareBound } from './support/statistics.ts';
 
 /** Randomness of every kind: stuck at the ends of its range and between, and free. */
@@ -26,6 +26,8 @@ function select(self: NodeId, members: readonly NodeId[], fanout: number, random
   }));
   return { peers, did };
 }
+
+exercises('selectPeers');
 
 test('returns as many peers as the fanout asks for', () => {
   // The last one takes some 1,600 draws, if each is repeated until it is somebody new.

@@ -3,13 +3,14 @@ import { brief } from '../src/platform/text/brief.ts';
 import { DEFAULTS, defineScenario } from '../src/sim/scenario.ts';
 import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, push, type Push } from '../steps/02-push/push.ts';
+import { batchesOf, describeVersions } from './support/batches.ts';
 import { limited } from './support/limited.ts';
 import { LARGE_ID } from './support/large-values.ts';
 import { oneNode, told, type OneNode, type Sent } from './support/one-node.ts';
 import { replayOf } from './support/run.ts';
 import { seed, seeded } from './support/seed.ts';
 import { KEEP_SELF, listed, numbered } from './support/show.ts';
-import { ensure, test } from './support/step-test.ts';
+import { ensure, exercises, test } from './support/step-test.ts';
 import { Story, tellStories, type Choice } from './support/story.ts';
 
 const RUMOR: Update = { key: 'rumor', value: 'a', version: 1, writer: 4 };
@@ -55,6 +56,8 @@ function keysTold(sent: readonly Sent<Push>[]): string {
 }
 
 const toWhom = (sent: readonly Sent<Push>[]): string => listed(sent.map(({ to }) => to).sort((a, b) => a - b));
+
+exercises('push');
 
 test('sends one message to each chosen peer, with all the updates in it', () => {
   for (const fanout of [1, 3, 0]) {
@@ -106,6 +109,8 @@ test('sends to `fanout` distinct peers, never to itself', () => {
   }
 });
 
+exercises('push', 'handle');
+
 test('sends nothing when there are no updates', () => {
   for (const sent of [pushed([], { fanout: 3 }), knowing([], { fanout: 3 }).round()]) {
     ensure(sent.length === 0, () => ({
@@ -141,6 +146,8 @@ test('gives every message its own copies', () => {
 });
 
 const SHARED = 'if one node changes a shared object, it changes for the other nodes too';
+
+exercises('handle', 'push');
 
 test('pushes what a client wrote', () => {
   const sent = knowing([RUMOR]).round();
@@ -203,14 +210,15 @@ test('stores incoming updates right away', () => {
   const cases = [
     { from: 7, update: RUMOR, because: 'store an update right away. Only sending waits for the next round' },
     { from: 7, update: { ...RUMOR, writer: 0 }, because: 'after a restart, a node gets its own updates back from others' },
+    { id: 3, from: 0, update: RUMOR, because: '0 is a valid node ID, but `if (event.from)` treats it as false' },
     { from: 70, update: RUMOR, because: 'a new node may not be in your member list yet, but its updates still count' },
   ];
-  for (const { from, update, because } of cases) {
-    const one = knowing([]);
+  for (const { id = 0, from, update, because } of cases) {
+    const one = knowing([], { id });
     one.tell(from, pushOf(update));
     const known = one.node.read('rumor');
     ensure(known !== undefined && same([known], [update]), () => ({
-      did: `as node 0 of ten, held ${known === undefined ? 'nothing' : brief(known)}\nafter node ${from} sent it ${brief(update)}`,
+      did: `as node ${id} of ten, held ${known === undefined ? 'nothing' : brief(known)}\nafter node ${from} sent it ${brief(update)}`,
       expected: 'that update',
       because,
     }));
@@ -301,6 +309,19 @@ test('lets the given merge function decide what to store', () => {
       because: 'a message can mix stale and new updates. this.merge decides for each one, and stores it for you',
     }));
   }
+  for (const { updates, text } of batchesOf('rumor')) {
+    const merged: Update[] = [];
+    const recording: Merge = (known, incoming) => {
+      merged.push(...incoming);
+      return lastHeard(known, incoming);
+    };
+    oneNode<Push>((setup) => createNode(setup, recording)).tell(7, pushOf(...updates));
+    ensure(updates.every((update) => merged.some((other) => same([other], [update]))), () => ({
+      did: `received ${text} of one key in one message,\nand passed only ${describeVersions(merged) || 'nothing'} to this.merge`,
+      expected: 'every update goes to this.merge',
+      because: 'a message can hold several versions of a key, in any order. Only the merge knows which one wins',
+    }));
+  }
 });
 
 /** Node 0 of three, which calls both others, and what it should know by now. */
@@ -361,6 +382,8 @@ test('handles a random mix of messages, writes and rounds', () => {
   tellStories({ count: 8, length: 12, begin, happenings: [getsPush, getsPush, getsWrite, playsRound, playsRound] });
 });
 
+exercises('push', 'handle');
+
 test('follows changes to the member list', () => {
   const members: NodeId[] = [];
   const one = knowing([RUMOR], { members, fanout: 10 });
@@ -392,6 +415,8 @@ test('does not change its inputs', () => {
     }));
   }
 });
+
+exercises('handle', 'push');
 
 test('ignores timers', () => {
   const effects = knowing([RUMOR]).node.handle({ type: 'timer', id: 'anything' });

@@ -3,11 +3,12 @@ import { brief } from '../src/platform/text/brief.ts';
 import { defineScenario, type Write } from '../src/sim/scenario.ts';
 import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, isNewer, merge } from '../steps/03-merge/merge.ts';
+import { batchesOf, describeVersions } from './support/batches.ts';
 import { replayOf } from './support/run.ts';
 import { LARGE_ID, manyUpdates } from './support/large-values.ts';
 import { seed } from './support/seed.ts';
 import { lostInAnObject, snapshot } from './support/show.ts';
-import { ensure, test } from './support/step-test.ts';
+import { ensure, exercises, test } from './support/step-test.ts';
 
 /** Key, version and writer name an update. No two have the same value, and it says nothing about their order. */
 function update(version: number, writer = 4, key = 'rumor'): Update {
@@ -45,6 +46,8 @@ function ordered(older: Update, newer: Update, because: string): void {
 
 const NEVER_SETTLE = 'if each replaces the other, the last to arrive wins, and that differs from node to node';
 const FIRST_STAYS = 'if neither replaces the other, each replica keeps its first update and they never converge';
+
+exercises('isNewer');
 
 test('prefers any update to none', () => {
   const answer = isNewer(update(1, 0), undefined);
@@ -155,6 +158,8 @@ function merged(known: Map<string, Update>, incoming: readonly Update[]): Update
   }));
   return news as Update[];
 }
+
+exercises('merge', 'isNewer');
 
 // This comes first: code that writes into updates makes all its other answers look strange.
 test('does not modify any update or the incoming array', () => {
@@ -296,6 +301,18 @@ test('keeps the newest of several updates in one array, in any order', () => {
       did: `received ${all(incoming)},\nthen held ${all([...known.values()])}, and returned ${all(news)}`,
       expected: `to hold ${named(newest)} and return ${all(right)}`,
       because: 'store each newer update before you compare the next one',
+    }));
+  }
+  for (const { updates, newest, text } of batchesOf('rumor')) {
+    const known = new Map<string, Update>();
+    const news = merged(known, copies(updates));
+    const isRising = news.every((next, i) => i === 0 || isNewer(next, news[i - 1]));
+    ensure(isSame(known.get('rumor'), newest) && isSame(news.at(-1), newest) && isRising, () => ({
+      did:
+        `received ${text},\nthen held ${describeVersions([known.get('rumor')])}, ` +
+        `and returned ${describeVersions(news) || 'nothing'}`,
+      expected: `to hold ${describeVersions([newest])}, and to return no update that came after a newer one`,
+      because: 'compare each update with the newest one so far, wherever that came in the array',
     }));
   }
 });

@@ -3,6 +3,7 @@ import { Epidemic } from '../src/sim/epidemic.ts';
 import { defineScenario } from '../src/sim/scenario.ts';
 import { createNode, type Feedback } from '../steps/04-rumor-decay/rumor-decay.ts';
 import type { Push } from '../steps/02-push/push.ts';
+import { batchesOf, describeVersions } from './support/batches.ts';
 import { successBounds } from './support/chernoff.ts';
 import { manyUpdates } from './support/large-values.ts';
 import { further } from './support/further.ts';
@@ -11,7 +12,7 @@ import { oneNode, only, told, type OneNode } from './support/one-node.ts';
 import { replayOf } from './support/run.ts';
 import { seeded, seeds } from './support/seed.ts';
 import { numbered } from './support/show.ts';
-import { ensure, inSituation, test } from './support/step-test.ts';
+import { ensure, exercises, inSituation, test } from './support/step-test.ts';
 import { Story, tellStories, type Choice } from './support/story.ts';
 
 type Rumors = OneNode<Push | Feedback>;
@@ -65,6 +66,8 @@ const pushesIn = (rounds: number, one: Rumors): string =>
     .map(() => only('push', one.round()).length)
     .join(', ');
 
+exercises('spread');
+
 test('pushes a rumor every round while it is hot', () => {
   for (const fanout of [1, 3]) {
     const one = start({ fanout, k: 2 });
@@ -109,6 +112,8 @@ test('sends all hot rumors in one message to each peer', () => {
     because: 'a rumor that is left out does not spread',
   });
 });
+
+exercises('hear');
 
 test('replies news: true when an update is new', () => {
   // Node 4 has written it.
@@ -201,7 +206,20 @@ test('replies to each update in a push, with the same key, version and writer', 
     expected: 'one reply for each update',
     because: 'a rumor that gets no feedback never cools',
   });
+  for (const { updates, newest, text } of batchesOf('rumor')) {
+    const receiver = start();
+    const replies = only('feedback', receiver.tell(7, pushOf(...updates))).map(({ message }) => message);
+    const held = describeVersions([receiver.node.read('rumor')]);
+    const isAnswered = updates.every((update) => describeVersions(replies).includes(describeVersions([update])));
+    ensure(held === describeVersions([newest]) && isAnswered, () => ({
+      did: `received ${text} of one key,\nthen held ${held}, and replied to ${describeVersions(replies) || 'none'}`,
+      expected: `to hold ${describeVersions([newest])}, and to reply to each update`,
+      because: 'a push can hold several versions of a key, in any order. Pass them all to `learn`',
+    }));
+  }
 });
+
+exercises('losesInterest', 'judge');
 
 test('cools a rumor after exactly k redundant pushes in a row', () => {
   for (const k of [1, 2, 5]) {
@@ -226,6 +244,8 @@ test('cools a rumor after exactly k redundant pushes in a row', () => {
     }));
   }
 });
+
+exercises('judge', 'losesInterest');
 
 test('resets the counter after a useful push', () => {
   const one = spreading([RUMOR], { k: 3 });
@@ -421,10 +441,14 @@ function playsRound(life: Life): void {
   ensureHeat(life);
 }
 
+exercises('judge', 'hear', 'spread', 'losesInterest');
+
 test('handles a random mix of pushes, feedback and rounds', () => {
   const usual = [getsPush, getsAnswer, getsAnswer, getsAnswer, playsRound];
   tellStories({ count: 60, length: 20, begin, happenings: [...usual, ...usual, getsPush, forgets] });
 });
+
+exercises('losesInterest', 'judge', 'hear', 'spread');
 
 test('matches the residue and traffic in the 1987 paper', () => {
   const runs = seeds(RUNS).map((seed) => {
@@ -475,6 +499,8 @@ further('feedback-coin: only a redundant push cools the rumor, with probability 
   }
 });
 
+exercises('hear', 'judge');
+
 for (const decay of ['blind-counter', 'blind-coin'] as const) {
   further(`${decay}: sends no feedback and ignores any it receives`, () => {
     const one = start({ decay, k: 1 });
@@ -492,6 +518,8 @@ for (const decay of ['blind-counter', 'blind-coin'] as const) {
     });
   });
 }
+
+exercises('spread', 'losesInterest');
 
 further('blind-counter: cools a rumor after k pushes, useful or not', () => {
   const cases = [

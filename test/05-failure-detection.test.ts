@@ -15,7 +15,7 @@ import { LARGE_ID, WHY_LARGE_ID } from './support/large-values.ts';
 import { run } from './support/run.ts';
 import { seeded } from './support/seed.ts';
 import { KEEP_SELF, numbered, snapshot } from './support/show.ts';
-import { ensure, inSituation, test } from './support/step-test.ts';
+import { ensure, exercises, inSituation, test } from './support/step-test.ts';
 import { Story, tellStories, type Choice } from './support/story.ts';
 import { Turns } from './support/turns.ts';
 
@@ -63,6 +63,7 @@ const list = (nodes: readonly NodeId[]): string =>
   nodes.length === 0 ? 'no node' : `${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')}`;
 
 // ---- startProbe
+exercises('startProbe', 'nextTarget');
 
 for (const probeOrder of ['round-robin', 'random'] as const) {
   test(`pings one other node when a round begins (${probeOrder})`, () => {
@@ -127,6 +128,7 @@ test('gives every ping its own sequence number', () => {
 });
 
 // ---- nextTarget
+exercises('nextTarget');
 
 test('probes every peer once before probing any twice', () => {
   // Node 3, so that node 0 is one of the others.
@@ -224,6 +226,7 @@ test("with probeOrder 'random', can ping any peer in any round, even twice in a 
 });
 
 // ---- answer
+exercises('answer');
 
 test('answers a ping with an ack that has the same seq and origin', () => {
   const one = start({ id: 3, members: [0, 3] });
@@ -338,6 +341,7 @@ test('never modifies a message it received or sent', () => {
 });
 
 // ---- askOthers
+exercises('askOthers', 'startProbe', 'answer');
 
 test('starts an indirect probe after the timeout, and not before', () => {
   for (const pingTimeout of [TIMEOUT, 80]) {
@@ -513,6 +517,7 @@ test('picks proxies at random', () => {
 });
 
 // ---- declareDead
+exercises('declareDead', 'answer');
 
 test('gives a peer until the next round to answer', () => {
   for (const [where, changes] of [
@@ -571,6 +576,8 @@ test('spreads the same membership update, whichever node detects the failure', (
   });
 });
 
+exercises('answer', 'declareDead');
+
 test('accepts an ack from any node until the round is over', () => {
   for (const nth of [-1, 0, 1, 2]) {
     const one = start({ proxies: 3 });
@@ -591,6 +598,8 @@ test('accepts an ack from any node until the round is over', () => {
     });
   }
 });
+
+exercises('declareDead', 'nextTarget');
 
 test('keeps its probe order after it declares a node dead', () => {
   for (const n of numbered(3)) {
@@ -626,6 +635,8 @@ test('keeps its probe order after it declares a node dead', () => {
     },
   );
 });
+
+exercises('answer', 'startProbe');
 
 test('ignores an ack for an earlier ping', () => {
   const one = start({ members: [0, 1] });
@@ -679,6 +690,7 @@ test("does not count another node's ack as its own", () => {
 });
 
 // ---- all of it
+exercises('answer', 'askOthers', 'startProbe', 'nextTarget', 'declareDead');
 
 /** A node, and what the others can expect of it by now. */
 interface Life {

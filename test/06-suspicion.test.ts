@@ -8,7 +8,7 @@ import { oneNode, only, told, type OneNode, type Sent } from './support/one-node
 import { LARGE_ID, WHY_LARGE_ID } from './support/large-values.ts';
 import { run } from './support/run.ts';
 import { numbered } from './support/show.ts';
-import { ensure, test } from './support/step-test.ts';
+import { ensure, exercises, test } from './support/step-test.ts';
 import { Story, tellStories, type Choice } from './support/story.ts';
 import { Turns } from './support/turns.ts';
 
@@ -112,6 +112,7 @@ function accuser(changes: Partial<NodeSetup> = {}): {
 }
 
 // ---- statement
+exercises('statement');
 
 test('builds updates whose versions increase with incarnation and state', () => {
   for (const [member, incarnation] of [
@@ -139,6 +140,7 @@ test('builds updates whose versions increase with incarnation and state', () => 
 });
 
 // ---- hear
+exercises('hear');
 
 /** All ways in which a statement can meet another: the states, and a smaller, an equal or a greater incarnation. */
 const MEETINGS = STATES.flatMap((held) =>
@@ -284,6 +286,7 @@ test('does not keep setting timers for a dead node', () => {
 });
 
 // ---- alongWith
+exercises('alongWith');
 
 test('piggybacks the latest update about the target on every ping', () => {
   for (const state of ['suspect', 'dead'] as const) {
@@ -324,6 +327,7 @@ test('piggybacks the latest update about itself on every ack', () => {
 });
 
 // ---- suspect
+exercises('suspect', 'hear');
 
 test('suspects an unresponsive peer instead of declaring it dead', () => {
   const { one, silent } = accuser();
@@ -387,6 +391,7 @@ test('pings the suspect again right away, piggybacking the suspicion', () => {
 });
 
 // ---- condemn
+exercises('condemn', 'hear', 'suspect');
 
 test('declares a suspect dead when the timeout expires, and not before', () => {
   for (const suspicionTimeout of [PATIENCE, 700]) {
@@ -464,6 +469,7 @@ test('does not let an old timer end a new suspicion', () => {
 });
 
 // ---- all of it
+exercises('hear', 'condemn', 'suspect', 'alongWith');
 
 /** A node, and what the others can expect of it by now. */
 interface Life {

@@ -3,13 +3,14 @@ import { brief } from '../src/platform/text/brief.ts';
 import type { Fault } from '../src/sim/scenario.ts';
 import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, type Delta, type Digest, type RepairMessage, type Version } from '../steps/07-anti-entropy/anti-entropy.ts';
+import { batchesOf, describeVersions } from './support/batches.ts';
 import { further } from './support/further.ts';
 import { manyUpdates } from './support/large-values.ts';
 import { oneNode, only, told, type OneNode, type Sent } from './support/one-node.ts';
 import { replayOf, scenarioOf } from './support/run.ts';
 import { seeded } from './support/seed.ts';
 import { KEEP_SELF, lostInAnObject, numbered, snapshot } from './support/show.ts';
-import { ensure, test } from './support/step-test.ts';
+import { ensure, exercises, test } from './support/step-test.ts';
 import { Story, tellStories, type Choice } from './support/story.ts';
 
 type Node = OneNode<RepairMessage>;
@@ -94,6 +95,7 @@ function comparison(one: Node): { readonly to: NodeId; readonly message: Digest 
 }
 
 // ---- offered
+exercises('offered', 'repair');
 
 test('puts every known key in the digest, without values', () => {
   const known = [updateOf('news'), updateOf('old', 7, 2), updateOf('__proto__'), { key: 'member/3', value: 'suspect', version: 2, writer: 3 }, updateOf('its own', 1, 0), { key: 'member/0', value: 'alive', version: 4, writer: 0 }];
@@ -132,6 +134,7 @@ test('puts every known key in the digest, without values', () => {
 });
 
 // ---- repair
+exercises('repair');
 
 test('sends a digest to one other node every `repairEvery` rounds', () => {
   const [four, zero] = [4, 0].map((peer) => round(start({ id: 2, members: [2, peer], repairEvery: 1 })));
@@ -247,6 +250,7 @@ test('sends no digest when it is alone', () => {
 });
 
 // ---- compare
+exercises('compare', 'answer', 'delta');
 
 /** Why a comparison has missed these keys. */
 function whyOthers(missed: readonly string[]): string {
@@ -307,6 +311,7 @@ test('answers a digest with its newer updates, and requests the ones it lacks', 
 });
 
 // ---- answer
+exercises('answer', 'delta');
 
 test('stores the updates in a delta, and sends the wanted ones', () => {
   const one = knowing([updateOf('mine', 2), updateOf('old', 1), updateOf('ahead', 9), updateOf('tie', 2, 1)]);
@@ -331,6 +336,16 @@ test('stores the updates in a delta, and sends the wanted ones', () => {
     expected: 'one delta to node 6 that contains “mine” and requests nothing',
     because: 'this is the third and last message of the sync',
   });
+  for (const { updates: batch, newest, text } of batchesOf('key')) {
+    const receiver = start();
+    const reply = delta(receiver.tell(6, deltaOf(batch, ['key']))).updates;
+    const [held, right] = [describeVersions([receiver.node.read('key')]), describeVersions([newest])];
+    ensure(held === right && describeVersions(reply) === right, () => ({
+      did: `got ${text} of one key in a delta that also wants it,\nthen held ${held}, and sent ${describeVersions(reply) || 'nothing'}`,
+      expected: `to hold and send ${right}`,
+      because: 'a delta can hold several versions of a key, in any order. Write them all, and your merge decides',
+    }));
+  }
 });
 
 test('applies the membership updates in a delta', () => {
@@ -361,6 +376,7 @@ test('applies the membership updates in a delta', () => {
 });
 
 // ---- delta
+exercises('delta', 'compare', 'answer');
 
 test('sends nothing when the replicas already match', () => {
   for (const known of [[updateOf('a', 2), updateOf('b', 1)], [], [updateOf('__proto__'), updateOf('constructor', 3)]]) {
@@ -386,6 +402,7 @@ test('ends a sync after three messages', () => {
 const GONE = (key: string, version: number): Update => ({ key, value: '', version, writer: 4 });
 
 // ---- all of it
+exercises('answer', 'compare', 'delta', 'repair', 'offered');
 
 /** A node, and what it knows by now. */
 interface Life {
@@ -562,6 +579,7 @@ test('converges after a partition heals', () => {
 });
 
 // ---- further tasks
+exercises('offered', 'repair');
 
 further('deletes: offers a tombstone until it is older than `graceRounds`', () => {
   const one = knowing([updateOf('other')], { graceRounds: 6, repairEvery: 1 });
@@ -584,6 +602,8 @@ further('deletes: offers a tombstone until it is older than `graceRounds`', () =
     because: 'a node that was away for `graceRounds` rounds must still get the tombstone. After that, it expires',
   });
 });
+
+exercises('compare', 'answer');
 
 further('deletes: does not ask for a key it still knows but no longer offers', () => {
   const one = knowing([], { graceRounds: 6, repairEvery: 1 });
@@ -609,6 +629,8 @@ function gapIn(chosen: readonly Update[], known: readonly Update[]): Update | un
   const isLater = (one: Update, other: Update): boolean => one.writer === other.writer && one.version > other.version;
   return known.find((left) => !chosen.some(({ key }) => key === left.key) && chosen.some((update) => isLater(update, left)));
 }
+
+exercises('delta', 'compare');
 
 further('budget: sends at most `budget` updates in a message, oldest first for each writer', () => {
   const known = numbered(30).map((n) => updateOf(`key ${n}`, 1 + ((n * 7) % 30), n % 2));

@@ -8,7 +8,7 @@ import { LARGE_ID, WHY_LARGE_ID } from './support/large-values.ts';
 import { seeded } from './support/seed.ts';
 import { KEEP_SELF, numbered } from './support/show.ts';
 import { SmallNetwork, type Place } from './support/small-world.ts';
-import { ensure, inSituation, test } from './support/step-test.ts';
+import { ensure, exercises, inSituation, test } from './support/step-test.ts';
 import { ALMOST, anyMessage, MESSAGES, spoiled } from './support/wire-messages.ts';
 
 const ROUND = 1_000;
@@ -26,6 +26,7 @@ function valueIn(bytes: Uint8Array): unknown {
 }
 
 // ---- bytes
+exercises('decode');
 
 const MUST_NOT_THROW = 'anyone can send anything to a socket, and one datagram must not crash the process';
 
@@ -159,6 +160,8 @@ function roundsOf(milliseconds: number): number[] {
   return times;
 }
 
+exercises('waitForRound', 'happen');
+
 test('runs one round after another', () => {
   const times = roundsOf(100 * ROUND);
   ensure(times.length >= 90 && times.length <= 112, {
@@ -241,6 +244,8 @@ function ensureCarriedOut(on: Happening): void {
   });
 }
 
+exercises('happen');
+
 test("encodes and sends the node's messages", () => {
   for (const on of ['round', 'message'] as const) ensureCarriedOut(on);
   const { place } = answering('round', [{ type: 'send', to: LARGE_ID, message: MESSAGES[3]! }]);
@@ -297,6 +302,7 @@ test('sets every timer the node asks for, after any kind of event', () => {
 });
 
 // ---- joining
+exercises('join');
 
 const OWN = { key: 'member/3', value: 'alive', version: 1, writer: 3 };
 const RUMOR = { key: 'rumor', value: 'a', version: 2, writer: 3 };
@@ -402,6 +408,7 @@ test('sends nothing when there are no seed nodes', () => {
 });
 
 // ---- leaving
+exercises('leave');
 
 const about = (id: NodeId, value: string, version: number): Update => ({ key: `member/${id}`, value, version, writer: id });
 const others = (count: number): Update[] => numbered(count).map((id) => about(10 + id, 'alive', 1));
@@ -491,6 +498,8 @@ test('notifies three live peers when it leaves', () => {
   ensure(few.length === 2, { did: `notified ${few.length} when it left a cluster of three`, expected: 'both peers', because: 'with fewer than three peers, notify them all' });
 });
 
+exercises('happen', 'leave', 'waitForRound', 'join');
+
 test('stays silent after it has left, even if timers are still set', () => {
   const answer = ({ type }: GossipEvent<RepairMessage>): Effect<RepairMessage>[] => [
     { type: 'send', to: 5, message: MESSAGES[3]! },
@@ -525,6 +534,7 @@ test('stays silent after it has left, even if timers are still set', () => {
 });
 
 // ---- clusters of your nodes
+exercises('join', 'happen', 'waitForRound');
 
 interface Living {
   readonly id: NodeId;
@@ -634,6 +644,8 @@ test('all nodes see a killed node as dead, and as alive again after a restart', 
   const because = 'the seed node replies that the node is dead, and your step 06 refutes that';
   untilAllKnow(network, again, 'node 3 restarted at a new address with no state', because);
 });
+
+exercises('leave', 'happen');
 
 test('a node that leaves gracefully is never suspected', () => {
   const { network, all } = cluster(5);

@@ -35,11 +35,22 @@ export function explained({ replay, ...rest }: Explanation): Error {
   return error;
 }
 
+let exercised: readonly string[] = [];
+
+/**
+ * Declares which gaps the following tests exercise, likeliest cause of a failure first. Hints start with these.
+ * Each name is a function with a gap, or whatever else the step's hints are named after.
+ */
+export function exercises(...gaps: string[]): void {
+  exercised = gaps;
+}
+
 /**
  * A test whose body runs without a clock and without unseeded randomness, and is stopped when it
  * does not come back: Vitest's own time-out cannot interrupt a loop.
  */
 export function test(title: string, body: () => void): void {
+  const gaps = exercised;
   vitestTest(title, () => {
     try {
       underEachOuterSeed(() => {
@@ -47,6 +58,8 @@ export function test(title: string, body: () => void): void {
         stopAndExplain(patienceSeconds(), () => withoutWorld(body));
       });
     } catch (error) {
+      // Every runner reports the error, so the declaration travels on it.
+      if (error instanceof Error) Reflect.set(error, 'exercises', gaps);
       // Who waits for the verdict need not wait for the other tests.
       if (!title.startsWith(FURTHER)) tellFailure(title, error);
       throw error;

@@ -32,6 +32,14 @@ export function judgeStarter(outcome: StepOutcome, todos: readonly string[]): st
   });
 }
 
+/** In a step with several gaps, every test declares the ones it exercises. `outcome` is the starter's, so all fail. */
+export function judgeDeclarations(outcome: StepOutcome, gaps: readonly string[]): string[] {
+  if (gaps.length < 2) return [];
+  return outcome.tests
+    .filter(({ passed, exercises = [] }) => !passed && (exercises.length === 0 || exercises.some((name) => !gaps.includes(name))))
+    .map(({ title }) => `has the test “${title}”, which needs exercises(…) above it with some of: ${gaps.join(', ')}`);
+}
+
 /** A solution with one gap left open: that gap, and nothing else, makes tests fail. */
 export function judgeGap(outcome: StepOutcome, todo: string): string[] {
   if (outcome.trouble !== undefined) return [`does not run with the gap ${JSON.stringify(todo)} open: ${oneLine(outcome.trouble.message)}`];

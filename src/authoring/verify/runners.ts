@@ -33,6 +33,11 @@ export class Runners {
     return judge(await this.#runAsLearners(step, asked));
   }
 
+  /** One quick run. Undefined if the code does not load or does not return. */
+  tryCode(step: Step, source: string, env: Asked['env']): Promise<StepOutcome | undefined> {
+    return this.#quick.run(step, { source, untilFailure: true }, env);
+  }
+
   async close(): Promise<void> {
     this.#quick.close();
     await (await this.#learners)?.close();

@@ -5,7 +5,7 @@ import { fileOf, type Step } from '../../course/content/steps.ts';
 import { alternativesOf, mistakesOf, type Variant } from '../../course/content/variants.ts';
 import type { StepOutcome } from '../../runner/tests/outcome.ts';
 import type { Finding } from './finding.ts';
-import { judgeGap, judgeMistake, judgeRight, judgeStarter, seenFailure } from './judge.ts';
+import { judgeDeclarations, judgeGap, judgeMistake, judgeRight, judgeStarter, seenFailure } from './judge.ts';
 import { isHintRight } from './hint-share.ts';
 import { readsOf, type Reads } from './messages.ts';
 import type { Trial } from '../../runner/quick/run-tests.ts';
@@ -50,7 +50,7 @@ export async function runStep(root: string, step: Step, runners: Runners, option
   const mistakes = mistakesOf(root, step).filter(wanted);
   const alternatives = alternativesOf(root, step).filter(wanted);
   const gaps = options.wanted === undefined && todos.length > 1 ? todos : [];
-  const seen = new Map<Variant, Seen>();
+  const seen = new Map<Variant, Omit<Seen, 'hinted'> & { readonly outcome: StepOutcome }>();
   const where = `solutions/${fileOf(step)}`;
   let tests = 0;
 
@@ -74,7 +74,7 @@ export async function runStep(root: string, step: Step, runners: Runners, option
   };
 
   const findings = await Promise.all([
-    run(where, { source: starterOf(solution, step.number) }, (outcome) => judgeStarter(outcome, todos)),
+    run(where, { source: starterOf(solution, step.number) }, (outcome) => [...judgeStarter(outcome, todos), ...judgeDeclarations(outcome, soFar(solution, solution)?.gaps ?? [])]),
     ...gaps.map((todo, i) => run(where, { source: starterOf(solution, step.number, i) }, (outcome) => judgeGap(outcome, todo))),
     // As long as gaps are open, the reference stands in for them, each on one line.
     run(where, { source: soFar(starterOf(solution, step.number), solution)?.completed }, (outcome) => judgeRight(outcome, true)),
@@ -87,20 +87,25 @@ export async function runStep(root: string, step: Step, runners: Runners, option
       runVariant(each, { untilFailure: true }, (outcome, source) => {
         const failure = seenFailure(outcome);
         const reads = failure === undefined ? [] : readsOf(root, step, source, failure);
-        if (failure !== undefined) seen.set(each, { mistake: each, by: failure.title, reads, hinted: isHintRight(outcome, source, solution) });
+        if (failure !== undefined) seen.set(each, { mistake: each, by: failure.title, reads, outcome });
         // Under other seeds a message may name other nodes.
         const kept = options.outerSeeds === undefined ? each : { ...each, reads: { language: 'text', line: 0, lines: reads } };
         return judgeMistake(kept, outcome, reads);
       }),
     ),
   ]);
+  const tryCode = (source: string): Promise<StepOutcome | undefined> => runners.tryCode(step, source, { [OUTER_SEED]: SEEN_BY_LEARNERS });
+  const withHints = mistakes.flatMap((each) => seen.get(each) ?? []).map(async ({ outcome, ...rest }): Promise<Seen> => {
+    const hinted = options.outerSeeds === undefined ? await isHintRight(outcome, rest.mistake.source!, solution, tryCode) : undefined;
+    return { ...rest, hinted };
+  });
   return {
     findings: findings.flat(),
     tests,
     gaps: todos.length,
     mistakes: mistakes.length,
     alternatives: alternatives.length,
-    seen: mistakes.flatMap((each) => seen.get(each) ?? []),
+    seen: await Promise.all(withHints),
   };
 }
 

@@ -10,9 +10,8 @@ import { solutionIfGiven } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { lastHint, orderHints, shuffledGaps } from '../../course/source/shuffled-hints.ts';
 import { howFar } from '../../course/source/partial-step.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
-import { readIfThere } from '../../platform/fs/files.ts';
-import { gapToHint } from '../../runner/tests/hint-choice.ts';
+import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
+import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { wrap } from '../../terminal/wrap.ts';
 
@@ -39,7 +38,7 @@ export const hint: Command = {
     const tested = await testedGap(step);
     const gap = tested ?? howFar(ROOT, 'steps', step)?.open[0]?.name ?? Object.keys(shuffled).at(-1);
     const all = hintsOf(ROOT, step);
-    const hints = tested === undefined ? [...all, ...lastHint(gap, shuffled)] : orderHints(all, shuffled, gap, true);
+    const hints = tested === undefined ? [...all, ...lastHint(gap, shuffled)] : orderHints(all, shuffled, gap, true, step.entry === 'replica');
     if (hints.length === 0) throw new UsageError(`step ${step.number} has no hints`);
     const progress = focusHints(saved, step.number, gap);
     const seen = progress.hints[step.number] ?? 0;
@@ -57,8 +56,12 @@ export const hint: Command = {
 /** Runs the tests to find the gap that needs a hint. An untouched step is not worth the wait. */
 async function testedGap(step: Step): Promise<string | undefined> {
   if (lookAt(ROOT, 'steps')[step.number - 1]!.file !== 'own') return undefined;
-  const { testSteps } = await import('../../learner/progress/test-steps.ts');
-  const source = readIfThere(join(ROOT, 'steps', fileOf(step))) ?? '';
-  for await (const [, outcome] of testSteps(ROOT, 'steps', [step])) return gapToHint(outcome, source);
-  return undefined;
+  const { TestRunner } = await import('../../runner/tests/runner.ts');
+  const runner = await TestRunner.open({ root: ROOT, code: 'steps' });
+  try {
+    const outcome = await runner.run(step);
+    return await findFaultyGap(ROOT, 'steps', step, outcome, (source) => runner.run(step, { source, untilFailure: true }));
+  } finally {
+    await runner.close();
+  }
 }

@@ -5,17 +5,19 @@ import { soFar } from './partial-step.ts';
 
 /**
  * The hints for `gap`, followed by its shuffled lines. With `includeOthers`, the remaining hints come after those,
- * in case the fault is in another gap.
+ * in case the fault is in another gap. With `levels`, hints are in the order of the levels, and passed ones are skipped.
  */
 export function orderHints(
   hints: readonly Hint[],
   shuffled: Readonly<Record<string, readonly string[]>>,
   gap: string | undefined,
   includeOthers: boolean,
+  levels = false,
 ): Hint[] {
   const own = hints.filter(({ title }) => title.startsWith(`${gap}: `));
   const lines = lastHint(gap !== undefined && gap in shuffled ? gap : Object.keys(shuffled).at(-1), shuffled);
   if (own.length === 0) return [...hints, ...lines];
+  if (levels) return hints.slice(hints.indexOf(own[0]!));
   return [...own, ...lines, ...hints.filter((hint) => includeOthers && !own.includes(hint))];
 }
 

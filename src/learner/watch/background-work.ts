@@ -7,6 +7,7 @@ import { filmWorthShowing } from '../../runner/playback/show-run.ts';
 import { standIn } from '../../runner/playback/stand-ins.ts';
 import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import type { TestRunner } from '../../runner/tests/runner.ts';
+import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
 import { firstFailure } from '../../runner/tests/render-outcome.ts';
 import { syncHistory } from '../progress/catch-up-history.ts';
 import { standingsOf } from '../progress/standing.ts';
@@ -55,6 +56,18 @@ export class Answers {
     this.#running = this.#running
       .then(() => this.#answer(step, save))
       .catch((error: unknown) => dispatch({ type: 'notice', text: `The tests could not be run: ${String(error)}` }));
+  }
+
+  /** Finds the gap that causes the current failure, once the tests that are running have finished. */
+  locate(step: Step): void {
+    const { runner, code, state } = this.#options;
+    const save = this.#save;
+    const tryCode = async (source: string): Promise<StepOutcome | undefined> =>
+      save === this.#save ? runner.run(step, { source, untilFailure: true }) : undefined;
+    this.#running = this.#running
+      .then(() => findFaultyGap(ROOT, code, step, state().outcome!, tryCode))
+      .catch(() => undefined)
+      .then((gap) => void this.#tell(save, { type: 'located', gap }));
   }
 
   /** Ends all at once. */

@@ -1,8 +1,9 @@
 import type { Hint } from '../../course/content/hints.ts';
 import { orderHints } from '../../course/source/shuffled-hints.ts';
-import { gapAtHand, hintGap, type LoopState } from './state.ts';
+import { gapAtHand, hintGap, stepOf, type LoopState } from './state.ts';
 
 /** The hints that `h` reveals, in order. */
 export function hintsNow(state: LoopState): readonly Hint[] {
-  return orderHints(state.hints, state.shuffled ?? {}, hintGap(state), gapAtHand(state) === undefined);
+  const levels = stepOf(state).entry === 'replica';
+  return orderHints(state.hints, state.shuffled ?? {}, hintGap(state), gapAtHand(state) === undefined, levels);
 }

@@ -3,7 +3,7 @@ import { answering } from './guess.ts';
 import { hintsNow } from './hints-now.ts';
 import { openFurther } from '../../runner/tests/outcome.ts';
 import { rewardOf } from './reward.ts';
-import { isGreen, stepOf, type LoopState, type Next, type Panel, type Question, type Reach } from './state.ts';
+import { hintedTest, isGreen, stepOf, type LoopState, type Next, type Panel, type Question, type Reach } from './state.ts';
 
 /** Gone when the step is done. */
 export const NOT_YET = 'This step is not passing yet. Press c to catch up or l to jump to a step.';
@@ -113,10 +113,21 @@ function scrolled(state: LoopState, key: string, { page, last }: Reach): LoopSta
   return to === undefined ? state : { ...state, scroll: Math.max(0, Math.min(to, last)) };
 }
 
-function hint(state: LoopState): Next {
+/** Finding the faulty gap reruns the tests, so it waits until the learner asks for a hint. */
+function needsLocating(state: LoopState): boolean {
+  const hasChoice = Object.keys(state.shuffled ?? {}).length > 1;
+  const isKnown = state.located !== undefined && state.located.source === state.source;
+  return hasChoice && !isKnown && hintedTest(state) !== undefined;
+}
+
+export function hint(state: LoopState): Next {
   const { current, hints: counts } = state.progress;
   const shown = counts[current] ?? 0;
   if (isGreen(state) && state.why !== undefined) return open(state, 'why');
+  if (needsLocating(state)) {
+    const searching: LoopState = { ...state, locating: true, notice: 'Looking for the gap that causes this failure …' };
+    return { state: searching, todo: state.locating === true ? [] : [{ do: 'locate' }] };
+  }
   const hints = hintsNow(state);
   if (hints.length === 0) return stay({ ...state, notice: 'This step has no hints.' });
   // Pressed with the hint on the screen, it reveals the next one; pressed elsewhere, it shows the last one again.

@@ -1,8 +1,8 @@
 import { focusHints, type Progress } from '../progress/store.ts';
 import { holds, isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { firstAsked } from './guess.ts';
-import { answered, NOT_YET, pressed, WAIT, waited } from './keys.ts';
-import { gapAtHand, hintGap, stepOf, type LoopEvent, type LoopState, type Look, type Next } from './state.ts';
+import { answered, hint, NOT_YET, pressed, WAIT, waited } from './keys.ts';
+import { gapAtHand, hintedTest, hintGap, stepOf, type LoopEvent, type LoopState, type Look, type Next } from './state.ts';
 
 /** Before anything has happened. The learner enters a step next. */
 export function firstState(progress: Progress, code: string, notice?: string): LoopState {
@@ -34,6 +34,8 @@ export function reduce(state: LoopState, event: LoopEvent): Next {
       return { state: remembering(state, event.step, event.of, event.passed), todo: [{ do: 'remember' }] };
     case 'shown beside':
       return stay({ ...state, compared: event.compared });
+    case 'located':
+      return located(state, event.gap);
     case 'tick':
       return stay({ ...state, position: Math.min(state.position + 1, (state.film?.frames.length ?? 1) - 1) });
     case 'notice':
@@ -66,7 +68,7 @@ function stay(state: LoopState): Next {
  * solution; a page would hide the failure, but for that of the tests, and h shows a hint again.
  */
 function testing(before: LoopState, saved: boolean, { files, gap, source }: Look): LoopState {
-  const state = { ...before, files, gap, source, early: undefined, busy: undefined, testing: true };
+  const state = { ...before, files, gap, source, early: undefined, busy: undefined, locating: undefined, testing: true };
   if (!saved) return state;
   const question = state.question?.ask === 'compare' ? undefined : state.question;
   return { ...state, notice: undefined, asked: undefined, question, ...(state.panel === 'tests' ? {} : { panel: 'verdict', scroll: 0 }) };
@@ -106,6 +108,12 @@ function tested(state: LoopState, outcome: StepOutcome, more: true | undefined):
   const finished = state.finished === true || (stepOf(state).reward === 'cluster' && isDone(outcome));
   const isFinale = finished && state.finished !== true && state.outcome !== undefined;
   return { state: { ...told, finished, progress }, todo: isFinale ? [{ do: 'remember' }, { do: 'finale' }] : [{ do: 'remember' }] };
+}
+
+/** Shows the hint that the learner was waiting for. */
+function located(state: LoopState, gap: string | undefined): Next {
+  const found = { test: hintedTest(state) ?? '', source: state.source, gap };
+  return hint(withFocusedHints({ ...state, located: found, locating: undefined, notice: undefined, panel: 'verdict' }));
 }
 
 /** Points the hints at the gap that now fails. An open hint page shows that gap's first hint instead of going blank. */

@@ -1,4 +1,4 @@
-import { gapsOf, gapToHint } from '../../runner/tests/hint-choice.ts';
+import { failureToHint, gapsOf, gapToHint } from '../../runner/tests/hint-choice.ts';
 import type { BeforeAndNow } from './before-and-now.ts';
 import type { Comparison } from './compare.ts';
 import type { Film } from '../../view/film/film.ts';
@@ -66,6 +66,10 @@ export interface LoopState {
   readonly hints: readonly Hint[];
   /** The lines of the reference in each gap, by the name of its function, out of order. */
   readonly shuffled?: Readonly<Record<string, readonly string[]>>;
+  /** The gap that made `test` fail, found by swapping reference functions into `source`. */
+  readonly located?: { readonly test: string; readonly source?: string; readonly gap?: string };
+  /** The learner has asked for a hint, and the search for the faulty gap is running. */
+  readonly locating?: true;
   /** Why the reference does it so. Shown when the step is done. */
   readonly why?: string;
   /** What the lesson asks. */
@@ -120,6 +124,7 @@ export type LoopEvent =
   /** Another step was tested, on the files with this fingerprint. */
   | { readonly type: 'surveyed'; readonly step: number; readonly of: string; readonly passed: boolean }
   | { readonly type: 'shown beside'; readonly compared: BeforeAndNow }
+  | { readonly type: 'located'; readonly gap: string | undefined }
   | { readonly type: 'tick' }
   | { readonly type: 'notice'; readonly text: string }
   /** The viewer has given the screen back, or there was nothing to view. */
@@ -141,6 +146,7 @@ export type Todo =
   | { readonly do: 'remember' }
   | { readonly do: 'go to'; readonly step: number }
   | { readonly do: 'view' }
+  | { readonly do: 'locate' }
   | { readonly do: 'read both' }
   | { readonly do: 'end' }
   | { readonly do: 'reward' }
@@ -183,12 +189,19 @@ export function shownFailure({ early, outcome }: LoopState): TestOutcome | undef
 /**
  * The gap that the hints are about: the likely cause of the failure, or else the next one to write.
  */
-export function hintGap({ outcome, early, progress, source = '' }: LoopState): string | undefined {
+export function hintGap(state: LoopState): string | undefined {
+  const { outcome, early, progress, located, source = '' } = state;
+  if (located?.gap !== undefined && located.test === hintedTest(state)) return located.gap;
   if (early !== undefined) {
     // The tests are still running, so `outcome` describes the previous save, including which gaps were open.
-    return gapToHint({ step: progress.current, tests: [early], printed: '', gaps: gapsOf(progress.current, source) }, source);
+    return gapToHint({ step: progress.current, tests: [early], printed: '', gaps: gapsOf(source) }, source);
   }
   return outcome && gapToHint(outcome, source);
+}
+
+/** The title of the failing test that the hints are about. */
+export function hintedTest({ outcome, early }: LoopState): string | undefined {
+  return (early ?? (outcome && failureToHint(outcome)))?.title;
 }
 
 /** The gap that the learner is working on. Undefined once all are written. */

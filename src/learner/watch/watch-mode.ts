@@ -129,6 +129,8 @@ class Loop {
         return this.#goTo(ALL_STEPS[todo.step - 1]!);
       case 'view':
         return void this.#view();
+      case 'locate':
+        return this.#answers.locate(step);
       case 'read both':
         return this.#compare(step);
       case 'end':

@@ -4,12 +4,12 @@ import type { EarlyFailure } from './heartbeat.ts';
 import type { TestOutcome, Trouble } from './outcome.ts';
 import { printable } from '../../terminal/printable.ts';
 import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
-import { type ProcessFailure, classifyExit, type Failure, classifyTodo } from '../../host/failure/failure.ts';
+import { type ProcessFailure, classifyExit, classifyTodo } from '../../host/failure/failure.ts';
 import { describeError, describeTestFailure } from '../../host/failure/describe.ts';
 
 /** A failure that is told before its run is over. */
-export function early({ test, name, message }: EarlyFailure): TestOutcome {
-  return { title: test, further: false, passed: false, ...classify({ name, message }) };
+export function early({ test, name, message, exercises }: EarlyFailure): TestOutcome {
+  return { title: test, further: false, passed: false, ...classify({ name, message, exercises }) };
 }
 
 export interface VitestError {
@@ -19,6 +19,7 @@ export interface VitestError {
   /** The stack as Vitest reads it: it does so for the error itself, not for its causes. */
   readonly stacks?: readonly { readonly file: string; readonly line: number }[];
   readonly cause?: VitestError;
+  readonly exercises?: readonly string[];
 }
 
 export function* causes(error: VitestError): Generator<VitestError> {
@@ -27,9 +28,9 @@ export function* causes(error: VitestError): Generator<VitestError> {
 }
 
 /** Turns what a test threw into a message for the learner and a failure for the code that handles it. */
-export function classify(error: VitestError): { readonly message: string; readonly failure?: Failure } {
+export function classify(error: VitestError): { readonly message: string } & Pick<TestOutcome, 'failure' | 'exercises'> {
   const message = explain(error);
-  return { message, failure: classifyTodo(message) };
+  return { message, failure: classifyTodo(message), exercises: error.exercises };
 }
 
 function explain(error: VitestError): string {

@@ -15,6 +15,7 @@ export interface EarlyFailure {
   readonly test: string;
   readonly name: string;
   readonly message: string;
+  readonly exercises?: readonly string[];
 }
 
 /** All tests of the step's own tasks have passed. Those of its further tasks, if there are any, follow. */
@@ -59,7 +60,7 @@ let told = false;
 export function tellFailure(test: string, error: unknown): void {
   if (told || !(error instanceof Error)) return;
   told = true;
-  say({ rumorHasIt: 'failure', test, name: error.name, message: error.message });
+  say({ rumorHasIt: 'failure', test, name: error.name, message: error.message, exercises: Reflect.get(error, 'exercises') });
 }
 
 /** Tells that all tests of the step's own tasks have passed. */

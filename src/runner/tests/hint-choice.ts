@@ -1,39 +1,79 @@
-/** Chooses the gap to give hints for. Everything here is pure, so it also runs in a browser. */
+/** Chooses the gap to give hints for. Nothing here does I/O, so it also runs in a browser. */
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
-import { TESTED_GAPS } from '../../course/content/tested-gaps.ts';
+import { soFar } from '../../course/source/partial-step.ts';
 import { holds, isWaiting, type StepOutcome, type TestOutcome } from './outcome.ts';
 
+/** Runs a step's tests, up to the first failure, with `source` as its file. */
+export type TryCode = (source: string) => Promise<StepOutcome | undefined>;
+
 /**
- * The written gap that most likely caused the first failure, or the next unwritten gap if nothing fails. `source` is
- * the learner's file. It is never compared with the solution, because correct code can look entirely different.
+ * The written gap that most likely caused the first failure, judging by the line that threw and the gaps that the test
+ * declares. If nothing fails, it is the next unwritten gap. `source` is the learner's file.
  */
 export function gapToHint(outcome: StepOutcome, source: string): string | undefined {
+  const failure = failureToHint(outcome);
   const open = outcome.gaps?.open.map(({ name }) => name) ?? [];
-  const rules = TESTED_GAPS[outcome.step] ?? [];
-  const gaps = outcome.gaps?.gaps ?? rules.flatMap(([, ...names]) => names);
-  const written = gaps.filter((name) => !open.includes(name));
+  const written = writtenGaps(outcome, source);
   if (open.length > 0 && (written.length === 0 || holds(outcome))) return open[0];
 
-  const failures = outcome.tests.filter((test) => !test.passed && !isWaiting(outcome.gaps, test));
-  const failure = failures.find((test) => !test.further) ?? failures[0];
+  const declared = (failure?.exercises ?? []).filter((name) => !open.includes(name));
   const place = outcome.trouble?.place ?? failure?.place;
-  const thrower = written.find((name) => contains(outcome.step, source, name, place));
-  if (thrower !== undefined) return thrower;
-
-  const matching = failure ? rules.filter(([pattern]) => pattern.test(`${failure.title}\n${failure.message}`)) : [];
-  const tested = matching.flatMap(([, ...names]) => names).find((name) => written.includes(name));
-  return tested ?? (open.length > 0 ? written.at(-1) : undefined);
+  // With a single gap, the line that threw says less than the test does.
+  const suspects = written.length === 1 ? [] : [...written, ...declared];
+  const thrower = suspects.find((name) => contains(outcome.step, source, name, place));
+  return thrower ?? declared[0] ?? (open.length > 0 ? written.at(-1) : undefined);
 }
 
-/** A step's gaps as the learner's file alone shows them, for use before the test run has finished. */
-export function gapsOf(step: number, source: string): StepOutcome['gaps'] {
-  const gaps = [...new Set((TESTED_GAPS[step] ?? []).flatMap(([, ...names]) => names))];
-  const open = gaps.flatMap((name) => {
-    const found = findFunction(source, name);
-    const todo = /^\s*throw new Error\(['"](TODO step [^'"]*)/m.exec(found?.text ?? '')?.[1];
-    return found && todo ? [{ name, line: found.line, todo, about: '' }] : [];
-  });
-  return { gaps, open: open.toSorted((a, b) => a.line - b.line) };
+/**
+ * Finds the faulty gap by experiment: it swaps in the reference version of one function at a time, until the failing
+ * test passes. Falls back to `gapToHint`, for example when two gaps are wrong in the same test.
+ *
+ * @param source the code that was tested, including any stand-ins for unwritten gaps
+ */
+export async function locateFault(
+  outcome: StepOutcome,
+  source: string,
+  solution: string,
+  tryCode: TryCode,
+): Promise<string | undefined> {
+  const guess = gapToHint(outcome, source);
+  const failure = failureToHint(outcome);
+  const open = outcome.gaps?.open.map(({ name }) => name) ?? [];
+  const written = (gapsOf(solution)?.gaps ?? []).filter((name) => !open.includes(name));
+  if (failure === undefined || outcome.trouble !== undefined || written.length < 2) return guess;
+
+  const likeliestFirst = new Set([guess, ...(failure.exercises ?? []), ...written]);
+  for (const name of likeliestFirst) {
+    if (name === undefined || !written.includes(name)) continue;
+    const mine = findFunction(source, name)?.text;
+    const reference = findFunction(solution, name)?.text;
+    if (mine === undefined || reference === undefined || isSameCode(mine, reference)) continue;
+    const result = await tryCode(source.replace(mine, () => reference));
+    if (result === undefined) return guess;
+    if (result.tests.some(({ title, passed }) => passed && title === failure.title)) return name;
+  }
+  return guess;
+}
+
+/** The failure that hints are about: the first required one, or else the first of a bonus task. */
+export function failureToHint({ tests, gaps }: StepOutcome): TestOutcome | undefined {
+  const failures = tests.filter((test) => !test.passed && !isWaiting(gaps, test));
+  return failures.find((test) => !test.further) ?? failures[0];
+}
+
+/** A step's gaps as the file's own markers show them. */
+export function gapsOf(source: string): StepOutcome['gaps'] {
+  return soFar(source, source);
+}
+
+function writtenGaps(outcome: StepOutcome, source: string): string[] {
+  const { gaps = [], open = [] } = outcome.gaps ?? gapsOf(source) ?? {};
+  return gaps.filter((name) => open.every((gap) => gap.name !== name));
+}
+
+function isSameCode(one: string, other: string): boolean {
+  const bare = (code: string): string => code.replace(/^\s*\/\/.*|\s/gm, '');
+  return bare(one) === bare(other);
 }
 
 function contains(step: number, source: string, name: string, place: TestOutcome['place']): boolean {

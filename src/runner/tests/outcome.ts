@@ -15,6 +15,8 @@ export interface TestOutcome {
   /** The explanation of a failure: a few lines for the learner. */
   readonly message?: string;
   readonly failure?: Failure;
+  /** For a failure, the gaps that the test declares, likeliest cause first. */
+  readonly exercises?: readonly string[];
   /** The line of the learner's code that threw, if one did. */
   readonly place?: Place;
 }

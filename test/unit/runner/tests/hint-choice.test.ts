@@ -3,14 +3,13 @@ import { checkHintShare } from '../../../../src/authoring/verify/hint-share.ts';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { hintsOf } from '../../../../src/course/content/hints.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
-import { mistakesOf } from '../../../../src/course/content/variants.ts';
+import { CHALLENGE, fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { soFar } from '../../../../src/course/source/partial-step.ts';
 import { AT_THE_START } from '../../../../src/learner/progress/store.ts';
 import { hintsNow } from '../../../../src/learner/watch/hints-now.ts';
 import { firstState, reduce } from '../../../../src/learner/watch/reduce.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
-import { gapToHint } from '../../../../src/runner/tests/hint-choice.ts';
+import { gapToHint, locateFault } from '../../../../src/runner/tests/hint-choice.ts';
 import type { StepOutcome, TestOutcome } from '../../../../src/runner/tests/outcome.ts';
 
 const DETECTION = STEPS[4]!;
@@ -20,27 +19,26 @@ function failing(step: number, failure: Partial<TestOutcome>): StepOutcome {
 }
 
 test('watch mode offers the hint for the failing gap first', () => {
-  const outcome = failing(5, { title: 'gives a peer until the next round to answer' });
+  const outcome = failing(5, { exercises: ['declareDead'] });
   const state = { ...firstState(AT_THE_START, 'steps'), hints: hintsOf(ROOT, DETECTION), outcome };
   expect(hintsNow(state)[0]?.title).toMatch(/^declareDead/);
   expect(hintsNow(state)).toHaveLength(state.hints.length);
 });
 
-test.each(['\n', '\r\n'])('the line that threw outranks the test title (line ending %j)', (ending) => {
+test.each(['\n', '\r\n'])('the line that threw outranks the declaration (line ending %j)', (ending) => {
   const lines = solutionOf(ROOT, DETECTION).split('\n');
   const place = { file: `steps/${fileOf(DETECTION)}`, line: lines.findIndex((text) => text.includes('.pop()')) + 1 };
-  expect(gapToHint(failing(5, { title: 'pings one other node', place }), lines.join(ending))).toBe('nextTarget');
+  expect(gapToHint(failing(5, { exercises: ['startProbe'], place }), lines.join(ending))).toBe('nextTarget');
 });
 
-test.each(STEPS)('no known failure of step $number blames an unwritten gap, whichever gaps are written', (step) => {
+test.each(STEPS)('no failure of step $number blames an unwritten gap, whichever gaps are written', (step) => {
   const solution = solutionOf(ROOT, step);
   const { gaps, open: all } = soFar(starterOf(solution, step.number), solution)!;
-  for (const { reads } of mistakesOf(ROOT, step)) {
-    const [title, ...message] = reads!.lines;
+  for (const declared of gaps) {
     for (let subset = 1; subset < 2 ** gaps.length; subset++) {
       const written = gaps.filter((_, i) => (subset >> i) & 1);
       const open = all.filter(({ name }) => !written.includes(name));
-      const outcome = { ...failing(step.number, { title, message: message.join('\n') }), gaps: { gaps, open } };
+      const outcome = { ...failing(step.number, { exercises: [declared] }), gaps: { gaps, open } };
       expect(written).toContain(gapToHint(outcome, solution));
     }
   }
@@ -55,7 +53,7 @@ test('verify requires 90% of the hints to be for the faulty gap', () => {
 test('the hint follows the failure on screen while the other tests are still running', () => {
   const solution = solutionOf(ROOT, DETECTION);
   const state = { ...firstState({ ...AT_THE_START, current: 5 }, 'steps'), hints: hintsOf(ROOT, DETECTION) };
-  const early = failing(5, { title: 'gives a peer until the next round to answer' }).tests[0]!;
+  const early = failing(5, { exercises: ['declareDead'] }).tests[0]!;
   const firstHint = (source: string) =>
     hintsNow(reduce({ ...state, source }, { type: 'failing', test: early }).state)[0];
   expect(firstHint(solution)?.title).toMatch(/^declareDead/);
@@ -64,7 +62,38 @@ test('the hint follows the failure on screen while the other tests are still run
 
 test('an open hint page moves to the first hint when the result points to another gap', () => {
   const state = firstState({ ...AT_THE_START, current: 5, hints: { 5: 2 }, hintGaps: { 5: 'startProbe' } }, 'steps');
-  const outcome = failing(5, { title: 'gives a peer until the next round to answer' });
+  const outcome = failing(5, { exercises: ['declareDead'] });
   const { progress } = reduce({ ...state, panel: 'hint' }, { type: 'tested', outcome }).state;
   expect(progress).toMatchObject({ hints: { 5: 1 }, hintGaps: { 5: 'declareDead' } });
+});
+
+test('swapping in reference functions finds a fault outside the declared gap', async () => {
+  const solution = solutionOf(ROOT, DETECTION);
+  const bury = '    this.bury(peer);\n    this.rumors';
+  const source = solution.replace(bury, '    this.rumors').replace("case 'ack':", 'default:');
+  const outcome = failing(5, { title: 'buries', exercises: ['answer'] });
+  const tryCode = async (code: string) => failing(5, { title: 'buries', passed: code.includes(bury) });
+  expect(await locateFault(outcome, source, solution, tryCode)).toBe('declareDead');
+  expect(await locateFault(outcome, source, solution, async () => outcome)).toBe('answer');
+});
+
+test('the first h searches for the faulty gap, and the next ones do not', () => {
+  const state = {
+    ...firstState({ ...AT_THE_START, current: 5 }, 'steps'),
+    hints: hintsOf(ROOT, DETECTION),
+    shuffled: { answer: [], declareDead: [] },
+    outcome: failing(5, { exercises: ['answer'] }),
+  };
+  const asked = reduce(state, { type: 'key', name: 'h' });
+  expect(asked.todo).toEqual([{ do: 'locate' }]);
+  const shown = reduce(asked.state, { type: 'located', gap: 'declareDead' }).state;
+  expect([shown.panel, hintsNow(shown)[0]?.title]).toEqual(['hint', expect.stringMatching(/^declareDead/)]);
+  expect(reduce(shown, { type: 'key', name: 'h' }).state.progress.hints[5]).toBe(2);
+});
+
+test('step 09 offers no hints for levels that pass', () => {
+  const hints = hintsOf(ROOT, CHALLENGE);
+  const outcome = failing(9, { exercises: ['Level 4'] });
+  const state = { ...firstState({ ...AT_THE_START, current: 9 }, 'steps'), hints, outcome };
+  expect(new Set(hintsNow(state).map(({ title }) => title.slice(0, 7)))).toEqual(new Set(['Level 4', 'Level 5']));
 });
