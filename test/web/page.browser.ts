@@ -240,3 +240,27 @@ test('a type error is shown with the result, and never mistaken for the syntax e
   await replaceCode(page, 'export const selectPeers = () => Math.abs();\nconst a = 1;\nconst a = 2;');
   await expectText(page, '#tests', 'Syntax error: Cannot redeclare');
 });
+
+test('step 09 opens from where earlier versions of the page kept it', async () => {
+  const value = { [`steps/${fileOf(CHALLENGE)}`]: { source: '// my protocol', caughtUp: false } };
+  const page = await open(`localStorage['rumor-has-it:other-files'] ??= '${JSON.stringify({ version: 1, value })}'`);
+  await page.reload();
+  await page.click('nav [href="#9"]');
+  await expectText(page, '#editor', '// my protocol');
+});
+
+test('shortcuts leave characters typed with AltGr alone', async () => {
+  const page = await open();
+  const isSwallowed = (init: KeyboardEventInit) =>
+    page
+      .locator('.cm-content')
+      .evaluate(
+        (editor, key) =>
+          !editor.dispatchEvent(new KeyboardEvent('keydown', { ...key, bubbles: true, cancelable: true })),
+        init,
+      );
+  for (const key of ['\\', '[', 'ś']) {
+    expect(await isSwallowed({ key, code: 'KeyS', ctrlKey: true, altKey: true, modifierAltGraph: true })).toBe(false);
+  }
+  expect(await isSwallowed({ key: 's', code: 'KeyS', ctrlKey: true })).toBe(true);
+});

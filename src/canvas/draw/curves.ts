@@ -3,7 +3,7 @@ import type { Scenario } from '../../sim/scenario.ts';
 import type { Totals } from '../model/frame.ts';
 import type { Run } from '../model/run.ts';
 import type { Settings, View } from '../model/settings.ts';
-import { valueLook } from './looks.ts';
+import { FEW_VALUES, valueLook } from './looks.ts';
 import { INK, MUTED, ORANGE, PINK, VERMILLION, VIOLET, YELLOW } from './palette.ts';
 
 export interface Line {
@@ -46,7 +46,8 @@ const MEASURES: Readonly<Record<View, (run: Run) => Measure[]>> = {
   // The colour of each is that of its nodes.
   values: ({ film }) => {
     const values = film?.values.map(({ value }) => value) ?? [];
-    return values.map((_, index) => {
+    const held = film?.frames.at(-1)?.totals.holders ?? [];
+    return [...values.keys()].filter((index) => values.length <= FEW_VALUES || (held[index] ?? 0) > 0).map((index) => {
       const { word, color } = valueLook(index, values);
       return { name: word, color, share: ({ holders }: Totals, { nodes }: Scenario) => (holders[index] ?? 0) / nodes };
     });

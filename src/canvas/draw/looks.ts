@@ -39,7 +39,12 @@ const VALUES: readonly Look[] = [
   { word: 'b', shape: 'disc', color: GREEN },
   { word: 'c', shape: 'diamond', color: VIOLET },
   { word: 'd', shape: 'triangle', color: YELLOW },
+  { word: 'e', shape: 'square', color: PINK },
+  { word: 'f', shape: 'disc', color: BLUE },
+  { word: 'g', shape: 'diamond', color: GRAY },
 ];
+/** With more values than this, the legend and the chart leave out those that no node holds. */
+export const FEW_VALUES = 4;
 /** Before these steps nobody is ever removed, and nobody only suspected. */
 const FIRST_WITH_DECAY = 4;
 const FIRST_WITH_SUSPICION = 6;
@@ -55,7 +60,7 @@ const MAKERS: Readonly<Record<View, (settings: Settings, values: readonly string
   },
   values: (_, values) => {
     const known = values.map((_value, index) => valueLook(index, values));
-    return { all: [NOTHING, ...known, DEAD], rare: [DEAD], of: ({ crashed, value }) => (crashed ? DEAD : (known[value] ?? NOTHING)) };
+    return { all: [NOTHING, ...known, DEAD], rare: known.length > FEW_VALUES ? [...known, DEAD] : [DEAD], of: ({ crashed, value }) => (crashed ? DEAD : (known[value] ?? NOTHING)) };
   },
   beliefs: ({ step }) => {
     const aware = step < FIRST_WITH_SUSPICION ? AWARE : SUSPECTING;

@@ -30,6 +30,7 @@ export function slidersFor(step: Step, previous: Step | undefined): Knob[] {
   const introduced = step.settings.filter((name) => !inherited.includes(name));
   // A level of the challenge is written for a fixed number of nodes.
   const size: (keyof Knobs)[] = step.entry === 'replica' ? [] : ['nodes'];
-  const names = [...introduced, 'loss', 'latency', ...size, 'seed', ...inherited];
+  const [first, last] = introduced.length > 0 ? [introduced, inherited] : [inherited, []];
+  const names = [...first, 'loss', 'latency', ...size, 'seed', ...last];
   return names.flatMap((name) => SLIDERS.filter((slider) => slider.name === name));
 }
