@@ -61,9 +61,9 @@ export class Picture {
 
   paintNetwork(ctx: CanvasRenderingContext2D, width: number, height: number, position: number, dragged: Across | undefined, chain?: Chain): void {
     const run = this.#run;
-    const { round } = roundAt(position);
+    const { round, phase } = roundAt(position);
     // A picture that stands still shows what a press on Play would meet.
-    const partition = run.film && this.#partitionIn(run.film.scenario, run.head.playing ? round : round + 1);
+    const partition = run.film && this.#partitionIn(run.film.scenario, run.head.playing || phase < 1 ? round : round + 1);
     const cut = dragged ?? (partition && (run.cutLine ?? partition.line));
     const asked = run.film?.frames[round - 1]?.flights[run.asked?.message ?? -1];
     const scene = {

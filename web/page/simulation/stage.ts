@@ -183,7 +183,9 @@ export class Stage {
     if (!run || !recording || !picture) return;
     const { playing } = run.head;
     const position = playing && prefersStillness() ? Math.floor(run.head.position) : run.head.position;
-    const { round } = run.now;
+    const { round, phase } = run.now;
+    // Between two rounds, the picture shows the conditions of the next one.
+    const inEffect = playing || phase < 1 ? round : round + 1;
     this.network.paint((context, width, height) => {
       picture.paintNetwork(context, width, height, position, this.#dragged, this.#highlight());
       this.#numbers.show(run.places, width, height, run.chosen);
@@ -193,7 +195,7 @@ export class Stage {
       picture.paintChart(context, width / CHART_SCALE, height / CHART_SCALE, position);
     });
     this.#legend.show(picture.kindsAt(position), picture.looksAt(position), run.frame, run.settings);
-    setText(this.#conditions, describeConditions(recording.scenario, playing ? round : round + 1).join('\n'));
+    setText(this.#conditions, describeConditions(recording.scenario, inEffect).join('\n'));
     setText(this.#toggle, playing ? 'Pause' : 'Play');
     setText(this.#caption, this.#captionOf(run, recording));
 
