@@ -14,10 +14,15 @@ import { addressOf } from './directory.ts';
 const SYNC_INTERVAL = 30_000;
 const SYNC_TIMEOUT = 10_000;
 const MAX_CONNECTIONS = 16;
+/** memberlist processes its newest message first, so the intent needs a head start. Repeating it covers packet loss. */
+const LEAVE_INTENTS = 3;
+const LEAVE_INTENT_INTERVAL = 200;
 /** Time for the leave packets to reach the network before the socket closes. */
 const LEAVE_DELAY = 100;
 /** Advertising at most memberlist protocol 2 tells peers not to expect nacks or TCP pings. */
 const PROTOCOL_VERSIONS = Uint8Array.of(1, 2, 2, 2, 5, 4);
+/** Serf's marker byte and an empty MessagePack map. Serf reads metadata without the marker as a `role` tag. */
+const NO_TAGS = Uint8Array.of(0xff, 0x80);
 
 const JOIN_FAILURES = {
   unreachable: 'no Serf agent responded. To start one here, run: serf agent -bind=127.0.0.1:7946',
@@ -61,18 +66,17 @@ class SerfAgent {
   readonly #options: SerfOptions;
   readonly #bridge: SerfBridge;
   readonly #failure = new AbortController();
-  readonly #stopped: AbortSignal;
+  #isStopped = false;
 
   constructor(options: SerfOptions, udp: Transport, server: Server) {
-    const { createNode, random, host, name, signal } = options;
+    const { createNode, random, host, name } = options;
     this.#options = options;
-    this.#stopped = AbortSignal.any([signal, this.#failure.signal]);
     const { port } = splitAddress(udp.address);
     const self = {
       Node: name ?? `rumor-${port}`,
       Addr: Uint8Array.from(host.split('.'), Number),
       Port: port,
-      Meta: new Uint8Array(),
+      Meta: NO_TAGS,
       Vsn: PROTOCOL_VERSIONS,
     };
     const after = this.#after.bind(this);
@@ -82,7 +86,16 @@ class SerfAgent {
   }
 
   async run(): Promise<void> {
-    const stopped = once(this.#stopped, 'abort');
+    try {
+      await this.#runUntilInterrupted();
+      await this.#leave();
+    } finally {
+      this.#isStopped = true;
+    }
+  }
+
+  async #runUntilInterrupted(): Promise<void> {
+    const stopped = Promise.race([once(this.#options.signal, 'abort'), once(this.#failure.signal, 'abort')]);
     await Promise.race([this.#join(), stopped]);
     this.#every(ROUND, () => {
       this.#bridge.startRound();
@@ -91,7 +104,16 @@ class SerfAgent {
     this.#every(SYNC_INTERVAL, () => this.#syncWithRandomPeer());
     await stopped;
     this.#failure.signal.throwIfAborted();
-    this.#bridge.announce('leave');
+  }
+
+  /** The node keeps answering probes until it has left. */
+  async #leave(): Promise<void> {
+    for (let count = 0; count < LEAVE_INTENTS; count++) {
+      this.#bridge.announceIntent('leave');
+      await delay(LEAVE_INTENT_INTERVAL);
+    }
+    this.#isStopped = true;
+    this.#bridge.announceLeft();
     await delay(LEAVE_DELAY);
   }
 
@@ -106,9 +128,10 @@ class SerfAgent {
     if (self !== undefined && owner !== undefined && addressOf(owner) !== addressOf(self)) {
       throw new JoinError(`cannot join ${seed}: that name belongs to ${addressOf(owner)}; choose another with --name`);
     }
+    if (this.#options.signal.aborted) return;
     this.#attempt(() => {
       this.#bridge.merge(state);
-      this.#bridge.announce('join');
+      this.#bridge.announceJoin();
       onView(this.#bridge.members());
     });
   }
@@ -121,7 +144,7 @@ class SerfAgent {
   }
 
   async #sync(socket: Socket): Promise<void> {
-    const state = await exchange(socket, encodeState(this.#bridge.members(), false));
+    const state = await exchange(socket, encodeState(this.#bridge.sharedMembers(), false));
     if (typeof state !== 'string') this.#attempt(() => this.#bridge.merge(state));
   }
 
@@ -141,7 +164,7 @@ class SerfAgent {
   }
 
   #attempt(action: () => void): void {
-    if (this.#stopped.aborted) return;
+    if (this.#isStopped || this.#failure.signal.aborted) return;
     try {
       this.#options.guard(action);
     } catch (error) {

@@ -1,4 +1,5 @@
-import type { CreateNode, GossipEvent, GossipNode, Message, NodeId, NodeSetup, Random } from '../../gossip/types.ts';
+import type { CreateNode, GossipEvent, GossipNode, Message, NodeId, NodeSetup } from '../../gossip/types.ts';
+import type { Random, StoringNode, Update } from '../../gossip/types.ts';
 import { NodeCaller } from '../../host/node/validate-effects.ts';
 import type { Address } from '../transport.ts';
 import { decodePacket, encodeIntent, encodePackets } from './codec.ts';
@@ -19,6 +20,16 @@ const SETTINGS: Omit<NodeSetup, 'id' | 'members' | 'random'> = {
   budget: Infinity,
 };
 const MAX_PENDING_PINGS = 1024;
+/** A death stays hot while the node has no live peers. By the time it has one, the news may be false. */
+const RELAY_DEATH_ROUNDS = 3;
+/** memberlist also forgets a departed member after 30 seconds. */
+const KEEP_LEFT_ROUNDS = 30;
+
+/** A suspicion or death that came from another member. A push-pull does not name the accuser. */
+interface Accusation {
+  readonly version: number;
+  readonly accuser: string | undefined;
+}
 
 /** The messages of steps 05 and 06. Which fields are present depends on `type`. */
 interface StepMessage extends Message {
@@ -43,6 +54,9 @@ export class SerfBridge {
   readonly #node: GossipNode<StepMessage>;
   /** memberlist's acks have no `origin`, so outgoing pings are renumbered and their acks looked up here. */
   readonly #pendingAcks = new Map<number, StepMessage>();
+  readonly #accusations = new Map<NodeId, Accusation>();
+  /** For how many rounds each member has been dead or left. */
+  readonly #departedRounds = new Map<NodeId, number>();
   #sequence = 0;
   #lamportTime = 0;
 
@@ -65,13 +79,21 @@ export class SerfBridge {
 
   /** The node's current view of the cluster, itself first. */
   members(): MemberRecord[] {
-    return this.#directory.ids().flatMap((id) => {
-      const update = this.#node.read(keyOf(id));
-      return (update && this.#directory.toRecord(update)) ?? [];
-    });
+    return this.#directory.ids().flatMap((id) => this.#recordOf(id) ?? []);
+  }
+
+  /**
+   * The members to list in a push-pull. Accusations are left out: the receiver would apply a stale leave to a member
+   * that has since rejoined, and would count a suspicion as its own.
+   */
+  sharedMembers(): MemberRecord[] {
+    return this.members()
+      .filter(isLive)
+      .map((member) => ({ ...member, status: 'alive' }));
   }
 
   startRound(): void {
+    this.#ageDepartedMembers();
     this.#dispatch({ type: 'round' });
   }
 
@@ -83,31 +105,75 @@ export class SerfBridge {
   merge({ members, lamportTime }: ClusterState): void {
     this.#lamportTime = Math.max(this.#lamportTime, lamportTime);
     for (const member of members) this.#learn(member.status === 'dead' ? { ...member, status: 'suspect' } : member);
+    for (const member of members.filter(({ status }) => status === 'alive')) this.#promptRefutation(member);
   }
 
-  announce(intent: 'join' | 'leave'): void {
-    const [self, ...peers] = this.members();
-    if (self === undefined) return;
-    this.#lamportTime++;
-    const packets = [
-      encodeIntent(intent, self.Node, this.#lamportTime),
-      ...encodePackets([this.#toMessage({ ...self, status: intent === 'join' ? 'alive' : 'left' })]),
-    ];
-    for (const peer of peers.filter(({ status }) => status === 'alive')) this.#transmit(addressOf(peer), packets);
+  announceJoin(): void {
+    this.announceIntent('join');
+    this.#broadcast(this.#aboutSelf('alive'));
+  }
+
+  announceIntent(intent: 'join' | 'leave'): void {
+    this.#broadcast([encodeIntent(intent, this.#options.self.Node, ++this.#lamportTime)]);
+  }
+
+  /** Serf logs this as a failure unless it has already processed the leave intent. */
+  announceLeft(): void {
+    this.#broadcast(this.#aboutSelf('left'));
+  }
+
+  #aboutSelf(status: 'alive' | 'left'): Uint8Array[] {
+    const [self] = this.members();
+    return self === undefined ? [] : encodePackets([toMessage({ ...self, status }, self.Node)]);
+  }
+
+  #broadcast(packets: readonly Uint8Array[]): void {
+    const [, ...peers] = this.members();
+    for (const peer of peers.filter(isLive)) this.#transmit(addressOf(peer), packets);
+  }
+
+  #recordOf(id: NodeId): MemberRecord | undefined {
+    const update = this.#node.read(keyOf(id));
+    return update && this.#directory.toRecord(update);
+  }
+
+  #ageDepartedMembers(): void {
+    for (const id of this.#directory.ids()) {
+      const record = this.#recordOf(id);
+      if (record === undefined || isLive(record)) continue;
+      const rounds = (this.#departedRounds.get(id) ?? 0) + 1;
+      this.#departedRounds.set(id, rounds);
+      if (record.status !== 'left' || rounds < KEEP_LEFT_ROUNDS) continue;
+      (this.#node as Partial<StoringNode<StepMessage>>).forget?.(keyOf(id));
+      this.#directory.retire(id);
+    }
+  }
+
+  /**
+   * A member that rejoins through an agent that never knew it starts its incarnations over, so the node would ignore
+   * it. Told of its own death, and only it, the member refutes that with an incarnation that everyone accepts.
+   */
+  #promptRefutation(claimed: Identity): void {
+    const id = this.#directory.idOf(claimed.Node);
+    const record = id === undefined ? undefined : this.#recordOf(id);
+    if (record === undefined || isLive(record)) return;
+    const notice = toMessage(record, this.#options.self.Node);
+    this.#transmit(addressOf(claimed), encodePackets([notice]));
   }
 
   #receiveMessage(address: Address, message: WireMessage): void {
     switch (message.type) {
       case 'alive': {
         const { type, ...record } = message;
-        return this.#learn({ ...record, status: type });
+        this.#learn({ ...record, status: type });
+        return this.#promptRefutation(record);
       }
       case 'suspect':
       case 'dead': {
         const id = this.#directory.idOf(message.Node);
         if (id === undefined) return;
         const status = message.type === 'dead' && message.From === message.Node ? 'left' : message.type;
-        return this.#learn({ ...this.#directory.get(id)!, Incarnation: message.Incarnation, status });
+        return this.#learn({ ...this.#directory.get(id)!, Incarnation: message.Incarnation, status }, message.From);
       }
       default:
         return this.#receiveProbe(address, message);
@@ -134,12 +200,16 @@ export class SerfBridge {
     }
   }
 
-  #learn(record: MemberRecord): void {
+  #learn(record: MemberRecord, accuser?: string): void {
     let id = this.#directory.idOf(record.Node);
     if (record.status === 'alive') id ??= this.#directory.add(record);
     if (id === undefined) return;
     const update = toUpdate(id, record.Incarnation, record.status);
-    if (update.version <= (this.#node.read(update.key)?.version ?? 0)) return;
+    const known = this.#node.read(update.key);
+    if (known === undefined ? record.status !== 'alive' : update.version <= known.version) return;
+    if (record.status === 'alive') this.#accusations.delete(id);
+    else this.#accusations.set(id, { version: update.version, accuser });
+    if (isLive(record)) this.#departedRounds.delete(id);
     this.#directory.replace(id, record);
     this.#caller.write(SELF, this.#node, update);
   }
@@ -147,8 +217,7 @@ export class SerfBridge {
   #send(to: NodeId, message: StepMessage): void {
     const peer = this.#directory.get(to)!;
     const updates = message.updates ?? [];
-    const records = updates.flatMap((update) => this.#directory.toRecord(update) ?? []);
-    const messages = [...records.map((record) => this.#toMessage(record)), ...this.#toProbe(peer, message)];
+    const messages = [...updates.flatMap((update) => this.#toGossip(to, update)), ...this.#toProbe(peer, message)];
     this.#transmit(addressOf(peer), encodePackets(messages));
 
     if (message.type !== 'push') return;
@@ -167,12 +236,19 @@ export class SerfBridge {
     return [{ type, SeqNo: this.#expectAck(seq, SELF), Node: probed.Node, Target: probed.Addr, Port: probed.Port }];
   }
 
-  #toMessage({ status, ...record }: MemberRecord): WireMessage {
-    if (status === 'alive') return { type: 'alive', ...record };
-    const { Node, Incarnation } = record;
-    // A death reported by the member itself is a graceful leave.
-    if (status === 'left') return { type: 'dead', Node, Incarnation, From: Node };
-    return { type: status, Node, Incarnation, From: this.#options.self.Node };
+  /** memberlist shortens a suspicion's timeout for each new accuser, so a relayed one keeps its original `From`. */
+  #toGossip(to: NodeId, update: Update): WireMessage[] {
+    const record = this.#directory.toRecord(update);
+    const id = update.writer;
+    // Agents spread a leave themselves. From this node, it could arrive without Serf's intent and count as a failure.
+    if (record === undefined || record.status === 'left') return [];
+    if (record.status === 'dead' && (this.#departedRounds.get(id) ?? 0) > RELAY_DEATH_ROUNDS) return [];
+    const { Node: self } = this.#options.self;
+    const accusation = this.#accusations.get(id);
+    if (accusation?.version !== update.version) return [toMessage(record, self)];
+    // With no accuser to name, only the suspect is told, so that it can refute.
+    if (accusation.accuser === undefined && to !== id) return [];
+    return [toMessage(record, accusation.accuser ?? self)];
   }
 
   #expectAck(seq: number, origin: NodeId): number {
@@ -194,4 +270,16 @@ export class SerfBridge {
   #dispatch(event: GossipEvent<StepMessage>): void {
     this.#caller.carryOut(SELF, event, this.#caller.handle(SELF, this.#node, event));
   }
+}
+
+function isLive({ status }: MemberRecord): boolean {
+  return status === 'alive' || status === 'suspect';
+}
+
+function toMessage({ status, ...record }: MemberRecord, accuser: string): WireMessage {
+  if (status === 'alive') return { type: 'alive', ...record };
+  const { Node, Incarnation } = record;
+  // A death reported by the member itself is a graceful leave.
+  if (status === 'left') return { type: 'dead', Node, Incarnation, From: Node };
+  return { type: status, Node, Incarnation, From: accuser };
 }

@@ -15,6 +15,8 @@ export class Directory {
   readonly #identities: Identity[];
   /** Step 06 has no "left" state, so this remembers which deaths were graceful. */
   readonly #left = new Set<NodeId>();
+  /** Members that the node has forgotten. Their IDs are reused once the directory is full. */
+  readonly #retired = new Set<NodeId>();
 
   constructor(self: Identity) {
     this.#identities = [self];
@@ -34,18 +36,25 @@ export class Directory {
 
   /** If an address was reused under a new name, the newer member has it. */
   idAt(address: Address): NodeId | undefined {
-    return this.ids().findLast((id) => addressOf(this.#identities[id]!) === address);
+    return this.ids().findLast((id) => !this.#retired.has(id) && addressOf(this.#identities[id]!) === address);
   }
 
   /** Returns the new member's ID, or undefined if the directory is full or the member has no IPv4 address. */
   add(identity: Identity): NodeId | undefined {
-    if (this.#identities.length >= MOST_MEMBERS || addressOf(identity) === undefined) return undefined;
-    return this.#identities.push(identity) - 1;
+    if (addressOf(identity) === undefined) return undefined;
+    if (this.#identities.length < MOST_MEMBERS) return this.#identities.push(identity) - 1;
+    const [reusable] = this.#retired;
+    return reusable;
+  }
+
+  retire(id: NodeId): void {
+    this.#retired.add(id);
   }
 
   replace(id: NodeId, { Incarnation, status, ...identity }: MemberRecord): void {
     if (id === SELF) return;
     this.#identities[id] = identity;
+    this.#retired.delete(id);
     if (status === 'left') this.#left.add(id);
     else this.#left.delete(id);
   }

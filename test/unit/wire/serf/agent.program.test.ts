@@ -1,11 +1,16 @@
 /** Interoperability with HashiCorp Serf, on loopback. CI installs it and sets REQUIRE_SERF. */
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
+import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { createNode } from '../../../../solutions/06-suspicion/suspicion.ts';
+import { SeededRandom } from '../../../../src/host/node/random.ts';
+import { runSerfMember } from '../../../../src/wire/serf/agent.ts';
+import { encodePackets, type MemberRecord } from '../../../../src/wire/serf/codec.ts';
 import { ROOT, rumorHere } from '../../support/cli.ts';
 
 const HAS_SERF = process.env.REQUIRE_SERF !== undefined || spawnSync('serf', ['version']).error === undefined;
@@ -24,17 +29,48 @@ function start(program: string, args: string[]) {
   onTestFinished(() => void child.kill('SIGKILL'));
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (data) => (output += data));
-  return { child, prints: (pattern: RegExp) => expect.poll(() => output, EVENTUALLY).toMatch(pattern) };
+  const log = () => output;
+  return { child, log, prints: (pattern: RegExp) => expect.poll(log, EVENTUALLY).toMatch(pattern) };
 }
 
 async function startAgent(name: string, ...flags: string[]) {
   const address = `127.0.0.1:${await freePort()}`;
   const rpc = `-rpc-addr=127.0.0.1:${await freePort()}`;
-  const { child } = start('serf', ['agent', `-node=${name}`, `-bind=${address}`, rpc, ...flags]);
-  const members = async () => (await promisify(execFile)('serf', ['members', rpc])).stdout;
-  const lists = (pattern: RegExp) => expect.poll(members, EVENTUALLY).toMatch(pattern);
+  const agent = start('serf', ['agent', `-node=${name}`, `-bind=${address}`, rpc, ...flags]);
+  const run = async (command: string, ...args: string[]) =>
+    (await promisify(execFile)('serf', [command, rpc, ...args])).stdout;
+  const lists = (pattern: RegExp) => expect.poll(() => run('members'), EVENTUALLY).toMatch(pattern);
   await lists(/alive/);
-  return { child, address, lists };
+  return { ...agent, address, run, lists };
+}
+
+/** Runs the reference node in this process. */
+async function startMember(name: string, seed: string) {
+  const port = await freePort();
+  const interrupt = new AbortController();
+  let view: readonly MemberRecord[] = [];
+  const running = runSerfMember({
+    createNode,
+    random: new SeededRandom(port),
+    name,
+    host: '127.0.0.1',
+    port,
+    seed,
+    signal: interrupt.signal,
+    guard: (action) => action(),
+    onView: (members) => {
+      view = members;
+    },
+  });
+  const leave = () => {
+    interrupt.abort();
+    return running;
+  };
+  onTestFinished(leave);
+  const sees = (peer: string, status: string) =>
+    expect.poll(() => view.find(({ Node }) => Node === peer)?.status, EVENTUALLY).toBe(status);
+  await sees(name, 'alive');
+  return { port, leave, sees };
 }
 
 async function refusal(...args: string[]) {
@@ -71,6 +107,46 @@ describe.runIf(HAS_SERF)('with a real agent', () => {
     first.child.kill('SIGKILL');
     second.child.kill('SIGKILL');
     await survivor.prints(/first .* dead/);
+  });
+
+  test('a member that left and rejoins through a newer agent is not marked as failed', async () => {
+    const a = await startAgent('a');
+    const b = await startAgent('b', `-join=${a.address}`);
+    const node = await startMember('ann', a.address);
+    const leaving = b.run('leave');
+    await node.sees('b', 'left');
+    await leaving;
+    const c = await startAgent('c', `-join=${a.address}`);
+    await node.sees('c', 'alive');
+    // An agent that still remembered the leave would prompt b to refute it.
+    a.child.kill('SIGKILL');
+    await startAgent('b', `-bind=${b.address}`, `-join=${c.address}`);
+    // A join is a push-pull, which the node would otherwise start within 30 seconds.
+    await c.run('join', `127.0.0.1:${node.port}`);
+    await node.sees('b', 'alive');
+    expect(c.log()).not.toMatch(/EventMember(Failed|Leave): b/);
+  });
+
+  test('a relayed suspicion names the original accuser', async () => {
+    const agent = await startAgent('a');
+    const node = await startMember('ann', agent.address);
+    const witness = createSocket('udp4');
+    onTestFinished(() => void witness.close());
+    const [packet] = encodePackets([{ type: 'suspect', Node: 'a', Incarnation: 5, From: 'witness' }]);
+    witness.send(packet!, node.port, '127.0.0.1');
+    await agent.prints(/Refuting a suspect message/);
+    expect(agent.log()).toContain('Refuting a suspect message (from: witness)');
+  });
+
+  test('eight nodes have no tags, and their leaves are not logged as failures', async () => {
+    const agent = await startAgent('a');
+    const names = Array.from({ length: 8 }, (_, index) => `node${index}`);
+    const nodes = await Promise.all(names.map((name) => startMember(name, agent.address)));
+    for (const name of names) await agent.lists(new RegExp(`${name} .* alive`));
+    expect(await agent.run('members')).not.toContain('role=');
+    await Promise.all(nodes.map((node) => node.leave()));
+    for (const name of names) await agent.prints(new RegExp(`EventMember(Leave|Failed).*: ${name}`));
+    expect(agent.log()).not.toContain('EventMemberFailed');
   });
 
   test('an encrypted cluster and a name conflict are explained', async () => {

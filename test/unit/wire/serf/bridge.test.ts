@@ -94,6 +94,61 @@ test('a death in a push-pull is a suspicion, and a self-reported death is a leav
   expect(statuses()).toEqual(['alive', 'suspect', 'left']);
 });
 
+/** Runs rounds in which "a" acks every probe, and returns the accusations that the node sent. */
+function accusationsIn({ bridge, clock, sent, receive }: ReturnType<typeof joined>, rounds: number) {
+  const all = [];
+  for (let round = 0; round < rounds; round++) {
+    bridge.startRound();
+    clock.pass(1000);
+    for (const message of sent.splice(0)) {
+      all.push(message);
+      if (message.to === 2 && 'SeqNo' in message) all.push(...receive(2, { type: 'ack', SeqNo: message.SeqNo }));
+    }
+  }
+  return all.filter((message) => 'From' in message);
+}
+
+test('a relayed suspicion keeps its accuser, and one from a push-pull goes only to the suspect', () => {
+  const gossiped = joined();
+  gossiped.receive(2, { type: 'suspect', Node: 'b', Incarnation: 1, From: 'witness' });
+  expect(new Set(accusationsIn(gossiped, 2).map(({ From }) => From))).toEqual(new Set(['witness']));
+
+  const synced = joined();
+  synced.bridge.merge({ members: [{ ...record('b', 3), status: 'suspect' }], lamportTime: 1 });
+  expect(new Set(accusationsIn(synced, 2).map(({ to }) => to))).toEqual(new Set([3]));
+  expect(synced.bridge.sharedMembers().map(({ status }) => status)).toEqual(['alive', 'alive', 'alive']);
+});
+
+test('a leave is never passed on, and is forgotten after 30 rounds', () => {
+  const cluster = joined();
+  const { bridge, receive, statuses } = cluster;
+  receive(3, { type: 'dead', Node: 'b', Incarnation: 4, From: 'b' });
+  expect(bridge.sharedMembers().map(({ Node }) => Node)).toEqual(['me', 'a']);
+  expect(accusationsIn(cluster, 30)).toEqual([]);
+  receive(2, { type: 'dead', Node: 'b', Incarnation: 4, From: 'b' });
+  expect(statuses()).toEqual(['alive', 'alive']);
+  receive(2, { type: 'alive', Incarnation: 1, ...identity('b', 3) });
+  expect(statuses()).toEqual(['alive', 'alive', 'alive']);
+});
+
+test('a member that rejoins in an old incarnation is asked to refute its leave', () => {
+  const { receive } = joined();
+  const leave = { type: 'dead', Node: 'b', Incarnation: 4, From: 'b' } as const;
+  receive(3, leave);
+  expect(receive(2, { type: 'alive', Incarnation: 1, ...identity('b', 9) })).toEqual([{ ...leave, to: 9 }]);
+});
+
+test('deaths declared during a partition are not spread after it heals', () => {
+  const cluster = joined();
+  for (let round = 0; round < 15; round++) {
+    cluster.bridge.startRound();
+    cluster.clock.pass(1000);
+  }
+  expect(cluster.statuses()).toEqual(['alive', 'dead', 'dead']);
+  cluster.receive(2, { type: 'alive', Incarnation: 2, ...identity('a', 2) });
+  expect(accusationsIn(cluster, 3)).toEqual([]);
+});
+
 test('many updates are split into packets of at most 1,400 bytes', () => {
   const messages = Array.from({ length: 100 }, (_, i) => ({
     type: 'alive' as const,
