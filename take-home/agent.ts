@@ -2,27 +2,35 @@
 import { createHash } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import type { NodeId, Update } from '../src/gossip/types.ts';
+import { isNewer } from '../steps/03-merge/merge.ts';
 import type { RepairMessage } from '../steps/07-anti-entropy/anti-entropy.ts';
 import { createNode, encode, run, type Member } from '../steps/08-cluster/cluster.ts';
 import { advertisedHost, formatAddress, type Endpoint } from './address.ts';
+import { Arrival, type JoinResult } from './arrival.ts';
 import type { Context } from './context.ts';
 import { Departure } from './departure.ts';
 import { Discovery } from './discovery.ts';
+import { EagerPush } from './eager-push.ts';
 import { Identity } from './identity.ts';
 import { Membership, type Peer } from './membership.ts';
 import { Notifier, type Events } from './notifier.ts';
-import { nodeSetup, random, STEP_ROUND, type Config } from './options.ts';
+import { nodeSetup, random, REDUNDANT_PUSHES, STEP_ROUND, type Config } from './options.ts';
 import { Outbox } from './outbox.ts';
 import { senderFormat, unpack } from './packets.ts';
 import { Reaper } from './reaper.ts';
-import { redundant, subjectOf } from './records.ts';
+import { countRedundant, isEagerPush, recordKeys, redundant, statusKey, subjectOf } from './records.ts';
 import { RumorBudget } from './rumor-budget.ts';
 import type { UdpSocket } from './socket.ts';
 import { Store } from './store.ts';
 import { announceSuspicion, doubtDeath, pingSuspects, suspects } from './suspects.ts';
 import { Sync } from './sync.ts';
-import { Timers, waitUntil } from './timers.ts';
+import { Timers } from './timers.ts';
 import { Transport, type Destination } from './transport.ts';
+
+/** Members that join at the same time miss each other, so each syncs again after these fractions of a round. */
+const FOLLOW_UP_SYNCS = [0.1, 0.4];
+/** How many lost members a leaving member tries, besides its live peers and seeds. */
+const MAX_LOST_FALLBACKS = 16;
 
 export class Agent {
   readonly address: string;
@@ -36,9 +44,11 @@ export class Agent {
   readonly #store: Store;
   readonly #budget: RumorBudget;
   readonly #sync: Sync;
+  readonly #eager: EagerPush;
   readonly #notifier: Notifier;
   readonly #member: Member;
   #deliverToNode: (from: NodeId, bytes: Uint8Array) => void = () => {};
+  #arrival: Arrival | undefined;
   #departure: Departure | undefined;
 
   constructor(config: Config, socket: UdpSocket, seeds: readonly Endpoint[]) {
@@ -52,6 +62,7 @@ export class Agent {
     this.#store = new Store(context, (update) => this.#spread(update));
     this.#budget = new RumorBudget(context.node);
     this.#sync = new Sync(context);
+    this.#eager = new EagerPush(context, this.#timers);
     this.#notifier = new Notifier(this.events, context.membership, this.#store);
     this.#member = run(context.node, {
       random,
@@ -63,16 +74,30 @@ export class Agent {
     });
   }
 
-  async join(): Promise<void> {
-    const { config, membership, transport } = this.#context;
+  async join(): Promise<JoinResult> {
+    const { config, node, transport } = this.#context;
     const seeds = this.#discovery.seeds();
+    const arrival = new Arrival(this.#context, this.#sync);
+    this.#arrival = arrival;
     transport.onMessage = (from, payload) => this.#receive(from, payload);
     this.#timers.every(config.round, () => this.#tick());
-    this.#timers.every(config.round / 2, () => pingSuspects(this.#context));
+    this.#timers.every(config.round / 2, () => {
+      pingSuspects(this.#context);
+      this.#discovery.watchSeeds();
+    });
     this.#member.join(seeds);
-    await waitUntil(() => membership.livePeers().length > 0, seeds.length * config.round);
+    const result = await arrival.run(seeds);
+    this.#arrival = undefined;
+
+    this.#discovery.checkSeeds();
+    if (result === 'partial') transport.warnOnce("joined without the cluster's state: the peers stopped replying");
+    for (const key of recordKeys(node.id)) this.#eager.add(key);
+    for (const source of arrival.sources) {
+      for (const delay of FOLLOW_UP_SYNCS) this.#timers.after(delay * config.round, () => this.#sync.start(source));
+    }
     // The caller can attach listeners only after `join` has resolved.
     setImmediate(() => this.#notifier.start());
+    return result;
   }
 
   members(): Peer[] {
@@ -88,14 +113,21 @@ export class Agent {
     if (this.#departure !== undefined) throw new Error(`${key}: cannot write after leave()`);
     this.#store.set(key, value);
     this.#notifier.discard(key);
+    this.#eager.add(key);
   }
 
   async leave(): Promise<void> {
-    const fallbacks = [...this.#discovery.seeds(), ...this.#reaper.lostAddresses()];
-    this.#departure = new Departure(this.#context, this.#store.atRisk(), fallbacks);
+    const { transport } = this.#context;
+    const seeds = this.#discovery.seeds();
+    const lost = this.#reaper.lostAddresses().slice(0, MAX_LOST_FALLBACKS);
+    this.#departure = new Departure(this.#context, this.#sync, this.#store.updates(), [...seeds, ...lost]);
     this.#member.leave();
     this.#timers.stop();
-    await this.#departure.run();
+    const unsent = await this.#departure.run();
+    // The last member of a cluster is expected to take the data with it, unlike one that never reached its seeds.
+    const isExpected =
+      this.#departure.isLastMember() && lost.length === 0 && (this.#identity.isEstablished || seeds.length === 0);
+    if (unsent > 0 && !isExpected) transport.warnOnce(`left without reaching a peer: ${unsent} update(s) may be lost`);
     this.#context.outbox.close();
     this.#socket.close();
   }
@@ -130,6 +162,7 @@ export class Agent {
     this.#context.membership.heardFrom(from, senderFormat(payload));
     this.#sync.heardFrom(from);
     for (const packet of unpack(payload)) {
+      if (this.#arrival?.receive(from, packet)) continue;
       if (this.#departure !== undefined) this.#departure.receive(from, packet);
       else if (packet.type === 'hashes') this.#sync.onHashes(from, packet);
       else if (packet.type === 'range') this.#sync.onRangeDigest(from, packet);
@@ -143,17 +176,40 @@ export class Agent {
       this.#deliverToNode(from, encode(message));
       return;
     }
+    const { node, outbox } = this.#context;
     this.#reaper.noticeReturns(from, message.updates);
-    const updates: Update[] = [];
+    const news: Update[] = [];
     for (const update of message.updates) {
       const admitted = this.#admit(from, update);
-      if (admitted !== undefined) updates.push(admitted);
+      // Step 04 calls a duplicate news for the rest of the round, which would keep every eagerly pushed rumor hot.
+      const isNews = admitted !== undefined && isNewer(admitted, node.read(update.key));
+      if (isNews) news.push(admitted);
       // Without feedback on the original update, the sender would push it forever.
-      if (admitted !== update && message.type === 'push') this.#context.outbox.send(from, redundant(update));
+      if (message.type === 'push' && (!isNews || admitted !== update)) outbox.send(from, redundant(update));
     }
-    this.#deliverToNode(from, encode({ ...message, updates }));
-    for (const { key } of updates) this.#refresh(key);
+    this.#deliverToNode(from, encode({ ...message, updates: news }));
+    for (const update of news) {
+      this.#refresh(update.key);
+      this.#forward(from, message, update);
+    }
     this.#identity.confirm();
+  }
+
+  /** Decides how urgently to pass on an update that was news. */
+  #forward(from: NodeId, message: RepairMessage, update: Update): void {
+    const { node } = this.#context;
+    const member = subjectOf(update.key);
+    if (member === node.id) {
+      // The node has refuted a suspicion.
+      this.#eager.add(update.key);
+    } else if (message.type === 'delta' && this.#arrival !== undefined) {
+      // The cluster already has what a newcomer downloads.
+      countRedundant(node, update, REDUNDANT_PUSHES);
+    } else if (message.type === 'push' || isEagerPush(message) || member === from) {
+      // Suspicions travel at the normal pace, so that most are refuted before every member pings the suspect.
+      const isAccusation = member !== undefined && update.key === statusKey(member) && update.value !== 'alive';
+      if (!isAccusation) this.#eager.add(update.key);
+    }
   }
 
   /** Returns the update as the node should see it, or undefined to drop it. */
@@ -184,7 +240,7 @@ export class Agent {
 
   #spread(update: Update): void {
     this.#sync.valueChanged(update.key);
-    if (!this.#budget.admit(update)) this.#sync.catchUp();
+    if (!this.#budget.admit(update) && this.#arrival === undefined) this.#sync.catchUp();
   }
 }
 

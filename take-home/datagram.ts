@@ -28,7 +28,9 @@ export interface Cipher {
 }
 
 export const ANYBODY = 2 ** 48 - 1;
-/** Ethernet carries 1,500 bytes. The rest is left for IP, UDP and tunnel headers. */
+/** Every IPv6 path, and nearly every tunnel, carries 1,280 bytes. The IPv6 and UDP headers take 48 of them. */
+const MAX_SENT_BYTES = 1_232;
+/** Other software sends larger datagrams. */
 export const MAX_DATAGRAM_BYTES = 1_400;
 
 const VERSION = 1;
@@ -38,7 +40,7 @@ const HEADER_BYTES = 24;
 const TAG_BYTES = 16;
 const OVERHEAD = 1 + NONCE_BYTES + HEADER_BYTES + TAG_BYTES;
 
-export const MAX_PAYLOAD_BYTES = MAX_DATAGRAM_BYTES - OVERHEAD;
+export const MAX_PAYLOAD_BYTES = MAX_SENT_BYTES - OVERHEAD;
 
 /** AES-256-GCM. HKDF turns the secret into a key, but does not make a weak secret harder to guess. */
 export function sealWith(secret: string): Cipher {

@@ -1,46 +1,61 @@
 /**
- * A graceful leave. The member announces it to every live peer, and hands off the updates that may exist nowhere else.
- * Both are ordinary pushes, repeated until step 04's feedback acknowledges them.
+ * A graceful leave. The member announces it to every live peer, compares its replica with one that is staying, and
+ * hands over what that peer lacks. Both are ordinary pushes, repeated until step 04's feedback acknowledges them.
  */
 import type { NodeId, Update } from '../src/gossip/types.ts';
 import { statement } from '../steps/06-suspicion/suspicion.ts';
+import { Comparison } from './comparison.ts';
 import type { Context } from './context.ts';
 import { firstChunk } from './outbox.ts';
 import type { Packet } from './packets.ts';
-import { addressKey, LEFT, statusKey } from './records.ts';
+import { addressKey, LEFT, statusKey, statusPing } from './records.ts';
+import { ATTEMPTS_PER_ROUND, retryInterval } from './retry.ts';
+import type { Sync } from './sync.ts';
 import { waitUntil } from './timers.ts';
-import type { Destination } from './transport.ts';
 
-const ATTEMPTS_PER_ROUND = 10;
 const ANNOUNCE_ATTEMPTS = 5;
-/** How long a handoff may go without progress. It gives up sooner if no peer was known to be live. */
+/** How long a handoff may go without progress. It gives up sooner if no peer is known to be live. */
 const HANDOFF_ROUNDS = 10;
 const HANDOFF_ROUNDS_ALONE = 2;
 
 export class Departure {
   readonly #context: Context;
+  readonly #sync: Sync;
+  /** The updates that no peer is known to hold. */
   readonly #pending: Map<string, Update>;
   readonly #uninformed: Set<NodeId>;
-  readonly #retryInterval: number;
-  /** The candidates for the handoff, in the order in which they are tried. */
-  #recipients: Destination[];
+  /** Peers that are leaving at the same time. */
+  readonly #leaving = new Set<NodeId>();
+  /** Peers that have replied, and so can take the data. */
+  readonly #recipients = new Set<NodeId>();
+  readonly #fallbacks: readonly string[];
+  #comparison: Comparison | undefined;
 
-  /** `fallbacks` are addresses to try if no peer is live. */
-  constructor(context: Context, updates: readonly Update[], fallbacks: readonly string[]) {
-    const peers = context.membership.livePeers();
+  /** `fallbacks` are addresses at which there may be a member that this one does not consider live. */
+  constructor(context: Context, sync: Sync, updates: readonly Update[], fallbacks: readonly string[]) {
     this.#context = context;
+    this.#sync = sync;
     this.#pending = new Map(updates.map((update) => [update.key, update]));
-    this.#uninformed = new Set(peers);
-    this.#retryInterval = context.config.round / ATTEMPTS_PER_ROUND;
-    this.#recipients = peers.length > 0 ? peers : [...fallbacks];
+    this.#uninformed = new Set(context.membership.livePeers());
+    this.#fallbacks = fallbacks;
   }
 
-  async run(): Promise<void> {
-    await Promise.all([this.#handOff(), this.#announce()]);
+  /** Resolves to the number of updates that could not be handed over. */
+  async run(): Promise<number> {
+    await Promise.all([this.#announce(), this.#handOff()]);
+    return this.#pending.size;
   }
 
-  /** A leaving member acknowledges no updates, so two that leave together never rely on each other. */
+  /** Has every known peer left, or begun to? */
+  isLastMember(): boolean {
+    const { membership } = this.#context;
+    return membership.peers().every((peer) => this.#leaving.has(peer) || membership.hasLeft(peer));
+  }
+
+  /** A leaving member answers nothing, so two that leave together never rely on each other. */
   receive(from: NodeId, packet: Packet): void {
+    if (from === this.#comparison?.peer) this.#comparison.receive(packet);
+    if (packet.type === 'ack' || packet.type === 'feedback') this.#recipients.add(from);
     if (packet.type === 'feedback') {
       const { node, transport } = this.#context;
       if (packet.key === addressKey(node.id) && packet.version > transport.life) this.#uninformed.delete(from);
@@ -48,8 +63,9 @@ export class Departure {
     } else if (packet.type === 'push') {
       const isLeaving = packet.updates.some(({ key, value }) => key === addressKey(from) && value === LEFT);
       if (!isLeaving) return;
+      this.#leaving.add(from);
       this.#uninformed.delete(from);
-      this.#recipients = this.#recipients.filter((recipient) => recipient !== from);
+      this.#recipients.delete(from);
     }
   }
 
@@ -66,38 +82,64 @@ export class Departure {
     const updates = this.#farewell();
     for (let attempt = 0; attempt < ANNOUNCE_ATTEMPTS; attempt++) {
       for (const peer of this.#uninformed) this.#context.outbox.send(peer, { type: 'push', updates });
-      await waitUntil(() => this.#uninformed.size === 0, this.#retryInterval);
+      await waitUntil(() => this.#uninformed.size === 0, retryInterval(this.#context));
     }
   }
 
+  /** Each attempt that fails takes about a round. */
   async #handOff(): Promise<void> {
-    const rounds = this.#uninformed.size > 0 ? HANDOFF_ROUNDS : HANDOFF_ROUNDS_ALONE;
     let failures = 0;
-    while (this.#pending.size > 0 && this.#recipients.length > 0) {
-      if (await this.#sendChunk(this.#recipients[0]!)) {
-        failures = 0;
-      } else if (++failures < rounds * ATTEMPTS_PER_ROUND) {
-        this.#recipients.push(...this.#recipients.splice(0, 1));
-      } else {
-        this.#warnOfLoss();
-        return;
+    while (this.#pending.size > 0) {
+      const hasPeers = this.#stayingPeers().length > 0;
+      if (!hasPeers && this.#fallbacks.length === 0 && this.#recipients.size === 0) return;
+      if (failures >= (hasPeers ? HANDOFF_ROUNDS : HANDOFF_ROUNDS_ALONE)) return;
+      const before = this.#pending.size;
+      const recipient = await this.#findRecipient();
+      if (recipient !== undefined) {
+        if (await this.#compareWith(recipient)) await this.#pushTo(recipient);
+        this.#recipients.delete(recipient);
       }
+      failures = this.#pending.size < before ? 0 : failures + 1;
     }
   }
 
-  /** Returns true if any update was acknowledged. */
-  async #sendChunk(to: Destination): Promise<boolean> {
-    const before = this.#pending.size;
-    const updates = firstChunk(this.#pending.values());
-    this.#context.outbox.send(to, { type: 'push', updates });
-    await waitUntil(() => updates.every(({ key }) => !this.#pending.has(key)), this.#retryInterval);
-    return this.#pending.size < before;
+  #stayingPeers(): NodeId[] {
+    return this.#context.membership.livePeers().filter((peer) => !this.#leaving.has(peer));
   }
 
-  /** The last member of a cluster is expected to take the data with it, so that is not worth a warning. */
-  #warnOfLoss(): void {
-    const { membership, transport } = this.#context;
-    if (membership.peers().every((peer) => membership.stateOf(peer) === 'left')) return;
-    transport.warnOnce(`left without reaching a peer: ${this.#pending.size} update(s) may be lost`);
+  async #findRecipient(): Promise<NodeId | undefined> {
+    const { node, outbox } = this.#context;
+    const hasReply = (): boolean => this.#recipients.size > 0;
+    for (let attempt = 0; attempt < ATTEMPTS_PER_ROUND && !hasReply(); attempt++) {
+      const candidates = [...this.#stayingPeers(), ...this.#fallbacks];
+      if (candidates.length === 0) break;
+      for (const candidate of candidates) outbox.send(candidate, statusPing(node.id));
+      await waitUntil(hasReply, retryInterval(this.#context));
+    }
+    const recipients = [...this.#recipients];
+    return recipients.find((peer) => outbox.formatFor(peer) === 'extended') ?? recipients[0];
+  }
+
+  /** Drops the pending updates that the peer already holds. A basic-format peer cannot tell, so it gets them all. */
+  async #compareWith(peer: NodeId): Promise<boolean> {
+    if (this.#context.outbox.formatFor(peer) === 'basic') return true;
+    this.#comparison = new Comparison(this.#context, this.#sync, peer);
+    if (!(await this.#comparison.run())) return false;
+    const lacking = new Set(this.#comparison.missingThere.map(({ key }) => key));
+    for (const key of this.#pending.keys()) {
+      if (!lacking.has(key)) this.#pending.delete(key);
+    }
+    return true;
+  }
+
+  async #pushTo(peer: NodeId): Promise<void> {
+    let failures = 0;
+    while (this.#pending.size > 0 && failures < ATTEMPTS_PER_ROUND) {
+      const before = this.#pending.size;
+      const updates = firstChunk(this.#pending.values());
+      this.#context.outbox.send(peer, { type: 'push', updates });
+      await waitUntil(() => updates.every(({ key }) => !this.#pending.has(key)), retryInterval(this.#context));
+      failures = this.#pending.size < before ? 0 : failures + 1;
+    }
   }
 }

@@ -2,7 +2,7 @@
  * Keeps looking for members. Step 08 stops at the first seed that replies, so groups that formed separately would
  * never meet. A ping is enough to connect them: its receiver syncs with any sender that it doesn't know.
  */
-import { canReach, formatAddress, parseSeed, resolveSeeds, type Endpoint } from './address.ts';
+import { canReach, formatAddress, isLoopback, parseSeed, resolveSeeds, type Endpoint } from './address.ts';
 import type { Context } from './context.ts';
 import { random } from './options.ts';
 import type { Reaper } from './reaper.ts';
@@ -10,6 +10,8 @@ import { statusPing } from './records.ts';
 import type { UdpSocket } from './socket.ts';
 
 const RETRY_ROUNDS = 5;
+/** How many members watch for the return of a seed while none is running. */
+const SEED_WATCHERS = 2;
 
 export class Discovery {
   readonly #context: Context;
@@ -30,6 +32,38 @@ export class Discovery {
   seeds(): string[] {
     const reachable = this.#resolved.filter(({ host }) => canReach(this.#socket.host, host)).map(formatAddress);
     return [...new Set(reachable)].filter((address) => !this.#socket.isOwnAddress(address));
+  }
+
+  /** Warns about seeds that this member can never reach. Call this once it has tried them. */
+  checkSeeds(): void {
+    const { config, transport } = this.#context;
+    const { host } = this.#socket;
+    const [first] = this.#resolved;
+    if (first === undefined) {
+      if (config.seeds.length > 0) transport.warnOnce(`cannot resolve ${config.seeds.join(', ')}; still trying`);
+    } else if (!this.#resolved.some((seed) => canReach(host, seed.host))) {
+      const seed = formatAddress(first);
+      transport.warnOnce(`cannot reach the seed ${seed} from ${host}: set host to an address of the same IP version`);
+    } else if (isLoopback(host)) {
+      const remote = this.#resolved.filter((seed) => canReach(host, seed.host) && !isLoopback(seed.host));
+      const [seed] = this.#unconnected(remote.map(formatAddress));
+      if (seed === undefined) return;
+      transport.warnOnce(`the seed ${seed} is not on loopback, but this member is: set host, for example to 0.0.0.0`);
+    }
+  }
+
+  /**
+   * Call twice per round. A seed that restarts while no other seed is running has nobody to ask, so the members with
+   * the lowest IDs ping it often enough to find it before its `join` gives up.
+   */
+  watchSeeds(): void {
+    const { node, membership } = this.#context;
+    const peers = membership.livePeers();
+    if (peers.filter((peer) => peer < node.id).length >= SEED_WATCHERS) return;
+    const seeds = this.seeds();
+    const isSeed = this.#resolved.some((seed) => this.#socket.isOwnAddress(formatAddress(seed)));
+    if (isSeed || this.#unconnected(seeds).length < seeds.length) return;
+    for (const seed of seeds) this.#ping(seed);
   }
 
   /** Call once per round. Tries every seed at first, and later one seed and one lost member at a time. */
@@ -62,7 +96,9 @@ export class Discovery {
     if (this.#isResolving) return;
     this.#isResolving = true;
     const resolved = await resolveSeeds(this.#context.config.seeds.map(parseSeed));
+    const isFirstResult = this.#resolved.length === 0 && resolved.length > 0;
     if (resolved.length > 0) this.#resolved = resolved;
     this.#isResolving = false;
+    if (isFirstResult) this.checkSeeds();
   }
 }

@@ -29,6 +29,11 @@ export class Identity {
     this.#publish();
   }
 
+  /** True once this member has had a live peer. */
+  get isEstablished(): boolean {
+    return this.#isEstablished;
+  }
+
   /** Call this after each message that a peer has sent to the node. */
   confirm(): void {
     this.#isEstablished ||= this.#context.membership.livePeers().length > 0;

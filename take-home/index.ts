@@ -2,40 +2,44 @@
 import type { EventEmitter } from 'node:events';
 import { chooseBindHost, listensOn, parseSeed, resolveSeeds } from './address.ts';
 import { Agent } from './agent.ts';
+import type { JoinResult } from './arrival.ts';
 import type { Peer } from './membership.ts';
 import type { Events } from './notifier.ts';
 import { configure, type Options } from './options.ts';
 import { TOMBSTONE } from './records.ts';
 import { UdpSocket } from './socket.ts';
 
-export type { Options, Peer };
+export type { JoinResult, Options, Peer };
 
 export interface Gossip extends EventEmitter<Events> {
   /** This member's address, which others can use as a seed. */
   readonly address: string;
+  /** Whether `join` received the cluster's state, found no peer, or gave up on a stalled download. */
+  readonly joinResult: JoinResult;
   /** All known members, including this one. Departed members stay listed for a while. */
   members(): Peer[];
   /** Reads the local replica, which may be stale. */
   get(key: string): string | undefined;
-  /** Takes effect locally at once, and on other members a few rounds later. An empty string deletes the key. */
+  /** Takes effect locally at once, and on other members shortly after. An empty string deletes the key. */
   set(key: string, value: string): void;
   delete(key: string): void;
-  /** Hands this member's writes to a peer, announces the departure, and closes the socket. */
+  /** Announces the departure, hands a peer whatever it lacks, and closes the socket. */
   leave(): Promise<void>;
 }
 
-/** Resolves when a seed has replied or all have been tried. A member that is still alone keeps trying. */
+/** Resolves with a peer's state, or alone if none replies within two rounds. A member that is alone keeps looking. */
 export async function join(options: Options): Promise<Gossip> {
   const config = configure(options);
   const seeds = await resolveSeeds(config.seeds.map(parseSeed));
   const host = await chooseBindHost(config.host, seeds);
   const ports = seeds.filter((seed) => listensOn(host, seed.host)).map((seed) => seed.port);
   const agent = new Agent(config, await UdpSocket.open(host, ports), seeds);
-  await agent.join();
+  const joinResult = await agent.join();
 
   let leaving: Promise<void> | undefined;
   return Object.assign(agent.events, {
     address: agent.address,
+    joinResult,
     members: () => agent.members(),
     get: (key: string) => agent.get(key),
     set: (key: string, value: string) => agent.set(key, value),

@@ -18,9 +18,15 @@ interface Entry {
   life?: number;
   /** The format that the member's own packets have signaled. */
   format?: Format;
+  /** The life that sent those packets. */
+  formatLife?: number;
   /** Stays true until a returning member is alive again, so that it is never reported as dead in between. */
   hasLeft?: boolean;
 }
+
+/** The library's IDs are 48-bit hashes of names. The workshop's `cluster` uses small ones, unless told otherwise. */
+const MAX_USUAL_CLUSTER_ID = 2 ** 32;
+const MAX_CLUSTER_ID = 2 ** 41;
 
 export class Membership {
   readonly #node: StepNode;
@@ -55,11 +61,18 @@ export class Membership {
     return state === 'alive' || state === 'suspect';
   }
 
-  /** The workshop's `cluster` members have no names, so they are listed by ID. */
+  hasLeft(member: NodeId): boolean {
+    return this.#entries.get(member)?.hasLeft === true;
+  }
+
+  /** A member is listed once all its records have arrived. Members of `cluster` have no names, and go by ID. */
   describe(member: NodeId): Peer | undefined {
     const state = this.stateOf(member);
     if (state === undefined || this.#node.read(addressKey(member)) === undefined) return undefined;
-    return { name: this.#node.read(nameKey(member))?.value ?? String(member), state };
+    const name = this.#node.read(nameKey(member))?.value;
+    if (name !== undefined) return { name, state };
+    const limit = this.isKnownBasic(member) ? MAX_CLUSTER_ID : MAX_USUAL_CLUSTER_ID;
+    return member < limit ? { name: String(member), state } : undefined;
   }
 
   formatFor(to: Destination): Format {
@@ -69,8 +82,15 @@ export class Membership {
     return format ?? (isAdvertised ? 'extended' : 'basic');
   }
 
+  /** `formatFor` also assumes the basic format while a member's records are still arriving. */
+  isKnownBasic(member: NodeId): boolean {
+    return this.#entries.get(member)?.format === 'basic';
+  }
+
   heardFrom(member: NodeId, format: Format): void {
-    this.#entryFor(member).format = format;
+    const entry = this.#entryFor(member);
+    entry.format = format;
+    entry.formatLife = this.#transport.lifeOf(member);
   }
 
   /** Call this after a member's records may have changed. */
@@ -84,7 +104,7 @@ export class Membership {
     if (this.#statusOf(member) !== 'dead') entry.hasLeft = false;
     if (address === undefined || address.version === entry.life) return;
     // A restarted member may run different software.
-    if (entry.life !== undefined) entry.format = undefined;
+    if (address.version > (entry.formatLife ?? 0)) entry.format = undefined;
     entry.life = address.version;
     this.#transport.addRoute(member, address.value, address.version);
   }

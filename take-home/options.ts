@@ -36,6 +36,8 @@ export const random: Random = {
 export function configure(options: Options): Config {
   const { name, secret, seeds = [], round = STEP_ROUND, tombstoneLifetime = DAY } = options;
   if (!name || !secret) throw new TypeError('join needs a unique name and a shared secret');
+  if (typeof name !== 'string') throw new TypeError('the name must be a string');
+  if (round === Infinity) throw new RangeError('round must be a finite number of milliseconds');
   if (!Array.isArray(seeds)) throw new TypeError("seeds must be an array, such as ['127.0.0.1:7001']");
   for (const [option, value] of Object.entries({ round, tombstoneLifetime })) {
     if (!(value > 0)) throw new RangeError(`${option} must be a positive number of milliseconds, but is ${value}`);

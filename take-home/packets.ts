@@ -11,8 +11,12 @@ import type { RepairMessage, Version } from '../steps/07-anti-entropy/anti-entro
 import { decode, encode } from '../steps/08-cluster/cluster.ts';
 import { MAX_PAYLOAD_BYTES } from './datagram.ts';
 
-/** The sender's hashes for some ranges of its Merkle tree. */
-export type Hashes = { readonly type: 'hashes'; readonly hashes: Readonly<Record<string, number>> };
+type RangeHashes = Readonly<Record<string, number>>;
+/**
+ * The sender's hashes for some ranges of its Merkle tree. Tombstones are hashed separately, because older software
+ * leaves them out, along with that field. A range without tombstones has no entry there.
+ */
+export type Hashes = { readonly type: 'hashes'; readonly hashes: RangeHashes; readonly tombstones?: RangeHashes };
 /** A digest of one range. */
 export type RangeDigest = { readonly type: 'range'; readonly range: string; readonly versions: readonly Version[] };
 /** The sender knows a later life of the receiver. `isRunning` is true if that process still seems to be alive. */
@@ -24,6 +28,8 @@ export type Format = 'basic' | 'extended';
 const EXTENDED_MARKER = 0;
 const TAB = 9;
 const MAX_INFLATED_BYTES = 1024 * 1024;
+/** Packets are small, and allocating zlib's default buffers would take half of the time. */
+const DEFLATE_SIZES = { chunkSize: 2_048, memLevel: 5, windowBits: 13 };
 /** Common substrings, which let even a single ping compress. Changing them breaks the wire format. */
 const dictionary = Buffer.from(
   [
@@ -41,16 +47,16 @@ export function pack(packets: readonly Packet[], format: Format): Buffer[] {
   const payload =
     format === 'basic'
       ? Buffer.concat([text, Buffer.of(TAB)])
-      : Buffer.concat([Buffer.of(EXTENDED_MARKER), deflateRawSync(text, { dictionary })]);
+      : Buffer.concat([Buffer.of(EXTENDED_MARKER), deflateRawSync(text, { dictionary, ...DEFLATE_SIZES })]);
   if (payload.length <= MAX_PAYLOAD_BYTES) return [payload];
   const pieces = packets.length > 1 ? packets : split(packets[0]!);
   return pieces.length > 1 ? halve(pieces).flatMap((half) => pack(half, format)) : [payload];
 }
 
-/** Splits a push or delta in two. A digest stays whole, because a missing key has a meaning there. */
+/** Splits a push, eager push or delta in two. A digest stays whole, because a missing key has a meaning there. */
 export function split(packet: Packet): Packet[] {
-  if (packet.type === 'push' && packet.updates.length > 1) {
-    return halve(packet.updates).map((updates) => ({ type: 'push', updates }));
+  if ((packet.type === 'push' || packet.type === 'ack') && packet.updates !== undefined && packet.updates.length > 1) {
+    return halve(packet.updates).map((updates) => ({ ...packet, updates }));
   }
   if (packet.type === 'delta' && (packet.updates.length > 1 || packet.wanted.length > 1)) {
     const wanted = halve(packet.wanted);
@@ -86,8 +92,10 @@ export function unpack(payload: Uint8Array): Packet[] {
 function parsePacket(line: string): Packet | undefined {
   const packet = JSON.parse(line) as Packet;
   switch (packet.type) {
-    case 'hashes':
-      return Object.values(packet.hashes).every(Number.isSafeInteger) ? packet : undefined;
+    case 'hashes': {
+      const hashes = [...Object.values(packet.hashes), ...Object.values(packet.tombstones ?? {})];
+      return hashes.every(Number.isSafeInteger) ? packet : undefined;
+    }
     case 'range': {
       const digest = decode(encode({ type: 'digest', versions: packet.versions }));
       return typeof packet.range === 'string' && digest !== undefined ? packet : undefined;

@@ -17,6 +17,7 @@ export const LEFT = 'left';
 export const TOMBSTONE = '';
 /** A name whose version is this far above the address's advertises the extended packet format. */
 export const EXTENDED_FORMAT_OFFSET = 2;
+const EAGER_PUSH_SEQ = -2;
 
 export const statusKey = (member: NodeId): string => `member/${member}`;
 export const addressKey = (member: NodeId): string => `address/${member}`;
@@ -35,6 +36,20 @@ export function subjectOf(key: string): NodeId | undefined {
 /** The feedback that tells a node that its push of this update was redundant. */
 export function redundant({ key, version, writer }: Update): RepairMessage {
   return { type: 'feedback', key, version, writer, news: false };
+}
+
+/** Counts redundant pushes against a rumor. Step 04 counts feedback the same from any peer. */
+export function countRedundant(node: StepNode, update: Update, pushes: number): void {
+  for (let count = 0; count < pushes; count++) node.handle({ type: 'message', from: 0, message: redundant(update) });
+}
+
+/** Updates piggybacked on an ack that belongs to no probe. Every version stores them, and sends no feedback. */
+export function eagerPush(to: NodeId, updates: readonly Update[]): RepairMessage {
+  return { type: 'ack', seq: EAGER_PUSH_SEQ, origin: to, updates };
+}
+
+export function isEagerPush(message: RepairMessage): boolean {
+  return message.type === 'ack' && message.seq === EAGER_PUSH_SEQ;
 }
 
 /** A ping that belongs to no probe. It only prompts the receiver to reply with its status. */

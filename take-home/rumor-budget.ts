@@ -2,14 +2,12 @@
  * Limits how much application data is hot at once. Step 04 pushes every hot rumor in every round, so thousands of
  * writes would crowd out the probes. Updates over the budget are left to anti-entropy, which sends only differences.
  */
-import type { NodeId, Update } from '../src/gossip/types.ts';
+import type { Update } from '../src/gossip/types.ts';
 import { REDUNDANT_PUSHES } from './options.ts';
-import { redundant, type StepNode } from './records.ts';
+import { countRedundant, type StepNode } from './records.ts';
 
 /** In characters of JSON. */
 const BUDGET = 12_000;
-/** Feedback needs a sender, but step 04 counts it the same from any peer. */
-const ANY_PEER: NodeId = 0;
 
 export class RumorBudget {
   readonly #node: StepNode;
@@ -25,7 +23,7 @@ export class RumorBudget {
     this.#release(update.key);
     const cost = JSON.stringify(update).length;
     if (this.#spent + cost > BUDGET) {
-      this.#cool(update);
+      countRedundant(this.#node, update, REDUNDANT_PUSHES);
       return false;
     }
     this.#costs.set(update.key, cost);
@@ -43,11 +41,5 @@ export class RumorBudget {
   #release(key: string): void {
     this.#spent -= this.#costs.get(key) ?? 0;
     this.#costs.delete(key);
-  }
-
-  #cool(update: Update): void {
-    for (let count = 0; count < REDUNDANT_PUSHES; count++) {
-      this.#node.handle({ type: 'message', from: ANY_PEER, message: redundant(update) });
-    }
   }
 }

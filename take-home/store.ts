@@ -2,13 +2,12 @@
 import type { Update } from '../src/gossip/types.ts';
 import { isNewer } from '../steps/03-merge/merge.ts';
 import type { Context } from './context.ts';
+import type { Config } from './options.ts';
 import { subjectOf, TOMBSTONE } from './records.ts';
 
 const MAX_KEYS = 10_000;
 const MAX_KEY_LENGTH = 200;
 const MAX_VALUE_LENGTH = 1_000;
-/** After this long, an update from a peer is assumed to have reached other members too. */
-const SPREAD_ROUNDS = 60;
 
 interface Entry {
   readonly update: Update;
@@ -18,12 +17,18 @@ interface Entry {
   readonly isLocal: boolean;
 }
 
+/** Judged by the deletion's timestamp, so that all members agree, whenever they received it. */
+export function isExpired({ version }: Update, { tombstoneLifetime }: Config): boolean {
+  return Date.now() - version >= tombstoneLifetime;
+}
+
 export class Store {
   readonly #context: Context;
   readonly #onStored: (update: Update) => void;
   readonly #values = new Map<string, Entry>();
-  /** Oldest first. */
   readonly #tombstones = new Map<string, Entry>();
+  /** The keys of the tombstones that had not expired in the last round. */
+  readonly #unexpired = new Set<string>();
   #round = 0;
 
   constructor(context: Context, onStored: (update: Update) => void) {
@@ -52,9 +57,9 @@ export class Store {
   }
 
   /** Rejects an expired tombstone that deletes nothing. Otherwise, members would pass it back and forth forever. */
-  accepts({ key, value, version }: Update): boolean {
-    if (value !== TOMBSTONE || this.#entry(key) !== undefined) return true;
-    return Date.now() - version < this.#context.config.tombstoneLifetime;
+  accepts(update: Update): boolean {
+    if (update.value !== TOMBSTONE || this.#entry(update.key) !== undefined) return true;
+    return !isExpired(update, this.#context.config);
   }
 
   /** Call this after the node has received an update for the key. Returns true if the value has changed. */
@@ -66,26 +71,34 @@ export class Store {
     return this.get(key) !== previous;
   }
 
-  /** Call once per round. Returns the keys whose tombstones have expired. */
+  /**
+   * Call once per round. Returns the keys whose tombstones have expired or been dropped. A tombstone is dropped only
+   * after a lifetime's worth of rounds as well, so that a clock that jumps ahead cannot erase it.
+   */
   tick(): string[] {
     const { node, config } = this.#context;
-    const expired: string[] = [];
+    const changed: string[] = [];
     this.#round++;
-    for (const [key, { round }] of this.#tombstones) {
+    for (const [key, { update, round }] of this.#tombstones) {
+      if (!isExpired(update, config)) {
+        // The clock may have been set back.
+        if (!this.#unexpired.has(key)) changed.push(key);
+        this.#unexpired.add(key);
+        continue;
+      }
+      if (this.#unexpired.delete(key)) changed.push(key);
       const fullRounds = this.#round - round - 1;
-      if (fullRounds * config.round < config.tombstoneLifetime) break;
+      if (fullRounds * config.round < config.tombstoneLifetime) continue;
       this.#tombstones.delete(key);
       node.forget(key);
-      expired.push(key);
+      changed.push(key);
     }
-    return expired;
+    return changed;
   }
 
-  /** The updates of which this member might hold the only copy. */
-  atRisk(): Update[] {
-    return [...this.#values.values(), ...this.#tombstones.values()]
-      .filter(({ isLocal, round }) => isLocal || this.#round - round < SPREAD_ROUNDS)
-      .map(({ update }) => update);
+  /** Every value and tombstone. */
+  updates(): Update[] {
+    return [...this.#values.values(), ...this.#tombstones.values()].map(({ update }) => update);
   }
 
   #entry(key: string): Entry | undefined {
@@ -103,6 +116,8 @@ export class Store {
   #record(update: Update, isLocal: boolean): void {
     this.#values.delete(update.key);
     this.#tombstones.delete(update.key);
+    if (update.value === TOMBSTONE) this.#unexpired.add(update.key);
+    else this.#unexpired.delete(update.key);
     const entries = update.value === TOMBSTONE ? this.#tombstones : this.#values;
     entries.set(update.key, { update, round: this.#round, isLocal });
     this.#onStored(update);

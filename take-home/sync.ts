@@ -12,15 +12,18 @@ import { MAX_MESSAGE_BYTES } from './fragments.ts';
 import { MerkleTree, ROOT, subranges } from './merkle-tree.ts';
 import { nodeSetup } from './options.ts';
 import type { Hashes, RangeDigest } from './packets.ts';
-import { recordKeys, subjectOf, TOMBSTONE } from './records.ts';
+import { recordKeys, statusPing, subjectOf, TOMBSTONE } from './records.ts';
+import { isExpired } from './store.ts';
 
 const MAX_DIGEST_KEYS = 32;
 const CATCH_UP_ROUNDS = 5;
 
 export class Sync {
   readonly #context: Context;
-  /** Members drop tombstones and departed peers at different times, so those are left out of the hashes. */
+  /** Lists every key, and hashes values and live members. Departed members are dropped at different times. */
   readonly #tree = new MerkleTree();
+  /** Hashes the tombstones that have not expired. */
+  readonly #tombstones = new MerkleTree();
   readonly #recentSenders = new Set<NodeId>();
   readonly #changedMembers = new Set<NodeId>();
   #catchUpRounds = 0;
@@ -31,9 +34,12 @@ export class Sync {
   }
 
   valueChanged(key: string): void {
-    const update = this.#context.node.read(key);
+    const { node, config } = this.#context;
+    const update = node.read(key);
     if (update === undefined) this.#tree.delete(key);
     else this.#tree.set(update, update.value !== TOMBSTONE);
+    if (update?.value === TOMBSTONE && !isExpired(update, config)) this.#tombstones.set(update, true);
+    else this.#tombstones.delete(key);
   }
 
   memberChanged(member: NodeId): void {
@@ -55,7 +61,7 @@ export class Sync {
     // A packet from an unknown or departed member means that one of the two has missed something.
     const stranger = [...this.#recentSenders].findLast((member) => !membership.isLive(member));
     this.#recentSenders.clear();
-    if (stranger !== undefined) this.#start(stranger);
+    if (stranger !== undefined) this.start(stranger);
     if (this.#catchUpRounds > 0) {
       this.#catchUpRounds--;
       this.#startWithLivePeer();
@@ -64,16 +70,22 @@ export class Sync {
 
   /** Step 07 has picked a peer. If it has departed, use a live one: `Discovery` takes care of lost members. */
   startScheduled(peer: NodeId): void {
-    if (this.#context.membership.isLive(peer)) this.#start(peer);
+    if (this.#context.membership.isLive(peer)) this.start(peer);
     else this.#startWithLivePeer();
   }
 
-  onHashes(from: NodeId, { hashes }: Hashes): void {
-    const { outbox } = this.#context;
-    if (ROOT in hashes && outbox.hasBacklog(from)) return;
+  differingRanges({ hashes, tombstones }: Hashes): string[] {
     this.#indexMembers();
-    for (const [range, hash] of Object.entries(hashes)) {
-      if (hash === this.#tree.hashOf(range)) continue;
+    return Object.keys(hashes).filter((range) => {
+      if (hashes[range] !== this.#tree.hashOf(range)) return true;
+      return tombstones !== undefined && (tombstones[range] ?? 0) !== this.#tombstones.hashOf(range);
+    });
+  }
+
+  onHashes(from: NodeId, packet: Hashes): void {
+    const { outbox } = this.#context;
+    if (ROOT in packet.hashes && outbox.hasBacklog(from)) return;
+    for (const range of this.differingRanges(packet)) {
       if (this.#shouldNarrow(range)) this.#sendHashes(from, subranges(range));
       else outbox.sendPaced(from, { type: 'range', range, versions: this.#versionsIn(range) });
     }
@@ -87,7 +99,7 @@ export class Sync {
     }
     // Step 07 compares whole replicas, so give it a temporary one that holds only this range.
     const replica = createNode(nodeSetup(this.#context.node.id));
-    for (const update of this.#updatesIn(range)) replica.write(update);
+    for (const update of this.updatesIn(range)) replica.write(update);
     for (const effect of replica.handle({ type: 'message', from, message: { type: 'digest', versions } })) {
       if (effect.type === 'send' && effect.message.type === 'delta') this.sendDelta(from, effect.message);
     }
@@ -109,10 +121,10 @@ export class Sync {
   }
 
   #startWithLivePeer(): void {
-    for (const peer of this.#context.membership.randomLivePeers(1)) this.#start(peer);
+    for (const peer of this.#context.membership.randomLivePeers(1)) this.start(peer);
   }
 
-  #start(peer: NodeId): void {
+  start(peer: NodeId): void {
     const { outbox } = this.#context;
     this.#indexMembers();
     if (outbox.hasBacklog(peer)) return;
@@ -122,16 +134,20 @@ export class Sync {
 
   /** A basic-format peer needs a complete digest. If that is too large, send it the state in slices instead. */
   #startBasic(peer: NodeId): void {
-    const { outbox, transport } = this.#context;
+    const { node, membership, outbox, transport } = this.#context;
     const digest: Digest = { type: 'digest', versions: this.#versionsIn(ROOT) };
     if (encode(digest).length < MAX_MESSAGE_BYTES) {
       outbox.sendPaced(peer, digest);
       return;
     }
+    if (!membership.isKnownBasic(peer)) {
+      outbox.send(peer, statusPing(node.id));
+      return;
+    }
     transport.warnOnce('too many keys for a member that runs older software: some values may never arrive');
     const slices = subranges(ROOT);
     const slice = slices[this.#nextSlice++ % slices.length]!;
-    this.sendDelta(peer, { type: 'delta', updates: this.#updatesIn(slice), wanted: recordKeys(peer) });
+    this.sendDelta(peer, { type: 'delta', updates: this.updatesIn(slice), wanted: recordKeys(peer) });
   }
 
   #shouldNarrow(range: string): boolean {
@@ -140,15 +156,18 @@ export class Sync {
 
   #sendHashes(to: NodeId, ranges: readonly string[]): void {
     const hashes = Object.fromEntries(ranges.map((range) => [range, this.#tree.hashOf(range)]));
-    this.#context.outbox.sendPaced(to, { type: 'hashes', hashes });
+    const withTombstones = ranges.filter((range) => this.#tombstones.hashOf(range) !== 0);
+    const tombstones = Object.fromEntries(withTombstones.map((range) => [range, this.#tombstones.hashOf(range)]));
+    this.#context.outbox.sendPaced(to, { type: 'hashes', hashes, tombstones });
   }
 
-  #updatesIn(range: string): Update[] {
+  updatesIn(range: string): Update[] {
+    this.#indexMembers();
     return this.#tree.keysIn(range).flatMap((key) => this.#context.node.read(key) ?? []);
   }
 
   #versionsIn(range: string): Version[] {
-    return this.#updatesIn(range).map(({ key, version, writer }) => ({ key, version, writer }));
+    return this.updatesIn(range).map(({ key, version, writer }) => ({ key, version, writer }));
   }
 
   #indexMembers(): void {

@@ -71,6 +71,10 @@ export class Transport {
     return this.#routes.get(member)?.addresses ?? [];
   }
 
+  lifeOf(member: NodeId): number {
+    return this.#routes.get(member)?.life ?? Infinity;
+  }
+
   /** Records the space-separated addresses that a member advertises. The source of its datagrams overrides them. */
   addRoute(member: NodeId, advertised: string, life: number): void {
     this.#updateRoute(member, { addresses: advertised.split(' ').slice(0, MAX_ADDRESSES), life, number: 0 });

@@ -7,6 +7,7 @@ import { besiege, renderSiege } from '../../authoring/bench/fuzz-datagrams.ts';
 import { measureLoop, renderLoop } from '../../authoring/bench/watch-latency.ts';
 import { feedAll, renderFeast } from '../../authoring/bench/fuzz-parsers.ts';
 import { compareWithSerf, renderComparison, SERF_SIZES } from '../../authoring/bench/serf/compare.ts';
+import { measureVirtual, renderVirtual, VIRTUAL_SIZES } from '../../authoring/bench/serf/virtual.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
@@ -50,11 +51,17 @@ const SECTIONS: Readonly<Record<string, Section>> = {
     return feast;
   },
   async serf(args, code, write) {
+    if (args.on('virtual')) {
+      const chosen = args.wholeNumbers('nodes', VIRTUAL_SIZES.min, VIRTUAL_SIZES.max);
+      const clusters = await measureVirtual(code, chosen.length === 0 ? VIRTUAL_SIZES.usual : chosen);
+      write(renderVirtual(clusters));
+      return { clusters };
+    }
     const sizes = args.wholeNumbers('nodes', SERF_SIZES.min, SERF_SIZES.max);
     const comparison = await compareWithSerf(code, sizes.length === 0 ? SERF_SIZES.usual : sizes, () => {
       // The agents are stopped on exit, which a signal alone would skip.
       for (const signal of ENDINGS) process.once(signal, () => process.exit(exitCodeOf(signal)));
-      write('Measuring the take-home library and Serf. This takes about three minutes.\n\n');
+      write('Measuring the take-home library and Serf. This takes about three and a half minutes.\n\n');
     });
     write(renderComparison(comparison));
     return comparison;
@@ -81,6 +88,7 @@ export const bench: Command = {
     datagrams: { type: 'string', value: 'N', help: `wire: number of datagrams (default ${DATAGRAMS})` },
     seconds: { type: 'string', value: 'N', help: `readers: how long to fuzz the file parsers (default ${SECONDS})` },
     seed: { type: 'string', value: 'N', help: 'wire and readers: random seed for fuzzing (default 1)' },
+    virtual: { type: 'boolean', help: 'serf: measure only the library, on a virtual network with 32 and 320 members' },
     json: { type: 'boolean', help: 'print one JSON object, keyed by section, instead of tables' },
   },
   examples: ['node rumor bench', 'node rumor bench frames', 'node rumor bench serf', 'node rumor bench loop --step 2', 'node rumor bench loop --json', 'node rumor bench wire --datagrams 1000000', 'node rumor bench readers --seconds 3600', 'node rumor bench sim --nodes 1000 --nodes 100000 --code steps'],

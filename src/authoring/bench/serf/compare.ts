@@ -11,8 +11,10 @@ import type { Subject } from './subject.ts';
 export const SERF_SIZES = { usual: [8, 32], min: 4, max: 64 } as const;
 
 /** The length of each phase, in seconds. The idle phase spans one of Serf's push/pull intervals. */
-const PHASES = { join: 20, settle: 10, idle: 30, partition: 20, heal: 40, crash: 20 };
+const PHASES = { join: 20, settle: 10, idle: 30, write: 3, partition: 20, heal: 40, crash: 20 };
 const CRASHES = 3;
+/** Together they last as long as the idle phase, whose traffic is subtracted from theirs. */
+const WRITES = PHASES.idle / PHASES.write;
 const KEYS = 500;
 
 /** Null means that the cluster did not reach the expected state in time. */
@@ -22,6 +24,8 @@ interface Figures {
   readonly joinBytes: number;
   readonly idleBytesPerSecond: number;
   readonly idleBytesPerSecondWithKeys?: number | null;
+  readonly writeMilliseconds: number | null;
+  readonly bytesPerWrite: number;
   readonly falseDeaths: number | null;
   readonly crashSeconds: number | null;
 }
@@ -67,14 +71,40 @@ async function run<S extends Subject, T>(subject: S, delay: number, scenario: (s
 async function measure(subject: Subject): Promise<Figures> {
   const joined = secondsUntil(() => isComplete(subject), PHASES.join);
   await Promise.all([subject.start(), wait(PHASES.join)]);
+  const joinSeconds = await joined;
+  const joinDatagrams = subject.datagrams / subject.size;
+  const joinBytes = subject.bytes / subject.size;
+  const idleBytesPerSecond = await measureIdle(subject);
+  const before = subject.bytes;
+  const writeMilliseconds = await measureWrites(subject);
+  const writeBytes = (subject.bytes - before) / subject.size - idleBytesPerSecond * PHASES.idle;
   return {
-    joinSeconds: await joined,
-    joinDatagrams: subject.datagrams / subject.size,
-    joinBytes: subject.bytes / subject.size,
-    idleBytesPerSecond: await measureIdle(subject),
+    joinSeconds,
+    joinDatagrams,
+    joinBytes,
+    idleBytesPerSecond,
+    writeMilliseconds,
+    bytesPerWrite: writeBytes / WRITES,
     falseDeaths: await countFalseDeaths(subject),
     crashSeconds: await measureCrashes(subject),
   };
+}
+
+/** The median time until a write has reached every member. */
+async function measureWrites(subject: Subject): Promise<number | null> {
+  const times: number[] = [];
+  for (let count = 0; count < WRITES; count++) {
+    subject.arrivals.clear();
+    await Promise.all([subject.write(count % subject.size, `shade-${count}`), wait(PHASES.write)]);
+    const arrivals = [...subject.arrivals.values()];
+    times.push(arrivals.length === subject.size ? Math.max(...arrivals) - Math.min(...arrivals) : Infinity);
+  }
+  return median(times);
+}
+
+export function median(times: readonly number[]): number | null {
+  const middle = times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)]!;
+  return Number.isFinite(middle) ? middle : null;
 }
 
 async function measureWithKeys(cluster: LibraryCluster): Promise<number | null> {
@@ -114,8 +144,7 @@ async function measureCrashes(subject: Subject): Promise<number | null> {
     subject.crash(victim);
     times.push((await secondsUntil(() => survivors.every((view) => !view.has(victim)), PHASES.crash)) ?? Infinity);
   }
-  const median = times.sort((a, b) => a - b)[Math.floor(CRASHES / 2)]!;
-  return Number.isFinite(median) ? median : null;
+  return median(times);
 }
 
 function isComplete({ views, size }: Subject): boolean {
@@ -131,24 +160,26 @@ async function secondsUntil(condition: () => boolean, limit: number): Promise<nu
   const elapsed = (): number => (performance.now() - start) / 1_000;
   while (!condition()) {
     if (elapsed() > limit) return null;
-    await wait(0.05);
+    await wait(0.02);
   }
   return elapsed();
 }
 
 const ROWS: readonly (readonly [label: string, figure: keyof Figures, decimals: number])[] = [
-  ['Seconds until all have joined', 'joinSeconds', 1],
+  ['Seconds until all have joined', 'joinSeconds', 2],
   [`Datagrams in the first ${PHASES.join} s`, 'joinDatagrams', 0],
   [`Bytes in the first ${PHASES.join} s`, 'joinBytes', 0],
   ['Idle bytes/s', 'idleBytesPerSecond', 0],
   [`Idle bytes/s with ${KEYS} keys`, 'idleBytesPerSecondWithKeys', 0],
+  ['Milliseconds until all have a write', 'writeMilliseconds', 0],
+  ['Bytes per write', 'bytesPerWrite', 0],
   ['False deaths after one returns', 'falseDeaths', 0],
   ['Seconds until all detect a crash', 'crashSeconds', 1],
 ];
 
 export function renderComparison({ serfVersion, clusters }: Comparison): string {
   const line = (label: string, cells: string[]): string =>
-    label.padEnd(32) + cells.map((cell) => cell.padStart(12)).join('');
+    label.padEnd(36) + cells.map((cell) => cell.padStart(12)).join('');
   const headings = clusters.flatMap(({ members }) => [`library ${members}`, `Serf ${members}`]);
   const columns = clusters.flatMap(({ library, serf }) => [library, serf]);
   const rows = ROWS.map(([label, figure, decimals]) => {
@@ -162,5 +193,6 @@ export function renderComparison({ serfVersion, clusters }: Comparison): string 
 ${serfVersion}, LAN profile. Both encrypt, and probe once per second.
 Traffic is per member. Bytes include IP and UDP headers, and Serf's TCP payload.
 The library's members share one process. Crash detection is a median of ${CRASHES}.
+A write is a tag update in Serf. Its time is a median of ${WRITES}, and its bytes exclude idle traffic.
 `;
 }

@@ -23,6 +23,11 @@ export class LibraryCluster extends Subject {
     await Promise.all(Array.from({ length: this.size - 1 }, (_, index) => this.#join(index + 1, seeds)));
   }
 
+  async write(member: number, value: string): Promise<void> {
+    this.arrivals.set(member, performance.now());
+    this.members[member]!.set('color', value);
+  }
+
   crash(member: number): void {
     this.#crashed.add(member);
   }
@@ -35,10 +40,8 @@ export class LibraryCluster extends Subject {
     const member = await this.#library.join({ name: String(index), secret: this.#secret, seeds });
     this.members[index] = member;
     this.#ports[index] = Number(member.address.split(':')[1]);
-    member.on('member', ({ name, state }) => {
-      // Until its name arrives, a member is listed by its numeric ID.
-      if (Number(name) < this.size) this.observe(index, Number(name), state === 'dead');
-    });
+    member.on('member', ({ name, state }) => this.observe(index, Number(name), state === 'dead'));
+    member.on('change', () => this.arrivals.set(index, performance.now()));
   }
 
   #meter(socket: Socket): Socket {

@@ -9,7 +9,7 @@ import type * as TakeHome from '../../../../take-home/index.ts';
 export type Library = typeof TakeHome;
 type Replacements = Readonly<Record<string, unknown>>;
 
-export async function bundleLibrary(code: string): Promise<string> {
+export async function bundleLibrary(code: string, library = join(ROOT, 'take-home')): Promise<string> {
   const steps: Plugin = {
     name: 'steps',
     setup(bundler) {
@@ -19,7 +19,7 @@ export async function bundleLibrary(code: string): Promise<string> {
     },
   };
   const { outputFiles } = await build({
-    entryPoints: [join(ROOT, 'take-home', 'index.ts')],
+    entryPoints: [join(library, 'index.ts')],
     bundle: true,
     write: false,
     format: 'cjs',

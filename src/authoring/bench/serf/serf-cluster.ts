@@ -1,9 +1,10 @@
-import { spawn, type ChildProcess } from 'node:child_process';
+import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { randomBytes, randomInt } from 'node:crypto';
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket as Connection } from 'node:net';
 import { createInterface } from 'node:readline';
+import { promisify } from 'node:util';
 import { LOOPBACK, Subject } from './subject.ts';
 
 interface Port {
@@ -22,6 +23,7 @@ export class SerfCluster extends Subject {
   readonly #key = randomBytes(32).toString('base64');
   readonly #relays: Port[] = [];
   readonly #ports: number[] = [];
+  readonly #rpcFlags: string[] = [];
   readonly #agents: ChildProcess[] = [];
   readonly #killAll = (): void => this.#agents.forEach((agent) => agent.kill('SIGKILL'));
 
@@ -39,6 +41,11 @@ export class SerfCluster extends Subject {
     await Promise.all(Array.from({ length: this.size - 1 }, (_, index) => this.#spawn(index + 1, join)));
   }
 
+  /** The clock starts when the writer logs its own update, so starting the command is not counted. */
+  async write(member: number, value: string): Promise<void> {
+    await promisify(execFile)('serf', ['tags', this.#rpcFlags[member]!, `-set=color=${value}`]);
+  }
+
   crash(member: number): void {
     this.#agents[member]!.kill('SIGKILL');
   }
@@ -50,16 +57,18 @@ export class SerfCluster extends Subject {
   }
 
   async #spawn(member: number, extraFlags: readonly string[]): Promise<void> {
+    this.#rpcFlags[member] = `-rpc-addr=${LOOPBACK}:${await freePort()}`;
     const flags = [
       `-node=${member}`,
       `-bind=${LOOPBACK}:${this.#ports[member]}`,
       `-advertise=${LOOPBACK}:${this.#relays[member]!.number}`,
-      `-rpc-addr=${LOOPBACK}:${await freePort()}`,
+      this.#rpcFlags[member],
       `-encrypt=${this.#key}`,
     ];
     const agent = spawn('serf', ['agent', ...flags, ...extraFlags], { stdio: ['ignore', 'pipe', 'ignore'] });
     this.#agents[member] = agent;
     const log = createInterface(agent.stdout).on('line', (line) => {
+      if (line.includes('EventMemberUpdate')) this.arrivals.set(member, performance.now());
       const [, event, name] = /EventMember(Join|Failed): (\d+)/.exec(line) ?? [];
       if (event === undefined) return;
       this.observe(member, Number(name), event === 'Failed');

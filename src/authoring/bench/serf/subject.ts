@@ -1,5 +1,5 @@
 export const LOOPBACK = '127.0.0.1';
-const IP_AND_UDP_HEADER_BYTES = 28;
+export const IP_AND_UDP_HEADER_BYTES = 28;
 
 /** A cluster under measurement. Members are named by their index, and member 0 is the seed. */
 export abstract class Subject {
@@ -12,6 +12,9 @@ export abstract class Subject {
   readonly views: readonly Set<number>[];
   readonly deaths: { readonly observer: number; readonly member: number }[] = [];
 
+  /** When each member learned of the latest write, starting with its writer. */
+  readonly arrivals = new Map<number, number>();
+
   constructor(size: number) {
     this.size = size;
     this.views = Array.from({ length: size }, (_, member) => new Set([member]));
@@ -19,6 +22,8 @@ export abstract class Subject {
 
   /** Starts the seed, and then all other members at once. */
   abstract start(): Promise<void>;
+  /** Changes a key of the library, or a tag of Serf. */
+  abstract write(member: number, value: string): Promise<void>;
   abstract crash(member: number): void;
   abstract stop(): Promise<void>;
 

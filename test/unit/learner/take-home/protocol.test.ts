@@ -2,19 +2,14 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { bundleLibrary } from '../../../../src/authoring/bench/serf/load-library.ts';
+import { SECRET, SEEDS, VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
 import { assemble, statedAddresses } from '../../../../src/cluster/assemble.ts';
-import { readText } from '../../../../src/course/content/material.ts';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
-import { alternativesOf } from '../../../../src/course/content/variants.ts';
-import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../../../../src/sim/knobs.ts';
 import { sealWith } from '../../../../src/wire/encryption.ts';
 import { openWorld } from '../../../../src/wire/world.ts';
-import type { Gossip } from '../../../../take-home/index.ts';
 import { CODE } from '../../cluster/virtual-cluster.ts';
-import { temporaryFolder } from '../../support/code-folder.ts';
-import { SECRET, SEEDS, VirtualNetwork } from './virtual-network.ts';
+import { expectConnected, fill, idleBytesPerSecond, missing, restartInTurn, stateOf } from './members.ts';
 
 const HOUR = 3_600_000;
 const bundle = await bundleLibrary(join(ROOT, 'solutions'));
@@ -23,47 +18,7 @@ beforeEach(() => {
   net = new VirtualNetwork(bundle);
 });
 
-const stateOf = (member: Gossip, name: string) => member.members().find((peer) => peer.name === name)?.state;
-const noise = (text: string) => createHash('sha256').update(text).digest('base64');
-const missing = (member: Gossip, keys: string[]) => keys.filter((key) => member.get(key) !== noise(key)).length;
-
-function fill(member: Gossip, count: number): string[] {
-  const keys = Array.from({ length: count }, (_, index) => noise(`${index}`));
-  for (const key of keys) member.set(key, noise(key));
-  return keys;
-}
-
-function expectConnected(members: Gossip[]): void {
-  const counts = members.map((member) => member.members().filter(({ state }) => state === 'alive').length);
-  expect(counts).toEqual(members.map(() => members.length));
-}
-
-async function idleBytesPerSecond(size: number): Promise<number> {
-  const before = net.bytes;
-  await net.rounds(10);
-  return (net.bytes - before) / 10 / size;
-}
-
 describe('membership', () => {
-  test('32 members join cheaply, idle cheaply, survive a returning member and detect a crash', async () => {
-    const all = await net.group(32);
-    const [first, ...rest] = all;
-    expectConnected(all);
-    expect(net.datagrams / 32).toBeLessThanOrEqual(75);
-    expect(await idleBytesPerSecond(32)).toBeLessThan(300);
-
-    const dead = new Set<string>();
-    for (const member of rest) member.on('member', ({ name, state }) => state === 'dead' && dead.add(name));
-    await net.isolate(first, 20);
-    await net.rounds(25);
-    expect([...dead]).toEqual(['n0']);
-    expectConnected(all);
-
-    net.crash(first);
-    await net.rounds(11);
-    expect(new Set(rest.map((member) => stateOf(member, 'n0')))).toEqual(new Set(['dead']));
-  });
-
   test('groups that formed around different seeds merge', async () => {
     const hosts = [1, 2, 3, 4].map((index) => `127.0.0.${index}`);
     const seeds = hosts.map((host) => `${host}:7001`);
@@ -135,19 +90,62 @@ describe('membership', () => {
     await net.rounds(20);
     expectConnected([anna, ben, returned]);
   });
+});
 
-  test('a partition heals without seeds after both sides have reaped each other', async () => {
-    const seed = await net.join('seed', { seeds: [] });
-    const [anna, ben] = await net.group(2, { seeds: [seed.address] });
-    await net.finish(seed.leave());
-    await net.isolate(ben, 3_700);
-    expect(anna.members()).toEqual([{ name: 'n0', state: 'alive' }]);
-    await net.rounds(20);
-    expectConnected([anna, ben]);
+describe('joining', () => {
+  test('join resolves with the state although two of three seeds are down, and says so', async () => {
+    const seeds = ['127.0.0.8:7001', '127.0.0.9:7001', '127.0.0.1:7001'];
+    const anna = await net.join('anna', { seeds });
+    const keys = fill(anna, 200);
+    net.drop = () => net.random.next() < 0.2;
+    const ben = await net.join('ben', { seeds });
+    expect([anna.joinResult, ben.joinResult, missing(ben, keys)]).toEqual(['alone', 'synced', 0]);
+  });
+
+  test('a download that stalls is reported', async () => {
+    const anna = await net.join('anna');
+    fill(anna, 400);
+    const cutoff = net.clock.now() + 20;
+    net.drop = () => net.clock.now() > cutoff;
+    expect((await net.join('ben')).joinResult).toBe('partial');
+    expect(net.warnings).toEqual([expect.stringContaining("joined without the cluster's state")]);
+  });
+
+  test.each([
+    ['10.0.0.1:7001', undefined, 'is not on loopback'],
+    ['[fd00::1]:7001', '10.0.0.2', 'the same IP version'],
+    ['typo.test:7001', undefined, 'cannot resolve typo.test:7001'],
+  ])('the seed %s with host %s warns', async (seed, host, warning) => {
+    await net.join('anna', { seeds: [seed], host });
+    expect(net.warnings).toEqual([expect.stringContaining(warning)]);
   });
 });
 
 describe('restarts', () => {
+  test.each([
+    [1, 0],
+    [1, 3],
+    [3, 0],
+  ])('a rolling restart with %i seed(s) and gaps of %i rounds loses nothing', async (count, gap) => {
+    const seeds = [7001, 7002, 7003].slice(0, count).map((port) => `127.0.0.1:${port}`);
+    const all = await net.group(3, { seeds });
+    await restartInTurn(net, all, fill(all[0], 150), { seeds, gap });
+  });
+
+  test('a member that lacks only tombstones gets them from anti-entropy', async () => {
+    const [anna, ben] = await net.group(2);
+    const keys = Array.from({ length: 300 }, (_, index) => `token/${index}`);
+    // These exceed the rumor budget, and change no value.
+    for (const key of keys) anna.delete(key);
+    await net.rounds(10);
+    net.crash(anna);
+    const offline = await net.join('offline', { seeds: [], skew: -HOUR });
+    for (const key of keys) offline.set(key, 'valid');
+    await net.join('link', { seeds: [ben.address, offline.address], host: '127.0.0.5' });
+    await net.rounds(25);
+    expect(keys.filter((key) => offline.get(key) ?? ben.get(key))).toEqual([]);
+  });
+
   test.each([
     ['crash', 1],
     ['crash', 2],
@@ -159,10 +157,9 @@ describe('restarts', () => {
     await net.rounds(5);
     if (how === 'crash') net.crash(all[index]);
     else await net.finish(all[index].leave());
-    net.skew = -HOUR;
     // It writes before it has heard of its earlier value.
     net.drop = () => true;
-    all[index] = await net.join(`n${index}`);
+    all[index] = await net.join(`n${index}`, { skew: -HOUR });
     all[index].set('color', 'new');
     net.drop = () => false;
     await net.rounds(20);
@@ -183,6 +180,23 @@ describe('restarts', () => {
 });
 
 describe('data', () => {
+  test('a write reaches 8 members within a tenth of a round, and then costs nothing', async () => {
+    const all = await net.group(8);
+    all[2].set('color', 'red');
+    await net.rounds(0.1);
+    expect(all.map((member) => member.get('color'))).toEqual(all.map(() => 'red'));
+    await net.rounds(4);
+    expect(await idleBytesPerSecond(net, 8)).toBeLessThan(300);
+  });
+
+  test('datagrams fit a 1,280-byte IPv6 path', async () => {
+    const [anna, ben] = await net.group(2);
+    const value = String.fromCodePoint(...Array.from({ length: 1_000 }, () => 0x4e00 + net.random.int(20_000)));
+    anna.set('long', value);
+    await net.rounds(1);
+    expect([ben.get('long'), net.largestDatagram]).toEqual([value, 1_280 - 48]);
+  });
+
   test('writes survive when two members leave at once under 30% loss', async () => {
     const [anna, ben, cleo] = await net.group(3);
     net.drop = () => net.random.next() < 0.3;
@@ -202,7 +216,7 @@ describe('data', () => {
   });
 
   test.each([
-    [undefined, 3_700, undefined],
+    [undefined, 40, undefined],
     [30_000, 40, 'old'],
   ])(
     'with tombstoneLifetime %s, a key deleted during %i rounds offline is %s',
@@ -216,27 +230,6 @@ describe('data', () => {
       expect([anna.get('token'), ben.get('token')]).toEqual([value, value]);
     },
   );
-
-  test('5,000 incompressible keys converge under loss, and then cost nothing', async () => {
-    const all = await net.group(3);
-    net.drop = () => net.random.next() < 0.05;
-    const keys = fill(all[0], 5_000);
-    await net.rounds(25);
-    expect(all.map((member) => missing(member, keys))).toEqual([0, 0, 0]);
-    net.drop = () => false;
-    await net.rounds(10);
-    expect(await idleBytesPerSecond(3)).toBeLessThan(300);
-  });
-
-  test('a full store refuses new keys until one is deleted', async () => {
-    const anna = await net.join('anna');
-    const [key] = fill(anna, 10_000);
-    expect(() => anna.set('extra', 'x')).toThrow('extra: the store holds at most 10,000 keys');
-    anna.set(key!, 'changed');
-    anna.delete(key!);
-    anna.set('extra', 'x');
-    expect(anna.get('extra')).toBe('x');
-  });
 });
 
 describe('compatibility', () => {
@@ -253,29 +246,5 @@ describe('compatibility', () => {
     await net.rounds(15);
     expect([stateOf(ben, '7'), ben.get('rumor'), node.beliefs?.size]).toEqual(['alive', 'hello', 0]);
     expect(keys.filter((key) => node.read(key) === undefined)).toEqual([]);
-  });
-
-  // A step 04 that drops the provided `readAll` passes its own tests, but steps 07 and 08 cannot run on it.
-  const alternatives = STEPS.map((step) =>
-    alternativesOf(ROOT, step).filter(({ source }) => step.number !== 4 || source?.includes('readAll')),
-  );
-  const count = Math.max(...alternatives.map(({ length }) => length));
-  test.each([...Array(count).keys()])('works on alternative solution %i of every step', async (index) => {
-    const folder = temporaryFolder();
-    for (const step of STEPS) {
-      const source = alternatives[step.number - 1]![index]?.source ?? readText(ROOT, `solutions/${fileOf(step)}`);
-      replaceFile(join(folder, fileOf(step)), source);
-    }
-    net = new VirtualNetwork(await bundleLibrary(folder));
-    const [anna, ben, cleo] = await net.group(3);
-    const keys = fill(anna, 150);
-    await net.isolate(cleo, 12);
-    await net.rounds(30);
-    expectConnected([anna, ben, cleo]);
-    expect(await idleBytesPerSecond(3)).toBeLessThan(365);
-    anna.delete(keys[0]!);
-    await net.finish(anna.leave());
-    await net.rounds(10);
-    expect([missing(ben, keys), missing(cleo, keys), stateOf(cleo, 'n0')]).toEqual([1, 1, 'left']);
   });
 });

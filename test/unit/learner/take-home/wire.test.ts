@@ -17,9 +17,7 @@ import { MAX_FRAGMENTS } from '../../../../take-home/fragments.ts';
 import { UdpSocket } from '../../../../take-home/socket.ts';
 import { Transport } from '../../../../take-home/transport.ts';
 
-/*
- * What people take home has a transport of its own, with the same wire format as src/wire.
- */
+// The take-home library has its own transport, with the same wire format as src/wire.
 
 const [SECRET, LABEL] = ['any words', 'rumor has it'];
 const HELLO = { from: 7, to: undefined, life: 1_700_000_000_000, number: 3, part: 0, parts: 1, bytes: text('hello') };
@@ -41,8 +39,9 @@ test('both read a datagram of version 1', () => {
   expect(sealAtHome(SECRET).open(datagram)).toEqual({ ...HELLO, to: ANYBODY, bytes: Buffer.from(HELLO.bytes) });
 });
 
-test('both have the same size limits', () => {
-  expect([MAX_DATAGRAM_BYTES, MAX_PAYLOAD_BYTES, MAX_FRAGMENTS]).toEqual([MOST_BYTES, ROOM, MOST_PARTS]);
+test('each accepts the largest message that the other sends', () => {
+  expect([MAX_DATAGRAM_BYTES, MAX_FRAGMENTS]).toEqual([MOST_BYTES, MOST_PARTS]);
+  expect(MAX_PAYLOAD_BYTES).toBeLessThanOrEqual(ROOM);
 });
 
 test('each reads what the other one seals', () => {

@@ -1,0 +1,84 @@
+/** Measures the take-home library on the virtual network, where the figures are the same on any hardware. */
+import type { Gossip } from '../../../../take-home/index.ts';
+import { median } from './compare.ts';
+import { bundleLibrary } from './load-library.ts';
+import { SEEDS, VirtualNetwork } from './virtual-network.ts';
+
+export const VIRTUAL_SIZES = { usual: [32, 320], min: 4, max: 500 } as const;
+
+const WRITES = 5;
+const ROUNDS_PER_WRITE = 3;
+const SETTLE_ROUNDS = 10;
+const JOIN_LIMIT_ROUNDS = 30;
+
+/** Null means that the cluster did not reach the expected state in time. */
+export interface VirtualFigures {
+  readonly members: number;
+  readonly joinMilliseconds: number | null;
+  readonly idleBytesPerSecond: number;
+  readonly writeMilliseconds: number | null;
+  readonly bytesPerWrite: number;
+}
+
+export async function measureVirtual(code: string, sizes: readonly number[]): Promise<VirtualFigures[]> {
+  const bundle = await bundleLibrary(code);
+  const clusters: VirtualFigures[] = [];
+  for (const size of sizes) clusters.push(await measure(new VirtualNetwork(bundle), size));
+  return clusters;
+}
+
+async function measure(net: VirtualNetwork, size: number): Promise<VirtualFigures> {
+  const options = { seeds: SEEDS.slice(0, 1) };
+  const seed = await net.join('n0', options);
+  const start = net.clock.now();
+  const joins = Array.from({ length: size - 1 }, (_, index) => net.launch(`n${index + 1}`, options));
+  const all = [seed, ...(await net.finish(Promise.all(joins)))];
+  const isComplete = (): boolean => all.every((member) => member.members().length === size);
+  for (let step = 0; step < JOIN_LIMIT_ROUNDS * 100 && !isComplete(); step++) await net.rounds(0.01);
+  const joinMilliseconds = isComplete() ? net.clock.now() - start : null;
+  await net.rounds(SETTLE_ROUNDS);
+
+  const phaseRounds = WRITES * ROUNDS_PER_WRITE;
+  const beforeIdle = net.bytes;
+  await net.rounds(phaseRounds);
+  const idleBytes = net.bytes - beforeIdle;
+  const beforeWrites = net.bytes;
+  const times: number[] = [];
+  for (let count = 0; count < WRITES; count++) times.push(await timeWrite(net, all, count));
+  return {
+    members: size,
+    joinMilliseconds,
+    idleBytesPerSecond: idleBytes / phaseRounds / size,
+    writeMilliseconds: median(times),
+    bytesPerWrite: (net.bytes - beforeWrites - idleBytes) / WRITES / size,
+  };
+}
+
+async function timeWrite(net: VirtualNetwork, all: readonly Gossip[], count: number): Promise<number> {
+  const start = net.clock.now();
+  const delays: number[] = [];
+  for (const member of all) member.once('change', () => delays.push(net.clock.now() - start));
+  all[count % all.length]!.set('color', `shade-${count}`);
+  await net.rounds(ROUNDS_PER_WRITE);
+  for (const member of all) member.removeAllListeners('change');
+  return delays.length === all.length - 1 ? Math.max(...delays) : Infinity;
+}
+
+const ROWS: readonly (readonly [label: string, figure: keyof VirtualFigures])[] = [
+  ['Members', 'members'],
+  ['Milliseconds until all have joined', 'joinMilliseconds'],
+  ['Idle bytes/s', 'idleBytesPerSecond'],
+  ['Milliseconds until all have a write', 'writeMilliseconds'],
+  ['Bytes per write', 'bytesPerWrite'],
+];
+
+export function renderVirtual(clusters: readonly VirtualFigures[]): string {
+  const rows = ROWS.map(([label, figure]) => {
+    const cells = clusters.map((cluster) => (cluster[figure]?.toFixed(0) ?? 'timed out').padStart(12));
+    return label.padEnd(36) + cells.join('');
+  });
+  return `${rows.join('\n')}
+
+A datagram takes 1 ms, and computing takes no time. Traffic is per member. Write time is a median of ${WRITES}.
+`;
+}

@@ -1,0 +1,131 @@
+/**
+ * A join. The member looks for a peer, and downloads whatever that peer holds before `join` resolves. Otherwise, a
+ * rolling restart could replace every replica with an empty one.
+ */
+import type { NodeId } from '../src/gossip/types.ts';
+import { Comparison } from './comparison.ts';
+import type { Context } from './context.ts';
+import type { Packet } from './packets.ts';
+import { statusPing, subjectOf } from './records.ts';
+import { ATTEMPTS_PER_ROUND, Retry, retryInterval } from './retry.ts';
+import type { Sync } from './sync.ts';
+import { waitUntil } from './timers.ts';
+
+/**
+ * `synced`: the member has a peer's state. `alone`: no peer replied. `partial`: a peer replied, but the download
+ * stalled. In every case, gossip keeps running and catches up when it can.
+ */
+export type JoinResult = 'synced' | 'alone' | 'partial';
+
+const SEARCH_ROUNDS = 2;
+/** Each stalled download takes a round. Fewer are tolerated once one download is complete. */
+const MAX_STALLS = 10;
+const MAX_STALLS_WHEN_SYNCED = 2;
+/** A peer may list a member's records and yet withhold them, so they are requested only this often. */
+const RECORD_REQUESTS = 4;
+/** A basic-format peer never says that it has sent everything. This many fruitless digests in a row stand in. */
+const FRUITLESS_DIGESTS = 3;
+
+export class Arrival {
+  /** The peers whose state has been downloaded. */
+  readonly sources: NodeId[] = [];
+  readonly #context: Context;
+  readonly #sync: Sync;
+  readonly #responders = new Set<NodeId>();
+  #download: { readonly peer: NodeId; receive(packet: Packet): void } | undefined;
+
+  constructor(context: Context, sync: Sync) {
+    this.#context = context;
+    this.#sync = sync;
+  }
+
+  async run(seeds: readonly string[]): Promise<JoinResult> {
+    await this.#search(seeds);
+    let [peer] = this.#responders;
+    if (peer === undefined) return 'alone';
+    const stalled: NodeId[] = [];
+    while (!this.sources.includes(peer)) {
+      const isBasic = this.#context.outbox.formatFor(peer) === 'basic';
+      const isComplete = await (isBasic ? this.#downloadBasic(peer) : this.#downloadFrom(peer));
+      if (isComplete) this.sources.push(peer);
+      else stalled.push(peer);
+      if (stalled.length >= (this.sources.length > 0 ? MAX_STALLS_WHEN_SYNCED : MAX_STALLS)) break;
+      peer = this.#bestSource(stalled);
+    }
+    return this.sources.length > 0 ? 'synced' : 'partial';
+  }
+
+  /** Returns true if the packet belongs to the download, and background anti-entropy should not answer it. */
+  receive(from: NodeId, packet: Packet): boolean {
+    if (packet.type !== 'superseded') this.#responders.add(from);
+    if (from !== this.#download?.peer) return false;
+    this.#download.receive(packet);
+    return packet.type === 'hashes' || packet.type === 'range';
+  }
+
+  /** A member that is its own only seed waits too: if it has restarted, its peers are looking for it. */
+  async #search(seeds: readonly string[]): Promise<void> {
+    const { config, node, outbox } = this.#context;
+    if (config.seeds.length === 0) return;
+    const hasReply = (): boolean => this.#responders.size > 0;
+    for (let attempt = 0; attempt < SEARCH_ROUNDS * ATTEMPTS_PER_ROUND && !hasReply(); attempt++) {
+      for (const seed of seeds) outbox.send(seed, statusPing(node.id));
+      await waitUntil(hasReply, retryInterval(this.#context));
+    }
+  }
+
+  /** The first peer to reply may have just started itself. The one that has run longest is the safest source. */
+  #bestSource(stalled: readonly NodeId[]): NodeId {
+    const { membership, transport, outbox } = this.#context;
+    const others = membership.livePeers().filter((peer) => outbox.formatFor(peer) === 'extended');
+    const stalls = (peer: NodeId): number => stalled.filter((other) => other === peer).length;
+    const candidates = [...this.sources, ...this.#responders, ...others];
+    return candidates.sort((a, b) => stalls(a) - stalls(b) || transport.lifeOf(a) - transport.lifeOf(b))[0]!;
+  }
+
+  async #downloadFrom(peer: NodeId): Promise<boolean> {
+    const comparison = new Comparison(this.#context, this.#sync, peer);
+    this.#download = comparison;
+    if (!(await comparison.run())) return false;
+
+    const wanted = new Map(comparison.missingHere.map(({ key, version }) => [key, version]));
+    const retry = new Retry(this.#context, peer);
+    const receive = (packet: Packet): void => {
+      if (packet.type !== 'delta') return;
+      for (const { key, version } of packet.updates) {
+        if (version < (wanted.get(key) ?? Infinity)) continue;
+        wanted.delete(key);
+        retry.noteProgress();
+      }
+    };
+    this.#download = { peer, receive };
+    let requests = 0;
+    const request = (): void => {
+      this.#context.outbox.sendPaced(peer, { type: 'delta', updates: [], wanted: [...wanted.keys()] });
+      if (++requests < RECORD_REQUESTS) return;
+      for (const key of wanted.keys()) {
+        if (subjectOf(key) !== undefined) wanted.delete(key);
+      }
+    };
+    return retry.until(() => wanted.size === 0, request);
+  }
+
+  async #downloadBasic(peer: NodeId): Promise<boolean> {
+    const { node, outbox } = this.#context;
+    const retry = new Retry(this.#context, peer);
+    let fruitless = 0;
+    const receive = (packet: Packet): void => {
+      if (packet.type === 'ack') fruitless++;
+      if (packet.type !== 'delta') return;
+      if (packet.updates.every(({ key }) => subjectOf(key) !== undefined || node.read(key) !== undefined)) return;
+      fruitless = 0;
+      retry.noteProgress();
+    };
+    this.#download = { peer, receive };
+    const request = (): void => {
+      this.#sync.start(peer);
+      outbox.sendPaced(peer, statusPing(node.id));
+    };
+    return retry.until(() => fruitless >= FRUITLESS_DIGESTS, request);
+  }
+}

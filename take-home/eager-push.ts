@@ -1,0 +1,78 @@
+/**
+ * Forwards a new rumor at once, instead of waiting for step 04's next round.
+ *
+ * Each member forwards it one time: to two random peers, which spreads it in O(log n) hops, and to its successor in ID
+ * order, so that chance leaves nobody out. Step 04 and anti-entropy make up for lost packets.
+ */
+import type { NodeId } from '../src/gossip/types.ts';
+import type { Context } from './context.ts';
+import { REDUNDANT_PUSHES } from './options.ts';
+import { countRedundant, eagerPush } from './records.ts';
+import type { Timers } from './timers.ts';
+
+const RANDOM_PEERS = 2;
+/** A token bucket: under sustained writes, rumors wait, share datagrams, and go to one random peer less. */
+const BURST_BATCHES = 16;
+const BATCHES_PER_ROUND = 4;
+/** The shortest time between two batches, in rounds. */
+const MIN_GAP = 0.01;
+
+export class EagerPush {
+  readonly #context: Context;
+  readonly #timers: Timers;
+  readonly #keys = new Set<string>();
+  #tokens = BURST_BATCHES;
+  #isScheduled = false;
+
+  constructor(context: Context, timers: Timers) {
+    this.#context = context;
+    this.#timers = timers;
+  }
+
+  add(key: string): void {
+    this.#keys.add(key);
+    this.#schedule(0);
+  }
+
+  #schedule(delay: number): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    this.#timers.after(delay, () => {
+      this.#isScheduled = false;
+      this.#flush();
+    });
+  }
+
+  #flush(): void {
+    if (this.#tokens === 0) return;
+    const { config, node, outbox } = this.#context;
+    // Updates over the rumor budget are not hot.
+    const updates = [...this.#keys].filter((key) => node.isHot(key)).map((key) => node.read(key)!);
+    this.#keys.clear();
+    if (updates.length === 0) return;
+    const targets = this.#targets();
+    if (targets.length === 0) return;
+    for (const peer of targets) outbox.send(peer, eagerPush(peer, updates));
+    // Step 04 now stops after one redundant push, but starts over if it finds a peer that was missed.
+    for (const update of updates) countRedundant(node, update, REDUNDANT_PUSHES - 1);
+    if (this.#tokens-- === BURST_BATCHES) this.#refillLater();
+    this.#schedule(config.round * MIN_GAP);
+  }
+
+  #refillLater(): void {
+    this.#timers.after(this.#context.config.round / BATCHES_PER_ROUND, () => {
+      if (++this.#tokens < BURST_BATCHES) this.#refillLater();
+      if (this.#keys.size > 0) this.#schedule(0);
+    });
+  }
+
+  #targets(): NodeId[] {
+    const { node, membership } = this.#context;
+    const ring = membership.livePeers().sort((a, b) => a - b);
+    const successor = ring.find((peer) => peer > node.id) ?? ring[0];
+    if (successor === undefined) return [];
+    const count = this.#tokens > 1 ? RANDOM_PEERS : RANDOM_PEERS - 1;
+    const others = membership.randomLivePeers(count + 1).filter((peer) => peer !== successor);
+    return [successor, ...others.slice(0, count)];
+  }
+}
