@@ -7,6 +7,8 @@ export interface TestResult {
   readonly passed: boolean;
   /** A further task: counted apart. */
   readonly further: boolean;
+  /** A required test that also passes for code that does nothing. It earns no points, but failing it costs some. */
+  readonly baseline?: true;
   /** What the learner would read. */
   readonly message?: string;
   /** Where in their code: `02-push/push.ts:12`. */
@@ -83,14 +85,16 @@ export const POINTS = 10;
 /**
  * Counts a run. One that cannot be judged is worth nothing.
  *
- * @param free how many required tests pass when the code answers nothing at all: "never returns the
+ * @param baseline the required tests that pass when the code answers nothing at all: "never returns the
  *             caller itself" is true of an empty list too, and must not earn anything
  */
-export function mark(run: RunResult, free: number): Marked {
+export function mark(run: RunResult, baseline: readonly string[] = []): Marked {
+  const tests = run.tests.map((test): TestResult => (!test.further && baseline.includes(test.title) ? { ...test, baseline: true } : test));
+  const free = tests.filter((test) => test.baseline).length;
   const mustPass = share(required(run));
   const earned = run.refusal === undefined ? Math.max(0, mustPass.passed - free) : 0;
   const points = earned === 0 ? 0 : Math.floor((10 * POINTS * earned) / (mustPass.of - free)) / 10;
-  return { ...run, points, required: mustPass, further: share(run.tests.filter(({ further }) => further)) };
+  return { ...run, tests, points, required: mustPass, further: share(run.tests.filter(({ further }) => further)) };
 }
 
 function share(tests: readonly TestResult[]): Share {

@@ -17,7 +17,7 @@ import { mostPoints, type Report, type Shard } from '../../grade/report/report.t
 import { renderTable } from '../../grade/report/table.ts';
 import { fill, tellFilled } from '../../grade/gradebook/fill.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
-import { checkWalls, endCells, isNetworkClosed } from '../../grade/sandbox/isolation.ts';
+import { checkWalls, endCells, isNetworkClosed, limitCellMemory } from '../../grade/sandbox/isolation.ts';
 import { stepsFrom } from '../../grade/which-steps.ts';
 import { writeKeeping } from '../../platform/fs/write-with-backup.ts';
 import { displayOf } from '../../terminal/display.ts';
@@ -25,7 +25,8 @@ import { progressBar } from '../../terminal/progress.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { expandStars } from '../arguments/shell-repairs.ts';
 import { tellNearFile } from '../../course/source/misplaced-files.ts';
-import { renderGradescope } from '../../grade/report/gradescope.ts';
+import { renderGradescope, renderGradescopeFailure } from '../../grade/report/gradescope.ts';
+import { readManifest } from '../../course/source/edition.ts';
 
 export const grade: Command = {
   name: 'grade',
@@ -39,7 +40,7 @@ export const grade: Command = {
     html: { type: 'string', value: 'FILE', help: 'write an HTML report that shows where learners are stuck' },
     csv: { type: 'string', value: 'FILE', help: 'write a CSV file with one row per submission' },
     junit: { type: 'string', value: 'FILE', help: 'write JUnit XML for CI servers' },
-    gradescope: { type: 'string', value: 'FILE', help: "write Gradescope's results.json for a single submission" },
+    gradescope: { type: 'string', value: 'FILE', help: "treat the upload as one learner, and write Gradescope's results.json" },
     'min-points': { type: 'string', value: 'N', help: 'exit with code 1 unless every submission earns at least N points' },
     json: { type: 'boolean', help: 'print the full results as JSON instead of a table' },
     jobs: { type: 'string', value: 'N', help: 'submissions to grade in parallel (default: number of CPU cores)' },
@@ -49,11 +50,13 @@ export const grade: Command = {
   },
   examples: ['node rumor grade submissions --steps 1-5', 'node rumor grade export.zip --steps 1-5 --into grades.csv', 'node rumor grade --merge part-*.json --html class.html'],
   async run(args) {
-    const sheet = sheetOf(args);
-    const threshold = pointsFlag(args, 'min-points');
-    const report = args.on('merge') ? mergeParts(args) : await gradePeople(args);
-    checkThreshold(args, report);
-    writeReport(args, 'gradescope', () => renderGradescope(report));
+    const { sheet, threshold, report } = await withGradescopeFallback(args, async () => {
+      const settings = { sheet: sheetOf(args), threshold: pointsFlag(args, 'min-points') };
+      const graded = args.on('merge') ? mergeParts(args) : await gradePeople(args);
+      checkThreshold(args, graded);
+      writeGradescope(args, () => renderGradescope(graded));
+      return { ...settings, report: graded };
+    });
     writeReport(args, 'csv', () => renderCsv(report));
     writeReport(args, 'junit', () => renderJunit(report));
     writeReport(args, 'html', () => renderHtml(report));
@@ -64,6 +67,25 @@ export const grade: Command = {
     return isEntered && isPassed && report.results.every(({ problem }) => problem === undefined) ? 0 : 1;
   },
 };
+
+/** Gradescope's default container has 768 MB, which the grader and one sandbox share. */
+const GRADESCOPE_CELL_MEGABYTES = 400;
+
+/** Gradescope needs a results file whatever happens, so one is written first in case this process is killed. */
+async function withGradescopeFallback<T>(args: Arguments, run: () => Promise<T>): Promise<T> {
+  writeGradescope(args, () => renderGradescopeFailure('the grader was stopped, probably for lack of memory or time'));
+  try {
+    return await run();
+  } catch (error) {
+    writeGradescope(args, () => renderGradescopeFailure((error as Error).message));
+    throw error;
+  }
+}
+
+function writeGradescope(args: Arguments, text: () => string): void {
+  const file = args.text('gradescope');
+  if (file !== undefined) replaceFile(file, text());
+}
 
 /** Returns whether any row was filled in. */
 function fillGradebook(args: Arguments, file: string, bytes: Buffer, report: Report): boolean {
@@ -103,7 +125,12 @@ async function gradePeople(args: Arguments): Promise<Report> {
   checkWalls();
   const [steps, shard] = [stepsFrom(args.text('steps') ?? REQUIRED_STEPS.map(({ number }) => number).join()), shardOf(args)];
   checkThreshold(args, { steps });
-  const handed = findSubmissions(args.positionals.flatMap(expandStars));
+  const isUpload = args.text('gradescope') !== undefined;
+  const found = findSubmissions(args.positionals.flatMap(expandStars));
+  const handed = isUpload ? found.map((each) => ({ ...each, isOneLearner: true as const })) : found;
+  if (isUpload) limitCellMemory(GRADESCOPE_CELL_MEGABYTES);
+  const released = readManifest(ROOT)?.released ?? Infinity;
+  if (steps.some(({ number }) => number > released + 1)) process.stderr.write('This student edition lacks some solutions, so a bug in an early step can lower later scores here, but not in your final grade.\n');
   const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: args.on('fresh') });
   const progress = progressBar(process.stderr);
   const stop = (): void => {
@@ -115,7 +142,7 @@ async function gradePeople(args: Arguments): Promise<Report> {
   try {
     if (!isNetworkClosed()) process.stderr.write('The sandbox cannot block network access on this machine, so code that escapes its VM context could use the network. Node 25 blocks it.\n');
     progress.say('checking the tests against the reference solutions');
-    return await gradeAll({ handed, steps, shard, jobs: args.wholeNumber('jobs', 1, 99) ?? availableParallelism(), store, onProgress: (done, of, { name }) => progress.show(done, of, name) });
+    return await gradeAll({ handed, steps, shard, jobs: args.wholeNumber('jobs', 1, 99) ?? (isUpload ? 1 : availableParallelism()), store, onProgress: (done, of, { name }) => progress.show(done, of, name) });
   } finally {
     progress.end();
     process.off('SIGINT', stop);

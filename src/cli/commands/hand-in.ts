@@ -1,8 +1,7 @@
 import { join, resolve } from 'node:path';
-import { hasSolutions } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { archiveFor, packSteps, type HandIn } from '../../grade/hand-in/pack.ts';
-import { rehearse } from '../../grade/hand-in/preview.ts';
+import { canRehearse, rehearse } from '../../grade/hand-in/preview.ts';
 import { writeKeeping } from '../../platform/fs/write-with-backup.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
@@ -17,7 +16,7 @@ export const handIn: Command = {
   name: 'hand-in',
   summary: 'Preview your grade and create a zip file to submit.',
   usage: '[<your name>] [flags]',
-  flags: {},
+  flags: { tests: { type: 'boolean', help: 'list every test, and whether it counts toward your points' } },
   examples: ['node rumor hand-in ann', 'node rumor hand-in "Ann Miller"     quote a name that contains spaces', 'node rumor hand-in                  uses your username'],
   async run(args) {
     const [name, ...more] = args.positionals;
@@ -25,7 +24,7 @@ export const handIn: Command = {
     const file = archiveFor(name ?? userName());
     syncHistory(ROOT);
     const packed = packSteps(ROOT, catchUpHistory(ROOT));
-    await tellHowFar(packed);
+    await tellHowFar(packed, args.on('tests'));
     const earlier = writeKeeping(resolve(file), packed.bytes);
     const lines = [...told(packed), '', `Submit this file: ${resolve(file)}`, ...(earlier === undefined ? [] : [`The previous file was renamed to ${earlier}.`]), ...(name === undefined ? ['It is named after your username. To change that, run node rumor hand-in <your name>.'] : [])];
     process.stdout.write(`${lines.join('\n')}\n`);
@@ -33,11 +32,11 @@ export const handIn: Command = {
   },
 };
 
-/** The grader needs the solutions. Without them, the tests run as in the loop. */
-async function tellHowFar({ submission }: HandIn): Promise<void> {
-  if (hasSolutions(ROOT)) {
+/** If the solutions were deleted by hand, the tests run as in the loop. */
+async function tellHowFar({ submission }: HandIn, showTests: boolean): Promise<void> {
+  if (canRehearse()) {
     const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: false });
-    for (const line of await rehearse(submission, store)) process.stdout.write(`${line}\n`);
+    for (const line of await rehearse(submission, store, showTests)) process.stdout.write(`${line}\n`);
     return;
   }
   for await (const { step, far } of lookThrough(ROOT, 'steps', lookAt(ROOT, 'steps'))) {

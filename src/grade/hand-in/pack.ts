@@ -10,8 +10,7 @@ import { Refusal } from '../../platform/refusal.ts';
 import { folderEntries } from '../archives/folder.ts';
 import { takeIn, type Submission } from '../submissions/take-in.ts';
 import { RECORD_FILE, serializeRecord, type SubmissionRecord } from '../../course/content/submission-record.ts';
-import { starterOf } from '../../course/content/gaps.ts';
-import { solutionIfGiven } from '../../course/content/material.ts';
+import { knownStarters } from '../../course/source/edition.ts';
 
 /** What somebody hands in, and what they might think that they do. */
 export interface HandIn {
@@ -62,7 +61,7 @@ export function packSteps(root: string, record: SubmissionRecord = new Map()): H
 function withoutUntouchedOptional(root: string, files: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const packed = new Map(files);
   for (const step of ALL_STEPS.filter(({ optional }) => optional === true)) {
-    const starter = starterOf(solutionIfGiven(root, step) ?? '', step.number);
+    const starter = knownStarters(root, step)[0] ?? '';
     if (files.get(fileOf(step))?.replaceAll('\r\n', '\n') === starter) packed.delete(fileOf(step));
   }
   return packed;

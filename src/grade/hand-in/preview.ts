@@ -1,29 +1,70 @@
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
-import type { Submission } from '../submissions/take-in.ts';
-import { judge, setUp } from '../scoring/judge.ts';
-import { isDoneHere, type StepResult } from '../result.ts';
-import type { Store } from '../scoring/result-cache.ts';
 import { hasSolutions } from '../../course/content/material.ts';
+import { ALL_STEPS, dependenciesOf, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
+import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
+import { BASELINE_RULE, explainTests, listTests } from '../report/explain-score.ts';
+import { countedRun, isDoneHere, POINTS, pointsOf, sum, type StepResult } from '../result.ts';
+import { addBaselines, judge, setUp } from '../scoring/judge.ts';
+import type { Store } from '../scoring/result-cache.ts';
+import type { Submission } from '../submissions/take-in.ts';
 
-/** What the grader will say of each step, in a line: `03  Merge               5 of 9 tests pass`. */
-export async function rehearse(submission: Submission, store: Store): Promise<string[]> {
-  const isSubmitted = (step: Step): boolean => submission.files.has(fileOf(step)) && hasSolutions(ROOT, step.number);
+/** The grader needs either the solutions or a student edition's manifest. */
+export function canRehearse(step?: Step): boolean {
+  return hasSolutions(ROOT, step?.number) || readManifest(ROOT) !== undefined;
+}
+
+/** What the grader will say: a line per step with its points, then the total. `showTests` lists every test. */
+export async function rehearse(submission: Submission, store: Store, showTests = false): Promise<string[]> {
+  const isSubmitted = (step: Step): boolean => submission.files.has(fileOf(step)) && canRehearse(step);
   const previewed = ALL_STEPS.filter((step) => step.optional !== true || isSubmitted(step));
   const bench = await setUp(previewed, store);
+  const isBegun = (step: Step): boolean =>
+    !knownStarters(ROOT, step).includes(submission.files.get(fileOf(step)) ?? '');
+  await addBaselines(bench, previewed.filter(isBegun));
   // Only what is in the archive counts.
   const { steps, note } = await judge(bench, { ...submission, others: [], note: undefined });
-  const rows = steps.map((result, i) => rowOf(previewed[i]!, result));
-  return note === undefined ? rows : [...rows, '', `Your instructor will see this note: ${note}.`];
+
+  const lines: string[] = [];
+  const points: number[] = [];
+  let isPartial = false;
+  for (const [i, result] of steps.entries()) {
+    const step = previewed[i]!;
+    const blocker = blockerOf(step, steps);
+    const score = blocker === undefined ? pointsOf(result) : null;
+    const status =
+      blocker === undefined ? statusOf(result) : `cannot be scored here until step ${labelOf(blocker.number)} passes`;
+    const shown = result.state === 'graded' ? ` (${score ?? '?'} of ${POINTS} points)` : '';
+    lines.push(`${labelOf(step.number)}  ${step.title.padEnd(18)}  ${status}${shown}`);
+    if (showTests && result.state === 'graded')
+      lines.push(...listTests(countedRun(result)).map((test) => `      ${test}`));
+    points.push(pointsOf(result) ?? 0);
+    isPartial ||= result.state === 'graded' && score !== null && score < POINTS;
+  }
+
+  const isBlocked = previewed.some((step) => blockerOf(step, steps) !== undefined);
+  const total = `${isBlocked ? 'at least ' : ''}${sum(points)} of ${POINTS * steps.length} points`;
+  lines.push('', `Total: ${total}. Your instructor decides which steps count.`);
+  if (isBlocked)
+    lines.push('Your instructor also tests each step on the reference solutions, so a correct step earns full points.');
+  if (isPartial) lines.push(BASELINE_RULE);
+  if (isPartial && !showTests) lines.push('To see which tests count, add --tests.');
+  if (note !== undefined) lines.push('', `Your instructor will see this note: ${note}.`);
+  return lines;
 }
 
-function rowOf(step: Step, result: StepResult): string {
-  return `${String(step.number).padStart(2, '0')}  ${step.title.padEnd(18)}  ${farOf(result)}`;
+/** An unfinished earlier step that no released solution can replace. Failures in `step` may come from it. */
+function blockerOf(step: Step, results: readonly StepResult[]): Step | undefined {
+  const resultOf = ({ number }: Step): StepResult | undefined => results.find((result) => result.step === number);
+  const isOpen = (result: StepResult | undefined): boolean => result === undefined || !isDoneHere(countedRun(result));
+  if (resultOf(step)?.state !== 'graded' || !isOpen(resultOf(step))) return undefined;
+  return dependenciesOf(step).find((earlier) => !hasSolutions(ROOT, earlier.number) && isOpen(resultOf(earlier)));
 }
 
-function farOf({ state, own, reference }: StepResult): string {
-  if (state === 'graded' && !isDoneHere(own) && isDoneHere(reference))
+function statusOf(result: StepResult): string {
+  const { state, own, reference } = result;
+  if (state === 'graded' && !isDoneHere(own) && isDoneHere(reference)) {
     return 'done, using the reference solutions for earlier steps';
+  }
   switch (state) {
     case 'missing':
       return 'missing';
@@ -35,9 +76,10 @@ function farOf({ state, own, reference }: StepResult): string {
       return 'caught up: the reference solution earns no points';
     case 'refused':
     case 'graded': {
-      const why = own.refusal ?? own.trouble?.message;
+      const run = countedRun(result);
+      const why = run.refusal ?? run.trouble?.message;
       if (why !== undefined) return `does not run: ${why.split('\n')[0]}`;
-      return isDoneHere(own) ? 'done' : `${own.required.passed} of ${own.required.of} tests pass`;
+      return isDoneHere(run) ? 'done' : explainTests(run);
     }
   }
 }

@@ -3,7 +3,8 @@
  * that would get no points, it asks the grader. That adds to the wait, so it asks about unusual code only.
  */
 import { resolve } from 'node:path';
-import { hasSolutions, solutionOf } from '../../course/content/material.ts';
+import { hasSolutions, solutionIfGiven } from '../../course/content/material.ts';
+import { currentStarter, readManifest } from '../../course/source/edition.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
@@ -17,9 +18,13 @@ import { canSealRealm } from '../sandbox/isolation.ts';
 /** @param code the folder of the learner's steps */
 export function graderOf(code: string): SecondOpinion {
   const sourceOf = (step: Step): string => readIfThere(resolve(ROOT, code, fileOf(step))) ?? '';
-  const signsIn = (step: Step): string[] => unusualIn(sourceOf(step), solutionOf(ROOT, step));
+  const signsIn = (step: Step): string[] =>
+    unusualIn(sourceOf(step), solutionIfGiven(ROOT, step) ?? currentStarter(ROOT, step));
   return {
-    isNeeded: (step) => canSealRealm() && hasSolutions(ROOT, step.number) && signsIn(step).length > 0,
+    isNeeded: (step) =>
+      canSealRealm() &&
+      (hasSolutions(ROOT, step.number) || readManifest(ROOT) !== undefined) &&
+      signsIn(step).length > 0,
     objection: async (step) => {
       const result = await gradeStep(resolve(ROOT, code), step);
       return result && objectionTo(result, code, signsIn(step));

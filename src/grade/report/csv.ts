@@ -1,3 +1,4 @@
+import { baselineTests, partialScores } from './explain-score.ts';
 import { firstFailure, furtherOf, notesOf, type Report } from './report.ts';
 
 /**
@@ -5,7 +6,7 @@ import { firstFailure, furtherOf, notesOf, type Report } from './report.ts';
  * steps and on the workshop's. What could not be read is empty, and no 0.
  */
 export function renderCsv(report: Report): string {
-  const head = ['submission', 'id', 'time', 'points', 'own', 'reference', ...report.steps.flatMap(({ folder }) => [`${folder} own`, `${folder} reference`]), 'further passed', 'note', 'first failure'];
+  const head = ['submission', 'id', 'time', 'points', 'own', 'reference', ...report.steps.flatMap(({ folder }) => [`${folder} own`, `${folder} reference`]), 'further passed', 'note', 'first failure', 'scoring', 'baseline tests'];
   const rows = report.results.map((result) => {
     const failure = firstFailure(result);
     const isRead = result.problem === undefined;
@@ -20,6 +21,8 @@ export function renderCsv(report: Report): string {
       isRead ? furtherOf(result).passed : null,
       notesOf(result).join('; '),
       failure === undefined ? '' : [failure.step, failure.text.split('\n')[0]].filter((part) => part !== undefined).join(': '),
+      partialScores(result.steps).join(' | '),
+      baselineTests({ results: [{ ...result, steps: result.steps.filter(({ state }) => state === 'graded') }] }).join(' | '),
     ];
   });
   // Excel takes a table for UTF-8 only if it begins with this mark.

@@ -1,5 +1,6 @@
 import { UsageError } from '../../terminal/usage.ts';
 import { countedRun, POINTS, pointsOf, sum, type StepResult } from '../result.ts';
+import { BASELINE_RULE, explainScore, listTests } from './explain-score.ts';
 import { notesOf, type Report } from './report.ts';
 
 /** Gradescope's `results.json` for one submission, with one test per step. Output is shown as plain text. */
@@ -19,19 +20,25 @@ export function renderGradescope({ results, steps }: Report): string {
   const report = {
     score: sum(tests.map(({ score }) => score)),
     execution_time: Math.ceil(result.seconds),
-    output: [result.problem ?? [], notesOf(result)].flat().join('\n'),
+    output: [result.problem ?? [], notesOf(result), BASELINE_RULE].flat().join('\n'),
     output_format: 'text',
     tests,
   };
   return `${JSON.stringify(report, null, 2)}\n`;
 }
 
+/** The results file for a run that graded nothing. */
+export function renderGradescopeFailure(reason: string): string {
+  const output = `This submission was not graded: ${reason}. Please tell your instructor.`;
+  return `${JSON.stringify({ score: 0, output, output_format: 'text', tests: [] }, null, 2)}\n`;
+}
+
 function feedbackFor(step: StepResult): string {
-  const { tests, required, refusal, trouble } = countedRun(step);
+  const { tests, refusal, trouble } = countedRun(step);
   const failure = tests.find(({ passed, further }) => !passed && !further);
-  const summary =
-    pointsOf(step) === null ? 'This step needs manual grading.' : `${required.passed} of ${required.of} tests pass.`;
+  const summary = pointsOf(step) === null ? 'This step needs manual grading.' : `${explainScore(step)}.`;
   const reason =
     refusal ?? trouble?.message ?? (failure && `First failure: ${failure.title}\n${failure.message ?? ''}`);
-  return reason === undefined ? summary : `${summary}\n${reason}`;
+  const list = step.state === 'graded' ? ['', ...listTests(countedRun(step))] : [];
+  return [summary, reason ?? [], list].flat().join('\n');
 }

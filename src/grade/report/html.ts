@@ -1,4 +1,5 @@
 import { pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
+import { BASELINE_RULE, baselineTests, partialScores } from './explain-score.ts';
 import { mostPoints, notesOf, worthTelling, type Report } from './report.ts';
 
 const STYLE = `
@@ -39,6 +40,7 @@ export function renderHtml(report: Report): string {
       '!: refused. ?: cannot be read.</p>',
     ...stuck(report),
     ...(messages.length === 0 ? [] : ['<h2>Failure messages</h2>', ...messages]),
+    ...scoring(report),
     '</body></html>',
     '',
   ].join('\n');
@@ -56,6 +58,18 @@ function cellOf(step: StepResult): string {
   const [sign, points] = [pointsOf(step) ? undefined : SIGNS[step.inDoubt ? 'unread' : step.state], pointsOf(step)];
   if (sign !== undefined) return `<td class="off">${sign}</td>`;
   return `<td class="${points === 10 ? 'full' : points === 0 ? 'none' : 'some'}">${points}</td>`;
+}
+
+function scoring(report: Report): string[] {
+  const list = (items: readonly string[]): string =>
+    `<ul>${items.map((item) => `<li>${text(item)}</li>`).join('')}</ul>`;
+  const partial = report.results.flatMap(({ name, steps }) => partialScores(steps).map((score) => `${name}, ${score}`));
+  return [
+    '<h2>Which tests count</h2>',
+    `<p>Every required test counts, except these. ${BASELINE_RULE}</p>`,
+    list(baselineTests(report)),
+    ...(partial.length === 0 ? [] : ['<h2>Partial scores</h2>', list(partial)]),
+  ];
 }
 
 const MOST_TESTS = 3;

@@ -1,4 +1,5 @@
 import { countedRun, pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
+import { explainScore } from './explain-score.ts';
 import type { Report } from './report.ts';
 
 /** The JUnit form that build servers read: a suite for each submission and step, from the run that counts. */
@@ -20,10 +21,12 @@ function suiteOf({ name, problem }: SubmissionResult, step: StepResult): string 
     if (further) return `${open}><skipped/></testcase>`;
     return `${open}><failure>${xml(message ?? reason ?? '')}</failure></testcase>`;
   });
+  const baseline = tests.filter((test) => test.baseline).map(({ title }) => `<property name="baseline" value="${xml(title)}"/>`);
+  const scoring = step.state === 'graded' ? `<property name="scoring" value="${xml(explainScore(step))}"/>${baseline.join('')}` : '';
   const open = failed.filter(({ further }) => further).length;
   return [
     `  <testsuite name="${xml(`${name}.${folder}`)}" tests="${tests.length}" failures="${failed.length - open}" skipped="${open}">`,
-    `    <properties><property name="state" value="${xml(step.state)}"/><property name="points" value="${xml(String(pointsOf(step) ?? ''))}"/></properties>`,
+    `    <properties><property name="state" value="${xml(step.state)}"/><property name="points" value="${xml(String(pointsOf(step) ?? ''))}"/>${scoring}</properties>`,
     ...cases,
     '  </testsuite>',
   ].join('\n');

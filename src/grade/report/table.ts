@@ -2,6 +2,7 @@ import { line, type Line } from '../../terminal/line.ts';
 import { columnsOf, padTo } from '../../terminal/width.ts';
 import { pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
 import type { Twins } from '../scoring/same-files.ts';
+import { BASELINE_RULE, baselineTests, partialScores } from './explain-score.ts';
 import { furtherOf, mostPoints, notesOf, worthTelling, type Report } from './report.ts';
 
 const MOST_LINES = 5;
@@ -24,7 +25,16 @@ export function renderTable(report: Report): Line[] {
     ...notes(report),
     ...failures(report),
     ...twins(report),
+    ...scoring(report),
   ];
+}
+
+function scoring(report: Report): Line[] {
+  const partial = report.results.flatMap(({ name, steps }) => partialScores(steps).map((score) => line(`  ${listed(name)}, ${score}`)));
+  if (partial.length === 0) return [];
+  const baseline = baselineTests(report).map((title) => line(`  ${title}`));
+  const rule = baseline.length === 0 ? [] : [[], line(`Every required test counts, except the baseline. ${BASELINE_RULE}`), ...baseline];
+  return [[], line('Partial scores:'), ...partial, ...rule];
 }
 
 /** Only an LMS knows when work was submitted. */

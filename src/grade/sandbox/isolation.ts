@@ -7,7 +7,12 @@ import { UsageError } from '../../terminal/usage.ts';
 
 /** How much memory a cell may take: objects, and everything together. */
 const MEGABYTES_OF_HEAP = 256;
-export const MEGABYTES_IN_ALL = 640;
+export let MEGABYTES_IN_ALL = 640;
+
+/** Lowers the total limit, so that a cell and the grader fit in a small container together. */
+export function limitCellMemory(megabytes: number): void {
+  MEGABYTES_IN_ALL = Math.min(MEGABYTES_IN_ALL, megabytes);
+}
 
 /**
  * Starts a cell: a Node process without rights. Whatever breaks out of the sealed realm finds itself

@@ -1,5 +1,5 @@
-import { starterOf } from '../../course/content/gaps.ts';
-import { earlierSolutionsOf, solutionOf } from '../../course/content/material.ts';
+import { hasSolutions, solutionOf } from '../../course/content/material.ts';
+import { currentStarter, knownSolutions, knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
@@ -15,7 +15,8 @@ import { isDoneHere, mark, pointsOf, sum, type Marked, type RunResult, type Step
 import { Cell, type CellResult } from '../sandbox/run-cell.ts';
 import { keyOf, type Store } from './result-cache.ts';
 import { fingerprintsOf, fingerprintsOfSolutions, normalised } from './same-files.ts';
-import { authorshipNotes, authorshipOf, beforeCatchUp, withResumedAttempts } from './authorship.ts';
+import { authorshipNotes, authorshipOf, beforeCatchUp, withResumedAttempts, type Authorship } from './authorship.ts';
+import { FURTHER } from '../../runner/tests/outcome.ts';
 
 type Modules = ReadonlyMap<string, Compiled>;
 
@@ -33,8 +34,8 @@ export interface Bench {
   readonly solutions: ReadonlyMap<string, readonly string[]>;
   /** What the tests of each step are called, by step folder. */
   readonly titles: Readonly<Record<string, readonly string[]>>;
-  /** How many required tests of each step pass when the code answers nothing, by step folder. */
-  readonly free: Readonly<Record<string, number>>;
+  /** The required tests of each step that pass when the code answers nothing, by step folder. */
+  readonly baselines: Readonly<Record<string, readonly string[]>>;
   readonly store: Store;
   /** What is being run: the same code is waited for, and not run beside itself. */
   readonly running: Map<string, Promise<CellResult>>;
@@ -47,24 +48,24 @@ class BenchError extends Refusal {
   override readonly name = 'BenchError';
 }
 
-/** A bench that nobody has tried yet. It can say which tests pass, and not how many points that is. */
+/** A bench that says which tests pass. Points also need the baselines, which a student edition brings with it. */
 export async function setUp(steps: readonly Step[], store: Store): Promise<Bench> {
   // A class that begins in the middle stands on the solutions before.
   const most = Math.max(...steps.map(({ number }) => number));
-  const solutions = new Map(ALL_STEPS.filter(({ number }) => number <= most).map((step) => [fileOf(step), solutionOf(ROOT, step)]));
+  const published = Object.entries(readManifest(ROOT)?.steps ?? {});
+  const isAvailable = (step: Step): boolean => published.length === 0 || hasSolutions(ROOT, step.number);
+  const solutions = new Map(ALL_STEPS.filter((step) => step.number <= most && isAvailable(step)).map((step) => [fileOf(step), solutionOf(ROOT, step)]));
   const [kit, reference] = await Promise.all([compileKit(steps), compileAll(solutions)]);
-  const copiesOf = (step: Step): string[] => [solutions.get(fileOf(step))!, ...earlierSolutionsOf(ROOT, step)];
-  const startersOf = (step: Step): string[] => copiesOf(step).map((copy) => normalised(starterOf(copy, step.number)));
-  const starters = new Map(steps.map((step) => [fileOf(step), startersOf(step)]));
+  const starters = new Map(steps.map((step) => [fileOf(step), knownStarters(ROOT, step).map(normalised)]));
   return {
     steps,
     kit,
     reference,
-    copies: new Map(steps.map((step) => [fileOf(step), copiesOf(step)])),
+    copies: new Map(steps.map((step) => [fileOf(step), knownSolutions(ROOT, step)])),
     starters,
     solutions: fingerprintsOfSolutions(steps),
-    titles: {},
-    free: {},
+    titles: Object.fromEntries(published.map(([folder, { tests }]) => [folder, tests])),
+    baselines: Object.fromEntries(published.map(([folder, { baseline }]) => [folder, baseline])),
     store,
     running: new Map(),
   };
@@ -78,10 +79,10 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
  */
 export async function openBench(steps: readonly Step[], store: Store, jobs = 1): Promise<Bench> {
   const bench = await setUp(steps, store);
-  await inLanes(jobs, steps, async (step) => {
+  await inLanes(jobs, steps.filter((step) => bench.reference.has(fileOf(step))), async (step) => {
     const cell = new Cell(bench.kit, {});
     try {
-      await tryOut(bench, cell, step, starterOf(bench.copies.get(fileOf(step))![0]!, step.number));
+      await tryOut(bench, cell, step, currentStarter(ROOT, step));
     } finally {
       cell.close();
     }
@@ -93,10 +94,33 @@ async function tryOut(bench: Bench, cell: Cell, step: Step, starter: string): Pr
   const titles = await checkSolution(bench, cell, step);
   const wrong = await withText(bench, cell, step, starter);
   if (isDoneHere(wrong)) throw new BenchError(`cannot grade: the starter for step ${step.folder} passes its tests`);
-  let free = 0;
-  for (const answer of IDLE_ANSWERS) free = Math.max(free, (await withText(bench, cell, step, idleOf(starter, answer))).required.passed);
+  await measureBaseline(bench, cell, step);
   Object.assign(bench.titles, { [step.folder]: titles });
-  Object.assign(bench.free, { [step.folder]: free });
+}
+
+/** Finds the baselines and test titles that the bench lacks, without the other checks of {@link openBench}. */
+export async function addBaselines(bench: Bench, steps: readonly Step[]): Promise<void> {
+  const cell = new Cell(bench.kit, {});
+  try {
+    for (const step of steps) {
+      if (bench.baselines[step.folder] !== undefined) continue;
+      await measureBaseline(bench, cell, step);
+      const { tests } = await withText(bench, cell, step, currentStarter(ROOT, step));
+      Object.assign(bench.titles, { [step.folder]: tests.map(({ title, further }) => (further ? FURTHER + title : title)) });
+    }
+  } finally {
+    cell.close();
+  }
+}
+
+async function measureBaseline(bench: Bench, cell: Cell, step: Step): Promise<void> {
+  let baseline: string[] = [];
+  for (const answer of IDLE_ANSWERS) {
+    const { tests } = await withText(bench, cell, step, idleOf(currentStarter(ROOT, step), answer));
+    const passing = tests.filter(({ passed, further }) => passed && !further).map(({ title }) => title);
+    if (passing.length > baseline.length) baseline = passing;
+  }
+  Object.assign(bench.baselines, { [step.folder]: baseline });
 }
 
 async function checkSolution(bench: Bench, cell: Cell, step: Step): Promise<readonly string[]> {
@@ -118,15 +142,18 @@ function idleOf(starter: string, answer: string): string {
 /** A run of one file on the reference solutions of the other steps. */
 async function withText(bench: Bench, cell: Cell, step: Step, text: string): Promise<Marked> {
   const module = await compileModule(fileOf(step), text);
-  return mark(explain(await runUnit(bench, cell, step, upTo(step, new Map([...bench.reference, [fileOf(step), module]]))), new Map()), 0);
+  return mark(explain(await runUnit(bench, cell, step, upTo(step, new Map([...bench.reference, [fileOf(step), module]]))), new Map()));
 }
+
+/** A step cannot have been caught up before its solution is released. */
+const OWN_FILE: Authorship = { graded: 'file', flags: [] };
 
 /** Grades one submission. Whatever is wrong with it ends up in the result. */
 export async function judge(bench: Bench, handedIn: Submission): Promise<SubmissionResult> {
   const started = performance.now();
   const submission = withResumedAttempts(withLooseHelpers(await withWorkFound(handedIn, bench.copies)));
   const own = await compileAll(submission.files);
-  const authorship = new Map(bench.steps.map((step) => [step, authorshipOf(step, submission, own, bench)]));
+  const authorship = new Map(bench.steps.map((step) => [step, bench.reference.has(fileOf(step)) ? authorshipOf(step, submission, own, bench) : OWN_FILE]));
   const attempts = beforeCatchUp(submission);
   const attemptModules = [...authorship.values()].some(({ graded }) => graded === 'attempt') ? await compileAll(attempts.files) : own;
   const cell = new Cell(bench.kit, bench.titles, bench.patience);
@@ -168,14 +195,14 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   if (text === undefined) return absent(bench, step, submission.unread?.has(file) === true ? 'unread' : 'missing', submission);
   if (importsSolution(file, own)) return absent(bench, step, 'caught-up', submission);
   if (bench.starters.get(file)!.includes(normalised(text))) return absent(bench, step, 'untouched', submission);
-  const free = bench.free[step.folder] ?? 0;
+  const baseline = bench.baselines[step.folder];
   // An earlier step that imports its solution is that solution, as after catching up.
   const theirs = new Map([...own, ...[...upTo(step, bench.reference)].filter(([name]) => importsSolution(name, own))]);
-  const first = mark(explain(await runUnit(bench, cell, step, theirs), theirs), free);
+  const first = mark(explain(await runUnit(bench, cell, step, theirs), theirs), baseline);
   const mixed = upTo(step, new Map([...own, ...bench.reference, [file, own.get(file)!]]));
   // A second run could add nothing to a step that passes everything on earlier steps that are done.
   const settled = step === ALL_STEPS[0] || (earlier.every((each) => isDoneHere(each.own)) && first.points > 0 && isDoneHere(first) && first.further.passed === first.further.of);
-  const second = settled ? first : mark(explain(await runUnit(bench, cell, step, mixed), mixed), free);
+  const second = settled ? first : mark(explain(await runUnit(bench, cell, step, mixed), mixed), baseline);
   const refused = first.refusal ?? second.refusal;
   return { step: step.number, folder: step.folder, state: refused === undefined ? 'graded' : 'refused', own: first, reference: second };
 }
@@ -193,7 +220,7 @@ function absent(bench: Bench, step: Step, state: keyof typeof WHY, { unread }: S
   const message = `${fileOf(step)} ${unread?.get(fileOf(step)) ?? WHY[state]}`;
   const tests = (bench.titles[step.folder] ?? []).map((title) => ({ title, passed: false }));
   const run: RunResult = explain({ tests, trouble: { message, frames: [] }, printed: '' }, new Map());
-  const marked: Marked = { ...mark(run, 0), points: 0 };
+  const marked: Marked = { ...mark(run, bench.baselines[step.folder]), points: 0 };
   return { step: step.number, folder: step.folder, state, own: marked, reference: marked };
 }
 

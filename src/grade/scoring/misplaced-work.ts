@@ -1,7 +1,9 @@
-import { posix } from 'node:path';
-import { starterOf } from '../../course/content/gaps.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { existsSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { filesMeantBy } from '../../course/source/files-meant-by.ts';
+import { knownStarters } from '../../course/source/edition.ts';
+import { ROOT } from '../../platform/fs/root.ts';
 import { MOST_FILES } from '../archives/limits.ts';
 import { isDoneHere, type StepResult } from '../result.ts';
 import { compileAll } from '../sandbox/compile.ts';
@@ -43,13 +45,14 @@ type Copies = ReadonlyMap<string, readonly string[]>;
 export async function withWorkFound(submission: Submission, copies: Copies): Promise<Submission> {
   const files = new Map(submission.files);
   const notes = [submission.note ?? []].flat();
-  let others = await writtenByThem(submission.others ?? [], copies);
+  const candidates = (submission.others ?? []).filter((other) => !isWorkshopFile(other));
+  let others = await writtenByThem(candidates, copies);
   for (const step of ALL_STEPS) {
     const file = fileOf(step);
     const [first, ...more] = others.filter((each) => each.file === file && each.code !== undefined);
     if (first === undefined || more.some(({ code }) => code !== first.code) || isInSolutions(first)) continue;
     const text = files.get(file);
-    if (text !== undefined && !startersOf(step, copies).map(normalised).includes(normalised(text))) continue;
+    if (text !== undefined && !knownStarters(ROOT, step).map(normalised).includes(normalised(text))) continue;
     if (submission.unread?.has(file) === true) continue;
     files.set(file, first.code!);
     notes.push(`${file} was read from ${onOneLine(first.path)}`);
@@ -58,26 +61,30 @@ export async function withWorkFound(submission: Submission, copies: Copies): Pro
   return { ...submission, files, others, note: notes.join('; ') || undefined };
 }
 
-function startersOf(step: Step, copies: Copies): string[] {
-  return copies.get(fileOf(step))!.map((copy) => starterOf(copy, step.number));
-}
-
-/** Leaves out steps that the class did not do, and our own files. A solution that a formatter changed is only named. */
+/** Leaves out steps that the class did not do, and the workshop's own files, even if a formatter changed them. */
 async function writtenByThem(all: readonly OtherFile[], copies: Copies): Promise<OtherFile[]> {
   const others = all.filter(({ file, code = '' }) => file === undefined || copies.get(file)?.includes(code) === false);
   const steps = ALL_STEPS.filter((step) =>
     others.some(({ file, code }) => file === fileOf(step) && code !== undefined),
   );
-  const ours = steps.flatMap((step) => [...copies.get(fileOf(step))!, ...startersOf(step, copies)]);
+  const ours = steps.flatMap((step) => [...copies.get(fileOf(step))!, ...knownStarters(ROOT, step)]);
   const texts = [...ours, ...others.flatMap(({ code }) => code ?? [])];
   const compiled = await compileAll(new Map(texts.map((text, i) => [`${i}.ts`, text])));
   const said = (text: string): string => normalised(compiled.get(`${texts.indexOf(text)}.ts`)!.code);
-  const [given, starters] = [ours.map(said), steps.flatMap((step) => startersOf(step, copies)).map(said)];
+  const [given, starters] = [ours.map(said), steps.flatMap((step) => knownStarters(ROOT, step)).map(said)];
   return others.flatMap((other) => {
     const code = other.code === undefined ? '' : said(other.code);
     if (starters.includes(code)) return [];
-    return isInSolutions(other) && given.includes(code) ? [{ path: other.path }] : [other];
+    return isInSolutions(other) && given.includes(code) ? [] : [other];
   });
+}
+
+const WORKSHOP_ENTRY = /^(docs|edition|slides|src|take-home|test|web|rumor\.js|vitest\.config\.ts|[A-Z]+\.md)$/;
+
+/** Does the workshop have a file at this path? A learner's own `docs/report.pdf` is not one. */
+function isWorkshopFile({ path }: OtherFile): boolean {
+  const parts = path.split('/');
+  return parts.some((part, i) => WORKSHOP_ENTRY.test(part) && existsSync(join(ROOT, ...parts.slice(i))));
 }
 
 function isInSolutions({ path }: OtherFile): boolean {

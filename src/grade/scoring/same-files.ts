@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { earlierSolutionsOf, solutionOf } from '../../course/content/material.ts';
+import { knownSolutions } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Submission } from '../submissions/take-in.ts';
 import { fileOf, type Step } from '../../course/content/steps.ts';
@@ -37,8 +37,7 @@ export function fingerprintsOf(steps: readonly Step[], { files }: Pick<Submissio
 
 /** The fingerprints of the workshop's own solutions, those of earlier versions too. */
 export function fingerprintsOfSolutions(steps: readonly Step[]): ReadonlyMap<string, readonly string[]> {
-  const allOf = (step: Step): string[] => [solutionOf(ROOT, step), ...earlierSolutionsOf(ROOT, step)];
-  return new Map(steps.map((step) => [step.folder, allOf(step).map((text) => hashOf(normalised(text)))]));
+  return new Map(steps.map((step) => [step.folder, knownSolutions(ROOT, step).map((text) => hashOf(normalised(text)))]));
 }
 
 function hashOf(text: string): string {

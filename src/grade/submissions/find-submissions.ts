@@ -8,6 +8,8 @@ export interface Handed {
   readonly path: string;
   /** The names in the folder that are meant, where not all are. */
   readonly only?: readonly string[];
+  /** Everything in it belongs to one learner, as in a Gradescope upload. */
+  readonly isOneLearner?: true;
 }
 
 /**

@@ -35,13 +35,15 @@ export interface Listener {
 export const NOBODY_LISTENS: Listener = { expect: () => {}, passOver: () => {} };
 
 /** Reads who is in a folder or an archive. One archive, and those in it, is open at a time. */
-export function* peopleAt({ path, only }: Handed, listener: Listener): Generator<Person> {
+export function* peopleAt({ path, only, isOneLearner }: Handed, listener: Listener): Generator<Person> {
   try {
     const item = lstatSync(path);
     if (item.isSymbolicLink()) throw new IntakeError(`${IS_LINK}; pass its target instead`);
     if (!item.isDirectory() && !item.isFile()) throw new IntakeError(IS_SPECIAL);
-    if (item.isDirectory()) yield* peopleIn(folderEntries(path, only), 0, WHOLE_SHARE, listener, true);
-    else yield* peopleIn(fileEntries(path, item.size), 1, WHOLE_SHARE, listener, true);
+    const entries = item.isDirectory() ? folderEntries(path, only) : fileEntries(path, item.size);
+    const nested = item.isDirectory() ? 0 : 1;
+    if (isOneLearner) yield { label: [], inside: [], read: () => readAsOne(entries, nested, WHOLE_SHARE) };
+    else yield* peopleIn(entries, nested, WHOLE_SHARE, listener, true);
   } catch (error) {
     yield unread([], [], error);
   }
@@ -110,15 +112,16 @@ function* withoutOuter(people: Iterable<Person>, { label, content }: Part): Gene
   for (const person of people) yield 'archive' in content && person.label.length > label.length ? { ...person, label: person.label.slice(label.length) } : person;
 }
 
+/** Reads entries that all belong to one learner, including the files between their archives and folders. */
+function readAsOne(entries: readonly Entry[], nested: number, share: Share): Steps {
+  const between = new Set<string>();
+  const pieces = entries.length === 0 ? [] : [...peopleIn(entries, nested, share, { isOnePerson: true, expect: () => {}, passOver: (name) => between.add(name) })];
+  return withOtherFiles(readTogether(pieces), entries.filter(({ name }) => between.has(name)).map(itemOf));
+}
+
 /** A row for each of those who handed in together; everything is read when it is asked for. */
 function* exported({ people, inside, attempts }: Owned, nested: number, share: Share): Generator<Person> {
-  const readAll = (entries: readonly Entry[]): Steps => {
-    // All of it is theirs, also what lies between the pieces.
-    const between = new Set<string>();
-    const pieces = entries.length === 0 ? [] : [...peopleIn(entries, nested, share, { isOnePerson: true, expect: () => {}, passOver: (name) => between.add(name) })];
-    return withOtherFiles(readTogether(pieces), entries.filter(({ name }) => between.has(name)).map(itemOf));
-  };
-  const read = (): Steps => readAttempts(attempts.map(({ name, entries }) => ({ name, read: () => readAll(entries) })));
+  const read = (): Steps => readAttempts(attempts.map(({ name, entries }) => ({ name, read: () => readAsOne(entries, nested, share) })));
   for (const who of people) {
     const others = people.filter((each) => each !== who).map(({ name }) => name);
     const notes = [...(who.late === undefined ? [] : ['submitted late']), ...(others.length === 0 ? [] : [`submitted together with ${others.join(' and ')}`])];

@@ -1,0 +1,95 @@
+/**
+ * A student edition is a copy of the workshop that `publish` wrote without the unreleased solutions. Its manifest
+ * holds what a complete copy derives from them: the starters, and what the grader knows about the tests.
+ */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT } from '../../platform/fs/root.ts';
+import { Refusal } from '../../platform/refusal.ts';
+import { starterOf } from '../content/gaps.ts';
+import { earlierSolutionsOf, readText, solutionIfGiven, solutionOf } from '../content/material.ts';
+import { fileOf, labelOf, type Step } from '../content/steps.ts';
+
+export const EDITION_FOLDER = 'edition';
+export const MANIFEST_FILE = `${EDITION_FOLDER}/edition.json`;
+export const MANIFEST_SCHEMA = 'rumor-has-it/student-edition';
+export const MANIFEST_VERSION = 1;
+
+export interface PublishedStep {
+  /** The current starter, then earlier ones. `update` finds the one that a learner's file began as. */
+  readonly starters: readonly string[];
+  /** The title of every test, in order. */
+  readonly tests: readonly string[];
+  /** The required tests that also pass for code that does nothing. */
+  readonly baseline: readonly string[];
+}
+
+export interface Manifest {
+  readonly schema: typeof MANIFEST_SCHEMA;
+  readonly version: typeof MANIFEST_VERSION;
+  /** Solutions are included up to this step; 0 means none. */
+  readonly released: number;
+  /** By step folder. */
+  readonly steps: Readonly<Record<string, PublishedStep>>;
+}
+
+class ManifestError extends Refusal {}
+
+let cached: { readonly text: string; readonly manifest: Manifest } | undefined;
+
+/** Returns undefined unless `root` is a student edition. */
+export function readManifest(root: string): Manifest | undefined {
+  if (!existsSync(join(root, MANIFEST_FILE))) return undefined;
+  const text = readText(root, MANIFEST_FILE);
+  if (cached?.text !== text) cached = { text, manifest: parseManifest(text) };
+  return cached.manifest;
+}
+
+function parseManifest(text: string): Manifest {
+  const damaged = new ManifestError(`${MANIFEST_FILE} is damaged: restore it from git, or download the workshop again`);
+  let data: Partial<Manifest>;
+  try {
+    data = Object(JSON.parse(text)) as Partial<Manifest>;
+  } catch {
+    throw damaged;
+  }
+  if (Number(data.version) > MANIFEST_VERSION) {
+    throw new ManifestError(`${MANIFEST_FILE} was written by a newer version of the workshop: use that version`);
+  }
+  const isComplete = (step: PublishedStep | null): boolean =>
+    [step?.starters, step?.tests, step?.baseline].every(Array.isArray);
+  if (data.schema !== MANIFEST_SCHEMA || !Number.isInteger(data.released) || !data.steps) throw damaged;
+  if (!Object.values(data.steps).every(isComplete)) throw damaged;
+  return data as Manifest;
+}
+
+/** Every known version of a step's solution, the current one first. Empty while it is not released. */
+export function knownSolutions(root: string, step: Step): string[] {
+  const solution = solutionIfGiven(root, step);
+  return solution === undefined ? [] : [solution, ...earlierSolutionsOf(root, step)];
+}
+
+/** Every known version of a step's starter, the current one first. Empty if solutions were deleted by hand. */
+export function knownStarters(root: string, step: Step): string[] {
+  const derived = knownSolutions(root, step).map((each) => starterOf(each, step.number));
+  const published = readManifest(root)?.steps[step.folder]?.starters ?? [];
+  return [...new Set([...derived, ...published])];
+}
+
+/** The current starter of a step, whether or not its solution is released. */
+export function currentStarter(root: string, step: Step): string {
+  const published = readManifest(root)?.steps[step.folder]?.starters[0];
+  if (published !== undefined && solutionIfGiven(root, step) === undefined) return published;
+  return starterOf(solutionOf(root, step), step.number);
+}
+
+/** The sentence for anything that needs a solution that this copy lacks. */
+export function notReleased(step: Pick<Step, 'number'>): string {
+  return `your instructor has not released the solution for step ${labelOf(step.number)}`;
+}
+
+/** Is `folder` this edition's `solutions/`, without the solution for `step`? */
+export function needsDemo(folder: string, step: Step): boolean {
+  const isSolutions = folder === join(ROOT, 'solutions');
+  return isSolutions && !existsSync(join(folder, fileOf(step))) && existsSync(join(ROOT, MANIFEST_FILE));
+}

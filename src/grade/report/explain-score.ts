@@ -1,0 +1,47 @@
+/** How a step's tests become its points, in the same words for the learner's preview and every report. */
+import { countedRun, POINTS, type Marked, type StepResult, type TestResult } from '../result.ts';
+import type { Report } from './report.ts';
+
+export const BASELINE_RULE =
+  'Baseline tests also pass for code that does nothing, so points start once you pass more tests than that.';
+
+/** For example, `9 of 15 tests pass; beyond the baseline of 5, that is 4 of 10`. */
+export function explainTests({ required, tests }: Marked): string {
+  const baseline = tests.filter((test) => test.baseline).length;
+  const summary = `${required.passed} of ${required.of} tests pass`;
+  if (baseline === 0 || required.passed === required.of) return summary;
+  const earned = Math.max(0, required.passed - baseline);
+  return `${summary}; beyond the baseline of ${baseline}, that is ${earned} of ${required.of - baseline}`;
+}
+
+export function explainScore(step: StepResult): string {
+  const run = countedRun(step);
+  return `${explainTests(run)}: ${run.points} of ${POINTS} points`;
+}
+
+export function roleOf({ further, baseline }: TestResult): 'bonus' | 'baseline' | 'counts' {
+  if (further) return 'bonus';
+  return baseline ? 'baseline' : 'counts';
+}
+
+/** One line per test, with its result and whether it counts. */
+export function listTests({ tests }: Marked): string[] {
+  return tests.map((test) => `${test.passed ? 'pass' : 'FAIL'}  ${roleOf(test).padEnd(8)}  ${test.title}`);
+}
+
+/** The baseline tests of every step in a report, such as `01: never returns self`. */
+export function baselineTests({ results }: Pick<Report, 'results'>): string[] {
+  const titles = results
+    .flatMap(({ steps }) => steps)
+    .flatMap(({ folder, own }) =>
+      own.tests.filter((test) => test.baseline).map(({ title }) => `${folder.slice(0, 2)}: ${title}`),
+    );
+  return [...new Set(titles)];
+}
+
+/** Explains each step that has a score between nothing written and full marks. */
+export function partialScores(steps: readonly StepResult[]): string[] {
+  return steps
+    .filter((step) => step.state === 'graded' && !step.inDoubt && countedRun(step).points < POINTS)
+    .map((step) => `${step.folder.slice(0, 2)}: ${explainScore(step)}`);
+}
