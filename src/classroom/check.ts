@@ -5,12 +5,13 @@ import { tellMissingFile } from '../platform/fs/missing-file.js';
 import { starterOf, todosOf } from '../course/content/gaps.ts';
 import { record } from '../runner/playback/record.ts';
 import { ROOT } from '../platform/fs/root.ts';
-import { fileOf, standardScenario, STEPS, type Step } from '../course/content/steps.ts';
+import { fileOf, standardScenario, ALL_STEPS, type Step } from '../course/content/steps.ts';
 import { isDone } from '../runner/tests/outcome.ts';
 import { TestRunner } from '../runner/tests/runner.ts';
 import { checkSections } from './deck/check-sections.ts';
 import { DeckError } from './deck/deck-files.ts';
 import { lostPictures } from './deck/lost-pictures.ts';
+import { buildEdition } from './browser/edition.ts';
 
 /** What was looked at in a step, and what is wrong with it. */
 export interface StepCheck {
@@ -34,7 +35,7 @@ export async function checkAll(onStep: (check: StepCheck) => void): Promise<read
   const runner = await TestRunner.open({ root: ROOT, code: join(ROOT, 'solutions'), ahead: true });
   const checks: StepCheck[] = [];
   try {
-    for (const step of STEPS) {
+    for (const step of ALL_STEPS) {
       const check = await checkStep(runner, step);
       checks.push(check);
       onStep(check);
@@ -53,6 +54,17 @@ export async function problemOfSlides(): Promise<string | undefined> {
   } catch (error) {
     if (error instanceof DeckError) return error.message;
     throw error;
+  }
+}
+
+/** Builds the browser edition. Missing build tools are only a warning, since a class can do without the page. */
+export async function checkPage(): Promise<{ readonly problem?: string; readonly warning?: string }> {
+  if (!existsSync(join(ROOT, 'web', 'node_modules'))) return { warning: 'the browser edition was not checked; run node rumor web build first' };
+  try {
+    await buildEdition(() => {});
+    return {};
+  } catch (error) {
+    return { problem: `the browser edition does not build: ${(error as Error).message}` };
   }
 }
 

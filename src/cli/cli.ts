@@ -32,6 +32,7 @@ export const COMMANDS: Commands = {
   check: async () => (await import('./commands/check.ts')).check,
   web: async () => (await import('./commands/web.ts')).web,
   kit: async () => (await import('./commands/kit.ts')).kit,
+  publish: async () => (await import('./commands/publish.ts')).publish,
   grade: async () => (await import('./commands/grade.ts')).grade,
   slides: async () => (await import('./commands/slides.ts')).slides,
 };

@@ -26,6 +26,9 @@ const VITEST = {
 /** tsx reads all that is loaded after it, and Vitest is so large that this would take a second. */
 const RUN_TESTS = ['start', 'step', 'list', 'hand-in', 'check', 'verify'];
 
+/** A student edition lacks the files that these commands need. */
+const NOT_FOR_STUDENTS = /^(test.*|check|verify|slides|publish)$/;
+
 /** These start at once. Where they need esbuild, they say themselves that it does not run. */
 const EVERYDAY = ['start', 'step', 'list', 'play', 'hint', 'undo', 'help'];
 
@@ -37,6 +40,9 @@ export async function launch(argv) {
   if (refusal !== undefined) return tell(refusal);
   const spoiled = refuseSettings(ROOT);
   if (spoiled !== undefined) return tell(spoiled, 2);
+  if (NOT_FOR_STUDENTS.test(command) && existsSync(join(ROOT, 'edition', 'edition.json'))) {
+    return tell(`${command} needs the instructor's copy, which has the solutions; to test your steps, run npm start.`, 2);
+  }
   if (!isSetUp(ROOT) && !(await setUp(ROOT))) return void (process.exitCode = 1);
   try {
     if (command === 'ui' && !rest.some((flag) => flag.startsWith('--api'))) rest.push(...(await portForUi()));

@@ -39,7 +39,7 @@ const GROUPS: readonly Group[] = [
       ['check', 'check the course material before class'],
       ['slides, room', 'show the slides; run the whole class as one cluster'],
       ['kit, web', 'build an offline kit; serve the browser edition'],
-      ['grade submissions', "grade learners' submissions"],
+      ['publish, grade', 'write a copy without solutions; grade submissions'],
     ],
   },
 ];

@@ -6,8 +6,8 @@ const LETTERS = 'abcdefghijkmnpqrstuvwxyz23456789';
 const LENGTH = 12;
 
 /** A secret of 60 bits, to be read aloud and typed: `k7f3-9qmx-2wtb`. */
-export function makeSecret(): string {
-  const letters = Array.from(randomBytes(LENGTH), (byte) => LETTERS[byte % LETTERS.length]!).join('');
+export function makeSecret(bytes: Uint8Array = randomBytes(LENGTH)): string {
+  const letters = Array.from(bytes.subarray(0, LENGTH), (byte) => LETTERS[byte % LETTERS.length]!).join('');
   return letters.match(/.{4}/g)!.join('-');
 }
 

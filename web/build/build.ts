@@ -42,10 +42,12 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
     .replace('<!-- script -->', () => `<script>${inline}</script>`);
 }
 
-export function buildRunner({ releasedThrough, articleRoot = ROOT }: BuildOptions = {}): Promise<string> {
+export async function buildRunner({ releasedThrough, articleRoot = ROOT }: BuildOptions = {}): Promise<string> {
+  const reference = new Reference(releasedThrough);
   const files = {
     ...readAll([...ALL_STEPS.map(({ folder }) => `steps/${folder}/hints.md`), 'src/gossip/types.ts']),
-    ...new Reference(releasedThrough).files(),
+    ...reference.files(),
+    ...(await reference.demos()),
     ...scenarioFilesIn(articleRoot),
   };
   return bundle('worker/runner.ts', { 'generated:files': dataModule({ files }), 'generated:tests': testsModule() });

@@ -1,5 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { starterOf } from '../../src/course/content/gaps.ts';
+import { recordDemos } from '../../src/classroom/publish/record-demos.ts';
 import { whyOf } from '../../src/course/content/hints.ts';
 import { filesIn, hasSolutions, readText, solutionIfGiven } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../src/course/content/steps.ts';
@@ -7,6 +8,8 @@ import { loadCode } from '../../src/course/source/load-code.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Files } from '../protocol.ts';
+import { knownStarters } from '../../src/course/source/edition.ts';
+import { DEMO_FOLDER } from '../../src/course/source/recorded-nodes.ts';
 
 /** The only way in which reference code reaches the page. A solution that is missing counts as not released. */
 export class Reference {
@@ -26,8 +29,7 @@ export class Reference {
   }
 
   starter(step: Step): string {
-    const solution = solutionIfGiven(ROOT, step);
-    return solution === undefined ? readText(ROOT, `steps/${fileOf(step)}`) : starterOf(solution, step.number);
+    return knownStarters(ROOT, step)[0] ?? readText(ROOT, `steps/${fileOf(step)}`);
   }
 
   /** What the runner's file system contains: the released solutions and their earlier versions. */
@@ -38,6 +40,15 @@ export class Reference {
       return [`solutions/${fileOf(step)}`, ...filesIn(ROOT, earlier).map((name) => `${earlier}/${name}`)];
     });
     return Object.fromEntries(paths.map((path) => [path, readText(ROOT, path)]));
+  }
+
+  /** Recordings of the lessons' runs for the steps that are not released, in base64. */
+  async demos(): Promise<Files> {
+    const demos = hasSolutions(ROOT) ? await recordDemos(this.#releasedThrough) : new Map<string, Buffer>();
+    for (const name of filesIn(ROOT, DEMO_FOLDER)) {
+      demos.set(`${DEMO_FOLDER}/${name}`, readFileSync(join(ROOT, DEMO_FOLDER, name)));
+    }
+    return Object.fromEntries([...demos].map(([path, bytes]) => [path, bytes.toString('base64')]));
   }
 
   /** For recording a run during the build. Only the recording goes into the page, so release does not matter. */

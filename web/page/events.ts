@@ -8,7 +8,7 @@ interface Events {
   /** The learner typed in the editor. */
   edited: [];
   /** A step was tested. `standingOf` in testing.ts is now up to date for it. */
-  resultsChanged: [lesson: Lesson, outcome: StepOutcome];
+  resultsChanged: [lesson: Lesson, outcome: StepOutcome, gap: string | undefined];
   /** The open step was tested, and its result is on screen. */
   codeSettled: [];
   panelShown: [name: string];

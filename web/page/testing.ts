@@ -26,7 +26,7 @@ export async function testStep(lesson: Lesson, files = currentFiles(), runner = 
   }
   save(`passed:${lesson.number}`, isDone(report.outcome) ? files[lesson.path] : '');
   if (isDone(report.outcome) && work.source === files[lesson.path]) save(`last-pass:${lesson.number}`, work);
-  emit('resultsChanged', lesson, report.outcome);
+  emit('resultsChanged', lesson, report.outcome, report.gap);
   return report;
 }
 

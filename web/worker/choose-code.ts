@@ -11,13 +11,15 @@ export interface Choice {
   /** The absolute path of the folder to load from. */
   readonly code: string;
   readonly author: Author;
+  /** Play the recording of this run, because the solution is not released. */
+  readonly isRecorded?: true;
 }
 
 /** Runs the reference in place of a step that is not started, so that the learner sees the goal instead of a TODO. */
-export function chooseCode(step: Step, requested = 'steps'): Choice {
+export function chooseCode(step: Step, requested = 'steps', hasDemo = false): Choice {
   const code = codeFolder(requested);
-  if (requested === 'solutions') return reference(step, 'reference');
-  if (isUnwritten(step)) return reference(step, 'goal');
+  if (requested === 'solutions') return reference(step, 'reference', hasDemo);
+  if (isUnwritten(step)) return reference(step, 'goal', hasDemo);
   const partial = fillOpenGaps(step);
   return { code, author: partial !== undefined && isBegun(partial) ? 'mixed' : 'learner' };
 }
@@ -34,9 +36,10 @@ function isUnwritten(step: Step): boolean {
   return gaps.length > 0 && gaps.every((gap) => todoIn(gap) !== undefined);
 }
 
-function reference(step: Step, author: Author): Choice {
+function reference(step: Step, author: Author, hasDemo: boolean): Choice {
   const missing = [step, ...dependenciesOf(step)].find((each) => solutionIfGiven(ROOT, each) === undefined);
   if (missing === undefined) return { code: codeFolder('solutions'), author };
+  if (hasDemo) return { code: codeFolder('solutions'), author, isRecorded: true };
   const advice = author === 'goal' ? ', so this runs once you have written the step' : '';
   throw new Error(`The solution to step ${labelOf(missing.number)} is not released${advice}.`);
 }

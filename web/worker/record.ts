@@ -27,6 +27,7 @@ import { topicFor, writesSeveralValues } from '../../src/view/topics/topics.ts';
 import { beat } from '../platform/heartbeat.ts';
 import type { Author, NodeReport, Recording } from '../protocol.ts';
 import { chooseCode } from './choose-code.ts';
+import { hasDemo, loadDemo } from './demos.ts';
 import { captureConsole } from './learner-code.ts';
 
 /** A recording is copied to the page, which must stay responsive. */
@@ -39,6 +40,7 @@ const PLAY = { name: 'play', flags: { ...RUN_FLAGS, ...LEVEL_FLAGS, code: { type
 interface Plan extends Omit<RunRequest, 'step'> {
   readonly step: Step;
   readonly author: Author;
+  readonly isRecorded?: true;
   readonly spot: Spot;
 }
 
@@ -102,7 +104,7 @@ function planOf(text: string): Plan {
     throw new UsageError(`the page draws at most ${MAX_NODES} nodes; use the terminal for more`);
   }
   const step = ALL_STEPS[request.step - 1]!;
-  return { ...request, ...chooseCode(step, args.text('code')), step, spot };
+  return { ...request, ...chooseCode(step, args.text('code'), hasDemo(step, request.scenario)), step, spot };
 }
 
 /** The default comes first. The canvas cannot show values and membership together. */
@@ -120,7 +122,7 @@ async function shoot(plan: Plan, view: View, listen: TraceListener, onRound?: (f
   const { step, scenario, code, whole } = plan;
   let createNode: CreateNode;
   try {
-    createNode = await loadGuarded(code, step, scenario.nodes);
+    createNode = plan.isRecorded ? loadDemo(step, scenario) : await loadGuarded(code, step, scenario.nodes);
   } catch (error) {
     return { film: undefined, fault: faultOutside(error, code) };
   }

@@ -7,6 +7,9 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { npm } from '../../platform/process/run-npm.ts';
 import { Refusal } from '../../platform/refusal.ts';
+import { readManifest } from '../../course/source/edition.ts';
+import { readCourse, releasedThrough } from '../publish/course.ts';
+import { leakFinder } from '../publish/leaks.ts';
 
 export const EDITION_NAME = 'workshop.html';
 export const EDITION_FILE = join(ROOT, 'dist', EDITION_NAME);
@@ -17,16 +20,32 @@ class BuildError extends Refusal {}
 
 /** Returns the page's HTML. Rejects with a Refusal if it cannot be built, for example without a network. */
 export async function buildEdition(log: (message: string) => void): Promise<string> {
-  if (!hasSolutions(ROOT)) throw new BuildError('the browser edition needs the solutions: restore solutions/');
+  if (!hasSolutions(ROOT) && readManifest(ROOT) === undefined)
+    throw new BuildError('the browser edition needs the solutions: restore solutions/');
   await installTools(log);
   const builder = pathToFileURL(join(WEB, 'build', 'build.ts')).href;
-  const { buildHtml } = (await import(builder)) as { buildHtml: () => Promise<string> };
-  return buildHtml();
+  const { buildHtml } = (await import(builder)) as { buildHtml: (options: object) => Promise<string> };
+  const html = await buildHtml({ releasedThrough: releasedThrough(ROOT) });
+  if (hasUnreleased(html)) throw new BuildError('the browser edition would contain unreleased solutions');
+  return html;
 }
 
-/** The last build, or the copy that came with the offline kit. */
+/** The last build, or the copy that came with the offline kit. A build with unreleased solutions does not count. */
 export function builtEdition(): string | undefined {
-  return readIfThere(EDITION_FILE);
+  const html = readIfThere(EDITION_FILE);
+  return html === undefined || hasUnreleased(html) ? undefined : html;
+}
+
+let lastScan: { readonly html: string; readonly released: number; readonly result: boolean } | undefined;
+
+/** The room asks on every request, so the last result is kept. */
+function hasUnreleased(html: string): boolean {
+  const released = readCourse(ROOT)?.released;
+  if (released === undefined) return false;
+  if (lastScan?.html !== html || lastScan.released !== released) {
+    lastScan = { html, released, result: leakFinder(ROOT, released)(html) !== undefined };
+  }
+  return lastScan.result;
 }
 
 async function installTools(log: (message: string) => void): Promise<void> {

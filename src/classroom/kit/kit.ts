@@ -3,8 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { starterOf } from '../../course/content/gaps.ts';
-import { solutionOf } from '../../course/content/material.ts';
+import { currentStarter } from '../../course/source/edition.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { jsonIn } from '../../course/source/read-json.ts';
 import { fileTrouble } from '../../platform/fs/file-errors.ts';
@@ -46,6 +45,8 @@ No Node? Open rumor-has-it/dist/${EDITION_NAME} in a browser instead.
 export interface KitOptions {
   /** Builds the browser edition. If that fails, the kit is made without it. */
   readonly buildPage?: () => Promise<string>;
+  /** The student edition's files, to pack instead of the repository's. */
+  readonly edition?: ReadonlyMap<string, Buffer>;
   /** The folder of the repository. */
   readonly root: string;
   /** The archive to write. */
@@ -76,7 +77,7 @@ class KitError extends Refusal {
 }
 
 /** Makes one archive for a USB stick: the repository, and an npm cache with what it needs on every system. */
-export async function makeKit({ root, file, say, buildPage }: KitOptions): Promise<KitReport> {
+export async function makeKit({ root, file, say, buildPage, edition }: KitOptions): Promise<KitReport> {
   for (const name of ['package-lock.json', '.npmrc']) {
     if (existsSync(join(root, name))) continue;
     throw new KitError(`the kit needs ${name}, which is missing: copy src/cli/left-out/${name}.txt to ${name}`);
@@ -103,7 +104,7 @@ export async function makeKit({ root, file, say, buildPage }: KitOptions): Promi
     say('packing');
     const { files, strangers } = repositoryFiles(root);
     if (strangers.length > 0) say(`skipped files that are not part of the repository: ${strangers.slice(0, MOST_NAMES).join(', ')}${strangers.length > MOST_NAMES ? ` and ${strangers.length - MOST_NAMES} more` : ''}`);
-    const entries = [...contentsOf(root, files, forNpm), ...filesBelow(cache, `${TOP}/${CACHE}`), { name: `${TOP}/README.txt`, read: () => Buffer.from(KIT_README + (page ? BROWSER_README : '')) }];
+    const entries = [...contentsOf(root, edition ? [...edition.keys()] : files, forNpm, edition), ...filesBelow(cache, `${TOP}/${CACHE}`), { name: `${TOP}/README.txt`, read: () => Buffer.from(KIT_README + (page ? BROWSER_README : '')) }];
     if (page) entries.push({ name: `${TOP}/rumor-has-it/dist/${EDITION_NAME}`, read: () => Buffer.from(page) });
     await writeArchive(file, entries);
     return { file, megabytes: Math.ceil(statSync(file).size / 2 ** 20), packages: needed.length, files: entries.length };
@@ -149,12 +150,12 @@ interface Content {
 }
 
 /** The steps go out as learners start from them, however far whoever makes the kit has come. */
-function* contentsOf(root: string, files: readonly string[], forNpm: ReadonlyMap<string, string>): Generator<Content> {
+function* contentsOf(root: string, files: readonly string[], forNpm: ReadonlyMap<string, string>, edition?: ReadonlyMap<string, Buffer>): Generator<Content> {
   const instead = new Map(forNpm);
-  for (const step of ALL_STEPS.filter((each) => each.optional !== true || files.includes(`steps/${fileOf(each)}`))) instead.set(`steps/${fileOf(step)}`, starterOf(solutionOf(root, step), step.number));
+  for (const step of ALL_STEPS.filter((each) => each.optional !== true || files.includes(`steps/${fileOf(each)}`))) instead.set(`steps/${fileOf(step)}`, currentStarter(root, step));
   for (const file of files) {
     const text = instead.get(file);
-    yield { name: `${TOP}/rumor-has-it/${file}`, read: () => (text === undefined ? readFileSync(join(root, file)) : Buffer.from(text)) };
+    yield { name: `${TOP}/rumor-has-it/${file}`, read: () => (text === undefined ? (edition?.get(file) ?? readFileSync(join(root, file))) : Buffer.from(text)) };
   }
 }
 

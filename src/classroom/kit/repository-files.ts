@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, lstatSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesIn } from '../../course/content/material.ts';
+import { EDITION_FOLDER } from '../../course/source/edition.ts';
 
 /** What lies at the top of the repository, for copies that git knows nothing of: an archive from a website, say. */
 export const KNOWN = [
@@ -29,8 +30,8 @@ export function repositoryFiles(root: string): RepositoryFiles {
   const isFile = (name: string): boolean => lstatSync(join(root, name), { throwIfNoEntry: false })?.isFile() === true;
   if (tracked.length > 0) return { files: tracked.filter(isFile).sort(), strangers: gitFiles(root, ['--others', '--exclude-standard', '--directory']) };
   const present = filesIn(root, '.');
-  const files = KNOWN.filter((name) => present.includes(name)).flatMap((name) => [...filesBelow(root, name)]);
-  return { files: files.sort(), strangers: present.filter((name) => !KNOWN.includes(name) && !MADE.has(name)) };
+  const files = [...KNOWN, EDITION_FOLDER].filter((name) => present.includes(name)).flatMap((name) => [...filesBelow(root, name)]);
+  return { files: files.sort(), strangers: present.filter((name) => !KNOWN.includes(name) && name !== EDITION_FOLDER && !MADE.has(name)) };
 }
 
 /** No names at all where git is missing, or finds no checkout. */

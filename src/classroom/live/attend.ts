@@ -26,7 +26,10 @@ export interface AttendSetup extends Pick<Birth, 'host' | 'wall' | 'secret'> {
 }
 
 export interface Attending {
-  readonly mixed: MixedCode;
+  /** Absent if the node runs on the instructor's machine. */
+  readonly mixed?: MixedCode;
+  /** Joins again, because a restarted room knows no members. */
+  rejoin(): void;
   wear(changes: Partial<Badge>): void;
   leave(): Promise<void>;
 }
@@ -42,7 +45,7 @@ const PATIENCE = 1_500;
  * Is a member of the room with somebody's own code, as far as it goes. Where that throws, never comes back or sends too
  * much, the reference takes the place of the step in question: the room does not suffer, and its owner is told.
  */
-export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }: AttendSetup): Attending {
+export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }: AttendSetup): Required<Attending> {
   const id = drawFirst();
   const folder = join(FOLDERS, String(process.pid));
   const failed = new Set<number>();
@@ -124,6 +127,12 @@ export function attend({ name, code, onNotice, onBeliefs, onChanged, ...place }:
   return {
     get mixed() {
       return mixed;
+    },
+    rejoin() {
+      if (leaving) return;
+      const old = child;
+      begin();
+      old.kill();
     },
     wear(changes) {
       badge = { ...badge, ...changes };

@@ -54,7 +54,12 @@ export function worn(id: NodeId, badge: Badge, version: number): Update {
 export function badgeOf(id: NodeId, read: (key: string) => Update | undefined): Badge | undefined {
   const update = read(`${KEY}${id}`);
   if (update?.writer !== id) return undefined;
-  const { name, steps, guess, help } = fieldsIn(update.value);
+  return parseBadge(fieldsIn(update.value));
+}
+
+/** Copies the valid fields out of untrusted data. */
+export function parseBadge(data: unknown): Badge | undefined {
+  const { name, steps, guess, help } = Object(data) as Record<string, unknown>;
   if (typeof name !== 'string' || whyNoName(name) !== undefined) return undefined;
   return {
     name: plainName(name),

@@ -70,5 +70,5 @@ function writtenIn(from: string, step: Step): { readonly text: string; readonly 
   const far = howFar(ROOT, from, step);
   const text = decode(readFileSync(file));
   if (far === undefined) return gapsIn(text).some(todoIn) ? undefined : { text, isWhole: true };
-  return isBegun(far) ? { text: far.completed, isWhole: false } : undefined;
+  return isBegun(far) && !far.open[0]?.isWithheld ? { text: far.completed, isWhole: false } : undefined;
 }

@@ -27,7 +27,7 @@ export interface OpenGuest extends Guest {
   leave(): Promise<void>;
 }
 
-export interface OpenGuestSetup extends Pick<GuestSetup, 'badge' | 'onNotice' | 'onHeard'> {
+export interface OpenGuestSetup extends Pick<GuestSetup, 'badge' | 'onNotice' | 'onRumor' | 'onHeard'> {
   readonly id: NodeId;
   readonly code: ClusterCode;
   readonly secret: string;

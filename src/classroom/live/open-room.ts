@@ -1,7 +1,5 @@
 import { join } from 'node:path';
 import { loadClusterCode } from '../../cluster/code.ts';
-import { makeSecret } from '../../cluster/invitation.ts';
-import { drawFirst } from '../../cluster/numbering.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
 import type { NodeId } from '../../gossip/types.ts';
@@ -11,7 +9,9 @@ import { openRelay } from '../../wire/relay.ts';
 import { playAlone, type Played } from './simulated-class.ts';
 import { adviceOn, joinLine, PAGES } from './invitation.ts';
 import { buildPages } from './pages.ts';
-import { openSeats } from './phone-gateway.ts';
+import { SEAT_PATH } from './hosted-client.ts';
+import { openSeats } from './hosted-seats.ts';
+import { saveSession, ticketFor, type Session } from './session.ts';
 import type { View } from './view.ts';
 import { openWall, type Wall } from './projector.ts';
 import { controlWall } from './projector-controls.ts';
@@ -22,15 +22,12 @@ import { rehearseProgress } from './board/rehearsal.ts';
 import { REPORT_PATH, reportRoute } from './board/reporting.ts';
 import { serveBoard } from './board/server.ts';
 
-/** Those who are only played come after the wall, and phones after them. */
-const MOST_PLAYED = 400;
 /** In milliseconds. Where nobody gets in, the instructor moves to a hotspot, and the invitation must follow. */
 const LOOK_AT_NETWORK = 2_000;
 
 export interface RoomSetup {
   readonly host: string;
-  readonly port: number;
-  readonly secret: string;
+  readonly session: Session;
   /** So many members are played on this machine. */
   readonly alone: number;
   /** May others join? Then the wall says how. */
@@ -49,7 +46,8 @@ export interface Room {
 }
 
 /** Opens the room on the instructor's machine: the wall's member, its page, and the doors for laptops and phones. */
-export async function openRoom({ host, port, secret, alone, open }: RoomSetup): Promise<Room> {
+export async function openRoom({ host, session, alone, open }: RoomSetup): Promise<Room> {
+  const { port, secret, nodeId: first, projectorKey: key } = session;
   const code = await loadClusterCode(join(ROOT, 'solutions', fileOf(STEPS.at(-1)!)));
   const pages = await buildPages();
   const relay = await openRelay({ host, port });
@@ -59,13 +57,12 @@ export async function openRoom({ host, port, secret, alone, open }: RoomSetup): 
     const here = { host: host === '0.0.0.0' ? '127.0.0.1' : host, port: relay.port };
     const ways = await openWays({ host, port: relay.port }, here, WALL_NAME_ON_RELAY);
     closers.push(() => ways.transport.close());
-    const first = drawFirst();
-    const [ticket, key] = [makeSecret(), makeSecret()];
+    const ticket = ticketFor(secret);
     let own = addressesOf(host, relay.port);
-    const places = (): Pick<View, 'join' | 'phone'> => {
+    const places = (): Pick<View, 'join' | 'phone' | 'workshop'> => {
       const [address = ''] = own;
       const phone = `http://${address.replace(/\d+$/, String(relay.port + PAGES))}/?${ticket}`;
-      return open ? { join: joinLine(address, secret), phone } : {};
+      return open ? { join: joinLine(address, secret), phone, workshop: phone.replace('/?', '/workshop?') } : {};
     };
     const played: Played[] = [];
     const board = new ProgressBoard(() => performance.now());
@@ -79,19 +76,19 @@ export async function openRoom({ host, port, secret, alone, open }: RoomSetup): 
     closers.push(async () => clearInterval(following));
     const seeds = [ways.transport.address.replace('0.0.0.0', '127.0.0.1')];
     const waysOf = (id: NodeId): Promise<Ways> => openWays({ host, port: 0 }, here, String(id));
-    const { node } = wall.guest;
-    const phones = openSeats({
-      ...{ secret, ticket, wall: seeds[0]!, node, first: first + MOST_PLAYED, openWays: waysOf },
-    });
+    // Supersedes any question or fault that learners still hold from before a restart.
+    wall.act(undefined);
+    const phones = openSeats({ code, secret, ticket, seeds, board, openWays: waysOf });
     closers.push(() => phones.close());
     const routes = {
       ...controlWall(wall, key),
-      '/phone/talk': phones.route,
+      [SEAT_PATH]: phones.route,
       [REPORT_PATH]: reportRoute(board, secret),
     };
     const web = await openWeb(host, relay.port + PAGES, pages, routes);
     closers.push(() => web.close());
-    const boardServer = await serveBoard(board);
+    const boardServer = await serveBoard(board, session.boardKey, session.boardPort);
+    saveSession({ ...session, boardPort: boardServer.port });
     closers.push(() => boardServer.close());
     played.push(...(await playAlone({ count: alone, first: first + 1, code, secret, seeds, openWays: waysOf })));
     if (alone > 0) {

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { ROOT } from '../../platform/fs/root.ts';
-import { fileOf, STEPS } from '../../course/content/steps.ts';
 import { builtEdition, NOT_BUILT } from '../browser/edition.ts';
 
 export interface Page {
@@ -20,16 +19,11 @@ const BROWSER_EDITION: Page = {
   },
 };
 
-/** The wall's page and that of a phone, in which the reference's node is, by their addresses; and their scripts. */
+/** The pages that every machine in the room can fetch, by path. None of the scripts contains step code. */
 export async function buildPages(): Promise<ReadonlyMap<string, Page>> {
-  const reference = join(ROOT, 'solutions', fileOf(STEPS.at(-1)!));
-  // Code of the steps is never imported by name: here it is handed to the page.
-  const phone = `import * as code from ${JSON.stringify(reference)};
-    import { beOnThePhone } from ${JSON.stringify(join(import.meta.dirname, 'page', 'phone.ts'))};
-    beOnThePhone(code);`;
   const [wallScript, phoneScript] = await Promise.all([
-    bundled(`import ${JSON.stringify(join(import.meta.dirname, 'page', 'wall.ts'))};`),
-    bundled(phone),
+    bundled(`import ${JSON.stringify(join(PAGE, 'wall.ts'))};`),
+    bundled(`import ${JSON.stringify(join(PAGE, 'phone.ts'))};`),
   ]);
   return new Map([
     ['/wall', html('wall.html')],

@@ -36,7 +36,7 @@ export interface WallSetup extends Omit<OpenGuestSetup, 'badge' | 'onNotice' | '
   /** Those who are only played. They may still come. */
   readonly played: readonly Played[];
   /** Asked anew each time: this machine may move to another network. */
-  readonly places: () => Pick<View, 'join' | 'phone'>;
+  readonly places: () => Pick<View, 'join' | 'phone' | 'workshop'>;
   readonly totals?: () => View['totals'];
 }
 

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../gossip/types.ts';
-import type { Badge } from './badge.ts';
+import type { NodeId, StoringNode } from '../../gossip/types.ts';
+import { isWallGone, type Badge } from './badge.ts';
 import type { Fault } from './blame.ts';
 import type { Notice } from './notice.ts';
 import type { RelayPlace } from './transports.ts';
@@ -22,8 +22,15 @@ export interface Beliefs {
   readonly others: number;
   readonly suspect: number;
   readonly dead: number;
-  /** A wall that was opened anew knows nothing of those who were in the old room. */
+  /** The instructor's node has been declared dead. */
   readonly isWallGone: boolean;
+}
+
+export function beliefsOf(node: StoringNode): Beliefs {
+  const beliefs = [...(node.beliefs?.values() ?? [])];
+  const count = (wanted: string): number => beliefs.filter((belief) => belief === wanted).length;
+  const others = node.readAll().filter(({ key }) => key.startsWith('member/')).length - 1;
+  return { others, suspect: count('suspect'), dead: count('dead'), isWallGone: isWallGone(node) };
 }
 
 export type Said =

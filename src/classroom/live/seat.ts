@@ -4,10 +4,10 @@ import { lookOn, WATCHDOG } from '../../cluster/watchdog.ts';
 import type { StoringNode, World } from '../../gossip/types.ts';
 import { brief } from '../../platform/text/brief.ts';
 import { SocketError } from '../../wire/udp.ts';
-import { fieldsIn, isWallGone } from './badge.ts';
+import { fieldsIn } from './badge.ts';
 import type { Fault } from './blame.ts';
 import { openGuest, type OpenGuest } from './open-guest.ts';
-import type { Birth, Order, Said } from './seat-words.ts';
+import { beliefsOf, type Birth, type Order, type Said } from './seat-words.ts';
 import { openWays, WALL_BY_RELAY } from './transports.ts';
 import { serveMember, reportToParent } from '../../cluster/member-process.ts';
 
@@ -42,7 +42,7 @@ async function begin({ id, code: file, host, wall, secret, badge }: Birth): Prom
     badge,
     onNotice: (notice) => say({ type: 'notice', notice }),
   });
-  setInterval(() => tellBeliefs(guest!.node), REPORT_EVERY);
+  setInterval(() => say({ type: 'beliefs', ...beliefsOf(guest!.node) }), REPORT_EVERY);
 }
 
 /** The same world. What the code does wrong in it is told, and so is too much of what it does right. */
@@ -75,13 +75,6 @@ function attempt(run: () => void): void {
   } catch (error) {
     dieOf(error);
   }
-}
-
-function tellBeliefs(node: StoringNode): void {
-  const beliefs = [...(node.beliefs ?? new Map<number, string>()).values()];
-  const count = (wanted: string): number => beliefs.filter((belief) => belief === wanted).length;
-  const others = node.readAll().filter(({ key }) => key.startsWith('member/')).length - 1;
-  say({ type: 'beliefs', others, suspect: count('suspect'), dead: count('dead'), isWallGone: isWallGone(node) });
 }
 
 function dieOf(error: unknown): void {

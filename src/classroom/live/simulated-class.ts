@@ -13,7 +13,7 @@ export interface PlayedLaptop {
   close(milliseconds: number): void;
 }
 
-function playLaptop(transport: Transport, clock: Clock): PlayedLaptop {
+export function playLaptop(transport: Transport, clock: Clock): PlayedLaptop {
   /** What was due since the lid was closed; undefined while it is open. */
   let late: (() => void)[] | undefined;
   return {

@@ -3,15 +3,6 @@ import type { ActName } from './acts/acts.ts';
 import type { Curve, Dot, Hop } from './view-parts.ts';
 import type { StepTotal } from './board/board.ts';
 
-/** What a phone is told when it comes in. */
-export interface Welcome {
-  readonly id: number;
-  readonly life: number;
-  readonly knobs: object;
-  /** So many bytes of a message fit into one datagram. */
-  readonly room: number;
-}
-
 /** What the wall shows. The page draws it, and the terminal tells it. */
 export interface View {
   /** All members but the wall's own, in the order of their ids, so that a cut leaves two arcs. */
@@ -45,4 +36,6 @@ export interface View {
   /** What to type to join, and the address for phones; none where nobody else can reach this machine. */
   readonly join?: string | undefined;
   readonly phone?: string | undefined;
+  /** The browser edition's address, with the invitation. */
+  readonly workshop?: string | undefined;
 }

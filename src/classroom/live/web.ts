@@ -1,7 +1,10 @@
+import { randomUUID } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { SocketError, whyNotListening } from '../../wire/udp.ts';
 import type { Page } from './pages.ts';
 
+/** Changes when the server restarts, which tells laptops to join again. */
+export const INSTANCE_HEADER = 'x-room-instance';
 /** More than any page of ours sends at once, in bytes. */
 const MOST_SENT = 1 << 17;
 /** A page that reads more slowly than this loses what comes, as it would on any network. */
@@ -16,7 +19,9 @@ export interface Route {
   /** Sends events until the page is gone, and then calls what this answers. Undefined where the page may not. */
   open?(query: URLSearchParams, send: (text: string) => void): (() => void) | undefined;
   /** Takes what a page posts. False where it may not. */
-  take?(query: URLSearchParams, text: string): boolean;
+  take?(query: URLSearchParams, text: string): boolean | { readonly status: number; readonly json?: object };
+  /** The largest body that `take` accepts. */
+  readonly maxBytes?: number;
 }
 
 export interface Web {
@@ -30,7 +35,11 @@ export async function openWeb(
   pages: ReadonlyMap<string, Page>,
   routes: Readonly<Record<string, Route>>,
 ): Promise<Web> {
-  const server = createServer((request, response) => void answer(request, response, pages, routes));
+  const instance = randomUUID();
+  const server = createServer((request, response) => {
+    response.setHeader(INSTANCE_HEADER, instance);
+    void answer(request, response, pages, routes);
+  });
   await new Promise<void>((done, fail) => {
     server.once('error', (error) =>
       fail(new SocketError(`cannot serve the projector view at ${host}:${port}: ${whyNotListening(error)}`)),
@@ -81,18 +90,21 @@ async function answer(
     return;
   }
   if (method !== 'POST' || route?.take === undefined) return end(404, 'text/plain', 'Not found.');
-  const text = await textOf(request);
-  end(text === undefined ? 413 : route.take(searchParams, text) ? 204 : 403);
+  const text = await textOf(request, route.maxBytes ?? MOST_SENT);
+  if (text === undefined) return end(413);
+  const reply = route.take(searchParams, text);
+  if (typeof reply === 'boolean') return end(reply ? 204 : 403);
+  end(reply.status, 'application/json', JSON.stringify(reply.json));
 }
 
 /** Undefined for what is too long, or breaks off. */
-async function textOf(request: IncomingMessage): Promise<string | undefined> {
+async function textOf(request: IncomingMessage, maxBytes: number): Promise<string | undefined> {
   const pieces: Buffer[] = [];
   let length = 0;
   try {
     for await (const piece of request as AsyncIterable<Buffer>) {
       length += piece.length;
-      if (length > MOST_SENT) return undefined;
+      if (length > maxBytes) return undefined;
       pieces.push(piece);
     }
   } catch {

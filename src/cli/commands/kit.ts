@@ -3,6 +3,9 @@ import { buildEdition } from '../../classroom/browser/edition.ts';
 import { KIT_NAME, makeKit } from '../../classroom/kit/kit.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Command } from '../../terminal/usage.ts';
+import { readCourse } from '../../classroom/publish/course.ts';
+import { editionFiles } from '../../classroom/publish/edition-files.ts';
+import { readManifest } from '../../course/source/edition.ts';
 
 export const kit: Command = {
   name: 'kit',
@@ -13,7 +16,10 @@ export const kit: Command = {
   async run(args) {
     const file = resolve(args.text('out') ?? join(ROOT, 'dist', `${KIT_NAME}.zip`));
     const say = (what: string): void => void process.stderr.write(`${what}\n`);
-    const { megabytes, packages } = await makeKit({ root: ROOT, file, say, buildPage: () => buildEdition(say) });
+    const course = readCourse(ROOT);
+    if (course !== undefined) say('packing the student edition, without the unreleased solutions');
+    const edition = course && (await editionFiles(course.released, readManifest(course.folder)));
+    const { megabytes, packages } = await makeKit({ root: ROOT, file, say, edition, buildPage: () => buildEdition(say) });
     process.stdout.write(`${relative(process.cwd(), file)}: ${megabytes} MB, ${packages} packages. Unpack it and follow README.txt.\n`);
     return 0;
   },

@@ -38,7 +38,7 @@ export const play: Command = {
   async run(args) {
     const [plain, trace] = [args.on('plain'), args.on('json')];
     if (trace && plain) throw new UsageError('--json and --plain cannot be used together');
-    const { request, spot } = wantedRun(args, args.text('code') ?? 'steps');
+    const { request, spot } = wantedRun(args, args.text('code') ?? 'steps', { allowRecorded: true });
     const files = filesOf(args);
     if (files.length > 0 && (trace || plain)) throw new UsageError('--svg and --cast cannot be combined with --json or --plain');
     const recording = await record({ ...request, trace }, tellBusy);

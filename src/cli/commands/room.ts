@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { STEPS } from '../../course/content/steps.ts';
-import { makeSecret } from '../../cluster/invitation.ts';
+import { resumeSession } from '../../classroom/live/session.ts';
 import { BLOCKED_PORTS } from '../arguments/browser-ports.ts';
 import { joinRoom } from '../room/join-room.ts';
 import { showRoom } from '../room/show-room.ts';
@@ -38,7 +38,11 @@ export const room: Command = {
       value: 'N',
       help: `port that learners join on (default ${PORT}); web pages use the next port`,
     },
-    secret: { type: 'string', value: 'SECRET', help: 'shared secret needed to join (default: random)' },
+    secret: {
+      type: 'string',
+      value: 'SECRET',
+      help: 'shared secret needed to join (default: random, or that of a room opened in the last 12 hours)',
+    },
   },
   examples: [
     'node rumor room                               opens a room and shows the join command',
@@ -59,17 +63,18 @@ async function openForAll(args: Arguments): Promise<number> {
   if (given !== undefined && (/:|^$/.test(given) || isMistyped(given) || isForMany(given))) {
     throw new UsageError(`--host ${given || '""'}: expected an IPv4 address of this machine, without a port`);
   }
-  const port = args.wholeNumber('port', 1, 65_534) ?? PORT;
+  const session = resumeSession({ secret: args.text('secret'), port: args.wholeNumber('port', 1, 65_534) });
+  const { port, secret } = session;
   if (BLOCKED_PORTS.includes(port + 1)) {
     throw new UsageError(`--port ${port}: browsers block port ${port + 1}, used for the pages; choose another`);
   }
-  const secret = args.text('secret') ?? makeSecret();
   if (/^(-|$)/.test(secret)) throw new UsageError('--secret must not be empty or start with a dash');
   const unreadable = firstUnreadable(join(ROOT, 'solutions'), STEPS.at(-1)!);
   if (unreadable !== undefined) throw new UsageError(`solutions/${unreadable}`);
-  if (!hasSolutions(ROOT)) throw new UsageError('hosting a room needs all the solutions: restore them to solutions/');
+  if (!hasSolutions(ROOT))
+    throw new UsageError("hosting a room needs all the solutions: use the instructor's copy, or restore solutions/");
   const host = await loopbackOr(given ?? (alone > 0 ? '127.0.0.1' : '0.0.0.0'));
-  const opened = await orRefuse(openRoom({ host, port, secret, alone, open: given !== undefined || alone === 0 }));
+  const opened = await orRefuse(openRoom({ host, session, alone, open: given !== undefined || alone === 0 }));
   await showRoom(opened, given && host);
   await opened.close();
   return 0;

@@ -5,8 +5,9 @@ import { solutionIfGiven } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { STEPS } from '../../course/content/steps.ts';
 import { attend, type Attending } from '../../classroom/live/attend.ts';
+import { attendHosted } from '../../classroom/live/attend-hosted.ts';
 import { plainName, whyNoName } from '../../classroom/live/badge.ts';
-import { isWhole, whyOverlooked } from '../../classroom/live/mixed-code.ts';
+import { isWhole, whyOverlooked, type MixedCode } from '../../classroom/live/mixed-code.ts';
 import { FAULT_LASTS, type Notice, type Question } from '../../classroom/live/notice.ts';
 import { PORT } from '../../classroom/live/invitation.ts';
 import type { Beliefs } from '../../classroom/live/seat-words.ts';
@@ -24,6 +25,7 @@ const PLACE = /^([\w.-]{1,253})(?::(\d{1,5}))?$/;
 const LONGEST_JOIN = 10;
 /** In seconds. An act may cut you off from the wall for a while, and that is no reason to leave. */
 const LONGEST_WITHOUT_WALL = FAULT_LASTS / 1_000 + 10;
+const HOSTED = "on the instructor's machine, because running your code needs solutions that are not released";
 const ALONE = ' If this continues, press q and rejoin with the command on the projector.';
 
 /** Is a member of the room at `where` until its owner leaves. */
@@ -39,15 +41,12 @@ export async function joinRoom(where: string, secret: string | undefined, args: 
   // If esbuild may not run, it must fail here: later it would look like a fault in their steps.
   await transform('');
   const open = STEPS.find((step) => solutionIfGiven(ROOT, step) === undefined && !isWhole(code, step.number));
-  if (open !== undefined) {
-    const advice = 'finish that step first, or ask your instructor for the solution';
-    throw new UsageError(`this copy has no solution for step ${open.number}: ${advice}`);
-  }
+  const join = open === undefined ? attend : attendHosted;
   const name = await nameOf(args);
   if (name === undefined) return 0;
   const wall = { host, port: Number(port) };
   const teller = new Teller();
-  const attending = attend({
+  const attending = join({
     ...{ name, code, secret },
     host: host.startsWith('127.') ? '127.0.0.1' : '0.0.0.0',
     wall,
@@ -110,16 +109,20 @@ class Teller {
     process.stdout.write(`${printableName(sentence)}\n`);
   }
 
-  greet(name: string, { mixed: { own, begun } }: Attending): void {
+  greet(name: string, { mixed }: Attending): void {
+    this.say(`${name}, your node runs ${mixed === undefined ? HOSTED : this.#describe(mixed)}.`);
+    for (const line of WHAT_IS_SHARED) this.say(line);
+    this.say(keysLine('a b c: guess   h: ask for help   q: leave'));
+  }
+
+  #describe({ own, begun }: MixedCode): string {
     const theirs = [
       own.length === 0 ? '' : `your step${own.length > 1 ? 's' : ''} ${own.join(' ')}`,
       begun.length === 0 ? '' : `your partial work on ${begun.join(' ')}`,
     ];
     const some = theirs.filter((each) => each !== '').join(', and ');
     const runs = some === '' ? 'the reference solution' : `${some}; the reference solution fills in the rest`;
-    this.say(`${name}, your node runs ${own.length === STEPS.length ? 'all of your steps' : runs}.`);
-    for (const line of WHAT_IS_SHARED) this.say(line);
-    this.say(keysLine('a b c: guess   h: ask for help   q: leave'));
+    return own.length === STEPS.length ? 'all of your steps' : runs;
   }
 
   tellBeliefs({ others, suspect, dead, isWallGone }: Beliefs): void {

@@ -6,12 +6,11 @@ import { PAGES } from '../../classroom/live/invitation.ts';
 import { solvedSteps } from '../../learner/progress/catch-up-history.ts';
 import { readStatus } from '../../learner/watch/status-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
+import { SHARING_NOTICE } from '../../classroom/live/board/sharing-notice.ts';
 
 export const WHAT_IS_SHARED = [
   'Leave this running, and keep working with npm start in another terminal.',
-  'Only the instructor sees your step, gap, number of passing tests, first failing test, and time since you last ' +
-    'made progress.',
-  'The class gets your name, guesses, help requests and solved steps. Your code is never shared.',
+  ...SHARING_NOTICE,
 ];
 
 interface Sharing extends Pick<AttendSetup, 'name' | 'code' | 'secret' | 'wall'> {
@@ -23,12 +22,19 @@ interface Sharing extends Pick<AttendSetup, 'name' | 'code' | 'secret' | 'wall'>
 export function shareProgress({ name, code, secret, wall, attending, wantsHelp }: Sharing): () => void {
   const learner = createHash('sha256').update([hostname(), code, name].join('\0')).digest('hex');
   let announced = '';
-  const timer = setInterval(() => {
+  let instance: string | undefined;
+  const onInstance = (current: string): void => {
+    if (instance !== undefined && instance !== current) attending.rejoin();
+    instance = current;
+  };
+  const share = (): void => {
     const report = { learner, name, help: wantsHelp(), status: readStatus(ROOT, code) };
-    void sendReport(wall.host, wall.port + PAGES, secret, report);
+    void sendReport(wall.host, wall.port + PAGES, secret, report, onInstance);
     const steps = solvedSteps(ROOT, code).join('');
     if (steps !== announced) attending.wear({ steps });
     announced = steps;
-  }, REPORT_INTERVAL);
+  };
+  share();
+  const timer = setInterval(share, REPORT_INTERVAL);
   return () => clearInterval(timer);
 }

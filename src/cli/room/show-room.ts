@@ -26,7 +26,7 @@ export async function showRoom({ wall, page, boardPage, advice }: Room, host = '
   if (join !== undefined) say(`Join with: ${join}`);
   say(`Your private progress board: ${boardPage}`);
   const setup = builtEdition() === undefined ? ' (run node rumor web build first)' : '';
-  say(`Browser edition${setup}: ${new URL('/workshop', wall.view().phone ?? page).href}`);
+  say(`Browser edition${setup}: ${wall.view().workshop ?? new URL('/workshop', page).href}`);
   let told = new Set(advice());
   told.forEach(say);
   say(keysLine(KEYS));

@@ -1,3 +1,6 @@
+import { join } from 'node:path';
+import { ROOT } from '../../platform/fs/root.ts';
+import { needsDemo } from '../source/edition.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { UsageError, type Arguments, type Flags } from '../../terminal/usage.ts';
 import { onlyStep } from '../content/pick-step.ts';
@@ -44,9 +47,10 @@ function withLevel(step: Step, args: Arguments): Step {
 }
 
 /** Reads the step, the scenario and the spot off a command line. */
-export function wantedRun(args: Arguments, code: string): { request: RunRequest; spot: Spot } {
+export function wantedRun(args: Arguments, code: string, { allowRecorded = false } = {}): { request: RunRequest; spot: Spot } {
   const step = onlyStep(args.positionals, ALL_STEPS);
-  const folder = codeFolder(code, step);
+  const isRecorded = allowRecorded && code === 'solutions' && needsDemo(join(ROOT, code), step);
+  const folder = isRecorded ? join(ROOT, code) : codeFolder(code, step);
   const scenario = scenarioFromFlags(withLevel(step, args), args);
   const key = args.text('key');
   if (key !== undefined && !scenario.writes.some((write) => write.key === key)) {

@@ -4,6 +4,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf, type Step } from '../content/steps.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { UsageError, type Flag } from '../../terminal/usage.ts';
+import { notReleased } from './edition.ts';
 import { insteadOf, tellNearFile } from './misplaced-files.ts';
 
 /** The absolute path, without links, of a folder that holds the code of `step`. A name without a slash may be `steps` or `solutions`. */
@@ -15,6 +16,7 @@ export function codeFolder(named: string, step: Step, flag = '--code'): string {
     throw new UsageError(`${flag} ${named}: ${tellNearFile(named, 'folder') ?? usual}`);
   }
   if (!existsSync(join(folder, fileOf(step)))) {
+    if (folder === join(ROOT, 'solutions')) throw new UsageError(`${flag} ${named}: ${notReleased(step)}`);
     const instead = insteadOf(folder, step);
     // Nobody types --code steps: it is the default.
     const which = named === 'steps' ? 'the steps folder' : `${flag} ${named}: that folder`;

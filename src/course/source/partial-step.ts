@@ -4,6 +4,7 @@ import { gapsIn, starterOf, todoIn, type Gap, fillGaps } from '../content/gaps.t
 import { earlierSolutionsOf, solutionIfGiven } from '../content/material.ts';
 import { fileOf, type Step } from '../content/steps.ts';
 import { withoutComments } from '../content/without-comments.ts';
+import { knownStarters } from './edition.ts';
 import { originOf } from './origin.ts';
 
 const IMPORT = /^import \{([^}]+)\} from ('[^']+');/gm;
@@ -57,6 +58,8 @@ export interface OpenGap {
   readonly todo: string;
   /** What it is for: the comment above its function. */
   readonly about: string;
+  /** Its solution is not released, so it keeps its TODO, and the tests that reach it wait. */
+  readonly isWithheld?: true;
 }
 
 /** How far a file is. */
@@ -68,10 +71,11 @@ export interface SoFar {
   readonly completed: string;
 }
 
-/** How far the step's file in the folder `code` is, if some of its gaps are open and the reference can fill them. */
+/** How far the step's file in the folder `code` is, if some of its gaps are open. */
 export function howFar(root: string, code: string, step: Step): SoFar | undefined {
   const [mine, solution] = [readIfThere(resolve(root, code, fileOf(step))), solutionIfGiven(root, step)];
-  if (mine === undefined || solution === undefined) return undefined;
+  if (mine === undefined) return undefined;
+  if (solution === undefined) return withoutStandIns(mine, knownStarters(root, step)[0] ?? mine);
   const far = soFar(mine, solution);
   if (far === undefined || far.open.length === 0) return undefined;
   if (!isBegun(far)) {
@@ -96,6 +100,12 @@ export function howFar(root: string, code: string, step: Step): SoFar | undefine
   );
   // Imports count wherever they stand, and at the end they move no line.
   return isNameLost ? undefined : { ...best, completed: [best.completed, ...imports].join('\n') };
+}
+
+function withoutStandIns(mine: string, starter: string): SoFar | undefined {
+  const far = soFar(mine, starter);
+  if (far === undefined || far.open.length === 0) return undefined;
+  return { gaps: far.gaps, open: far.open.map((gap) => ({ ...gap, isWithheld: true })), completed: mine };
 }
 
 let lastMatch: { readonly key: string; readonly solution: string } | undefined;

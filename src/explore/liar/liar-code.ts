@@ -9,12 +9,16 @@ import { join as joined, line, type Line } from '../../terminal/line.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { Liar } from './liars.ts';
 import { writeSteps } from '../../course/source/workspace.ts';
+import { notReleased, readManifest } from '../../course/source/edition.ts';
 
 /** The mistake that a liar makes, with its whole file. */
 export function mistakeOf(root: string, step: Step, liar: Liar): Mistake & { readonly source: string } {
   const found = mistakesOf(root, step).filter(({ title }) => title.startsWith(liar.mistake));
   const [mistake] = found;
   if (mistake === undefined) {
+    if (step.number > (readManifest(root)?.released ?? Infinity)) {
+      throw new UsageError(`${notReleased(step)}, in which liar hides its bugs`);
+    }
     const misnamed = tellMisnamed(root, join(root, mistakesFile(step)));
     throw new UsageError(misnamed ?? `the hidden bugs for step ${step.number} are missing from test/mistakes`);
   }

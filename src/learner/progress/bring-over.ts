@@ -9,8 +9,11 @@ import { decode } from '../../platform/fs/decode.ts';
 import { helpersOf, isFile, NOT_THEIRS } from '../../course/source/imported-files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { gapsIn, todoIn } from '../../course/content/gaps.ts';
+import { knownStarters } from '../../course/source/edition.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { UsageError } from '../../terminal/usage.ts';
 import { BACKUPS, backupsIn, dropBackup } from './backups.ts';
@@ -60,7 +63,8 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
   const looks = [lookAt(resolve(from), 'steps'), lookAt(root, source)];
   const begun = steps
     .filter(({ number }) => number > kept || here[number - 1]!.file === 'starter')
-    .filter(({ number }) => looks.every((files) => files[number - 1]!.file !== 'starter'));
+    .filter(({ number }) => looks.every((files) => files[number - 1]!.file !== 'starter'))
+    .filter((step) => !seemsUntouched(root, resolve(from), step));
   for (const name of others) replaceFile(join(target, name), read(name));
   backUpAttempts(root, resolve(from), begun, now);
   const { backup } = replace(root, begun, (step) => read(fileOf(step)), now, { why: 'update' });
@@ -72,6 +76,13 @@ export function bringOver(root: string, from: string, now: Date, kept = 0): stri
   if (backup !== undefined) dropBackup(root, backup);
   if (existsSync(resolve(from, BACKUPS))) copyFolder(resolve(from, BACKUPS), join(root, BACKUPS));
   return undefined;
+}
+
+/** If neither folder knows the step's starter, a file whose gaps all hold their TODO is taken for one. */
+function seemsUntouched(root: string, from: string, step: Step): boolean {
+  if (knownStarters(from, step).length > 0 || knownStarters(root, step).length > 0) return false;
+  const gaps = gapsIn(readIfThere(join(from, 'steps', fileOf(step))) ?? '');
+  return gaps.length > 0 && gaps.every((gap) => todoIn(gap) !== undefined);
 }
 
 function isInOwnFolder(name: string): boolean {

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
-import { starterOf } from '../../course/content/gaps.ts';
+import { currentStarter } from '../../course/source/edition.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { removeFile } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
@@ -39,7 +39,7 @@ export function catchUp(root: string, step: Step, now: Date, kept: readonly Step
 export function reset(root: string, steps: readonly Step[], now: Date): Change {
   const loaded = steps.length >= REQUIRED_STEPS.length ? loadProgress(join(root, STATE_FILE)) : undefined;
   const at = loaded?.found === true ? loaded.progress.current : undefined;
-  const starter = (step: Step): string => starterOf(solutionOf(root, step), step.number);
+  const starter = (step: Step): string => currentStarter(root, step);
   const change = replace(root, steps, starter, now, { why: 'reset', at });
   if (at !== undefined) moveTo(join(root, STATE_FILE), 1);
   return change;

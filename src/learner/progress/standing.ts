@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
-import { starterOf } from '../../course/content/gaps.ts';
+import { knownStarters } from '../../course/source/edition.ts';
 import { helpersOf } from '../../course/source/imported-files.ts';
 import { earlierSolutionsOf } from '../../course/content/material.ts';
 import { isCopyOf } from '../../course/source/origin.ts';
@@ -72,7 +72,7 @@ export function lookAt(root: string, code: string): Written[] {
     const text = read(resolve(root, code, fileOf(step)));
     const reference = read(resolve(root, 'solutions', fileOf(step)));
     const references = [reference ?? [], earlierSolutionsOf(root, step)].flat();
-    const file = kindOf(step, text, references);
+    const file = kindOf(text, references, knownStarters(root, step));
     allReference &&= references.includes(text ?? '');
     hash.update(`${text ?? ''}\0`);
     for (const helper of helpersOf(resolve(root, code), step)) hash.update(`${read(helper) ?? ''}\0`);
@@ -81,10 +81,10 @@ export function lookAt(root: string, code: string): Written[] {
   });
 }
 
-function kindOf(step: Step, text: string | undefined, references: readonly string[]): Written['file'] {
+function kindOf(text: string | undefined, references: readonly string[], starters: readonly string[]): Written['file'] {
   if (text === undefined) return 'missing';
   if (isCopyOf(text, references)) return 'reference';
-  return references.some((reference) => text === starterOf(reference, step.number)) ? 'starter' : 'own';
+  return starters.includes(text) ? 'starter' : 'own';
 }
 
 function read(file: string): string | undefined {

@@ -5,9 +5,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Message } from 'esbuild';
-import { gapsIn, hasTodo, starterOf, withoutMarks } from '../../course/content/gaps.ts';
+import { gapsIn, hasTodo, withoutMarks } from '../../course/content/gaps.ts';
 import { earlierSolutionsOf, readText, solutionIfGiven } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { knownStarters } from '../../course/source/edition.ts';
 import { withoutComments } from '../../course/content/without-comments.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
 import { helpersOf, isFile } from '../../course/source/imported-files.ts';
@@ -147,16 +148,15 @@ function mergedFor(root: string, step: Step, { comments }: { comments: boolean }
   // Nothing else of ours could read it.
   const inUtf8 = isUtf16(join(root, 'steps', fileOf(step))) ? { text: mine, left: [] } : undefined;
   const today = solutionIfGiven(root, step);
-  if (today === undefined) return inUtf8;
-  const now = starterOf(today, step.number);
+  const [now, ...starters] = knownStarters(root, step);
+  if (now === undefined) return inUtf8;
   const earlier = earlierSolutionsOf(root, step);
-  const starters = earlier.map((solution) => starterOf(solution, step.number));
   // A step that nobody has begun gets the new comments too: they say what its gaps are for.
   if (mine !== now && starters.includes(mine)) return { text: now, left: [] };
   const before = originOf(mine, [now, ...starters]);
   const isOld = comments ? before !== now : missingIn(mine, before) < missingIn(mine, now);
   // Merged, a step that was caught up would be the solution of no version, and pass for their own.
-  if (isOld && isCopyOf(mine, earlier)) return { text: today, left: [] };
+  if (isOld && today !== undefined && isCopyOf(mine, earlier)) return { text: today, left: [] };
   if (isOld && gapsIn(mine).length > 0) return mergeGiven(laidOutAs(before, mine), before, now);
   const bare = withoutMarks(before);
   if (isOld && withoutItsMarks(mine, before)) return mergeGiven(laidOutAs(bare, mine), bare, withoutMarks(now));

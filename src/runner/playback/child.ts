@@ -21,6 +21,8 @@ import { EndOfRun } from './end-of-run.ts';
 import { READER_GONE, type Outcome, type RoundProgress } from '../jobs/job.ts';
 import { serveJob, reportProgress } from '../jobs/serve-job.ts';
 import { abbreviate } from '../../course/challenge/json-node.ts';
+import { loadDemo } from '../../course/source/demos.ts';
+import { needsDemo } from '../../course/source/edition.ts';
 
 export interface RecordJob {
   readonly request: RunRequest;
@@ -36,7 +38,7 @@ async function play(request: RunRequest): Promise<RecordJob['result']> {
   const output = request.trace ? tracePrinter() : filmMaker(scenario, step, request.key);
   let run: Run;
   try {
-    const createNode = await loadGuarded(request.code, step, scenario.nodes);
+    const createNode = needsDemo(request.code, step) ? loadDemo(step, scenario) : await loadGuarded(request.code, step, scenario.nodes);
     run = playThrough(request, createNode, output.listen);
   } catch (error) {
     run = { fault: faultOutside(error, request.code) };

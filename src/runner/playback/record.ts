@@ -11,6 +11,8 @@ import { refuseIfTooLarge } from './too-large.ts';
 import { READER_GONE, type Outcome, type RunFault, type RoundProgress } from '../jobs/job.ts';
 import { runJob } from '../jobs/run-job.ts';
 import type { RecordJob } from './child.ts';
+import { requireDemo } from '../../course/source/demos.ts';
+import { needsDemo } from '../../course/source/edition.ts';
 
 /** Milliseconds between two lines. */
 const EVERY = 15_000;
@@ -36,7 +38,9 @@ export interface Recording extends Outcome {
 
 /** Plays a scenario through the code of a folder, in a process of its own. `onBusy`: the machine is so busy that it takes longer. */
 export async function record(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<Recording> {
-  const stoodIn = standIn(request.code, ALL_STEPS[request.step - 1]!);
+  const step = ALL_STEPS[request.step - 1]!;
+  if (needsDemo(request.code, step)) requireDemo(step, request.scenario);
+  const stoodIn = standIn(request.code, step);
   const played = { ...request, code: stoodIn?.folder ?? request.code };
   const recording = await recordCode(played, onBusy, signal);
   await refuseIfTooLarge(played, recording, (other) => recordCode(other, onBusy, signal));

@@ -17,7 +17,7 @@ export interface StoodIn {
 /** Lets the reference stand in for the open gaps of `step`, if others are written. */
 export function standIn(code: string, step: Step): StoodIn | undefined {
   const far = howFar(ROOT, code, step);
-  if (far === undefined || !isBegun(far)) return undefined;
+  if (far === undefined || !isBegun(far) || far.open[0]?.isWithheld) return undefined;
   // Only their own folder can show which file has a wrong name.
   if (firstUnreadable(code, step) !== undefined) return undefined;
   // One level down, so that a helper beside their folder has a place too.

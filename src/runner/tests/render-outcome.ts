@@ -54,18 +54,24 @@ export function failureLines({ title, message, place, failure }: TestOutcome, te
 }
 
 /** What is written holds. What is next, and what is it for? */
-function nextGapLines({ gaps }: StepOutcome, { width = Infinity }: Telling): Line[] {
+function nextGapLines(outcome: StepOutcome, { width = Infinity }: Telling): Line[] {
+  const { gaps } = outcome;
   const next = gaps?.open[0];
   if (gaps === undefined || next === undefined) return [];
   const written = gaps.gaps.filter((name) => gaps.open.every((gap) => gap.name !== name));
+  const passed = required(outcome).filter((test) => test.passed).length;
+  const waiting = required(outcome).length - passed;
+  // Without stand-ins, the tests that could find a bug in the written gaps may not have run yet.
+  const verdict = next.isWithheld ? `No test fails for ${listed(written)} so far` : `${listed(written)} ${written.length === 1 ? 'passes' : 'pass'}`;
+  const rest = next.isWithheld ? `Tests: ${passed} passing, ${waiting} waiting for the gaps you have not written.` : STANDS_IN;
   const told =
     written.length === 0
       ? `Implement ${next.name} on line ${next.line}, then save to run the tests.`
-      : `${listed(written)} ${written.length === 1 ? 'passes' : 'pass'}. Next: ${next.name} on line ${next.line}.`;
+      : `${verdict}. Next: ${next.name} on line ${next.line}.`;
   return [
     ...wrap(`  ${told}`, width).map((text) => line(text, written.length === 0 ? 'bold' : 'good')),
     ...(width === Infinity ? next.about : next.about.replace(/\n(?!\n)/g, ' ')).split('\n').flatMap((text) => wrap(`    ${text.trimStart()}`, width)).map((text) => line(text)),
-    ...(written.length === 0 ? [BLANK] : wrap(`  ${STANDS_IN}`, width).map((text) => line(text, 'dim'))),
+    ...(written.length === 0 ? [BLANK] : wrap(`  ${rest}`, width).map((text) => line(text, 'dim'))),
   ];
 }
 
@@ -137,6 +143,9 @@ function counts(outcome: StepOutcome, failure: TestOutcome | undefined, { keys =
   if (gaps !== undefined && gaps.open.length > 0) return failure === undefined ? [] : standInLines(gaps, width);
   const passed = needed.filter((test) => test.passed).length;
   if (outcome.trouble?.stopped === true) return [line(`  ${passed} of ${needed.length} tests had passed before the run was stopped`)];
+  if (failure?.failure?.kind === 'todo' && failure.failure.step < outcome.step) {
+    return wrap(`  Your step ${outcome.step} may be correct: it cannot be tested until step ${failure.failure.step} is written.`, width).map((each) => line(each));
+  }
   const waiting = needed.length - passed - 1;
   const rest = failure === undefined || waiting < 1 ? '' : `; ${waiting} more ${waiting === 1 ? 'test' : 'tests'} failing`;
   const further = furtherTasks(outcome).length;
@@ -148,7 +157,8 @@ function counts(outcome: StepOutcome, failure: TestOutcome | undefined, { keys =
 
 function standInLines({ gaps, open }: NonNullable<StepOutcome['gaps']>, width: number): Line[] {
   const rest = open.map(({ name }) => name);
-  return wrap(`  ${gaps.length - open.length} of ${gaps.length} gaps written. Using the reference solution for ${listed(rest)}.`, width).map((text) => line(text));
+  const others = open[0]?.isWithheld ? `Tests that need ${listed(rest)} are waiting` : `Using the reference solution for ${listed(rest)}`;
+  return wrap(`  ${gaps.length - open.length} of ${gaps.length} gaps written. ${others}.`, width).map((text) => line(text));
 }
 
 /** Where no key shows them: the further tasks, and the first open one explained. */

@@ -11,7 +11,7 @@ export function withStandIns(outcome: StepOutcome, { gaps, open }: SoFar): StepO
   const tests = required(outcome).map((test): TestOutcome => {
     const { place } = test;
     const standsIn = open.find(({ line }) => place?.file.endsWith(file) === true && line === place.line);
-    if (standsIn === undefined || isWaiting({ gaps, open }, test)) return test;
+    if (standsIn === undefined || standsIn.isWithheld || isWaiting({ gaps, open }, test)) return test;
     const why = `Thrown by the reference solution for ${standsIn.name}. Does it need state that your code has not set?`;
     return { ...test, place: undefined, message: `${test.message ?? ''}\n${why}` };
   });

@@ -3,35 +3,70 @@ import { request } from 'node:http';
 import { parseStatus } from '../../../course/content/step-status.ts';
 import { sealWith } from '../../../wire/encryption.ts';
 import { fieldsIn, plainName, whyNoName } from '../badge.ts';
-import type { Route } from '../web.ts';
+import { INSTANCE_HEADER, type Route } from '../web.ts';
 import type { ProgressBoard, ProgressReport } from './board.ts';
 
 export const REPORT_PATH = '/progress';
 export const REPORT_INTERVAL = 2_000;
+export const MAX_REPORT_BYTES = 4_096;
+const MAX_PER_LEARNER_PER_SECOND = 5;
+const MAX_PER_SECOND = 1_000;
 const TIMEOUT = 5_000;
 const LABEL = 'progress board';
 
 /** Resolves to whether the report was accepted. It never rejects: the next report replaces a lost one. */
-export function sendReport(host: string, port: number, secret: string, report: ProgressReport): Promise<boolean> {
+export function sendReport(
+  host: string,
+  port: number,
+  secret: string,
+  report: ProgressReport,
+  onInstance?: (instance: string) => void,
+): Promise<boolean> {
   const encrypted = sealWith(secret, LABEL).seal(Buffer.from(JSON.stringify(report)));
   const options = { host, port, family: 4, path: REPORT_PATH, method: 'POST', signal: AbortSignal.timeout(TIMEOUT) };
   return new Promise((resolve) => {
-    request({ ...options, agent: false }, (response) => resolve(response.resume().statusCode === 204))
+    request({ ...options, agent: false }, (response) => {
+      const isAccepted = response.resume().statusCode === 204;
+      if (isAccepted) onInstance?.(String(response.headers[INSTANCE_HEADER]));
+      resolve(isAccepted);
+    })
       .on('socket', (socket) => socket.unref())
       .on('error', () => resolve(false))
       .end(Buffer.from(encrypted).toString('base64'));
   });
 }
 
+/** Limits the rate of reports, per learner and in total. Rejected reports do not use up the shared allowance. */
+export function reportLimiter(now: () => number = () => performance.now()): (learner: string) => boolean {
+  const counts = new Map<string, number>();
+  let second = -1;
+  let total = 0;
+  return (learner) => {
+    if (Math.floor(now() / 1_000) !== second) {
+      second = Math.floor(now() / 1_000);
+      counts.clear();
+      total = 0;
+    }
+    const count = counts.get(learner) ?? 0;
+    if (count >= MAX_PER_LEARNER_PER_SECOND || total >= MAX_PER_SECOND) return false;
+    counts.set(learner, count + 1);
+    total++;
+    return true;
+  };
+}
+
 /** Accepts reports from anyone who knows the room's secret. It is write-only. */
 export function reportRoute(board: ProgressBoard, secret: string): Route {
   const seal = sealWith(secret, LABEL);
+  const allows = reportLimiter();
   return {
+    maxBytes: MAX_REPORT_BYTES,
     take(_query, body) {
       const decrypted = seal.open(Buffer.from(body, 'base64'));
       if (typeof decrypted === 'string') return false;
       const { learner, name, help, status } = fieldsIn(Buffer.from(decrypted).toString());
       if (typeof learner !== 'string' || typeof name !== 'string' || whyNoName(name) !== undefined) return false;
+      if (!allows(learner)) return { status: 429 };
       board.receive({ learner, name: plainName(name), help: help === true, status: parseStatus(status) });
       return true;
     },

@@ -7,8 +7,11 @@ const LOOPBACK = '127.0.0.1';
 const REFRESH_INTERVAL = 1_000;
 
 /** The board has its own loopback listener, so no other machine can reach it even if its URL is seen. */
-export async function serveBoard(board: ProgressBoard): Promise<{ url: string; close(): Promise<void> }> {
-  const key = makeSecret();
+export async function serveBoard(
+  board: ProgressBoard,
+  key: string = makeSecret(),
+  preferredPort = 0,
+): Promise<{ url: string; port: number; close(): Promise<void> }> {
   const events: Route = {
     open(query, send) {
       if (!query.has(key)) return undefined;
@@ -18,6 +21,8 @@ export async function serveBoard(board: ProgressBoard): Promise<{ url: string; c
       return () => clearInterval(timer);
     },
   };
-  const web = await openWeb(LOOPBACK, 0, await buildBoardPages(), { '/board/events': events });
-  return { url: `http://${LOOPBACK}:${web.port}/board?${key}`, close: web.close };
+  const pages = await buildBoardPages();
+  const routes = { '/board/events': events };
+  const web = await openWeb(LOOPBACK, preferredPort, pages, routes).catch(() => openWeb(LOOPBACK, 0, pages, routes));
+  return { url: `http://${LOOPBACK}:${web.port}/board?${key}`, port: web.port, close: web.close };
 }

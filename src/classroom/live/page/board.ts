@@ -2,6 +2,7 @@
 import { el, setText } from '../../../canvas/draw/controls.ts';
 import type { StepStatus } from '../../../course/content/step-status.ts';
 import type { BoardRow, BoardView, FailureGroup } from '../board/board.ts';
+import { followEvents } from './events.ts';
 
 const ROW_CLASS: Partial<Record<BoardRow['need'], string>> = {
   'asked for help': 'urgent',
@@ -14,7 +15,7 @@ const summary = document.getElementById('summary')!;
 function render({ rows, groups }: BoardView): void {
   const needs = [...new Set(rows.map(({ need }) => need))];
   const counts = needs.map((need) => `${rows.filter((row) => row.need === need).length} ${need}`);
-  setText(summary, counts.join(' · ') || 'No laptops have joined yet. The join command is on the projector.');
+  setText(summary, counts.join(' · ') || 'No learners have joined yet. The join command is on the projector.');
   document.getElementById('rows')!.replaceChildren(...rows.map(renderRow));
   document.getElementById('groups')!.replaceChildren(...groups.map(renderGroup));
 }
@@ -46,6 +47,8 @@ function renderGroup({ step, title, names }: FailureGroup): HTMLElement {
   return el('li', {}, el('b', {}, heading), el('span', {}, title), el('small', {}, names.join(', ')));
 }
 
-const events = new EventSource(`/board/events${location.search}`);
-events.onmessage = ({ data }: MessageEvent<string>) => render(JSON.parse(data) as BoardView);
-events.onerror = () => setText(summary, 'The room has closed, so this board is no longer updating.');
+followEvents(
+  '/board/events',
+  (data) => render(JSON.parse(data) as BoardView),
+  () => setText(summary, 'The room has closed. This board resumes when you open it again.'),
+);

@@ -11,6 +11,7 @@ import type { Settings } from '../../../canvas/model/settings.ts';
 import type { ActName } from '../acts/acts.ts';
 import type { View } from '../view.ts';
 import { paintHeard } from './curve.ts';
+import { followEvents } from './events.ts';
 import { spotsAround, spotsBeside } from './labels.ts';
 import { paintSpread } from './spread.ts';
 
@@ -117,7 +118,20 @@ function placeNames({ dots, chosen }: View, width: number, height: number): void
   }
 }
 
-function showWords({ say, left, hint, act, asked, guesses, right, curve: heard, note, join, phone }: View): void {
+function showWords({
+  say,
+  left,
+  hint,
+  act,
+  asked,
+  guesses,
+  right,
+  curve: heard,
+  note,
+  join,
+  phone,
+  workshop,
+}: View): void {
   setText(byId('say'), hint ?? say);
   setText(byId('left'), left === undefined || hint !== undefined ? '' : `${left} s left`);
   setText(byId('note'), note);
@@ -133,6 +147,8 @@ function showWords({ say, left, hint, act, asked, guesses, right, curve: heard, 
   // The curve needs the room of the QR code.
   byId('join').hidden = join === undefined || heard !== undefined;
   setText(byId('line'), join ?? '');
+  setText(byId('workshop'), workshop?.replace('http://', '') ?? '');
+  byId('addresses').hidden = join === undefined;
   byId('qr').title = phone ?? '';
   curve.hidden = heard === undefined;
   if (heard === undefined) return;
@@ -162,18 +178,19 @@ new ResizeObserver(() => {
   surface.measureAgain();
   draw();
 }).observe(ring);
-const events = new EventSource(`/wall/events${location.search}`);
-events.onmessage = ({ data }) => {
+followEvents('/wall/events', receive, showClosed);
+
+function receive(data: string): void {
   const told = JSON.parse(data) as View & { readonly qr?: string };
   if (told.qr !== undefined) byId('qr').innerHTML = told.qr;
   else view = told;
   document.body.classList.remove('closed');
   draw();
-};
-// The page is on the same machine as the room: where nobody answers, it is over.
-events.onerror = () => {
+}
+
+function showClosed(): void {
   view = undefined;
   document.body.classList.add('closed');
-  setText(byId('say'), 'The classroom session has ended.');
+  setText(byId('say'), 'The classroom session has ended. This page resumes if the room is opened again.');
   setText(byId('left'), '');
-};
+}

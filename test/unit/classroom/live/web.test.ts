@@ -1,14 +1,10 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { openSeats } from '../../../../src/classroom/live/phone-gateway.ts';
 import { openWeb, type Route } from '../../../../src/classroom/live/web.ts';
-import type { StoringNode } from '../../../../src/gossip/types.ts';
-import { MemoryNetwork, VirtualClock } from '../../../../src/wire/memory.ts';
-import { openWorld } from '../../../../src/wire/world.ts';
-import { sealWith } from '../../../../src/wire/encryption.ts';
-import { SeededRandom } from '../../../../src/host/node/random.ts';
-import { LABEL } from '../../../../src/classroom/live/open-guest.ts';
+import { ProgressBoard } from '../../../../src/classroom/live/board/board.ts';
+import { reportLimiter } from '../../../../src/classroom/live/board/reporting.ts';
+import { openSeats } from '../../../../src/classroom/live/hosted-seats.ts';
 
 test('what makes no sense is answered, and ends nothing', async () => {
   const route: Route = { take: (query) => query.has('key') };
@@ -30,30 +26,25 @@ test('what makes no sense is answered, and ends nothing', async () => {
   expect(await status('GET', '/')).toBe('200');
 });
 
-test('of what a phone sends, nothing about addresses gets through', async () => {
-  const [clock, written] = [new VirtualClock(), new Map<string, string>()];
-  const network = new MemoryNetwork(clock);
-  const seal = sealWith('secret', LABEL);
-  const setup = { clock, seal, random: new SeededRandom(1), life: 1 };
-  const wall = openWorld({ ...setup, id: 1, transport: network.open('wall') });
-  const heard: unknown[] = [];
-  wall.listen((from, bytes) => void heard.push([from, JSON.parse(new TextDecoder().decode(bytes))]));
-  const node = {
-    readAll: () => [],
-    write: ({ key, value }) => void written.set(key, value),
-  } as Partial<StoringNode> as StoringNode;
-  const seats = openSeats({
-    ...{ first: 7, secret: 'secret', ticket: 'ticket', wall: 'wall', node },
-    openWays: async (id) => ({ transport: network.open(`phone-${id}`), addresses: [`phone-${id}`] }),
-  });
-  onTestFinished(() => seats.close());
-  const query = new URLSearchParams(`ticket&seat=${'a'.repeat(24)}`);
-  expect(seats.route.open!(new URLSearchParams(`seat=${'a'.repeat(24)}`), () => {})).toBeUndefined();
-  await new Promise<void>((done) => void seats.route.open!(query, () => done()));
-  expect(written).toEqual(new Map([['address/7', 'phone-7']]));
-  const [honest, lie, odd] = [{ key: 'badge/7' }, { key: 'address/1' }, { key: { toString: 1 } }];
-  expect(seats.route.take!(query, ` ${JSON.stringify({ type: 'push', updates: [lie, honest, odd] })}`)).toBe(true);
-  await new Promise((next) => setImmediate(next));
-  clock.pass(10);
-  expect(heard).toEqual([[7, { type: 'push', updates: [honest, odd] }]]);
+test('browser reports need the invitation, and are limited in size and rate', async () => {
+  const board = new ProgressBoard(() => 0);
+  const openWays = () => Promise.reject(new Error('no sockets'));
+  const seats = openSeats({ code: {} as never, secret: 's', seeds: [], ticket: 'ticket', board, openWays });
+  const web = await openWeb('127.0.0.1', 0, new Map(), { '/seat': seats.route });
+  onTestFinished(() => Promise.all([web.close(), seats.close()]).then(() => {}));
+  const post = async (query: string, name: string, padding = '') => {
+    const body = JSON.stringify({ seat: 'a'.repeat(24), badge: { name }, progress: {}, padding });
+    return (await fetch(`http://127.0.0.1:${web.port}/seat?${query}`, { method: 'POST', body })).status;
+  };
+  expect(await post('wrong', 'Eve')).toBe(403);
+  expect(await post('ticket', 'Eve', 'x'.repeat(5_000))).toBe(413);
+  expect(await post('ticket', 'Ann')).toBe(200);
+  expect(board.view().rows.map(({ name }) => name)).toEqual(['Ann']);
+
+  let now = 0;
+  const allows = reportLimiter(() => now);
+  expect(Array.from({ length: 9 }, () => allows('ann')).filter(Boolean)).toHaveLength(5);
+  expect(allows('bob')).toBe(true);
+  now = 1_000;
+  expect(allows('ann')).toBe(true);
 });

@@ -1,0 +1,124 @@
+/**
+ * Runs a reference node for each phone, browser, or laptop without the solutions. The code stays on this machine,
+ * because even a minified bundle would give the solutions away.
+ */
+import { createHash } from 'node:crypto';
+import { parseStatus } from '../../course/content/step-status.ts';
+import type { NodeId } from '../../gossip/types.ts';
+import { machineClock } from '../../wire/transport.ts';
+import { badgeOf, fieldsIn, parseBadge, type Badge } from './badge.ts';
+import type { ProgressBoard } from './board/board.ts';
+import { MAX_REPORT_BYTES, reportLimiter } from './board/reporting.ts';
+import type { SeatView } from './hosted-client.ts';
+import { RUMOR } from './notice.ts';
+import { openGuest, type OpenGuest, type OpenGuestSetup } from './open-guest.ts';
+import { beliefsOf } from './seat-words.ts';
+import { playLaptop, type PlayedLaptop } from './simulated-class.ts';
+import type { Ways } from './transports.ts';
+import type { Route } from './web.ts';
+
+const MAX_SEATS = 200;
+const SEAT_KEY = /^[\da-f]{24}$/;
+/** A node whose owner is silent for this long pauses, so that a locked phone looks like a failed node. */
+const PAUSE_AFTER_MS = 3_000;
+const FREE_AFTER_MS = 10 * 60_000;
+const SWEEP_INTERVAL_MS = 500;
+/** Above every ID that `drawFirst` returns. */
+const FIRST_ID = 2 ** 31;
+
+export interface SeatsSetup extends Pick<OpenGuestSetup, 'code' | 'secret' | 'seeds'> {
+  readonly ticket: string;
+  readonly board: ProgressBoard;
+  readonly openWays: (id: NodeId) => Promise<Ways>;
+}
+
+interface Seat {
+  lastSeen: number;
+  badge: Badge;
+  news: Pick<SeatView, 'question' | 'rumor'>;
+  /** Absent while its sockets are opening. */
+  member?: { readonly guest: OpenGuest; readonly laptop: PlayedLaptop };
+}
+
+export function openSeats({ ticket, board, openWays, ...setup }: SeatsSetup): { route: Route; close(): Promise<void> } {
+  const seats = new Map<string, Seat>();
+  const allows = reportLimiter();
+
+  async function startNode(key: string, seat: Seat): Promise<void> {
+    // The ID follows from the key, so that a restarted room does not show the same learner twice.
+    const id = FIRST_ID + createHash('sha256').update(key).digest().readUInt32BE();
+    const { transport, addresses } = await openWays(id);
+    if (seats.get(key) !== seat) return transport.close();
+    const laptop = playLaptop(transport, machineClock);
+    const guest = openGuest({
+      ...setup,
+      id,
+      badge: seat.badge,
+      clock: laptop.clock,
+      ways: { transport: laptop.transport, addresses },
+      onNotice({ question }) {
+        seat.news = { question, rumor: question === undefined ? seat.news.rumor : undefined };
+      },
+      onRumor(via) {
+        const from = badgeOf(via, (name) => guest.node.read(name))?.name;
+        seat.news = { ...seat.news, rumor: { version: guest.node.read(RUMOR)!.version, from } };
+      },
+    });
+    seat.member = { guest, laptop };
+  }
+
+  function visit(key: string, badge: Badge): SeatView {
+    let seat = seats.get(key);
+    if (seat === undefined && seats.size < MAX_SEATS) {
+      seat = { lastSeen: 0, badge, news: {} };
+      seats.set(key, seat);
+      // If this machine has no socket left, the next request tries again.
+      startNode(key, seat).catch(() => seats.delete(key));
+    }
+    if (seat !== undefined) {
+      seat.lastSeen = performance.now();
+      if (JSON.stringify(badge) !== JSON.stringify(seat.badge))
+        seat.member?.guest.wear({ help: false, steps: '', ...badge });
+      seat.badge = badge;
+    }
+    if (seat?.member === undefined) return { others: 0, suspect: 0, dead: 0, isWallGone: false };
+    return { ...beliefsOf(seat.member.guest.node), ...seat.news };
+  }
+
+  const sweep = setInterval(() => {
+    for (const [key, { lastSeen, member }] of seats) {
+      const silence = performance.now() - lastSeen;
+      if (silence > FREE_AFTER_MS) {
+        seats.delete(key);
+        void member?.guest.wired.close();
+      } else if (silence > PAUSE_AFTER_MS) {
+        member?.laptop.close(2 * SWEEP_INTERVAL_MS - 10);
+      }
+    }
+  }, SWEEP_INTERVAL_MS);
+
+  const route: Route = {
+    maxBytes: MAX_REPORT_BYTES,
+    take(query, text) {
+      const fields = fieldsIn(text);
+      const { seat, progress } = fields;
+      const badge = parseBadge(fields.badge);
+      if (!query.has(ticket) || typeof seat !== 'string' || !SEAT_KEY.test(seat) || badge === undefined) return false;
+      if (!allows(seat)) return { status: 429 };
+      if (progress) {
+        const status = parseStatus((progress as { status?: unknown }).status);
+        board.receive({ learner: seat, name: badge.name, help: badge.help === true, status });
+      }
+      return { status: 200, json: visit(seat, badge) };
+    },
+  };
+  return {
+    route,
+    async close() {
+      clearInterval(sweep);
+      const members = [...seats.values()].flatMap(({ member }) => member ?? []);
+      seats.clear();
+      await Promise.all(members.map(({ guest }) => guest.wired.close()));
+    },
+  };
+}

@@ -1,0 +1,59 @@
+/** What a room keeps across a restart, so that its addresses, its keys and its node ID stay the same. */
+import { createHmac } from 'node:crypto';
+import { join } from 'node:path';
+import { makeSecret } from '../../cluster/invitation.ts';
+import { drawFirst } from '../../cluster/numbering.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { fieldsIn } from './badge.ts';
+import { PORT } from './invitation.ts';
+
+const SESSION_FILE = join(ROOT, '.workshop', 'room.json');
+const VERSION = 1;
+/** A room opened later than this is a new class, and gets a new secret. */
+const RESUME_WITHIN_MS = 12 * 3_600_000;
+
+export interface Session {
+  readonly secret: string;
+  readonly port: number;
+  readonly nodeId: number;
+  /** Learners know the secret, so the instructor's keys cannot be derived from it. */
+  readonly projectorKey: string;
+  readonly boardKey: string;
+  /** 0 until the board has listened once. */
+  readonly boardPort: number;
+}
+
+/** Continues the last session if it has the given secret, or if it is recent and no secret is given. */
+export function resumeSession(given: Partial<Pick<Session, 'secret' | 'port'>>): Session {
+  const saved = fieldsIn(readIfThere(SESSION_FILE) ?? '');
+  const fresh: Session = {
+    secret: given.secret ?? makeSecret(),
+    port: PORT,
+    nodeId: drawFirst(),
+    projectorKey: makeSecret(),
+    boardKey: makeSecret(),
+    boardPort: 0,
+  };
+  const isValid =
+    saved.version === VERSION && Object.entries(fresh).every(([key, value]) => typeof saved[key] === typeof value);
+  const isRecent = Date.now() - Number(saved.savedAt) < RESUME_WITHIN_MS;
+  const isSame = given.secret === undefined ? isRecent : given.secret === saved.secret;
+  const session = isValid && isSame ? (saved as unknown as Session) : fresh;
+  return { ...session, port: given.port ?? session.port };
+}
+
+export function saveSession(session: Session): void {
+  try {
+    replaceFile(SESSION_FILE, JSON.stringify({ ...session, version: VERSION, savedAt: Date.now() }));
+  } catch {
+    // The room also works from a read-only folder; only its addresses then change on a restart.
+  }
+}
+
+/** The invitation in the addresses for phones and browsers. It lets them join, but not send gossip of their own. */
+export function ticketFor(secret: string): string {
+  const digest = createHmac('sha256', secret).update('room ticket').digest();
+  return makeSecret(digest);
+}

@@ -1,0 +1,56 @@
+/** Checks that nothing an instructor hands out contains an unreleased solution. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { zipEntries } from '../../grade/archives/zip.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { EDITION_NAME } from '../browser/edition.ts';
+import { originOf, repositoryOf } from '../deck/repository.ts';
+import { KIT_NAME } from '../kit/kit.ts';
+import { buildPages } from '../live/pages.ts';
+import type { Course } from './course.ts';
+import { leakFinder, leaksIn } from './leaks.ts';
+
+const MAX_FILE_BYTES = 64 << 20;
+const NOT_HANDED_OUT = new Set(['.git', 'node_modules', '.workshop']);
+
+/** The page and the kit in `dist/`, which may have been built before solutions were withheld. */
+export function leaksInBuilds(root: string, released: number): string[] {
+  const findLeak = leakFinder(root, released);
+  const leaks: string[] = [];
+  if (findLeak(readIfThere(join(root, 'dist', EDITION_NAME)) ?? '') !== undefined) {
+    leaks.push(`dist/${EDITION_NAME} contains unreleased solutions: run node rumor web build`);
+  }
+  const kit = join(root, 'dist', `${KIT_NAME}.zip`);
+  const entries = existsSync(kit) ? zipEntries(readFileSync(kit)) : [];
+  const sources = entries.filter(({ kind, name }) => kind === 'file' && !name.includes('/_cacache/'));
+  if (sources.some(({ bytes }) => findLeak(bytes(MAX_FILE_BYTES).toString()) !== undefined)) {
+    leaks.push(`dist/${KIT_NAME}.zip contains unreleased solutions: run node rumor kit`);
+  }
+  return leaks;
+}
+
+export async function leaksInHandouts(root: string, { folder, released }: Course): Promise<string[]> {
+  const pages = [...(await buildPages())].map(([path, { text }]) => [`the room's ${path}`, Buffer.from(text)] as const);
+  const copy = existsSync(folder) ? [...filesIn(folder)] : [];
+  return [...leaksIn([...copy, ...pages], leakFinder(root, released)), ...leaksInBuilds(root, released)];
+}
+
+export function courseWarnings(root: string, { folder }: Course): string[] {
+  const warnings: string[] = [];
+  if (!existsSync(folder)) warnings.push(`the student edition is no longer in ${folder}, so it was not checked`);
+  const { address } = repositoryOf(originOf(root));
+  const opening = readIfThere(join(root, 'slides', 'content', 'opening.md')) ?? '';
+  if (URL.canParse(address) && (opening.includes('{repository}') || opening.includes(`${address}\n`))) {
+    const advice = "put the student edition's address in slides/content/opening.md";
+    warnings.push(`the slides tell students to clone ${address}, which has all the solutions; ${advice}`);
+  }
+  return warnings;
+}
+
+function* filesIn(folder: string): Generator<readonly [string, Buffer]> {
+  for (const item of readdirSync(folder, { withFileTypes: true })) {
+    const path = join(folder, item.name);
+    if (item.isFile()) yield [path, readFileSync(path)];
+    else if (item.isDirectory() && !NOT_HANDED_OUT.has(item.name)) yield* filesIn(path);
+  }
+}

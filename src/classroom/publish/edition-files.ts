@@ -1,0 +1,66 @@
+/** Decides what a student edition contains. `publish` writes these files to a folder, and `kit` packs them. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readText } from '../../course/content/material.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { currentStarter, EDITION_FOLDER, knownStarters } from '../../course/source/edition.ts';
+import { MANIFEST_FILE, MANIFEST_SCHEMA, MANIFEST_VERSION } from '../../course/source/edition.ts';
+import type { Manifest, PublishedStep } from '../../course/source/edition.ts';
+import { addBaselines, setUp } from '../../grade/scoring/judge.ts';
+import { openStore } from '../../grade/scoring/result-cache.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { UsageError } from '../../terminal/usage.ts';
+import { KNOWN, repositoryFiles } from '../kit/repository-files.ts';
+import { leakFinder, leaksIn, type LeakFinder } from './leaks.ts';
+import { recordDemos } from './record-demos.ts';
+
+const FOR_AUTHORS = /^(slides\/|\.ci\/|\.github\/|docs\/authoring\.md$|steps\/submission\.json$)/;
+const STEP_TESTS = /^test\/(\d\d-[^/]+\.test\.ts$|support\/|setup\/)/;
+const SOLUTION_CODE = /^(?:solutions|test\/(?:earlier|mistakes|alternatives))\/(\d\d)-/;
+
+/** @param previous the manifest being replaced, whose starters students may still be working on */
+export async function editionFiles(released: number, previous?: Manifest): Promise<Map<string, Buffer>> {
+  const findLeak = leakFinder(ROOT, released);
+  const names = repositoryFiles(ROOT).files.filter((name) => isForStudents(name, released));
+  const files = new Map<string, Buffer>(names.map((name) => [name, readFileSync(join(ROOT, name))]));
+  for (const step of ALL_STEPS) files.set(`steps/${fileOf(step)}`, Buffer.from(currentStarter(ROOT, step)));
+  files.set('package.json', withEditionFolder(readText(ROOT, 'package.json')));
+  files.set(MANIFEST_FILE, json(await manifestFor(released, findLeak, previous)));
+
+  const leaks = leaksIn(files, findLeak);
+  if (leaks.length > 0) throw new UsageError(`nothing was written, because ${leaks.join(', and ')}`);
+  return new Map([...files, ...(await recordDemos(released))]);
+}
+
+/** Unknown top-level entries are left out, because an instructor may keep exams or grades in the repository. */
+function isForStudents(name: string, released: number): boolean {
+  const solved = SOLUTION_CODE.exec(name)?.[1];
+  if (solved !== undefined) return Number(solved) <= released;
+  if (name.startsWith('test/')) return STEP_TESTS.test(name);
+  return KNOWN.includes(name.split('/')[0]!) && !FOR_AUTHORS.test(name);
+}
+
+async function manifestFor(released: number, findLeak: LeakFinder, previous?: Manifest): Promise<Manifest> {
+  const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: false });
+  const bench = await setUp(ALL_STEPS, store);
+  await addBaselines(bench, ALL_STEPS);
+  const { titles, baselines } = bench;
+  const steps: Record<string, PublishedStep> = {};
+  for (const step of ALL_STEPS) {
+    const versions = new Set([...knownStarters(ROOT, step), ...(previous?.steps[step.folder]?.starters ?? [])]);
+    // An old starter may provide code that has since become a gap.
+    const starters = [...versions].filter((starter) => findLeak(starter) === undefined);
+    steps[step.folder] = { starters, tests: titles[step.folder]!, baseline: baselines[step.folder]! };
+  }
+  return { schema: MANIFEST_SCHEMA, version: MANIFEST_VERSION, released, steps };
+}
+
+/** So that `npm pack` includes the manifest. */
+function withEditionFolder(text: string): Buffer {
+  const settings = JSON.parse(text) as { files?: string[] };
+  return json({ ...settings, files: settings.files && [EDITION_FOLDER, ...settings.files] });
+}
+
+function json(value: object): Buffer {
+  return Buffer.from(`${JSON.stringify(value, null, 2)}\n`);
+}

@@ -1,0 +1,58 @@
+/** Searches files for the source text of unreleased solutions. It does not recognize renamed or minified code. */
+import { gunzipSync } from 'node:zlib';
+import { gapsIn } from '../../course/content/gaps.ts';
+import { solutionIfGiven } from '../../course/content/material.ts';
+import { ALL_STEPS, labelOf } from '../../course/content/steps.ts';
+import { currentStarter } from '../../course/source/edition.ts';
+
+/** Shorter lines, and single matches, occur in unrelated code by chance. */
+const MIN_LINE_LENGTH = 20;
+const MIN_MATCHES = 2;
+const EMBEDDED_GZIP = /H4sI[A-Za-z0-9+/]{100,}={0,2}/g;
+
+/** Returns the label of the first step whose solution a text contains. */
+export type LeakFinder = (text: string) => string | undefined;
+
+export function leakFinder(root: string, released: number): LeakFinder {
+  const handedOut = ALL_STEPS.map((step) =>
+    compact((step.number <= released ? solutionIfGiven(root, step) : undefined) ?? currentStarter(root, step)),
+  ).join('\n');
+  const gaps = ALL_STEPS.slice(released).flatMap((step) =>
+    gapsIn(solutionIfGiven(root, step) ?? '').map((gap) => {
+      const code = gap.lines.filter((line) => !line.trim().startsWith('//')).map(compact);
+      const lines = code.filter((line) => line.length >= MIN_LINE_LENGTH && !handedOut.includes(line));
+      return { label: labelOf(step.number), lines: [...new Set(lines)] };
+    }),
+  );
+  return (text) => {
+    const embedded = (text.match(EMBEDDED_GZIP) ?? []).map(unpack);
+    const content = compact([text, ...embedded].join('\n'));
+    return gaps.find(({ lines }) => {
+      const matches = lines.filter((line) => content.includes(line)).length;
+      return matches >= Math.max(MIN_MATCHES, lines.length / 2);
+    })?.label;
+  };
+}
+
+/** One sentence per file that contains an unreleased solution. */
+export function leaksIn(files: Iterable<readonly [string, Uint8Array]>, findLeak: LeakFinder): string[] {
+  const leaks: string[] = [];
+  for (const [name, bytes] of files) {
+    const step = findLeak(Buffer.from(bytes).toString());
+    if (step !== undefined) leaks.push(`${name} contains the solution for step ${step}`);
+  }
+  return leaks;
+}
+
+/** Ignores what changes when code is reformatted, or embedded in a string. */
+function compact(code: string): string {
+  return code.replace(/[\s\\'"`]/g, '');
+}
+
+function unpack(base64: string): string {
+  try {
+    return gunzipSync(Buffer.from(base64, 'base64')).toString();
+  } catch {
+    return '';
+  }
+}

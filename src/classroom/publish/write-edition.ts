@@ -1,0 +1,64 @@
+/** Writes a student edition to a folder, and updates it later. Files that were edited there are never replaced. */
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { isAbsolute, join, relative } from 'node:path';
+import { EDITION_FOLDER, MANIFEST_FILE, readManifest, type Manifest } from '../../course/source/edition.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { removeFile } from '../../platform/fs/remove.js';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
+import { UsageError } from '../../terminal/usage.ts';
+import { fieldsIn } from '../live/badge.ts';
+
+/** The checksum of each file as it was last published. */
+const CHECKSUMS_FILE = `${EDITION_FOLDER}/checksums.json`;
+
+export interface Written {
+  readonly changed: readonly string[];
+  /** Files that differ from the new edition, and were kept because they had been edited. */
+  readonly kept: readonly string[];
+}
+
+/** Returns the folder's manifest, or undefined for a new or empty folder. Refuses any other folder. */
+export function inspectTarget(root: string, folder: string): Manifest | undefined {
+  const path = slashed(relative(root, folder));
+  if (!isAbsolute(path) && !/^(\.\.(\/|$)|dist\/)/.test(path)) {
+    throw new UsageError(`${folder} is inside this repository; choose a folder beside it, such as ../students`);
+  }
+  if (!existsSync(folder)) return undefined;
+  const manifest = readManifest(folder);
+  if (manifest !== undefined || (statSync(folder).isDirectory() && readdirSync(folder).length === 0)) return manifest;
+  throw new UsageError(`${folder} was not created by publish, so it was left alone; choose a new folder`);
+}
+
+export function writeEdition(folder: string, files: ReadonlyMap<string, Buffer>): Written {
+  const before = fieldsIn(readIfThere(join(folder, CHECKSUMS_FILE)) ?? '');
+  const checksums: Record<string, unknown> = {};
+  const changed: string[] = [];
+  const kept: string[] = [];
+  // The manifest comes first, so that an interrupted run leaves a folder that the next one accepts.
+  for (const name of new Set([MANIFEST_FILE, ...files.keys(), ...Object.keys(before)])) {
+    if (name.split(/[\\/]/).includes('..')) continue;
+    const file = join(folder, name);
+    const bytes = files.get(name);
+    const wanted = bytes && checksum(bytes);
+    const present = existsSync(file) ? checksum(readFileSync(file)) : undefined;
+    checksums[name] = wanted;
+    if (present === wanted) continue;
+    if (present !== undefined && present !== before[name] && !name.startsWith(`${EDITION_FOLDER}/`)) {
+      checksums[name] = before[name];
+      if (wanted !== before[name]) kept.push(name);
+      continue;
+    }
+    if (bytes === undefined) removeFile(file);
+    else replaceFile(file, bytes);
+    changed.push(name);
+  }
+  replaceFile(join(folder, CHECKSUMS_FILE), `${JSON.stringify(checksums, null, 2)}\n`);
+  return { changed, kept };
+}
+
+/** Git may convert line endings, which is not an edit. */
+function checksum(bytes: Buffer): string {
+  return createHash('sha256').update(bytes.toString('latin1').replaceAll('\r\n', '\n')).digest('hex').slice(0, 16);
+}

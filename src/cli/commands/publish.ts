@@ -1,0 +1,47 @@
+import { resolve } from 'node:path';
+import { leaksInBuilds } from '../../classroom/publish/check-handouts.ts';
+import { COURSE_FILE, readCourse, saveCourse } from '../../classroom/publish/course.ts';
+import { editionFiles } from '../../classroom/publish/edition-files.ts';
+import { inspectTarget, writeEdition } from '../../classroom/publish/write-edition.ts';
+import { hasSolutions } from '../../course/content/material.ts';
+import { ALL_STEPS, labelOf } from '../../course/content/steps.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { UsageError, type Command } from '../../terminal/usage.ts';
+
+export const publish: Command = {
+  name: 'publish',
+  summary: 'Write or update the student edition: a copy of the workshop without the unreleased solutions.',
+  usage: '<folder> [flags]',
+  flags: {
+    solutions: { type: 'string', value: 'N', help: 'release the solutions up to step N (default: as before, or none)' },
+  },
+  examples: ['node rumor publish ../students', 'node rumor publish ../students --solutions 3'],
+  async run(args) {
+    const [named, ...more] = args.positionals;
+    if (named === undefined || more.length > 0) {
+      throw new UsageError('expected one folder, for example: node rumor publish ../students');
+    }
+    if (!hasSolutions(ROOT, ALL_STEPS.length)) throw new UsageError('publish needs a copy with all the solutions');
+    const folder = resolve(named);
+    const previous = inspectTarget(ROOT, folder);
+    const released = args.wholeNumber('solutions', 0, ALL_STEPS.length) ?? previous?.released ?? 0;
+    const isFirst = readCourse(ROOT) === undefined;
+
+    process.stderr.write("Finding the baseline tests and recording the lessons' runs.\n");
+    const { changed, kept } = writeEdition(folder, await editionFiles(released, previous));
+    saveCourse(ROOT, { released, folder });
+
+    const solutions = released === 0 ? 'no solutions' : `the solutions up to step ${labelOf(released)}`;
+    const lines = [`${named} has ${solutions}. Files changed: ${changed.length}.`];
+    if (previous === undefined) lines.push('To hand it out, run git init there and push it to a new repository.');
+    else if (changed.length > 0)
+      lines.push('Commit and push it. Students run git pull --autostash, then node rumor update.');
+    if (isFirst) lines.push(`kit, web and room now withhold the same solutions. Commit ${COURSE_FILE}, which says so.`);
+    if (released < (previous?.released ?? 0)) lines.push('Warning: withdrawn solutions remain in any git history.');
+    for (const name of kept)
+      lines.push(`Kept ${name}, which was edited there. To replace it, delete it and publish again.`);
+    for (const leak of leaksInBuilds(ROOT, released)) lines.push(`Warning: ${leak}.`);
+    process.stdout.write(`${lines.join('\n')}\n`);
+    return 0;
+  },
+};

@@ -1,0 +1,126 @@
+/**
+ * Records what nodes did in one simulation, and plays it back without their code. The simulator is deterministic,
+ * so the same scenario calls the recorded nodes in the same order.
+ */
+import type { Belief, CreateNode, Effect, GossipNode, NodeId, StoringNode, Update } from '../../gossip/types.ts';
+import type { Scenario } from '../../sim/scenario.ts';
+import { Simulation } from '../../sim/simulate.ts';
+import type { Step } from '../content/steps.ts';
+import { EDITION_FOLDER } from './edition.ts';
+
+/** What one call returned, and the visible state that it changed. */
+interface Call {
+  readonly effects?: Effect[];
+  readonly stored?: readonly (readonly [key: string, update: Update | null, isHot: boolean])[];
+  readonly beliefs?: readonly (readonly [NodeId, Belief])[];
+  readonly idle?: boolean;
+}
+
+/** The calls of each node, in order of creation. Each list starts with the node's initial state. */
+export type NodeRecording = readonly (readonly Call[])[];
+
+export const DEMO_FOLDER = `${EDITION_FOLDER}/demos`;
+
+/** Where the recording of a run is stored. The name has an FNV-1a hash, which the browser can compute too. */
+export function demoFile(step: Step, scenario: Scenario): string {
+  const settings = JSON.stringify(Object.entries(scenario).sort(([a], [b]) => (a < b ? -1 : 1)));
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < settings.length; i++) hash = Math.imul(hash ^ settings.charCodeAt(i), 0x01000193);
+  return `${DEMO_FOLDER}/${step.folder}-${(hash >>> 0).toString(16)}.json.gz`;
+}
+
+export function recordNodes(scenario: Scenario, createNode: CreateNode): NodeRecording {
+  const recording: Call[][] = [];
+  const keys = scenario.writes.map(({ key }) => key);
+  const simulation = new Simulation(scenario, (setup) => {
+    const calls: Call[] = [];
+    recording.push(calls);
+    return recordingNode(createNode(setup), keys, calls);
+  });
+  while (!simulation.quiet && simulation.round < scenario.rounds) simulation.playRound();
+  return recording;
+}
+
+function recordingNode(node: GossipNode, writtenKeys: readonly string[], calls: Call[]): GossipNode {
+  const seen = new Map<string, { update: Update | undefined; isHot: boolean }>();
+  const keys = new Set(writtenKeys);
+  let lastBeliefs = '';
+
+  function note(effects: Effect[] = []): void {
+    for (const { key } of (node as Partial<StoringNode>).readAll?.() ?? []) keys.add(key);
+    const stored: [string, Update | null, boolean][] = [];
+    for (const key of keys) {
+      const update = node.read(key);
+      const isHot = node.isHot(key);
+      const before = seen.get(key);
+      if (update === before?.update && isHot === (before?.isHot ?? false)) continue;
+      seen.set(key, { update, isHot });
+      stored.push([key, update ?? null, isHot]);
+    }
+    const beliefs = node.beliefs && [...node.beliefs];
+    const text = JSON.stringify(beliefs) ?? '';
+    calls.push({
+      effects: effects.length === 0 ? undefined : (JSON.parse(JSON.stringify(effects)) as Effect[]),
+      stored: stored.length === 0 ? undefined : stored,
+      beliefs: text === lastBeliefs ? undefined : beliefs,
+      idle: node.idle,
+    });
+    lastBeliefs = text;
+  }
+
+  note();
+  return {
+    id: node.id,
+    handle(event) {
+      const effects = node.handle(event);
+      note(effects);
+      return effects;
+    },
+    write(update) {
+      node.write(update);
+      note();
+    },
+    read: (key) => node.read(key),
+    isHot: (key) => node.isHot(key),
+    get beliefs() {
+      return node.beliefs;
+    },
+    get idle() {
+      return node.idle;
+    },
+  };
+}
+
+/** The result serves one simulation of the recorded scenario. */
+export function replayNodes(recording: NodeRecording): CreateNode {
+  let created = 0;
+  return ({ id }) => {
+    const calls = recording[created++] ?? [];
+    const updates = new Map<string, Update | undefined>();
+    const hot = new Map<string, boolean>();
+    let position = 0;
+    const node = {
+      id,
+      beliefs: undefined as Map<NodeId, Belief> | undefined,
+      idle: undefined as boolean | undefined,
+      handle: next,
+      write: (): void => void next(),
+      read: (key: string) => updates.get(key),
+      isHot: (key: string) => hot.get(key) === true,
+    };
+
+    function next(): Effect[] {
+      const { effects = [], stored = [], beliefs, idle } = calls[position++] ?? {};
+      for (const [key, update, isHot] of stored) {
+        updates.set(key, update ?? undefined);
+        hot.set(key, isHot);
+      }
+      if (beliefs !== undefined) node.beliefs = new Map(beliefs);
+      node.idle = idle;
+      return effects;
+    }
+
+    next();
+    return node;
+  };
+}

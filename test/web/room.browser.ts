@@ -1,0 +1,75 @@
+import { spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer, type AddressInfo } from 'node:net';
+import { expect, onTestFinished, test } from 'vitest';
+import { buildHtml } from '../../web/build/build.ts';
+import { Workshop } from '../journeys/workshop.ts';
+import { launch } from './support.ts';
+
+function start({ root }: Workshop, ...args: string[]): ChildProcess {
+  const child = spawn(process.execPath, ['rumor.js', 'room', ...args], { cwd: root });
+  onTestFinished(() => void child.kill());
+  return child;
+}
+
+/** Resolves to the projector's address, the join command's arguments, the board's address and the page's. */
+async function openRoom(workshop: Workshop, ...args: string[]) {
+  const child = start(workshop, '--host', '127.0.0.1', ...args);
+  let output = '';
+  child.stdout!.on('data', (data: Buffer) => (output += data.toString()));
+  await expect.poll(() => output, { timeout: 120_000 }).toMatch(/Browser edition: \S+\n/);
+  const pattern = /projector: (\S+)\nJoin with: node rumor room (.+)\n.*board: (\S+)\n.*edition: (\S+)/;
+  return { child, addresses: pattern.exec(output)!.slice(1) };
+}
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return port;
+}
+
+test('a terminal learner, a browser learner and a phone come back after the room restarts', async () => {
+  const workshop = Workshop.fresh();
+  workshop.write('dist/workshop.html', await buildHtml({ releasedThrough: 0 }));
+  const first = await openRoom(workshop, '--port', String((await freePort()) - 1));
+  const [projectorUrl, join, boardUrl, pageUrl] = first.addresses as [string, string, string, string];
+  start(workshop, ...join.split(' '), '--name', 'Tess');
+
+  const browser = await launch();
+  onTestFinished(() => browser.close());
+  const open = async (url: string) => {
+    const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+    page.setDefaultTimeout(120_000);
+    await page.goto(url);
+    return page;
+  };
+  const [projector, board, learner, phone] = await Promise.all([
+    open(projectorUrl),
+    open(boardUrl),
+    open(`${pageUrl}#1`),
+    open(pageUrl.replace('/workshop', '/')),
+  ]);
+  await phone.fill('#name', 'Phil');
+  await phone.click('form button');
+  await learner.locator('#room', { hasText: 'Your code is never shared' }).waitFor();
+  await learner.fill('#room input', 'Bea');
+  await learner.click('#room button');
+
+  const everyoneIsShown = async () => {
+    for (const name of ['Tess', 'Bea', 'Phil']) await projector.locator('.name.alive', { hasText: name }).waitFor();
+    await board.locator('#summary', { hasText: '1 not in watch mode' }).waitFor();
+    await board.locator('#rows tr', { hasText: /Bea.*selectPeers/ }).waitFor();
+  };
+  await everyoneIsShown();
+  const overflow = await projector.evaluate('document.querySelector("footer").getBoundingClientRect().bottom - 720');
+  expect(overflow).toBeLessThan(0);
+
+  first.child.kill('SIGKILL');
+  await learner.locator('#room button', { hasText: 'Download' }).waitFor();
+  await projector.locator('body.closed').waitFor();
+  expect((await openRoom(workshop)).addresses).toEqual(first.addresses);
+  await everyoneIsShown();
+  await learner.locator('#room', { hasText: 'You are in the class as Bea' }).waitFor();
+}, 300_000);
