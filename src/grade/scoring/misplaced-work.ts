@@ -11,6 +11,7 @@ import { finderAmong, pathOfImport } from '../sandbox/guest/imports.ts';
 import { importsIn, type OtherFile } from '../submissions/read-steps.ts';
 import { onOneLine, type Submission } from '../submissions/take-in.ts';
 import { normalised } from './same-files.ts';
+import { isCopyOf } from '../../course/source/origin.ts';
 
 /** Files that are uploaded one by one lose their folders. This puts each helper where a step imports it from. */
 export function withLooseHelpers(submission: Submission): Submission {
@@ -75,7 +76,9 @@ async function writtenByThem(all: readonly OtherFile[], copies: Copies): Promise
   return others.flatMap((other) => {
     const code = other.code === undefined ? '' : said(other.code);
     if (starters.includes(code)) return [];
-    return isInSolutions(other) && given.includes(code) ? [] : [other];
+    if (!isInSolutions(other) || !given.includes(code)) return [other];
+    // Only its comments differ from the solution, and they may hold the learner's work.
+    return isCopyOf(other.code!, ours) ? [] : [{ path: other.path }];
   });
 }
 
