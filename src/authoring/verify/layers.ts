@@ -20,7 +20,7 @@ const ROOMS: Readonly<Record<string, readonly string[]>> = {
   explore: ['gossip', 'platform', 'host', 'sim', 'terminal', 'view', 'course', 'runner'],
   grade: ['gossip', 'platform', 'host', 'terminal', 'course', 'runner'],
   learner: ['gossip', 'platform', 'host', 'sim', 'terminal', 'view', 'course', 'runner', 'explore', 'grade'],
-  classroom: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'cluster', 'course', 'canvas', 'runner'],
+  classroom: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'cluster', 'course', 'canvas', 'runner', 'grade'],
   authoring: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'view', 'cluster', 'course', 'runner', 'explore', 'grade', 'learner'],
   cli: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'view', 'cluster', 'course', 'runner', 'explore', 'grade', 'learner', 'classroom', 'authoring'],
 };

@@ -11,7 +11,7 @@ import { enterRoom, type Guest, type GuestSetup } from './guest.ts';
 import type { Ways } from './transports.ts';
 
 /** Other clusters with the same secret do not hear this one. */
-export const LABEL = 'the class on the wall';
+const LABEL = 'the class on the wall';
 
 /** What was sent last is still on its way to the network for so many milliseconds. */
 const GOODBYE = 100;

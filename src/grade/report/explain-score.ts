@@ -19,7 +19,7 @@ export function explainScore(step: StepResult): string {
   return `${explainTests(run)}: ${run.points} of ${POINTS} points`;
 }
 
-export function roleOf({ further, baseline }: TestResult): 'bonus' | 'baseline' | 'counts' {
+function roleOf({ further, baseline }: TestResult): 'bonus' | 'baseline' | 'counts' {
   if (further) return 'bonus';
   return baseline ? 'baseline' : 'counts';
 }
