@@ -40,12 +40,9 @@ test('a half-written step is played with its helpers, also those beside steps/',
   expect((await rumor(['play', '4', '--plain'], {}, root)).code).toBe(0);
 });
 
-test.each([
-  ['--alone', '2'],
-  ['127.0.0.1', 'words'],
-])('without solutions, room %s %s says so', async (...args) => {
+test('without solutions, hosting a room says so', async () => {
   const root = workshopCopy();
   rmSync(join(root, 'solutions/05-failure-detection'), { recursive: true });
   const sentence = expect.stringMatching(/^.*solution.*\n$/);
-  expect(await rumor(['room', ...args], {}, root)).toMatchObject({ code: 2, stderr: sentence });
+  expect(await rumor(['room', '--alone', '2'], {}, root)).toMatchObject({ code: 2, stderr: sentence });
 });

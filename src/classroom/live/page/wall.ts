@@ -148,7 +148,8 @@ function showWords({
   byId('join').hidden = join === undefined || heard !== undefined;
   setText(byId('line'), join ?? '');
   setText(byId('workshop'), workshop?.replace('http://', '') ?? '');
-  byId('addresses').hidden = join === undefined;
+  // A demonstration needs the space for its guesses.
+  byId('addresses').hidden = join === undefined || act !== undefined;
   byId('qr').title = phone ?? '';
   curve.hidden = heard === undefined;
   if (heard === undefined) return;
