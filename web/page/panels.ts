@@ -36,7 +36,11 @@ export function showReport(lesson: Lesson, report: TestReport): void {
       button(`Go to line ${next.line}`, () => focusEditor(next.line), 'primary'),
     );
   } else {
-    const count = `${tests.filter(({ passed }) => passed).length} of ${tests.length} tests pass`;
+    const { failure } = tests.find(({ passed }) => !passed) ?? {};
+    const count =
+      failure?.kind === 'todo' && failure.step < lesson.number
+        ? `Waiting for step ${failure.step}`
+        : `${tests.filter(({ passed }) => passed).length} of ${tests.length} tests pass`;
     showStatus(outcome.trouble ? 'The tests cannot run' : count, isDone(outcome) ? 'good' : 'bad');
     panel.replaceChildren(...lines.map((line) => renderLine(lesson, line, replays)));
     if (isDone(outcome)) panel.prepend(renderSuccess(lesson));

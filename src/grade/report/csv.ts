@@ -1,4 +1,4 @@
-import { baselineTests, partialScores } from './explain-score.ts';
+import { baselineTests, isPartial, partialScores } from './explain-score.ts';
 import { firstFailure, furtherOf, notesOf, type Report } from './report.ts';
 
 /**
@@ -22,7 +22,7 @@ export function renderCsv(report: Report): string {
       notesOf(result).join('; '),
       failure === undefined ? '' : [failure.step, failure.text.split('\n')[0]].filter((part) => part !== undefined).join(': '),
       partialScores(result.steps).join(' | '),
-      baselineTests({ results: [{ ...result, steps: result.steps.filter(({ state }) => state === 'graded') }] }).join(' | '),
+      baselineTests({ results: [{ ...result, steps: result.steps.filter(isPartial) }] }).join(' | '),
     ];
   });
   // Excel takes a table for UTF-8 only if it begins with this mark.

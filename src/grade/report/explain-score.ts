@@ -41,7 +41,9 @@ export function baselineTests({ results }: Pick<Report, 'results'>): string[] {
 
 /** Explains each step that has a score between nothing written and full marks. */
 export function partialScores(steps: readonly StepResult[]): string[] {
-  return steps
-    .filter((step) => step.state === 'graded' && !step.inDoubt && countedRun(step).points < POINTS)
-    .map((step) => `${step.folder.slice(0, 2)}: ${explainScore(step)}`);
+  return steps.filter(isPartial).map((step) => `${step.folder.slice(0, 2)}: ${explainScore(step)}`);
+}
+
+export function isPartial(step: StepResult): boolean {
+  return step.state === 'graded' && !step.inDoubt && countedRun(step).points < POINTS;
 }

@@ -17,7 +17,7 @@ test('hand-in tests what was begun, packs the steps into the folder where it is 
 
   const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, 'rumor.js'), 'hand-in', 'Ann Müller'], { cwd, encoding: 'utf8' });
   expect([status, withoutBusy(stderr)]).toEqual([0, '']);
-  expect(stdout).toMatch(/^01 {2}Peer selection {6}done\n02 {2}Push +not started\n/);
+  expect(stdout).toMatch(/^01 {2}Peer selection {6}done \(10 of 10 points\)\n02 {2}Push +not started\n/);
   expect(stdout).toContain(`\n  steps/${first}\n`);
   expect(stdout).toContain(`Submit this file: ${join(cwd, 'Ann Müller.zip')}\n`);
   const [handedIn] = [...takeIn(join(cwd, 'Ann Müller.zip'))];

@@ -127,7 +127,7 @@ describe('a class', () => {
     const csv = renderCsv(report).trimEnd().split('\r\n');
     expect(csv).toHaveLength(expected.length + 1);
     const further = stepsOf('solved').reduce((sum, { own }) => sum + own.further.passed, 0);
-    expect(csv.find((line) => line.startsWith('"solved",'))).toMatch(new RegExp(`^"solved","","[-0-9 :]{16}",${MOST},${MOST},${MOST}${',10,10'.repeat(STEPS.length)},${further},"",""$`));
+    expect(csv.find((line) => line.startsWith('"solved",'))).toMatch(new RegExp(`^"solved","","[-0-9 :]{16}",${MOST},${MOST},${MOST}${',10,10'.repeat(STEPS.length)},${further},"","","",""$`));
     // What could not be read is not nothing.
     expect(csv.find((line) => line.startsWith('"climber",'))).toMatch(new RegExp(`^"climber","","[-0-9 :]*",,,${',,'.repeat(STEPS.length)},,"",".*points outside`));
     const junit = renderJunit(report);

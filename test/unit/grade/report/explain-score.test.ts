@@ -1,0 +1,22 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { explainTests, listTests } from '../../../../src/grade/report/explain-score.ts';
+import { mark } from '../../../../src/grade/result.ts';
+import { rumorHere } from '../../support/cli.ts';
+import { temporaryFolder } from '../../support/code-folder.ts';
+
+test('the explanation gives the fraction that became the points', () => {
+  const tests = Array.from({ length: 15 }, (_, i) => ({ title: `t${i}`, passed: i < 9, further: false }));
+  const run = mark({ tests }, ['t0', 't1', 't2', 't3', 't4']);
+  expect(run.points).toBe(4);
+  expect(explainTests(run)).toBe('9 of 15 tests pass; beyond the baseline of 5, that is 4 of 10');
+  expect(listTests(run).slice(4, 6)).toEqual(['pass  baseline  t4', 'pass  counts    t5']);
+});
+
+test('Gradescope gets a results file with the reason when nothing can be graded', async () => {
+  const folder = temporaryFolder();
+  const file = join(folder, 'results', 'results.json');
+  expect((await rumorHere(['grade', join(folder, 'absent'), '--gradescope', file])).code).toBe(2);
+  expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ score: 0, output: expect.stringContaining('absent') });
+});
