@@ -16,4 +16,6 @@ exercises('Level 4');
 test('level 4: keeps the busiest node within its byte budget', () => ensureLevel(4, createNode));
 
 exercises('Level 5');
-test('level 5: is nearly silent when idle', () => ensureLevel(5, createNode));
+test('level 5: is nearly silent when idle', () => ensureLevel(5, createNode, [1]));
+test('level 5: repairs a write that changed only the version', () => ensureLevel(5, createNode, [2]));
+test('level 5: repairs a write that changed only the writer', () => ensureLevel(5, createNode, [3]));

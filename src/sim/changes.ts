@@ -46,6 +46,19 @@ export function isCutIn({ faults }: Scenario, round: number): boolean {
   return faults.some((fault) => isCut(fault, round));
 }
 
+/** A partition drops everything, in both directions, between two groups that together contain every node. */
+export function isPartition({ loss, from, to, oneWay }: LinkFault, nodes: number): boolean {
+  if (loss !== 1 || oneWay === true || (from === 'all' && to === 'all')) return false;
+  return from === 'all' || to === 'all' || new Set([...from, ...to]).size >= nodes;
+}
+
+/** Tells a partition from dead links that leave the nodes connected some other way. */
+export function outageIn({ faults, nodes }: Scenario, round: number): 'partition' | 'link' | undefined {
+  const cuts = faults.filter(carriesNothing).filter((fault) => lasts(fault, round));
+  if (cuts.length === 0) return undefined;
+  return cuts.some((fault) => isPartition(fault, nodes)) ? 'partition' : 'link';
+}
+
 /** Cuts the network in two halves from `round` on, or mends whatever is cut. */
 export function toggleCut(scenario: Scenario, round: number): Change {
   if (isCutIn(scenario, round)) return mend(scenario, round);
@@ -65,7 +78,7 @@ export function cutBetween(scenario: Scenario, [from, to]: readonly [readonly No
 /** Whatever is cut in `round` is whole from then on. */
 export function mend(scenario: Scenario, round: number): Change {
   const faults = scenario.faults.flatMap((fault) => (isCut(fault, round) ? endedBefore(fault as LinkFault, round) : [fault]));
-  return { scenario: withFaults(scenario, faults, round), said: `the partition heals in round ${round}` };
+  return { scenario: withFaults(scenario, faults, round), said: `${outageIn(scenario, round) === 'link' ? 'the link is restored' : 'the partition heals'} in round ${round}` };
 }
 
 /** A client writes at `node` in `round`: something newer than all before, or `again` what was written first. */

@@ -4,13 +4,14 @@ import { ascii, cut, join, line, type Line } from '../terminal/line.ts';
 import { wrap } from '../terminal/wrap.ts';
 import { decays } from './film/reading.ts';
 import { percent } from '../platform/text/brief.ts';
-import { isCutIn, lossIn } from '../sim/changes.ts';
+import { lossIn, outageIn } from '../sim/changes.ts';
 
 /** The first row: which run this is on the left, where we are in it on the right. */
 export function header(film: Film, frame: Frame, { status = '', speed = '', facts }: FrameOptions, columns: number): Line {
   const title = ascii(film.title);
   const words = facts ?? numbersOf(film, frame);
-  const cuts = isCutIn(film.scenario, Math.max(1, frame.round)) ? ['PARTITION'] : [];
+  const outage = outageIn(film.scenario, Math.max(1, frame.round));
+  const cuts = outage === undefined ? [] : [outage === 'partition' ? 'PARTITION' : 'LINK DOWN'];
   const left = (facts: readonly string[]): string => (facts.length + cuts.length === 0 ? '' : `   ${[...facts, ...cuts].join(', ')}`);
   const last = film.frames.at(-1)!.round;
   const round = `round ${String(frame.round).padStart(String(last).length)}/${last}`;

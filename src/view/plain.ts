@@ -1,6 +1,6 @@
 import type { NodeId } from '../gossip/types.ts';
 import { percent } from '../platform/text/brief.ts';
-import { isCutIn, lossIn } from '../sim/changes.ts';
+import { lossIn, outageIn } from '../sim/changes.ts';
 import { inline, textOf } from '../terminal/line.ts';
 import type { Film, Frame } from './film/film.ts';
 import { decays, isDown, messagesOf } from './film/reading.ts';
@@ -87,10 +87,11 @@ function worldSentences(film: Film, frame: Frame, before: Frame): string[] {
   const down = changed(true);
   const up = changed(false);
   const loss = lossIn(film.scenario, frame.round);
+  const outage = outageIn(film.scenario, frame.round);
   return [
     down.length > 0 ? `node ${named(down)} went down` : '',
     up.length > 0 ? `node ${named(up)} recovered` : '',
-    isCutIn(film.scenario, frame.round) ? 'the network is partitioned' : '',
+    outage === undefined ? '' : outage === 'partition' ? 'the network is partitioned' : 'a link is down',
     loss !== film.scenario.loss ? `loss is ${percent(loss, 1)}` : '',
   ];
 }

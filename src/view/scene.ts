@@ -83,7 +83,9 @@ export function rasterBlock({ film, position, order, about, way, options }: Scen
   const heading = cut(rasterHeading(film, plan, pointed), columns - 1, cutMark(options.unicode));
   // As wide as its heading would be without a node pointed out, so that nothing moves when there is one.
   const words = rasterHeading(film, plan, { ...pointed, mark: undefined });
-  return { lines: [heading, ...(options.overview === true ? drawOverview : drawRaster)(film, position, plan, pointed)], columns: Math.min(columns, Math.max(plan.label + plan.columns, widthOf(words))) };
+  // The last rounds of a finished run are usually uneventful, so its final frame sums up the whole run.
+  const isFinal = film.ending !== undefined && position === film.frames.length - 1 && film.frames.length > plan.rows && options.mark === undefined;
+  return { lines: [heading, ...(options.overview === true || isFinal ? drawOverview : drawRaster)(film, position, plan, pointed)], columns: Math.min(columns, Math.max(plan.label + plan.columns, widthOf(words))) };
 }
 
 /** The chart below its title, in so many rows; nothing where there is no room. */

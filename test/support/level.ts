@@ -1,23 +1,26 @@
 /** Runs a level of step 09 as a test, and explains its first violation. */
 import { abbreviate, type CreateReplica } from '../../src/course/challenge/json-node.ts';
-import { createLevel, type Level } from '../../src/course/challenge/levels.ts';
+import { createLevel, type Level, type Period } from '../../src/course/challenge/levels.ts';
 import { runLevel, totalBytes, type Usage, type Violation } from '../../src/course/challenge/run-level.ts';
 import type { Update } from '../../src/gossip/types.ts';
 import { stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
 import { patienceSeconds } from '../../src/runner/tests/heartbeat.ts';
+import type { Scenario } from '../../src/sim/scenario.ts';
 import { seed } from './seed.ts';
 import { explained, type Explanation } from './step-test.ts';
 
-export function ensureLevel(number: number, createReplica: CreateReplica): void {
-  const level = createLevel(number, seed(1));
-  const { violations, idleBytes } = runLevel(level, createReplica, {
-    stopAtViolation: true,
-    // The time limit applies per round, so a wasteful design is not mistaken for an infinite loop.
-    guard: (work) => stopIfEndless(patienceSeconds() * 1000, work),
-  });
-  const [violation] = violations;
-  if (violation === undefined) return;
-  throw explained({ ...explain(violation, level, idleBytes), replay: () => replayCommand(number, violation) });
+export function ensureLevel(number: number, createReplica: CreateReplica, seeds: readonly number[] = [1, 2, 3]): void {
+  for (const levelSeed of seeds.map(seed)) {
+    const level = createLevel(number, levelSeed);
+    const { violations, idleBytes } = runLevel(level, createReplica, {
+      stopAtViolation: true,
+      // The time limit applies per round, so a wasteful design is not mistaken for an infinite loop.
+      guard: (work) => stopIfEndless(patienceSeconds() * 1000, work),
+    });
+    const [violation] = violations;
+    if (violation === undefined) continue;
+    throw explained({ ...explain(violation, level, idleBytes), replay: () => replayCommand(number, level, violation) });
+  }
 }
 
 function explain(violation: Violation, { deadline, maxBytes, idle }: Level, idleBytes: number): Explanation {
@@ -25,7 +28,7 @@ function explain(violation: Violation, { deadline, maxBytes, idle }: Level, idle
     case 'stale': {
       const { node, actual, expected, checkpoint } = violation;
       return {
-        did: `left node ${node} with ${describe(actual)} for key ${expected.key}`,
+        did: `left node ${node} with ${describe(actual)} for key ${JSON.stringify(expected.key)}`,
         expected: `${describe(expected)} within ${deadline} rounds after ${checkpoint.after}`,
         because: checkpoint.because,
       };
@@ -41,10 +44,14 @@ function explain(violation: Violation, { deadline, maxBytes, idle }: Level, idle
     case 'idle':
       return {
         did: `sent ${Math.ceil(idleBytes)} bytes per node per idle round: ${shares(violation.usage)}`,
-        expected: `at most ${idle!.maxBytes}, averaged over rounds ${idle!.from} to ${idle!.to}`,
+        expected: `at most ${idle!.maxBytes}, averaged over rounds ${idle!.periods.map(rangeOf).join(' and ')}`,
         because: 'the replicas already match, and confirming that should be cheap even with 300 keys',
       };
   }
+}
+
+function rangeOf({ from, to }: Period): string {
+  return `${from} to ${to}`;
 }
 
 function describe(update: Update | undefined): string {
@@ -60,11 +67,28 @@ function shares(usage: Usage): string {
     .join(', ');
 }
 
-function replayCommand(number: number, violation: Violation): string {
+function replayCommand(number: number, { scenario }: Level, violation: Violation): string {
   const flags = [`--level ${number}`];
-  if (seed(1) !== 1) flags.push(`--seed ${seed(1)}`);
-  if (violation.kind === 'stale') flags.push(`--key ${violation.expected.key}`);
-  flags.push(`--round ${violation.round}`);
+  if (scenario.seed !== 1) flags.push(`--seed ${scenario.seed}`);
+  if (violation.kind === 'stale') {
+    flags.push(keyFlag(scenario, violation.expected.key), `--round ${divergedIn(scenario, violation)}`);
+  } else {
+    flags.push(`--round ${violation.round}`);
+  }
   if (violation.kind !== 'idle') flags.push(`--node ${violation.node}`);
   return `node rumor play 9 ${flags.join(' ')}`;
+}
+
+/** No quoting works in every shell, so a key with special characters is named by its position. */
+function keyFlag({ writes }: Scenario, key: string): string {
+  if (/^\w[\w:./-]*$/.test(key)) return `--key ${key}`;
+  return `--key-index ${[...new Set(writes.map((write) => write.key))].indexOf(key)}`;
+}
+
+/** The round of the winning write, or of the restart in which the stale node lost it. */
+function divergedIn({ writes, faults }: Scenario, { round, node, expected }: Violation & { kind: 'stale' }): number {
+  const { key, version, writer } = expected;
+  const winning = writes.find((write) => write.key === key && write.version === version && write.node === writer)!;
+  const restarts = faults.filter((fault) => fault.type === 'restart' && fault.node === node && fault.at <= round);
+  return Math.max(winning.round, ...restarts.map(({ at }) => at));
 }

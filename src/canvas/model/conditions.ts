@@ -1,6 +1,7 @@
 /** The faults that affect the network in a given round. */
 import type { NodeId } from '../../gossip/types.ts';
 import { percent } from '../../platform/text/brief.ts';
+import { isPartition } from '../../sim/changes.ts';
 import type { LinkFault, Scenario } from '../../sim/scenario.ts';
 import { border, type Point } from './place.ts';
 import type { Across } from './run-state.ts';
@@ -15,12 +16,6 @@ function linkFaultsIn({ faults }: Scenario, round: number): LinkFault[] {
   return faults.filter(
     (fault): fault is LinkFault => fault.type === 'link' && fault.at <= round && round < (fault.until ?? Infinity),
   );
-}
-
-/** A partition drops everything between two groups that together contain every node. */
-function isPartition({ loss, from, to }: LinkFault, nodes: number): boolean {
-  if (loss !== 1 || (from === 'all' && to === 'all')) return false;
-  return from === 'all' || to === 'all' || from.length + to.length >= nodes;
 }
 
 export function partitionIn(scenario: Scenario, round: number): LinkFault | undefined {

@@ -2,6 +2,7 @@
 import type { NodeId, Random } from '../../gossip/types.ts';
 import { SeededRandom } from '../../host/node/random.ts';
 import { defineScenario, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
+import { randomValue, realisticKeys } from './workload.ts';
 
 /** Within the level's deadline, counted from round `from`, `nodes` must hold the winners among `writes`. */
 export interface Checkpoint {
@@ -20,38 +21,56 @@ export interface Level {
   readonly checkpoints: readonly Checkpoint[];
   /** The most that any one node may send in the whole run. */
   readonly maxBytes?: number;
-  /** The limit on mean bytes per node per round, in rounds `from` to `to` inclusive. */
-  readonly idle?: { readonly from: number; readonly to: number; readonly maxBytes: number };
+  /** The limit on mean bytes per node per round, over all idle periods together. */
+  readonly idle?: { readonly periods: readonly Period[]; readonly maxBytes: number };
+}
+
+/** Rounds `from` to `to`, inclusive. */
+export interface Period {
+  readonly from: number;
+  readonly to: number;
 }
 
 type Plan = Omit<Level, 'scenario'> & { readonly scenario: Partial<Scenario> };
 
 const NODES = Array.from({ length: 16 }, (_, id) => id);
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
 const LOSSY: Partial<Scenario> = { loss: 0.1, latency: [20, 200] };
 /** Far from the random streams of the network and the nodes. */
 const WORKLOAD_STREAM = 2 ** 31;
-const PLANS = [cleanNetwork, unreliableNetwork, failures, bandwidth, idleTraffic];
+const PLANS: readonly ((random: Random, seed: number) => Plan)[] = [
+  cleanNetwork,
+  unreliableNetwork,
+  failures,
+  bandwidth,
+  idleTraffic,
+];
 
 export const LEVEL_COUNT = PLANS.length;
 
 export function createLevel(number: number, seed: number): Level {
-  const plan = PLANS[number - 1]!(new SeededRandom(seed, WORKLOAD_STREAM));
+  const plan = PLANS[number - 1]!(new SeededRandom(seed, WORKLOAD_STREAM), seed);
   const rounds = plan.checkpoints.at(-1)!.from + plan.deadline - 1;
   return { ...plan, scenario: defineScenario({ ...plan.scenario, nodes: NODES.length, seed, rounds }) };
 }
 
 function cleanNetwork(random: Random): Plan {
-  const writes = writeKeys(random, randomKeys(random, 10), { rounds: 5 });
+  const writes = writeKeys(random, realisticKeys(random, 12), { rounds: 5 });
   const because = 'a client writes to one node, and the others can learn of it only through messages';
   return { deadline: 40, scenario: { writes }, checkpoints: [afterWrites(writes, because)] };
 }
 
 function unreliableNetwork(random: Random): Plan {
-  const keys = randomKeys(random, 20);
+  const keys = realisticKeys(random, 20);
   const sides = halves(random);
-  const writes = [1, 2, 3].flatMap((version) =>
-    sides.flatMap((nodes) => writeKeys(random, keys, { nodes, version, from: version, rounds: 5 })),
+  // Some clients count and others use timestamps. The last write to each key is already outdated.
+  const histories = [
+    { written: keys.slice(0, 10), versions: [9, 10, 2] },
+    { written: keys.slice(10), versions: [2 ** 41 - 1, 2 ** 41, 7] },
+  ];
+  const writes = histories.flatMap(({ written, versions }) =>
+    versions.flatMap((version, turn) =>
+      sides.flatMap((nodes) => writeKeys(random, written, { nodes, version, from: turn + 1, rounds: 5 })),
+    ),
   );
   const because = 'messages get lost or reordered, and the highest version, then the highest writer, must still win';
   return {
@@ -62,13 +81,16 @@ function unreliableNetwork(random: Random): Plan {
 }
 
 function failures(random: Random): Plan {
-  const [healAt, crashAt, recoverAt] = [65, 125, 155];
+  const healAt = 65 + random.int(20);
+  const crashAt = healAt + 60;
+  const recoverAt = crashAt + 20 + random.int(20);
   const sides = halves(random);
-  const contested = randomKeys(random, 5);
+  const keys = realisticKeys(random, 24);
+  const contested = keys.splice(0, 5);
   const partitioned = sides.map((nodes) => {
     const writes = [
       ...writeKeys(random, contested, { nodes, rounds: 5 }),
-      ...nodes.flatMap((node) => writeKeys(random, randomKeys(random, 1), { nodes: [node], from: 5 })),
+      ...nodes.flatMap((node) => writeKeys(random, keys.splice(0, 1), { nodes: [node], from: 5 })),
     ];
     return { ...afterWrites(writes, 'each side of a partition must converge without the other side'), nodes };
   });
@@ -78,7 +100,7 @@ function failures(random: Random): Plan {
   const alive = shuffledNodes(random).filter((node) => !dead.includes(node));
   const [sleeper, reader, writer] = alive as [NodeId, NodeId, NodeId];
   // One restarted node takes writes before it hears from a peer. The other restarts when the cluster is quiet.
-  const writes = [...early, ...writeKeys(random, randomKeys(random, 3), { nodes: [writer], from: crashAt })];
+  const writes = [...early, ...writeKeys(random, keys, { nodes: [writer], from: crashAt })];
   const faults: Fault[] = [
     { type: 'link', from: sides[0], to: sides[1], loss: 1, at: 1, until: healAt },
     ...[...dead, sleeper].map((node): Fault => ({ type: 'crash', node, at: crashAt })),
@@ -106,30 +128,60 @@ function failures(random: Random): Plan {
 }
 
 function bandwidth(random: Random): Plan {
-  const writes = writeKeys(random, randomKeys(random, 100), { rounds: 20, size: 500 });
+  const writes = writeKeys(random, realisticKeys(random, 100), { rounds: 20, size: 500 });
   const checkpoints = [afterWrites(writes, 'all 100 values must reach every node, despite 10% loss')];
   return { deadline: 40, scenario: { ...LOSSY, writes }, checkpoints, maxBytes: 550_000 };
 }
 
-function idleTraffic(random: Random): Plan {
-  const keys = randomKeys(random, 300);
+/**
+ * The idle periods vary with the seed, so a design cannot be quiet only when it is measured. The outage is long enough
+ * for a backoff without a cap to outgrow the deadline.
+ */
+function idleTraffic(random: Random, seed: number): Plan {
+  const deadline = 60;
   const [isolated, ...others] = shuffledNodes(random) as [NodeId, ...NodeId[]];
-  const early = writeKeys(random, keys, { rounds: 10 });
-  const writes = [...early, ...writeKeys(random, keys.slice(0, 3), { nodes: others, from: 71, version: 2 })];
+  const early = writeKeys(random, realisticKeys(random, 300), { rounds: 10 });
+  const loaded = afterWrites(early, 'all 300 keys must reach every node, despite 10% loss');
+  const first = { from: loaded.from + deadline, to: loaded.from + deadline + 10 + random.int(40) };
+  const missed = missedWrites(random, early, others, first.to + 2, seed);
+  const second = { from: first.to + 2 + deadline, to: first.to + 140 + random.int(50) };
   const reconnected: Checkpoint = {
-    from: 95,
+    from: second.to + 1,
     after: `node ${isolated} was reconnected`,
     nodes: NODES,
-    writes,
-    because: 'a node cannot tell that it missed a write, so an idle cluster must keep checking',
+    writes: [...early, ...missed.writes],
+    because: `a node cannot tell that it missed a write, so an idle cluster must keep checking. ${missed.detail}`,
   };
-  const outage: Fault = { type: 'link', from: [isolated], to: others, loss: 1, at: 70, until: reconnected.from };
+  const outage: Fault = { type: 'link', from: [isolated], to: others, loss: 1, at: first.to + 1, until: second.to + 1 };
   return {
-    deadline: 40,
-    scenario: { ...LOSSY, writes, faults: [outage] },
-    checkpoints: [afterWrites(early, 'all 300 keys must reach every node, despite 10% loss'), reconnected],
-    idle: { from: 50, to: 69, maxBytes: 450 },
+    deadline,
+    scenario: { ...LOSSY, writes: reconnected.writes, faults: [outage] },
+    checkpoints: [loaded, reconnected],
+    idle: { periods: [first, second], maxBytes: 450 },
   };
+}
+
+/** What the isolated node misses. Any three consecutive seeds cover the three kinds. */
+function missedWrites(
+  random: Random,
+  early: readonly Write[],
+  writers: readonly NodeId[],
+  round: number,
+  seed: number,
+): { writes: Write[]; detail: string } {
+  const highest = Math.max(...writers);
+  const earlier = early.find(({ node }) => writers.includes(node) && node < highest)!;
+  switch (seed % 3) {
+    case 1: {
+      const keys = early.slice(0, 3).map(({ key }) => key);
+      const writes = writeKeys(random, keys, { nodes: writers, from: round, version: 2 });
+      return { writes, detail: `It was cut off since round ${round - 1}` };
+    }
+    case 2:
+      return { writes: [{ ...earlier, round, version: 2 }], detail: 'This write changed only the version' };
+    default:
+      return { writes: [{ ...earlier, round, node: highest }], detail: 'This write changed only the writer' };
+  }
 }
 
 function afterWrites(writes: readonly Write[], because: string): Checkpoint {
@@ -147,23 +199,14 @@ interface WriteOptions {
 
 /** Writes each key once, at a random one of `nodes`, spread evenly over `rounds` rounds. */
 function writeKeys(random: Random, keys: readonly string[], options: WriteOptions): Write[] {
-  const { nodes = NODES, from = 1, rounds = 1, version = 1, size = 16 } = options;
+  const { nodes = NODES, from = 1, rounds = 1, version = 1, size } = options;
   return keys.map((key, index) => ({
     round: from + (index % rounds),
     node: nodes[random.int(nodes.length)]!,
     key,
-    value: randomText(random, size),
+    value: randomValue(random, size),
     version,
   }));
-}
-
-function randomKeys(random: Random, count: number): string[] {
-  return Array.from({ length: count }, () => randomText(random, 12));
-}
-
-/** Random text barely compresses, so a protocol has to save bytes by design. */
-function randomText(random: Random, length: number): string {
-  return Array.from({ length }, () => ALPHABET[random.int(ALPHABET.length)]).join('');
 }
 
 function shuffledNodes(random: Random): NodeId[] {

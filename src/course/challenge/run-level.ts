@@ -61,6 +61,7 @@ class LevelRun {
   readonly #idleUsage: Usage = new Map();
   readonly #convergedAfter = new Map<Checkpoint, number>();
   #messagesThisRound = 0;
+  #idleRounds = 0;
 
   constructor(level: Level, createReplica: CreateReplica) {
     this.#level = level;
@@ -75,9 +76,7 @@ class LevelRun {
     this.#simulation.playRound();
     const { round } = this.#simulation;
     for (const checkpoint of checkpoints) this.#check(checkpoint, round);
-    if (round === idle?.to && this.result().idleBytes > idle.maxBytes) {
-      this.violations.push({ kind: 'idle', round, usage: this.#idleUsage });
-    }
+    if (idle !== undefined && this.#isIdle(round)) this.#checkIdle(idle, round);
     if (round === scenario.rounds && this.result().busiestBytes > maxBytes) {
       const node = this.#usage.map(totalBytes).indexOf(this.result().busiestBytes);
       this.violations.push({ kind: 'bytes', round, node, usage: this.#usage[node]! });
@@ -85,13 +84,13 @@ class LevelRun {
   }
 
   result(): LevelResult {
-    const { checkpoints, idle, scenario } = this.#level;
+    const { checkpoints, scenario } = this.#level;
     const times = [...this.#convergedAfter.values()];
     return {
       violations: this.violations,
       rounds: times.length === checkpoints.length ? Math.max(...times) : undefined,
       busiestBytes: Math.max(...this.#usage.map(totalBytes)),
-      idleBytes: idle ? totalBytes(this.#idleUsage) / scenario.nodes / (idle.to - idle.from + 1) : 0,
+      idleBytes: totalBytes(this.#idleUsage) / scenario.nodes / Math.max(1, this.#idleRounds),
     };
   }
 
@@ -102,12 +101,24 @@ class LevelRun {
           'batch your updates, and check that replies do not trigger replies forever',
       );
     }
-    const { idle } = this.#level;
-    const { round } = this.#simulation;
     const bytes = /[^ -~]/.test(json) ? new TextEncoder().encode(json).length : json.length;
     const meters = [this.#usage[from]!];
-    if (idle && round >= idle.from && round <= idle.to) meters.push(this.#idleUsage);
+    if (this.#isIdle(this.#simulation.round)) meters.push(this.#idleUsage);
     for (const usage of meters) usage.set(type, (usage.get(type) ?? 0) + bytes);
+  }
+
+  #isIdle(round: number): boolean {
+    return this.#level.idle?.periods.some(({ from, to }) => from <= round && round <= to) ?? false;
+  }
+
+  /** Fails as soon as the budget for all idle rounds is spent, so a wasteful design does not have to run to the end. */
+  #checkIdle({ periods, maxBytes }: NonNullable<Level['idle']>, round: number): void {
+    this.#idleRounds++;
+    const rounds = periods.reduce((sum, { from, to }) => sum + to - from + 1, 0);
+    const isSpent = totalBytes(this.#idleUsage) > maxBytes * rounds * this.#level.scenario.nodes;
+    if (isSpent && this.violations.every(({ kind }) => kind !== 'idle')) {
+      this.violations.push({ kind: 'idle', round, usage: this.#idleUsage });
+    }
   }
 
   /** Polls until the nodes converge, and checks again at the deadline in case they regressed. */

@@ -34,6 +34,7 @@ export const RUN_FLAGS: Flags = {
 export const LEVEL_FLAGS: Flags = {
   level: { type: 'string', value: 'N', help: `step 09: run this level, from 1 to ${LEVEL_COUNT}` },
   key: { type: 'string', value: 'KEY', help: 'step 09: visualize this key instead of the first one written' },
+  'key-index': { type: 'string', value: 'N', help: 'step 09: the same, with keys numbered from 0 as they are written' },
 };
 
 /** The step with the scenario that `--level` selects, which other flags can then override. */
@@ -52,8 +53,10 @@ export function wantedRun(args: Arguments, code: string, { allowRecorded = false
   const isRecorded = allowRecorded && code === 'solutions' && needsDemo(join(ROOT, code), step);
   const folder = isRecorded ? join(ROOT, code) : codeFolder(code, step);
   const scenario = scenarioFromFlags(withLevel(step, args), args);
-  const key = args.text('key');
-  if (key !== undefined && !scenario.writes.some((write) => write.key === key)) {
+  const keys = [...new Set(scenario.writes.map((write) => write.key))];
+  const index = args.wholeNumber('key-index', 0, Math.max(0, keys.length - 1));
+  const key = index === undefined ? args.text('key') : keys[index];
+  if (key !== undefined && !keys.includes(key)) {
     throw new UsageError(`--key ${key}: this run never writes that key`);
   }
   const round = args.wholeNumber('round', 0, scenario.rounds);

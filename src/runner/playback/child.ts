@@ -20,9 +20,9 @@ import { asksForVariant, runTitle, unwrittenNote } from '../../course/scenario/v
 import { EndOfRun } from './end-of-run.ts';
 import { READER_GONE, type Outcome, type RoundProgress } from '../jobs/job.ts';
 import { serveJob, reportProgress } from '../jobs/serve-job.ts';
-import { abbreviate } from '../../course/challenge/json-node.ts';
 import { loadDemo } from '../../course/source/demos.ts';
 import { needsDemo } from '../../course/source/edition.ts';
+import { withUpdateLabels } from '../../view/topics/replicas.ts';
 
 export interface RecordJob {
   readonly request: RunRequest;
@@ -63,18 +63,11 @@ interface Output {
 function filmMaker(scenario: Scenario, step: Step, key?: string): Output {
   const maker = new FilmMaker(scenario, topicFor(step.topic, scenario), step.title, key);
   return {
-    listen: step.entry === 'replica' ? withShortValues(maker.listen) : maker.listen,
+    listen: step.entry === 'replica' ? withUpdateLabels(maker.listen) : maker.listen,
     finish({ fault, note, ending }) {
       const title = runTitle(step, scenario.decay, note === undefined);
       return { film: { ...maker.finish(fault), title, ending } };
     },
-  };
-}
-
-function withShortValues(listen: TraceListener): TraceListener {
-  return (event) => {
-    if (event.type !== 'learned') return listen(event);
-    listen({ ...event, update: { ...event.update, value: abbreviate(event.update.value) } });
   };
 }
 

@@ -91,11 +91,12 @@ function figures(film: Film, position: number, about: NodeId | undefined): Figur
   const { subjects } = film;
   const written = writtenWords(film, frame).map((words): Figure => ({ words: [words] }));
   if (about === undefined) return [{ words: ['no nodes down or declared dead'] }, ...written];
+  const peak = peakOf(film, position);
   const wrong =
     frame.wrongPairs > 0
       ? `${plural(frame.wrongPairs, 'false positive')} across the cluster`
-      : frame.wronged > 0
-        ? `false positives: ${plural(frame.wronged, 'node')} earlier, none now`
+      : peak > 0
+        ? `false positives: none now, ${peak} at the peak`
         : 'no false positives';
   // Who will be accused later has no row yet, but the room for it is kept.
   const concerned = subjects.filter((other) => other === about || isConcerned(film, position, other));
@@ -115,6 +116,11 @@ function figures(film: Film, position: number, about: NodeId | undefined): Figur
     ...written,
     ...kept,
   ];
+}
+
+/** The most false positives at the end of any round so far, counted in pairs like the chart. */
+function peakOf({ frames }: Film, position: number): number {
+  return frames.slice(0, position + 1).reduce((peak, { wrongPairs }) => Math.max(peak, wrongPairs), 0);
 }
 
 /** Wrong beliefs and suspicions, where there are any in this film; else how the truth gets about. */
@@ -191,7 +197,7 @@ function summary(film: Film, last: Frame): string {
     film.subjects.length === 0
       ? 'no node went down or was declared dead'
       : `${percent(believersOf(film, last))} of live nodes consider node ${film.subjects[0]} dead`;
-  const wronged = last.wronged === 0 ? 'none' : plural(last.wronged, 'node');
+  const wronged = last.wronged === 0 ? 'none' : last.wronged;
   const written = writtenWords(film, last).map((words) => ` ${words}.`);
-  return `end: ${found}. False positives during the run: ${wronged}. ${last.total.sent} sent, ${last.total.lost} lost.${written.join('')}`;
+  return `end: ${found}. Live nodes declared dead during the run: ${wronged}. ${last.total.sent} sent, ${last.total.lost} lost.${written.join('')}`;
 }

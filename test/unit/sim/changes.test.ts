@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { defineScenario } from '../../../src/sim/scenario.ts';
-import { cutBetween, isCutIn, isDownIn, lossIn, stepLoss, toggleCut, toggleNode, writeAt } from '../../../src/sim/changes.ts';
+import { cutBetween, isCutIn, isDownIn, lossIn, outageIn, stepLoss, toggleCut, toggleNode, writeAt } from '../../../src/sim/changes.ts';
 import { filmOf, replay } from '../view/films.ts';
 
 // A busy machine is slow, not wrong.
@@ -112,4 +112,15 @@ describe('the past', () => {
     expect(after.frames.slice(0, 4)).toEqual(before.frames.slice(0, 4));
     expect(after.frames.slice(4)).not.toEqual(before.frames.slice(4));
   });
+});
+
+it.each([
+  [{ from: [0], to: [1], oneWay: true }, 'link'],
+  [{ from: [0], to: [1] }, 'link'],
+  [{ from: 'all', to: [1], oneWay: true }, 'link'],
+  [{ from: [1], to: 'all' }, 'partition'],
+  [{ from: [0, 1], to: [2, 3] }, 'partition'],
+] as const)('a dead link %j is called a %s', (ends, kind) => {
+  const scenario = defineScenario({ nodes: 4, faults: [{ type: 'link', loss: 1, at: 2, ...ends }] });
+  expect([outageIn(scenario, 1), outageIn(scenario, 2)]).toEqual([undefined, kind]);
 });
