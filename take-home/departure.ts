@@ -3,9 +3,11 @@
  * hands over what that peer lacks. Both are ordinary pushes, repeated until step 04's feedback acknowledges them.
  */
 import type { NodeId, Update } from '../src/gossip/types.ts';
+import { selectPeers } from '../steps/01-peer-selection/select-peers.ts';
 import { statement } from '../steps/06-suspicion/suspicion.ts';
 import { Comparison } from './comparison.ts';
 import type { Context } from './context.ts';
+import { random } from './options.ts';
 import { firstChunk } from './outbox.ts';
 import type { Packet } from './packets.ts';
 import { addressKey, LEFT, statusKey, statusPing } from './records.ts';
@@ -14,6 +16,8 @@ import type { Sync } from './sync.ts';
 import { waitUntil } from './timers.ts';
 
 const ANNOUNCE_ATTEMPTS = 5;
+/** Pinging every peer would flood a cluster whose members all leave at once. */
+const CANDIDATES_PER_ATTEMPT = 3;
 /** How long a handoff may go without progress. It gives up sooner if no peer is known to be live. */
 const HANDOFF_ROUNDS = 10;
 const HANDOFF_ROUNDS_ALONE = 2;
@@ -52,7 +56,7 @@ export class Departure {
     return membership.peers().every((peer) => this.#leaving.has(peer) || membership.hasLeft(peer));
   }
 
-  /** A leaving member answers nothing, so two that leave together never rely on each other. */
+  /** A leaving member acknowledges nothing, so two that leave together never rely on each other. */
   receive(from: NodeId, packet: Packet): void {
     if (from === this.#comparison?.peer) this.#comparison.receive(packet);
     if (packet.type === 'ack' || packet.type === 'feedback') this.#recipients.add(from);
@@ -60,6 +64,9 @@ export class Departure {
       const { node, transport } = this.#context;
       if (packet.key === addressKey(node.id) && packet.version > transport.life) this.#uninformed.delete(from);
       if (packet.version === this.#pending.get(packet.key)?.version) this.#pending.delete(packet.key);
+    } else if (packet.type === 'ping') {
+      // The sender has missed the announcement, and may be looking for a peer to take its own data.
+      this.#context.outbox.send(from, { type: 'push', updates: this.#farewell() });
     } else if (packet.type === 'push') {
       const isLeaving = packet.updates.some(({ key, value }) => key === addressKey(from) && value === LEFT);
       if (!isLeaving) return;
@@ -111,7 +118,8 @@ export class Departure {
     const { node, outbox } = this.#context;
     const hasReply = (): boolean => this.#recipients.size > 0;
     for (let attempt = 0; attempt < ATTEMPTS_PER_ROUND && !hasReply(); attempt++) {
-      const candidates = [...this.#stayingPeers(), ...this.#fallbacks];
+      const peers = selectPeers(node.id, [node.id, ...this.#stayingPeers()], CANDIDATES_PER_ATTEMPT, random);
+      const candidates = [...peers, ...this.#fallbacks];
       if (candidates.length === 0) break;
       for (const candidate of candidates) outbox.send(candidate, statusPing(node.id));
       await waitUntil(hasReply, retryInterval(this.#context));

@@ -207,6 +207,15 @@ describe('data', () => {
     expect(() => anna.set('late', 'x')).toThrow('cannot write after leave()');
   });
 
+  test('a whole cluster leaves at once under loss without a warning', async () => {
+    const all = await net.group(6);
+    all[0].set('color', 'red');
+    await net.rounds(1);
+    net.drop = () => net.random.next() < 0.2;
+    await net.finish(Promise.all(all.map((member) => member.leave())));
+    expect(net.warnings).toEqual([]);
+  });
+
   test('a leave that reaches no peer warns', async () => {
     const [anna] = await net.group(2);
     net.drop = () => true;
