@@ -98,7 +98,7 @@ test('direct manipulation edits a command that the terminal and a link reproduce
 
   const args = ['rumor.js', 'play', ...(await page.inputValue('#flags')).split(' '), '--code', 'solutions', '--plain'];
   const printed = execFileSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8' });
-  const [, falsePositives] = /(False positives during the run: [^.]*)/.exec(printed)!;
+  const [, falsePositives] = /(Live nodes declared dead during the run: [^.]*)/.exec(printed)!;
   await expectText(page, '#simulation .caption', falsePositives!);
 
   await page.fill('#simulation [aria-label=Round]', '8');

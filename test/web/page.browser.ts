@@ -251,7 +251,7 @@ test('step 09 opens from where earlier versions of the page kept it', async () =
 
 test('shortcuts leave characters typed with AltGr alone', async () => {
   const page = await open();
-  const isSwallowed = (init: KeyboardEventInit) =>
+  const isSwallowed = (init: Record<string, string | boolean>) =>
     page
       .locator('.cm-content')
       .evaluate(

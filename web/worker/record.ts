@@ -23,6 +23,7 @@ import type { Ending } from '../../src/view/film/film.ts';
 import { subjectOf } from '../../src/view/film/reading.ts';
 import { plainLines } from '../../src/view/plain.ts';
 import { howItKnows } from '../../src/view/sequence/how-it-knows.ts';
+import { withUpdateLabels } from '../../src/view/topics/replicas.ts';
 import { topicFor, writesSeveralValues } from '../../src/view/topics/topics.ts';
 import { beat } from '../platform/heartbeat.ts';
 import type { Author, NodeReport, Recording } from '../protocol.ts';
@@ -129,11 +130,11 @@ async function shoot(plan: Plan, view: View, listen: TraceListener, onRound?: (f
   const polls = step.entry === 'replica';
   const end = new EndOfRun(scenario);
   const flood = new Flood(scenario);
+  const forward = polls ? withUpdateLabels(listen) : listen;
   const listener: TraceListener = (event) => {
     flood.listen(event);
     end.listen(event);
-    const isLong = polls && event.type === 'learned';
-    listen(isLong ? { ...event, update: { ...event.update, value: abbreviate(event.update.value) } } : event);
+    forward(event);
   };
   const key = plan.key ?? scenario.writes[0]?.key;
   const film = new Film(scenario, polls ? step.topic : view, createNode, listener, { key, polls });

@@ -57,7 +57,13 @@ async function test(files: Files, number: number, untilFailure = false): Promise
   return {
     outcome: { ...outcome, printed: printer.text },
     lines: verdictLines(outcome, { step: number }),
-    hints: orderHints(hintsOf(ROOT, step), shuffledGaps(solutionIfGiven(ROOT, step) ?? ''), gap, partial === undefined),
+    hints: orderHints(
+      hintsOf(ROOT, step),
+      shuffledGaps(solutionIfGiven(ROOT, step) ?? ''),
+      gap,
+      partial === undefined,
+      step.entry === 'replica',
+    ),
     gap,
     replays: filesBelow('.workshop'),
     hasSyntaxError,

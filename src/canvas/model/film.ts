@@ -6,6 +6,7 @@ import { Simulation } from '../../sim/simulate.ts';
 import type { TraceEvent, TraceListener } from '../../host/node/trace.ts';
 import type { Film as TerminalFilm } from '../../view/film/film.ts';
 import { FilmMaker } from '../../view/film/film-maker.ts';
+import { withUpdateLabels } from '../../view/topics/replicas.ts';
 import { topicNamed, type TopicName } from '../../view/topics/topics.ts';
 import { NOBODY, type Change, type Flight, type Frame, type NodeState, type Totals } from './frame.ts';
 
@@ -61,9 +62,10 @@ export class Film {
     const topic = topicNamed(view);
     this.#maker = new FilmMaker(scenario, { ...topic, messages: topic.messages === 'all' ? 'all' : 'updates' }, '', key);
     this.#maker.endRound();
+    const inTerminal = polls ? withUpdateLabels(this.#maker.listen) : this.#maker.listen;
     const listen = (event: TraceEvent): void => {
       listener?.(event);
-      this.#maker.listen(event);
+      inTerminal(event);
       this.#note(event);
     };
     this.#begin = () => new Simulation(scenario, createNode, listen, polls ? key : undefined);

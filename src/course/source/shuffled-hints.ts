@@ -5,7 +5,7 @@ import { soFar } from './partial-step.ts';
 
 /**
  * The hints for `gap`, followed by its shuffled lines. With `includeOthers`, the remaining hints come after those,
- * in case the fault is in another gap. With `levels`, hints are in the order of the levels, and passed ones are skipped.
+ * in case the fault is in another gap. With `levels`, the hints for earlier levels, which pass, are skipped.
  */
 export function orderHints(
   hints: readonly Hint[],

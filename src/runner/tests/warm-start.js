@@ -26,7 +26,7 @@ async function load() {
   await unregister();
   // Vitest loads this at the start of a run.
   await import('vitest/runtime');
-  registerHook('./typescript-hook.js', import.meta.url);
+  registerHook(new URL('typescript-hook.js', import.meta.url));
 }
 
 /** Vitest must be listening first: a message goes to whoever listens when it comes. */

@@ -48,7 +48,7 @@ describe('plain text', () => {
     expect(text[3]).toContain('node 5 recovered');
     expect(text[4]).toContain('loss is 50%');
     expect(text[5]).not.toContain('loss is');
-    expect(text[6]).toContain('the network is partitioned');
+    expect(text[6]).toContain('a link is down');
   });
 
   it('says of beliefs who has heard last of what was written, and of its delete', () => {

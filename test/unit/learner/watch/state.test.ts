@@ -329,7 +329,7 @@ describe('what a step asks before the first line is written', () => {
     expect(told(after(guessed, tested(GREEN)).state)).toEqual(['  you guessed: a) at once', '  The answer is b. So it is.']);
     const right = after(START, entered(), 'escape', 'b', tested(GREEN)).state;
     expect(told(right)[1]).toBe('  Correct. So it is.');
-    expect(told(after(START, entered(), 'escape', tested(GREEN)).state)).toEqual(["  The answer to the lesson's question: So it is."]);
+    expect(told(after(START, entered(), 'escape', tested(GREEN)).state)).toEqual(['  The lesson asked: And now?', '  Answer: b) after 10 rounds. So it is.']);
     const before = { ...right, progress: { ...right.progress, guesses: { 1: 'About 12' } } };
     expect(told(before)[0]).toBe('  you guessed: About 12');
   });
