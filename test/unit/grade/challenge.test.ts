@@ -32,7 +32,7 @@ function storingIn(place: string, effects = '[]'): string {
 
 test('the reference passes all five levels in the sandbox', async () => {
   const { tests } = await runInSandbox(solutionOf(ROOT, CHALLENGE));
-  expect(tests.map(({ passed }) => passed)).toEqual([true, true, true, true, true]);
+  expect(tests.map(({ passed }) => passed)).toEqual(Array(7).fill(true));
 });
 
 test.each(['shared', 'globalThis.shared', 'setup.members.shared'])(
