@@ -30,6 +30,8 @@ export function countCall(): void {
 /** The page's own timeout replaces the watchdog thread. */
 export function theyRun(): void {}
 
+export function weRun(): void {}
+
 export const stopIfEndless: typeof CpuLimit.stopIfEndless = (milliseconds, body) => {
   const outer = { budget, remaining };
   budget = milliseconds * ITERATIONS_PER_MILLISECOND;

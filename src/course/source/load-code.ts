@@ -12,11 +12,14 @@ import { describeDiagnosis } from './diagnosis.ts';
 import { jsonNodes } from '../challenge/json-node.ts';
 import { loadIsolated } from '../challenge/load-isolated.ts';
 
-/** The nodes of a step, made by the code in `folder`. Throws what the code throws while it loads. */
-export async function loadCode(folder: string, step: Step): Promise<CreateNode> {
+/**
+ * The nodes of a step, made by the code in `folder`. Throws what the code throws while it loads.
+ * `onCompiled` is called once the step and its imports are compiled, just before their top-level code runs.
+ */
+export async function loadCode(folder: string, step: Step, onCompiled?: () => void): Promise<CreateNode> {
   const why = diagnose(join(folder, fileOf(step)));
   if (why !== undefined) throw new UsageError(describeDiagnosis(why, fileOf(step)));
-  const module = (await import(pathToFileURL(join(folder, fileOf(step))).href).catch((error: unknown) => {
+  const module = (await importStep(pathToFileURL(join(folder, fileOf(step))).href, onCompiled).catch((error: unknown) => {
     const reason = firstUnreadable(folder, step) ?? missingStep(folder, error) ?? whyNotCompiled(error, folder);
     throw reason === undefined ? error : new UsageError(reason);
   })) as Record<string, unknown>;
@@ -27,6 +30,23 @@ export async function loadCode(folder: string, step: Step): Promise<CreateNode> 
   }
   if (step.entry === 'replica') return jsonNodes(loadIsolated(join(folder, fileOf(step))));
   return step.entry === 'picker' ? callerNode(exported as SelectPeers) : (exported as CreateNode);
+}
+
+const ON_COMPILED = 'rumor-has-it:compiled';
+
+/** Node compiles a module's whole import graph before it evaluates the first import, which here calls `onCompiled`. */
+async function importStep(url: string, onCompiled: (() => void) | undefined): Promise<unknown> {
+  if (onCompiled !== undefined) {
+    Reflect.set(globalThis, Symbol.for(ON_COMPILED), onCompiled);
+    // A module is evaluated only once per URL, so the comment gives each step its own.
+    const signal = moduleUrl(`globalThis[Symbol.for('${ON_COMPILED}')](); // ${url}`);
+    await import(moduleUrl(`import ${JSON.stringify(signal)}; import ${JSON.stringify(url)};`));
+  }
+  return import(url);
+}
+
+function moduleUrl(source: string): string {
+  return `data:text/javascript;base64,${Buffer.from(source).toString('base64')}`;
 }
 
 function whyNotCompiled(error: unknown, folder: string): string | undefined {

@@ -6,7 +6,7 @@ import { workOf } from '../../sim/member-rumors.ts';
 import type { Simulation } from '../../sim/simulate.ts';
 import { EndlessError, stopIfEndless } from '../../host/watchdog/cpu-limit.ts';
 import { turns } from '../../host/watchdog/turns.ts';
-import { countCall, theyRun } from '../../host/watchdog/watch.ts';
+import { countCall, theyRun, weRun } from '../../host/watchdog/watch.ts';
 import { loadCode } from '../../course/source/load-code.ts';
 import { placeIn } from '../../course/source/stack-location.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -116,11 +116,12 @@ const MOST_FOR_LOADING = 10_000;
 
 /** The code of a step while it loads, and after it has: what it leaves behind is watched from outside, too. */
 export async function loadGuarded(folder: string, step: Step, nodes: number): Promise<CreateNode> {
-  theyRun(Math.min(MOST_FOR_LOADING, patienceFor(nodes)));
+  // On a busy machine the compiler can take many seconds, which must not count as the step's code waiting.
+  weRun();
   // A process with nothing left to do ends. A file that waits for what never comes is to be told as that.
   const awake = setInterval(() => undefined, 1000);
   try {
-    return await loadCode(folder, step);
+    return await loadCode(folder, step, () => theyRun(Math.min(MOST_FOR_LOADING, patienceFor(nodes))));
   } finally {
     clearInterval(awake);
     theyRun(patienceFor(nodes, step.number));

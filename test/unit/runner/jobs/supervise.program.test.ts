@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { RunRequest } from '../../../../src/course/scenario/wanted-run.ts';
 import { standardScenario, STEPS } from '../../../../src/course/content/steps.ts';
 import { record } from '../../../../src/runner/playback/record.ts';
@@ -65,4 +65,19 @@ describe('a run that does not come back', () => {
     // Whoever holds it open is alive.
     await closed;
   });
+});
+
+test('a slow compiler is not mistaken for code that waits forever', async () => {
+  const folder = temporaryFolder();
+  const hooks = pathToFileURL(join(folder, 'hooks.mjs'));
+  const register = pathToFileURL(join(folder, 'register.mjs'));
+  // Longer than the watchdog lets a process wait, whether its event loop turns (Node 20) or is blocked (Node 24).
+  const delay = "if (url.endsWith('push.ts')) await new Promise((done) => setTimeout(done, 12_000));";
+  writeFileSync(hooks, `export async function load(url, context, next) { ${delay} return next(url, context); }`);
+  writeFileSync(register, `(await import('node:module')).register(${JSON.stringify(hooks)});`);
+  vi.stubEnv('NODE_OPTIONS', `--import ${register}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { fault, film } = await record(requestWith('// Unchanged.'));
+  expect(fault).toBeUndefined();
+  expect(film?.ending).toBe('agreed');
 });
