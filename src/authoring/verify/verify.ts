@@ -21,6 +21,7 @@ import { searchSmallWorlds, type SmallWorlds } from './counterexamples/small-wor
 import { checkDerivation, compareStarter, stepsAreUntouched, updateStarter } from './starters.ts';
 import { findStray, findStrayFolders } from './stray.ts';
 import { checkTypes, snippetsIn } from './types.ts';
+import { checkVsCodeTask } from './vscode-task.ts';
 
 export interface VerifyOptions {
   /** The folder of the repository. */
@@ -116,7 +117,7 @@ async function verifyStep(step: Step, staff: Staff, options: VerifyOptions): Pro
   return {
     ...tests,
     step,
-    findings: [...still, ...lesson.findings, ...tests.findings],
+    findings: [...still, ...checkVsCodeTask(root, step, update), ...lesson.findings, ...tests.findings],
     checked: [...tests.checked, ...lesson.checked, ...(inSteps ? [] : ['steps/ has edits and was not compared'])],
   };
 }
