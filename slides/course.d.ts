@@ -1,4 +1,4 @@
-/** Made by src/classroom/deck/course.ts when the deck is built or served. */
+/** Made by src/classroom/deck/course-plugin.ts when the deck is built or served. */
 declare module 'virtual:course' {
   /** What each lesson lets people guess, by the number of its step. */
   export const questions: Readonly<Record<number, import('./question.ts').Question>>;

@@ -10,7 +10,7 @@ import { isDone } from '../runner/tests/outcome.ts';
 import { TestRunner } from '../runner/tests/runner.ts';
 import { checkSections } from './deck/check-sections.ts';
 import { DeckError } from './deck/deck-files.ts';
-import { lostPictures } from './deck/lost-pictures.ts';
+import { findBrokenSimulations } from './deck/broken-simulations.ts';
 import { buildEdition } from './browser/edition.ts';
 
 /** What was looked at in a step, and what is wrong with it. */
@@ -50,7 +50,7 @@ export async function checkAll(onStep: (check: StepCheck) => void): Promise<read
 export async function problemOfSlides(): Promise<string | undefined> {
   try {
     if (existsSync(join(ROOT, 'slides'))) await checkSections(ROOT);
-    return lostPictures(ROOT)[0];
+    return findBrokenSimulations(ROOT)[0];
   } catch (error) {
     if (error instanceof DeckError) return error.message;
     throw error;

@@ -1,7 +1,7 @@
 /** When a classroom serves this page, the learner can join it and appear on the instructor's progress board. */
 import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
-import { whyNoName, type Badge } from '../../src/classroom/live/badge.ts';
+import { validateName, type Badge } from '../../src/classroom/live/badge.ts';
 import { SHARING_NOTICE } from '../../src/classroom/live/board/sharing-notice.ts';
 import { pollSeat, randomSeat, SEAT_PATH } from '../../src/classroom/live/hosted-client.ts';
 import type { SeatAnswer, SeatRequest } from '../../src/classroom/live/hosted-client.ts';
@@ -106,7 +106,7 @@ function joinForm(): Node[] {
   );
   form.onsubmit = (event) => {
     event.preventDefault();
-    problem.textContent = whyNoName(name.value) ?? '';
+    problem.textContent = validateName(name.value) ?? '';
     if (problem.textContent === '') setName(name.value);
   };
   return [form];

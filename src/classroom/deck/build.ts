@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { build } from 'vite';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { checkSections } from './check-sections.ts';
-import { course } from './course.ts';
+import { coursePlugin } from './course-plugin.ts';
 import { OUT, ROOT, viteConfig } from './vite-config.ts';
 
 /**
@@ -17,7 +17,7 @@ export async function buildDeck(): Promise<string> {
   const config = viteConfig();
   const result = await build({
     ...config,
-    plugins: [course()],
+    plugins: [coursePlugin()],
     define: { SERVED: 'false', 'process.env.NODE_ENV': '"production"' },
     build: {
       write: false,

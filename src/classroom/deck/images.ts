@@ -5,9 +5,9 @@ import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { withoutFences } from '../../course/content/without-fences.js';
 
-const TYPES: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(['png', 'gif', 'webp', 'avif', 'bmp'].map((ending) => [ending, `image/${ending}`])),
-  ...Object.fromEntries(['jpg', 'jpeg', 'jfif'].map((ending) => [ending, 'image/jpeg'])),
+const MIME_TYPES: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(['png', 'gif', 'webp', 'avif', 'bmp'].map((extension) => [extension, `image/${extension}`])),
+  ...Object.fromEntries(['jpg', 'jpeg', 'jfif'].map((extension) => [extension, 'image/jpeg'])),
   svg: 'image/svg+xml',
 };
 
@@ -25,42 +25,42 @@ const IMAGE = new RegExp(
     .join('|'),
   'gim',
 );
-/** What follows the name of the file, such as GitHub's `?raw=true`. */
+/** A query or fragment after the file name, such as GitHub's `?raw=true`. */
 const QUERY = /(?<=\.\w{3,4})[?#].*/;
 
 const INLINE_CODE = /(`+)[^`\n].*?\1|<code\b[^]*?<\/code>/g;
-const ON_THE_WEB = /^(?!file:)(\w{2,}:|\/\/)/i;
+const REMOTE_URL = /^(?!file:)(\w{2,}:|\/\/)/i;
 
-/** Puts the images of a section into its text, since the built deck is one file. */
-export function withImages(root: string, section: string, warn: (sentence: string) => void): string {
+/** Embeds a section's images as data URLs, because the built deck is a single file. */
+export function inlineImages(root: string, section: string, warn: (message: string) => void): string {
   const prose = withoutFences(section).replace(INLINE_CODE, (code) => ' '.repeat(code.length));
-  return section.replace(IMAGE, (path: string, at: number) => {
-    const isExample = !prose.startsWith(path, at);
+  return section.replace(IMAGE, (path: string, offset: number) => {
+    const isExample = !prose.startsWith(path, offset);
     if (isExample || path.startsWith('data:')) return path;
     const name = unescape(path.replace(QUERY, '')).replaceAll('\\', '/');
-    const type = TYPES[extname(name).slice(1).toLowerCase()];
-    if (ON_THE_WEB.test(path)) {
+    const type = MIME_TYPES[extname(name).slice(1).toLowerCase()];
+    if (REMOTE_URL.test(path)) {
       if (type !== undefined) warn(`${path} needs network access: to show it offline, use a copy in slides/content`);
       return path;
     }
-    const file = placesOf(root, name).find(isFile);
+    const file = candidatePaths(root, name).find(isFile);
     if (file !== undefined && type !== undefined) return `data:${type};base64,${readFileSync(file, 'base64')}`;
-    const why = file === undefined ? tellMissing(root, name) : 'it is not an image';
-    warn(`${path} was omitted from the built deck: ${why}`);
+    const reason = file === undefined ? describeMissing(root, name) : 'it is not an image';
+    warn(`${path} was omitted from the built deck: ${reason}`);
     return path;
   });
 }
 
-/** A path may start at the deck, at the section, at the top of the repository, or at the top of the disk. */
-function placesOf(root: string, name: string): string[] {
+/** A path may be absolute, or relative to the deck, the section or the repository root. */
+function candidatePaths(root: string, name: string): string[] {
   const path = name.replace(/^file:\/\/(\/(?=[a-z]:))?/i, '');
   const inRepository = ['slides', 'slides/content', '.'].map((folder) => join(root, folder, path));
   return isAbsolute(path) ? [...inRepository, path] : inRepository;
 }
 
-function tellMissing(root: string, name: string): string {
+function describeMissing(root: string, name: string): string {
   const stem = (path: string): string | undefined => basename(path).toLowerCase().split('.')[0];
   const files = filesBelow(join(root, 'slides/content'));
-  const near = files.find((file) => stem(file) === stem(name) && !file.endsWith('.md'));
-  return near === undefined ? 'slides/content has no file with that exact name' : `the file is named ${near}`;
+  const similar = files.find((file) => stem(file) === stem(name) && !file.endsWith('.md'));
+  return similar === undefined ? 'slides/content has no file with that exact name' : `the file is named ${similar}`;
 }

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { createServer, type ViteDevServer } from 'vite';
 import { readableSteps } from '../../course/source/readable-steps.ts';
 import { checkSections } from './check-sections.ts';
-import { course } from './course.ts';
+import { coursePlugin } from './course-plugin.ts';
 import { ROOT, viteConfig } from './vite-config.ts';
 
 /**
@@ -26,7 +26,7 @@ export async function serve(port: number): Promise<{ url: string; server: ViteDe
   await checkSections(ROOT, tellOnce);
   const server = await createServer({
     ...viteConfig(),
-    plugins: [readableSteps(ROOT), course()],
+    plugins: [readableSteps(ROOT), coursePlugin()],
     // What is wrong with a step stands on its slide; here it would only be a stack trace.
     logLevel: 'silent',
     define: { SERVED: 'true' },

@@ -1,38 +1,39 @@
 import type { NodeId, StoringNode, Update } from '../../gossip/types.ts';
 
-/** What a member of the room tells everybody about itself. Nothing else is told. */
+/** A member's public profile. It is the only information about a learner that is gossiped to the class. */
 export interface Badge {
   readonly name: string;
-  /** The steps that its owner has finished without catching up: `1234`. */
+  /** The steps that the learner has finished without catching up, such as `1234`. */
   readonly steps?: string;
-  /** The number of a question, and which of its three answers: `7b`. */
+  /** A question number and the chosen answer, such as `7b`. */
   readonly guess?: string;
-  /** Its owner would like somebody to come. */
+  /** Whether the learner has asked for help. */
   readonly help?: boolean;
 }
 
-/** So many letters, as people count them, fit beside a dot. */
-const LONGEST_NAME = 20;
-/** Letters may be piled up of many characters. */
-const MOST_CHARACTERS = 80;
-const KEY = 'badge/';
-export const WALL_NAME = 'the wall';
+/** The longest name that fits beside a dot in the projector view. */
+const MAX_NAME_GRAPHEMES = 20;
+/** One grapheme can consist of many code units. */
+const MAX_NAME_CODE_UNITS = 80;
+const KEY_PREFIX = 'badge/';
+/** Members recognize the projector node by this name, so it is part of the wire format. */
+export const PROJECTOR_NAME = 'the wall';
 
-/** Why a name cannot stand on the wall; undefined where it can. */
-export function whyNoName(text: string): string | undefined {
-  const name = plainName(text);
+/** Returns an error message, or undefined if the name is valid. */
+export function validateName(text: string): string | undefined {
+  const name = sanitizeName(text);
   if (name === '') return 'a name must contain a letter or a digit';
-  if (text.length <= MOST_CHARACTERS && lettersOf(name) <= LONGEST_NAME) return undefined;
-  return `that name is too long; the limit is ${LONGEST_NAME} characters`;
+  if (text.length <= MAX_NAME_CODE_UNITS && countGraphemes(name) <= MAX_NAME_GRAPHEMES) return undefined;
+  return `that name is too long; the limit is ${MAX_NAME_GRAPHEMES} characters`;
 }
 
 /**
- * A name without what would do harm to its neighbours: line ends, marks that turn the direction of what follows,
- * and accents piled upon each other. What joins emoji (U+200D) stays.
+ * Removes characters that would disrupt nearby labels: line breaks, bidirectional controls and stacked accents. Keeps
+ * the zero-width joiner (U+200D), which emoji need.
  */
-export function plainName(text: string): string {
+export function sanitizeName(text: string): string {
   const plain = text
-    .slice(0, 2 * MOST_CHARACTERS)
+    .slice(0, 2 * MAX_NAME_CODE_UNITS)
     .normalize('NFC')
     .replace(/\s+/gu, ' ')
     .replace(/(?!\u200d)[\p{Cc}\p{Cf}\p{Cs}\p{Co}]/gu, '')
@@ -41,43 +42,42 @@ export function plainName(text: string): string {
   return /[^\u200d\p{M}\s]/u.test(plain) ? plain : '';
 }
 
-function lettersOf(name: string): number {
+function countGraphemes(name: string): number {
   return [...new Intl.Segmenter(undefined, { granularity: 'grapheme' }).segment(name)].length;
 }
 
-/** The update by which a member tells what is on its badge. */
-export function worn(id: NodeId, badge: Badge, version: number): Update {
-  return { key: `${KEY}${id}`, value: JSON.stringify(badge), version, writer: id };
+export function badgeUpdate(id: NodeId, badge: Badge, version: number): Update {
+  return { key: `${KEY_PREFIX}${id}`, value: JSON.stringify(badge), version, writer: id };
 }
 
-/** The badge of `id` among what a node knows. Others may have written anything, so only what is in order is read. */
+/** Reads a member's badge from a node's store. Peers can write anything, so the writer and fields are validated. */
 export function badgeOf(id: NodeId, read: (key: string) => Update | undefined): Badge | undefined {
-  const update = read(`${KEY}${id}`);
+  const update = read(`${KEY_PREFIX}${id}`);
   if (update?.writer !== id) return undefined;
-  return parseBadge(fieldsIn(update.value));
+  return parseBadge(parseFields(update.value));
 }
 
 /** Copies the valid fields out of untrusted data. */
 export function parseBadge(data: unknown): Badge | undefined {
   const { name, steps, guess, help } = Object(data) as Record<string, unknown>;
-  if (typeof name !== 'string' || whyNoName(name) !== undefined) return undefined;
+  if (typeof name !== 'string' || validateName(name) !== undefined) return undefined;
   return {
-    name: plainName(name),
+    name: sanitizeName(name),
     ...(typeof steps === 'string' && /^[1-9]{1,9}$/.test(steps) ? { steps } : {}),
     ...(typeof guess === 'string' && /^\d{1,6}[abc]$/.test(guess) ? { guess } : {}),
     ...(help === true ? { help } : {}),
   };
 }
 
-/** True if this node has heard of a wall, and believes that every wall is dead. */
-export function isWallGone(node: StoringNode): boolean {
-  const ids = node.readAll().flatMap(({ key, writer }) => (key.startsWith(KEY) ? [writer] : []));
-  const walls = ids.filter((id) => badgeOf(id, (key) => node.read(key))?.name === WALL_NAME);
-  return walls.length > 0 && walls.every((id) => node.beliefs?.get(id) === 'dead');
+/** True if this node knows at least one projector node, and considers all of them dead. */
+export function isProjectorDead(node: StoringNode): boolean {
+  const ids = node.readAll().flatMap(({ key, writer }) => (key.startsWith(KEY_PREFIX) ? [writer] : []));
+  const projectors = ids.filter((id) => badgeOf(id, (key) => node.read(key))?.name === PROJECTOR_NAME);
+  return projectors.length > 0 && projectors.every((id) => node.beliefs?.get(id) === 'dead');
 }
 
-/** What a text in JSON holds, if it is an object at all. */
-export function fieldsIn(text: string): Readonly<Record<string, unknown>> {
+/** Parses a JSON object. Returns an empty object for invalid JSON. */
+export function parseFields(text: string): Readonly<Record<string, unknown>> {
   try {
     return Object(JSON.parse(text)) as Readonly<Record<string, unknown>>;
   } catch {

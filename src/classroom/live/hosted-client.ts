@@ -5,7 +5,7 @@
 import type { StepStatus } from '../../course/content/step-status.ts';
 import type { Badge } from './badge.ts';
 import type { Question } from './notice.ts';
-import type { Beliefs } from './seat-words.ts';
+import type { PeerCounts } from './member-messages.ts';
 
 export const SEAT_PATH = '/phone/talk';
 const POLL_INTERVAL_MS = 1_000;
@@ -19,7 +19,7 @@ export interface SeatRequest {
   readonly progress?: { readonly status?: StepStatus };
 }
 
-export interface SeatView extends Beliefs {
+export interface SeatView extends PeerCounts {
   readonly question?: Question;
   /** The latest rumor, and the name of the peer that sent it. */
   readonly rumor?: { readonly version: number; readonly from?: string };

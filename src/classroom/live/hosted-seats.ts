@@ -6,16 +6,16 @@ import { createHash } from 'node:crypto';
 import { parseStatus } from '../../course/content/step-status.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import { machineClock } from '../../wire/transport.ts';
-import { badgeOf, fieldsIn, parseBadge, type Badge } from './badge.ts';
+import { badgeOf, parseFields, parseBadge, type Badge } from './badge.ts';
 import type { ProgressBoard } from './board/board.ts';
 import { MAX_REPORT_BYTES, reportLimiter } from './board/reporting.ts';
 import type { SeatView } from './hosted-client.ts';
-import { RUMOR } from './notice.ts';
-import { openGuest, type OpenGuest, type OpenGuestSetup } from './open-guest.ts';
-import { beliefsOf } from './seat-words.ts';
-import { playLaptop, type PlayedLaptop } from './simulated-class.ts';
-import type { Ways } from './transports.ts';
-import type { Route } from './web.ts';
+import { RUMOR_KEY } from './notice.ts';
+import { startParticipant, type RunningParticipant, type StartParticipantOptions } from './start-participant.ts';
+import { countPeers } from './member-messages.ts';
+import { simulateLaptop, type SimulatedLaptop } from './simulated-class.ts';
+import type { Transports } from './transports.ts';
+import type { Route } from './web-server.ts';
 
 const MAX_SEATS = 200;
 const SEAT_KEY = /^[\da-f]{24}$/;
@@ -26,10 +26,10 @@ const SWEEP_INTERVAL_MS = 500;
 /** Above every ID that `drawFirst` returns. */
 const FIRST_ID = 2 ** 31;
 
-export interface SeatsSetup extends Pick<OpenGuestSetup, 'code' | 'secret' | 'seeds'> {
+export interface SeatsOptions extends Pick<StartParticipantOptions, 'code' | 'secret' | 'seeds'> {
   readonly ticket: string;
   readonly board: ProgressBoard;
-  readonly openWays: (id: NodeId) => Promise<Ways>;
+  readonly openTransports: (id: NodeId) => Promise<Transports>;
 }
 
 interface Seat {
@@ -37,34 +37,37 @@ interface Seat {
   badge: Badge;
   news: Pick<SeatView, 'question' | 'rumor'>;
   /** Absent while its sockets are opening. */
-  member?: { readonly guest: OpenGuest; readonly laptop: PlayedLaptop };
+  member?: { readonly participant: RunningParticipant; readonly laptop: SimulatedLaptop };
 }
 
-export function openSeats({ ticket, board, openWays, ...setup }: SeatsSetup): { route: Route; close(): Promise<void> } {
+export function openSeats({ ticket, board, openTransports, ...setup }: SeatsOptions): {
+  route: Route;
+  close(): Promise<void>;
+} {
   const seats = new Map<string, Seat>();
   const allows = reportLimiter();
 
   async function startNode(key: string, seat: Seat): Promise<void> {
     // The ID follows from the key, so that a restarted room does not show the same learner twice.
     const id = FIRST_ID + createHash('sha256').update(key).digest().readUInt32BE();
-    const { transport, addresses } = await openWays(id);
+    const { transport, addresses } = await openTransports(id);
     if (seats.get(key) !== seat) return transport.close();
-    const laptop = playLaptop(transport, machineClock);
-    const guest = openGuest({
+    const laptop = simulateLaptop(transport, machineClock);
+    const participant = startParticipant({
       ...setup,
       id,
       badge: seat.badge,
       clock: laptop.clock,
-      ways: { transport: laptop.transport, addresses },
+      transports: { transport: laptop.transport, addresses },
       onNotice({ question }) {
         seat.news = { question, rumor: question === undefined ? seat.news.rumor : undefined };
       },
       onRumor(via) {
-        const from = badgeOf(via, (name) => guest.node.read(name))?.name;
-        seat.news = { ...seat.news, rumor: { version: guest.node.read(RUMOR)!.version, from } };
+        const from = badgeOf(via, (name) => participant.node.read(name))?.name;
+        seat.news = { ...seat.news, rumor: { version: participant.node.read(RUMOR_KEY)!.version, from } };
       },
     });
-    seat.member = { guest, laptop };
+    seat.member = { participant, laptop };
   }
 
   function visit(key: string, badge: Badge): SeatView {
@@ -78,11 +81,11 @@ export function openSeats({ ticket, board, openWays, ...setup }: SeatsSetup): { 
     if (seat !== undefined) {
       seat.lastSeen = performance.now();
       if (JSON.stringify(badge) !== JSON.stringify(seat.badge))
-        seat.member?.guest.wear({ help: false, steps: '', ...badge });
+        seat.member?.participant.updateBadge({ help: false, steps: '', ...badge });
       seat.badge = badge;
     }
     if (seat?.member === undefined) return { others: 0, suspect: 0, dead: 0, isWallGone: false };
-    return { ...beliefsOf(seat.member.guest.node), ...seat.news };
+    return { ...countPeers(seat.member.participant.node), ...seat.news };
   }
 
   const sweep = setInterval(() => {
@@ -90,7 +93,7 @@ export function openSeats({ ticket, board, openWays, ...setup }: SeatsSetup): { 
       const silence = performance.now() - lastSeen;
       if (silence > FREE_AFTER_MS) {
         seats.delete(key);
-        void member?.guest.wired.close();
+        void member?.participant.wired.close();
       } else if (silence > PAUSE_AFTER_MS) {
         member?.laptop.close(2 * SWEEP_INTERVAL_MS - 10);
       }
@@ -99,8 +102,8 @@ export function openSeats({ ticket, board, openWays, ...setup }: SeatsSetup): { 
 
   const route: Route = {
     maxBytes: MAX_REPORT_BYTES,
-    take(query, text) {
-      const fields = fieldsIn(text);
+    post(query, text) {
+      const fields = parseFields(text);
       const { seat, progress } = fields;
       const badge = parseBadge(fields.badge);
       if (!query.has(ticket) || typeof seat !== 'string' || !SEAT_KEY.test(seat) || badge === undefined) return false;
@@ -118,7 +121,7 @@ export function openSeats({ ticket, board, openWays, ...setup }: SeatsSetup): { 
       clearInterval(sweep);
       const members = [...seats.values()].flatMap(({ member }) => member ?? []);
       seats.clear();
-      await Promise.all(members.map(({ guest }) => guest.wired.close()));
+      await Promise.all(members.map(({ participant }) => participant.wired.close()));
     },
   };
 }

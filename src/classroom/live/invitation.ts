@@ -1,19 +1,19 @@
 import { QUOTABLE, quoted } from '../../cluster/invitation.ts';
 import { isHere } from '../../wire/own-addresses.ts';
 
-/** Over UDP for nodes, and over TCP for those that UDP does not reach. */
+/** Used for gossip over UDP, and for the TCP relay when UDP is blocked. */
 export const PORT = 7946;
-/** The pages have a port of their own, the next one. */
-export const PAGES = 1;
+/** The web pages are served on the next port. */
+export const HTTP_PORT_OFFSET = 1;
 
-/** What stands on the wall for others to type. The port is told where it is not the usual one. */
-export function joinLine(address: string, secret: string): string {
-  const word = QUOTABLE.test(secret) ? quoted(secret) : `'${secret.replaceAll("'", `'"'"'`)}'`;
-  return `node rumor room ${address.replace(`:${PORT}`, '')} ${word}`;
+/** The command that the projector shows for learners to type. It omits the default port. */
+export function joinCommand(address: string, secret: string): string {
+  const argument = QUOTABLE.test(secret) ? quoted(secret) : `'${secret.replaceAll("'", `'"'"'`)}'`;
+  return `node rumor room ${address.replace(`:${PORT}`, '')} ${argument}`;
 }
 
-/** What may keep others from joining. The wall shows the first address. */
-export function adviceOn(addresses: readonly string[], secret: string): string[] {
+/** Warns about anything that may keep learners from joining. The projector shows the first address. */
+export function connectionAdvice(addresses: readonly string[], secret: string): string[] {
   const others = addresses.slice(1).map((address) => `--host ${address.replace(/:\d+$/, '')}`);
   const advice: string[] = [];
   if (addresses.every((address) => isHere(address))) {

@@ -13,47 +13,46 @@ import { buildWorkspace } from '../../course/source/workspace.ts';
 import { describeDiagnosis } from '../../course/source/diagnosis.ts';
 import { tellWorkBeside } from '../../course/source/misplaced-files.ts';
 
-/** Code as far as somebody has come. */
+/** Which steps run the learner's code. All others run the reference solution. */
 export interface MixedCode {
-  /** The steps that are all their own, and of which a part is. The reference has the others. */
+  /** `own` lists the fully written steps, and `begun` the partly written ones. */
   readonly own: readonly number[];
   readonly begun: readonly number[];
 }
 
 /**
- * Puts all steps into the folder `into`: those of `from` as far as they are written, and the reference for what is
- * not, for an open gap as for a whole step. `without` are steps of theirs that have failed.
+ * Builds a complete set of steps in `into` from the learner's code in `from`. The reference solution fills in open
+ * gaps, unwritten steps, and the `excluded` steps, which have failed.
  */
-export function mixCode(from: string, into: string, without: ReadonlySet<number>): MixedCode {
+export function mixCode(from: string, into: string, excluded: ReadonlySet<number>): MixedCode {
   const [own, begun]: [number[], number[]] = [[], []];
-  // Somebody may have put a part of a step into another file.
+  // The learner may have moved part of a step into another file.
   const files = filesBelow(from).filter(
     (name) => /\.([cm]?[jt]sx?|json)$/.test(name) && !name.endsWith('tsconfig.json'),
   );
   const sources = new Map<Step, string>();
   for (const step of STEPS) {
-    const written = without.has(step.number) ? undefined : writtenIn(from, step);
+    const written = excluded.has(step.number) ? undefined : readLearnerStep(from, step);
     sources.set(step, written?.text ?? solutionOf(ROOT, step));
     if (written === undefined) continue;
-    (written.isWhole ? own : begun).push(step.number);
+    (written.isComplete ? own : begun).push(step.number);
   }
   buildWorkspace(into, { copy: { from, files }, sources });
   return { own, begun };
 }
 
-/** Is all of a step written? */
-export function isWhole(from: string, step: number): boolean {
-  return writtenIn(from, STEPS[step - 1]!)?.isWhole === true;
+export function isComplete(from: string, step: number): boolean {
+  return readLearnerStep(from, STEPS[step - 1]!)?.isComplete === true;
 }
 
-/** When the file of each step and its helpers were saved last. */
-export function savedIn(from: string): readonly string[] {
+/** For each step, the modification times of its file and its helper files. */
+export function modificationTimes(from: string): readonly string[] {
   const savedAt = (file: string): number => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   return STEPS.map((step) => [join(from, fileOf(step)), ...helpersOf(from, step)].map(savedAt).join());
 }
 
-/** Why a step is not used although its owner may have written it. */
-export function whyOverlooked(from: string, step: Step): string | undefined {
+/** Explains why a step is not used even though the learner may have written it. */
+export function whyIgnored(from: string, step: Step): string | undefined {
   return tellWorkBeside(from, step) ?? misnamedIn(from, step);
 }
 
@@ -63,12 +62,17 @@ export function whyNotLoaded(from: string, step: Step): string | undefined {
   return diagnosis && describeDiagnosis(diagnosis, fileOf(step));
 }
 
-/** Undefined where nothing is written yet. */
-function writtenIn(from: string, step: Step): { readonly text: string; readonly isWhole: boolean } | undefined {
+/** Returns undefined if the learner has not started the step. */
+function readLearnerStep(
+  from: string,
+  step: Step,
+): { readonly text: string; readonly isComplete: boolean } | undefined {
   const file = join(from, fileOf(step));
   if (!isFile(file)) return undefined;
-  const far = howFar(ROOT, from, step);
+  const progress = howFar(ROOT, from, step);
   const text = decode(readFileSync(file));
-  if (far === undefined) return gapsIn(text).some(todoIn) ? undefined : { text, isWhole: true };
-  return isBegun(far) && !far.open[0]?.isWithheld ? { text: far.completed, isWhole: false } : undefined;
+  if (progress === undefined) return gapsIn(text).some(todoIn) ? undefined : { text, isComplete: true };
+  return isBegun(progress) && !progress.open[0]?.isWithheld
+    ? { text: progress.completed, isComplete: false }
+    : undefined;
 }

@@ -1,10 +1,10 @@
 import type { NodeId, Update } from '../../gossip/types.ts';
-import { fieldsIn } from './badge.ts';
+import { parseFields } from './badge.ts';
 
-/** What the wall tells all members: an act that concerns them. It travels as an update, like everything else. */
+/** The projector node's announcement of a question or network fault. It is gossiped like any other update. */
 export interface Notice {
   readonly question?: Question;
-  readonly fault?: Fault;
+  readonly fault?: NetworkFault;
 }
 
 export interface Question {
@@ -13,40 +13,38 @@ export interface Question {
   readonly answers: readonly [a: string, b: string, c: string];
 }
 
-/** What becomes of the network: those with ids below `cut` do not reach the others, or datagrams are lost. */
-export type Fault = { readonly cut: NodeId } | { readonly loss: number };
+/** Either a partition between the IDs below `cut` and the rest, or a packet loss rate. */
+export type NetworkFault = { readonly cut: NodeId } | { readonly loss: number };
 
-/** Does this keep two members apart? */
-export function parts(fault: Fault | undefined, one: NodeId, other: NodeId): boolean {
+export function separates(fault: NetworkFault | undefined, one: NodeId, other: NodeId): boolean {
   return fault !== undefined && 'cut' in fault && one < fault.cut !== other < fault.cut;
 }
 
-/** First everybody has to hear of it; in milliseconds. */
-export const FAULT_BEGINS = 5_000;
-export const FAULT_LASTS = 30_000;
+/** Gives the notice time to reach every member before the fault starts. */
+export const FAULT_DELAY_MS = 5_000;
+export const FAULT_DURATION_MS = 30_000;
 
-/** What spreads when the wall starts a rumor. */
-export const RUMOR = 'rumor';
-export const NOTICE = 'notice';
+export const RUMOR_KEY = 'rumor';
+export const NOTICE_KEY = 'notice';
 
-export function noticeIn({ value }: Update): Notice {
-  const { question, fault } = fieldsIn(value);
+export function parseNotice({ value }: Update): Notice {
+  const { question, fault } = parseFields(value);
   return { ...(isQuestion(question) ? { question } : {}), ...(isFault(fault) ? { fault } : {}) };
 }
 
 function isQuestion(value: unknown): value is Question {
   const { number, text, answers } = Object(value) as Partial<Record<keyof Question, unknown>>;
-  const isText = (each: unknown): boolean => typeof each === 'string';
+  const isString = (each: unknown): boolean => typeof each === 'string';
   return (
     Number.isSafeInteger(number) &&
-    isText(text) &&
+    isString(text) &&
     Array.isArray(answers) &&
     answers.length === 3 &&
-    answers.every(isText)
+    answers.every(isString)
   );
 }
 
-function isFault(value: unknown): value is Fault {
+function isFault(value: unknown): value is NetworkFault {
   const { cut, loss } = Object(value) as { readonly cut?: unknown; readonly loss?: unknown };
   return Number.isSafeInteger(cut) || (typeof loss === 'number' && loss > 0 && loss < 1);
 }

@@ -9,7 +9,7 @@ export interface Page {
   readonly text: string;
 }
 
-const PAGE = join(import.meta.dirname, 'page');
+const PAGE_FOLDER = join(import.meta.dirname, 'page');
 
 /** Read on each request, so that it can be built while the room is open. */
 const BROWSER_EDITION: Page = {
@@ -21,13 +21,13 @@ const BROWSER_EDITION: Page = {
 
 /** The pages that every machine in the room can fetch, by path. None of the scripts contains step code. */
 export async function buildPages(): Promise<ReadonlyMap<string, Page>> {
-  const [wallScript, phoneScript] = await Promise.all([
-    bundled(`import ${JSON.stringify(join(PAGE, 'wall.ts'))};`),
-    bundled(`import ${JSON.stringify(join(PAGE, 'phone.ts'))};`),
+  const [projectorScript, phoneScript] = await Promise.all([
+    bundle(`import ${JSON.stringify(join(PAGE_FOLDER, 'projector.ts'))};`),
+    bundle(`import ${JSON.stringify(join(PAGE_FOLDER, 'phone.ts'))};`),
   ]);
   return new Map([
-    ['/wall', html('wall.html')],
-    ['/wall.js', script(wallScript)],
+    ['/wall', html('projector.html')],
+    ['/wall.js', script(projectorScript)],
     ['/', html('phone.html')],
     ['/workshop', BROWSER_EDITION],
     ['/phone.js', script(phoneScript)],
@@ -36,7 +36,7 @@ export async function buildPages(): Promise<ReadonlyMap<string, Page>> {
 
 /** Kept apart from the other pages, which every machine in the room can fetch. */
 export async function buildBoardPages(): Promise<ReadonlyMap<string, Page>> {
-  const code = await bundled(`import ${JSON.stringify(join(import.meta.dirname, 'page', 'board.ts'))};`);
+  const code = await bundle(`import ${JSON.stringify(join(import.meta.dirname, 'page', 'board.ts'))};`);
   return new Map([
     ['/board', html('board.html')],
     ['/board.js', script(code)],
@@ -44,14 +44,14 @@ export async function buildBoardPages(): Promise<ReadonlyMap<string, Page>> {
 }
 
 function html(name: string): Page {
-  return { type: 'text/html; charset=utf-8', text: readFileSync(join(PAGE, name), 'utf8') };
+  return { type: 'text/html; charset=utf-8', text: readFileSync(join(PAGE_FOLDER, name), 'utf8') };
 }
 
 function script(text: string): Page {
   return { type: 'text/javascript; charset=utf-8', text };
 }
 
-async function bundled(contents: string): Promise<string> {
+async function bundle(contents: string): Promise<string> {
   const { outputFiles } = await build({
     stdin: { contents, resolveDir: ROOT },
     write: false,

@@ -1,40 +1,39 @@
-import { fieldsIn } from './badge.ts';
+import { parseFields } from './badge.ts';
 import { ACTS, type ActName } from './acts/acts.ts';
 import { qrSvg } from './qr.ts';
-import type { Wall } from './projector.ts';
-import type { Route } from './web.ts';
+import type { Projector } from './projector.ts';
+import type { Route } from './web-server.ts';
 
-/** How often the page hears of what is new, in milliseconds. */
-const EVERY = 150;
+const REFRESH_INTERVAL_MS = 150;
 
-/** What the wall's page hears, and what it asks for. Only who has the key in its address is heard. */
-export function controlWall(wall: Wall, key: string): Readonly<Record<string, Route>> {
+/** The projector page's event stream and command endpoint. Both require `key` in the URL. */
+export function projectorRoutes(projector: Projector, key: string): Readonly<Record<string, Route>> {
   return {
     '/wall/events': {
       open(query, send) {
         if (!query.has(key)) return undefined;
-        let [told, coded] = ['', ''];
-        const tell = (): void => {
-          const view = wall.view();
+        let [lastView, lastQrUrl] = ['', ''];
+        const sendChanges = (): void => {
+          const view = projector.view();
           const { phone = '' } = view;
-          if (phone !== coded) send(JSON.stringify({ qr: qrSvg((coded = phone)) }));
-          const now = JSON.stringify(view);
-          if (now !== told) send((told = now));
+          if (phone !== lastQrUrl) send(JSON.stringify({ qr: qrSvg((lastQrUrl = phone)) }));
+          const json = JSON.stringify(view);
+          if (json !== lastView) send((lastView = json));
         };
-        tell();
-        const timer = setInterval(tell, EVERY);
+        sendChanges();
+        const timer = setInterval(sendChanges, REFRESH_INTERVAL_MS);
         return () => clearInterval(timer);
       },
     },
     '/wall/do': {
-      take(query, text) {
+      post(query, text) {
         if (!query.has(key)) return false;
-        const { do: what, act, id, step } = fieldsIn(text);
-        if (what === 'act')
-          wall.act(typeof act === 'string' && Object.hasOwn(ACTS, act) ? (act as ActName) : undefined);
-        if (what === 'choose') wall.choose(Number.isSafeInteger(id) ? (id as number) : undefined);
-        if (what === 'step') wall.step(step === -1 ? -1 : 1);
-        if (what === 'hide') wall.hide();
+        const { do: command, act, id, step } = parseFields(text);
+        if (command === 'act')
+          projector.act(typeof act === 'string' && Object.hasOwn(ACTS, act) ? (act as ActName) : undefined);
+        if (command === 'choose') projector.select(Number.isSafeInteger(id) ? (id as number) : undefined);
+        if (command === 'step') projector.moveSelection(step === -1 ? -1 : 1);
+        if (command === 'hide') projector.toggleName();
         return true;
       },
     },

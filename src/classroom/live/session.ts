@@ -6,7 +6,7 @@ import { drawFirst } from '../../cluster/numbering.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { fieldsIn } from './badge.ts';
+import { parseFields } from './badge.ts';
 import { PORT } from './invitation.ts';
 
 const SESSION_FILE = join(ROOT, '.workshop', 'room.json');
@@ -27,7 +27,7 @@ export interface Session {
 
 /** Continues the last session if it has the given secret, or if it is recent and no secret is given. */
 export function resumeSession(given: Partial<Pick<Session, 'secret' | 'port'>>): Session {
-  const saved = fieldsIn(readIfThere(SESSION_FILE) ?? '');
+  const saved = parseFields(readIfThere(SESSION_FILE) ?? '');
   const fresh: Session = {
     secret: given.secret ?? makeSecret(),
     port: PORT,

@@ -1,46 +1,47 @@
 import type { ClusterCode } from '../../cluster/code.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import { machineClock, type Clock, type Transport } from '../../wire/transport.ts';
-import { LID_CLOSED } from './acts/lid.ts';
-import { openGuest, type OpenGuest, type OpenGuestSetup } from './open-guest.ts';
-import type { Ways } from './transports.ts';
+import { CLOSED_MS } from './acts/closed-laptop.ts';
+import { startParticipant, type RunningParticipant, type StartParticipantOptions } from './start-participant.ts';
+import type { Transports } from './transports.ts';
 
-/** A laptop that is only played. While its lid is closed nothing comes or goes, and what is due waits. */
-export interface PlayedLaptop {
+/** While its lid is closed, a simulated laptop drops all traffic and defers its timers. */
+export interface SimulatedLaptop {
   readonly transport: Transport;
   readonly clock: Clock;
-  /** For so many milliseconds. */
+  /** Closes the lid for the given time. */
   close(milliseconds: number): void;
 }
 
-export function playLaptop(transport: Transport, clock: Clock): PlayedLaptop {
-  /** What was due since the lid was closed; undefined while it is open. */
-  let late: (() => void)[] | undefined;
+export function simulateLaptop(transport: Transport, clock: Clock): SimulatedLaptop {
+  /** The timers that came due while the lid was closed. Undefined while it is open. */
+  let deferred: (() => void)[] | undefined;
   return {
     transport: {
       address: transport.address,
-      send: (to, datagram) => void (late === undefined && transport.send(to, datagram)),
-      listen: (listener) => transport.listen((from, datagram) => void (late === undefined && listener(from, datagram))),
+      send: (to, datagram) => void (deferred === undefined && transport.send(to, datagram)),
+      listen: (listener) =>
+        transport.listen((from, datagram) => void (deferred === undefined && listener(from, datagram))),
       close: () => transport.close(),
     },
     clock: {
       now: () => clock.now(),
-      after(milliseconds, then) {
-        let isWanted = true;
-        const run = (): void => void (isWanted && then());
-        const cancel = clock.after(milliseconds, () => void (late === undefined ? run() : late.push(run)));
+      after(milliseconds, callback) {
+        let isActive = true;
+        const run = (): void => void (isActive && callback());
+        const cancel = clock.after(milliseconds, () => void (deferred === undefined ? run() : deferred.push(run)));
         return () => {
-          isWanted = false;
+          isActive = false;
           cancel();
         };
       },
     },
     close(milliseconds) {
-      if (late !== undefined) return;
-      late = [];
+      if (deferred !== undefined) return;
+      deferred = [];
       clock.after(milliseconds, () => {
-        const due = late ?? [];
-        late = undefined;
+        const due = deferred ?? [];
+        deferred = undefined;
         for (const run of due) run();
       });
     },
@@ -52,53 +53,58 @@ const NAMES = (
   'Rósa Søren Tomás Ursula Věra Wolfgang Ximena Yusuf Zoë Alexandra-Maria Bartholomew Christopher Dagmar'
 ).split(' ');
 
-/** So many join at once, and the others so many milliseconds apart: a crowd is more news than one process carries. */
-const [AT_ONCE, APART] = [15, 500];
+/** Joins are staggered after the first batch, because one process cannot handle the traffic of all at once. */
+const [INITIAL_BATCH, JOIN_INTERVAL_MS] = [15, 500];
 
-/** Nobody guesses at once; in milliseconds. */
-const LONGEST_THOUGHT = 8_000;
+const MAX_GUESS_DELAY_MS = 8_000;
 
-export interface AloneSetup extends Pick<OpenGuestSetup, 'secret' | 'seeds' | 'clock'> {
+export interface SimulatedClassOptions extends Pick<StartParticipantOptions, 'secret' | 'seeds' | 'clock'> {
   readonly code: ClusterCode;
   readonly count: number;
   readonly first: NodeId;
-  openWays(id: NodeId): Promise<Ways>;
+  openTransports(id: NodeId): Promise<Transports>;
 }
 
-export interface Played extends OpenGuest {
+export interface SimulatedMember extends RunningParticipant {
   readonly name: string;
-  readonly laptop: PlayedLaptop;
+  readonly laptop: SimulatedLaptop;
 }
 
-/** A class that is only played: members of the reference in this process, each with a node and sockets of its own. */
-export async function playAlone({ count, first, openWays, clock, ...setup }: AloneSetup): Promise<readonly Played[]> {
-  const guests: Played[] = [];
+/** Starts members that run the reference solution in this process, each with its own node and sockets. */
+export async function simulateClass({
+  count,
+  first,
+  openTransports,
+  clock,
+  ...setup
+}: SimulatedClassOptions): Promise<readonly SimulatedMember[]> {
+  const members: SimulatedMember[] = [];
   for (let i = 0; i < count; i++) {
     const id = first + i;
     const name = NAMES[i] ?? `${NAMES[i % NAMES.length]} ${'ABCDEFGHIJKLMN'[Math.floor(i / NAMES.length)]}.`;
-    const { transport, addresses } = await openWays(id);
-    const laptop = playLaptop(transport, clock ?? machineClock);
-    if (i >= AT_ONCE) laptop.close((i + 1 - AT_ONCE) * APART);
+    const { transport, addresses } = await openTransports(id);
+    const laptop = simulateLaptop(transport, clock ?? machineClock);
+    if (i >= INITIAL_BATCH) laptop.close((i + 1 - INITIAL_BATCH) * JOIN_INTERVAL_MS);
     // The rehearsal is set in step 04, and some learners caught up on step 03.
     const badge = { name, steps: i % 5 === 4 ? '12' : '123' };
-    const guest = openGuest({
-      ...{ ...setup, id, badge, clock: laptop.clock, ways: { transport: laptop.transport, addresses } },
+    const participant = startParticipant({
+      ...{ ...setup, id, badge, clock: laptop.clock, transports: { transport: laptop.transport, addresses } },
       onNotice: ({ question }) => {
         if (question === undefined) return;
-        const letter = 'abc'[guest.wired.random.int(3)]!;
-        guest.wired.after(LONGEST_THOUGHT * guest.wired.random.next(), () =>
-          guest.wear({ guess: `${question.number}${letter}` }),
+        const letter = 'abc'[participant.wired.random.int(3)]!;
+        participant.wired.after(MAX_GUESS_DELAY_MS * participant.wired.random.next(), () =>
+          participant.updateBadge({ guess: `${question.number}${letter}` }),
         );
       },
     });
-    guests.push({ ...guest, name, laptop });
+    members.push({ ...participant, name, laptop });
   }
-  return guests;
+  return members;
 }
 
-/** Closes the laptop of this member for a while, and answers with it. Undefined where it is not played. */
-export function closeLid(played: readonly Played[], id: NodeId | undefined): NodeId | undefined {
-  const member = played.find((each) => each.id === id);
-  member?.laptop.close(LID_CLOSED);
+/** Temporarily closes a member's laptop and returns its ID. Returns undefined if the member is not simulated. */
+export function closeLid(simulated: readonly SimulatedMember[], id: NodeId | undefined): NodeId | undefined {
+  const member = simulated.find((each) => each.id === id);
+  member?.laptop.close(CLOSED_MS);
   return member?.id;
 }

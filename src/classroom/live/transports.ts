@@ -4,72 +4,68 @@ import { openRelayed, type RelayedOptions } from '../../wire/relay.ts';
 import type { Address, Listener, Transport } from '../../wire/transport.ts';
 import { openUdp } from '../../wire/udp.ts';
 
-/** In milliseconds. */
-const TRY_AGAIN = 2_000;
+const RECONNECT_DELAY_MS = 2_000;
 
 /**
- * The way by a relay, for as long as somebody is there. It is looked for in the background, and again whenever the
- * connection breaks: a laptop that was closed for a while comes back. Until then what is sent is lost.
+ * A relay transport that connects in the background and reconnects until it is closed, so that a laptop can rejoin
+ * after sleeping. Datagrams sent while it is disconnected are dropped.
  */
-export function openLastingRelay({ name, ...place }: Omit<RelayedOptions, 'onClosed'>): Transport {
+export function openReconnectingRelay({ name, ...place }: Omit<RelayedOptions, 'onClosed'>): Transport {
   let [closed, listener]: [boolean, Listener] = [false, () => {}];
-  let now: Transport | undefined;
+  let connection: Transport | undefined;
 
   const connect = async (): Promise<void> => {
     if (closed) return;
-    const tryAgain = (): void => {
-      now = undefined;
-      setTimeout(() => void connect(), TRY_AGAIN).unref();
+    const scheduleReconnect = (): void => {
+      connection = undefined;
+      setTimeout(() => void connect(), RECONNECT_DELAY_MS).unref();
     };
     try {
-      const opened = await openRelayed({ ...place, name, onClosed: tryAgain });
+      const opened = await openRelayed({ ...place, name, onClosed: scheduleReconnect });
       if (closed) return void (await opened.close());
       opened.listen((from, datagram) => listener(from, datagram));
-      now = opened;
+      connection = opened;
     } catch {
-      tryAgain();
+      scheduleReconnect();
     }
   };
   void connect();
   return {
     address: name,
-    send: (to, datagram) => now?.send(to, datagram),
+    send: (to, datagram) => connection?.send(to, datagram),
     listen: (next) => void (listener = next),
     async close() {
       closed = true;
-      await now?.close();
+      await connection?.close();
     },
   };
 }
 
-/** The wall's machine as others reach it over TCP, where datagrams do not get through. */
-export interface RelayPlace {
+/** The TCP relay on the instructor's machine, for networks that block UDP. */
+export interface RelayAddress {
   readonly host: string;
   readonly port: number;
 }
 
-/** The name of the way, and that of the wall on it. */
+/** The prefix of relay addresses. */
 const RELAY = 'relay';
-export const WALL_NAME_ON_RELAY = 'wall';
-export const WALL_BY_RELAY = `${RELAY}/${WALL_NAME_ON_RELAY}`;
+export const PROJECTOR_RELAY_NAME = 'wall';
+export const PROJECTOR_RELAY_ADDRESS = `${RELAY}/${PROJECTOR_RELAY_NAME}`;
 
-export interface Ways {
+export interface Transports {
   readonly transport: Transport;
-  /** All that others may try. */
+  /** Every address at which peers may reach this member. */
   readonly addresses: readonly Address[];
 }
 
-/**
- * Opens UDP, and the way by the relay beside it: a member is reached on both, and answers on the one that it was
- * asked on.
- */
-export async function openWays(
-  at: { readonly host: string; readonly port: number },
-  relay: RelayPlace,
+/** Opens both UDP and the relay. A member listens on both, and replies on the one that a request arrived on. */
+export async function openTransports(
+  bindAddress: { readonly host: string; readonly port: number },
+  relay: RelayAddress,
   name: string,
-): Promise<Ways> {
-  const udp = await openUdp(at);
-  const own = addressesOf(at.host, Number(/\d+$/.exec(udp.address)![0]));
-  const transport = overSeveralWays(udp, { [RELAY]: openLastingRelay({ ...relay, name }) });
-  return { transport, addresses: [...own, `${RELAY}/${name}`] };
+): Promise<Transports> {
+  const udp = await openUdp(bindAddress);
+  const udpAddresses = addressesOf(bindAddress.host, Number(/\d+$/.exec(udp.address)![0]));
+  const transport = overSeveralWays(udp, { [RELAY]: openReconnectingRelay({ ...relay, name }) });
+  return { transport, addresses: [...udpAddresses, `${RELAY}/${name}`] };
 }

@@ -6,7 +6,7 @@ import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { UsageError } from '../../terminal/usage.ts';
-import { fieldsIn } from '../live/badge.ts';
+import { parseFields } from '../live/badge.ts';
 
 export const COURSE_FILE = 'course.json';
 const VERSION = 1;
@@ -21,7 +21,7 @@ export interface Course {
 export function readCourse(root: string): Course | undefined {
   const text = readIfThere(join(root, COURSE_FILE));
   if (text === undefined) return undefined;
-  const { version, released, folder } = fieldsIn(text);
+  const { version, released, folder } = parseFields(text);
   if (version !== VERSION || !Number.isInteger(released) || typeof folder !== 'string') {
     throw new UsageError(`${COURSE_FILE} is damaged or from a newer version: delete it, and run node rumor publish`);
   }

@@ -8,7 +8,7 @@ import { removeFile } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { UsageError } from '../../terminal/usage.ts';
-import { fieldsIn } from '../live/badge.ts';
+import { parseFields } from '../live/badge.ts';
 
 /** The checksum of each file as it was last published. */
 const CHECKSUMS_FILE = `${EDITION_FOLDER}/checksums.json`;
@@ -32,7 +32,7 @@ export function inspectTarget(root: string, folder: string): Manifest | undefine
 }
 
 export function writeEdition(folder: string, files: ReadonlyMap<string, Buffer>): Written {
-  const before = fieldsIn(readIfThere(join(folder, CHECKSUMS_FILE)) ?? '');
+  const before = parseFields(readIfThere(join(folder, CHECKSUMS_FILE)) ?? '');
   const checksums: Record<string, unknown> = {};
   const changed: string[] = [];
   const kept: string[] = [];

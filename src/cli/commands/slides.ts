@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import { lostPictures } from '../../classroom/deck/lost-pictures.ts';
+import { findBrokenSimulations } from '../../classroom/deck/broken-simulations.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { BLOCKED_PORTS } from '../arguments/browser-ports.ts';
@@ -33,7 +33,7 @@ async function run({ positionals, text, wholeNumber }: Arguments): Promise<numbe
   const path = text('path');
   if (path !== undefined && what !== 'pdf') throw new UsageError(`--path applies only to slides pdf; in a browser, add ?path=${path} to the URL`);
   if (path !== undefined && !PATHS.includes(path)) throw new UsageError(`--path ${path}: expected one of ${PATHS.join(', ')}`);
-  for (const sentence of lostPictures(ROOT)) process.stderr.write(`${sentence}\n`);
+  for (const sentence of findBrokenSimulations(ROOT)) process.stderr.write(`${sentence}\n`);
   if (what === 'serve') return serveUntilStopped(port);
   return what === 'build' ? build() : print(path ?? 'half');
 }

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { buildEdition, builtEdition, EDITION_FILE } from '../../classroom/browser/edition.ts';
-import { openWeb } from '../../classroom/live/web.ts';
+import { startWebServer } from '../../classroom/live/web-server.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
@@ -42,7 +42,7 @@ async function serve(port: number): Promise<void> {
   if (BLOCKED_PORTS.includes(port)) throw new UsageError(`--port ${port}: browsers block this port; choose another`);
   const text = await buildEdition(print).catch(useLastBuild);
   const pages = new Map([['/', { type: 'text/html; charset=utf-8', text }]]);
-  const server = await openWeb('127.0.0.1', port, pages, {}).catch((error: unknown) => {
+  const server = await startWebServer('127.0.0.1', port, pages, {}).catch((error: unknown) => {
     throw error instanceof SocketError ? new UsageError(`cannot listen on port ${port}; choose another --port`) : error;
   });
   print(`Open http://127.0.0.1:${port}/ in a browser.`);

@@ -4,13 +4,13 @@ import { codeFolder } from '../../course/source/code-folder.ts';
 import { solutionIfGiven } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { STEPS } from '../../course/content/steps.ts';
-import { attend, type Attending } from '../../classroom/live/attend.ts';
-import { attendHosted } from '../../classroom/live/attend-hosted.ts';
-import { plainName, whyNoName } from '../../classroom/live/badge.ts';
-import { isWhole, whyOverlooked, type MixedCode } from '../../classroom/live/mixed-code.ts';
-import { FAULT_LASTS, type Notice, type Question } from '../../classroom/live/notice.ts';
+import { joinWithOwnCode, type RoomConnection } from '../../classroom/live/join-room.ts';
+import { joinHosted } from '../../classroom/live/join-hosted.ts';
+import { sanitizeName, validateName } from '../../classroom/live/badge.ts';
+import { isComplete, whyIgnored, type MixedCode } from '../../classroom/live/mixed-code.ts';
+import { FAULT_DURATION_MS, type Notice, type Question } from '../../classroom/live/notice.ts';
 import { PORT } from '../../classroom/live/invitation.ts';
-import type { Beliefs } from '../../classroom/live/seat-words.ts';
+import type { PeerCounts } from '../../classroom/live/member-messages.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
@@ -24,7 +24,7 @@ const PLACE = /^([\w.-]{1,253})(?::(\d{1,5}))?$/;
 /** Where nobody answers for so many seconds, something is wrong. */
 const LONGEST_JOIN = 10;
 /** In seconds. An act may cut you off from the wall for a while, and that is no reason to leave. */
-const LONGEST_WITHOUT_WALL = FAULT_LASTS / 1_000 + 10;
+const LONGEST_WITHOUT_WALL = FAULT_DURATION_MS / 1_000 + 10;
 const HOSTED = "on the instructor's machine, because running your code needs solutions that are not released";
 const ALONE = ' If this continues, press q and rejoin with the command on the projector.';
 
@@ -40,23 +40,23 @@ export async function joinRoom(where: string, secret: string | undefined, args: 
   const code = codeFolder(args.text('code') ?? 'steps', STEPS[0]!);
   // If esbuild may not run, it must fail here: later it would look like a fault in their steps.
   await transform('');
-  const open = STEPS.find((step) => solutionIfGiven(ROOT, step) === undefined && !isWhole(code, step.number));
-  const join = open === undefined ? attend : attendHosted;
+  const open = STEPS.find((step) => solutionIfGiven(ROOT, step) === undefined && !isComplete(code, step.number));
+  const join = open === undefined ? joinWithOwnCode : joinHosted;
   const name = await nameOf(args);
   if (name === undefined) return 0;
-  const wall = { host, port: Number(port) };
+  const projector = { host, port: Number(port) };
   const teller = new Teller();
   const attending = join({
     ...{ name, code, secret },
     host: host.startsWith('127.') ? '127.0.0.1' : '0.0.0.0',
-    wall,
+    projector,
     onNotice: (notice) => teller.ask(notice),
-    onBeliefs: (beliefs) => teller.tellBeliefs(beliefs),
+    onPeerCounts: (beliefs) => teller.tellBeliefs(beliefs),
     onChanged: (sentence) => teller.say(sentence),
   });
   teller.greet(name, attending);
-  for (const why of STEPS.flatMap((step) => whyOverlooked(code, step) ?? [])) teller.say(`${why}.`);
-  const stopSharing = shareProgress({ name, code, secret, wall, attending, wantsHelp: () => teller.wantsHelp });
+  for (const why of STEPS.flatMap((step) => whyIgnored(code, step) ?? [])) teller.say(`${why}.`);
+  const stopSharing = shareProgress({ name, code, secret, projector, attending, wantsHelp: () => teller.wantsHelp });
   await untilQuit((key) => teller.press(key, attending));
   stopSharing();
   await attending.leave();
@@ -67,11 +67,11 @@ export async function joinRoom(where: string, secret: string | undefined, args: 
 async function nameOf(args: Arguments): Promise<string | undefined> {
   const given = args.text('name');
   if (given !== undefined) {
-    const why = whyNoName(given);
+    const why = validateName(given);
     if (why !== undefined) throw new UsageError(`--name: ${why}`);
-    return plainName(given);
+    return sanitizeName(given);
   }
-  const usual = whyNoName(userName()) === undefined ? userName() : 'anonymous';
+  const usual = validateName(userName()) === undefined ? userName() : 'anonymous';
   if (!displayOf({ plain: false }).keys) return usual;
   // Node gives the terminal back when it exits, but not when Ctrl+Break kills it.
   const end = (signal: NodeJS.Signals): never => process.exit(exitCodeOf(signal));
@@ -80,8 +80,8 @@ async function nameOf(args: Arguments): Promise<string | undefined> {
   try {
     for (;;) {
       const typed = (await reader.question(`Your name on the projector (default: ${printableName(usual)}): `)).trim();
-      const why = typed === '' ? undefined : whyNoName(typed);
-      if (why === undefined) return typed === '' ? usual : plainName(typed);
+      const why = typed === '' ? undefined : validateName(typed);
+      if (why === undefined) return typed === '' ? usual : sanitizeName(typed);
       process.stdout.write(`${why}.\n`);
     }
   } catch (error) {
@@ -109,7 +109,7 @@ class Teller {
     process.stdout.write(`${printableName(sentence)}\n`);
   }
 
-  greet(name: string, { mixed }: Attending): void {
+  greet(name: string, { mixed }: RoomConnection): void {
     this.say(`${name}, your node runs ${mixed === undefined ? HOSTED : this.#describe(mixed)}.`);
     for (const line of WHAT_IS_SHARED) this.say(line);
     this.say(keysLine('a b c: guess   h: ask for help   q: leave'));
@@ -125,7 +125,7 @@ class Teller {
     return own.length === STEPS.length ? 'all of your steps' : runs;
   }
 
-  tellBeliefs({ others, suspect, dead, isWallGone }: Beliefs): void {
+  tellBeliefs({ others, suspect, dead, isWallGone }: PeerCounts): void {
     if (others < 1 && ++this.#silent === LONGEST_JOIN) {
       this.say(
         'No response yet. Check that the address and secret match the projector and that Caps Lock is off. ' +
@@ -149,14 +149,14 @@ class Teller {
     this.say(`\n${question.text}\n${question.answers.map((answer, i) => `  ${'abc'[i]}  ${answer}`).join('\n')}`);
   }
 
-  press(key: string, attending: Attending): void {
+  press(key: string, attending: RoomConnection): void {
     const answer = this.#question?.answers['abc'.indexOf(key)];
     if (answer !== undefined) {
-      attending.wear({ guess: `${this.#question!.number}${key}` });
+      attending.updateBadge({ guess: `${this.#question!.number}${key}` });
       this.say(`Your guess: ${answer}.`);
     } else if (key === 'h') {
       this.#help = !this.#help;
-      attending.wear({ help: this.#help });
+      attending.updateBadge({ help: this.#help });
       this.say(
         this.#help ? 'The projector shows that you need help. Press h again to cancel.' : 'Help request canceled.',
       );

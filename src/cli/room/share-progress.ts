@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { hostname } from 'node:os';
-import type { Attending, AttendSetup } from '../../classroom/live/attend.ts';
+import type { RoomConnection, JoinOptions } from '../../classroom/live/join-room.ts';
 import { REPORT_INTERVAL, sendReport } from '../../classroom/live/board/reporting.ts';
-import { PAGES } from '../../classroom/live/invitation.ts';
+import { HTTP_PORT_OFFSET } from '../../classroom/live/invitation.ts';
 import { solvedSteps } from '../../learner/progress/catch-up-history.ts';
 import { readStatus } from '../../learner/watch/status-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -13,13 +13,13 @@ export const WHAT_IS_SHARED = [
   ...SHARING_NOTICE,
 ];
 
-interface Sharing extends Pick<AttendSetup, 'name' | 'code' | 'secret' | 'wall'> {
-  readonly attending: Attending;
+interface Sharing extends Pick<JoinOptions, 'name' | 'code' | 'secret' | 'projector'> {
+  readonly attending: RoomConnection;
   wantsHelp(): boolean;
 }
 
 /** Forwards watch mode's status to the instructor's board until the returned function is called. */
-export function shareProgress({ name, code, secret, wall, attending, wantsHelp }: Sharing): () => void {
+export function shareProgress({ name, code, secret, projector, attending, wantsHelp }: Sharing): () => void {
   const learner = createHash('sha256').update([hostname(), code, name].join('\0')).digest('hex');
   let announced = '';
   let instance: string | undefined;
@@ -29,9 +29,9 @@ export function shareProgress({ name, code, secret, wall, attending, wantsHelp }
   };
   const share = (): void => {
     const report = { learner, name, help: wantsHelp(), status: readStatus(ROOT, code) };
-    void sendReport(wall.host, wall.port + PAGES, secret, report, onInstance);
+    void sendReport(projector.host, projector.port + HTTP_PORT_OFFSET, secret, report, onInstance);
     const steps = solvedSteps(ROOT, code).join('');
-    if (steps !== announced) attending.wear({ steps });
+    if (steps !== announced) attending.updateBadge({ steps });
     announced = steps;
   };
   share();

@@ -1,7 +1,7 @@
 import { builtEdition } from '../../classroom/browser/edition.ts';
 import type { ActName } from '../../classroom/live/acts/acts.ts';
 import type { Room } from '../../classroom/live/open-room.ts';
-import type { View } from '../../classroom/live/view.ts';
+import type { View } from '../../classroom/live/projector-view.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { tellLostHost } from '../../wire/own-addresses.ts';
 import { keysLine, untilQuit } from './until-quit.ts';
@@ -20,18 +20,18 @@ const KEYS =
 const EVERY = 1_000;
 
 /** Tells in lines what the wall shows, each when it changes, and takes the same keys. Ends when somebody quits. */
-export async function showRoom({ wall, page, boardPage, advice }: Room, host = ''): Promise<void> {
-  let { join } = wall.view();
+export async function showRoom({ projector, page, boardPage, advice }: Room, host = ''): Promise<void> {
+  let { join } = projector.view();
   say(`Open this on the projector: ${page}`);
   if (join !== undefined) say(`Join with: ${join}`);
   say(`Your private progress board: ${boardPage}`);
   const setup = builtEdition() === undefined ? ' (run node rumor web build first)' : '';
-  say(`Browser edition${setup}: ${wall.view().workshop ?? new URL('/workshop', page).href}`);
+  say(`Browser edition${setup}: ${projector.view().workshop ?? new URL('/workshop', page).href}`);
   let told = new Set(advice());
   told.forEach(say);
   say(keysLine(KEYS));
   const tell = (): void => {
-    const view = wall.view();
+    const view = projector.view();
     if (view.join !== join) say(`This machine's address has changed. Join with: ${(join = view.join)}`);
     const now = [...linesOf(view), advice(), tellLostHost(host) ?? []].flat();
     for (const line of now) if (!told.has(line)) say(line);
@@ -39,9 +39,9 @@ export async function showRoom({ wall, page, boardPage, advice }: Room, host = '
   };
   const timer = setInterval(tell, EVERY);
   await untilQuit((key) => {
-    if (Object.hasOwn(ACTS, key)) wall.act(ACTS[key]);
-    if (Object.hasOwn(STEPS, key)) wall.step(STEPS[key]!);
-    if (key === 'h') wall.hide();
+    if (Object.hasOwn(ACTS, key)) projector.act(ACTS[key]);
+    if (Object.hasOwn(STEPS, key)) projector.moveSelection(STEPS[key]!);
+    if (key === 'h') projector.toggleName();
     tell();
   });
   clearInterval(timer);

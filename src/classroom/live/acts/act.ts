@@ -1,44 +1,44 @@
 import type { NodeId } from '../../../gossip/types.ts';
-import type { Fault } from '../notice.ts';
-import type { Curve, Dot } from '../view-parts.ts';
+import type { NetworkFault } from '../notice.ts';
+import type { Curve, Dot } from '../view-types.ts';
 
-/** Something that the whole room does. First everybody guesses. */
+/** An act is a live demonstration with the whole class. Learners guess the outcome before it starts. */
 export interface Act {
   readonly question: string;
-  /** One of them is right, whatever happens. */
+  /** The answers must cover every possible outcome. */
   readonly answers: readonly [a: string, b: string, c: string];
-  /** What it does to the network; `ids` are those of all members, in order. */
-  readonly fault?: (ids: readonly NodeId[]) => Fault;
-  /** Begins it. What this answers is asked again and again what is so now. */
-  begin(cast: Cast): (scene: Scene) => Now;
+  /** The network fault to inject. `ids` holds all member IDs in ascending order. */
+  readonly fault?: (ids: readonly NodeId[]) => NetworkFault;
+  /** Starts the demonstration. The returned function is polled for its current status. */
+  begin(initial: InitialState): (snapshot: Snapshot) => ActStatus;
 }
 
-/** Who was there when it began. */
-export interface Cast {
+/** The members at the start of a demonstration. */
+export interface InitialState {
   readonly dots: readonly Dot[];
-  /** Those beyond the cut, seen from the wall. */
-  readonly beyond: readonly NodeId[];
-  /** The played member that has closed its lid; none where somebody has to close a real one. */
+  /** The members that the partition separates from the projector node. */
+  readonly farSide: readonly NodeId[];
+  /** The simulated member whose laptop was closed. Undefined if a volunteer has to close a real one. */
   readonly closed: NodeId | undefined;
 }
 
-/** What the wall knows at one moment. */
-export interface Scene {
-  /** So many milliseconds after it began. */
+/** What the projector node knows at one point in time. */
+export interface Snapshot {
+  /** Milliseconds since the demonstration started. */
   readonly at: number;
   readonly dots: readonly Dot[];
-  /** After how many seconds each has heard the rumor. */
+  /** How many seconds the rumor took to reach each member. */
   readonly heard: ReadonlyMap<NodeId, number>;
 }
 
-export interface Now {
-  /** What is so, and what to look at. */
+export interface ActStatus {
+  /** The caption: what is happening, and what to watch for. */
   readonly say: string;
-  /** For so many seconds more. */
+  /** Seconds left in the current phase. */
   readonly left?: number;
-  /** Which of the answers is right, once that is known. */
+  /** The index of the correct answer, once it is known. */
   readonly right?: number | undefined;
   readonly curve?: Curve;
-  /** Who has heard the rumor. */
+  /** The members that have heard the rumor. */
   readonly knowing?: readonly NodeId[];
 }

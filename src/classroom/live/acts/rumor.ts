@@ -1,20 +1,24 @@
 import type { Act } from './act.ts';
 
-/** In seconds, as the curve tells them: where the second answer begins, and where it ends. */
-const [SOON, LATE] = [5, 10];
+/** The bounds of the middle answer. Times are compared after rounding, as the chart displays them. */
+const [FAST_SECONDS, SLOW_SECONDS] = [5, 10];
 
 export const rumor: Act = {
   question: 'The projector node pushes a rumor to two of you. How long until it reaches everyone?',
-  answers: [`less than ${SOON} seconds`, `${SOON} to ${LATE} seconds`, `more than ${LATE} seconds`],
+  answers: [
+    `less than ${FAST_SECONDS} seconds`,
+    `${FAST_SECONDS} to ${SLOW_SECONDS} seconds`,
+    `more than ${SLOW_SECONDS} seconds`,
+  ],
   begin({ dots: audience }) {
     let right: number | undefined;
     return ({ dots, heard }) => {
       const times = audience.flatMap(({ id }) => heard.get(id) ?? []).sort((a, b) => a - b);
-      const isWaitedFor = new Set(audience.flatMap(({ id }) => (heard.has(id) ? [] : [id])));
-      // Nobody waits for the dead.
-      if (times.length > 0 && !dots.some(({ id, belief }) => belief !== 'dead' && isWaitedFor.has(id))) {
+      const pending = new Set(audience.flatMap(({ id }) => (heard.has(id) ? [] : [id])));
+      // Don't wait for members that have been declared dead.
+      if (times.length > 0 && !dots.some(({ id, belief }) => belief !== 'dead' && pending.has(id))) {
         const last = Number(times.at(-1)!.toFixed(1));
-        right ??= last < SOON ? 0 : last <= LATE ? 1 : 2;
+        right ??= last < FAST_SECONDS ? 0 : last <= SLOW_SECONDS ? 1 : 2;
       }
       const say =
         right === undefined

@@ -5,7 +5,7 @@ import { STEPS } from '../../../course/content/steps.ts';
 import { SeededRandom } from '../../../host/node/random.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
 import { badgeOf } from '../badge.ts';
-import type { Played } from '../simulated-class.ts';
+import type { SimulatedMember } from '../simulated-class.ts';
 import type { ProgressBoard } from './board.ts';
 import { REPORT_INTERVAL } from './reporting.ts';
 
@@ -16,11 +16,11 @@ const HEAD_START_SECONDS = 480;
 const ASK_FOR_HELP_SECONDS = 400;
 
 /** Reports each simulated learner's progress until the returned function is called. */
-export function rehearseProgress(board: ProgressBoard, learners: readonly Played[]): () => void {
+export function rehearseProgress(board: ProgressBoard, learners: readonly SimulatedMember[]): () => void {
   const source = readText(ROOT, `test/${STEP.folder}.test.ts`);
   const titles = [...source.matchAll(/^test\((['"])(.+)\1,/gm)].map((match) => match[2]!);
   const started = performance.now();
-  const finished = new Set<Played>();
+  const finished = new Set<SimulatedMember>();
 
   function report(): void {
     const elapsed = HEAD_START_SECONDS + Math.round((performance.now() - started) / 1000);
@@ -31,7 +31,7 @@ export function rehearseProgress(board: ProgressBoard, learners: readonly Played
       if (status.state !== 'done' || finished.has(learner)) continue;
       finished.add(learner);
       const earlier = badgeOf(learner.id, (key) => learner.node.read(key))?.steps ?? '';
-      learner.wear({ steps: `${earlier}${STEP.number}` });
+      learner.updateBadge({ steps: `${earlier}${STEP.number}` });
     }
   }
 

@@ -2,8 +2,8 @@
 import { request } from 'node:http';
 import { parseStatus } from '../../../course/content/step-status.ts';
 import { sealWith } from '../../../wire/encryption.ts';
-import { fieldsIn, plainName, whyNoName } from '../badge.ts';
-import { INSTANCE_HEADER, type Route } from '../web.ts';
+import { parseFields, sanitizeName, validateName } from '../badge.ts';
+import { INSTANCE_HEADER, type Route } from '../web-server.ts';
 import type { ProgressBoard, ProgressReport } from './board.ts';
 
 export const REPORT_PATH = '/progress';
@@ -61,13 +61,13 @@ export function reportRoute(board: ProgressBoard, secret: string): Route {
   const allows = reportLimiter();
   return {
     maxBytes: MAX_REPORT_BYTES,
-    take(_query, body) {
+    post(_query, body) {
       const decrypted = seal.open(Buffer.from(body, 'base64'));
       if (typeof decrypted === 'string') return false;
-      const { learner, name, help, status } = fieldsIn(Buffer.from(decrypted).toString());
-      if (typeof learner !== 'string' || typeof name !== 'string' || whyNoName(name) !== undefined) return false;
+      const { learner, name, help, status } = parseFields(Buffer.from(decrypted).toString());
+      if (typeof learner !== 'string' || typeof name !== 'string' || validateName(name) !== undefined) return false;
       if (!allows(learner)) return { status: 429 };
-      board.receive({ learner, name: plainName(name), help: help === true, status: parseStatus(status) });
+      board.receive({ learner, name: sanitizeName(name), help: help === true, status: parseStatus(status) });
       return true;
     },
   };

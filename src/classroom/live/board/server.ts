@@ -1,6 +1,6 @@
 import { makeSecret } from '../../../cluster/invitation.ts';
 import { buildBoardPages } from '../pages.ts';
-import { openWeb, type Route } from '../web.ts';
+import { startWebServer, type Route } from '../web-server.ts';
 import type { ProgressBoard } from './board.ts';
 
 const LOOPBACK = '127.0.0.1';
@@ -23,6 +23,8 @@ export async function serveBoard(
   };
   const pages = await buildBoardPages();
   const routes = { '/board/events': events };
-  const web = await openWeb(LOOPBACK, preferredPort, pages, routes).catch(() => openWeb(LOOPBACK, 0, pages, routes));
+  const web = await startWebServer(LOOPBACK, preferredPort, pages, routes).catch(() =>
+    startWebServer(LOOPBACK, 0, pages, routes),
+  );
   return { url: `http://${LOOPBACK}:${web.port}/board?${key}`, port: web.port, close: web.close };
 }

@@ -1,55 +1,55 @@
 import type { Viewport } from '../../../canvas/draw/viewport.ts';
 import type { Point } from '../../../canvas/model/place.ts';
 
-/** Where a name stands beside its dot, in pixels from the middle of the ring; on the left it ends there. */
-export interface Spot {
+/** In pixels from the center of the ring. A label on the left side ends at this point instead of starting there. */
+export interface LabelPosition {
   readonly x: number;
   readonly y: number;
   readonly isLeft: boolean;
 }
 
 /**
- * Names around a ring, none upon another. At the top and at the bottom of the ring dots are nearly at one height, so
- * names give way there, up and down, and follow the ring.
+ * Places labels around a ring without overlap. Dots near the top and bottom are at almost the same height, so their
+ * labels are shifted vertically along the ring.
  */
-export function spotsAround(ring: readonly Point[], { scale, radius }: Viewport, height: number): Spot[] {
-  const around = scale + radius * 1.25 + 10;
-  const spots: Spot[] = [];
+export function labelsAroundRing(ring: readonly Point[], { scale, radius }: Viewport, height: number): LabelPosition[] {
+  const labelRadius = scale + radius * 1.25 + 10;
+  const positions: LabelPosition[] = [];
   for (const isLeft of [true, false]) {
     const side = ring
-      .flatMap(({ x, y }, i) => (x < -1e-9 === isLeft ? [{ i, y: y * around }] : []))
+      .flatMap(({ x, y }, i) => (x < -1e-9 === isLeft ? [{ i, y: y * labelRadius }] : []))
       .sort((a, b) => a.y - b.y);
-    const heights = apart(
+    const heights = spreadApart(
       side.map(({ y }) => y),
       height,
     );
-    side.forEach(({ i }, at) => {
-      const y = heights[at]!;
-      // Above and below the ring, those of both sides meet in the middle.
-      const x = Math.max(height / 3, Math.sqrt(Math.max(0, around ** 2 - y ** 2)));
-      spots[i] = { x: isLeft ? -x : x, y, isLeft };
+    side.forEach(({ i }, rank) => {
+      const y = heights[rank]!;
+      // Above and below the ring, labels from both sides meet in the middle.
+      const x = Math.max(height / 3, Math.sqrt(Math.max(0, labelRadius ** 2 - y ** 2)));
+      positions[i] = { x: isLeft ? -x : x, y, isLeft };
     });
   }
-  return spots;
+  return positions;
 }
 
-/** Names beside their dots, wherever those are. */
-export function spotsBeside(dots: readonly Point[], { scale, radius }: Viewport): Spot[] {
+/** Places each label to the right of its dot, for layouts other than a ring. */
+export function labelsBesideDots(dots: readonly Point[], { scale, radius }: Viewport): LabelPosition[] {
   return dots.map(({ x, y }) => ({ x: x * scale + 1.5 * radius, y: y * scale, isLeft: false }));
 }
 
-/** Heights in their order, at least `gap` apart, and as near to what they were as they can be. */
-export function apart(heights: readonly number[], gap: number): number[] {
+/** Moves sorted heights as little as possible so that they are at least `gap` apart. */
+export function spreadApart(heights: readonly number[], gap: number): number[] {
   const groups: { sum: number; count: number }[] = [];
   heights.forEach((height, i) => {
     let last = { sum: height - i * gap, count: 1 };
     for (
-      let before = groups.at(-1);
-      before !== undefined && before.sum / before.count > last.sum / last.count;
-      before = groups.at(-1)
+      let previous = groups.at(-1);
+      previous !== undefined && previous.sum / previous.count > last.sum / last.count;
+      previous = groups.at(-1)
     ) {
       groups.pop();
-      last = { sum: before.sum + last.sum, count: before.count + last.count };
+      last = { sum: previous.sum + last.sum, count: previous.count + last.count };
     }
     groups.push(last);
   });

@@ -1,6 +1,6 @@
 /** A phone's page. Its node runs on the instructor's machine for as long as this page keeps polling. */
 import { button, setText } from '../../../canvas/draw/controls.ts';
-import { WALL_NAME, whyNoName, type Badge } from '../badge.ts';
+import { PROJECTOR_NAME, validateName, type Badge } from '../badge.ts';
 import { pollSeat, randomSeat, SEAT_PATH, type SeatAnswer, type SeatView } from '../hosted-client.ts';
 import type { Question } from '../notice.ts';
 
@@ -11,9 +11,9 @@ let badge: Badge = { name: '' };
 let shown: Pick<SeatView, 'question' | 'rumor'> = {};
 
 function join(): void {
-  const why = whyNoName(field.value);
-  setText(byId('trouble'), why ?? '');
-  if (why !== undefined) return;
+  const reason = validateName(field.value);
+  setText(byId('trouble'), reason ?? '');
+  if (reason !== undefined) return;
   form.hidden = true;
   byId('in').hidden = false;
   badge = { name: field.value };
@@ -27,12 +27,12 @@ function show(answer: SeatAnswer): void {
   if (answer === 'refused') return setText(byId('said'), 'This invitation is no longer valid. Scan the code again.');
   if (answer === 'unreachable') return setText(byId('said'), 'The room is not responding. Reconnecting …');
   const { others, suspect, dead, question, rumor } = answer;
-  const doubts = [`${suspect} suspected`, `${dead} declared dead`].filter((each) => !each.startsWith('0'));
-  const peers = `You are a node. Known peers: ${others} (${doubts.join(', ') || 'all alive'}).`;
+  const unhealthy = [`${suspect} suspected`, `${dead} declared dead`].filter((each) => !each.startsWith('0'));
+  const peers = `You are a node. Known peers: ${others} (${unhealthy.join(', ') || 'all alive'}).`;
   setText(byId('said'), others < 1 ? 'Joining …' : peers);
   if (question?.number !== shown.question?.number) showQuestion(question);
   if (rumor?.version !== shown.rumor?.version) {
-    const from = rumor?.from === WALL_NAME ? 'the projector' : (rumor?.from ?? 'a peer');
+    const from = rumor?.from === PROJECTOR_NAME ? 'the projector' : (rumor?.from ?? 'a peer');
     setText(byId('rumor'), rumor ? `You heard the rumor from ${from} at ${new Date().toLocaleTimeString()}.` : '');
   }
   shown = answer;

@@ -7,7 +7,7 @@ import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
 const SLIDE = '<!-- minutes=4 -->\r\n## Ours\r\n';
-const MARKS = '<<<<<<< HEAD\na\n=======\nb\n>>>>>>> theirs\n';
+const CONFLICT_MARKERS = '<<<<<<< HEAD\na\n=======\nb\n>>>>>>> theirs\n';
 const inUtf16 = (text: string): Buffer => Buffer.from(`\uFEFF${text}`, 'utf16le');
 
 function copyOfSlides(): string {
@@ -26,10 +26,10 @@ function checkWith(files: Record<string, string | Buffer>): Promise<void> {
 }
 
 test.each([
-  ['content/push.md', 'has git merge conflict markers', inUtf16(SLIDE + MARKS)],
-  ['sections.ts', 'has git merge conflict markers', MARKS],
-  ['model/address.ts', 'has git merge conflict markers', MARKS],
-  ['theme.css', 'has git merge conflict markers', MARKS],
+  ['content/push.md', 'has git merge conflict markers', inUtf16(SLIDE + CONFLICT_MARKERS)],
+  ['sections.ts', 'has git merge conflict markers', CONFLICT_MARKERS],
+  ['model/address.ts', 'has git merge conflict markers', CONFLICT_MARKERS],
+  ['theme.css', 'has git merge conflict markers', CONFLICT_MARKERS],
   ['sections.ts', 'save it as UTF-8', inUtf16('export {};')],
   ['sections.ts', 'line 1: invalid UTF-8', Buffer.from('// Grüße', 'latin1')],
   ['index.html', 'line 1: invalid UTF-8', Buffer.from('Gerücht', 'latin1')],
@@ -43,10 +43,10 @@ test.each([
   ['sections.ts', 'remove the .md', "export const SECTIONS = [{ name: 'push.md' }];"],
   ['sections.ts', 'must export', 'const SECTIONS = [];'],
   ['content/own.md', 'slide 2: the first line must look', `${SLIDE}---\n## More\n`],
-])('slides/%s is refused in one sentence: %s', async (name, words, text) => {
+])('rejects slides/%s with a one-line message: %s', async (name, expected, text) => {
   const checked = checkWith({ [name]: text });
   await expect(checked).rejects.toThrow(Refusal);
-  await expect(checked).rejects.toThrow(new RegExp(`^slides/${name}.*${words}.*$`));
+  await expect(checked).rejects.toThrow(new RegExp(`^slides/${name}.*${expected}.*$`));
 });
 
 test.each([
@@ -68,17 +68,17 @@ test.each([
   ['push.md', '0 minutes for slide 1', SLIDE.replace('4', '0')],
   ['own.txt', 'rename it to own.md', ` ${SLIDE}`],
   ['merge copy.md', 'was added to the deck', SLIDE],
-  ['example.md', 'was added to the deck', `${SLIDE}\`\`\`text\n${MARKS}\`\`\`\n`],
-])('slides/content/%s is named, and the deck is built: %s', async (name, words, text) => {
+  ['example.md', 'was added to the deck', `${SLIDE}\`\`\`text\n${CONFLICT_MARKERS}\`\`\`\n`],
+])('warns about slides/content/%s without failing: %s', async (name, expected, text) => {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   onTestFinished(() => write.mockRestore());
   await checkWith({ [`content/${name}`]: text });
-  expect(write.mock.calls).toEqual([[expect.stringMatching(`^slides/content/${name} .*${words}`)]]);
+  expect(write.mock.calls).toEqual([[expect.stringMatching(`^slides/content/${name} .*${expected}`)]]);
 });
 
-test('sections in UTF-16 or with a byte order mark pass, and so do notes and what editors leave', async () => {
+test('accepts UTF-16, byte order marks, notes and editor backups', async () => {
   const sections = { 'content/a.md': inUtf16(SLIDE), 'content/b.md': `\uFEFF${SLIDE}` };
-  const others = { 'content/._a.md': '?', 'content/a.md.orig': MARKS, 'content/notes.txt': 'Bring chalk.' };
+  const others = { 'content/._a.md': '?', 'content/a.md.orig': CONFLICT_MARKERS, 'content/notes.txt': 'Bring chalk.' };
   Object.assign(others, { 'content/ideas.md': '# Ideas' });
   await expect(checkWith({ ...sections, ...others })).resolves.toBeUndefined();
 });
@@ -93,13 +93,13 @@ test.each([
   ['theme.css', 'theme.txt', 'but slides/theme.txt exists'],
   ['index.html', 'index.htm', 'but slides/index.htm exists'],
   ['theme.css', 'ours.css', 'slides/theme.css is missing'],
-])('when %s is called %s, that is said', async (name, instead, words) => {
+])('reports that %s was renamed to %s', async (name, newName, expected) => {
   const root = copyOfSlides();
-  renameSync(join(root, 'slides', name), join(root, 'slides', instead));
-  await expect(checkSections(root)).rejects.toThrow(words);
+  renameSync(join(root, 'slides', name), join(root, 'slides', newName));
+  await expect(checkSections(root)).rejects.toThrow(expected);
 });
 
-test('a brace that is never closed in the styles is named with its line', async () => {
+test('reports the line of an unclosed brace in a stylesheet', async () => {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   onTestFinished(() => write.mockRestore());
   await checkWith({ 'theme.css': 'a { color: red }\nb { color: red;\ni { color: red }\n' });
@@ -114,7 +114,7 @@ test('a name with % gets a warning, since the served deck would be blank', async
 });
 
 test.each(['mine/k.md', 'content/sub/j.md', 'content/sub/j.md.txt', 'content/sub/i.MD', 'content/h.md.html'])(
-  'a section in slides/%s is named as left out',
+  'warns that a section in slides/%s was skipped',
   async (name) => {
     const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
     onTestFinished(() => write.mockRestore());

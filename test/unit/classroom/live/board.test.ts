@@ -3,8 +3,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { ProgressBoard, type ProgressReport } from '../../../../src/classroom/live/board/board.ts';
 import { REPORT_PATH, reportRoute, sendReport } from '../../../../src/classroom/live/board/reporting.ts';
 import { serveBoard } from '../../../../src/classroom/live/board/server.ts';
-import { NOTICE } from '../../../../src/classroom/live/notice.ts';
-import { openWeb } from '../../../../src/classroom/live/web.ts';
+import { NOTICE_KEY } from '../../../../src/classroom/live/notice.ts';
+import { startWebServer } from '../../../../src/classroom/live/web-server.ts';
 import type { StepStatus } from '../../../../src/course/content/step-status.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
 import { solvedSteps } from '../../../../src/learner/progress/catch-up-history.ts';
@@ -14,7 +14,7 @@ import { AT_THE_START, saveProgress, STATE_FILE } from '../../../../src/learner/
 import { firstState } from '../../../../src/learner/watch/reduce.ts';
 import { readStatus, StatusWriter } from '../../../../src/learner/watch/status-file.ts';
 import { learnersRepository } from '../../learner/progress/repository.ts';
-import { openVirtualWall } from './virtual-wall.ts';
+import { openVirtualProjector } from './virtual-projector.ts';
 
 function report(name: string, changes: Partial<StepStatus> = {}, help = false): ProgressReport {
   const status = { step: 3, state: 'failing', passed: 9, total: 15, failure: 'breaks ties', idleSeconds: 0 } as const;
@@ -50,7 +50,7 @@ test('the board sorts by need, groups by failure, and gives the projector only t
 
 test('reports need the secret, cannot be read back, and fail quietly once the room is gone', async () => {
   const board = new ProgressBoard(() => 0);
-  const web = await openWeb('127.0.0.1', 0, new Map(), { [REPORT_PATH]: reportRoute(board, 'secret') });
+  const web = await startWebServer('127.0.0.1', 0, new Map(), { [REPORT_PATH]: reportRoute(board, 'secret') });
   onTestFinished(web.close);
   expect(await sendReport('127.0.0.1', web.port, 'secret', report('Ann'))).toBe(true);
   expect(await sendReport('127.0.0.1', web.port, 'wrong', report('Eve'))).toBe(false);
@@ -108,11 +108,11 @@ test('a caught-up, failing or since-edited step is not solved', () => {
 });
 
 test('the hops of a rumor form a tree rooted at the projector', async () => {
-  const { wall, pass } = await openVirtualWall(10);
-  wall.act('rumor');
-  wall.act('rumor');
+  const { projector, advance } = await openVirtualProjector(10);
+  projector.act('rumor');
+  projector.act('rumor');
   const reached = new Set<unknown>(['projector']);
-  for (const { from, to } of pass(25).at(-1)!.hops!) {
+  for (const { from, to } of advance(25).at(-1)!.hops!) {
     expect([reached.has(from), reached.has(to)]).toEqual([true, false]);
     reached.add(to);
   }
@@ -120,9 +120,9 @@ test('the hops of a rumor form a tree rooted at the projector', async () => {
 });
 
 test('a fault that has ended is withdrawn, so that a reloaded node does not replay it', async () => {
-  const { wall, pass } = await openVirtualWall(4);
-  wall.act('loss');
-  wall.act('loss');
-  pass(40);
-  expect(wall.guest.node.read(NOTICE)?.value).toBe('{}');
+  const { projector, advance } = await openVirtualProjector(4);
+  projector.act('loss');
+  projector.act('loss');
+  advance(40);
+  expect(projector.participant.node.read(NOTICE_KEY)?.value).toBe('{}');
 });

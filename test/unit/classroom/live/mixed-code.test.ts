@@ -6,18 +6,18 @@ import { loadClusterCode } from '../../../../src/cluster/code.ts';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
-import { mixCode, savedIn, whyOverlooked } from '../../../../src/classroom/live/mixed-code.ts';
+import { mixCode, modificationTimes, whyIgnored } from '../../../../src/classroom/live/mixed-code.ts';
 import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
-test('code runs as far as it goes, with the reference for the rest', async () => {
+test("uses the learner's code where it is written, and the reference solution elsewhere", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'room-'));
   onTestFinished(() => removeFolder(folder));
   const [from, into] = [join(folder, 'steps'), join(folder, 'mixed')];
   cpSync(join(ROOT, 'solutions'), from, { recursive: true });
   for (const step of STEPS.slice(2)) {
     const solution = readFileSync(join(ROOT, 'solutions', fileOf(step)), 'utf8');
-    // Of step 04 one gap is open, of the others all are.
+    // Step 04 has one open gap. In the other steps, every gap is open.
     writeFileSync(join(from, fileOf(step)), starterOf(solution, step.number, step.number === 4 ? 0 : undefined));
   }
   writeFileSync(join(from, 'shared.ts'), 'export {};');
@@ -27,13 +27,13 @@ test('code runs as far as it goes, with the reference for the rest', async () =>
   expect(await loadClusterCode(join(into, fileOf(STEPS[7]!)))).toHaveProperty('run');
 });
 
-test('a step under a wrong name is named, and a saved helper counts as a save of its step', () => {
+test('reports a misnamed step, and treats saving a helper as saving its step', () => {
   const from = temporaryFolder();
   cpSync(join(ROOT, 'solutions'), from, { recursive: true });
   renameSync(join(from, '03-merge/merge.ts'), join(from, '03-merge/merge.ts.txt'));
-  expect(STEPS.flatMap((step) => whyOverlooked(from, step) ?? [])).toEqual([expect.stringContaining('merge.ts.txt')]);
+  expect(STEPS.flatMap((step) => whyIgnored(from, step) ?? [])).toEqual([expect.stringContaining('merge.ts.txt')]);
   appendFileSync(join(from, fileOf(STEPS[0]!)), "import '../shared.ts';");
-  const before = savedIn(from);
+  const before = modificationTimes(from);
   writeFileSync(join(from, 'shared.ts'), 'export {};');
-  expect(savedIn(from)[0]).not.toBe(before[0]);
+  expect(modificationTimes(from)[0]).not.toBe(before[0]);
 });

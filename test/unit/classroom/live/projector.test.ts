@@ -1,47 +1,47 @@
 import { expect, test } from 'vitest';
-import type { View } from '../../../../src/classroom/live/view.ts';
-import { openVirtualWall } from './virtual-wall.ts';
+import type { View } from '../../../../src/classroom/live/projector-view.ts';
+import { openVirtualProjector } from './virtual-projector.ts';
 
-const doubted = ({ dots }: View): string[] => dots.flatMap(({ name, belief }) => (belief === 'alive' ? [] : [name]));
+const notAlive = ({ dots }: View): string[] => dots.flatMap(({ name, belief }) => (belief === 'alive' ? [] : [name]));
 
-test('the chosen member of a class that is only played closes its lid, and is believed alive again', async () => {
-  const { wall, pass } = await openVirtualWall(8);
-  expect(wall.view().note).toBe('Rehearsal: 8 simulated nodes.');
-  wall.step(1);
-  wall.step(1);
-  wall.act('lid');
-  const before = pass(5).at(-1)!;
-  wall.act('lid');
-  const views = pass(25);
+test('the selected simulated member closes its laptop, is declared dead, and recovers', async () => {
+  const { projector, advance } = await openVirtualProjector(8);
+  expect(projector.view().note).toBe('Rehearsal: 8 simulated nodes.');
+  projector.moveSelection(1);
+  projector.moveSelection(1);
+  projector.act('lid');
+  const before = advance(5).at(-1)!;
+  projector.act('lid');
+  const views = advance(25);
   expect([...new Set(views.map(({ say }) => say))]).toEqual([
     "Ben's laptop is closed. When will the projector node notice?",
     'Ben is suspected, and a closed laptop cannot refute that. What happens next?',
     'Ben has been declared dead. What happens when the laptop reopens?',
     'Ben is alive again. How did the projector node find out?',
   ]);
-  // A sleeping laptop accuses nobody, and neither does one that has woken.
-  expect(new Set(views.flatMap(doubted))).toEqual(new Set(['Ben']));
+  // The laptop suspects no other node, either while it sleeps or after it wakes.
+  expect(new Set(views.flatMap(notAlive))).toEqual(new Set(['Ben']));
   expect(views.at(-1)!.right).toBe(2);
-  // Whoever guesses later has seen it.
+  // Guesses made after the start do not count.
   expect(before.guesses!.some(([, count]) => count > 0)).toBe(true);
   expect(views.at(-1)!.guesses).toEqual(before.guesses);
 });
 
-test('without a chosen dot, the wall says what h needs; an act shows only its own things', async () => {
-  const { wall, pass } = await openVirtualWall(4);
-  wall.hide();
-  expect(wall.view().hint).toMatch(/^Select a node first/);
-  wall.step(-1);
-  wall.hide();
-  expect(wall.view()).toMatchObject({ hint: undefined, chosen: 104 });
-  expect(wall.view().dots.map(({ name }) => name)).toEqual(['Ann', 'Ben', 'Chloé', 'anonymous']);
-  wall.act('rumor');
-  wall.act('rumor');
-  expect(pass(6).at(-1)).toMatchObject({ right: 0, curve: { of: 4 }, asked: 'How long until it reaches everyone?' });
-  expect(wall.view().knowing).toEqual(expect.arrayContaining([101, 102, 103, 104]));
-  wall.act('cut');
-  expect([wall.view().asked, wall.view().knowing]).toEqual([undefined, undefined]);
-  expect(wall.view().curve).toBeUndefined();
-  wall.act(undefined);
-  expect(wall.view()).not.toHaveProperty('curve');
+test('hiding a name needs a selection, and a demonstration shows no data from the previous one', async () => {
+  const { projector, advance } = await openVirtualProjector(4);
+  projector.toggleName();
+  expect(projector.view().hint).toMatch(/^Select a node first/);
+  projector.moveSelection(-1);
+  projector.toggleName();
+  expect(projector.view()).toMatchObject({ hint: undefined, chosen: 104 });
+  expect(projector.view().dots.map(({ name }) => name)).toEqual(['Ann', 'Ben', 'Chloé', 'anonymous']);
+  projector.act('rumor');
+  projector.act('rumor');
+  expect(advance(6).at(-1)).toMatchObject({ right: 0, curve: { of: 4 }, asked: 'How long until it reaches everyone?' });
+  expect(projector.view().knowing).toEqual(expect.arrayContaining([101, 102, 103, 104]));
+  projector.act('cut');
+  expect([projector.view().asked, projector.view().knowing]).toEqual([undefined, undefined]);
+  expect(projector.view().curve).toBeUndefined();
+  projector.act(undefined);
+  expect(projector.view()).not.toHaveProperty('curve');
 });

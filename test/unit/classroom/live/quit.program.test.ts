@@ -10,7 +10,7 @@ test.runIf(HAS_TERMINAL).each(['SIGTERM', 'SIGHUP'] as const)('a room in a termi
   expect(await room.ended).toBe(0);
 });
 
-test.runIf(HAS_TERMINAL)('Ctrl+Break at the question for a name gives the terminal back', async () => {
+test.runIf(HAS_TERMINAL)('Ctrl+Break at the name prompt restores the terminal', async () => {
   // The shell outlives the command, and then shows the settings of the terminal.
   const thenShow = `sh -c '"$@"; stty -a' sh`;
   const room = drive(ROOT, ['room', '127.0.0.1:17948', 'abc', '--code solutions'], thenShow);

@@ -7,50 +7,50 @@ import { filesIn, hasSolutions, readText, solutionIfGiven } from '../../course/c
 import { questionsOf } from '../../course/content/questions.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
 import { mistakesOf } from '../../course/content/variants.ts';
-import { withImages } from './images.ts';
+import { inlineImages } from './images.ts';
 import { originOf, repositoryOf } from './repository.ts';
 import { withSolutionExcerpts } from './solution-excerpts.ts';
 import { ROOT } from './vite-config.ts';
 
-/** What the deck imports, and what Vite calls a module that is no file. */
-const NAME = 'virtual:course';
-const INSIDE = `\0${NAME}`;
+/** The ID that the deck imports. By Vite convention, a virtual module resolves to its ID prefixed with `\0`. */
+const MODULE_ID = 'virtual:course';
+const RESOLVED_ID = `\0${MODULE_ID}`;
 const SECTION = /slides\/content\/[^/]+\.md(?=\?raw$)/;
 const MISTAKE = /^(.*)\?mistake=(\d+)$/;
 
 /**
- * Gives the deck what the course has in documents: the questions of the lessons, and the known
- * mistakes that its slides name, each as a step that is wrong in this way.
+ * A Vite plugin that gives the deck content from the course's Markdown files: the lessons' questions, and a step module
+ * for each known mistake that a slide refers to.
  */
-export function course(): Plugin {
+export function coursePlugin(): Plugin {
   return {
     name: 'rumor-course',
     enforce: 'pre',
-    resolveId: (id) => (id === NAME ? INSIDE : undefined),
-    // Vite does not know which documents our module is made of.
+    resolveId: (id) => (id === MODULE_ID ? RESOLVED_ID : undefined),
+    // Vite does not know which Markdown files the virtual module depends on.
     hotUpdate({ file, modules }) {
-      const ours = this.environment.moduleGraph.getModuleById(INSIDE);
-      return ours !== undefined && file.endsWith('.md') ? [...modules, ours] : undefined;
+      const virtualModule = this.environment.moduleGraph.getModuleById(RESOLVED_ID);
+      return virtualModule !== undefined && file.endsWith('.md') ? [...modules, virtualModule] : undefined;
     },
     load(id) {
-      if (id === INSIDE) return courseModule();
-      // Vite would read a section as UTF-8, whatever it was saved in.
+      if (id === RESOLVED_ID) return courseModule();
+      // Vite would read a section as UTF-8, regardless of its actual encoding.
       const section = SECTION.exec(id)?.[0];
       if (section !== undefined) {
-        const warn = (sentence: string): void => void process.stderr.write(`${section}: ${sentence}\n`);
-        const markdown = withImages(ROOT, readText(ROOT, section), warn);
+        const warn = (message: string): void => void process.stderr.write(`${section}: ${message}\n`);
+        const markdown = inlineImages(ROOT, readText(ROOT, section), warn);
         const expanded = withSolutionExcerpts(markdown, (step) => solutionIfGiven(ROOT, step), warn);
         return `export default ${JSON.stringify(expanded)};`;
       }
-      const [, file, place] = MISTAKE.exec(id) ?? [];
+      const [, file, index] = MISTAKE.exec(id) ?? [];
       if (file === undefined) return decodedSource(id);
       const step = STEPS.find((each) => file.replaceAll('\\', '/').endsWith(fileOf(each)));
-      return step && mistakesOf(ROOT, step)[Number(place)]?.source;
+      return step && mistakesOf(ROOT, step)[Number(index)]?.source;
     },
   };
 }
 
-/** The text of a source that is saved in another encoding than UTF-8. Vite's build would stop at it. */
+/** Decodes a source file that is not UTF-8, which would otherwise fail Vite's build. */
 function decodedSource(file: string): string | undefined {
   if (!/\.(ts|css)$/.test(file) || !isFile(file)) return undefined;
   const bytes = readFileSync(file);
@@ -61,14 +61,14 @@ function courseModule(): string {
   const questions = STEPS.map((step) => [step.number, questionsOf(ROOT, step).guess]);
   const sections = filesIn(ROOT, 'slides/content').filter((name) => /^[^.].*\.md$/.test(name));
   const slides = sections.map((name) => readText(ROOT, `slides/content/${name}`)).join('\n');
-  const named = new Set([...slides.matchAll(/ mistake="([^"]+)"/g)].map(([, title]) => title));
+  const referenced = new Set([...slides.matchAll(/ mistake="([^"]+)"/g)].map(([, title]) => title));
   const solved = STEPS.filter((step) => hasSolutions(ROOT, step.number));
   const mistakes = solved.flatMap((step) =>
-    mistakesOf(ROOT, step).flatMap(({ names, source }, place) => {
+    mistakesOf(ROOT, step).flatMap(({ names, source }, index) => {
       if (source === undefined) return [];
-      const file = `${join(ROOT, 'solutions', fileOf(step))}?mistake=${place}`.replaceAll('\\', '/');
+      const file = `${join(ROOT, 'solutions', fileOf(step))}?mistake=${index}`.replaceAll('\\', '/');
       return names
-        .filter((name) => named.has(name))
+        .filter((name) => referenced.has(name))
         .map((name) => `${JSON.stringify(name)}: () => import(${JSON.stringify(file)})`);
     }),
   );

@@ -1,14 +1,16 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { openWeb, type Route } from '../../../../src/classroom/live/web.ts';
+import { startWebServer, type Route } from '../../../../src/classroom/live/web-server.ts';
 import { ProgressBoard } from '../../../../src/classroom/live/board/board.ts';
 import { reportLimiter } from '../../../../src/classroom/live/board/reporting.ts';
 import { openSeats } from '../../../../src/classroom/live/hosted-seats.ts';
 
-test('what makes no sense is answered, and ends nothing', async () => {
-  const route: Route = { take: (query) => query.has('key') };
-  const web = await openWeb('127.0.0.1', 0, new Map([['/', { type: 'text/html', text: 'hello' }]]), { '/do': route });
+test('invalid requests get an error status and do not stop the server', async () => {
+  const route: Route = { post: (query) => query.has('key') };
+  const web = await startWebServer('127.0.0.1', 0, new Map([['/', { type: 'text/html', text: 'hello' }]]), {
+    '/do': route,
+  });
   onTestFinished(() => web.close());
   const status = async (method: string, path: string, body = ''): Promise<string> => {
     const socket = connect(web.port, '127.0.0.1');
@@ -28,9 +30,9 @@ test('what makes no sense is answered, and ends nothing', async () => {
 
 test('browser reports need the invitation, and are limited in size and rate', async () => {
   const board = new ProgressBoard(() => 0);
-  const openWays = () => Promise.reject(new Error('no sockets'));
-  const seats = openSeats({ code: {} as never, secret: 's', seeds: [], ticket: 'ticket', board, openWays });
-  const web = await openWeb('127.0.0.1', 0, new Map(), { '/seat': seats.route });
+  const openTransports = () => Promise.reject(new Error('no sockets'));
+  const seats = openSeats({ code: {} as never, secret: 's', seeds: [], ticket: 'ticket', board, openTransports });
+  const web = await startWebServer('127.0.0.1', 0, new Map(), { '/seat': seats.route });
   onTestFinished(() => Promise.all([web.close(), seats.close()]).then(() => {}));
   const post = async (query: string, name: string, padding = '') => {
     const body = JSON.stringify({ seat: 'a'.repeat(24), badge: { name }, progress: {}, padding });

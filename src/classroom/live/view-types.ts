@@ -1,6 +1,6 @@
 import type { Belief, NodeId } from '../../gossip/types.ts';
 
-/** After how many seconds each has heard the rumor, in this order, of so many. */
+/** The sorted times, in seconds, at which members heard the rumor. `of` is the total number of members. */
 export interface Curve {
   readonly times: readonly number[];
   readonly of: number;
@@ -15,9 +15,9 @@ export interface Hop {
 export interface Dot {
   readonly id: NodeId;
   readonly name: string;
-  /** What the wall's own node believes of it. */
+  /** The member's status according to the projector node. */
   readonly belief: Belief | 'alive';
-  /** The steps that its owner has finished without catching up. */
+  /** The steps that the learner has finished without catching up. */
   readonly steps?: string | undefined;
   readonly help?: boolean | undefined;
 }

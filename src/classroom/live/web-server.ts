@@ -5,46 +5,46 @@ import type { Page } from './pages.ts';
 
 /** Changes when the server restarts, which tells laptops to join again. */
 export const INSTANCE_HEADER = 'x-room-instance';
-/** More than any page of ours sends at once, in bytes. */
-const MOST_SENT = 1 << 17;
-/** A page that reads more slowly than this loses what comes, as it would on any network. */
-const MOST_WAITING = 1 << 20;
-/** What is asked for is a path; a URL needs more. */
-const BASE = 'http://wall';
-/** So that routers and browsers do not take a silent stream for a dead one; in milliseconds. */
-const SIGN_OF_LIFE = 15_000;
+/** Larger than any request that our pages send. */
+const MAX_BODY_BYTES = 1 << 17;
+/** Events are dropped for a client that falls this far behind. */
+const MAX_BUFFERED_BYTES = 1 << 20;
+/** A placeholder: requests carry only a path, but `URL` needs an origin. */
+const BASE_URL = 'http://wall';
+/** Keeps routers and browsers from closing an idle stream. */
+const KEEPALIVE_INTERVAL_MS = 15_000;
 
-/** What a page asks for: it hears what comes as events, and posts what it has to say. No package is needed for that. */
+/** Pages receive server-sent events and send POST requests, neither of which needs a dependency. */
 export interface Route {
-  /** Sends events until the page is gone, and then calls what this answers. Undefined where the page may not. */
+  /** Starts an event stream. Returns a cleanup function to call on disconnect, or undefined to deny access. */
   open?(query: URLSearchParams, send: (text: string) => void): (() => void) | undefined;
-  /** Takes what a page posts. False where it may not. */
-  take?(query: URLSearchParams, text: string): boolean | { readonly status: number; readonly json?: object };
-  /** The largest body that `take` accepts. */
+  /** Handles a POST request. Returns false to deny access. */
+  post?(query: URLSearchParams, text: string): boolean | { readonly status: number; readonly json?: object };
+  /** The largest body that `post` accepts. */
   readonly maxBytes?: number;
 }
 
-export interface Web {
+export interface WebServer {
   readonly port: number;
   close(): Promise<void>;
 }
 
-export async function openWeb(
+export async function startWebServer(
   host: string,
   port: number,
   pages: ReadonlyMap<string, Page>,
   routes: Readonly<Record<string, Route>>,
-): Promise<Web> {
+): Promise<WebServer> {
   const instance = randomUUID();
   const server = createServer((request, response) => {
     response.setHeader(INSTANCE_HEADER, instance);
-    void answer(request, response, pages, routes);
+    void handleRequest(request, response, pages, routes);
   });
-  await new Promise<void>((done, fail) => {
+  await new Promise<void>((resolve, reject) => {
     server.once('error', (error) =>
-      fail(new SocketError(`cannot serve the projector view at ${host}:${port}: ${whyNotListening(error)}`)),
+      reject(new SocketError(`cannot serve the projector view at ${host}:${port}: ${whyNotListening(error)}`)),
     );
-    server.listen({ host, port, exclusive: true }, done);
+    server.listen({ host, port, exclusive: true }, resolve);
   });
   return {
     port: (server.address() as { port: number }).port,
@@ -55,7 +55,7 @@ export async function openWeb(
   };
 }
 
-async function answer(
+async function handleRequest(
   request: IncomingMessage,
   response: ServerResponse,
   pages: ReadonlyMap<string, Page>,
@@ -66,49 +66,49 @@ async function answer(
     void response
       .writeHead(status, { 'content-type': type, 'cache-control': 'no-store', 'referrer-policy': 'no-referrer' })
       .end(text);
-  if (!URL.canParse(url, BASE)) return end(400);
-  const { pathname, searchParams } = new URL(url, BASE);
+  if (!URL.canParse(url, BASE_URL)) return end(400);
+  const { pathname, searchParams } = new URL(url, BASE_URL);
   const page = pages.get(pathname);
   if (method === 'GET' && page !== undefined) return end(200, page.type, page.text);
   const route = Object.hasOwn(routes, pathname) ? routes[pathname] : undefined;
   if (method === 'GET' && route?.open !== undefined) {
-    const begin = (): void => {
+    const sendHeaders = (): void => {
       if (response.headersSent) return;
       response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' }).flushHeaders();
     };
     const close = route.open(searchParams, (text) => {
-      begin();
-      if (response.writableLength <= MOST_WAITING) response.write(`data: ${text}\n\n`);
+      sendHeaders();
+      if (response.writableLength <= MAX_BUFFERED_BYTES) response.write(`data: ${text}\n\n`);
     });
     if (close === undefined) return end(403);
-    begin();
-    const timer = setInterval(() => response.write(':\n\n'), SIGN_OF_LIFE);
+    sendHeaders();
+    const timer = setInterval(() => response.write(':\n\n'), KEEPALIVE_INTERVAL_MS);
     response.once('close', () => {
       clearInterval(timer);
       close();
     });
     return;
   }
-  if (method !== 'POST' || route?.take === undefined) return end(404, 'text/plain', 'Not found.');
-  const text = await textOf(request, route.maxBytes ?? MOST_SENT);
+  if (method !== 'POST' || route?.post === undefined) return end(404, 'text/plain', 'Not found.');
+  const text = await readBody(request, route.maxBytes ?? MAX_BODY_BYTES);
   if (text === undefined) return end(413);
-  const reply = route.take(searchParams, text);
+  const reply = route.post(searchParams, text);
   if (typeof reply === 'boolean') return end(reply ? 204 : 403);
   end(reply.status, 'application/json', JSON.stringify(reply.json));
 }
 
-/** Undefined for what is too long, or breaks off. */
-async function textOf(request: IncomingMessage, maxBytes: number): Promise<string | undefined> {
-  const pieces: Buffer[] = [];
+/** Returns undefined if the body is too large or the request is aborted. */
+async function readBody(request: IncomingMessage, maxBytes: number): Promise<string | undefined> {
+  const chunks: Buffer[] = [];
   let length = 0;
   try {
-    for await (const piece of request as AsyncIterable<Buffer>) {
-      length += piece.length;
+    for await (const chunk of request as AsyncIterable<Buffer>) {
+      length += chunk.length;
       if (length > maxBytes) return undefined;
-      pieces.push(piece);
+      chunks.push(chunk);
     }
   } catch {
     return undefined;
   }
-  return Buffer.concat(pieces).toString();
+  return Buffer.concat(chunks).toString();
 }

@@ -2,17 +2,23 @@ import { expect, test } from 'vitest';
 import { assemble, statedAddresses } from '../../../../src/cluster/assemble.ts';
 import type { StoringNode } from '../../../../src/gossip/types.ts';
 import { badgeOf } from '../../../../src/classroom/live/badge.ts';
-import { enterRoom, type Heard } from '../../../../src/classroom/live/guest.ts';
-import { FAULT_BEGINS, FAULT_LASTS, NOTICE, RUMOR, type Fault } from '../../../../src/classroom/live/notice.ts';
-import { KNOBS } from '../../../../src/classroom/live/open-guest.ts';
+import { createParticipant, type RumorReceipt } from '../../../../src/classroom/live/participant.ts';
+import {
+  FAULT_DELAY_MS,
+  FAULT_DURATION_MS,
+  NOTICE_KEY,
+  RUMOR_KEY,
+  type NetworkFault,
+} from '../../../../src/classroom/live/notice.ts';
+import { KNOBS } from '../../../../src/classroom/live/start-participant.ts';
 import { MemoryNetwork, VirtualClock } from '../../../../src/wire/memory.ts';
 import { CODE, SEAL } from '../../cluster/virtual-cluster.ts';
 
-/** A wall, node 0, and so many others, on a network in memory with a clock of its own. */
+/** Starts `count` nodes on an in-memory network with a virtual clock. Node 0 is the projector. */
 function openVirtualRoom(count: number) {
   const clock = new VirtualClock();
   const network = new MemoryNetwork(clock, 5);
-  const heard: (Heard & { readonly from: number })[] = [];
+  const heard: (RumorReceipt & { readonly from: number })[] = [];
   const nodes = Array.from({ length: count }, (_, id): StoringNode => {
     const { node, world } = assemble({
       id,
@@ -24,9 +30,10 @@ function openVirtualRoom(count: number) {
       life: 1,
       seed: id,
     });
-    const onHeard = id === 0 ? { onHeard: (from: number, what: Heard) => void heard.push({ ...what, from }) } : {};
-    const guest = enterRoom({ node, world, life: 1, badge: { name: `Ann ${id}` }, ...onHeard });
-    const member = CODE.run(node, guest.world);
+    const onHeard =
+      id === 0 ? { onHeard: (from: number, receipt: RumorReceipt) => void heard.push({ ...receipt, from }) } : {};
+    const participant = createParticipant({ node, world, life: 1, badge: { name: `Ann ${id}` }, ...onHeard });
+    const member = CODE.run(node, participant.world);
     node.write(statedAddresses(id, `at-${id}`, 1));
     member.join(id === 0 ? [] : ['at-0']);
     return node;
@@ -34,7 +41,7 @@ function openVirtualRoom(count: number) {
   return { clock, nodes, heard };
 }
 
-test('everybody knows everybody’s name, and the wall hears from each who has heard the rumor', () => {
+test('names reach every node, and the projector gets a rumor receipt from each member', () => {
   const { clock, nodes, heard } = openVirtualRoom(12);
   clock.pass(15_000);
   for (const node of nodes) {
@@ -43,22 +50,22 @@ test('everybody knows everybody’s name, and the wall hears from each who has h
     );
   }
   expect(heard).toEqual([]);
-  nodes[0]!.write({ key: RUMOR, value: 'psst', version: 7, writer: 0 });
+  nodes[0]!.write({ key: RUMOR_KEY, value: 'psst', version: 7, writer: 0 });
   clock.pass(20_000);
   expect(new Set(heard.map(({ from }) => from)).size).toBe(11);
   expect(new Set(heard.map(({ version }) => version))).toEqual(new Set([7]));
 });
 
-test('a cut parts the room for a while, whatever was before it, and heals', () => {
+test('a partition replaces an earlier fault, splits the room, and heals', () => {
   const { clock, nodes } = openVirtualRoom(12);
   const beliefs = (from: number) => [...nodes[from]!.beliefs!.keys()].sort((a, b) => a - b);
-  const suffer = (fault: Fault, version: number): void =>
-    nodes[0]!.write({ key: NOTICE, value: JSON.stringify({ fault }), version, writer: 0 });
+  const injectFault = (fault: NetworkFault, version: number): void =>
+    nodes[0]!.write({ key: NOTICE_KEY, value: JSON.stringify({ fault }), version, writer: 0 });
   clock.pass(5_000);
-  suffer({ loss: 0.01 }, 2);
+  injectFault({ loss: 0.01 }, 2);
   clock.pass(20_000);
-  suffer({ cut: 6 }, 3);
-  clock.pass(FAULT_BEGINS + FAULT_LASTS - 2_000);
+  injectFault({ cut: 6 }, 3);
+  clock.pass(FAULT_DELAY_MS + FAULT_DURATION_MS - 2_000);
   expect([beliefs(0), beliefs(11)]).toEqual([
     [6, 7, 8, 9, 10, 11],
     [0, 1, 2, 3, 4, 5],

@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { lostPictures } from '../../../../src/classroom/deck/lost-pictures.ts';
+import { findBrokenSimulations } from '../../../../src/classroom/deck/broken-simulations.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
 import { mistakeOf } from '../../../../src/explore/liar/liar-code.ts';
 import { liarsOf } from '../../../../src/explore/liar/liars.ts';
@@ -17,22 +17,24 @@ function copy(): string {
   return root;
 }
 
-test('all pictures of the deck can play', () => {
-  expect(lostPictures(ROOT)).toEqual([]);
+test('every simulation in the deck can run', () => {
+  expect(findBrokenSimulations(ROOT)).toEqual([]);
 });
 
-test('after a formatter has run over a solution, the slides and liar name that file', () => {
+test('the slides and liar report a solution that was reformatted', () => {
   const root = copy();
   const file = join(root, 'solutions/03-merge/merge.ts');
   writeFileSync(file, readFileSync(file, 'utf8').replaceAll(';', ''));
-  expect(lostPictures(root)).toEqual([expect.stringContaining('because solutions/03-merge/merge.ts was edited')]);
+  expect(findBrokenSimulations(root)).toEqual([
+    expect.stringContaining('because solutions/03-merge/merge.ts was edited'),
+  ]);
   expect(() => liarsOf(STEPS[2]!).map((liar) => mistakeOf(root, STEPS[2]!, liar))).toThrow(UsageError);
 });
 
-test('a file of mistakes with another ending is named', () => {
+test('reports a mistakes file with the wrong extension', () => {
   const root = copy();
   renameSync(join(root, 'test/mistakes/03-merge.md'), join(root, 'test/mistakes/03-merge.txt'));
-  expect(lostPictures(root)).toEqual([expect.stringContaining('but test/mistakes/03-merge.txt exists')]);
+  expect(findBrokenSimulations(root)).toEqual([expect.stringContaining('but test/mistakes/03-merge.txt exists')]);
   expect(() => mistakeOf(root, STEPS[2]!, liarsOf(STEPS[2]!)[0]!)).toThrow('03-merge.txt');
 });
 
@@ -40,5 +42,5 @@ test('a slide can name a mistake by its earlier heading', () => {
   const root = copy();
   const slides = ['Forgets what has cooled', 'Forgets'].map((name) => `<gossip-sim step="4" mistake="${name}">`);
   writeFileSync(join(root, 'slides/content/custom.md'), slides.join('\n'));
-  expect(lostPictures(root)).toEqual([expect.stringContaining('has no heading “Forgets”')]);
+  expect(findBrokenSimulations(root)).toEqual([expect.stringContaining('has no heading “Forgets”')]);
 });

@@ -7,16 +7,16 @@ import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { drive, HAS_TERMINAL } from '../../support/terminal.ts';
 
-const OWN_NETWORK = ['--map-root-user', '--net'];
-const CARD = 'ip link add wlan0 type veth peer name other && ip link set other up && ip link set wlan0 up';
+const NAMESPACE_FLAGS = ['--map-root-user', '--net'];
+const ADD_INTERFACE = 'ip link add wlan0 type veth peer name other && ip link set other up && ip link set wlan0 up';
 const HOTSPOT = 'ip address add 172.20.10.2/28 dev wlan0';
-const HAS_NETWORKS = spawnSync('unshare', [...OWN_NETWORK, 'sh', '-c', CARD]).status === 0;
+const HAS_NAMESPACES = spawnSync('unshare', [...NAMESPACE_FLAGS, 'sh', '-c', ADD_INTERFACE]).status === 0;
 
-/** Starts a command in a network of its own. `move` takes that machine to a hotspot. */
+/** Starts a command in its own network namespace. `move` simulates switching to a hotspot. */
 function onWifi(command: string) {
-  const before = `ip link set lo up && ${CARD} && ip address add 192.168.1.5/24 dev wlan0`;
+  const before = `ip link set lo up && ${ADD_INTERFACE} && ip address add 192.168.1.5/24 dev wlan0`;
   const script = `${before} && exec "$0" rumor.js ${command}`;
-  const child = spawn('unshare', [...OWN_NETWORK, 'sh', '-c', script, process.execPath], { cwd: ROOT });
+  const child = spawn('unshare', [...NAMESPACE_FLAGS, 'sh', '-c', script, process.execPath], { cwd: ROOT });
   onTestFinished(() => void child.kill('SIGKILL'));
   const inside = ['--target', String(child.pid), '--user', '--net', '--preserve-credentials'];
   const move = (change = `ip address flush dev wlan0 && ${HOTSPOT}`) =>
@@ -24,7 +24,7 @@ function onWifi(command: string) {
   return { lines: createInterface({ input: child.stdout }), move };
 }
 
-test.runIf(HAS_NETWORKS)('the invitation follows the instructor to a hotspot', async () => {
+test.runIf(HAS_NAMESPACES)('the invitation follows the instructor to a hotspot', async () => {
   const { lines, move } = onWifi('room --secret abc');
   const invitations: string[] = [];
   for await (const line of lines) {
@@ -35,20 +35,20 @@ test.runIf(HAS_NETWORKS)('the invitation follows the instructor to a hotspot', a
   expect(invitations).toEqual(['node rumor room 192.168.1.5 abc', 'node rumor room 172.20.10.2 abc']);
 });
 
-test.runIf(HAS_NETWORKS)('the members of an open cluster go on hearing each other there', async () => {
+test.runIf(HAS_NAMESPACES)('the members of an open cluster stay connected after a network change', async () => {
   const flags = '--open --nodes 3 --code solutions --round 200 --rounds 150 --json';
   const { lines, move } = onWifi(`cluster ${flags} --script "write 0=a@20"`);
-  let isWhole = false;
+  let hasConverged = false;
   for await (const line of lines) {
     const { round, errors } = JSON.parse(line);
     if (round === 5) move();
-    isWhole = round > 20 && errors.length === 0;
-    if (isWhole) break;
+    hasConverged = round > 20 && errors.length === 0;
+    if (hasConverged) break;
   }
-  expect(isWhole).toBe(true);
+  expect(hasConverged).toBe(true);
 });
 
-test.runIf(HAS_NETWORKS).each(['192.168.1.5', 'wlan0'])('a room at %s says when that address is gone', async (host) => {
+test.runIf(HAS_NAMESPACES).each(['192.168.1.5', 'wlan0'])('a room at %s reports losing its address', async (host) => {
   const { lines, move } = onWifi(`room --host ${host}`);
   let last = '';
   for await (last of lines) {
@@ -58,7 +58,7 @@ test.runIf(HAS_NETWORKS).each(['192.168.1.5', 'wlan0'])('a room at %s says when 
   expect(last).toContain('no longer has the address 192.168.1.5');
 });
 
-test.runIf(HAS_NETWORKS)('a second address that comes later is named too', async () => {
+test.runIf(HAS_NAMESPACES)('suggests a second address that appears later', async () => {
   const { lines, move } = onWifi('room');
   let last = '';
   for await (last of lines) {
@@ -68,19 +68,19 @@ test.runIf(HAS_NETWORKS)('a second address that comes later is named too', async
   expect(last).toContain('--host 172.20.10.2');
 });
 
-test.runIf(HAS_NETWORKS && HAS_TERMINAL)('a live invitation warns, and follows the network', async () => {
+test.runIf(HAS_NAMESPACES && HAS_TERMINAL)('a live invitation warns, and follows the network', async () => {
   const pid = join(temporaryFolder(), 'pid');
-  const offline = `unshare ${OWN_NETWORK.join(' ')} sh -c 'ip link set lo up; echo $$ > ${pid}; exec "$@"' sh`;
+  const offline = `unshare ${NAMESPACE_FLAGS.join(' ')} sh -c 'ip link set lo up; echo $$ > ${pid}; exec "$@"' sh`;
   const cluster = drive(ROOT, ['cluster', '--open', '--nodes 2', '--code solutions', '--round 200'], offline);
   expect(await cluster.shows(/--join 127[^]*q quit/)).toContain('cannot reach');
   const inside = ['--target', readFileSync(pid, 'utf8').trim(), '--user', '--net', '--preserve-credentials'];
-  spawnSync('nsenter', [...inside, 'sh', '-c', `${CARD} && ${HOTSPOT}`]);
+  spawnSync('nsenter', [...inside, 'sh', '-c', `${ADD_INTERFACE} && ${HOTSPOT}`]);
   await cluster.shows(/--join 172.20.10.2(?![^]*cannot reach)/);
   cluster.press('q');
   await cluster.ended;
 });
 
-test.runIf(HAS_NETWORKS)('a room warns when the network has gone', async () => {
+test.runIf(HAS_NAMESPACES)('a room warns when the network goes down', async () => {
   const { lines, move } = onWifi('room');
   let last = '';
   for await (last of lines) {
@@ -90,7 +90,7 @@ test.runIf(HAS_NETWORKS)('a room warns when the network has gone', async () => {
   expect(last).toContain('cannot reach');
 });
 
-test.runIf(HAS_NETWORKS)('an open cluster does not take its own address for the one that invited it', async () => {
+test.runIf(HAS_NAMESPACES)('an open cluster does not mistake its own address for a seed', async () => {
   const seeds = '--join 127.0.0.1:9 --join 192.168.1.5:7946 --secret a';
   const { lines } = onWifi(`cluster --open ${seeds} --nodes 1 --code solutions --round 100 --rounds 1`);
   let last = '';

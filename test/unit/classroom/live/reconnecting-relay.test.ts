@@ -1,13 +1,16 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { openLastingRelay } from '../../../../src/classroom/live/transports.ts';
+import { openReconnectingRelay } from '../../../../src/classroom/live/transports.ts';
 import { openRelay } from '../../../../src/wire/relay.ts';
 
-test('two find each other again after the relay between them was gone', async () => {
+test('two peers reconnect after the relay restarts', async () => {
   const first = await openRelay({ host: '127.0.0.1', port: 0 });
-  const place = { host: '127.0.0.1', port: first.port };
-  const [ann, ben] = [openLastingRelay({ ...place, name: 'ann' }), openLastingRelay({ ...place, name: 'ben' })];
+  const endpoint = { host: '127.0.0.1', port: first.port };
+  const [ann, ben] = [
+    openReconnectingRelay({ ...endpoint, name: 'ann' }),
+    openReconnectingRelay({ ...endpoint, name: 'ben' }),
+  ];
   onTestFinished(() => Promise.all([ann.close(), ben.close()]).then(() => {}));
   const arrived = async (byte: number): Promise<string> => {
     const heard = new Promise<string>((done) => ben.listen((from, [first]) => void (first === byte && done(from))));
@@ -16,31 +19,31 @@ test('two find each other again after the relay between them was gone', async ()
   };
   expect(await arrived(1)).toBe('ann');
   await first.close();
-  const second = await openRelay(place);
+  const second = await openRelay(endpoint);
   onTestFinished(() => second.close());
   expect(await arrived(2)).toBe('ann');
 });
 
-test('a connection that has gone silent is made anew, under the same name', async () => {
-  const place = { host: '127.0.0.1', beat: 100 };
-  const relay = await openRelay({ ...place, port: 0 });
+test('a silent connection is reopened under the same name', async () => {
+  const endpoint = { host: '127.0.0.1', beat: 100 };
+  const relay = await openRelay({ ...endpoint, port: 0 });
   onTestFinished(() => relay.close());
-  // The first connection greets the relay. After that neither end hears of the other, as after a change of address.
+  // The first connection completes the handshake and then drops all traffic, as after an address change.
   let isFirst = true;
-  const network = createServer((near) => {
-    const far = connect(relay.port, place.host);
-    for (const end of [near, far]) end.on('error', () => undefined).unref();
+  const network = createServer((client) => {
+    const upstream = connect(relay.port, endpoint.host);
+    for (const end of [client, upstream]) end.on('error', () => undefined).unref();
     if (isFirst)
       for (const [from, to] of [
-        [near, far],
-        [far, near],
+        [client, upstream],
+        [upstream, client],
       ])
-        from!.once('data', (piece) => to!.write(piece));
-    else near.pipe(far).pipe(near);
+        from!.once('data', (chunk) => to!.write(chunk));
+    else client.pipe(upstream).pipe(client);
     isFirst = false;
-  }).listen(0, place.host);
+  }).listen(0, endpoint.host);
   await once(network, 'listening');
-  const ann = openLastingRelay({ ...place, port: (network.address() as { port: number }).port, name: 'ann' });
+  const ann = openReconnectingRelay({ ...endpoint, port: (network.address() as { port: number }).port, name: 'ann' });
   const sending = setInterval(() => ann.send('ann', Uint8Array.of(7)), 50);
   onTestFinished(() => (clearInterval(sending), network.close(), ann.close()));
   expect([...(await new Promise<Uint8Array>((heard) => ann.listen((_, datagram) => heard(datagram))))]).toEqual([7]);

@@ -5,22 +5,22 @@ import { tellMissingFile } from '../../platform/fs/missing-file.js';
 import { STEPS } from '../../course/content/steps.ts';
 import { mistakesFile, mistakesOf, tellUnfit } from '../../course/content/variants.ts';
 import { withoutFences } from '../../course/content/without-fences.js';
-import { namesIn } from './deck-files.ts';
+import { visibleFilesIn } from './deck-files.ts';
 
-/** A sentence for each section with a picture that plays a known mistake, if that mistake cannot be made. */
-export function lostPictures(root: string): string[] {
-  const files = namesIn(root, 'slides/content').filter((name) => name.endsWith('.md'));
-  const sentences = files
+/** Returns a warning for each section that simulates a known mistake whose code cannot be generated. */
+export function findBrokenSimulations(root: string): string[] {
+  const files = visibleFilesIn(root, 'slides/content').filter((name) => name.endsWith('.md'));
+  const warnings = files
     .map((name) => `slides/content/${name}`)
     .flatMap((file) => {
       const titles = [...withoutFences(readText(root, file)).matchAll(/<gossip-sim[^>]* mistake="([^"]+)"/g)];
-      const reasons = titles.flatMap(([, title]) => whyLost(root, title!) ?? []);
-      return reasons.map((why) => `${file} has a simulation that cannot run because ${why}`);
+      const reasons = titles.flatMap(([, title]) => whyUnavailable(root, title!) ?? []);
+      return reasons.map((reason) => `${file} has a simulation that cannot run because ${reason}`);
     });
-  return [...new Set(sentences)];
+  return [...new Set(warnings)];
 }
 
-function whyLost(root: string, title: string): string | undefined {
+function whyUnavailable(root: string, title: string): string | undefined {
   for (const step of STEPS) {
     if (!hasSolutions(root, step.number)) return `the solution for step ${step.number} is missing`;
     const mistake = mistakesOf(root, step).find((each) => each.names.includes(title));

@@ -1,9 +1,9 @@
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { attend } from '../../../../src/classroom/live/attend.ts';
-import { openGuest } from '../../../../src/classroom/live/open-guest.ts';
-import { openWays, WALL_NAME_ON_RELAY } from '../../../../src/classroom/live/transports.ts';
+import { joinWithOwnCode } from '../../../../src/classroom/live/join-room.ts';
+import { startParticipant } from '../../../../src/classroom/live/start-participant.ts';
+import { openTransports, PROJECTOR_RELAY_NAME } from '../../../../src/classroom/live/transports.ts';
 import { openRelay } from '../../../../src/wire/relay.ts';
 import { CODE } from '../../cluster/virtual-cluster.ts';
 import { ROOT } from '../../support/cli.ts';
@@ -27,49 +27,59 @@ function codeWith(line: string, files = {} as Record<string, string | Buffer>): 
 test.each<[string, string, string, Record<string, string | Buffer>?]>([
   ['throws', `if (event.type === 'round') throw new TypeError('no such peer');`, 'no such peer'],
   ['has a typo', 'const = 1;', 'step 04: syntax error: Expected identifier but found "=" (line '],
-  ['never comes back', `if (event.type === 'round') for (;;);`, 'it is stuck in an infinite loop'],
+  ['never returns', `if (event.type === 'round') for (;;);`, 'it is stuck in an infinite loop'],
   ['has a conflict', '<<<<<<< HEAD', 'rumor-decay.ts has git merge conflict markers'],
   ['has a UTF-16 helper', '', 'util.ts, which is encoded as UTF-16', { 'util.ts': Buffer.from('\uFEFF;', 'utf16le') }],
   ['has a helper outside', '', 'imports util.ts, which is outside steps/', { '../../util.ts': '' }],
-])('where step 04 %s, its owner is told, and goes on with the reference', async (_what, line, why, files) => {
-  const relay = await openRelay({ host: '127.0.0.1', port: 0 });
-  onTestFinished(() => relay.close());
-  const wall = { host: '127.0.0.1', port: relay.port };
-  // Nobody listens to datagrams at the port of the relay: so this goes by the relay, where the wall is called so.
-  const ways = await openWays({ host: '127.0.0.1', port: 0 }, wall, WALL_NAME_ON_RELAY);
-  const other = openGuest({ id: 1, code: CODE, secret: 'secret', ways, seeds: [], badge: { name: 'the wall' } });
-  onTestFinished(() => other.leave());
-  const changes: string[] = [];
-  await new Promise<void>((done) => {
-    const attending = attend({
-      ...{ host: '127.0.0.1', wall, secret: 'secret', name: 'Ann', code: codeWith(line, files) },
-      onNotice: () => {},
-      onChanged: (sentence) => void changes.push(sentence),
-      onBeliefs: ({ others }) => void (changes.length > 0 && others > 0 && done()),
+])(
+  'if step 04 %s, the learner is notified and the reference solution takes over',
+  async (_what, line, reason, files) => {
+    const relay = await openRelay({ host: '127.0.0.1', port: 0 });
+    onTestFinished(() => relay.close());
+    const projector = { host: '127.0.0.1', port: relay.port };
+    // No UDP socket listens on the relay's port, so the node has to reach the projector through the relay.
+    const transports = await openTransports({ host: '127.0.0.1', port: 0 }, projector, PROJECTOR_RELAY_NAME);
+    const other = startParticipant({
+      id: 1,
+      code: CODE,
+      secret: 'secret',
+      transports,
+      seeds: [],
+      badge: { name: 'the wall' },
     });
-    onTestFinished(() => attending.leave());
-  });
-  expect(changes).toHaveLength(1);
-  expect(changes[0]).toContain('Switched to the reference solution for step 04: ');
-  expect(changes[0]).toContain(why);
-});
+    onTestFinished(() => other.leave());
+    const changes: string[] = [];
+    await new Promise<void>((done) => {
+      const connection = joinWithOwnCode({
+        ...{ host: '127.0.0.1', projector, secret: 'secret', name: 'Ann', code: codeWith(line, files) },
+        onNotice: () => {},
+        onChanged: (message) => void changes.push(message),
+        onPeerCounts: ({ others }) => void (changes.length > 0 && others > 0 && done()),
+      });
+      onTestFinished(() => connection.leave());
+    });
+    expect(changes).toHaveLength(1);
+    expect(changes[0]).toContain('Switched to the reference solution for step 04: ');
+    expect(changes[0]).toContain(reason);
+  },
+);
 
 test('an edit to a step that was already written is loaded', async () => {
   const relay = await openRelay({ host: '127.0.0.1', port: 0 });
   onTestFinished(() => relay.close());
   const code = codeWith('');
   const changes: string[] = [];
-  const attending = attend({
+  const connection = joinWithOwnCode({
     host: '127.0.0.1',
-    wall: { host: '127.0.0.1', port: relay.port },
+    projector: { host: '127.0.0.1', port: relay.port },
     secret: 'secret',
     name: 'Ann',
     code,
     onNotice: () => {},
-    onBeliefs: () => {},
-    onChanged: (sentence) => changes.push(sentence),
+    onPeerCounts: () => {},
+    onChanged: (message) => changes.push(message),
   });
-  onTestFinished(() => attending.leave());
+  onTestFinished(() => connection.leave());
   appendFileSync(join(code, '04-rumor-decay', 'rumor-decay.ts'), "throw new Error('the edit ran');\n");
   await expect.poll(() => changes.join(), { timeout: 120_000 }).toContain('the edit ran');
 });

@@ -1,4 +1,4 @@
-/** The class on the wall, drawn with what the deck draws its networks with. */
+/** The projector view. It draws the class with the same code that draws the networks in the slides. */
 import { button, el, setText } from '../../../canvas/draw/controls.ts';
 import { Layer, Surface } from '../../../canvas/draw/surface.ts';
 import { Legend } from '../../../canvas/draw/legend.ts';
@@ -9,11 +9,11 @@ import { fromScreen, viewOf } from '../../../canvas/draw/viewport.ts';
 import { border, nearest, places, type Point } from '../../../canvas/model/place.ts';
 import type { Settings } from '../../../canvas/model/settings.ts';
 import type { ActName } from '../acts/acts.ts';
-import type { View } from '../view.ts';
-import { paintHeard } from './curve.ts';
+import type { View } from '../projector-view.ts';
+import { paintRumorChart } from './rumor-chart.ts';
 import { followEvents } from './events.ts';
-import { spotsAround, spotsBeside } from './labels.ts';
-import { paintSpread } from './spread.ts';
+import { labelsAroundRing, labelsBesideDots } from './labels.ts';
+import { paintSpread } from './rumor-arrows.ts';
 
 const LOOKS: Readonly<Record<View['dots'][number]['belief'], Look>> = {
   alive: { word: 'alive', shape: 'disc', color: GREEN },
@@ -22,7 +22,7 @@ const LOOKS: Readonly<Record<View['dots'][number]['belief'], Look>> = {
 };
 const KNOWS: Look = { word: 'knows', shape: 'square', color: ORANGE };
 const KINDS = { all: Object.values(LOOKS), rare: [], of: () => LOOKS.alive };
-/** The legend asks them what was sent, which is not shown here. */
+/** The legend needs settings only to describe messages, which this page does not show. */
 const NO_SETTINGS = { view: 'calls' } as Settings;
 const ACTS: Readonly<Record<ActName, readonly [key: string, label: string]>> = {
   rumor: ['r', 'Rumor'],
@@ -35,45 +35,46 @@ const byId = (id: string): HTMLElement => document.getElementById(id)!;
 const ring = byId('ring');
 const surface = new Surface();
 const legend = new Legend();
-const kept = { lines: new Layer(), nodes: new Layer() };
+const layers = { lines: new Layer(), nodes: new Layer() };
 const names = new Map<number, HTMLElement>();
 const curve = byId('curve') as HTMLCanvasElement;
 let view: View | undefined;
-let at: readonly Point[] = [];
+let positions: readonly Point[] = [];
 
-const tell = (what: object): void =>
-  void fetch(`/wall/do${location.search}`, { method: 'POST', body: JSON.stringify(what) }).catch(() => {});
+const sendCommand = (command: object): void =>
+  void fetch(`/wall/do${location.search}`, { method: 'POST', body: JSON.stringify(command) }).catch(() => {});
 const acts = Object.entries(ACTS).map(([act, [key, label]]) => {
-  const control = button(`${label} (${key})`, () => tell({ do: 'act', act }));
+  const control = button(`${label} (${key})`, () => sendCommand({ do: 'act', act }));
   return [act, control] as const;
 });
-const over = button('Stop (esc)', () => tell({ do: 'act' }));
-const hide = button('Hide a name (h)', () => tell({ do: 'hide' }));
+const stopButton = button('Stop (esc)', () => sendCommand({ do: 'act' }));
+const hideButton = button('Hide a name (h)', () => sendCommand({ do: 'hide' }));
 
 ring.append(surface.canvas);
 byId('legend').append(legend.list);
-byId('acts').append(...acts.map(([, control]) => control), over, hide);
+byId('acts').append(...acts.map(([, control]) => control), stopButton, hideButton);
 
 function draw(): void {
   if (view === undefined) return;
   const { dots, cut, knowing = [] } = view;
-  if (at.length !== dots.length) at = places(dots.length);
+  if (positions.length !== dots.length) positions = places(dots.length);
   const looks = dots.map(({ belief }) => LOOKS[belief]);
   const chosen = dots.findIndex(({ id }) => id === view?.chosen);
-  const line = cut === undefined ? undefined : border(at, new Set(dots.flatMap(({ id }, i) => (id < cut ? [i] : []))));
+  const line =
+    cut === undefined ? undefined : border(positions, new Set(dots.flatMap(({ id }, i) => (id < cut ? [i] : []))));
   const drawn = looks.map((look, i) => (look === LOOKS.alive && knowing.includes(dots[i]!.id) ? KNOWS : look));
-  const scene = { places: at, looks: drawn, flights: [], cut: line, pending: [], asked: undefined, bare: true };
+  const scene = { places: positions, looks: drawn, flights: [], cut: line, pending: [], asked: undefined, bare: true };
   surface.canvas.setAttribute(
     'aria-label',
     dots.map(({ name, belief }) => `${name}: ${LOOKS[belief].word}`).join(', '),
   );
   surface.paint((ctx, width, height) => {
-    paintNetwork(ctx, width, height, { ...scene, chosen: chosen < 0 ? undefined : chosen }, kept);
-    paintSpread(ctx, viewOf(width, height, at.length), { x: width / 2, y: height / 2 }, at, view!);
+    paintNetwork(ctx, width, height, { ...scene, chosen: chosen < 0 ? undefined : chosen }, layers);
+    paintSpread(ctx, viewOf(width, height, positions.length), { x: width / 2, y: height / 2 }, positions, view!);
     placeNames(view!, width, height);
   });
   legend.show(KINDS, looks, undefined, NO_SETTINGS);
-  showWords(view);
+  showPanel(view);
   showTotals(view);
 }
 
@@ -91,21 +92,24 @@ function showTotals({ dots, totals, act }: View): void {
   );
 }
 
-/** More do not stand on a ring, and have no room for all names: then those have one who need a look. */
-const MOST_NAMED = 60;
+/** Larger classes are not drawn as a ring and lack space for every name, so only dots that need attention get one. */
+const MAX_LABELED_DOTS = 60;
 
 function placeNames({ dots, chosen }: View, width: number, height: number): void {
-  const size = Math.min(innerHeight * 0.03, (innerHeight * 1.15) / Math.min(MOST_NAMED, dots.length));
-  const port = viewOf(width, height, dots.length);
-  const spots = dots.length > MOST_NAMED ? spotsBeside(at, port) : spotsAround(at, port, size * 1.2);
+  const size = Math.min(innerHeight * 0.03, (innerHeight * 1.15) / Math.min(MAX_LABELED_DOTS, dots.length));
+  const viewport = viewOf(width, height, dots.length);
+  const labelPositions =
+    dots.length > MAX_LABELED_DOTS
+      ? labelsBesideDots(positions, viewport)
+      : labelsAroundRing(positions, viewport, size * 1.2);
   ring.style.setProperty('--size', `${size}px`);
   dots.forEach(({ id, name, belief, help }, i) => {
     const label = names.get(id) ?? el('span', { dir: 'auto' });
     if (!names.has(id)) ring.append(label);
     names.set(id, label);
-    const { x, y, isLeft } = spots[i]!;
+    const { x, y, isLeft } = labelPositions[i]!;
     label.className = `name ${belief} ${help === true ? 'help' : ''}`;
-    label.hidden = dots.length > MOST_NAMED && belief === 'alive' && help !== true && id !== chosen;
+    label.hidden = dots.length > MAX_LABELED_DOTS && belief === 'alive' && help !== true && id !== chosen;
     setText(label, name);
     label.style.left = `${width / 2 + x}px`;
     label.style.top = `${height / 2 + y}px`;
@@ -118,7 +122,7 @@ function placeNames({ dots, chosen }: View, width: number, height: number): void
   }
 }
 
-function showWords({
+function showPanel({
   say,
   left,
   hint,
@@ -137,14 +141,14 @@ function showWords({
   setText(byId('note'), note);
   setText(byId('asked'), asked ?? '');
   for (const [name, control] of acts) control.setAttribute('aria-pressed', String(name === act));
-  over.hidden = act === undefined;
+  stopButton.hidden = act === undefined;
   byId('guesses').hidden = guesses === undefined;
   byId('guesses').replaceChildren(
     ...(guesses ?? []).map(([answer, count], i) =>
       el('li', i === right ? { class: 'right' } : {}, answer, el('b', {}, String(count))),
     ),
   );
-  // The curve needs the room of the QR code.
+  // The chart takes the place of the QR code.
   byId('join').hidden = join === undefined || heard !== undefined;
   setText(byId('line'), join ?? '');
   setText(byId('workshop'), workshop?.replace('http://', '') ?? '');
@@ -158,22 +162,26 @@ function showWords({
   [curve.width, curve.height] = [width * devicePixelRatio, height * devicePixelRatio];
   const ctx = curve.getContext('2d')!;
   ctx.scale(devicePixelRatio, devicePixelRatio);
-  paintHeard(ctx, width, height, heard, innerHeight * 0.022);
+  paintRumorChart(ctx, width, height, heard, innerHeight * 0.022);
 }
 
 surface.canvas.addEventListener('click', ({ offsetX, offsetY }) => {
-  const port = viewOf(surface.canvas.offsetWidth, surface.canvas.offsetHeight, at.length);
-  const i = nearest(at, fromScreen(port, { x: offsetX, y: offsetY }), (port.radius * 2) / port.scale);
-  tell({ do: 'choose', id: view?.dots[i ?? -1]?.id });
+  const viewport = viewOf(surface.canvas.offsetWidth, surface.canvas.offsetHeight, positions.length);
+  const i = nearest(
+    positions,
+    fromScreen(viewport, { x: offsetX, y: offsetY }),
+    (viewport.radius * 2) / viewport.scale,
+  );
+  sendCommand({ do: 'choose', id: view?.dots[i ?? -1]?.id });
 });
 addEventListener('keydown', ({ key, ctrlKey, metaKey, altKey }) => {
   if (ctrlKey || metaKey || altKey || view === undefined) return;
   const act = Object.entries(ACTS).find(([, [letter]]) => letter === key.toLowerCase())?.[0];
   const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[key];
-  if (act !== undefined) tell({ do: 'act', act });
-  else if (key === 'Escape') tell({ do: 'act' });
-  else if (key.toLowerCase() === 'h') tell({ do: 'hide' });
-  else if (step !== undefined) tell({ do: 'step', step });
+  if (act !== undefined) sendCommand({ do: 'act', act });
+  else if (key === 'Escape') sendCommand({ do: 'act' });
+  else if (key.toLowerCase() === 'h') sendCommand({ do: 'hide' });
+  else if (step !== undefined) sendCommand({ do: 'step', step });
 });
 new ResizeObserver(() => {
   surface.measureAgain();
@@ -182,9 +190,9 @@ new ResizeObserver(() => {
 followEvents('/wall/events', receive, showClosed);
 
 function receive(data: string): void {
-  const told = JSON.parse(data) as View & { readonly qr?: string };
-  if (told.qr !== undefined) byId('qr').innerHTML = told.qr;
-  else view = told;
+  const payload = JSON.parse(data) as View & { readonly qr?: string };
+  if (payload.qr !== undefined) byId('qr').innerHTML = payload.qr;
+  else view = payload;
   document.body.classList.remove('closed');
   draw();
 }

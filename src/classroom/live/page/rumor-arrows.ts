@@ -1,7 +1,7 @@
 import { ORANGE } from '../../../canvas/draw/palette.ts';
 import { toScreen, type Viewport } from '../../../canvas/draw/viewport.ts';
 import type { Point } from '../../../canvas/model/place.ts';
-import type { View } from '../view.ts';
+import type { View } from '../projector-view.ts';
 
 const HEAD_LENGTH = 12;
 

@@ -1,0 +1,66 @@
+import { hasLeft } from '../../cluster/assemble.ts';
+import type { NodeId, StoringNode } from '../../gossip/types.ts';
+import { badgeOf } from './badge.ts';
+import type { Dot } from './view-types.ts';
+
+/** Shown for a member whose name has not arrived yet, or was hidden by the instructor. */
+const ANONYMOUS = 'anonymous';
+const REMOVE_DEAD_AFTER_MS = 30_000;
+const MEMBER = /^member\/(\d+)$/;
+
+/** The dots in the projector view: each member as the projector node sees it, and which one is selected. */
+export class Dots {
+  readonly #node: StoringNode;
+  readonly #died = new Map<NodeId, number>();
+  readonly #hidden = new Set<NodeId>();
+  #selected: NodeId | undefined;
+
+  constructor(node: StoringNode) {
+    this.#node = node;
+  }
+
+  /** All other members, sorted by ID. Omits those that left, or were declared dead long before `actStart`. */
+  at(now: number, actStart = now): Dot[] {
+    const read = this.#node.read.bind(this.#node);
+    const ids = this.#node.readAll().flatMap(({ key }) => MEMBER.exec(key)?.[1] ?? []);
+    const isGone = (id: NodeId): boolean =>
+      actStart - this.#deadSince(id, now) > REMOVE_DEAD_AFTER_MS || hasLeft(read(`address/${id}`));
+    return ids
+      .map(Number)
+      .filter((id) => id !== this.#node.id && !isGone(id))
+      .sort((a, b) => a - b)
+      .map((id) => {
+        const { name = ANONYMOUS, steps, help } = badgeOf(id, read) ?? {};
+        const belief = this.#node.beliefs?.get(id) ?? 'alive';
+        return { id, name: this.#hidden.has(id) ? ANONYMOUS : name, belief, steps, help };
+      });
+  }
+
+  get selected(): NodeId | undefined {
+    return this.#selected;
+  }
+
+  select(id: NodeId | undefined): void {
+    this.#selected = id;
+  }
+
+  /** Selects the next dot (1) or the previous one (-1). */
+  moveSelection(by: 1 | -1, dots: readonly Dot[]): void {
+    const index = dots.findIndex(({ id }) => id === this.#selected);
+    const next = index < 0 && by < 0 ? dots.length - 1 : (index + by + dots.length) % Math.max(1, dots.length);
+    this.#selected = dots[next]?.id;
+  }
+
+  /** Toggles whether the selected dot's name is hidden. Returns false if no dot is selected. */
+  toggleName(): boolean {
+    const id = this.#selected;
+    if (id !== undefined && !this.#hidden.delete(id)) this.#hidden.add(id);
+    return id !== undefined;
+  }
+
+  #deadSince(id: NodeId, now: number): number {
+    if (this.#node.beliefs?.get(id) !== 'dead') this.#died.delete(id);
+    else if (!this.#died.has(id)) this.#died.set(id, now);
+    return this.#died.get(id) ?? Infinity;
+  }
+}

@@ -1,0 +1,45 @@
+import { onTestFinished, vi } from 'vitest';
+import { simulateClass, type SimulatedMember } from '../../../../src/classroom/live/simulated-class.ts';
+import type { View } from '../../../../src/classroom/live/projector-view.ts';
+import { openProjector, type Projector } from '../../../../src/classroom/live/projector.ts';
+import type { Transports } from '../../../../src/classroom/live/transports.ts';
+import { MemoryNetwork, VirtualClock } from '../../../../src/wire/memory.ts';
+import { CODE } from '../../cluster/virtual-cluster.ts';
+
+export interface VirtualProjector {
+  readonly projector: Projector;
+  readonly simulated: readonly SimulatedMember[];
+  /** Advances the clock, and returns the view at every half second. */
+  advance(seconds: number): View[];
+}
+
+/** A projector and a simulated class, on an in-memory network with a virtual clock. */
+export async function openVirtualProjector(count: number): Promise<VirtualProjector> {
+  // Each member derives its random seed from the current time.
+  vi.useFakeTimers({ toFake: ['Date'], now: 1_000_000 });
+  onTestFinished(() => void vi.useRealTimers());
+  const clock = new VirtualClock();
+  const network = new MemoryNetwork(clock, 5);
+  const openTransports = async (id: number): Promise<Transports> => {
+    const transport = network.open(`at-${id}`);
+    return { transport, addresses: [transport.address] };
+  };
+  const setup = { code: CODE, secret: 'secret', clock };
+  const simulated: SimulatedMember[] = [];
+  const projector = openProjector({
+    ...setup,
+    id: 100,
+    transports: await openTransports(100),
+    seeds: [],
+    simulated,
+    invitations: () => ({}),
+  });
+  simulated.push(...(await simulateClass({ ...setup, count, first: 101, seeds: ['at-100'], openTransports })));
+  const advance = (seconds: number): View[] =>
+    Array.from({ length: 2 * seconds }, () => {
+      clock.pass(500);
+      return projector.view();
+    });
+  advance(10);
+  return { projector, simulated, advance };
+}
