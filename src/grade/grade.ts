@@ -8,7 +8,7 @@ import type { Report, Shard } from './report/report.ts';
 import type { SubmissionResult } from './result.ts';
 import type { Store } from './scoring/result-cache.ts';
 import { findTwins } from './scoring/same-files.ts';
-import { mayBeOnePerson } from './submissions/same-person.ts';
+import { findPossibleDuplicates } from './submissions/possible-duplicates.ts';
 
 export interface GradeOptions {
   readonly handed: readonly Handed[];
@@ -39,7 +39,7 @@ export async function grade({ handed, steps = REQUIRED_STEPS, jobs, store, shard
     onProgress?.(++done, Math.ceil(of / shard.of), result);
   });
   const named = withOwnNames(inOrder(rows));
-  const doubts = mayBeOnePerson(named);
+  const doubts = findPossibleDuplicates(named);
   const results = named.flatMap(({ name, graded }, row) => {
     const note = [doubts.get(name), graded?.note].filter(Boolean).join('; ') || undefined;
     return graded === undefined ? [] : [{ ...graded, name, note, row }];

@@ -1,5 +1,5 @@
 import { isDone, required } from '../runner/tests/outcome.ts';
-import type { System } from './submissions/person.ts';
+import type { Lms } from './submissions/person.ts';
 
 /** What one test said about a submission. */
 export interface TestResult {
@@ -58,7 +58,7 @@ export interface SubmissionResult {
   readonly path: string;
   /** What the learning system calls them. */
   readonly id?: string;
-  readonly system?: System;
+  readonly system?: Lms;
   /** When it was handed in, or changed last. */
   readonly time?: string;
   /** Why it could not be graded at all. */

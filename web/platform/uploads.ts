@@ -1,6 +1,6 @@
 /** Presents uploaded files to the grader's intake as if they were on disk. */
 import type { Entry } from '../../src/grade/archives/entry.ts';
-import { seemsArchive } from '../../src/grade/submissions/sniff.ts';
+import { looksLikeArchive } from '../../src/grade/submissions/detect-archive.ts';
 import type { Upload } from '../protocol.ts';
 
 const FOLDER = 'upload';
@@ -14,7 +14,7 @@ export function mountUploads(uploads: readonly Upload[]): string {
     inCodePage: false,
     bytes: () => Buffer.from(bytes),
   }));
-  return entries.length === 1 && seemsArchive(entries[0]!) ? entries[0]!.name : FOLDER;
+  return entries.length === 1 && looksLikeArchive(entries[0]!) ? entries[0]!.name : FOLDER;
 }
 
 export function lstatSync(path: string): object {

@@ -5,7 +5,7 @@ import { dirname, join, resolve } from 'node:path';
 import { watchFiles } from '../../learner/watch/watcher.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf, type Step } from '../../course/content/steps.ts';
-import { graderOf } from '../../grade/hand-in/second-opinion.ts';
+import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
 
@@ -18,7 +18,7 @@ export interface Answerer {
 
 /** The runner and the watcher that the loop has, opened as the loop opens them. */
 export async function openOurs(code: string, step: Step): Promise<Answerer> {
-  const runner = await TestRunner.open({ root: ROOT, code, ahead: 'between runs', secondOpinion: graderOf(code) });
+  const runner = await TestRunner.open({ root: ROOT, code, ahead: 'between runs', secondOpinion: createSandboxCheck(code) });
   let saved: () => void = () => undefined;
   const watcher = watchFiles([resolve(code, fileOf(step))], false, (changed) => {
     for (const file of changed) runner.invalidate(file);

@@ -8,17 +8,17 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { REQUIRED_STEPS } from '../../course/content/steps.ts';
 import { grade as gradeAll } from '../../grade/grade.ts';
 import { findSubmissions } from '../../grade/submissions/find-submissions.ts';
-import { merge } from '../../grade/report/merge-shards.ts';
+import { mergeShards } from '../../grade/report/merge-shards.ts';
 import { renderCsv } from '../../grade/report/csv.ts';
 import { renderHtml } from '../../grade/report/html.ts';
 import { renderJson } from '../../grade/report/json.ts';
 import { renderJunit } from '../../grade/report/junit.ts';
 import { mostPoints, type Report, type Shard } from '../../grade/report/report.ts';
 import { renderTable } from '../../grade/report/table.ts';
-import { fill, tellFilled } from '../../grade/gradebook/fill.ts';
+import { fill, describeFillResult } from '../../grade/gradebook/fill-gradebook.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
 import { checkWalls, endCells, isNetworkClosed, limitCellMemory } from '../../grade/sandbox/isolation.ts';
-import { stepsFrom } from '../../grade/which-steps.ts';
+import { parseStepRanges } from '../../grade/step-ranges.ts';
 import { writeKeeping } from '../../platform/fs/write-with-backup.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { progressBar } from '../../terminal/progress.ts';
@@ -92,7 +92,7 @@ function fillGradebook(args: Arguments, file: string, bytes: Buffer, report: Rep
   const most = mostPoints(report);
   const filled = fill(bytes, report.results, most, args.text('column'), pointsFlag(args, 'out-of'));
   const earlier = filled.count === 0 ? undefined : writing('--into', () => writeKeeping(file, filled.bytes));
-  process.stderr.write(`${tellFilled(filled, file, earlier, most).join('\n')}\n`);
+  process.stderr.write(`${describeFillResult(filled, file, earlier, most).join('\n')}\n`);
   return filled.count > 0;
 }
 
@@ -116,14 +116,14 @@ function pointsFlag(args: Arguments, flag: string): number | undefined {
 
 function mergeParts(args: Arguments): Report {
   if (args.positionals.length === 0) throw new UsageError('no files to merge; for example: node rumor grade --merge part-*.json');
-  return merge(args.positionals.flatMap(expandStars));
+  return mergeShards(args.positionals.flatMap(expandStars));
 }
 
 /** Ctrl-C loses nothing: what is known is written down at once. */
 async function gradePeople(args: Arguments): Promise<Report> {
   if (args.positionals.length === 0) throw new UsageError('nothing to grade; pass folders or archives, or one folder that contains them: node rumor grade submissions');
   checkWalls();
-  const [steps, shard] = [stepsFrom(args.text('steps') ?? REQUIRED_STEPS.map(({ number }) => number).join()), shardOf(args)];
+  const [steps, shard] = [parseStepRanges(args.text('steps') ?? REQUIRED_STEPS.map(({ number }) => number).join()), shardOf(args)];
   checkThreshold(args, { steps });
   const isUpload = args.text('gradescope') !== undefined;
   const found = findSubmissions(args.positionals.flatMap(expandStars));

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import { ROOT } from '../../platform/fs/root.ts';
 import { archiveFor, packSteps, type HandIn } from '../../grade/hand-in/pack.ts';
-import { canRehearse, rehearse } from '../../grade/hand-in/preview.ts';
+import { canPreviewScore, previewScore } from '../../grade/hand-in/score-preview.ts';
 import { writeKeeping } from '../../platform/fs/write-with-backup.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
@@ -34,9 +34,9 @@ export const handIn: Command = {
 
 /** If the solutions were deleted by hand, the tests run as in the loop. */
 async function tellHowFar({ submission }: HandIn, showTests: boolean): Promise<void> {
-  if (canRehearse()) {
+  if (canPreviewScore()) {
     const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: false });
-    for (const line of await rehearse(submission, store, showTests)) process.stdout.write(`${line}\n`);
+    for (const line of await previewScore(submission, store, showTests)) process.stdout.write(`${line}\n`);
     return;
   }
   for await (const { step, far } of lookThrough(ROOT, 'steps', lookAt(ROOT, 'steps'))) {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
-import { graderOf } from '../../grade/hand-in/second-opinion.ts';
+import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { STATE_FILE } from '../../learner/progress/store.ts';
 import { describeOffer, lookAt, offeredSteps, type Tested } from '../../learner/progress/standing.ts';
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
@@ -23,7 +23,7 @@ export const list: Command = {
     const files = lookAt(ROOT, folder);
     const tested: Record<number, Tested> = {};
     const unreadable = new Set<string>();
-    for await (const { step, far, outcome } of lookThrough(ROOT, folder, files, graderOf(folder))) {
+    for await (const { step, far, outcome } of lookThrough(ROOT, folder, files, createSandboxCheck(folder))) {
       if (outcome !== undefined) tested[step.number] = { of: files[ALL_STEPS.indexOf(step)]!.fingerprint, passed: isDone(outcome) };
       // The file that cannot be read may be a helper or a test, so the row does not name the step's own.
       const trouble = outcome?.trouble;

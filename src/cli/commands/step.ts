@@ -4,7 +4,7 @@ import { onlyStep } from '../../course/content/pick-step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { isBegun } from '../../course/source/partial-step.ts';
 import { ALL_STEPS, dependenciesOf, standardScenario, type Step } from '../../course/content/steps.ts';
-import { graderOf } from '../../grade/hand-in/second-opinion.ts';
+import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { checkTypes, type TypeErrors } from '../../learner/watch/type-check.ts';
 import { typeLines } from '../../learner/watch/result-page.ts';
 import { lookAt, standingOf } from '../../learner/progress/standing.ts';
@@ -43,7 +43,7 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   const request = { step: step.number, code: folder, scenario: standardScenario(step), trace: false };
   const recording = record(request, tellBusy);
   const name = resolve(ROOT, code) === folder ? code : folder;
-  const runner = await TestRunner.open({ root: ROOT, code: name, secondOpinion: graderOf(name) });
+  const runner = await TestRunner.open({ root: ROOT, code: name, secondOpinion: createSandboxCheck(name) });
   const outcome = await runner.run(step, { onBusy: tellBusy });
   const done = isDone(outcome);
   displayOf(options).print([...renderVerdict(step, outcome, code), ...(done || code !== 'steps' ? [] : typeLines({ types: await typeErrors(step) }))]);

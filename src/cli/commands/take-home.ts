@@ -3,7 +3,7 @@ import { hasSolutions } from '../../course/content/material.ts';
 import { NPM } from '../../platform/process/npm-command.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { STEPS } from '../../course/content/steps.ts';
-import { graderOf } from '../../grade/hand-in/second-opinion.ts';
+import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
@@ -75,9 +75,9 @@ async function passingSteps(): Promise<ReadonlySet<number>> {
   if (unreadable !== undefined) throw new UsageError(`steps/${unreadable}`);
   const own = new Set<number>();
   const files = lookAt(ROOT, 'steps').slice(0, STEPS.length);
-  for await (const { step, status, far } of lookThrough(ROOT, 'steps', files, graderOf('steps'))) {
+  for await (const { step, status, far } of lookThrough(ROOT, 'steps', files, createSandboxCheck('steps'))) {
     const isOwn = files[step.number - 1]!.file === 'own';
-    const isDone = status === 'done' || (isOwn && (await passesOnReference(ROOT, step, own, graderOf)));
+    const isDone = status === 'done' || (isOwn && (await passesOnReference(ROOT, step, own, createSandboxCheck)));
     if (isDone) own.add(step.number);
     process.stdout.write(`${rowOf(step, isDone ? 'done' : `${far}: using the reference solution`)}\n`);
   }

@@ -9,7 +9,7 @@ import { unpackSteps } from '../../learner/progress/unpack-steps.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
-import { graderOf } from '../../grade/hand-in/second-opinion.ts';
+import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { bringOver } from '../../learner/progress/bring-over.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
 import { stepsToKeep } from '../../learner/progress/steps-to-keep.ts';
@@ -97,6 +97,6 @@ function isWritten(step: Step): boolean {
 
 async function testAll(): Promise<Far[]> {
   const rows: Far[] = [];
-  for await (const row of lookThrough(ROOT, 'steps', lookAt(ROOT, 'steps'), graderOf('steps'))) rows.push(row);
+  for await (const row of lookThrough(ROOT, 'steps', lookAt(ROOT, 'steps'), createSandboxCheck('steps'))) rows.push(row);
   return rows;
 }

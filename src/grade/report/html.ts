@@ -16,20 +16,20 @@ summary { cursor: pointer; }
 @media print { body { margin: 0; } details { break-inside: avoid; } }
 `;
 
-/** The class as a page: who has what, where people are stuck, and what each of them would read. Nothing in it runs. */
+/** A static HTML report with each learner's points, the most common failures, and each learner's failure message. */
 export function renderHtml(report: Report): string {
   const { steps, results } = report;
   const head = ['Name', ...steps.map(({ folder }) => folder.slice(0, 2)), 'Points', 'Notes'];
   const rows = results.map((result) => {
-    const toKnow = [...notesOf(result), ...(result.problem === undefined ? [] : [result.problem])].join('; ');
-    const cells = `${result.steps.map(cellOf).join('')}<td class="total">${result.total ?? '?'}</td>`;
-    return `<tr><td>${text(result.name)}</td>${cells}<td class="text">${text(toKnow)}</td></tr>`;
+    const notes = [...notesOf(result), ...(result.problem === undefined ? [] : [result.problem])].join('; ');
+    const cells = `${result.steps.map(renderCell).join('')}<td class="total">${result.total ?? '?'}</td>`;
+    return `<tr><td>${escapeHtml(result.name)}</td>${cells}<td class="text">${escapeHtml(notes)}</td></tr>`;
   });
-  const messages = results.flatMap(messageOf);
+  const messages = results.flatMap(renderFailure);
   return [
     '<!doctype html>',
     '<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">',
-    // What people wrote is text here. Should a browser ever see more in it, it may not run it.
+    // Learner text is escaped. As a second line of defense, the policy blocks all scripts.
     '<meta http-equiv="Content-Security-Policy" content="default-src \'none\'; style-src \'unsafe-inline\'">',
     `<title>Points</title><style>${STYLE}</style></head><body>`,
     `<h1>${results.length} submission${results.length === 1 ? '' : 's'}, out of ${mostPoints(report)} points</h1>`,
@@ -38,15 +38,15 @@ export function renderHtml(report: Report): string {
     '</tbody></table>',
     '<p class="off">c: caught up (reference solution). -: missing. =: unchanged starter. ' +
       '!: refused. ?: cannot be read.</p>',
-    ...stuck(report),
+    ...renderCommonFailures(report),
     ...(messages.length === 0 ? [] : ['<h2>Failure messages</h2>', ...messages]),
-    ...scoring(report),
+    ...renderScoring(report),
     '</body></html>',
     '',
   ].join('\n');
 }
 
-const SIGNS: Readonly<Partial<Record<StepResult['state'], string>>> = {
+const STATE_SYMBOLS: Readonly<Partial<Record<StepResult['state'], string>>> = {
   missing: '-',
   untouched: '=',
   refused: '!',
@@ -54,15 +54,18 @@ const SIGNS: Readonly<Partial<Record<StepResult['state'], string>>> = {
   'caught-up': 'c',
 };
 
-function cellOf(step: StepResult): string {
-  const [sign, points] = [pointsOf(step) ? undefined : SIGNS[step.inDoubt ? 'unread' : step.state], pointsOf(step)];
-  if (sign !== undefined) return `<td class="off">${sign}</td>`;
+function renderCell(step: StepResult): string {
+  const [symbol, points] = [
+    pointsOf(step) ? undefined : STATE_SYMBOLS[step.inDoubt ? 'unread' : step.state],
+    pointsOf(step),
+  ];
+  if (symbol !== undefined) return `<td class="off">${symbol}</td>`;
   return `<td class="${points === 10 ? 'full' : points === 0 ? 'none' : 'some'}">${points}</td>`;
 }
 
-function scoring(report: Report): string[] {
+function renderScoring(report: Report): string[] {
   const list = (items: readonly string[]): string =>
-    `<ul>${items.map((item) => `<li>${text(item)}</li>`).join('')}</ul>`;
+    `<ul>${items.map((item) => `<li>${escapeHtml(item)}</li>`).join('')}</ul>`;
   const partial = report.results.flatMap(({ name, steps }) => partialScores(steps).map((score) => `${name}, ${score}`));
   return [
     '<h2>Which tests count</h2>',
@@ -72,10 +75,10 @@ function scoring(report: Report): string[] {
   ];
 }
 
-const MOST_TESTS = 3;
+const MAX_TESTS_PER_STEP = 3;
 
-/** For each step, the tests that most people fail, of those who have begun it. */
-function stuck({ steps, results }: Report): string[] {
+/** For each step, lists the tests that fail most often among the learners who started it. */
+function renderCommonFailures({ steps, results }: Report): string[] {
   const items = steps.flatMap(({ folder, title }, i) => {
     const begun = results.flatMap((result) => (result.steps[i]!.state === 'graded' ? [result.steps[i]!] : []));
     const failed = new Map<string, number>();
@@ -84,21 +87,21 @@ function stuck({ steps, results }: Report): string[] {
       for (const test of better.tests)
         if (!test.passed && !test.further) failed.set(test.title, (failed.get(test.title) ?? 0) + 1);
     }
-    const worst = [...failed].sort(([, a], [, b]) => b - a).slice(0, MOST_TESTS);
-    const lines = worst.map(([name, count]) => `<li>${count} of ${begun.length}: ${text(name)}</li>`);
-    return lines.length === 0 ? [] : [`<h3>${folder.slice(0, 2)} ${text(title)}</h3>`, '<ul>', ...lines, '</ul>'];
+    const worst = [...failed].sort(([, a], [, b]) => b - a).slice(0, MAX_TESTS_PER_STEP);
+    const lines = worst.map(([name, count]) => `<li>${count} of ${begun.length}: ${escapeHtml(name)}</li>`);
+    return lines.length === 0 ? [] : [`<h3>${folder.slice(0, 2)} ${escapeHtml(title)}</h3>`, '<ul>', ...lines, '</ul>'];
   });
   return items.length === 0 ? [] : ['<h2>Where learners are stuck</h2>', ...items];
 }
 
-function messageOf(result: SubmissionResult): string[] {
+function renderFailure(result: SubmissionResult): string[] {
   const failure = worthTelling(result);
   if (failure === undefined) return [];
   const where = failure.place === undefined ? '' : `\nat steps/${failure.place}`;
   const heading = failure.step === undefined ? result.name : `${result.name}, ${failure.step}`;
-  return [`<details><summary>${text(heading)}</summary><pre>${text(failure.text + where)}</pre></details>`];
+  return [`<details><summary>${escapeHtml(heading)}</summary><pre>${escapeHtml(failure.text + where)}</pre></details>`];
 }
 
-function text(value: string): string {
-  return value.replace(/[<>&"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
+function escapeHtml(value: string): string {
+  return value.replace(/[<>&"']/g, (symbol) => `&#${symbol.charCodeAt(0)};`);
 }

@@ -7,8 +7,8 @@ import type { Marked, SubmissionResult } from '../result.ts';
 import { findTwins, fingerprintsOfSolutions } from '../scoring/same-files.ts';
 import { tellNearFile } from '../../course/source/misplaced-files.ts';
 
-/** What `--json` writes, as far as it is read again. */
-interface Part {
+/** The fields of the `--json` output that merging needs. */
+interface ShardReport {
   readonly schema?: string;
   readonly steps: readonly { readonly number: number }[];
   readonly submissions: readonly SubmissionResult[];
@@ -16,28 +16,29 @@ interface Part {
   readonly shard?: Shard;
 }
 
-/** Puts together what the parts of a class gave: the same report as that of one run. */
-export function merge(files: readonly string[]): Report {
-  const parts = files.map(partIn);
-  const [first] = parts;
+/** Combines shard reports into the report that a single run would have produced. */
+export function mergeShards(files: readonly string[]): Report {
+  const reports = files.map(readShardReport);
+  const [first] = reports;
   const numbers = first!.steps.map(({ number }) => number);
-  const of = first!.shard?.of ?? 1;
-  for (const [i, { steps, shard }] of parts.entries()) {
-    if (steps.map(({ number }) => number).join() !== numbers.join() || (shard?.of ?? 1) !== of)
+  const shards = first!.shard?.of ?? 1;
+  for (const [i, { steps, shard }] of reports.entries()) {
+    if (steps.map(({ number }) => number).join() !== numbers.join() || (shard?.of ?? 1) !== shards)
       throw new UsageError(
         `${files[i]} is not from the same run as ${files[0]}: use the same --steps and shard count for all of them`,
       );
   }
-  const there = parts.map(({ shard }) => shard?.index ?? 1);
-  for (let index = 1; index <= of; index++) {
-    const count = there.filter((each) => each === index).length;
+  const indexes = reports.map(({ shard }) => shard?.index ?? 1);
+  for (let index = 1; index <= shards; index++) {
+    const count = indexes.filter((each) => each === index).length;
     if (count !== 1)
       throw new UsageError(
-        `shard ${index} of ${of} is ${count === 0 ? 'missing' : 'given more than once'}; pass each shard exactly once`,
+        `shard ${index} of ${shards} is ${count === 0 ? 'missing' : 'given more than once'}; ` +
+          `pass each shard exactly once`,
       );
   }
   const steps = ALL_STEPS.filter(({ number }) => numbers.includes(number));
-  const results = parts.flatMap(({ submissions }) => submissions).sort((a, b) => (a.row ?? 0) - (b.row ?? 0));
+  const results = reports.flatMap(({ submissions }) => submissions).sort((a, b) => (a.row ?? 0) - (b.row ?? 0));
   return {
     steps,
     results,
@@ -46,19 +47,19 @@ export function merge(files: readonly string[]): Report {
   };
 }
 
-function partIn(file: string): Part {
-  const part = parsed(file);
-  if (part?.schema !== 'rumor-has-it/grade' || !isWhole(part))
+function readShardReport(file: string): ShardReport {
+  const report = readJson(file);
+  if (report?.schema !== 'rumor-has-it/grade' || !hasRequiredFields(report))
     throw new UsageError(
       `${file} is not a grader report; --merge takes the output of \`node rumor grade … --shard 1/3 --json\``,
     );
-  return part;
+  return report;
 }
 
-/** An older grader wrote no totals, and a script may have left out anything. */
-function isWhole({ steps, submissions }: Part): boolean {
-  const all = <T>(list: readonly T[] | undefined, fits: (each: Partial<T>) => boolean): boolean =>
-    Array.isArray(list) && list.every((each) => fits(Object(each) as Partial<T>));
+/** Older graders wrote no totals, and a script may have removed any field. */
+function hasRequiredFields({ steps, submissions }: ShardReport): boolean {
+  const all = <T>(list: readonly T[] | undefined, isValid: (each: Partial<T>) => boolean): boolean =>
+    Array.isArray(list) && list.every((each) => isValid(Object(each) as Partial<T>));
   const isRun = (run?: Marked): boolean => all(run?.tests, ({ title }) => typeof title === 'string');
   const isRow = (row: Partial<SubmissionResult>): boolean =>
     typeof row.name === 'string' &&
@@ -68,10 +69,10 @@ function isWhole({ steps, submissions }: Part): boolean {
   return all(steps, ({ number }) => typeof number === 'number') && all(submissions, isRow);
 }
 
-function parsed(file: string): Part | undefined {
+function readJson(file: string): ShardReport | undefined {
   try {
     // `npm run` prints its own lines first.
-    return JSON.parse(decode(readFileSync(file)).replace(/^\s*(> .*\s+)+/, '')) as Part;
+    return JSON.parse(decode(readFileSync(file)).replace(/^\s*(> .*\s+)+/, '')) as ShardReport;
   } catch (error) {
     if (error instanceof SyntaxError) return undefined;
     throw new UsageError(`${file}: ${tellNearFile(file) ?? 'the file does not exist or cannot be read'}`);

@@ -1,14 +1,14 @@
 import { NOT_HANDED_IN, IMPORT_RULE } from './guest/imports.ts';
-import { NOT_HERE } from './guest/node-stand-ins.ts';
+import { NOT_AVAILABLE } from './guest/node-shims.ts';
 import { TOP_LEVEL_AWAIT } from './compile.ts';
 import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
 import type { SandboxFailure } from '../../host/failure/failure.ts';
 
-/** What a realm says where Node has more: packages, files outside of `steps/`, globals. */
+/** Error messages for features that Node has and the sandbox lacks: packages, files outside `steps/`, and globals. */
 const ONLY_IN_NODE = [
   IMPORT_RULE,
   TOP_LEVEL_AWAIT,
-  NOT_HERE,
+  NOT_AVAILABLE,
   'Code generation from strings',
   ...Object.getOwnPropertyNames(globalThis).map((name) => `ReferenceError: ${name} is not defined`),
   'encodeInto is not a function',
@@ -17,9 +17,9 @@ const ONLY_IN_NODE = [
   'TypeError: Buffer',
 ];
 
-const NODE = parseInt(process.versions.node, 10);
+const NODE_MAJOR = parseInt(process.versions.node, 10);
 
-/** What Node 22 and 24 have added to the language. A learner's Node may be newer than the grader's. */
+/** Language features added in Node 22 and 24. A learner's Node may be newer than the grader's. */
 const ADDED_IN: readonly (readonly [version: number, failure: RegExp])[] = [
   [22, /\.(groupBy|union|intersection|\w*[dD]ifference|is(Subset|Superset)Of|isDisjointFrom) is not a function/],
   [22, /\.(toArray|take|drop) is not a function|Iterator is not defined/],
@@ -35,7 +35,7 @@ export function classifySandboxErrors(messages: readonly string[]): SandboxFailu
   const text = messages.join(' ').replaceAll(/\s+/g, ' ');
   if (text.includes(CONFLICT)) return { kind: 'merge-conflict' };
   if (text.includes(NOT_HANDED_IN)) return { kind: 'missing-import' };
-  const [version] = ADDED_IN.find(([added, pattern]) => added > NODE && pattern.test(text)) ?? [];
+  const [version] = ADDED_IN.find(([added, pattern]) => added > NODE_MAJOR && pattern.test(text)) ?? [];
   if (version !== undefined) return { kind: 'needs-newer-node', version };
   return ONLY_IN_NODE.some((marker) => text.includes(marker)) ? { kind: 'unsupported-feature' } : undefined;
 }

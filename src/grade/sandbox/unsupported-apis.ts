@@ -1,42 +1,44 @@
-/** Globals that are the same in Node and in a realm. */
-const PLAIN_GLOBALS = new Set([
+/** Globals that behave the same in Node and in the sandbox. */
+const SAFE_GLOBALS = new Set([
   ...['Array', 'BigInt', 'Boolean', 'Error', 'Infinity', 'JSON', 'Map', 'Math', 'NaN', 'Number', 'Object'],
   ...['RangeError', 'Set', 'String', 'TypeError', 'Uint8Array', 'WeakMap', 'WeakSet', 'console', 'isFinite', 'isNaN'],
   ...['parseFloat', 'parseInt', 'undefined'],
 ]);
 
 const OTHER_GLOBALS = Object.getOwnPropertyNames(globalThis).filter(
-  (name) => /^\w+$/.test(name) && !PLAIN_GLOBALS.has(name),
+  (name) => /^\w+$/.test(name) && !SAFE_GLOBALS.has(name),
 );
 
-const SIGNS = new RegExp(
+const RISKY_FEATURES = new RegExp(
   [
-    // What a realm may not have.
+    // APIs and syntax that the sandbox may lack.
     `\\b(${OTHER_GLOBALS.join('|')})\\b`,
     /\b(await|async|using|require|module|exports|__\w+|encodeInto|ignoreBOM)\b/.source,
     /\bconsole\b(?!\.(log|error|warn|table)\()/.source,
     /\bimport\s*[.(']|\bfrom\s*'[^'\n]*'|\bTextDecoder\((?!\)|'utf-?8')|\.buffer\b/.source,
-    // What may change a built-in object.
+    // Code that may modify a built-in object.
     /\b(prototype|Object\.(assign|create|define\w+|\w+PrototypeOf))\b/.source,
     /\b[A-Z]\w*( as\b|\.\w+\s*[?|]*=(?!=))/.source,
-    // What may make a value that is no plain data.
+    // Code that may create values other than plain data.
     /\b(class|extends|constructor|toString|toJSON|valueOf)\b|\b[gs]et\s+[\w[]+|\bas (any|unknown)\b|: any\b/.source,
   ].join('|'),
   'g',
 );
 
 /**
- * What in a step might run in Node and fail in a realm: the signs of that which it has more often than the solution.
- * One too many only costs time.
+ * Lists features that might work in Node but fail in the sandbox, if `source` uses them more often than the solution
+ * does. A false positive only costs time.
  */
-export function unusualIn(source: string, solution: string): string[] {
-  const usual = countSigns(solution);
-  return [...countSigns(source)].flatMap(([sign, count]) => (count > (usual.get(sign) ?? 0) ? [sign] : []));
+export function findRiskyFeatures(source: string, solution: string): string[] {
+  const baseline = countFeatures(solution);
+  return [...countFeatures(source)].flatMap(([feature, count]) =>
+    count > (baseline.get(feature) ?? 0) ? [feature] : [],
+  );
 }
 
-function countSigns(source: string): Map<string, number> {
+function countFeatures(source: string): Map<string, number> {
   const code = source.replaceAll(/^[ \t]*(\/\/.*|\* .*|\/\*\* [^/\n]*\*\/)$/gm, '').replaceAll('"', "'");
   const counts = new Map<string, number>();
-  for (const [sign] of code.matchAll(SIGNS)) counts.set(sign, (counts.get(sign) ?? 0) + 1);
+  for (const [feature] of code.matchAll(RISKY_FEATURES)) counts.set(feature, (counts.get(feature) ?? 0) + 1);
   return counts;
 }

@@ -4,12 +4,12 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { compileAll, compileModule, type Compiled } from '../sandbox/compile.ts';
-import { whyNoVerdict } from './doubts.ts';
+import { whyInconclusive } from './inconclusive.ts';
 import { explain } from '../sandbox/explain.ts';
 import type { Submission } from '../submissions/take-in.ts';
 import { compileKit, type Kit } from '../sandbox/bundle-tests.ts';
 import { inLanes } from './lanes.ts';
-import { mayLieElsewhere, withLooseHelpers, withWorkFound, workElsewhere } from './misplaced-work.ts';
+import { mayBeMisplaced, withLooseHelpers, withMisplacedWork, ungradedFileNotes } from './misplaced-work.ts';
 import { importsSolution, withinReach } from '../sandbox/reachable-modules.ts';
 import { isDoneHere, mark, pointsOf, sum, type Marked, type RunResult, type StepResult, type SubmissionResult } from '../result.ts';
 import { Cell, type CellResult } from '../sandbox/run-cell.ts';
@@ -151,7 +151,7 @@ const OWN_FILE: Authorship = { graded: 'file', flags: [] };
 /** Grades one submission. Whatever is wrong with it ends up in the result. */
 export async function judge(bench: Bench, handedIn: Submission): Promise<SubmissionResult> {
   const started = performance.now();
-  const submission = withResumedAttempts(withLooseHelpers(await withWorkFound(handedIn, bench.copies)));
+  const submission = withResumedAttempts(withLooseHelpers(await withMisplacedWork(handedIn, bench.copies)));
   const own = await compileAll(submission.files);
   const authorship = new Map(bench.steps.map((step) => [step, bench.reference.has(fileOf(step)) ? authorshipOf(step, submission, own, bench) : OWN_FILE]));
   const attempts = beforeCatchUp(submission);
@@ -168,11 +168,11 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
   } finally {
     cell.close();
   }
-  const doubts = judged.map((step) => whyNoVerdict(step, attempts.files));
-  const steps = judged.map((step, i): StepResult => (doubts[i] !== undefined || mayLieElsewhere(step, judged, submission) ? { ...step, inDoubt: true } : step));
+  const doubts = judged.map((step) => whyInconclusive(step, attempts.files));
+  const steps = judged.map((step, i): StepResult => (doubts[i] !== undefined || mayBeMisplaced(step, judged, submission) ? { ...step, inDoubt: true } : step));
   const worth = steps.map(pointsOf);
   const borrowed = bench.steps.map(fileOf).filter((file) => importsSolution(file, own)).map((file) => `${file} imports from solutions/, which counts as catching up`);
-  const notes = [submission.note ?? [], borrowed, doubts.flatMap((why) => why ?? []), authorshipNotes(authorship), workElsewhere(steps, submission)].flat();
+  const notes = [submission.note ?? [], borrowed, doubts.flatMap((why) => why ?? []), authorshipNotes(authorship), ungradedFileNotes(steps, submission)].flat();
   return {
     name: submission.name,
     path: submission.path,

@@ -20,8 +20,8 @@ export function withLooseHelpers(submission: Submission): Submission {
   const helpers = new Map(others.flatMap((each) => (each.helper ? [[posix.basename(each.path), each]] : [])));
   if (helpers.size === 0) return submission;
   const findFile = finderAmong(files.keys());
-  const left = new Set(others);
-  // A helper that is added here comes up later in this loop, with its own imports.
+  const remaining = new Set(others);
+  // The loop also visits helpers added here, so their imports are resolved too.
   for (const [importer, text] of files) {
     const missing = importsIn(text)
       .map((path) => pathOfImport(importer, path))
@@ -30,24 +30,24 @@ export function withLooseHelpers(submission: Submission): Submission {
       const found = helpers.get(posix.basename(path));
       if (found === undefined || files.size >= MOST_FILES) continue;
       files.set(path.slice('steps/'.length), found.helper!);
-      left.delete(found);
+      remaining.delete(found);
     }
   }
-  return { ...submission, files, others: [...left] };
+  return { ...submission, files, others: [...remaining] };
 }
 
-/** The solutions in all their versions, by step file. */
-type Copies = ReadonlyMap<string, readonly string[]>;
+/** Every released version of each solution, by step file. */
+type SolutionVersions = ReadonlyMap<string, readonly string[]>;
 
 /**
- * Where the file of a step is missing or as at the start, and they wrote just one other version of it, that one is
- * graded. Not one in `solutions/`: nobody can tell how much of it is theirs.
+ * If a step file is missing or unchanged, and the learner wrote exactly one other version of it, grades that version.
+ * Files in `solutions/` are excluded, because there is no telling how much of them the learner wrote.
  */
-export async function withWorkFound(submission: Submission, copies: Copies): Promise<Submission> {
+export async function withMisplacedWork(submission: Submission, copies: SolutionVersions): Promise<Submission> {
   const files = new Map(submission.files);
   const notes = [submission.note ?? []].flat();
   const candidates = (submission.others ?? []).filter((other) => !isWorkshopFile(other));
-  let others = await writtenByThem(candidates, copies);
+  let others = await filterLearnerFiles(candidates, copies);
   for (const step of ALL_STEPS) {
     const file = fileOf(step);
     const [first, ...more] = others.filter((each) => each.file === file && each.code !== undefined);
@@ -62,23 +62,26 @@ export async function withWorkFound(submission: Submission, copies: Copies): Pro
   return { ...submission, files, others, note: notes.join('; ') || undefined };
 }
 
-/** Leaves out steps that the class did not do, and the workshop's own files, even if a formatter changed them. */
-async function writtenByThem(all: readonly OtherFile[], copies: Copies): Promise<OtherFile[]> {
+/** Excludes steps that are not being graded, and the workshop's own files, even if a formatter changed them. */
+async function filterLearnerFiles(all: readonly OtherFile[], copies: SolutionVersions): Promise<OtherFile[]> {
   const others = all.filter(({ file, code = '' }) => file === undefined || copies.get(file)?.includes(code) === false);
   const steps = ALL_STEPS.filter((step) =>
     others.some(({ file, code }) => file === fileOf(step) && code !== undefined),
   );
-  const ours = steps.flatMap((step) => [...copies.get(fileOf(step))!, ...knownStarters(ROOT, step)]);
-  const texts = [...ours, ...others.flatMap(({ code }) => code ?? [])];
+  const workshopSources = steps.flatMap((step) => [...copies.get(fileOf(step))!, ...knownStarters(ROOT, step)]);
+  const texts = [...workshopSources, ...others.flatMap(({ code }) => code ?? [])];
   const compiled = await compileAll(new Map(texts.map((text, i) => [`${i}.ts`, text])));
-  const said = (text: string): string => normalised(compiled.get(`${texts.indexOf(text)}.ts`)!.code);
-  const [given, starters] = [ours.map(said), steps.flatMap((step) => knownStarters(ROOT, step)).map(said)];
+  const compiledCode = (text: string): string => normalised(compiled.get(`${texts.indexOf(text)}.ts`)!.code);
+  const [workshopCode, starters] = [
+    workshopSources.map(compiledCode),
+    steps.flatMap((step) => knownStarters(ROOT, step)).map(compiledCode),
+  ];
   return others.flatMap((other) => {
-    const code = other.code === undefined ? '' : said(other.code);
+    const code = other.code === undefined ? '' : compiledCode(other.code);
     if (starters.includes(code)) return [];
-    if (!isInSolutions(other) || !given.includes(code)) return [other];
+    if (!isInSolutions(other) || !workshopCode.includes(code)) return [other];
     // Only its comments differ from the solution, and they may hold the learner's work.
-    return isCopyOf(other.code!, ours) ? [] : [{ path: other.path }];
+    return isCopyOf(other.code!, workshopSources) ? [] : [{ path: other.path }];
   });
 }
 
@@ -98,27 +101,35 @@ function isNotBegun({ state }: StepResult): boolean {
   return state === 'missing' || state === 'untouched';
 }
 
-/** A step that seems not begun is no 0 beside another version of its file, nor beside any file if none is begun. */
-export function mayLieElsewhere(step: StepResult, all: readonly StepResult[], { others = [] }: Submission): boolean {
+/**
+ * A step that looks unstarted must not score 0 if the work may be elsewhere: either another version of its file exists,
+ * or no step is started and the submission has other files.
+ */
+export function mayBeMisplaced(step: StepResult, all: readonly StepResult[], { others = [] }: Submission): boolean {
   return isNotBegun(step) && others.some(({ file }) => file?.startsWith(`${step.folder}/`) ?? all.every(isNotBegun));
 }
 
-const MOST_NAMES = 5;
+const MAX_LISTED_FILES = 5;
 
-/** A note on the files that were not graded, as far as they could change the points. */
-export function workElsewhere(steps: readonly StepResult[], { files, others = [] }: Submission): string[] {
-  const isOf = (some: readonly StepResult[], name: string): boolean =>
-    some.some(({ folder }) => name.startsWith(`${folder}/`));
+/** Lists the ungraded files that could affect the score. */
+export function ungradedFileNotes(steps: readonly StepResult[], { files, others = [] }: Submission): string[] {
+  const belongsTo = (results: readonly StepResult[], name: string): boolean =>
+    results.some(({ folder }) => name.startsWith(`${folder}/`));
   const notBegun = steps.filter(isNotBegun);
-  const open = steps.filter(({ state, own }) => state === 'caught-up' || (state !== 'unread' && !isDoneHere(own)));
+  const unfinished = steps.filter(
+    ({ state, own }) => state === 'caught-up' || (state !== 'unread' && !isDoneHere(own)),
+  );
   const paths = others
-    .filter(({ file }) => (file === undefined ? open.length > 0 : isOf(open, file)))
+    .filter(({ file }) => (file === undefined ? unfinished.length > 0 : belongsTo(unfinished, file)))
     .map(({ path }) => path);
-  const beside = [...files.keys()]
-    .filter((name) => !name.includes('/.') && !ALL_STEPS.some((step) => fileOf(step) === name) && isOf(notBegun, name))
+  const siblings = [...files.keys()]
+    .filter(
+      (name) => !name.includes('/.') && !ALL_STEPS.some((step) => fileOf(step) === name) && belongsTo(notBegun, name),
+    )
     .filter((name) => !paths.some((path) => path.endsWith(name)));
-  const all = [...new Set([...paths, ...beside])].sort().map(onOneLine);
-  const names = all.length > MOST_NAMES ? [...all.slice(0, MOST_NAMES), `${all.length - MOST_NAMES} more`] : all;
+  const all = [...new Set([...paths, ...siblings])].sort().map(onOneLine);
+  const names =
+    all.length > MAX_LISTED_FILES ? [...all.slice(0, MAX_LISTED_FILES), `${all.length - MAX_LISTED_FILES} more`] : all;
   const [was, it] = all.length === 1 ? ['was', 'it'] : ['were', 'them'];
   return all.length === 0 ? [] : [`${names.join(', ')} ${was} not graded, but the learner's work may be in ${it}`];
 }

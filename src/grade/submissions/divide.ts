@@ -2,11 +2,11 @@ import { crowded, withoutCrowds } from './crowd.ts';
 import type { Entry } from '../archives/entry.ts';
 import { withoutExtension } from '../archives/limits.ts';
 import { misplacedIn } from './misplaced.ts';
-import { missedIn } from './near.ts';
-import { saysWhat } from './one-person.ts';
+import { findMisnamedFiles } from './misnamed-files.ts';
+import { isGenericName } from './group-by-name.ts';
 import { crowdsToldIn, ownersOf } from './owners.ts';
 import { IS_LINK, IS_SPECIAL, isSeen, NO_STEPS, outermostOf, type Candidate, type Item, type Part } from './part.ts';
-import { seemsArchive } from './sniff.ts';
+import { looksLikeArchive } from './detect-archive.ts';
 
 /** Deeper than any repository goes, its packages included. What lies deeper is passed by. */
 const DEEPEST = 40;
@@ -20,8 +20,8 @@ export function divide(entries: readonly Entry[], most: number, place: Place): P
   const items = entries
     .map((entry) => ({ entry, parts: entry.name.split(/[\\/]/, DEEPEST + 1).filter((part) => part !== '' && part !== '.') }))
     .filter(({ parts }) => parts.length > 0 && parts.length <= DEEPEST);
-  const archives = items.filter(({ parts, entry }) => isSeen(parts) && seemsArchive(entry));
-  const missed = missedIn(items);
+  const archives = items.filter(({ parts, entry }) => isSeen(parts) && looksLikeArchive(entry));
+  const missed = findMisnamedFiles(items);
   const owners = ownersOf(items, missed, most);
   // What lies beside somebody's steps is theirs. Of two of one name the later counts, as with any file.
   const byPath = new Map([...archives.map(({ parts, entry }) => ({ parts, content: contentOf(entry) })), ...owners].map((each) => [each.parts.join('/'), each]));
@@ -49,7 +49,7 @@ function partsOf(all: readonly Candidate[], items: readonly Item[], { isOutermos
   if (!isOutermost || all.length !== 1 || only!.parts.length === 0) return apart(all, items, 0);
   const { parts, content } = only!;
   let level = 0;
-  while (level < parts.length - 1 && saysWhat(parts[level]!) && items.every((each) => each.parts.length <= level || each.parts[level] === parts[level])) level++;
+  while (level < parts.length - 1 && isGenericName(parts[level]!) && items.every((each) => each.parts.length <= level || each.parts[level] === parts[level])) level++;
   const name = parts[level]!;
   const among = items.filter((each) => each.parts.length > level && parts.slice(0, level).every((part, i) => each.parts[i] === part));
   const others = strays(among, new Map([[name, only]]), level);

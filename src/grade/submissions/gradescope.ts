@@ -1,6 +1,6 @@
 import { isAlias, isMap, isScalar, isSeq, parseDocument, visit, type Node } from 'yaml';
 import type { Entry } from '../archives/entry.ts';
-import type { Who } from './person.ts';
+import type { Submitter } from './person.ts';
 
 const MAX_FILE_BYTES = 16 << 20;
 /** The parser needs about 100 times the size of its input, so it gets one submission at a time, up to this size. */
@@ -10,9 +10,9 @@ const FIELD_START = /^(?= {2}:?\w)/m;
 const BULKY_FIELD = /^ {2}:?(results|history):/;
 
 /** Reads Gradescope's `submission_metadata.yml`, which maps folders such as `submission_123` to their submitters. */
-export function submittersIn(metadata: Entry): ReadonlyMap<string, readonly Who[]> {
+export function submittersIn(metadata: Entry): ReadonlyMap<string, readonly Submitter[]> {
   const reader = new RecordReader();
-  const submitters = new Map<string, readonly Who[]>();
+  const submitters = new Map<string, readonly Submitter[]>();
   for (const record of metadata.bytes(MAX_FILE_BYTES).toString().split(RECORD_START)) {
     for (const [folder, people] of reader.read(withinLimit(record))) {
       if (people.length > 0) submitters.set(folder, people);
@@ -31,7 +31,7 @@ class RecordReader {
   /** An alias can refer to an anchor in an earlier record. */
   readonly #anchors = new Map<string, Node>();
 
-  read(record: string): [folder: string, people: Who[]][] {
+  read(record: string): [folder: string, people: Submitter[]][] {
     // The failsafe schema keeps every scalar a string, so that the student ID 007 does not become 7.
     const { contents } = parseDocument(record, { schema: 'failsafe', uniqueKeys: false, prettyErrors: false });
     if (!isMap(contents)) return [];
@@ -43,7 +43,7 @@ class RecordReader {
     return contents.items.map(({ key, value }) => [textOf(key) ?? '', this.#submitters(value)]);
   }
 
-  #submitters(submission: unknown): Who[] {
+  #submitters(submission: unknown): Submitter[] {
     const people = this.#field(submission, 'submitters');
     if (!isSeq(people)) return [];
     const time = textOf(this.#field(submission, 'created_at'))?.slice(0, 'YYYY-MM-DD hh:mm'.length);

@@ -1,18 +1,18 @@
 import { isArchive } from '../archives/limits.ts';
-import { nearTo, type Missed } from './near.ts';
+import { latestMisnamedFiles, type MisnamedFile } from './misnamed-files.ts';
 import { isSeen, NO_SUBMISSION, rootOf, type Candidate, type Item } from './part.ts';
 
 /**
  * What somebody seems to have written, though not where it belongs: step files without the folders of their
  * steps, which are read all the same, and archives of other kinds. Were it passed by, one person of two would be lost.
  */
-export function misplacedIn(items: readonly Item[], missed: readonly Missed[], people: readonly Candidate[], isClass: boolean): Candidate[] {
+export function misplacedIn(items: readonly Item[], missed: readonly MisnamedFile[], people: readonly Candidate[], isClass: boolean): Candidate[] {
   const known = new Set(people.map(({ parts }) => parts.join('/')));
   const around = new Set(people.flatMap(({ parts }) => parts.map((_, i) => parts.slice(0, i).join('/'))));
   if (people.length === 0 && missed.length > 0) {
     const folders = foldersOfSeveral(missed);
     if (isClass && folders.length === 0 && missed.every(({ parts }) => parts.length > 1)) folders.push('');
-    if (folders.length === 0) return [{ parts: [], content: { files: [], near: nearTo([], missed) } }];
+    if (folders.length === 0) return [{ parts: [], content: { files: [], near: latestMisnamedFiles([], missed) } }];
     for (const path of folders) around.add(path);
   }
   const found = new Map<string, Candidate>();
@@ -23,7 +23,7 @@ export function misplacedIn(items: readonly Item[], missed: readonly Missed[], p
     const path = mine.join('/');
     if (!known.has('') && !known.has(path) && !around.has(path) && !found.has(path)) found.set(path, { parts: mine, content: content(mine) });
   };
-  for (const { parts } of missed) add(parts, true, (mine) => ({ files: [], near: nearTo(mine, missed) }));
+  for (const { parts } of missed) add(parts, true, (mine) => ({ files: [], near: latestMisnamedFiles(mine, missed) }));
   for (const { parts, entry } of items) {
     const problem = entry.kind === 'folder' ? undefined : problemOf(parts);
     if (problem !== undefined) add(parts, false, () => ({ problem }));
@@ -32,7 +32,7 @@ export function misplacedIn(items: readonly Item[], missed: readonly Missed[], p
 }
 
 /** Folders in which several people lie, since two of those in them have the same file. */
-function foldersOfSeveral(missed: readonly Missed[]): string[] {
+function foldersOfSeveral(missed: readonly MisnamedFile[]): string[] {
   const first = missed[0]?.parts ?? [];
   let level = 0;
   while (level < first.length - 1 && missed.every(({ parts }) => parts[level] === first[level])) level++;

@@ -1,12 +1,12 @@
 import { crowded, withoutCrowds, type Crowd } from './crowd.ts';
 import type { Entry } from '../archives/entry.ts';
 import { anyStepFile, IGNORED, stepFileOf } from '../archives/limits.ts';
-import { nearTo, type Missed } from './near.ts';
+import { latestMisnamedFiles, type MisnamedFile } from './misnamed-files.ts';
 import { isBelow, isSeen, outermostOf, rootOf, type Candidate, type Item, type StepFile } from './part.ts';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
 
 /** Folders with steps of their own. What lies below one, a copy of the steps say, is the same person's. */
-export function ownersOf(items: readonly Item[], missed: readonly Missed[], most: number): Candidate[] {
+export function ownersOf(items: readonly Item[], missed: readonly MisnamedFile[], most: number): Candidate[] {
   const byOwner = new Map<string, { parts: readonly string[]; files: StepFile[] }>();
   const repositories = new Set(items.filter(({ parts }) => parts.at(-1) === 'package.json').map(({ parts }) => parts.slice(0, -1).join('/')));
   const ofARepository = new Set([...repositories, ...items.flatMap(({ parts }) => (stepFileOf(parts.join('/')) === undefined ? [] : [ownerOf(parts).join('/')]))]);
@@ -24,7 +24,7 @@ export function ownersOf(items: readonly Item[], missed: readonly Missed[], most
   const owners = kept.map(({ parts }) => {
     const mine = all.filter((each) => each.parts === parts || isBelow(each.parts, parts));
     const isRepository = repositories.has(parts.join('/'));
-    const near = nearTo(parts, missed, isRepository ? [...parts, 'steps'] : parts);
+    const near = latestMisnamedFiles(parts, missed, isRepository ? [...parts, 'steps'] : parts);
     const problem = isRepository ? undefined : crowdIn(parts, mine);
     return { parts, content: problem === undefined ? { files: mine.flatMap(({ files }) => files), near, other } : { problem } };
   });

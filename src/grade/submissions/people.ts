@@ -1,25 +1,25 @@
 import { lstatSync } from 'node:fs';
 import { basename } from 'node:path';
-import { rankOf, readAttempts, readTogether } from './attempts.ts';
-import { byPersonFirst } from './by-step.ts';
+import { attemptSortKey, readAttempts, readTogether } from './attempts.ts';
+import { regroupByLearner } from './regroup-by-learner.ts';
 import { crowded } from './crowd.ts';
 import { divide } from './divide.ts';
 import type { Entry } from '../archives/entry.ts';
-import { ownedIn, type Owned } from './lms-exports.ts';
+import { groupBySubmitter, type LmsSubmission } from './lms-exports.ts';
 import type { Handed } from './find-submissions.ts';
 import { folderEntries, readPlain } from '../archives/folder.ts';
-import { leftOver, type LeftOver } from './left-over.ts';
+import { assignFiles, type FileAssignment } from './assign-files.ts';
 import { IntakeError, megabytes, MOST_ARCHIVE, MOST_IN_A_CLASS, shareOf, stepFileOf, WHOLE_SHARE, type Share } from '../archives/limits.ts';
-import { loneFiles } from './lone-files.ts';
-import { joinPieces, withLoose } from './loose-files.ts';
-import { byPerson, perhapsInGroup, saysWhat, sharedFolder, shortestOf } from './one-person.ts';
-import { NoSteps, otherFilesIn, withOtherFiles, writersOf } from './other-files.ts';
+import { classifyUnownedFiles } from './unowned-files.ts';
+import { joinPieces, withSiblingFiles } from './combine-uploads.ts';
+import { groupByPerson, withGroupWarning, isGenericName, sharedFolder, shortestLabel } from './group-by-name.ts';
+import { NoStepsError, otherFilesIn, withOtherFiles, estimateAuthorCount } from './ungraded-files.ts';
 import { IS_LINK, IS_SPECIAL, isSeen, itemOf, NO_STEPS, NO_SUBMISSION, type Item, type Part } from './part.ts';
 import type { Person } from './person.ts';
 import { readSteps, type Steps } from './read-steps.ts';
-import { seemsArchive } from './sniff.ts';
+import { looksLikeArchive } from './detect-archive.ts';
 import { isTarFile, tarEntries } from '../archives/tar.ts';
-import { unpackedAmong, withStepsApart } from './unpacked.ts';
+import { findExtractedExports, separateExtractedSteps } from './extracted-archives.ts';
 import { zipEntries } from '../archives/zip.ts';
 
 /** Told while people are looked for. */
@@ -50,7 +50,7 @@ export function* peopleAt({ path, only, isOneLearner }: Handed, listener: Listen
 }
 
 function fileEntries(path: string, size: number): Entry[] {
-  if (!seemsArchive({ name: path, kind: 'file', bytes: (most) => readPlain(path, path, most) })) throw new IntakeError(NO_SUBMISSION);
+  if (!looksLikeArchive({ name: path, kind: 'file', bytes: (most) => readPlain(path, path, most) })) throw new IntakeError(NO_SUBMISSION);
   if (size > MOST_ARCHIVE) throw new IntakeError(`it is ${megabytes(size)}; the limit is ${megabytes(MOST_ARCHIVE)}. Submit only \`steps/\``);
   return archiveEntries(path, readPlain(path, basename(path), MOST_ARCHIVE), WHOLE_SHARE);
 }
@@ -69,9 +69,9 @@ const MOST_NESTED = 3;
  * @param isOutermost whether this is what was handed over, which may be a class with one person in it who wrote something
  */
 function* peopleIn(entries: readonly Entry[], nested: number, share: Share, listener: Listener, isOutermost = false): Generator<Person> {
-  const unpacked = isOutermost && nested === 0 ? unpackedAmong(entries) : [];
-  const { owned, rest: unowned } = ownedIn(isOutermost ? byPersonFirst(entries.filter((entry) => !unpacked.includes(entry))) : entries, isOutermost);
-  const rest = isOutermost ? withStepsApart(unowned, listener.passOver) : unowned;
+  const unpacked = isOutermost && nested === 0 ? findExtractedExports(entries) : [];
+  const { owned, rest: unowned } = groupBySubmitter(isOutermost ? regroupByLearner(entries.filter((entry) => !unpacked.includes(entry))) : entries, isOutermost);
+  const rest = isOutermost ? separateExtractedSteps(unowned, listener.passOver) : unowned;
   const all = divide(rest, nested === 0 ? MOST_IN_A_CLASS : share.people, { isOutermost, isFolder: nested === 0, isBesideOthers: owned.length > 0 });
   // In one person's hand-in, a folder without steps is nobody else.
   const parts = all.filter(({ content }) => !(listener.isOnePerson && 'problem' in content && content.problem === NO_STEPS));
@@ -79,14 +79,14 @@ function* peopleIn(entries: readonly Entry[], nested: number, share: Share, list
   if (parts.length === 0 && owned.length === 0) {
     const others = otherFilesIn(entries.map(itemOf).filter((item) => isSeen(item.parts)));
     // `ann.ts` beside `bob.ts` is a class.
-    if (!isOutermost || writersOf(others) < 2 || loneFiles(entries.map(itemOf), [], 2).rows.length < 2) throw new NoSteps(noStepsIn(entries), others);
+    if (!isOutermost || estimateAuthorCount(others) < 2 || classifyUnownedFiles(entries.map(itemOf), [], 2).rows.length < 2) throw new NoStepsError(noStepsIn(entries), others);
   }
-  const groups = byPerson(parts);
-  const { files, nobodys } = leftOver(rest, groups, owned.length > 0 || (isOutermost && parts[0]?.label.length !== 0));
+  const groups = groupByPerson(parts);
+  const { files, unowned: nobodys } = assignFiles(rest, groups, owned.length > 0 || (isOutermost && parts[0]?.label.length !== 0));
   const known = [...parts.flatMap(({ label }) => label), ...owned.map(({ people }) => people[0]!.name)];
   // A learning system has given every hand-in a name.
   const isExport = listener.isOnePerson ?? owned.some(({ people }) => people[0]!.system !== undefined);
-  const lone = loneFiles(nobodys, known, isExport ? 0 : (nested === 0 ? MOST_IN_A_CLASS : share.people) - parts.length);
+  const lone = classifyUnownedFiles(nobodys, known, isExport ? 0 : (nested === 0 ? MOST_IN_A_CLASS : share.people) - parts.length);
   listener.expect(parts.length + owned.length + lone.rows.length - 1);
   for (const name of [...unpacked.map((entry) => entry.name), ...lone.passedOver]) listener.passOver(name);
   for (const { name, items } of lone.rows) {
@@ -99,11 +99,11 @@ function* peopleIn(entries: readonly Entry[], nested: number, share: Share, list
   const isInCodePage = entries.some(({ inCodePage }) => inCodePage);
   const hasGroups = groups.some((group) => group.length === 1 && group[0]!.label.length > 1);
   for (const group of groups) {
-    const opened = withLoose(openGroup(group, files, nested, each, listener), files.get(group), listener.passOver);
+    const opened = withSiblingFiles(openGroup(group, files, nested, each, listener), files.get(group), listener.passOver);
     // A class that lies in one archive, or in copies of one, is called by the names in it.
     for (const person of groups.length + owned.length === 1 ? withoutOuter(opened, group[0]!) : opened) {
       const noted = isInCodePage ? withNote(person, group[0]!.inside) : person;
-      yield hasGroups ? perhapsInGroup(noted) : noted;
+      yield hasGroups ? withGroupWarning(noted) : noted;
     }
   }
 }
@@ -120,32 +120,32 @@ function readAsOne(entries: readonly Entry[], nested: number, share: Share): Ste
 }
 
 /** A row for each of those who handed in together; everything is read when it is asked for. */
-function* exported({ people, inside, attempts }: Owned, nested: number, share: Share): Generator<Person> {
+function* exported({ people, inside, attempts }: LmsSubmission, nested: number, share: Share): Generator<Person> {
   const read = (): Steps => readAttempts(attempts.map(({ name, entries }) => ({ name, read: () => readAsOne(entries, nested, share) })));
   for (const who of people) {
     const others = people.filter((each) => each !== who).map(({ name }) => name);
     const notes = [...(who.late === undefined ? [] : ['submitted late']), ...(others.length === 0 ? [] : [`submitted together with ${others.join(' and ')}`])];
     const times = attempts.at(-1)!.entries.flatMap(({ time }) => time?.() ?? []).sort();
-    yield { label: [who.name], inside: [inside], who, time: who.time ?? times.at(-1), note: notes.length === 0 ? undefined : notes.join('; '), read };
+    yield { label: [who.name], inside: [inside], submitter: who, time: who.time ?? times.at(-1), note: notes.length === 0 ? undefined : notes.join('; '), read };
   }
 }
 
 /** What is one person's by its name, `ann.zip` and `ann (1).zip`; or a class's, and then each person in it is one. */
-function* openGroup(group: readonly Part[], files: LeftOver['files'], nested: number, share: Share, listener: Listener): Generator<Person> {
+function* openGroup(group: readonly Part[], files: FileAssignment['files'], nested: number, share: Share, listener: Listener): Generator<Person> {
   const [first, ...more] = group;
   if (more.length === 0) return yield* openPart(first!, files, nested, share, listener);
   const opened = group.map((part) => ({ part, people: [...openPart(part, files, nested, share, listener)] }));
   if (opened.some(({ people }) => people.length > 1)) return yield* eachOnce(opened, listener);
   // They were called like an export, and are none.
-  if (group.every(({ label }) => label.length === 1 && saysWhat(label[0]!.replace(/ ?\(\d+\)$/, '')))) return yield* opened.flatMap(({ people }) => people);
+  if (group.every(({ label }) => label.length === 1 && isGenericName(label[0]!.replace(/ ?\(\d+\)$/, '')))) return yield* opened.flatMap(({ people }) => people);
   listener.expect(1 - group.length);
-  const attempts = opened.map(({ part, people: [person] }) => ({ person: person!, name: part.inside, rank: rankOf(part.inside, person!.time) })).sort((a, b) => (a.rank < b.rank ? -1 : 1));
+  const attempts = opened.map(({ part, people: [person] }) => ({ person: person!, name: part.inside, rank: attemptSortKey(part.inside, person!.time) })).sort((a, b) => (a.rank < b.rank ? -1 : 1));
   const last = attempts.at(-1)!.person;
   const labels = opened.map(({ people: [person] }) => person!.label);
   const folder = sharedFolder(labels);
   // What lies in the folder of a person was handed in together; copies of one name were handed in one after the other.
   const read = folder === undefined ? () => readAttempts(attempts.map(({ name, person }) => ({ name, read: person.read }))) : () => readTogether(attempts.map(({ person }) => person));
-  yield { ...last, label: folder ?? shortestOf(labels), read };
+  yield { ...last, label: folder ?? shortestLabel(labels), read };
 }
 
 interface Opened {
@@ -157,14 +157,14 @@ interface Opened {
 function* eachOnce(copies: readonly Opened[], listener: Listener): Generator<Person> {
   const timeOf = ({ content }: Part): string | undefined => ('archive' in content ? content.archive.time?.() : undefined);
   const sorted = copies
-    .map((copy) => ({ ...copy, rank: rankOf(copy.part.inside, timeOf(copy.part)) }))
+    .map((copy) => ({ ...copy, rank: attemptSortKey(copy.part.inside, timeOf(copy.part)) }))
     .sort((a, b) => (a.rank < b.rank ? -1 : 1));
-  const label = shortestOf(copies.map(({ part }) => part.label));
+  const label = shortestLabel(copies.map(({ part }) => part.label));
   const found = new Map<string, Person[]>();
   for (const { part, people } of sorted) {
     for (const person of people) {
       const own = person.label.slice(part.label.length);
-      const key = JSON.stringify([person.who?.id, own]);
+      const key = JSON.stringify([person.submitter?.id, own]);
       found.set(key, [...(found.get(key) ?? []), { ...person, label: [...label, ...own] }]);
     }
   }
@@ -187,7 +187,7 @@ function withNote(person: Person, inside: string): Person {
   return /^[\x20-\x7e]*$/.test(inside) ? person : { ...person, note: IN_CODE_PAGE };
 }
 
-function* openPart(part: Part, files: LeftOver['files'], nested: number, share: Share, listener: Listener): Generator<Person> {
+function* openPart(part: Part, files: FileAssignment['files'], nested: number, share: Share, listener: Listener): Generator<Person> {
   const { label, inside, content } = part;
   if ('problem' in content && content.problem === NO_STEPS) yield withoutSteps(label, inside, NO_STEPS, files.get(part));
   else if ('problem' in content) yield unread(label, [inside], new IntakeError(content.problem));
@@ -204,7 +204,7 @@ function* openInner({ name, bytes, time }: Entry, { label, inside }: Pick<Part, 
     const archive = bytes(most);
     if (archive.length > most) throw new IntakeError(`it is larger than ${megabytes(most)}; submit only \`steps/\``);
     const inner = peopleIn(archiveEntries(name, archive, share), nested + 1, share, listener);
-    for (const each of joinPieces(inner, label, listener.expect)) yield { ...each, time: each.who?.time ?? time?.() ?? each.time, label: [...label, ...each.label], inside: [inside, ...each.inside] };
+    for (const each of joinPieces(inner, label, listener.expect)) yield { ...each, time: each.submitter?.time ?? time?.() ?? each.time, label: [...label, ...each.label], inside: [inside, ...each.inside] };
   } catch (error) {
     // Whoever reads the row knows the outer one, and not what is wrong in it.
     if (label.length === 0 && error instanceof IntakeError) error.message = `${inside}: ${error.message}`;
@@ -214,7 +214,7 @@ function* openInner({ name, bytes, time }: Entry, { label, inside }: Pick<Part, 
 
 function withoutSteps(label: readonly string[], inside: string, problem: string, items?: readonly Item[]): Person {
   const read = (): never => {
-    throw new NoSteps(problem, otherFilesIn(items));
+    throw new NoStepsError(problem, otherFilesIn(items));
   };
   return { label, inside: [inside], read };
 }

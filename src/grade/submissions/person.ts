@@ -1,31 +1,31 @@
 import type { Steps } from './read-steps.ts';
 
-export type System = 'moodle' | 'canvas' | 'gradescope' | 'blackboard' | 'brightspace';
+export type Lms = 'moodle' | 'canvas' | 'gradescope' | 'blackboard' | 'brightspace';
 
-/** Whose a hand-in is, as far as a learning system says it in the names of its export. */
-export interface Who {
+/** A learner as identified by an LMS export. */
+export interface Submitter {
   readonly name: string;
-  /** What the system calls them: a number, or the name that they log in with. */
+  /** The LMS's numeric ID or login name. */
   readonly id?: string;
-  /** Which system that is: the same number is somebody else in another. */
-  readonly system?: System;
-  /** When they handed it in. */
+  /** IDs are unique only within one LMS. */
+  readonly system?: Lms;
+  /** The submission time. */
   readonly time?: string;
   readonly late?: true;
 }
 
-/** One person's, found in what was handed over. */
+/** One learner's submission, located in the grader's input but not yet read. */
 export interface Person {
-  /** What tells them from the others, the outermost first; empty where there are no others. */
+  /** The path segments that distinguish it from other submissions, outermost first. Empty if it is the only one. */
   readonly label: readonly string[];
-  /** Where it lies in what was handed over. */
+  /** Its path within the input. */
   readonly inside: readonly string[];
-  /** Whose it is, where a learning system says so. */
-  readonly who?: Who;
-  /** When it was written, where that is known. */
+  /** Present for LMS exports. */
+  readonly submitter?: Submitter;
+  /** The modification time, if known. */
   readonly time?: string;
-  /** What whoever reads the row should know. */
+  /** A note for the instructor, shown in the report. */
   readonly note?: string;
-  /** Reads the files of the steps. Throws what keeps them from being taken in. */
+  /** Reads the step files. Throws if the submission cannot be read. */
   readonly read: () => Steps;
 }

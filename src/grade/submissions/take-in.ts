@@ -2,9 +2,9 @@ import { basename, join } from 'node:path';
 import { printableName } from '../../terminal/printable.ts';
 import type { Handed } from './find-submissions.ts';
 import { IntakeError, withoutExtension } from '../archives/limits.ts';
-import { NoSteps, writersOf } from './other-files.ts';
+import { NoStepsError, estimateAuthorCount } from './ungraded-files.ts';
 import { NOBODY_LISTENS, peopleAt, type Listener } from './people.ts';
-import type { Person, System } from './person.ts';
+import type { Person, Lms } from './person.ts';
 import type { Steps } from './read-steps.ts';
 
 /** What somebody handed in: the text of their step files, by names such as `02-push/push.ts`. */
@@ -15,7 +15,7 @@ export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'u
   readonly path: string;
   /** What the learning system calls them. */
   readonly id?: string;
-  readonly system?: System;
+  readonly system?: Lms;
   /** When it was handed in, or changed last: `2026-01-31 23:59`. */
   readonly time?: string;
   /** What whoever reads the row should know. */
@@ -38,7 +38,7 @@ export interface Found extends Pick<Submission, 'name' | 'path' | 'id' | 'system
  */
 export function* findPeople(handed: Handed, among = false, listener: Listener = NOBODY_LISTENS): Generator<Found> {
   const outer = handed.only === undefined ? [withoutExtension(basename(handed.path))] : [];
-  for (const { label, inside, who, time, note, read } of peopleAt(handed, listener)) {
+  for (const { label, inside, submitter: who, time, note, read } of peopleAt(handed, listener)) {
     const found = {
       name: onOneLine((label.length === 0 ? outer : among ? [...outer, ...label] : label).join('/')),
       path: onOneLine(join(handed.path, ...inside)),
@@ -68,7 +68,7 @@ function readAnyway(read: Person['read']): Pick<Steps, 'files' | 'notes'> & Part
   try {
     return read();
   } catch (error) {
-    if (error instanceof NoSteps && writersOf(error.others) === 1) return { files: new Map(), others: error.others };
+    if (error instanceof NoStepsError && estimateAuthorCount(error.others) === 1) return { files: new Map(), others: error.others };
     const problem = error instanceof IntakeError ? error.message : `it cannot be read: ${(error as Error).message}`;
     return { files: new Map(), problem: printableName(problem) };
   }

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { copyFolder } from '../../platform/fs/copy-folder.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS, dependenciesOf, fileOf, type Step } from '../../course/content/steps.ts';
-import { graderOf } from '../../grade/hand-in/second-opinion.ts';
+import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { DONE, lookThrough, passingIn, scoreOf } from './test-steps.ts';
 import { lookAt } from './standing.ts';
 import { inCopyOfSteps, inScratchFolder } from '../../course/source/workspace.ts';
@@ -53,7 +53,7 @@ function scoresWith(root: string, from: string, staying: readonly Step[]): Promi
 async function scoresIn(root: string, code: string): Promise<(number | undefined)[]> {
   const files = lookAt(root, code);
   const scores: (number | undefined)[] = [];
-  for await (const { step, outcome } of lookThrough(root, code, files, graderOf(resolve(root, code)))) {
+  for await (const { step, outcome } of lookThrough(root, code, files, createSandboxCheck(resolve(root, code)))) {
     if (files[step.number - 1]!.file === 'reference') scores[step.number - 1] = CAUGHT_UP;
     else scores[step.number - 1] = outcome && Math.max(0, scoreOf(outcome));
   }

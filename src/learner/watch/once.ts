@@ -2,7 +2,7 @@ import { join as joinPath } from 'node:path';
 import { codeFolder } from '../../course/source/code-folder.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, nextStep, REQUIRED_STEPS, standardScenario, type Step } from '../../course/content/steps.ts';
-import { graderOf } from '../../grade/hand-in/second-opinion.ts';
+import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { record } from '../../runner/playback/record.ts';
 import { filmWorthShowing, showRun } from '../../runner/playback/show-run.ts';
 import { displayOf } from '../../terminal/display.ts';
@@ -34,7 +34,7 @@ export async function showOnce(code: string, plain: boolean, step?: Step): Promi
 
 /** The first step from the remembered one on that is not done, the last one when all are; and how far each step is. */
 async function findCurrent(code: string, progress: Progress, chosen?: Step): Promise<{ current: Step; outcome: StepOutcome; standings: readonly Standing[] }> {
-  const runner = await TestRunner.open({ root: ROOT, code, secondOpinion: graderOf(code) });
+  const runner = await TestRunner.open({ root: ROOT, code, secondOpinion: createSandboxCheck(code) });
   const files = lookAt(ROOT, code);
   const tested: Record<number, Tested> = { ...progress.tested };
   const run = async (step: Step): Promise<StepOutcome> => {

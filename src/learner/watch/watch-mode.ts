@@ -12,7 +12,7 @@ import { solutionIfGiven } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { shuffledGaps } from '../../course/source/shuffled-hints.ts';
 import { ALL_STEPS, fileOf, nextStep, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
-import { graderOf } from '../../grade/hand-in/second-opinion.ts';
+import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { filmWorthShowing, showRun } from '../../runner/playback/show-run.ts';
 import { BUSY, neverTellBusy } from '../../terminal/progress.ts';
 import { processIo } from '../../terminal/io.ts';
@@ -59,7 +59,7 @@ const FIRST_TO_NEED_MORE = 6;
 export async function runLoop(options: LoopOptions): Promise<never> {
   const file = join(ROOT, STATE_FILE);
   const loaded = loadProgress(file);
-  const runner = await TestRunner.open({ root: ROOT, code: options.code, ahead: 'between runs', secondOpinion: graderOf(options.code) });
+  const runner = await TestRunner.open({ root: ROOT, code: options.code, ahead: 'between runs', secondOpinion: createSandboxCheck(options.code) });
   void hangUpWithParents();
   neverTellBusy();
   // A look at the solutions must not move the learner's own place.

@@ -14,18 +14,18 @@ const FILE = fileOf(CHALLENGE);
 const kit = await compileKit([CHALLENGE]);
 
 async function runInSandbox(source: string): Promise<CellResult> {
-  const cell = new Cell(kit, {});
+  const sandbox = new Cell(kit, {});
   try {
-    return await cell.run({ step: CHALLENGE.folder, modules: { [FILE]: (await compileModule(FILE, source)).code } });
+    return await sandbox.run({ step: CHALLENGE.folder, modules: { [FILE]: (await compileModule(FILE, source)).code } });
   } finally {
-    cell.close();
+    sandbox.close();
   }
 }
 
-function storingIn(place: string, effects = '[]'): string {
+function storingIn(location: string, effects = '[]'): string {
   return `let shared;
     export function createNode(setup) {
-      const store = (${place} ??= new Map());
+      const store = (${location} ??= new Map());
       return { handle: () => ${effects}, write: (u) => store.set(u.key, u), read: (key) => store.get(key) };
     }`;
 }
@@ -37,8 +37,8 @@ test('the reference passes all five levels in the sandbox', async () => {
 
 test.each(['shared', 'globalThis.shared', 'setup.members.shared'])(
   'nodes cannot share a store in %s',
-  async (place) => {
-    const source = storingIn(place);
+  async (location) => {
+    const source = storingIn(location);
     const { violations } = runLevel(createLevel(1, 1), loadIsolated(join(ROOT, 'steps', FILE), source));
     expect(violations).toMatchObject([{ kind: 'stale', actual: undefined }]);
     expect((await runInSandbox(source)).tests[0]?.thrown?.message).toContain('with no value');

@@ -7,11 +7,11 @@ import './bare-world.ts';
 import { brief } from '../../../platform/text/brief.ts';
 import { forbidWorld } from '../../../host/node/forbid-globals.ts';
 import { openDoors } from './boundary.ts';
-import { Buffer, isUtf8 } from './buffer.ts';
+import { Buffer, isUtf8 } from './buffer-shim.ts';
 import { filesMeantBy } from '../../../course/source/files-meant-by.ts';
 import { finderAmong, NOT_HANDED_IN, OWN_CODE, pathOfImport, IMPORT_RULE } from './imports.ts';
 import { lockDown, removeGlobals } from './lockdown.ts';
-import { standInFor } from './node-stand-ins.ts';
+import { shimFor } from './node-shims.ts';
 import { copyOf, Printer } from './stand-ins.ts';
 import { TextDecoder, TextEncoder } from './text.ts';
 import { withPrivateModules } from '../../../course/challenge/private-modules.ts';
@@ -83,7 +83,7 @@ function strangersModule(name: string): object {
 /** What a stranger's module gets for an import: another file of its steps, or the types, which are empty at run time. */
 function importFrom(importer: string, path: unknown): object {
   if (path === 'buffer' || path === 'node:buffer') return { Buffer, isUtf8 };
-  const ofNode = typeof path === 'string' ? standInFor(path, printer.console) : undefined;
+  const ofNode = typeof path === 'string' ? shimFor(path, printer.console) : undefined;
   if (ofNode !== undefined) return ofNode;
   const name = typeof path === 'string' ? pathOfImport(importer, path) : '';
   if (filesMeantBy(name).includes('src/gossip/types.ts')) return {};

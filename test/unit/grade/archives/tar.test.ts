@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { tarEntries } from '../../../../src/grade/archives/tar.ts';
 
-test('a tar file that ends within a file or a header is refused, and not graded in part', () => {
+test('rejects a tar file that is truncated inside an entry or a header', () => {
   const one = Buffer.alloc(1024);
   one.write('push.ts');
   one.write('100', 124);
@@ -11,7 +11,7 @@ test('a tar file that ends within a file or a header is refused, and not graded 
   for (const length of [1100, 1550]) expect(() => tarEntries(two.subarray(0, length), 1e6)).toThrow('truncated');
 });
 
-test('a tar file of the oldest format, v7, is known by its checksum', () => {
+test('recognizes the v7 tar format by its checksum', () => {
   const tar = Buffer.alloc(1024);
   tar.write('push.ts');
   tar.write('2', 124);

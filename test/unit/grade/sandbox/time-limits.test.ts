@@ -6,7 +6,7 @@ vi.mock('../../../../src/grade/sandbox/isolation.ts', () => ({
   MEGABYTES_IN_ALL: 100,
 }));
 
-test('a pause of the grader does not count against the code, and waiting does', () => {
+test('time while the grader is suspended does not count toward the limit, but idle time does', () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'Date'] });
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => Date.now());
   const onExcess = vi.fn();

@@ -23,7 +23,7 @@ const NOW = new Date(0);
 const PARTIAL = solutionOf(second).replace('if (updates.length === 0) return [];', '');
 
 /** Packs the repository, uploads it to Moodle, and grades the export. */
-async function handIn(root: string) {
+async function submitAndGrade(root: string) {
   const { bytes } = packSteps(root, catchUpHistory(root));
   const file = join(temporaryFolder(), 'export.zip');
   writeFileSync(file, Buffer.concat([...zip([{ name: 'Ann Ash_1_assignsubmission_file/ann.zip', bytes }])]));
@@ -34,16 +34,19 @@ test('catching up keeps the score, and editing the reference afterward does not 
   const { root, write } = learnersRepository();
   write(1, ownOf(first));
   write(2, PARTIAL);
-  const { total } = await handIn(root);
+  const { total } = await submitAndGrade(root);
   expect(total).toBeGreaterThan(10);
   expect(total).toBeLessThan(20);
 
   catchUp(root, third, NOW);
-  expect(await handIn(root)).toMatchObject({ total, note: '01, 02: graded as it was before catching up' });
+  expect(await submitAndGrade(root)).toMatchObject({ total, note: '01, 02: graded as it was before catching up' });
   write(2, ownOf(second));
-  expect(await handIn(root)).toMatchObject({ total, note: expect.stringContaining('02: edits made after catching') });
+  expect(await submitAndGrade(root)).toMatchObject({
+    total,
+    note: expect.stringContaining('02: edits made after catching'),
+  });
   catchUp(root, third, NOW);
-  expect(await handIn(root)).toMatchObject({ total });
+  expect(await submitAndGrade(root)).toMatchObject({ total });
 });
 
 test('undo and reset end a catch-up, and restoring their backups resumes it', () => {
@@ -80,7 +83,7 @@ test.each(['caught-up', 'untouched'])('every report agrees when step 01 is %s an
   write(1, starterOf(solutionOf(first), 1));
   write(2, ownOf(second));
   if (state === 'caught-up') catchUp(root, second, NOW);
-  const result = await handIn(root);
+  const result = await submitAndGrade(root);
   const report = { steps: [first, second], results: [result], twins: [] };
 
   expect(result.steps.map(pointsOf)).toEqual([0, 10]);

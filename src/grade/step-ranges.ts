@@ -1,8 +1,8 @@
 import { ALL_STEPS, type Step } from '../course/content/steps.ts';
 import { UsageError } from '../terminal/usage.ts';
 
-/** The steps that a class did: `1-5`, or `1,3-5`. */
-export function stepsFrom(text: string): readonly Step[] {
+/** Parses the value of `--steps`, such as `1-5` or `1,3-5`. */
+export function parseStepRanges(text: string): readonly Step[] {
   const chosen = new Set<number>();
   for (const part of text.split(',')) {
     const [, first, last = first] = /^\s*0?(\d+)(?:\s*-\s*0?(\d+))?\s*$/.exec(part) ?? [];

@@ -7,23 +7,23 @@ import { judge, setUp } from '../../../src/grade/scoring/judge.ts';
 import { fingerprintsOf } from '../../../src/grade/scoring/same-files.ts';
 import { storeInMemory } from './bench.ts';
 
-test.each(STEPS)("$folder as an earlier version gave it is nobody's own work", async (step) => {
+test.each(STEPS)('starters and solutions of $folder from earlier releases earn no points', async (step) => {
   const bench = await setUp([step], storeInMemory());
-  const handIn = (text: string) => ({ name: 'ann', path: 'ann', files: new Map([[fileOf(step), text]]) });
+  const submission = (text: string) => ({ name: 'ann', path: 'ann', files: new Map([[fileOf(step), text]]) });
   for (const name of filesIn(ROOT, `test/earlier/${step.folder}`)) {
     const solution = readText(ROOT, `test/earlier/${step.folder}/${name}`);
-    const notBegun = handIn(starterOf(solution, step.number));
-    expect(await judge(bench, handIn(solution))).toMatchObject({ total: 0, steps: [{ state: 'caught-up' }] });
-    const formatted = handIn(solution.replaceAll('  ', '\t').replace(/;$/gm, ''));
+    const notBegun = submission(starterOf(solution, step.number));
+    expect(await judge(bench, submission(solution))).toMatchObject({ total: 0, steps: [{ state: 'caught-up' }] });
+    const formatted = submission(solution.replaceAll('  ', '\t').replace(/;$/gm, ''));
     expect(await judge(bench, formatted)).toMatchObject({ total: 0, steps: [{ state: 'caught-up' }] });
     expect(await judge(bench, notBegun)).toMatchObject({ total: 0, steps: [{ state: 'untouched' }] });
     expect(fingerprintsOf([step], notBegun, bench.starters).size).toBe(0);
   }
 });
 
-test('a step 04 from before there was a forget gets all its points', async () => {
+test('a step 04 written before forget() existed earns full points', async () => {
   const step = STEPS[3]!;
   const mine = readText(ROOT, `solutions/${fileOf(step)}`).replace('  forget(key', '  drop(key');
-  const handIn = { name: 'ann', path: 'ann', files: new Map([[fileOf(step), mine]]) };
-  expect(await judge(await setUp([step], storeInMemory()), handIn)).toMatchObject({ total: 10 });
+  const submission = { name: 'ann', path: 'ann', files: new Map([[fileOf(step), mine]]) };
+  expect(await judge(await setUp([step], storeInMemory()), submission)).toMatchObject({ total: 10 });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
-import { byPersonFirst } from '../../../../src/grade/submissions/by-step.ts';
+import { regroupByLearner } from '../../../../src/grade/submissions/regroup-by-learner.ts';
 import type { Entry } from '../../../../src/grade/archives/entry.ts';
 
 const [FIRST, SECOND] = STEPS.map(fileOf) as [string, string];
@@ -12,10 +12,10 @@ function namesAfter(...names: readonly string[]): string[] {
     inCodePage: false,
     bytes: () => Buffer.alloc(0),
   }));
-  return byPersonFirst(entries).map(({ name }) => name);
+  return regroupByLearner(entries).map(({ name }) => name);
 }
 
-test('a class that is sorted by step is sorted by person', () => {
+test('regroups per-step folders by learner', () => {
   const moodle = 'Li Neu_7_assignsubmission_file_';
   const sorted = namesAfter(
     ...['notes.txt', '02-push/', '02-push/ann/', '02-push/ann/push.ts', '01-peer-selection/ann/Select-Peers.ts'],
@@ -39,6 +39,6 @@ test.each([
   [['02-push/mine.ts', '03-merge/mine.ts', '02-push/README.md', '02-push/hints.md']],
   [[`ann/${SECOND}`, `bob/${SECOND}`, 'cid/02-push/a/push.ts', 'cid/02-push/b/push.ts']],
   [['ann/02-push/one/push.ts', 'bob/02-push/two/push.ts', 'bob/02-push/three/push.ts']],
-])('what one person wrote, or a class that is sorted by person, stays as it is: %j', (names) => {
+])('leaves a single submission or per-learner folders unchanged: %j', (names) => {
   expect(namesAfter(...names)).toEqual(names);
 });

@@ -29,28 +29,28 @@ test.each<[string, Record<string, string>, number | null, RegExp]>([
   ],
   ['a file of any name', { ...CHECKOUT, 'mine.ts': ownOf(step) }, 10, /read from mine\.ts/],
   ['one of two copies', { [FILE]: STARTER, 'a.ts': ownOf(step), 'step1.ts': 'a();' }, null, /a\.ts.*step1\.ts/],
-  ['who knows what', { [FILE]: STARTER, 'answers.pdf': 'x' }, null, /answers\.pdf/],
+  ['an unrelated document', { [FILE]: STARTER, 'answers.pdf': 'x' }, null, /answers\.pdf/],
   ['the place of another step', { [FILE]: '/** Step 02: push */' }, null, /file for step 02/],
-])('work in %s is no quiet 0, on disk or in an archive', async (_, tree, total, note) => {
-  const top = temporaryFolder();
+])('work in %s does not silently score 0, on disk or in an archive', async (_, tree, total, note) => {
+  const root = temporaryFolder();
   const entries = Object.entries(tree).map(([name, text]) => ({ name, bytes: Buffer.from(text) }));
-  writeFileSync(join(top, 'ann.zip'), Buffer.concat([...zip(entries)]));
+  writeFileSync(join(root, 'ann.zip'), Buffer.concat([...zip(entries)]));
   for (const { name, bytes } of entries) {
-    mkdirSync(dirname(join(top, 'ann', name)), { recursive: true });
-    writeFileSync(join(top, 'ann', name), bytes);
+    mkdirSync(dirname(join(root, 'ann', name)), { recursive: true });
+    writeFileSync(join(root, 'ann', name), bytes);
   }
   for (const name of ['ann', 'ann.zip']) {
-    const rows = await Promise.all([...takeIn(join(top, name))].map((each) => judge(bench, each)));
+    const rows = await Promise.all([...takeIn(join(root, name))].map((each) => judge(bench, each)));
     expect(rows.map((row) => [row.total, row.note ?? ''])).toEqual([[total, expect.stringMatching(note)]]);
   }
 });
 
-test('numbers in names are sorted as numbers, and capitals among the other letters', () => {
+test('sorts names numerically and case-insensitively', () => {
   const rows = ['p10', 'Zoe', 'p2', 'p1', 'Émile'].map((name) => ({ name, place: 0 }));
   expect(inOrder(rows).map(({ name }) => name)).toEqual(['Émile', 'p1', 'p2', 'p10', 'Zoe']);
 });
 
-function judged(text: string, helper = ''): ReturnType<typeof judge> {
+function gradeSource(text: string, helper = ''): ReturnType<typeof judge> {
   return judge(bench, {
     name: 'ann',
     path: 'ann',
@@ -61,46 +61,52 @@ function judged(text: string, helper = ''): ReturnType<typeof judge> {
   });
 }
 
-test('a step that imports from solutions/ is not their own, through a helper either', async () => {
+test('a step that imports from solutions/ earns no points, even through a helper', async () => {
   const borrowed = `export * from '../../solutions/${FILE}';`;
-  for (const { steps, total, note } of [await judged(borrowed), await judged("export * from './my.ts';", borrowed)])
+  for (const { steps, total, note } of [
+    await gradeSource(borrowed),
+    await gradeSource("export * from './my.ts';", borrowed),
+  ])
     expect([steps[0]!.state, total, note]).toEqual(['caught-up', 0, expect.stringContaining('solutions/')]);
-  expect((await judged(`import { unused } from '../../solutions/${FILE}';\n${ownOf(step)}`)).total).toBe(10);
+  expect((await gradeSource(`import { unused } from '../../solutions/${FILE}';\n${ownOf(step)}`)).total).toBe(10);
 });
 
-test('what people debug with runs, as it does in the loop', async () => {
+test('common debugging code runs as it does in watch mode', async () => {
   const lines = `import chalk from 'chalk'; import { strict } from 'node:assert'; import { styleText } from 'util';
     enum Level { Low }
     strict.equal(chalk.bold.hex('#f00')(styleText('red', 'a'), Level.Low), 'a 0');
     if (import.meta.main || import.meta.url.endsWith('main.ts')) console.log(import.meta.dirname.length);
     if (!process.argv.includes('-q') && !import.meta.env.QUIET) process.stdout.write('a');`;
-  expect((await judged(lines + ownOf(step))).total).toBe(10);
+  expect((await gradeSource(lines + ownOf(step))).total).toBe(10);
 });
 
 test.each(["import '../../util.ts';", 'await 0;', 'Buffer.alloc(1);', "import { types } from 'util'; types.a;"])(
-  'what only Node can run is no 0: %s',
+  'code that only Node can run is left unscored: %s',
   async (line) => {
-    const { total, note } = await judged(line + ownOf(step));
+    const { total, note } = await gradeSource(line + ownOf(step));
     expect([total, note]).toEqual([null, expect.stringContaining('the grader does not support')]);
   },
 );
 
-test.each(['./util.ts', '../shared/util'])('a helper that was not handed in is no 0: %s', async (path) => {
-  const { steps, total, note } = await judged(`import '${path}';${ownOf(step)}`);
-  expect([total, note]).toEqual([null, expect.stringContaining('01 imports a file that was not submitted')]);
-  expect(steps[0]!.own.trouble?.message).toContain(path);
-});
+test.each(['./util.ts', '../shared/util'])(
+  'a step whose helper was not submitted is left unscored: %s',
+  async (path) => {
+    const { steps, total, note } = await gradeSource(`import '${path}';${ownOf(step)}`);
+    expect([total, note]).toEqual([null, expect.stringContaining('01 imports a file that was not submitted')]);
+    expect(steps[0]!.own.trouble?.message).toContain(path);
+  },
+);
 
 test.each(['new Map().values().some(Boolean);', 'Object.groupBy([], String);', 'new Set().union(new Set());'])(
-  'what a newer Node can run is no 0 on an older one: %s',
+  'code that needs a newer Node does not score 0: %s',
   async (line) => {
-    const { total, note } = await judged(line + ownOf(step));
+    const { total, note } = await gradeSource(line + ownOf(step));
     const isNew = 'Iterator' in globalThis;
     expect([total, note]).toEqual(isNew ? [10, undefined] : [null, expect.stringMatching('Node 22')]);
   },
 );
 
-test("git's conflict marks are called so", async () => {
-  const { steps, total } = await judged('<<<<<<< HEAD\na();\n=======\nb();\n>>>>>>> main\n');
+test('reports merge conflict markers', async () => {
+  const { steps, total } = await gradeSource('<<<<<<< HEAD\na();\n=======\nb();\n>>>>>>> main\n');
   expect([total, steps[0]!.own.trouble?.message]).toEqual([null, expect.stringContaining('merge conflict markers')]);
 });

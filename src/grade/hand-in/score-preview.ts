@@ -9,13 +9,13 @@ import type { Store } from '../scoring/result-cache.ts';
 import type { Submission } from '../submissions/take-in.ts';
 
 /** The grader needs either the solutions or a student edition's manifest. */
-export function canRehearse(step?: Step): boolean {
+export function canPreviewScore(step?: Step): boolean {
   return hasSolutions(ROOT, step?.number) || readManifest(ROOT) !== undefined;
 }
 
 /** What the grader will say: a line per step with its points, then the total. `showTests` lists every test. */
-export async function rehearse(submission: Submission, store: Store, showTests = false): Promise<string[]> {
-  const isSubmitted = (step: Step): boolean => submission.files.has(fileOf(step)) && canRehearse(step);
+export async function previewScore(submission: Submission, store: Store, showTests = false): Promise<string[]> {
+  const isSubmitted = (step: Step): boolean => submission.files.has(fileOf(step)) && canPreviewScore(step);
   const previewed = ALL_STEPS.filter((step) => step.optional !== true || isSubmitted(step));
   const bench = await setUp(previewed, store);
   const isBegun = (step: Step): boolean =>
@@ -77,8 +77,8 @@ function statusOf(result: StepResult): string {
     case 'refused':
     case 'graded': {
       const run = countedRun(result);
-      const why = run.refusal ?? run.trouble?.message;
-      if (why !== undefined) return `does not run: ${why.split('\n')[0]}`;
+      const reason = run.refusal ?? run.trouble?.message;
+      if (reason !== undefined) return `does not run: ${reason.split('\n')[0]}`;
       return isDoneHere(run) ? 'done' : explainTests(run);
     }
   }

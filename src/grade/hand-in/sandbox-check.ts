@@ -1,6 +1,6 @@
 /**
- * The loop runs a step in Node, and the grader in a sealed realm, which has less. So that the loop calls nothing done
- * that would get no points, it asks the grader. That adds to the wait, so it asks about unusual code only.
+ * Watch mode runs a step in Node, but the grader's sandbox has fewer APIs. To avoid reporting a step as done when it
+ * would earn no points, watch mode also runs it in the sandbox. That takes time, so only unusual code is checked.
  */
 import { resolve } from 'node:path';
 import { hasSolutions, solutionIfGiven } from '../../course/content/material.ts';
@@ -12,27 +12,27 @@ import { fileOf, type Step } from '../../course/content/steps.ts';
 import { required, type Trouble } from '../../runner/tests/outcome.ts';
 import type { SecondOpinion } from '../../runner/tests/runner.ts';
 import { isDoneHere, type StepResult } from '../result.ts';
-import { unusualIn } from '../sandbox/unsupported-apis.ts';
+import { findRiskyFeatures } from '../sandbox/unsupported-apis.ts';
 import { canSealRealm } from '../sandbox/isolation.ts';
 
 /** @param code the folder of the learner's steps */
-export function graderOf(code: string): SecondOpinion {
+export function createSandboxCheck(code: string): SecondOpinion {
   const sourceOf = (step: Step): string => readIfThere(resolve(ROOT, code, fileOf(step))) ?? '';
-  const signsIn = (step: Step): string[] =>
-    unusualIn(sourceOf(step), solutionIfGiven(ROOT, step) ?? currentStarter(ROOT, step));
+  const riskyFeaturesIn = (step: Step): string[] =>
+    findRiskyFeatures(sourceOf(step), solutionIfGiven(ROOT, step) ?? currentStarter(ROOT, step));
   return {
     isNeeded: (step) =>
       canSealRealm() &&
       (hasSolutions(ROOT, step.number) || readManifest(ROOT) !== undefined) &&
-      signsIn(step).length > 0,
+      riskyFeaturesIn(step).length > 0,
     objection: async (step) => {
       const result = await gradeStep(resolve(ROOT, code), step);
-      return result && objectionTo(result, code, signsIn(step));
+      return result && sandboxProblem(result, code, riskyFeaturesIn(step));
     },
   };
 }
 
-/** Undefined if no run came to its end: that may be the machine's fault, and must not hold the learner up. */
+/** Returns undefined if no run finished. That may be the machine's fault, and must not block the learner. */
 async function gradeStep(folder: string, step: Step): Promise<StepResult | undefined> {
   const [{ judge, setUp }, { takeIn }] = await Promise.all([
     import('../scoring/judge.ts'),
@@ -45,7 +45,11 @@ async function gradeStep(folder: string, step: Step): Promise<StepResult | undef
   return hasFinished ? steps[0] : undefined;
 }
 
-function objectionTo({ own, reference }: StepResult, code: string, signs: readonly string[]): Trouble | undefined {
+function sandboxProblem(
+  { own, reference }: StepResult,
+  code: string,
+  features: readonly string[],
+): Trouble | undefined {
   if (isDoneHere(own) || isDoneHere(reference)) return undefined;
   const failure = own.trouble ?? required(own).find(({ passed }) => !passed);
   const [, file, line] = /^(.+):(\d+)$/.exec(failure?.place ?? '') ?? [];
@@ -53,9 +57,9 @@ function objectionTo({ own, reference }: StepResult, code: string, signs: readon
     inGrader: true,
     message: [
       'Your code passes in Node, but not in the sandbox where steps are graded.',
-      // What a test advises is about a mistake that they have not made.
+      // Omit the test's own advice, which describes a mistake that the learner has not made.
       own.refusal ?? (file === undefined && own.trouble === undefined ? [] : failure?.message),
-      file === undefined ? `Check where you use: ${signs.join(', ')}` : [],
+      file === undefined ? `Check where you use: ${features.join(', ')}` : [],
     ]
       .flat()
       .join('\n'),

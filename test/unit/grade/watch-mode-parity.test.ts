@@ -7,11 +7,11 @@ import { afterAll, expect, test } from 'vitest';
 import { removeFolder } from '../../../src/platform/fs/remove.js';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
-import { Buffer as StandIn, isUtf8 } from '../../../src/grade/sandbox/guest/buffer.ts';
+import { Buffer as BufferShim, isUtf8 } from '../../../src/grade/sandbox/guest/buffer-shim.ts';
 import { takeIn } from '../../../src/grade/submissions/take-in.ts';
 import { judge } from '../../../src/grade/scoring/judge.ts';
-import { graderOf } from '../../../src/grade/hand-in/second-opinion.ts';
-import { unusualIn } from '../../../src/grade/sandbox/unsupported-apis.ts';
+import { createSandboxCheck } from '../../../src/grade/hand-in/sandbox-check.ts';
+import { findRiskyFeatures } from '../../../src/grade/sandbox/unsupported-apis.ts';
 import { isDone, required } from '../../../src/runner/tests/outcome.ts';
 import { TestRunner } from '../../../src/runner/tests/runner.ts';
 import { benchFor, ownOf, solutionOf } from './bench.ts';
@@ -19,7 +19,7 @@ import { benchFor, ownOf, solutionOf } from './bench.ts';
 const step = STEPS[0]!;
 const code = realpathSync(mkdtempSync(join(tmpdir(), 'rumor-judge-')));
 const bench = await benchFor(1);
-const runner = await TestRunner.open({ root: ROOT, code, secondOpinion: graderOf(code) });
+const runner = await TestRunner.open({ root: ROOT, code, secondOpinion: createSandboxCheck(code) });
 afterAll(() => runner.close().then(() => removeFolder(code)));
 
 test.each([
@@ -29,29 +29,29 @@ test.each([
   ['await 0;', false],
   ["import { EOL } from 'node:os'; console.log(EOL);", false],
   ['console.debug = () => {};', false],
-])('the loop and the grader agree on %s', async (line, done) => {
+])('watch mode and the grader agree on %s', async (line, done) => {
   mkdirSync(join(code, step.folder), { recursive: true });
   writeFileSync(join(code, fileOf(step)), `${line}\n${ownOf(step)}`);
-  let toldEarly = false;
-  const outcome = await runner.run(step, { onPass: () => void (toldEarly = true) });
+  let reportedEarly = false;
+  const outcome = await runner.run(step, { onPass: () => void (reportedEarly = true) });
   const { total } = await judge(bench, [...takeIn(code)][0]!);
   expect(required(outcome).filter(({ passed }) => !passed)).toEqual([]);
-  expect([isDone(outcome), total === 10, toldEarly]).toEqual([done, done, false]);
+  expect([isDone(outcome), total === 10, reportedEarly]).toEqual([done, done, false]);
   expect(outcome.trouble?.place?.line).toBe(done ? undefined : 1);
 });
 
-test('ordinary code does not wait for the grader, after a formatter either', () => {
+test('ordinary code needs no sandbox check, even after reformatting', () => {
   for (const each of STEPS) {
     const source = `// process the global list\n${solutionOf(each).replaceAll("'", '"')}console.log(new Map().get(1));`;
-    expect(unusualIn(source, solutionOf(each))).toEqual([]);
+    expect(findRiskyFeatures(source, solutionOf(each))).toEqual([]);
   }
 });
 
-test("the grader's Buffer reads and writes text as Node's does", () => {
+test('the Buffer shim encodes and decodes strings like Node', () => {
   const agree = (bytes: Uint8Array, text: string): void => {
-    expect(StandIn.from(bytes as never).toString()).toBe(Buffer.from(bytes).toString());
+    expect(BufferShim.from(bytes as never).toString()).toBe(Buffer.from(bytes).toString());
     expect([isUtf8(bytes), isUtf8(Buffer.from(text))]).toEqual([node.isUtf8(bytes), true]);
-    expect([...StandIn.from(text, 'utf8')]).toEqual([...Buffer.from(text)]);
+    expect([...BufferShim.from(text, 'utf8')]).toEqual([...Buffer.from(text)]);
   };
   agree(Uint8Array.of(0xef, 0xbb, 0xbf, 65), '');
   const unit = fc.constantFrom('a', 'ä', '€', '😀');

@@ -3,11 +3,11 @@ import { NOBODYS } from '../../platform/fs/junk.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import type { Entry } from '../archives/entry.ts';
 import { IntakeError, MOST_FILE, MOST_FILES, OF_THE_WORKSHOP } from '../archives/limits.ts';
-import { meantBy } from './near.ts';
+import { intendedStepFile } from './misnamed-files.ts';
 import { itemOf, type Item } from './part.ts';
 import type { OtherFile, Steps } from './read-steps.ts';
 
-/** Code, documents, pictures, archives, and what stands in for a file that has not arrived. */
+/** Code, documents, images, archives, and placeholders such as shortcuts or incomplete downloads. */
 export const MAY_BE_WORK = new RegExp(
   '\\.([cm]?[jt]sx?|py|ipynb|patch|diff|bundle|pdf|docx?|odt|rtf|pages|eml|msg|png|jpe?g|heic|' +
     'zip|rar|7z|tar|t?gz|xz|bz2|icloud|crdownload|part|lnk|url|webloc)$',
@@ -15,10 +15,10 @@ export const MAY_BE_WORK = new RegExp(
 );
 const CODE = /\.([cm]?[jt]sx?|txt|bak|orig|old)$|^[^.]+$/i;
 const TEXT = /\.(md|html?|rtf)$/i;
-const GIVEN = /^(README\.md|hints\.md)$|\.(d|test|spec)\.ts$/;
+const PROVIDED_FILE = /^(README\.md|hints\.md)$|\.(d|test|spec)\.ts$/;
 
-/** No file has the name of a step's file. The steps may be in the other files all the same. */
-export class NoSteps extends IntakeError {
+/** No file is named like a step file, although the work may still be in `others`. */
+export class NoStepsError extends IntakeError {
   readonly others: readonly OtherFile[];
 
   constructor(message: string, others: readonly OtherFile[]) {
@@ -31,25 +31,25 @@ export function otherFilesIn(items: readonly Item[] = []): readonly OtherFile[] 
   return withOtherFiles({ files: new Map(), unread: new Map() }, items).others!;
 }
 
-/** How many people's steps these files may be: the most versions that there are of one step. */
-export function writersOf(others: readonly OtherFile[]): number {
+/** Uses the largest number of versions of any one step. */
+export function estimateAuthorCount(others: readonly OtherFile[]): number {
   const versionsOf = (name: string): number => others.filter(({ file, code }) => file === name && code).length;
   return Math.max(...ALL_STEPS.map(fileOf).map(versionsOf));
 }
 
-/** Adds what else in a hand-in could be somebody's work. Whether it matters is known when the steps are graded. */
+/** Adds the submission's other files that could contain work. Scoring later decides whether they matter. */
 export function withOtherFiles(steps: Steps, items: readonly Item[] = []): Steps {
   const manifest = items.find(({ parts }) => parts.join('/') === 'package.json');
-  const theirs = [...items, ...(manifest?.entry.unlisted?.() ?? []).map(itemOf)].filter(({ entry, parts }) => {
-    if (entry.kind !== 'file' || NOBODYS.test(parts.at(-1)!) || GIVEN.test(parts.at(-1)!)) return false;
+  const learnerItems = [...items, ...(manifest?.entry.unlisted?.() ?? []).map(itemOf)].filter(({ entry, parts }) => {
+    if (entry.kind !== 'file' || NOBODYS.test(parts.at(-1)!) || PROVIDED_FILE.test(parts.at(-1)!)) return false;
     if (parts.slice(0, -1).some((part) => part.startsWith('.'))) return false;
     return manifest === undefined || !OF_THE_WORKSHOP.test(parts[0]!);
   });
   const graded = new Set(ALL_STEPS.flatMap((step) => steps.files.get(fileOf(step)) ?? []));
   const read = new Set(steps.files.values());
-  const others = theirs.flatMap(({ entry, parts }, i): OtherFile[] => {
+  const others = learnerItems.flatMap(({ entry, parts }, i): OtherFile[] => {
     const [name, path] = [parts.at(-1)!, parts.join('/')];
-    const text = i < MOST_FILES && (CODE.test(name) || TEXT.test(name)) ? textIn(entry) : undefined;
+    const text = i < MOST_FILES && (CODE.test(name) || TEXT.test(name)) ? tryReadText(entry) : undefined;
     if (text !== undefined && (graded.has(text) || text.trim() === '')) return [];
     if (text === undefined && steps.files.has(parts.slice(-2).join('/'))) return [];
     const files = stepFilesIn(name, text ?? '');
@@ -61,14 +61,14 @@ export function withOtherFiles(steps: Steps, items: readonly Item[] = []): Steps
   return { ...steps, others: [...(steps.others ?? []), ...others] };
 }
 
-/** By the comment that each step file begins with, or else by its name without the ending. */
+/** Identifies step files by their header comment, or failing that by the file name without its extension. */
 function stepFilesIn(name: string, text: string): string[] {
-  const headed = ALL_STEPS.filter(({ folder }) => text.includes(`* Step ${folder.slice(0, 2)}: `)).map(fileOf);
+  const byHeader = ALL_STEPS.filter(({ folder }) => text.includes(`* Step ${folder.slice(0, 2)}: `)).map(fileOf);
   const bare = MAY_BE_WORK.test(name) ? name.replace(/^\./, '').replace(/(\.ts)?\.\w+$/i, '.ts') : name;
-  return headed.length > 0 ? headed : [meantBy(bare) ?? []].flat();
+  return byHeader.length > 0 ? byHeader : [intendedStepFile(bare) ?? []].flat();
 }
 
-function textIn({ bytes }: Entry): string | undefined {
+function tryReadText({ bytes }: Entry): string | undefined {
   try {
     const all = bytes(MOST_FILE);
     const text = all.length > MOST_FILE ? undefined : decode(all);

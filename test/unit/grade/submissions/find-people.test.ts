@@ -7,7 +7,7 @@ import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { zip } from '../../../../src/platform/fs/zip-writer.ts';
 import { findSubmissions } from '../../../../src/grade/submissions/find-submissions.ts';
 import { findPeople } from '../../../../src/grade/submissions/take-in.ts';
-import { mayBeOnePerson } from '../../../../src/grade/submissions/same-person.ts';
+import { findPossibleDuplicates } from '../../../../src/grade/submissions/possible-duplicates.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-people-'));
 afterAll(() => removeFolder(folder));
@@ -21,27 +21,27 @@ function zipOf(tree: Tree): Buffer {
   ]);
 }
 
-function work(whose: string): Buffer {
-  return zipOf({ [`steps/${FIRST}`]: whose, [`steps/${SECOND}`]: whose });
+function work(content: string): Buffer {
+  return zipOf({ [`steps/${FIRST}`]: content, [`steps/${SECOND}`]: content });
 }
 
-let made = 0;
+let treeCount = 0;
 
-function written(tree: Tree): string {
-  const top = join(folder, `${made++}`);
+function writeTree(tree: Tree): string {
+  const root = join(folder, `${treeCount++}`);
   for (const [name, content] of Object.entries(tree)) {
-    mkdirSync(dirname(join(top, name)), { recursive: true });
-    writeFileSync(join(top, name), content);
+    mkdirSync(dirname(join(root, name)), { recursive: true });
+    writeFileSync(join(root, name), content);
   }
-  return top;
+  return root;
 }
 
 type Row = readonly [name: string, id: string | undefined, what: string];
 
-/** Each row: who, and what was read of them. */
+/** Each learner's name, ID and file contents. */
 function rowsIn(path: string): Row[] {
-  const [handed] = findSubmissions([path]);
-  return [...findPeople(handed!)]
+  const [input] = findSubmissions([path]);
+  return [...findPeople(input!)]
     .map(({ read }) => read())
     .map(({ name, id, files, problem }): Row => [
       name,
@@ -51,18 +51,18 @@ function rowsIn(path: string): Row[] {
     .sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** The same export, as it was downloaded and unpacked, has the same rows. */
+/** Checks that an export gives the same rows whether it is zipped or extracted. */
 function expectRows(tree: Tree, rows: readonly unknown[]): void {
-  expect(rowsIn(written(tree))).toEqual(rows);
-  const top = written({ 'export.zip': zipOf(tree) });
-  expect(rowsIn(join(top, 'export.zip'))).toEqual(rows);
-  expect(rowsIn(written({ '.DS_Store': 'x', 'export.zip': zipOf(tree) }))).toEqual(rows);
+  expect(rowsIn(writeTree(tree))).toEqual(rows);
+  const root = writeTree({ 'export.zip': zipOf(tree) });
+  expect(rowsIn(join(root, 'export.zip'))).toEqual(rows);
+  expect(rowsIn(writeTree({ '.DS_Store': 'x', 'export.zip': zipOf(tree) }))).toEqual(rows);
 }
 
 const NO_FILE = expect.stringContaining('no step files');
 
-describe('an export is taken apart by person', () => {
-  test("Moodle's, with folders, texts and hidden names", () => {
+describe('splitting an LMS export by learner', () => {
+  test('Moodle: folders, online text and anonymous participants', () => {
     const tree = {
       'Ann Example_1234567_assignsubmission_file_/ann.zip': work('ann'),
       'Ann Example_1234567_assignsubmission_onlinetext_/onlinetext.html': '<p>here it is</p>',
@@ -80,7 +80,7 @@ describe('an export is taken apart by person', () => {
     ]);
   });
 
-  test("Canvas's, with late ones, later ones and loose files", () => {
+  test('Canvas: late submissions, resubmissions and individual files', () => {
     const tree = {
       'exampleann_12345_678901_ann.zip': work('first'),
       'exampleann_12345_678902_ann-1.zip': work('second'),
@@ -99,7 +99,7 @@ describe('an export is taken apart by person', () => {
     ]);
   });
 
-  test("Gradescope's, whose people are in a file beside the folders", () => {
+  test('Gradescope: submitters come from the metadata file', () => {
     const metadata = [
       ...[
         '---',
@@ -123,7 +123,7 @@ describe('an export is taken apart by person', () => {
     ]);
   });
 
-  test("Blackboard's, where the last attempt counts and a text has the name", () => {
+  test('Blackboard: the last attempt counts, and the name comes from the receipt', () => {
     const tree = {
       'Gossip_annex_attempt_2026-01-30-10-00-00.txt': 'Name: Ann Example (annex)\r\nAssignment: Gossip\r\n',
       'Gossip_annex_attempt_2026-01-30-10-00-00_steps.zip': work('later'),
@@ -136,7 +136,7 @@ describe('an export is taken apart by person', () => {
     ]);
   });
 
-  test("Brightspace's, where the last attempt counts", () => {
+  test('Brightspace: the last attempt counts', () => {
     const tree = {
       'index.html': 'x',
       '397063-255 - Mary-Ann Smith - Sep 24, 2026 926 PM/steps.zip': work('later'),
@@ -150,7 +150,7 @@ describe('an export is taken apart by person', () => {
   });
 });
 
-test('the same files give the same, whatever they came through', () => {
+test('the same files give the same rows from folders, Moodle and Canvas', () => {
   const people: Readonly<Record<string, Tree>> = {
     ann: { 'ann.zip': work('ann') },
     bob: { 'bob.zip': zipOf({ 'bob.zip': work('bob') }), 'notes.txt': 'see the archive' },
@@ -165,14 +165,14 @@ test('the same files give the same, whatever they came through', () => {
         Object.entries(files).map(([name, content]) => [nameOf(person, id + 1, name), content]),
       ),
     );
-  const ways = [
+  const layouts = [
     packed((person, _, name) => `${person}/${name}`),
     packed((person, id, name) => `${person}_${id}_assignsubmission_file_/${name}`),
     packed((person, id, name) => `${person}_${id}_${file++}_${name.replace(' (', '-').replace(')', '')}`),
   ];
   const unread = expect.stringContaining('neither a folder nor an archive');
-  for (const tree of ways) {
-    const rows = rowsIn(written(tree)).map(([name, , what]) => [name, what]);
+  for (const tree of layouts) {
+    const rows = rowsIn(writeTree(tree)).map(([name, , contents]) => [name, contents]);
     expect(rows).toEqual([
       ['ann', 'ann'],
       ['bob', 'bob'],
@@ -183,7 +183,7 @@ test('the same files give the same, whatever they came through', () => {
   }
 });
 
-test('copies of one name are one person, and names that anybody could have are not', () => {
+test("merges copies with a learner's name, but not copies with a generic name", () => {
   expectRows(
     {
       'ann.zip': work('1'),
@@ -206,31 +206,31 @@ test.each([
   ['ann - Kopie', 'ann'],
   ['ann copy 2', 'ann'],
   ['Copy of zoe', 'zoe'],
-])('of %s and %s, whichever was changed last counts, and of two of one age the copy', (copy, name) => {
-  const top = written({ [`${copy}/${FIRST}`]: 'the copy', [`${name}/${FIRST}`]: 'the first one' });
+])('the newer of %s and %s counts, and the copy wins a tie', (copy, name) => {
+  const root = writeTree({ [`${copy}/${FIRST}`]: 'the copy', [`${name}/${FIRST}`]: 'the first one' });
   for (const [copied, last] of [
     [10, 'the first one'],
     [20, 'the copy'],
     [30, 'the copy'],
   ] as const) {
-    utimesSync(join(top, name, FIRST), 20 * 86_400, 20 * 86_400);
-    utimesSync(join(top, copy, FIRST), copied * 86_400, copied * 86_400);
-    expect(rowsIn(top)).toEqual([[name, undefined, last]]);
+    utimesSync(join(root, name, FIRST), 20 * 86_400, 20 * 86_400);
+    utimesSync(join(root, copy, FIRST), copied * 86_400, copied * 86_400);
+    expect(rowsIn(root)).toEqual([[name, undefined, last]]);
   }
 });
 
-test('what is no hand-in is passed over, and named; an empty folder is somebody', () => {
-  const top = written({
+test('reports unrelated files as skipped, and treats an empty folder as a learner', () => {
+  const root = writeTree({
     [`ann/${FIRST}`]: 'ann',
     '.DS_Store': 'x',
     'Thumbs.db': 'x',
     'desktop.ini': 'x',
     'notes.txt': 'x',
   });
-  mkdirSync(join(top, 'bob'));
+  mkdirSync(join(root, 'bob'));
   const passedOver: string[] = [];
   const rows = [
-    ...findPeople({ path: top }, false, { expect: () => {}, passOver: (name) => passedOver.push(name) }),
+    ...findPeople({ path: root }, false, { expect: () => {}, passOver: (name) => passedOver.push(name) }),
   ].map(({ name }) => name);
   expect([rows, passedOver.sort()]).toEqual([
     ['ann', 'bob'],
@@ -238,62 +238,71 @@ test('what is no hand-in is passed over, and named; an empty folder is somebody'
   ]);
 });
 
-test('one person of two who wrote something is a row of two, on disk and in an archive', () => {
+test('a learner without step files still gets a row, on disk and in an archive', () => {
   const tree = { [`ann/steps/${FIRST}`]: 'ann', 'bob/notes.txt': 'tomorrow' };
   const rows = [
     ['ann', undefined, 'ann'],
     ['bob', undefined, NO_FILE],
   ];
-  expect(rowsIn(written(tree))).toEqual(rows);
-  expect(rowsIn(join(written({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual(rows);
+  expect(rowsIn(writeTree(tree))).toEqual(rows);
+  expect(rowsIn(join(writeTree({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual(rows);
 });
 
-test('ann-push.ts is of Ann where a class lies, and old-push.ts is nobody beside the steps of somebody', () => {
+test('a file name prefix identifies a learner in a class folder, but not inside a submission', () => {
   const old = zipOf({ [`steps/${FIRST}`]: 'bob', 'old-push.ts': 'old' });
   const tree = { 'ann-push.ts': 'ann', 'ann_select-peers.ts': 'ann', 'bob.zip': old };
-  expect(rowsIn(written(tree)).map(([name]) => name)).toEqual(['ann', 'bob']);
-  expect(rowsIn(join(written(tree), 'bob.zip')).map(([name]) => name)).toEqual(['bob']);
+  expect(rowsIn(writeTree(tree)).map(([name]) => name)).toEqual(['ann', 'bob']);
+  expect(rowsIn(join(writeTree(tree), 'bob.zip')).map(([name]) => name)).toEqual(['bob']);
 });
 
-test('files that are called by their steps are those of one person', () => {
+test('files named after their steps belong to one learner', () => {
   const tree = { '01-peer-selection.ts': 'ann', '02-push.ts': 'ann', 'Step 3 - merge.ts': 'ann' };
-  expect(rowsIn(written(tree)).map(([, , what]) => what)).toEqual(['ann']);
-  expect(rowsIn(written({ ...tree, 'bob-push.ts': 'bob' })).map(([, , what]) => what)).toEqual(['ann', 'bob']);
+  expect(rowsIn(writeTree(tree)).map(([, , contents]) => contents)).toEqual(['ann']);
+  expect(rowsIn(writeTree({ ...tree, 'bob-push.ts': 'bob' })).map(([, , contents]) => contents)).toEqual([
+    'ann',
+    'bob',
+  ]);
 });
 
-test('a class that is sorted by step has a row for each person', () => {
+test('a class that is grouped by step has one row per learner', () => {
   const steps = { [FIRST]: ['ann', 'bob', 'cid'], [SECOND]: ['ann', 'bob'], '03-merge/merge.ts': ['ann'] };
-  const sortedBy = (nameOf: (step: string, who: string, file: string) => string): Tree =>
+  const sortedBy = (nameOf: (step: string, learner: string, file: string) => string): Tree =>
     Object.fromEntries(
       Object.entries(steps).flatMap(([path, people]) => {
         const [step, file] = path.split('/') as [string, string];
-        return people.map((who) => [nameOf(step, who, file), who]);
+        return people.map((learner) => [nameOf(step, learner, file), learner]);
       }),
     );
-  const rows = ['ann', 'bob', 'cid'].map((who) => [who, undefined, who]);
+  const rows = ['ann', 'bob', 'cid'].map((learner) => [learner, undefined, learner]);
   const expectSorted = (tree: Tree, expected: readonly unknown[]): void => {
-    expect(rowsIn(written(tree))).toEqual(expected);
-    expect(rowsIn(join(written({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual(expected);
+    expect(rowsIn(writeTree(tree))).toEqual(expected);
+    expect(rowsIn(join(writeTree({ 'class.zip': zipOf(tree) }), 'class.zip'))).toEqual(expected);
   };
   expectSorted(
-    sortedBy((step, who, file) => `${step}/${who}/${file}`),
+    sortedBy((step, learner, file) => `${step}/${learner}/${file}`),
     rows,
   );
   expectSorted(
-    sortedBy((step, who) => `${step}/${who}.ts`),
+    sortedBy((step, learner) => `${step}/${learner}.ts`),
     rows,
   );
   const ids = { ann: '71', bob: '72', cid: '73' };
-  const canvas = sortedBy((step, who, file) => `${step}/${who}_${ids[who as 'ann']}_9${step.slice(0, 2)}_${file}`);
+  const canvas = sortedBy(
+    (step, learner, file) => `${step}/${learner}_${ids[learner as 'ann']}_9${step.slice(0, 2)}_${file}`,
+  );
   expectSorted(
     canvas,
-    Object.entries(ids).map(([who, id]) => [who, id, who]),
+    Object.entries(ids).map(([learner, id]) => [learner, id, learner]),
   );
 });
 
-test('an export that was downloaded twice has each person once, as they are in the later one', () => {
+test('an export that was downloaded twice lists each learner once, with the later work', () => {
   const exported = (...people: readonly (readonly [who: string, what: string])[]): Buffer =>
-    zipOf(Object.fromEntries(people.map(([who, what]) => [`${who}_assignsubmission_file_/steps.zip`, work(what)])));
+    zipOf(
+      Object.fromEntries(
+        people.map(([learner, contents]) => [`${learner}_assignsubmission_file_/steps.zip`, work(contents)]),
+      ),
+    );
   const [first, second] = [
     exported(['Ann_1', 'early'], ['Bob_2', 'bob'], ['Dee_4', 'one']),
     exported(['Ann_1', 'late'], ['Cid_3', 'cid'], ['Dee_5', 'two']),
@@ -306,21 +315,21 @@ test('an export that was downloaded twice has each person once, as they are in t
     ['Dee', '5', 'two'],
   ];
   const copies = { 'CS1-Gossip-70.zip': first, 'CS1-Gossip-70 (1).zip': second };
-  expect(rowsIn(written({ ...copies, '.DS_Store': 'x' }))).toEqual(rows);
-  const among = rows.map(([who, , what]) => [`CS1-Gossip-70/${who}`, undefined, what]);
-  expect(rowsIn(written({ ...copies, 'eve.zip': work('eve') }))).toEqual([...among, ['eve', undefined, 'eve']]);
+  expect(rowsIn(writeTree({ ...copies, '.DS_Store': 'x' }))).toEqual(rows);
+  const among = rows.map(([learner, , contents]) => [`CS1-Gossip-70/${learner}`, undefined, contents]);
+  expect(rowsIn(writeTree({ ...copies, 'eve.zip': work('eve') }))).toEqual([...among, ['eve', undefined, 'eve']]);
 });
 
-test('nobody hands in for another by the name of a folder in their archive', () => {
+test('a folder name inside an archive cannot impersonate another learner', () => {
   const forged = zipOf({ [`Bob_2_assignsubmission_file_/${FIRST}`]: 'mallory' });
-  expect(rowsIn(written({ 'mallory.zip': forged, 'ann.zip': work('ann') }))).toEqual([
+  expect(rowsIn(writeTree({ 'mallory.zip': forged, 'ann.zip': work('ann') }))).toEqual([
     ['ann', undefined, 'ann'],
     ['mallory/Bob', undefined, 'mallory'],
   ]);
 });
 
-test('a small archive of the large kind (zip64) is read', () => {
-  // As programs write it that do not know beforehand how much will come.
+test('reads a small zip64 archive', () => {
+  // Streaming writers use zip64 because they do not know the size in advance.
   const small = zipOf({ [FIRST]: 'ann' });
   const end = small.length - 22;
   const large = Buffer.alloc(56);
@@ -332,20 +341,20 @@ test('a small archive of the large kind (zip64) is read', () => {
   locator.writeBigUInt64LE(BigInt(end), 8);
   small.writeUInt16LE(0xffff, end + 10);
   small.writeUInt32LE(0xffffffff, end + 16);
-  const top = written({ 'ann.zip': Buffer.concat([small.subarray(0, end), large, locator, small.subarray(end)]) });
-  expect(rowsIn(join(top, 'ann.zip'))).toEqual([['ann', undefined, 'ann']]);
+  const root = writeTree({ 'ann.zip': Buffer.concat([small.subarray(0, end), large, locator, small.subarray(end)]) });
+  expect(rowsIn(join(root, 'ann.zip'))).toEqual([['ann', undefined, 'ann']]);
 });
 
-test('a damaged archive beside one that is read is told, and one without steps is not', () => {
+test('reports an extra archive that is corrupt, but not one that has no steps', () => {
   const noteWith = (later: Buffer): string | undefined => {
-    const path = written({ 'ann_1_901_ann.zip': work('ann'), 'ann_1_902_ann-1.zip': later });
+    const path = writeTree({ 'ann_1_901_ann.zip': work('ann'), 'ann_1_902_ann-1.zip': later });
     return [...findPeople({ path })][0]!.read().note;
   };
   expect(noteWith(work('later').subarray(0, 50))).toEqual(expect.stringMatching(/ann-1\.zip was not read: .*corrupt/));
   expect(noteWith(zipOf({ 'picture.png': 'x' }))).toBeUndefined();
 });
 
-test('archives that are called after the folder they lie in are of one person, unless they are numbered', () => {
+test('archives named after their folder belong to one learner, unless they are numbered', () => {
   const tree = {
     'ann/ann-step1.zip': zipOf({ [FIRST]: 'one' }),
     'ann/Ann_step2.zip': zipOf({ [SECOND]: 'one' }),
@@ -355,24 +364,25 @@ test('archives that are called after the folder they lie in are of one person, u
     'team/team-1.zip': work('cid'),
     'team/team-2.zip': work('dee'),
   };
-  expect(rowsIn(written(tree)).map(([name]) => name)).toEqual(['ann', 'bob', 'team/team-1', 'team/team-2']);
+  expect(rowsIn(writeTree(tree)).map(([name]) => name)).toEqual(['ann', 'bob', 'team/team-1', 'team/team-2']);
 });
 
-test('as many people are expected as are found, though one handed in twice', () => {
-  const path = written({ 'ann.zip': work('1'), 'ann (1).zip': work('2'), 'bob.zip': work('bob') });
+test('the expected total counts a learner who submitted twice only once', () => {
+  const path = writeTree({ 'ann.zip': work('1'), 'ann (1).zip': work('2'), 'bob.zip': work('bob') });
   let expected = 1;
   const found = [...findPeople({ path }, false, { expect: (more) => void (expected += more), passOver: () => {} })];
   expect([expected, found.length]).toEqual([2, 2]);
 });
 
-test('files with the name of their writer in front are read, and those of two writers are not mixed', () => {
-  const whatOf = (tree: Tree): string[] => rowsIn(written({ ...tree, 'zoe.zip': work('zoe') })).map((row) => row[2]);
+test("reads files prefixed with the author's name, without mixing two authors", () => {
+  const contentsOf = (tree: Tree): string[] =>
+    rowsIn(writeTree({ ...tree, 'zoe.zip': work('zoe') })).map((row) => row[2]);
   for (const before of ['ann/', 'Ann Example_1_assignsubmission_file_/', 'exampleann_1_901_']) {
     const tree = { [`${before}Ann_push.ts`]: 'ann', [`${before}Ann_select-peers.ts`]: 'ann' };
-    expect(whatOf(tree)).toEqual(['ann', 'zoe']);
+    expect(contentsOf(tree)).toEqual(['ann', 'zoe']);
   }
-  expect(whatOf({ 'monday.zip': zipOf({ 'ann-push.ts': 'ann', 'bob-push.ts': 'bob' }) })).toEqual([NO_FILE, 'zoe']);
-  expect(whatOf({ 'ann.zip': zipOf({ 'push.ts': 'ann', 'test-push.ts': 'a test' }) })).toEqual(['ann', 'zoe']);
+  expect(contentsOf({ 'monday.zip': zipOf({ 'ann-push.ts': 'ann', 'bob-push.ts': 'bob' }) })).toEqual([NO_FILE, 'zoe']);
+  expect(contentsOf({ 'ann.zip': zipOf({ 'push.ts': 'ann', 'test-push.ts': 'a test' }) })).toEqual(['ann', 'zoe']);
 });
 
 test.each([
@@ -381,14 +391,14 @@ test.each([
   ['31 de enero de 2026 900', '31 de enero de 2026 1000'],
   ['30 juin 2026 1000', '1 juil. 2026 1000'],
   ['Jan 31, 2026 9_00 AM', 'Jan 31, 2026 10_00 AM'],
-])("of Brightspace's attempts %s and %s, the later one counts", (earlier, later) => {
+])('the later of the Brightspace attempts %s and %s counts', (earlier, later) => {
   const tree = { [`1-2 - Ann - ${earlier}/a.zip`]: work('earlier'), [`1-2 - Ann - ${later}/a.zip`]: work('later') };
   expectRows(tree, [['Ann', '1', 'later']]);
 });
 
 const NOT_READ = expect.stringMatching(/^not read/);
 
-test("who is in Gradescope's list and has no folder is a row", () => {
+test("a learner in Gradescope's metadata gets a row even without a folder", () => {
   const list = ['Ann', 'Bob'].map((name, i) => `submission_${i}:\n  :submitters:\n  - :name: ${name}\n`).join('');
   expectRows({ 'submission_metadata.yml': list, 'submission_0/push.ts': 'ann' }, [
     ['Ann', undefined, 'ann'],
@@ -396,34 +406,34 @@ test("who is in Gradescope's list and has no folder is a row", () => {
   ]);
 });
 
-test('an archive is known by its content, and a lone file that may be somebody is a row', () => {
+test('detects archives by content, and adds a row for a file that may be named after a learner', () => {
   const read = { ann: work('ann'), 'bob.zip.txt': work('bob'), 'cid.lee': work('cid') };
   const lone = { 'dee.pdf': 'x', 'dee_report.docx': work('x'), 'eve.7z': 'x', '.fay.zip.icloud': 'x', 'gus.ts': 'x' };
-  const nobody = { 'Report Ann.pdf': 'x', 'bob.rar': 'x', 'CS101 syllabus.pdf': 'x', 'grades.xlsx': work('x') };
-  expectRows({ ...read, ...lone, ...nobody }, [
+  const skipped = { 'Report Ann.pdf': 'x', 'bob.rar': 'x', 'CS101 syllabus.pdf': 'x', 'grades.xlsx': work('x') };
+  expectRows({ ...read, ...lone, ...skipped }, [
     ...['ann', 'bob', 'cid.lee'].map((name) => [name, undefined, name.slice(0, 3)]),
     ...['dee', 'eve', 'fay', 'gus'].map((name) => [name, undefined, NOT_READ]),
   ]);
-  expect(rowsIn(join(written(read), 'ann'))).toEqual([['ann', undefined, 'ann']]);
+  expect(rowsIn(join(writeTree(read), 'ann'))).toEqual([['ann', undefined, 'ann']]);
 });
 
-test.each(['push-2.ts', 'push_final.ts', 'push.v2.ts', 'push.ts.ts'])('%s is read, beside an archive too', (name) => {
+test.each(['push-2.ts', 'push_final.ts', 'push.v2.ts', 'push.ts.ts'])('reads %s, even next to an archive', (name) => {
   for (const ann of ['ann', 'ann_1_assignsubmission_file_']) {
     const tree = { [`${ann}/ann.zip`]: zipOf({ [FIRST]: '1' }), [`${ann}/${name}`]: '2', [`bob/${name}`]: 'bob' };
-    expect(rowsIn(written(tree)).map(([, , what]) => what)).toEqual(['1,2', 'bob']);
+    expect(rowsIn(writeTree(tree)).map(([, , contents]) => contents)).toEqual(['1,2', 'bob']);
   }
 });
 
-test('an export has each person once, beside its sheet, its archive or its second download', () => {
+test('lists each learner once when an export is next to its gradebook, its archive or a second download', () => {
   const tree = { 'ann_1_901_a.zip': work('ann'), 'bob_2_902_b.zip': work('bob') };
   const unpacked = Object.fromEntries(Object.entries(tree).map(([name, bytes]) => [`submissions/${name}`, bytes]));
   const packed = { 'submissions.zip': zipOf(tree) };
   for (const each of [unpacked, { ...unpacked, ...packed }, { ...packed, 'submissions (1).zip': zipOf(tree) }])
-    expect(rowsIn(written({ ...each, 'grades.csv': 'x' })).map(String)).toEqual(['ann,1,ann', 'bob,2,bob']);
+    expect(rowsIn(writeTree({ ...each, 'grades.csv': 'x' })).map(String)).toEqual(['ann,1,ann', 'bob,2,bob']);
 });
 
-test('a last attempt that cannot be read is told with its reason', () => {
-  const path = written({ 'ann.zip': work('ann'), 'ann (1).zip': 'cut' });
+test('reports why the last attempt could not be read', () => {
+  const path = writeTree({ 'ann.zip': work('ann'), 'ann (1).zip': 'cut' });
   expect([...findPeople({ path })][0]!.read().note).toMatch(/ann \(1\)\.zip was not read: .*corrupt/);
 });
 
@@ -434,14 +444,14 @@ test.each<[string, Tree]>([
   ['two kinds of archive', { 'ann/mine.rar': 'x', 'ann/mine.zip': work('ann') }],
   ['a photo', { 'ann.zip': zipOf({ [`steps/${FIRST}`]: 'ann', 'IMG_20260131_120000_1.jpg': 'x' }) }],
   ['a correction', { 'ann/steps.zip': zipOf({ [SECOND]: 'old' }), 'ann/push.ts': 'ann' }],
-  ['her name behind that of the file', { 'ann/push_ann.ts': 'ann' }],
-])('somebody with %s is one row', (_, tree) => {
-  expect(rowsIn(written({ ...tree, 'bob.zip': work('bob') })).map(String)).toEqual(['ann,,ann', 'bob,,bob']);
+  ['a name suffix on the file', { 'ann/push_ann.ts': 'ann' }],
+])('a learner with %s gets one row', (_, tree) => {
+  expect(rowsIn(writeTree({ ...tree, 'bob.zip': work('bob') })).map(String)).toEqual(['ann,,ann', 'bob,,bob']);
 });
 
-test('of a hand-in in pieces, what is missing may be in a piece that was not read', () => {
+test('notes that a missing step may be in an unreadable upload', () => {
   const tree = { 'ann_1_901_a.zip': zipOf({ [FIRST]: 'ann' }), 'ann_1_902_b.zip': 'cut', 'ann_1_903_merge.pdf': 'x' };
-  const { unread, others } = [...findPeople({ path: written(tree) })][0]!.read();
+  const { unread, others } = [...findPeople({ path: writeTree(tree) })][0]!.read();
   expect([unread?.get(SECOND), others?.map(({ path }) => path)]).toEqual([
     expect.stringContaining('b.zip'),
     ['903/merge.pdf'],
@@ -454,27 +464,27 @@ test.each([
   ['rumor', 'rumor - Copy', ['ann,,second']],
   ['homework', 'rumor', ['ann,,second']],
   ['cid old', 'rumor', ['ann/cid old,,first', 'ann/rumor,,second']],
-])('in one archive, folders that are called after nobody are one row: %s and %s', (one, other, rows) => {
+])('merges folders in an archive only if their names are generic: %s and %s', (one, other, rows) => {
   const both = zipOf({ [`${one}/steps/${FIRST}`]: 'first', [`${other}/steps/${FIRST}`]: 'second' });
-  expect(rowsIn(written({ 'ann.zip': both, 'bob.zip': work('bob') })).map(String)).toEqual([...rows, 'bob,,bob']);
+  expect(rowsIn(writeTree({ 'ann.zip': both, 'bob.zip': work('bob') })).map(String)).toEqual([...rows, 'bob,,bob']);
 });
 
-test('rows that may be one person say so', () => {
-  const doubtful = ['ann/laptop', 'ann/office', 'bob', 'bob_monday'];
-  const rows = [...doubtful, 'bobby', 'cy a', 'cy b', 'lab/a', 'lab/b', 'lab/c', 'lab/d'].map((name) => ({ name }));
-  const notes = mayBeOnePerson([...rows, { name: 'bob lee', system: 'moodle' }]);
-  expect([[...notes.keys()], notes.get('bob')]).toEqual([doubtful, 'bob and bob_monday may be the same person']);
+test('adds a note to rows that may be the same learner', () => {
+  const ambiguous = ['ann/laptop', 'ann/office', 'bob', 'bob_monday'];
+  const rows = [...ambiguous, 'bobby', 'cy a', 'cy b', 'lab/a', 'lab/b', 'lab/c', 'lab/d'].map((name) => ({ name }));
+  const notes = findPossibleDuplicates([...rows, { name: 'bob lee', system: 'moodle' }]);
+  expect([[...notes.keys()], notes.get('bob')]).toEqual([ambiguous, 'bob and bob_monday may be the same person']);
 });
 
-test('a hand-in that was unzipped among the others hides nobody', () => {
+test('a submission that was unzipped among the others does not hide them', () => {
   const tree = { 'ann.zip': work('ann'), 'bob.zip': work('bob'), [`steps/${FIRST}`]: 'ann' };
-  expect(rowsIn(written(tree)).map(String)).toEqual(['ann,,ann', 'bob,,bob', 'unzipped steps,,ann']);
-  const [path, named] = [written({ ...tree, 'package.json': '{}' }), [] as string[]];
+  expect(rowsIn(writeTree(tree)).map(String)).toEqual(['ann,,ann', 'bob,,bob', 'unzipped steps,,ann']);
+  const [path, named] = [writeTree({ ...tree, 'package.json': '{}' }), [] as string[]];
   const rows = [...findPeople({ path }, false, { expect: () => {}, passOver: (name) => named.push(name) })];
   expect([rows.length, named]).toEqual([1, ['ann.zip', 'bob.zip']]);
 });
 
 test('`final` wins a tie', () => {
   const tied = zipOf({ 'ann/final.zip': work('ann'), 'ann/v1.zip': work('old'), 'bob.zip': work('bob') });
-  expect(rowsIn(written({ 'class.zip': tied })).map(String)).toEqual(['ann,,ann', 'bob,,bob']);
+  expect(rowsIn(writeTree({ 'class.zip': tied })).map(String)).toEqual(['ann,,ann', 'bob,,bob']);
 });

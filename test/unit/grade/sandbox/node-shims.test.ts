@@ -1,10 +1,10 @@
 import nodeAssert from 'node:assert';
 import * as nodeUtil from 'node:util';
 import { expect, test } from 'vitest';
-import { standInFor } from '../../../../src/grade/sandbox/guest/node-stand-ins.ts';
+import { shimFor } from '../../../../src/grade/sandbox/guest/node-shims.ts';
 
-const util = standInFor('node:util', {}) as typeof nodeUtil;
-const assert = standInFor('assert', {}) as typeof nodeAssert;
+const util = shimFor('node:util', {}) as typeof nodeUtil;
+const assert = shimFor('assert', {}) as typeof nodeAssert;
 
 const VALUES: readonly unknown[] = [
   0,
@@ -33,7 +33,7 @@ const VALUES: readonly unknown[] = [
   Object.create(null),
 ];
 
-test('two values are the same here where they are to Node', () => {
+test('isDeepStrictEqual agrees with Node', () => {
   for (const [i, one] of VALUES.entries()) {
     for (const [j, other] of [
       ...VALUES.entries(),
@@ -50,7 +50,7 @@ function structuredCloneOf(value: unknown): unknown {
     : value;
 }
 
-test('what Node asserts is asserted, and texts are put together as by Node', () => {
+test('assert and format behave as in Node', () => {
   const throws = (body: () => void): boolean => {
     try {
       body();
@@ -69,5 +69,5 @@ test('what Node asserts is asserted, and texts are put together as by Node', () 
   }
   for (const values of [['%s is %d of %i%%', 'a', 1.5, 2.7, 'b'], ['a', 'b'], ['%j', { a: 1 }], ['%s']] as const)
     expect(util.format(...values)).toBe(nodeUtil.format(...values));
-  expect(standInFor('node:fs', {})).toBeUndefined();
+  expect(shimFor('node:fs', {})).toBeUndefined();
 });

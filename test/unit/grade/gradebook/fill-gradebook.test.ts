@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { SubmissionResult } from '../../../../src/grade/result.ts';
-import { tableIn } from '../../../../src/grade/gradebook/cells.ts';
-import { fill, tellFilled } from '../../../../src/grade/gradebook/fill.ts';
+import { parseCsv } from '../../../../src/grade/gradebook/csv-editor.ts';
+import { fill, describeFillResult } from '../../../../src/grade/gradebook/fill-gradebook.ts';
 
 const person = (name: string, total: number | null, id?: string): SubmissionResult => ({
   name,
@@ -13,7 +13,7 @@ const person = (name: string, total: number | null, id?: string): SubmissionResu
   seconds: 0,
 });
 
-/** As Moodle writes its grading worksheet. */
+/** A Moodle grading worksheet. */
 const MOODLE = `\ufeffIdentifier,"Full name","Email address",Status,Grade,"Maximum Grade","Feedback comments"
 "Participant 11","Ann Example",ann@example.org,Submitted,,100.00,"say ""hi"",\nor not"
 "Participant 12","Ann Example",ann2@example.org,Submitted,12.00,100.00,
@@ -21,7 +21,7 @@ const MOODLE = `\ufeffIdentifier,"Full name","Email address",Status,Grade,"Maxim
 "Participant 14","Zoe Absent",z@example.org,-,,100.00,
 `;
 
-/** As Canvas writes its gradebook. */
+/** A Canvas gradebook export. */
 const CANVAS = `Student,ID,SIS Login ID,Section,Essay (77),Gossip (78),Current Score\r
 ,,,,,Manual Posting,\r
 "    Points Possible",,,,10,50,(read only)\r
@@ -30,7 +30,7 @@ const CANVAS = `Student,ID,SIS Login ID,Section,Essay (77),Gossip (78),Current S
 "O'Neill, Cid",14,cid,One,,3,\r
 `;
 
-test("the points go into Moodle's sheet, out of what it counts, and no other byte changes", () => {
+test('enters scaled points into a Moodle worksheet, and changes no other byte', () => {
   const filled = fill(
     Buffer.from(MOODLE),
     [
@@ -51,11 +51,11 @@ test("the points go into Moodle's sheet, out of what it counts, and no other byt
     outOf: 100,
     unmatched: ['Nobody Known'],
     absent: ['Zoe Absent'],
-    left: [],
+    skipped: [],
   });
 });
 
-test("and into one column of Canvas's, where a name is letters only, and who is excused stays so", () => {
+test('fills one Canvas column, matches names without separators, and skips excused learners', () => {
   const filled = fill(
     Buffer.from(CANVAS),
     [person('exampleann', 41.5), person('müllerjürgen', 10, '13'), person('oneillcid', null, '14')],
@@ -67,11 +67,11 @@ test("and into one column of Canvas's, where a name is letters only, and who is 
     count: 1,
     column: 'Gossip (78)',
     outOf: undefined,
-    left: ['müllerjürgen (the gradebook says EX)', 'oneillcid (could not be read)'],
+    skipped: ['müllerjürgen (the gradebook says EX)', 'oneillcid (could not be read)'],
   });
 });
 
-test('which column is meant is asked where there are several, and a file that is no sheet is refused', () => {
+test('rejects an ambiguous or unknown column, and a file that is not a gradebook', () => {
   expect(() => fill(Buffer.from(CANVAS), [], 50)).toThrow(/Pass --column .*"Essay \(77\)", "Gossip \(78\)"$/);
   expect(() => fill(Buffer.from(CANVAS), [], 50, 'quiz')).toThrow(
     /^--column quiz: no match among the columns "Student"/,
@@ -79,14 +79,14 @@ test('which column is meant is asked where there are several, and a file that is
   expect(() => fill(Buffer.from('hello'), [], 50)).toThrow(/not a usable gradebook/);
 });
 
-test('two of one name get nothing by it', () => {
+test('a name that matches two rows fills neither', () => {
   const filled = fill(Buffer.from(MOODLE), [person('Ann Example', 50)], 50);
   expect([filled.count, filled.unmatched]).toEqual([0, ['Ann Example (2 rows match)']]);
 });
 
 test.each([
   [
-    'semicolons, commas in numbers, and an encoding of the West',
+    'semicolons, commas in numbers, and Latin-1',
     Buffer.from('ID;Name;Bewertung;Bestwertung\r\n"Teilnehmer/in 11";"Jürgen M";;"50,00"', 'latin1'),
     'latin1',
     '"7,5"',
@@ -99,9 +99,9 @@ test.each([
     'utf16le',
     '7.5',
   ],
-] as const)('a sheet with %s stays one', (_, bytes, encoding, written) => {
+] as const)('preserves the format of a gradebook with %s', (_, bytes, encoding, written) => {
   const filled = fill(bytes, [person('Jürgen', 7.5, '11')], 50);
-  const { rows } = tableIn(bytes);
+  const { rows } = parseCsv(bytes);
   const { from, to } = rows[1]![2]!;
   const before = bytes.toString(encoding);
   expect(filled.bytes.toString(encoding)).toBe(before.slice(0, from) + written.replaceAll('"', '') + before.slice(to));
@@ -109,23 +109,23 @@ test.each([
 
 test('a name with a comma is not listed as two people', () => {
   const filled = fill(Buffer.from(CANVAS), [person('exampleann', 1)], 50, 'gossip');
-  expect(tellFilled(filled, 'grades.csv', undefined, 50).at(-1)).toContain("Müller, Jürgen; O'Neill, Cid");
+  expect(describeFillResult(filled, 'grades.csv', undefined, 50).at(-1)).toContain("Müller, Jürgen; O'Neill, Cid");
 });
 
 test.each([
   ['Blackboard', 'Gossip [Total Pts: 100 Score] |123'],
   ['Brightspace', 'Gossip Points Grade <Numeric MaxPoints:100 Weight:10>'],
-])('a sheet of %s counts out of what its title says, whatever stands in the next column', (_, title) => {
+])('takes the maximum from a %s column title, not from the next column', (_, title) => {
   const sheet = (points: string): string => `Last Name,First Name,${title},Essay\nExample,Ann,${points},7\n`;
   expect(fill(Buffer.from(sheet('')), [person('Ann Example', 10)], 20, 'Gossip').bytes.toString()).toBe(sheet('50'));
 });
 
-test('the points of the next assignment are not what a sheet counts out of', () => {
+test("does not mistake the next assignment's points for the maximum", () => {
   const sheet = (points: string): string => `Name,Gossip,Essay\nAnn Example,${points},7\n`;
   expect(fill(Buffer.from(sheet('')), [person('Ann Example', 10)], 20, 'Gossip').bytes.toString()).toBe(sheet('10'));
 });
 
-test("Moodle's worksheet is known by its form in any language", () => {
+test('recognizes a Moodle worksheet by its structure in any language', () => {
   const sheet = (points: string): string => `ID,氏名,評点,最大評点\n参加者11,Ann,${points},100.00\n`;
   expect(fill(Buffer.from(sheet('')), [person('Ann', 10)], 20, '評点').bytes.toString()).toBe(sheet('50'));
 });
@@ -142,7 +142,7 @@ function filledIn(sheet: string, column: string, ...people: SubmissionResult[]):
   return after.filter((line, i) => line !== before[i]).map((line) => line.split(/[,;]/)[0]!.replaceAll('"', ''));
 }
 
-test('an id matches only ids of its kind', () => {
+test('an ID matches only IDs from the same system', () => {
   const ann = from('brightspace', 'Ann Lee', '11');
   const named = 'OrgDefinedId,Last Name,First Name,Gossip\n#11,Lee,Bob,\n#12,Lee,Ann,\n';
   expect(filledIn(named, 'Gossip', ann)).toEqual(['#12']);
@@ -151,54 +151,56 @@ test('an id matches only ids of its kind', () => {
 });
 
 test.each([
-  ['the id of another', 'Cid Other', '14', 'Zoe Absent'],
-  ['the name of another', 'Zoe Absent', '99', 'a different ID'],
-])('somebody with %s fills no row, and is listed with the reason', (_, name, id, why) => {
+  ['a classmate’s ID', 'Cid Other', '14', 'Zoe Absent'],
+  ['a classmate’s name', 'Zoe Absent', '99', 'a different ID'],
+])('a submission with %s fills no row, and is listed with the reason', (_, name, id, reason) => {
   const filled = fill(Buffer.from(MOODLE), [from('moodle', name, id)], 50);
-  expect([filled.count, filled.unmatched]).toEqual([0, [expect.stringContaining(why)]]);
+  expect([filled.count, filled.unmatched]).toEqual([0, [expect.stringContaining(reason)]]);
 });
 
-test('a second hand-in does not go to a namesake whose row is still free', () => {
+test("a second submission does not fill a namesake's empty row", () => {
   const twice = [from('moodle', 'Ann Example', '11'), person('Ann Example', 1)];
   expect(filledIn(MOODLE, 'Grade', ...twice)).toEqual(['Participant 11']);
 });
 
-test('a name may be hidden, changed, or spelled without its accents', () => {
+test('matches names that are anonymized, changed, or spelled without accents', () => {
   const withId = ['Participant 13', 'Jürgen Married', 'mllerjrgen'].map((name) => from('moodle', name, '13'));
   const byName = ['monday/Jürgen Müller', 'jurgen-muller', 'Mueller_Juergen'].map((name) => person(name, 1));
-  for (const who of [...withId, ...byName]) expect(filledIn(MOODLE, 'Grade', who)).toEqual(['Participant 13']);
+  for (const learner of [...withId, ...byName]) expect(filledIn(MOODLE, 'Grade', learner)).toEqual(['Participant 13']);
 });
 
-test("Excel's sep= line and empty rows are nobody, and points that are replaced are told", () => {
+test("ignores Excel's sep= line and empty rows, and reports replaced points", () => {
   const filled = fill(Buffer.from('sep=;\nName;Grade\nAnn;3\n;\n'), [person('Ann', 7)], 50);
   expect(filled.bytes.toString()).toBe('sep=;\nName;Grade\nAnn;7\n;\n');
-  expect(tellFilled(filled, 'a.csv', undefined, 50).slice(2)).toEqual([
+  expect(describeFillResult(filled, 'a.csv', undefined, 50).slice(2)).toEqual([
     expect.stringContaining('states no maximum'),
     'Previous points replaced: Ann (3)',
   ]);
 });
 
-test('a workbook is refused, and so are points in place of the names', () => {
+test('rejects a workbook, and refuses to overwrite the name column', () => {
   expect(() => fill(Buffer.from('PK\x03\x04a,b\nc,d'), [], 50)).toThrow(/workbook.*CSV/);
   expect(() => fill(Buffer.from(CANVAS), [], 50, 'Student')).toThrow(/identifies learners/);
 });
 
-test('a sheet in UTF-16 keeps its byte order', () => {
+test('a UTF-16 gradebook keeps its byte order', () => {
   const bigEndian = (text: string): Buffer => Buffer.from(text, 'utf16le').swap16();
   const sheet = (points: string): Buffer => bigEndian(`\ufeffID\tName\tGrade\r\n11\tJürgen M\t${points}\r\n`);
   expect(fill(sheet(''), [person('Jürgen', 7, '11')], 50).bytes).toEqual(sheet('7'));
 });
 
-test('a quote that is never closed is named with its line', () => {
-  expect(() => tableIn(Buffer.from('Name,Grade\r\n"Bob,\r\nann,\r\n'))).toThrow(/^line 2 .* an unclosed quote/);
+test('reports the line of an unclosed quote', () => {
+  expect(() => parseCsv(Buffer.from('Name,Grade\r\n"Bob,\r\nann,\r\n'))).toThrow(/^line 2 .* an unclosed quote/);
 });
 
-test('a sheet with a conflict of git is refused, with the line', () => {
-  const torn = MOODLE.replace(/^"Participant 13".*\n/m, '<<<<<<< HEAD\n$&=======\n$&>>>>>>> main\n');
-  expect(() => fill(Buffer.from(torn), [person('Ann', 5)], 50)).toThrow(/conflict markers.*starting at line 5/);
+test('rejects a gradebook with merge conflict markers, and reports the line', () => {
+  const conflicted = MOODLE.replace(/^"Participant 13".*\n/m, '<<<<<<< HEAD\n$&=======\n$&>>>>>>> main\n');
+  expect(() => fill(Buffer.from(conflicted), [person('Ann', 5)], 50)).toThrow(/conflict markers.*starting at line 5/);
 });
 
-test('where a sheet in a code page hides a name, it says how to save it', () => {
+test('suggests UTF-8 when a name in a legacy encoding does not match', () => {
   const sheet = Buffer.from(MOODLE.slice(1).replace('Jürgen Müller', '\xc8\xe2\xe0\xed'), 'latin1');
-  expect(tellFilled(fill(sheet, [person('Иван', 5)], 50), 'a.csv', undefined, 50).join()).toContain('CSV UTF-8');
+  expect(describeFillResult(fill(sheet, [person('Иван', 5)], 50), 'a.csv', undefined, 50).join()).toContain(
+    'CSV UTF-8',
+  );
 });

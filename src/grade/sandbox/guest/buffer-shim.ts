@@ -1,7 +1,7 @@
-import { NOT_HERE } from './node-stand-ins.ts';
+import { NOT_AVAILABLE } from './node-shims.ts';
 import { TextDecoder, TextEncoder } from './text.ts';
 
-/** As much of `Buffer` as people who know Node reach for in step 08: from text to bytes and back, in UTF-8. */
+/** The subset of `Buffer` that learners use in step 08: converting between strings and UTF-8 bytes. */
 class Bytes extends Uint8Array {
   override toString(encoding?: string): string {
     expectUtf8(encoding);
@@ -14,7 +14,7 @@ class Bytes extends Uint8Array {
 }
 
 function expectUtf8(encoding: unknown = 'utf8'): void {
-  if (!/^utf-?8$/i.test(String(encoding))) throw new Error(`the encoding ${String(encoding)} ${NOT_HERE}`);
+  if (!/^utf-?8$/i.test(String(encoding))) throw new Error(`the encoding ${String(encoding)} ${NOT_AVAILABLE}`);
 }
 
 function from(source: string | ArrayBuffer, encodingOrOffset?: string | number, length?: number): Bytes {
@@ -24,7 +24,7 @@ function from(source: string | ArrayBuffer, encodingOrOffset?: string | number, 
 }
 
 export const Buffer = {
-  // By this the realm finds the class, and freezes it with the rest.
+  // Exposed so that the sandbox finds the class and freezes it with the other built-ins.
   prototype: Bytes.prototype,
   from,
   byteLength: (source: string): number => from(source).length,

@@ -5,11 +5,11 @@ import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { rumor } from '../support/cli.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
 
-test('--csv keeps a table that is not ours, and --json is plain ASCII', async () => {
-  const [handIn, out] = [join(temporaryFolder(), 'Jörg'), temporaryFolder()];
-  replaceFile(join(handIn, 'steps/01-peer-selection/select-peers.ts'), 'export const selectPeers = () => [];');
+test('--csv backs up an unrelated file before replacing it, and --json is plain ASCII', async () => {
+  const [submission, out] = [join(temporaryFolder(), 'Jörg'), temporaryFolder()];
+  replaceFile(join(submission, 'steps/01-peer-selection/select-peers.ts'), 'export const selectPeers = () => [];');
   replaceFile(join(out, 'a.csv'), 'Name,Midterm');
-  const grade = () => rumor(['grade', handIn, '--steps', '1', '--json', '--csv', join(out, 'a.csv')]);
+  const grade = () => rumor(['grade', submission, '--steps', '1', '--json', '--csv', join(out, 'a.csv')]);
   expect((await grade()).stdout).toContain('J\\u00f6rg');
   expect((await grade()).stderr).not.toContain('a different table');
   expect(readdirSync(out)).toHaveLength(2);

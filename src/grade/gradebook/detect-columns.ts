@@ -1,0 +1,167 @@
+import { UsageError } from '../../terminal/usage.ts';
+import type { Cell } from './csv-editor.ts';
+
+/** The layout of a gradebook: which columns identify a learner, and which one receives the points. */
+export interface Columns {
+  /** The first row that holds a learner. */
+  readonly firstRow: number;
+  readonly name: number;
+  /** Set if first and last names are in separate columns. */
+  readonly surname?: number;
+  readonly identityColumns: readonly number[];
+  /** The column with the LMS's internal user IDs. */
+  readonly internal?: { readonly system: 'moodle' | 'canvas'; readonly column: number };
+  readonly titles: readonly string[];
+  readonly points: number;
+  readonly title: string;
+  /** The maximum points come either from a column, or from one value (`outOf`) for all rows. */
+  readonly maximumColumn?: number;
+  readonly outOf?: string;
+  /** Moodle's "Grade can be changed". It ignores an uploaded grade where this says no. */
+  readonly editable?: number;
+  readonly usesDecimalComma: boolean;
+}
+
+/** The title of the grade column in Moodle's grading worksheet, in several languages. */
+const GRADE = /^(grade|bewertung|note|calificaci[oó]n|nota|valutazione|cijfer|ocena|betyg|karakter|arvosana)$/i;
+/** An assignment column in a Canvas gradebook, such as `Gossip (78)`. */
+const ASSIGNMENT = /\(\d+\)\s*$/;
+const POINTS_POSSIBLE = /points possible/i;
+/** The maximum in a column title: Blackboard's `[Total Pts: 100 Score]` or Brightspace's `<Numeric MaxPoints:100>`. */
+const OUT_OF = /(?:\[Total Pts|MaxPoints): ?(\d+(?:[.,]\d\d?)?)[ \]>]/;
+const MAXIMUM = /\b(m[aá]x|out of|possible|bestwertung)/i;
+const SCALE = /^(scale|(bewertungs)?skala|barème|e?scala|schaal|asteikko)$/i;
+const STATUS = /^(status|statut|estado|stato|tila)$/i;
+const YES = /^(yes|ja|oui|s[iíì]|sim|tak|kyllä)$/i;
+export const NO = /^(no|nein|non|não|nee|nie|nej|nei|ei)$/i;
+const FIRST_NAME = /^(first ?name|vorname|nombre|pr[eé]nom|nome|voornaam)$/i;
+const LAST_NAME = /^(last ?name|surname|nachname|apellido\(?s?\)?|nom|cognome|achternaam)$/i;
+
+/**
+ * Detects the layout of a Moodle or Canvas gradebook. Other formats work if `prefix` names the points column.
+ */
+export function detectColumns(rows: readonly (readonly Cell[])[], prefix?: string): Columns {
+  const header = (rows[0] ?? []).map(({ text }) => text.trim());
+  if (header.length < 2)
+    throw new UsageError(
+      'this is not a usable gradebook: its first line has no columns. Export it from your LMS as CSV',
+    );
+  const pointsPossibleRow = rows.findIndex(isPointsPossible);
+  const isCanvas = pointsPossibleRow !== -1 || header.includes('Section');
+  const points = findPointsColumn(
+    header,
+    isCanvas ? (column) => !/read.?only/i.test(rows[pointsPossibleRow]?.[column]?.text ?? '') : () => true,
+    isCanvas,
+    prefix,
+  );
+  const surname = header.findIndex((title) => LAST_NAME.test(title));
+  const first = header.findIndex((title) => FIRST_NAME.test(title));
+  if ([0, first, surname].includes(points) && rows.slice(1).some((row) => /\p{L}{3}/u.test(row[points]?.text ?? '')))
+    throw new UsageError(`the column "${header[points]}" identifies learners; use --column to name the points column`);
+  const section = header.indexOf('Section');
+  const firstGradeColumn = header.findIndex((title) => GRADE.test(title) || ASSIGNMENT.test(title));
+  const identityEnd = section !== -1 ? section : Math.min(points, firstGradeColumn === -1 ? points : firstGradeColumn);
+  const next = rows[1]?.[points + 1]?.text.trim() ?? '';
+  const outOf = rows[pointsPossibleRow]?.[points]?.text ?? OUT_OF.exec(header[points]!)?.[1];
+  if (isMoodle(rows) && (SCALE.test(header[points + 1] ?? '') || isScaleList(rows, points + 1))) {
+    throw new UsageError(
+      `"${header[points]}" uses a scale, so Moodle would ignore points on upload. ` +
+        'Set the grade type to Point and export it again, or use --csv and enter the grades manually',
+    );
+  }
+  if (/^\(.*\)$/.test(outOf?.trim() ?? '')) {
+    throw new UsageError(
+      `"${header[points]}" is read-only, so Canvas would ignore it on upload; use --column to pick an assignment`,
+    );
+  }
+  const maximumColumn = !isCanvas && outOf === undefined && isMaximum(rows, points + 1) ? points + 1 : undefined;
+  return {
+    firstRow: pointsPossibleRow === -1 ? 1 : pointsPossibleRow + 1,
+    // In Moodle's worksheet, the name follows the participant number.
+    name: first !== -1 && surname !== -1 ? first : isCanvas ? 0 : findNameColumn(rows, identityEnd),
+    surname: first !== -1 && surname !== -1 ? surname : undefined,
+    identityColumns: [...header.keys()].filter((column) => column < identityEnd),
+    internal: findInternalIdColumn(rows, maximumColumn !== undefined),
+    titles: header,
+    points,
+    title: header[points]!,
+    maximumColumn,
+    outOf,
+    editable: isMoodle(rows) ? findEditableColumn(rows, points) : undefined,
+    usesDecimalComma: /^[\d.\s]+,(\d\d?|\d{4,})$/.test((isCanvas ? outOf : next) ?? ''),
+  };
+}
+
+/** Canvas translates this label, but the row is always near the top, indented, and has no student ID. */
+function isPointsPossible([label, id]: readonly Cell[], index: number): boolean {
+  const text = label?.text ?? '';
+  return POINTS_POSSIBLE.test(text) || (index <= 2 && /^ {4}\S/.test(text) && id?.text === '');
+}
+
+/** In place of a maximum, Moodle lists the options of a scale in every row, one per line. */
+function isScaleList(rows: readonly (readonly Cell[])[], column: number): boolean {
+  const cells = rows.slice(1).flatMap((row) => row[column]?.text ?? []);
+  return cells.length > 1 && cells.every((text) => text.includes('\n') && text === cells[0]);
+}
+
+/** It follows the maximum, or the marking workflow state if there is one. */
+function findEditableColumn(rows: readonly (readonly Cell[])[], points: number): number | undefined {
+  return [points + 2, points + 3].find((column) => [YES, NO].some((word) => word.test(rows[1]?.[column]?.text ?? '')));
+}
+
+/** In any language, Moodle's rows begin like "Participant 11". */
+function isMoodle(rows: readonly (readonly Cell[])[]): boolean {
+  return /^\D{3,}\d+$/.test(rows[1]?.[0]?.text ?? '');
+}
+
+function findInternalIdColumn(rows: readonly (readonly Cell[])[], hasMaximum: boolean): Columns['internal'] {
+  const header = rows[0]!.map(({ text }) => text.trim());
+  if (header.includes('ID') && header.includes('Section')) return { system: 'canvas', column: header.indexOf('ID') };
+  return hasMaximum && isMoodle(rows) ? { system: 'moodle', column: 0 } : undefined;
+}
+
+/** Distinguishes a column of maximum points from another assignment's grades. */
+function isMaximum(rows: readonly (readonly Cell[])[], column: number): boolean {
+  const [title = '', first = '', ...others] = rows.flatMap((row) => row[column]?.text.trim() ?? []);
+  if (MAXIMUM.test(title)) return isMoodle(rows) || /^max(imum)?\b/i.test(title) || /^\d+([.,]\d+)?$/.test(first);
+  // In Moodle's worksheet, every row has the same maximum.
+  return isMoodle(rows) && /^\d+([.,]\d+)?$/.test(first) && others.every((text) => text === first || text === '');
+}
+
+/** Picks the first column whose value has no digits and is not an email address. */
+function findNameColumn(rows: readonly (readonly Cell[])[], identityEnd: number): number {
+  // With anonymous marking, Moodle's worksheet has no names: the status follows the participant number.
+  if (isMoodle(rows) && STATUS.test(rows[0]![1]!.text)) return 0;
+  for (let column = 0; column < identityEnd; column++)
+    if (/^[^\d@]+$/.test(rows[1]?.[column]?.text ?? '')) return column;
+  return 0;
+}
+
+function findPointsColumn(
+  header: readonly string[],
+  isWritable: (column: number) => boolean,
+  isCanvas: boolean,
+  prefix?: string,
+): number {
+  const all = [...header.keys()];
+  const titles = (columns: readonly number[]): string => columns.map((column) => `"${header[column]}"`).join(', ');
+  if (prefix !== undefined) {
+    const query = prefix.trim().toLowerCase();
+    const exact = all.filter((column) => header[column]!.toLowerCase() === query);
+    const [found, ...others] =
+      exact.length > 0 ? exact : all.filter((column) => header[column]!.toLowerCase().startsWith(query));
+    if (found === undefined || others.length > 0)
+      throw new UsageError(
+        `--column ${prefix}: ${found === undefined ? 'no' : 'more than one'} match among the columns ${titles(all)}`,
+      );
+    return found;
+  }
+  const [found, ...others] = all.filter((column) =>
+    isCanvas ? ASSIGNMENT.test(header[column]!) && isWritable(column) : GRADE.test(header[column]!),
+  );
+  if (found === undefined || others.length > 0) {
+    const choices = titles(found === undefined ? all : [found, ...others]);
+    throw new UsageError(`which column should get the points? Pass --column with the start of its name: ${choices}`);
+  }
+  return found;
+}

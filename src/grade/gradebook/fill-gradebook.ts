@@ -1,0 +1,163 @@
+import { decode, encodingOf } from '../../platform/fs/decode.ts';
+import { UsageError } from '../../terminal/usage.ts';
+import type { SubmissionResult } from '../result.ts';
+import { detectColumns, NO, type Columns } from './detect-columns.ts';
+import { parseCsv, type Cell, type Table } from './csv-editor.ts';
+import { nameIn } from './match-keys.ts';
+import { matchRows } from './match-rows.ts';
+import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
+
+/** The updated gradebook, and the learners whose points could not be entered. */
+export interface FillResult {
+  readonly bytes: Buffer;
+  readonly count: number;
+  /** The title of the column that received the points. */
+  readonly column: string;
+  /** The gradebook's maximum, if it differs from ours and the points were scaled. */
+  readonly outOf?: number;
+  /** False if the gradebook states no maximum, so that the points were not scaled. */
+  readonly hasMaximum: boolean;
+  /** Submissions that were entered by ID although their name differs. */
+  readonly byIdOnly: readonly string[];
+  /** Submissions that match no row, or more than one. */
+  readonly unmatched: readonly string[];
+  /** The gradebook is not in a Unicode encoding, so Russian or Greek names may be misread. */
+  readonly isInCodePage: boolean;
+  /** Learners in the gradebook who have no submission. */
+  readonly absent: readonly string[];
+  /** Learners whose cell was left unchanged, each with the reason. */
+  readonly skipped: readonly string[];
+  /** Learners whose points were overwritten, each with the previous value. */
+  readonly replaced: readonly string[];
+}
+
+/** The magic bytes of .xlsx and .ods files, and of .xls files. */
+const WORKBOOK_SIGNATURES = ['504b0304', 'd0cf11e0'];
+
+/** Marks a learner who is excused, or who was not given the assignment. */
+const EXEMPT = /^(EX|N\/A)$/i;
+/** `1,000` is one or a thousand, depending on the locale. */
+const AMBIGUOUS_NUMBER = /^\d[.,]\d{3}$/;
+
+/**
+ * Enters each learner's points into a gradebook exported from an LMS, and changes nothing else. `columnPrefix` selects
+ * the points column by the start of its title, and `maximum` overrides the gradebook's own maximum.
+ */
+export function fill(
+  bytes: Buffer,
+  results: readonly SubmissionResult[],
+  maxPoints: number,
+  columnPrefix?: string,
+  maximum?: number,
+): FillResult {
+  if (WORKBOOK_SIGNATURES.includes(bytes.toString('hex', 0, 4)))
+    throw new UsageError('--into: workbooks and archives are not supported; save the gradebook as CSV');
+  const text = decode(bytes);
+  if (hasConflict(text)) throw new UsageError(`--into: the gradebook ${conflictIn(text)}`);
+  const table = parseCsv(bytes);
+  const columns = detectColumns(table.rows, columnPrefix);
+  const rows = table.rows
+    .slice(columns.firstRow)
+    .filter((row) => row.length > columns.points && row.some(({ text }) => text.trim() !== ''));
+  if (rows.length === 0) throw new UsageError('the gradebook lists no learners; export it again with the full roster');
+  const usesDecimalComma = columns.usesDecimalComma || impliesDecimalComma(table);
+  const matches = matchRows(rows, columns, results);
+  const texts = new Map<Cell, string>();
+  const [absent, skipped, replaced]: [string[], string[], string[]] = [[], [], []];
+  let outOf: number | undefined;
+  for (const row of rows) {
+    const result = matches.rows.get(row);
+    const [cell, name] = [row[columns.points]!, result?.name ?? nameIn(row, columns)];
+    const rowMaximum = maximum ?? maximumOf(row, columns) ?? maxPoints;
+    if (result === undefined) {
+      if (!matches.candidates.has(row)) absent.push(name);
+    } else if (columns.editable !== undefined && NO.test(row[columns.editable]?.text ?? ''))
+      skipped.push(`${nameIn(row, columns)} (the grade is locked or overridden in Moodle)`);
+    else if (result.total === null) skipped.push(`${name} (could not be read)`);
+    else if (EXEMPT.test(cell.text.trim())) skipped.push(`${name} (the gradebook says ${cell.text.trim()})`);
+    else {
+      if (rowMaximum !== maxPoints) outOf = rowMaximum;
+      texts.set(cell, formatPoints((result.total / maxPoints) * rowMaximum, usesDecimalComma));
+      const isChanged = /\d/.test(cell.text) && parsePositive(cell.text) !== parsePositive(texts.get(cell));
+      if (isChanged) replaced.push(`${name} (${cell.text})`);
+    }
+  }
+  return {
+    bytes: table.replaceCells(texts),
+    count: texts.size,
+    column: columns.title,
+    outOf,
+    hasMaximum: (maximum ?? columns.maximumColumn ?? columns.outOf) !== undefined,
+    byIdOnly: matches.byIdOnly,
+    unmatched: matches.unmatched,
+    isInCodePage: encodingOf(bytes) === 'windows-1252',
+    absent,
+    skipped,
+    replaced,
+  };
+}
+
+/** Excel uses semicolons in locales with a decimal comma, where it would read 9.2 as a date. */
+function impliesDecimalComma({ separator, rows }: Table): boolean {
+  return separator === ';' && !rows.some((row) => row.some(({ text }) => /^\d+\.\d{1,2}$/.test(text)));
+}
+
+/** Undefined if the gradebook states no maximum. Throws if it states one that cannot be used for scaling. */
+function maximumOf(row: readonly Cell[], { maximumColumn: most, outOf, title }: Columns): number | undefined {
+  const text = most === undefined ? outOf : (row[most]?.text ?? '');
+  if (text === undefined) return undefined;
+  const maximum = AMBIGUOUS_NUMBER.test(text.trim()) ? undefined : parsePositive(text);
+  if (maximum !== undefined) return maximum;
+  throw new UsageError(
+    `cannot scale to the maximum of "${title}", which is ${JSON.stringify(text)}; set it with --out-of`,
+  );
+}
+
+function parsePositive(text: string | undefined): number | undefined {
+  // Every separator but the last one groups thousands.
+  const value = Number(text?.replaceAll(/[\s']|[.,](?=.*[.,])/g, '').replace(',', '.') || Number.NaN);
+  return value > 0 ? value : undefined;
+}
+
+/** Rounds to two decimals, the precision that an LMS keeps. */
+function formatPoints(points: number, usesDecimalComma: boolean): string {
+  const text = String(Math.round(100 * points) / 100);
+  return usesDecimalComma ? text.replace('.', ',') : text;
+}
+
+/** The summary for the instructor to read before uploading the gradebook. */
+export function describeFillResult(
+  { count, column, outOf, hasMaximum, byIdOnly, unmatched, isInCodePage, absent, skipped, replaced }: FillResult,
+  file: string,
+  backupFile: string | undefined,
+  maxPoints: number,
+): string[] {
+  const listLine = (label: string, names: readonly string[]): string[] =>
+    names.length === 0 ? [] : [`${label}: ${names.join('; ')}`];
+  const isEverySubmissionPlaced = unmatched.length === 0 && byIdOnly.length === 0;
+  const learners = count === 1 ? '1 learner' : `${count} learners`;
+  return [
+    '',
+    count === 0
+      ? `${file} is unchanged: no points could be entered.`
+      : `${file}: entered points for ${learners} in "${column}".`,
+    ...(hasMaximum
+      ? []
+      : [`The gradebook states no maximum, so the points are out of ${maxPoints}. Use --out-of to scale them.`]),
+    ...(backupFile === undefined ? [] : [`The previous gradebook was saved as ${backupFile}.`]),
+    ...(outOf === undefined
+      ? []
+      : [`The gradebook column is out of ${outOf}, not ${maxPoints}, so the points were scaled.`]),
+    ...listLine('Submitted but not matched to a row; enter these manually', unmatched),
+    ...listLine('Matched by ID only, probably a group; enter its other members manually', byIdOnly),
+    ...(isInCodePage && unmatched.length > 0 ? ['If names look garbled, save the gradebook as CSV UTF-8.'] : []),
+    ...listLine(
+      isEverySubmissionPlaced
+        ? 'In the gradebook, but no submission'
+        : 'Not matched; compare with the submissions above',
+      absent,
+    ),
+    ...listLine('Left unchanged', skipped),
+    ...listLine('Previous points replaced', replaced),
+  ];
+}
