@@ -6,7 +6,7 @@ import type { Questions } from '../src/course/content/questions.ts';
 import type { Step } from '../src/course/content/steps.ts';
 import type { StepRecord } from '../src/course/content/submission-record.ts';
 import type { LabRequest } from '../src/explore/lab/request.ts';
-import type { Column } from '../src/explore/lab/sheets.ts';
+import type { Column } from '../src/explore/lab/result-sheets.ts';
 import type { Scorecard } from '../src/explore/scorecard/designs.ts';
 import type { RunFault } from '../src/runner/jobs/job.ts';
 import type { StepOutcome } from '../src/runner/tests/outcome.ts';

@@ -2,7 +2,7 @@
 import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { gapsIn } from '../../src/course/content/gaps.ts';
-import { isHuntable } from '../../src/explore/hunt/worlds.ts';
+import { isHuntable } from '../../src/explore/hunt/scenarios.ts';
 import { holds, isDone, isWaiting, required } from '../../src/runner/tests/outcome.ts';
 import { textOf, type Line } from '../../src/terminal/line.ts';
 import type { Files, Lesson, TestReport } from '../protocol.ts';

@@ -1,13 +1,13 @@
 /** The `lab`, `hunt` and `scorecard` commands. */
 import { onlyStep } from '../../src/course/content/pick-step.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
-import { MOST_STATES } from '../../src/explore/hunt/hunt.ts';
-import { coverage, violationLines } from '../../src/explore/hunt/render.ts';
-import { runHunt } from '../../src/explore/hunt/report.ts';
-import { isHuntable } from '../../src/explore/hunt/worlds.ts';
+import { MAX_STATES } from '../../src/explore/hunt/find-counterexample.ts';
+import { coverageLines, violationLines } from '../../src/explore/hunt/render.ts';
+import { runHunt } from '../../src/explore/hunt/run-hunt.ts';
+import { isHuntable } from '../../src/explore/hunt/scenarios.ts';
 import { stepsOf } from '../../src/explore/lab/experiments/experiment.ts';
 import { experimentOf, LAB_FLAGS, readLabRequest } from '../../src/explore/lab/request.ts';
-import type { Column } from '../../src/explore/lab/sheets.ts';
+import type { Column } from '../../src/explore/lab/result-sheets.ts';
 import { runTrials } from '../../src/explore/lab/trials.ts';
 import { measureDesigns } from '../../src/explore/scorecard/designs.ts';
 import { parse, UsageError, type Arguments, type Flag, type Flags } from '../../src/terminal/usage.ts';
@@ -61,12 +61,12 @@ async function lab(args: Arguments): Promise<Exploration> {
 async function hunt(args: Arguments): Promise<Exploration> {
   const step = onlyStep(args.positionals);
   if (!isHuntable(step)) throw new UsageError(`hunt ${step.number}: this step cannot be searched`);
-  const states = args.wholeNumber('states', 1, 1_000_000) ?? MOST_STATES;
+  const states = args.wholeNumber('states', 1, 1_000_000) ?? MAX_STATES;
   const { code, author } = chooseCode(step, args.text('code'));
   const result = await runHunt({ step: step.number, code, states }, (share) => report({ author, share }));
   if ('fault' in result) return { author, share: 1, fault: result.fault };
   const { found } = result;
-  const lines = found === undefined ? coverage(step, result) : violationLines(found);
+  const lines = found === undefined ? coverageLines(step, result) : violationLines(found);
   return { author, share: 1, findings: { kind: 'hunt', story: found?.story, lines } };
 }
 

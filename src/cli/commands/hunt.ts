@@ -3,10 +3,10 @@ import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import type { Step } from '../../course/content/steps.ts';
-import { huntCode } from '../../explore/hunt/hunt-code.ts';
-import { MOST_STATES } from '../../explore/hunt/hunt.ts';
-import { coverage, failureLines } from '../../explore/hunt/render.ts';
-import { isHuntable } from '../../explore/hunt/worlds.ts';
+import { huntInChild } from '../../explore/hunt/run-in-child.ts';
+import { MAX_STATES } from '../../explore/hunt/find-counterexample.ts';
+import { coverageLines, failureLines } from '../../explore/hunt/render.ts';
+import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { tellAbout } from '../../runner/playback/show-run.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { displayOf } from '../../terminal/display.ts';
@@ -22,7 +22,7 @@ export const hunt: Command = {
   usage: '<step> [flags]',
   flags: {
     code: codeFlag,
-    states: { type: 'string', value: 'N', help: `maximum number of states to explore (default ${MOST_STATES})` },
+    states: { type: 'string', value: 'N', help: `maximum number of states to explore (default ${MAX_STATES})` },
     svg: { type: 'string', value: 'FILE', help: 'also save the diagram as an SVG image' },
   },
   examples: ['node rumor hunt 5', 'node rumor hunt 4 --states 100000'],
@@ -33,12 +33,12 @@ export const hunt: Command = {
     const request = {
       step: step.number,
       code: codeFolder(args.text('code') ?? 'steps', step),
-      states: args.wholeNumber('states', 1, 10_000_000) ?? MOST_STATES,
+      states: args.wholeNumber('states', 1, 10_000_000) ?? MAX_STATES,
     };
-    const result = await huntCode(request, { onBusy: tellBusy });
+    const result = await huntInChild(request, { onBusy: tellBusy });
     tellAbout({ printed: result.printed, ...('fault' in result && { fault: result.fault }) }, false);
     if ('fault' in result) return 1;
-    const lines = result.found === undefined ? coverage(step, result) : failureLines(result.found, COLUMNS);
+    const lines = result.found === undefined ? coverageLines(step, result) : failureLines(result.found, COLUMNS);
     displayOf({ plain: true }).print([...lines, ...(result.found === undefined ? [] : [again(step, args)])]);
     if (file !== undefined) write(file, lines, `${step.title}: ${lines.map(textOf).join(' ').replaceAll(/\s+/g, ' ')}`);
     return result.found === undefined ? 0 : 1;

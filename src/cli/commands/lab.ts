@@ -7,7 +7,7 @@ import { EXPERIMENTS } from '../../explore/lab/experiments/experiments.ts';
 import { jsonOf, plainSheet, renderSheet } from '../../explore/lab/experiments/render.ts';
 import { tableOf } from '../../explore/lab/comparison.ts';
 import { experimentOf, LAB_FLAGS, readLabRequest } from '../../explore/lab/request.ts';
-import type { Sheet } from '../../explore/lab/sheets.ts';
+import type { Sheet } from '../../explore/lab/result-sheets.ts';
 import { runLab, type LabResult } from '../../explore/lab/measure.ts';
 import { plainTable, renderTable } from '../../explore/lab/render.ts';
 import { SOURCE } from '../../explore/lab/tables.ts';

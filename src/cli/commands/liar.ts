@@ -5,7 +5,7 @@ import { wantedRun } from '../../course/scenario/wanted-run.ts';
 import { SCENARIO_FLAGS } from '../../course/scenario/scenario-flags.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import type { Step } from '../../course/content/steps.ts';
-import { isHuntable } from '../../explore/hunt/worlds.ts';
+import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { differingLines, mistakeOf, writeLiar } from '../../explore/liar/liar-code.ts';
 import { choicesOf, liarsOf, type Liar } from '../../explore/liar/liars.ts';
 import { sideBySide } from '../../explore/liar/side-by-side.ts';
@@ -73,7 +73,9 @@ async function besideEachOther(args: Arguments, step: Step, number: number, aske
       `Step ${step.number}, liar ${number} of ${liarsOf(step).length}. This node has a hidden bug. Which one?`,
       'bold',
     ),
-    ...choicesOf(step).map(({ letter, liar: { is } }) => join(line(`  ${letter}  `, 'bold'), line(is))),
+    ...choicesOf(step).map(({ letter, liar: { description } }) =>
+      join(line(`  ${letter}  `, 'bold'), line(description)),
+    ),
     [],
     ...(right.film === undefined || wrong.film === undefined ? [] : sideBySide(right.film, wrong.film, unicode)),
     ...stopped('The reference solution', right.fault),
@@ -104,8 +106,8 @@ function judge(said: string, step: Step, number: number, asked: Liar): Line[] {
       ? [line(`Find a counterexample:  node rumor hunt ${step.number} --code .workshop/liar`)]
       : [];
     return [
-      line(`No, that describes a different liar: "${choice.liar.is}"`, 'bad'),
-      line(`Expose the bug:         node rumor liar ${`${step.number} ${number} ${asked.shows}`.trim()}`),
+      line(`No, that describes a different liar: "${choice.liar.description}"`, 'bad'),
+      line(`Expose the bug:         node rumor liar ${`${step.number} ${number} ${asked.revealingFlags}`.trim()}`),
       ...hunted,
     ];
   }
@@ -115,7 +117,7 @@ function judge(said: string, step: Step, number: number, asked: Liar): Line[] {
       ? []
       : [[], line(`The next one is harder: node rumor liar ${step.number} ${number + 1}`)];
   return [
-    line(`Correct. ${asked.is}`, 'good'),
+    line(`Correct. ${asked.description}`, 'good'),
     ...(tempting === undefined ? [] : wrap(`Why it is tempting: ${tempting}`, COLUMNS).map((text) => line(text))),
     [],
     ...differingLines(ROOT, step, source),

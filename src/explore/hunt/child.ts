@@ -1,7 +1,7 @@
 /** The child process that runs one search. */
 import type { RoundProgress, RunFault } from '../../runner/jobs/job.ts';
 import { reportProgress, serveJob } from '../../runner/jobs/serve-job.ts';
-import { runHunt, type HuntReport, type HuntRequest } from './report.ts';
+import { runHunt, type HuntReport, type HuntRequest } from './run-hunt.ts';
 
 export interface HuntJob {
   readonly request: HuntRequest;

@@ -1,7 +1,7 @@
 /** Compares the results of the default experiment with the tables of Demers et al. */
 import type { Decay } from '../../gossip/types.ts';
 import { exponentOf, type Estimate } from './estimate.ts';
-import type { Sheet } from './sheets.ts';
+import type { Sheet } from './result-sheets.ts';
 import { FIGURES, TABLES, type Figure } from './tables.ts';
 
 /** One figure of one row. Without a published figure, `paper` and `deviation` are absent. */

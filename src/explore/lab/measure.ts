@@ -5,9 +5,9 @@ import { runJob } from '../../runner/jobs/run-job.ts';
 import type { LabJob } from './child.ts';
 import { tableOf, type LabTable } from './comparison.ts';
 import { stepsOf } from './experiments/experiment.ts';
-import { paceTeller } from './pace.ts';
+import { createTimeEstimator } from './time-estimate.ts';
 import { experimentOf, type LabRequest } from './request.ts';
-import { isComplete, sheetsOf, type Column, type Sheet } from './sheets.ts';
+import { isComplete, sheetsOf, type Column, type Sheet } from './result-sheets.ts';
 import type { LabProgress } from './trials.ts';
 
 export type { LabTable };
@@ -29,10 +29,10 @@ export async function runLab(
   onSlow?: (time: string) => void,
 ): Promise<LabResult> {
   const experiment = experimentOf(request);
-  const tellPace = paceTeller(onSlow);
+  const estimateTime = createTimeEstimator(onSlow);
   const columns: Column[] = [];
   const onProgress = (progress: LabProgress): void => {
-    tellPace(progress);
+    estimateTime(progress);
     if (progress.type !== 'column') return;
     columns.push(progress.column);
     const sheet = sheetsOf(experiment, columns).at(-1)!;

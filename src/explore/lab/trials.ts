@@ -7,7 +7,7 @@ import type { Simulation } from '../../sim/simulate.ts';
 import { meanOf } from './estimate.ts';
 import { Unfit, type Experiment, type Series } from './experiments/experiment.ts';
 import { experimentOf, type LabRequest } from './request.ts';
-import type { Column } from './sheets.ts';
+import type { Column } from './result-sheets.ts';
 
 /** `share` is the fraction of the work that is done. Columns arrive in the order of the experiment's series. */
 export type LabProgress =

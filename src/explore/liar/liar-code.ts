@@ -11,7 +11,7 @@ import type { Liar } from './liars.ts';
 import { writeSteps } from '../../course/source/workspace.ts';
 import { notReleased, readManifest } from '../../course/source/edition.ts';
 
-/** The mistake that a liar makes, with its whole file. */
+/** Looks up a liar's known mistake, including the full source of the buggy step. */
 export function mistakeOf(root: string, step: Step, liar: Liar): Mistake & { readonly source: string } {
   const found = mistakesOf(root, step).filter(({ title }) => title.startsWith(liar.mistake));
   const [mistake] = found;
@@ -29,7 +29,7 @@ export function mistakeOf(root: string, step: Step, liar: Liar): Mistake & { rea
   return { ...mistake, source: mistake.source };
 }
 
-/** Writes the liar's code where `--code` finds it. Answers with the folder. */
+/** Writes the liar's code to a folder that `--code` accepts, and returns that folder. */
 export function writeLiar(root: string, step: Step, source: string): string {
   const folder = join(root, '.workshop', 'liar');
   writeSteps(root, folder, step, source);
@@ -38,8 +38,8 @@ export function writeLiar(root: string, step: Step, source: string): string {
 
 /** The lines in which the liar's file differs from the solution. */
 export function differingLines(root: string, step: Step, source: string): Line[] {
-  const [right, wrong] = [withoutMarks(solutionOf(root, step)), source].map((code) => code.split('\n'));
-  return diffPatch(right!, wrong!).flatMap(({ buffer1, buffer2 }, i) => [
+  const [reference, buggy] = [withoutMarks(solutionOf(root, step)), source].map((code) => code.split('\n'));
+  return diffPatch(reference!, buggy!).flatMap(({ buffer1, buffer2 }, i) => [
     ...(i === 0 ? [] : [line('  …', 'dim')]),
     ...buffer1.chunk.map((text) => joined(line('- ', 'good'), line(text))),
     ...buffer2.chunk.map((text) => joined(line('+ ', 'bad'), line(text))),

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, standardScenario, type Step } from '../../course/content/steps.ts';
 import type { Film } from '../../view/film/film.ts';
-import { openHunter, tellSmallWorlds } from '../../explore/hunt/small-worlds.ts';
+import { openQuickSearcher, runFullSearch } from '../../explore/hunt/watch-mode-search.ts';
 import { filmWorthShowing } from '../../runner/playback/show-run.ts';
 import { standIn } from '../../runner/playback/stand-ins.ts';
 import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
@@ -39,7 +39,7 @@ export class Answers {
   #running: Promise<void> = Promise.resolve();
   #types: { cancel(): void } | undefined;
   #animation: NodeJS.Timeout | undefined;
-  readonly #hunter = openHunter();
+  readonly #hunter = openQuickSearcher();
 
   constructor(options: AnswersOptions) {
     this.#options = options;
@@ -121,7 +121,7 @@ export class Answers {
 
   /** In the smallest world, a mistake is a few arrows, where the large one has forty nodes. */
   async #drawSmallWorld(step: Step, save: number): Promise<void> {
-    const lines = await this.#hunter.smallWorldFor({ step, code: this.#codeOf(step), width: widthNow() });
+    const lines = await this.#hunter.find({ step, code: this.#codeOf(step), width: widthNow() });
     if (lines !== undefined) this.#tell(save, { type: 'small world', lines, open: false });
   }
 
@@ -133,7 +133,7 @@ export class Answers {
       const { outcome } = this.#options.state();
       return outcome !== undefined && firstFailure(outcome) !== undefined;
     };
-    const lines = await tellSmallWorlds({ step, code: this.#codeOf(step), width: widthNow(), isRed });
+    const lines = await runFullSearch({ step, code: this.#codeOf(step), width: widthNow(), hasFailingTest: isRed });
     this.#tell(save, { type: 'small world', lines, open: true });
   }
 

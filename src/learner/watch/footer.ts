@@ -1,6 +1,6 @@
 import { join, line, type Line } from '../../terminal/line.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
-import { isHuntable } from '../../explore/hunt/worlds.ts';
+import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { openFurther } from '../../runner/tests/outcome.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { questionAsked } from './guess.ts';

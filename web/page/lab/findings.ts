@@ -4,7 +4,7 @@ import { tableOf } from '../../../src/explore/lab/comparison.ts';
 import { withError } from '../../../src/explore/lab/experiments/render.ts';
 import { short } from '../../../src/explore/lab/render.ts';
 import { experimentOf, type LabRequest } from '../../../src/explore/lab/request.ts';
-import { sheetsOf, type Column, type Sheet } from '../../../src/explore/lab/sheets.ts';
+import { sheetsOf, type Column, type Sheet } from '../../../src/explore/lab/result-sheets.ts';
 import { FIGURES, figuresOf, TABLES } from '../../../src/explore/lab/tables.ts';
 import { SCORECARD_KEY, scorecardRows } from '../../../src/explore/scorecard/rows.ts';
 import type { Line } from '../../../src/terminal/line.ts';

@@ -5,8 +5,8 @@ import { solutionOf } from '../../../course/content/material.ts';
 import { removeFolder } from '../../../platform/fs/remove.js';
 import { replaceFile } from '../../../platform/fs/replace-file.ts';
 import { fileOf, STEPS, type Step } from '../../../course/content/steps.ts';
-import { hunt } from '../../../explore/hunt/hunt.ts';
-import { isHuntable } from '../../../explore/hunt/worlds.ts';
+import { findCounterexample } from '../../../explore/hunt/find-counterexample.ts';
+import { isHuntable } from '../../../explore/hunt/scenarios.ts';
 import { guarded, loadGuarded } from '../../../runner/jobs/guard.ts';
 import type { Talk } from '../../../view/sequence/talk.ts';
 import { writeSteps } from '../../../course/source/workspace.ts';
@@ -51,5 +51,5 @@ async function searchAll({ root, sources }: Request): Promise<SearchJob['result'
 async function whatBreaks(folder: string, step: Step, source: string): Promise<string | undefined> {
   replaceFile(join(folder, fileOf(step)), source);
   const createNode = (await loadGuarded(folder, step, FEW.nodes)) as CreateNode<Talk>;
-  return hunt(createNode, step.number, STATES, (piece) => guarded(FEW, piece)).failure?.breach.did;
+  return findCounterexample(createNode, step.number, STATES, (piece) => guarded(FEW, piece)).failure?.violation.actual;
 }

@@ -3,7 +3,7 @@ import { withoutMarks } from '../../../course/content/gaps.ts';
 import { solutionOf } from '../../../course/content/material.ts';
 import { fileOf, type Step } from '../../../course/content/steps.ts';
 import { alternativesOf, mistakesOf, type Variant } from '../../../course/content/variants.ts';
-import { isHuntable } from '../../../explore/hunt/worlds.ts';
+import { isHuntable } from '../../../explore/hunt/scenarios.ts';
 import type { Finding } from '../finding.ts';
 import { runJob } from '../../../runner/jobs/run-job.ts';
 import type { Request, SearchJob } from './child.ts';

@@ -1,35 +1,35 @@
-import type { Given, Moment } from '../moment.ts';
+import type { NodeConfig, Snapshot } from '../node-snapshot.ts';
 
-/** Do two messages say the same, whatever the order of their lists and fields? */
+/** Deep equality that ignores the order of array elements and fields. */
 export function sameData(one: unknown, other: unknown): boolean {
-  return textOf(one) === textOf(other);
+  return canonicalize(one) === canonicalize(other);
 }
 
-function textOf(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(textOf).sort().join()}]`;
+function canonicalize(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(canonicalize).sort().join()}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? '';
-  const fields = Object.entries(value).filter(([, held]) => held !== undefined);
+  const fields = Object.entries(value).filter(([, field]) => field !== undefined);
   return `{${fields
-    .map(([name, held]) => `${name}:${textOf(held)}`)
+    .map(([name, field]) => `${name}:${canonicalize(field)}`)
     .sort()
     .join()}}`;
 }
 
-/** Something that holds whenever anything happens to a node, in the words of the lessons. */
-export interface Promised {
-  readonly sentence: string;
-  /** The first step whose nodes promise it. */
-  readonly since: number;
-  /** Is it about what a node sends? Otherwise it is about what it believes. */
-  readonly isAboutTalk: boolean;
-  /** Looks at what a node has just done, and at nothing that it could not know. */
-  readonly broken: (now: Moment, given: Given, step: number) => Broken | undefined;
+/** A property that must hold after every event, worded as in the lessons. */
+export interface Invariant {
+  readonly description: string;
+  /** The first step that it applies to. */
+  readonly fromStep: number;
+  /** True if it constrains what a node sends, false if it constrains the node's state. */
+  readonly isAboutMessages: boolean;
+  /** Checks the node's latest event, using only information that the node had. */
+  readonly check: (now: Snapshot, config: NodeConfig, step: number) => Mismatch | undefined;
 }
 
-/** Both go on where "node 0" begins a sentence: it `believes 1 dead`, and should `believe 1 alive`. */
-export interface Broken {
-  readonly did: string;
-  readonly right: string;
-  /** The part of the promise that applies here, where that says more than its sentence. */
+/** `actual` continues a sentence that starts with the node, as in "node 0 considers node 1 dead". */
+export interface Mismatch {
+  readonly actual: string;
+  readonly expected: string;
+  /** The specific rule that was violated, if that is more helpful than the invariant's description. */
   readonly rule?: string | undefined;
 }

@@ -1,57 +1,60 @@
 import type { NodeId, Update } from '../../../gossip/types.ts';
 import { memberIn } from '../../../view/sequence/talk.ts';
-import { heardIn, isSame, wins, type Moment, type View } from '../moment.ts';
-import type { Broken, Promised } from './invariant.ts';
+import { receivedUpdates, isSameVersion, wins, type Snapshot, type ObservedState } from '../node-snapshot.ts';
+import type { Mismatch, Invariant } from './invariant.ts';
 
-export const newest: Promised = {
-  sentence: 'For each key, a node keeps the newest update that it has received.',
-  since: 2,
-  isAboutTalk: false,
-  broken: (now) => wrongKnowledge(now) ?? (heardIn(now).length > 0 ? wrongBelief(now) : undefined),
+export const lastWriterWins: Invariant = {
+  description: 'For each key, a node keeps the newest update that it has received.',
+  fromStep: 2,
+  isAboutMessages: false,
+  check: (now) => checkStoredUpdates(now) ?? (receivedUpdates(now).length > 0 ? checkBeliefs(now) : undefined),
 };
 
-function wrongKnowledge(now: Moment): Broken | undefined {
+function checkStoredUpdates(now: Snapshot): Mismatch | undefined {
   const newest = new Map(now.before!.view.known);
-  for (const update of heardIn(now)) if (wins(update, newest.get(update.key))) newest.set(update.key, update);
-  for (const [key, right] of newest) {
+  for (const update of receivedUpdates(now)) if (wins(update, newest.get(update.key))) newest.set(update.key, update);
+  for (const [key, expected] of newest) {
     const known = now.view.known.get(key);
-    if (isSame(known, right) && known?.value === right.value) continue;
-    // What it says about members itself is for other promises to judge.
-    if (memberIn(key) !== undefined && known !== undefined && wins(known, right)) continue;
-    return { did: `holds ${tell(key, known)}`, right: tell(key, right) };
+    if (isSameVersion(known, expected) && known?.value === expected.value) continue;
+    // Other invariants check the membership updates that the node writes itself.
+    if (memberIn(key) !== undefined && known !== undefined && wins(known, expected)) continue;
+    return { actual: `holds ${describeUpdate(key, known)}`, expected: describeUpdate(key, expected) };
   }
   const invented = [...now.view.known.keys()].find((key) => !newest.has(key) && memberIn(key) === undefined);
   return invented === undefined
     ? undefined
-    : { did: `holds ${tell(invented, now.view.known.get(invented))}`, right: 'only updates it has received' };
+    : {
+        actual: `holds ${describeUpdate(invented, now.view.known.get(invented))}`,
+        expected: 'only updates it has received',
+      };
 }
 
-function tell(key: string, update: Update | undefined): string {
+function describeUpdate(key: string, update: Update | undefined): string {
   return update === undefined
     ? `nothing about ${key}`
     : `${key} = ${update.value || '(empty)'}, version ${update.version} by node ${update.writer}`;
 }
 
-/** Whom does a node take for something else than it knows of them? */
-export function wrongBelief(
-  { node, view }: Moment,
-  about: (member: NodeId) => boolean = () => true,
-): Broken | undefined {
+/** Checks that the node's status for each member matches the membership update that it has stored. */
+export function checkBeliefs(
+  { node, view }: Snapshot,
+  includes: (member: NodeId) => boolean = () => true,
+): Mismatch | undefined {
   const members = new Set([...view.beliefs.keys(), ...[...view.known.keys()].flatMap((key) => memberIn(key) ?? [])]);
   for (const member of members) {
-    if (!about(member)) continue;
-    const [belief, right] = [beliefIn(view, member), member === node ? 'alive' : stateIn(view, member)];
-    if (belief !== right)
-      return { did: `considers node ${member} ${belief}`, right: `${right}, as in the latest update` };
+    if (!includes(member)) continue;
+    const [belief, expected] = [beliefIn(view, member), member === node ? 'alive' : stateIn(view, member)];
+    if (belief !== expected)
+      return { actual: `considers node ${member} ${belief}`, expected: `${expected}, as in the latest update` };
   }
   return undefined;
 }
 
-export function beliefIn({ beliefs }: View, member: NodeId): string {
+export function beliefIn({ beliefs }: ObservedState, member: NodeId): string {
   return beliefs.get(member) ?? 'alive';
 }
 
-/** What a node knows of a member. In step 05 there is nothing to be said about the living. */
-function stateIn({ known }: View, member: NodeId): string {
+/** A member's status according to the stored updates. Step 05 stores nothing about live members. */
+function stateIn({ known }: ObservedState, member: NodeId): string {
   return (known.get(`member/${member}`) ?? known.get(`dead/${member}`))?.value ?? 'alive';
 }

@@ -1,61 +1,72 @@
 import type { NodeId } from '../../../gossip/types.ts';
 import { factOf, incarnationOf, type Talk } from '../../../view/sequence/talk.ts';
-import { heardIn, isSame, sendsOf, type Moment } from '../moment.ts';
-import { openProbe, TELLING } from './probe.ts';
-import type { Broken, Promised } from './invariant.ts';
+import { receivedUpdates, isSameVersion, sendsOf, type Snapshot } from '../node-snapshot.ts';
+import { pendingProbe, NOTIFY_SEQ } from './probe-history.ts';
+import type { Mismatch, Invariant } from './invariant.ts';
 
-export const denies: Promised = {
-  sentence: 'A suspect is notified, and refutes the suspicion with a higher incarnation.',
-  since: 6,
-  isAboutTalk: true,
-  broken: (now) => wrongDenial(now) ?? notPinged(now) ?? notTold(now),
+export const refutation: Invariant = {
+  description: 'A suspect is notified, and refutes the suspicion with a higher incarnation.',
+  fromStep: 6,
+  isAboutMessages: true,
+  check: (now) => checkRefutation(now) ?? checkSuspectNotified(now) ?? checkPiggybacking(now),
 };
 
-function wrongDenial(now: Moment): Broken | undefined {
+function checkRefutation(now: Snapshot): Mismatch | undefined {
   const key = `member/${now.node}`;
-  const heard = heardIn(now).filter((update) => update.key === key);
+  const heard = receivedUpdates(now).filter((update) => update.key === key);
   const newest = [now.before!.view.known.get(key), ...heard].reduce((one, other) =>
     (other?.version ?? 0) > (one?.version ?? 0) ? other : one,
   );
-  const said = now.view.known.get(key);
+  const stored = now.view.known.get(key);
   if (newest === undefined)
-    return said && { did: `announces "${factOf(said)}" unprompted`, right: 'no update: there is nothing to refute' };
-  const right = newest.value === 'alive' ? newest.version : 3 * (incarnationOf(newest.version) + 1) + 1;
-  if (said?.version === right) return undefined;
-  const because =
+    return (
+      stored && {
+        actual: `announces "${factOf(stored)}" unprompted`,
+        expected: 'no update: there is nothing to refute',
+      }
+    );
+  const expected = newest.value === 'alive' ? newest.version : 3 * (incarnationOf(newest.version) + 1) + 1;
+  if (stored?.version === expected) return undefined;
+  const reason =
     newest.value === 'alive'
       ? 'there is nothing to refute'
       : `it was marked ${newest.value} in incarnation ${incarnationOf(newest.version)}`;
   return {
-    did: `stores "${said === undefined ? 'nothing' : factOf(said)}" about itself`,
-    right: `alive in incarnation ${incarnationOf(right)}, since ${because}`,
+    actual: `stores "${stored === undefined ? 'nothing' : factOf(stored)}" about itself`,
+    expected: `alive in incarnation ${incarnationOf(expected)}, since ${reason}`,
   };
 }
 
-function notPinged(now: Moment): Broken | undefined {
-  const silent = now.event.type === 'round' ? openProbe(now.before)?.target : undefined;
+function checkSuspectNotified(now: Snapshot): Mismatch | undefined {
+  const unresponsive = now.event.type === 'round' ? pendingProbe(now.before)?.target : undefined;
   if (
-    silent === undefined ||
-    now.view.beliefs.get(silent) === 'dead' ||
-    sendsOf(now).some(({ to, message }) => to === silent && message.type === 'ping' && message.seq === TELLING)
+    unresponsive === undefined ||
+    now.view.beliefs.get(unresponsive) === 'dead' ||
+    sendsOf(now).some(({ to, message }) => to === unresponsive && message.type === 'ping' && message.seq === NOTIFY_SEQ)
   )
     return undefined;
-  return { did: `suspects node ${silent} without sending it \`pingOnce\``, right: 'a ping to notify it immediately' };
+  return {
+    actual: `suspects node ${unresponsive} without sending it \`pingOnce\``,
+    expected: 'a ping to notify it immediately',
+  };
 }
 
-/** What is said about somebody travels with each ping to them, and with each ack of theirs. */
-function notTold(now: Moment): Broken | undefined {
+/** A membership update must be piggybacked on every ping to that member, and on every ack from it. */
+function checkPiggybacking(now: Snapshot): Mismatch | undefined {
   for (const { to, message } of sendsOf(now)) {
-    const about = subjectOf(now.node, to, message);
-    if (about === undefined) continue;
-    const said = now.view.known.get(`member/${about}`);
-    const told = message.updates ?? [];
-    const needed = said !== undefined && (said.value !== 'alive' || about === now.node);
-    if (needed && !told.some((update) => isSame(update, said)))
-      return { did: `leaves "${factOf(said)}" out of its ${message.type} to node ${to}`, right: 'to piggyback it' };
-    const untrue = told.find((update) => !isSame(update, now.view.known.get(update.key)));
-    if (untrue !== undefined)
-      return { did: `tells node ${to} "${factOf(untrue)}"`, right: 'only updates that it has stored' };
+    const subject = subjectOf(now.node, to, message);
+    if (subject === undefined) continue;
+    const stored = now.view.known.get(`member/${subject}`);
+    const piggybacked = message.updates ?? [];
+    const needed = stored !== undefined && (stored.value !== 'alive' || subject === now.node);
+    if (needed && !piggybacked.some((update) => isSameVersion(update, stored)))
+      return {
+        actual: `leaves "${factOf(stored)}" out of its ${message.type} to node ${to}`,
+        expected: 'to piggyback it',
+      };
+    const unstored = piggybacked.find((update) => !isSameVersion(update, now.view.known.get(update.key)));
+    if (unstored !== undefined)
+      return { actual: `tells node ${to} "${factOf(unstored)}"`, expected: 'only updates that it has stored' };
   }
   return undefined;
 }

@@ -1,63 +1,65 @@
 import type { Update } from '../../../gossip/types.ts';
 import { brief } from '../../../platform/text/brief.ts';
 import { factOf } from '../../../view/sequence/talk.ts';
-import { backFrom, isSame, sendsOf, type Given, type Moment } from '../moment.ts';
-import { sameData, type Broken, type Promised } from './invariant.ts';
-import { listOf, livingFor, nodes } from './words.ts';
+import { historyOf, isSameVersion, sendsOf, type NodeConfig, type Snapshot } from '../node-snapshot.ts';
+import { sameData, type Mismatch, type Invariant } from './invariant.ts';
+import { formatList, livePeers, formatNodes } from './node-lists.ts';
 
-export const cools: Promised = {
-  sentence: 'A new rumor is hot. It cools after exactly `k` redundant pushes in a row, and stays cooled.',
-  since: 4,
-  isAboutTalk: false,
-  broken(now, { k }) {
+export const cooling: Invariant = {
+  description: 'A new rumor is hot. It cools after exactly `k` redundant pushes in a row, and stays cooled.',
+  fromStep: 4,
+  isAboutMessages: false,
+  check(now, { k }) {
     const before = now.before!.view;
     for (const [key, update] of now.view.known) {
-      const isNews = !isSame(update, before.known.get(key));
-      const contacts = isNews ? 0 : unnecessaryContacts(now, update);
-      const right = isNews || (before.hot.has(key) && contacts < k);
-      if (now.view.hot.has(key) === right) continue;
-      if (isNews) return { did: `does not spread ${key}, which it has just learned`, right: 'a new rumor is hot' };
-      if (!before.hot.has(key)) return { did: `spreads ${key} again after it has cooled`, right: 'it stays cooled' };
-      const calls = `${contacts} redundant ${contacts === 1 ? 'push' : 'pushes'}`;
+      const isNews = !isSameVersion(update, before.known.get(key));
+      const redundant = isNews ? 0 : countRedundantPushes(now, update);
+      const expected = isNews || (before.hot.has(key) && redundant < k);
+      if (now.view.hot.has(key) === expected) continue;
+      if (isNews)
+        return { actual: `does not spread ${key}, which it has just learned`, expected: 'a new rumor is hot' };
+      if (!before.hot.has(key))
+        return { actual: `spreads ${key} again after it has cooled`, expected: 'it stays cooled' };
+      const pushes = `${redundant} redundant ${redundant === 1 ? 'push' : 'pushes'}`;
       return {
-        did: `${right ? 'stops spreading' : 'still spreads'} ${factOf(update)} after ${calls} in a row`,
-        right: `${right ? 'it stays hot' : 'it cools'}, because k is ${k}`,
+        actual: `${expected ? 'stops spreading' : 'still spreads'} ${factOf(update)} after ${pushes} in a row`,
+        expected: `${expected ? 'it stays hot' : 'it cools'}, because k is ${k}`,
       };
     }
     return undefined;
   },
 };
 
-/** How often in a row somebody has answered that this very update was no news, up to now. */
-function unnecessaryContacts(now: Moment, update: Update): number {
-  let contacts = 0;
-  for (const { event, before } of backFrom(now)) {
-    if (event.type === 'message' && event.message.type === 'feedback' && isSame(event.message, update)) {
+/** Counts the most recent consecutive feedback messages that reported this exact update as already known. */
+function countRedundantPushes(now: Snapshot, update: Update): number {
+  let redundant = 0;
+  for (const { event, before } of historyOf(now)) {
+    if (event.type === 'message' && event.message.type === 'feedback' && isSameVersion(event.message, update)) {
       if (event.message.news === true) break;
-      contacts++;
+      redundant++;
     }
-    // Here it was news.
-    if (!isSame(before?.view.known.get(update.key), update)) break;
+    // Stop at the event in which the node learned the update.
+    if (!isSameVersion(before?.view.known.get(update.key), update)) break;
   }
-  return contacts;
+  return redundant;
 }
 
-export const tells: Promised = {
-  sentence: 'In each round, a node sends one message to each of `fanout` peers, with every update that it spreads.',
-  since: 2,
-  isAboutTalk: true,
-  broken(now, given) {
+export const pushing: Invariant = {
+  description: 'In each round, a node sends one message to each of `fanout` peers, with every update that it spreads.',
+  fromStep: 2,
+  isAboutMessages: true,
+  check(now, config) {
     if (now.event.type !== 'round') return undefined;
     const hot = [...now.view.known.values()].filter(({ key }) => now.view.hot.has(key));
     const pushes = sendsOf(now).filter(({ message }) => message.type === 'push');
     return (
-      wrongPeers(
+      checkRecipients(
         now,
-        given,
+        config,
         hot,
         pushes.map(({ to }) => to),
       ) ??
-      wrongNews(
+      checkPayloads(
         hot,
         pushes.map(({ message }) => message.updates ?? []),
       )
@@ -65,22 +67,29 @@ export const tells: Promised = {
   },
 };
 
-function wrongPeers(now: Moment, given: Given, hot: readonly Update[], told: readonly number[]): Broken | undefined {
-  const living = livingFor(now, given);
-  const count = hot.length === 0 ? 0 : Math.min(given.fanout, living.length);
-  if (told.length === count && new Set(told).size === count && told.every((peer) => living.includes(peer)))
+function checkRecipients(
+  now: Snapshot,
+  config: NodeConfig,
+  hot: readonly Update[],
+  sent: readonly number[],
+): Mismatch | undefined {
+  const live = livePeers(now, config);
+  const count = hot.length === 0 ? 0 : Math.min(config.fanout, live.length);
+  if (sent.length === count && new Set(sent).size === count && sent.every((peer) => live.includes(peer)))
     return undefined;
-  const among = count === living.length ? nodes(living) : `${count} of these: ${nodes(living)}`;
+  const candidates = count === live.length ? formatNodes(live) : `${count} of these: ${formatNodes(live)}`;
   return {
-    did: `pushes to ${nodes(told)}`,
-    right: hot.length === 0 ? 'no push, since nothing is hot' : count === 0 ? 'no push' : `a push to ${among}`,
+    actual: `pushes to ${formatNodes(sent)}`,
+    expected: hot.length === 0 ? 'no push, since nothing is hot' : count === 0 ? 'no push' : `a push to ${candidates}`,
   };
 }
 
-function wrongNews(hot: readonly Update[], told: readonly (readonly Update[])[]): Broken | undefined {
-  const wrong = told.find((updates) => !sameData(updates, hot));
+function checkPayloads(hot: readonly Update[], sent: readonly (readonly Update[])[]): Mismatch | undefined {
+  const wrong = sent.find((updates) => !sameData(updates, hot));
   if (wrong === undefined) return undefined;
-  const [did, right] = [listOf(wrong.map(factOf)), listOf(hot.map(factOf))];
-  // Where the difference is in a field that words leave out, show the fields.
-  return did === right ? { did: `sends ${brief(wrong)}`, right: brief(hot) } : { did: `sends ${did}`, right };
+  const [actual, expected] = [formatList(wrong.map(factOf)), formatList(hot.map(factOf))];
+  // If the summaries are identical, show the raw fields instead.
+  return actual === expected
+    ? { actual: `sends ${brief(wrong)}`, expected: brief(hot) }
+    : { actual: `sends ${actual}`, expected };
 }

@@ -1,62 +1,63 @@
 import { plural } from '../../../terminal/line.ts';
 import { incarnationOf, memberIn } from '../../../view/sequence/talk.ts';
-import { heardIn, timersOf, type Given, type Moment } from '../moment.ts';
-import { beliefIn, wrongBelief } from './last-writer-wins.ts';
-import { openProbe } from './probe.ts';
-import type { Broken, Promised } from './invariant.ts';
-import { nodes } from './words.ts';
+import { receivedUpdates, timersOf, type NodeConfig, type Snapshot } from '../node-snapshot.ts';
+import { beliefIn, checkBeliefs } from './last-writer-wins.ts';
+import { pendingProbe } from './probe-history.ts';
+import type { Mismatch, Invariant } from './invariant.ts';
+import { formatNodes } from './node-lists.ts';
 
-export const accuses: Promised = {
-  sentence: 'A peer is suspected or declared dead exactly when it fails a probe or does not refute in time.',
-  since: 5,
-  isAboutTalk: false,
-  broken: (now, given, step) =>
-    (step === 5 ? wrongVerdict(now) : (wrongStatement(now) ?? wrongTimer(now, given))) ??
-    (heardIn(now).length === 0 ? wrongBelief(now) : undefined),
+export const suspicion: Invariant = {
+  description: 'A peer is suspected or declared dead exactly when it fails a probe or does not refute in time.',
+  fromStep: 5,
+  isAboutMessages: false,
+  check: (now, config, step) =>
+    (step === 5 ? checkDeclaredDead(now) : (checkMembershipUpdates(now) ?? checkSuspicionTimers(now, config))) ??
+    (receivedUpdates(now).length === 0 ? checkBeliefs(now) : undefined),
 };
 
-/** In step 05, the silent are dead at once. */
-function wrongVerdict(now: Moment): Broken | undefined {
-  const silent = now.event.type === 'round' ? openProbe(now.before)?.target : undefined;
-  const told = new Set(heardIn(now).map(({ key }) => memberIn(key)));
+/** In step 05, a peer that fails a probe is declared dead immediately. */
+function checkDeclaredDead(now: Snapshot): Mismatch | undefined {
+  const unresponsive = now.event.type === 'round' ? pendingProbe(now.before)?.target : undefined;
+  const updatedMembers = new Set(receivedUpdates(now).map(({ key }) => memberIn(key)));
   for (const member of new Set([
     ...now.view.beliefs.keys(),
     ...now.before!.view.beliefs.keys(),
-    ...(silent === undefined ? [] : [silent]),
+    ...(unresponsive === undefined ? [] : [unresponsive]),
   ])) {
-    if (told.has(member)) continue;
-    const [did, before] = [beliefIn(now.view, member), beliefIn(now.before!.view, member)];
-    const right = member === silent ? 'dead' : before;
-    const why = member === silent ? ': no ack matched the seq of the last ping' : '';
-    if (did !== right) return { did: `considers node ${member} ${did}`, right: `${right}${why}` };
+    if (updatedMembers.has(member)) continue;
+    const [actual, before] = [beliefIn(now.view, member), beliefIn(now.before!.view, member)];
+    const expected = member === unresponsive ? 'dead' : before;
+    const reason = member === unresponsive ? ': no ack matched the seq of the last ping' : '';
+    if (actual !== expected) return { actual: `considers node ${member} ${actual}`, expected: `${expected}${reason}` };
   }
-  if (silent === undefined || now.view.known.has(`dead/${silent}`)) return undefined;
-  return { did: `declares node ${silent} dead but writes no update`, right: 'a membership update' };
+  if (unresponsive === undefined || now.view.known.has(`dead/${unresponsive}`)) return undefined;
+  return { actual: `declares node ${unresponsive} dead but writes no update`, expected: 'a membership update' };
 }
 
 const STATES = ['alive', 'suspect', 'dead'];
 const ALIVE = 1;
 
-/** From step 06 on, the silent are suspect, and dead if they have not denied when the time is up. */
-function wrongStatement(now: Moment): Broken | undefined {
-  const said = now.before!.view.known;
-  const silent = now.event.type === 'round' ? openProbe(now.before)?.target : undefined;
-  const judged = suspicionOf(now);
+/** From step 06 on, a peer that fails a probe is suspected, and is declared dead unless it refutes in time. */
+function checkMembershipUpdates(now: Snapshot): Mismatch | undefined {
+  const stored = now.before!.view.known;
+  const unresponsive = now.event.type === 'round' ? pendingProbe(now.before)?.target : undefined;
+  const expired = expiredSuspicion(now);
   for (const key of new Set([
-    ...said.keys(),
+    ...stored.keys(),
     ...now.view.known.keys(),
-    ...(silent === undefined ? [] : [`member/${silent}`]),
+    ...(unresponsive === undefined ? [] : [`member/${unresponsive}`]),
   ])) {
     const member = memberIn(key);
     if (member === undefined || member === now.node) continue;
-    const heard = heardIn(now)
+    const heard = receivedUpdates(now)
       .filter((update) => update.key === key)
       .map(({ version }) => version);
-    let right = Math.max(said.get(key)?.version ?? ALIVE, ...heard);
-    if (member === silent) right = Math.max(right, 3 * incarnationOf(right) + 2);
-    if (member === judged?.member && right === judged.version) right++;
-    const did = now.view.known.get(key)?.version ?? ALIVE;
-    if (did !== right) return { did: `says that node ${member} is ${stateText(did)}`, right: stateText(right) };
+    let expected = Math.max(stored.get(key)?.version ?? ALIVE, ...heard);
+    if (member === unresponsive) expected = Math.max(expected, 3 * incarnationOf(expected) + 2);
+    if (member === expired?.member && expected === expired.version) expected++;
+    const actual = now.view.known.get(key)?.version ?? ALIVE;
+    if (actual !== expected)
+      return { actual: `says that node ${member} is ${stateText(actual)}`, expected: stateText(expected) };
   }
   return undefined;
 }
@@ -65,36 +66,36 @@ function stateText(version: number): string {
   return `${STATES[(version - 1) % 3]} in incarnation ${incarnationOf(version)}`;
 }
 
-export const SUSPICION = /^suspect (\d+) (\d+)$/;
+export const SUSPICION_TIMER = /^suspect (\d+) (\d+)$/;
 
-/** Whose time is up, and by which statement they were suspect. */
-function suspicionOf({ event }: Moment): { member: number; version: number } | undefined {
-  const [, member, version] = (event.type === 'timer' && SUSPICION.exec(event.id)) || [];
-  // Who is dead already has nothing to fear from a timer.
+/** If the event is a suspicion timeout, returns the suspect and the version of the suspicion. */
+function expiredSuspicion({ event }: Snapshot): { member: number; version: number } | undefined {
+  const [, member, version] = (event.type === 'timer' && SUSPICION_TIMER.exec(event.id)) || [];
+  // A timer has no effect on a member that is already dead.
   return member === undefined || STATES[(Number(version) - 1) % 3] !== 'suspect'
     ? undefined
     : { member: Number(member), version: Number(version) };
 }
 
-/** Whoever believes a suspicion waits for the denial. What a delta brought is waited for from the next event on. */
-function wrongTimer(now: Moment, { suspicionTimeout }: Given): Broken | undefined {
+/** Every new suspicion needs a timer. For one that arrived in a delta, the timer may be set in the next event. */
+function checkSuspicionTimers(now: Snapshot, { suspicionTimeout }: NodeConfig): Mismatch | undefined {
   if (isDelta(now)) return undefined;
-  const since = isDelta(now.before!) ? [now, now.before!] : [now];
-  const before = since.at(-1)!.before!.view.known;
+  const recent = isDelta(now.before!) ? [now, now.before!] : [now];
+  const before = recent.at(-1)!.before!.view.known;
   const suspects = [...now.view.known.values()].filter(
     ({ key, value, version }) =>
       value === 'suspect' && memberIn(key) !== now.node && before.get(key)?.version !== version,
   );
-  const timers = since.flatMap(timersOf).filter(({ after }) => after === suspicionTimeout);
-  // Who is silent once more may get another one.
+  const timers = recent.flatMap(timersOf).filter(({ after }) => after === suspicionTimeout);
+  // Extra timers are allowed, because a suspect may fail another probe.
   if (timers.length >= suspects.length) return undefined;
   const set = `${plural(timers.length, 'timer')} of ${suspicionTimeout} ms`;
   return {
-    did: `suspects ${nodes(suspects.map(({ key }) => memberIn(key)!))}, and sets ${set}`,
-    right: `one for each suspect: suspicionTimeout is ${suspicionTimeout}`,
+    actual: `suspects ${formatNodes(suspects.map(({ key }) => memberIn(key)!))}, and sets ${set}`,
+    expected: `one for each suspect: suspicionTimeout is ${suspicionTimeout}`,
   };
 }
 
-function isDelta({ event }: Moment): boolean {
+function isDelta({ event }: Snapshot): boolean {
   return event.type === 'message' && event.message.type === 'delta';
 }

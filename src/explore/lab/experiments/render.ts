@@ -1,6 +1,6 @@
 import type { Estimate } from '../estimate.ts';
 import { percent, short } from '../render.ts';
-import type { Column, Sheet } from '../sheets.ts';
+import type { Column, Sheet } from '../result-sheets.ts';
 
 /** A block as sentences, one a row and column, for who does not see columns. */
 export function plainSheet({ block, columns }: Sheet): string[] {

@@ -5,10 +5,10 @@ import { rumorHere } from '../../support/cli.ts';
 import { solutionsWith, temporaryFolder } from '../../support/code-folder.ts';
 
 const DETECTOR = '05-failure-detection/failure-detection.ts';
-const TAKES_ACKS = 'if (message.seq === this.probe?.seq) this.probe = undefined;';
+const ACK_HANDLER = 'if (message.seq === this.probe?.seq) this.probe = undefined;';
 
-test('code that never comes back is stopped, and drawn up to there', async () => {
-  const code = solutionsWith(DETECTOR, (text) => text.replace(TAKES_ACKS, `while (message.seq > 1);\n${TAKES_ACKS}`));
+test('stops an infinite loop, and draws the events that led to it', async () => {
+  const code = solutionsWith(DETECTOR, (text) => text.replace(ACK_HANDLER, `while (message.seq > 1);\n${ACK_HANDLER}`));
   const svg = join(temporaryFolder(), 'loop.svg');
   const { code: exit, stdout } = await rumorHere(['hunt', '5', '--code', code, '--svg', svg]);
   expect(exit).toBe(1);
@@ -17,13 +17,13 @@ test('code that never comes back is stopped, and drawn up to there', async () =>
   expect(readFileSync(svg, 'utf8')).toContain('this is wrong');
 });
 
-test('where nothing breaks, it says how far it has looked', async () => {
+test('reports how much was searched when no bug is found', async () => {
   const { code, stdout } = await rumorHere(['hunt', '3', '--code', 'solutions', '--states', '500']);
   expect(code).toBe(0);
   expect(stdout).toContain('No bug found in 500 states.\nThe search has 6 small scenarios for this step, with 2 to 3');
 });
 
-test('a step 05 from before there was a readAll is not accused of keeping quiet', async () => {
+test('a step 05 written before readAll() existed is not a false positive', async () => {
   const code = solutionsWith(DETECTOR, (text) => text.replace('  readAll()', '  everything()'));
   expect((await rumorHere(['hunt', '5', '--code', code, '--states', '2000'])).stdout).toContain('No bug found');
 });

@@ -2,42 +2,45 @@ import { expect, test } from 'vitest';
 import { solutionOf } from '../../../../src/course/content/material.ts';
 import { STEPS, type Step } from '../../../../src/course/content/steps.ts';
 import { failureLines } from '../../../../src/explore/hunt/render.ts';
-import { SMALL_WORLDS } from '../../../../src/explore/hunt/worlds.ts';
+import { SEARCH_SCENARIOS } from '../../../../src/explore/hunt/scenarios.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
 import { ROOT } from '../../support/cli.ts';
 import { mistaken } from '../../support/variants.ts';
-import { failureOf } from './small-code.ts';
+import { counterexampleFor } from './search-source.ts';
 
-/** Enough to come to each kind of world, and quick. */
+/** Enough to reach every kind of scenario while staying fast. */
 const STATES = 300;
 
 const stepNumbered = (number: number): Step => STEPS[number - 1]!;
 
-test.each(Object.keys(SMALL_WORLDS).map(Number))('the solution of step %i keeps every promise', async (number) => {
-  const step = stepNumbered(number);
-  expect(await failureOf(step, solutionOf(ROOT, step), STATES)).toBeUndefined();
-});
+test.each(Object.keys(SEARCH_SCENARIOS).map(Number))(
+  'the solution for step %i satisfies every invariant',
+  async (number) => {
+    const step = stepNumbered(number);
+    expect(await counterexampleFor(step, solutionOf(ROOT, step), STATES)).toBeUndefined();
+  },
+);
 
 test.each([
   [3, 'Compares the versions with `>`,', 'tie'],
-  [4, 'Judges by what it knew before the push', 'second-caller'],
+  [4, 'Judges by what it knew before the push', 'second-sender'],
   [4, 'Drops all rumors when one has cooled', 'messages-that-cross'],
-  [5, 'An ack counts only if the target', 'ack-through-a-helper'],
-  [6, 'The timer kills, denied or not', 'denied-in-vain'],
-])('step %i: "%s …" is drawn as a few arrows', async (number, title, name) => {
+  [5, 'An ack counts only if the target', 'ack-via-proxy'],
+  [6, 'The timer kills, denied or not', 'ignored-refutation'],
+])('step %i: "%s …" produces a short sequence diagram', async (number, title, name) => {
   const step = stepNumbered(number);
-  const failure = await failureOf(step, mistaken(step, title));
+  const failure = await counterexampleFor(step, mistaken(step, title));
   await expect(`${failureLines(failure!).map(textOf).join('\n')}\n`).toMatchFileSnapshot(`golden/${name}.txt`);
 });
 
-test('code that throws, or has changed what others were told, is told as that', async () => {
+test('reports invalid return values and leaked state', async () => {
   const step = stepNumbered(2);
-  const throwing = await failureOf(step, mistaken(step, 'Returns nothing when there is nothing to do'));
+  const throwing = await counterexampleFor(step, mistaken(step, 'Returns nothing when there is nothing to do'));
   expect(throwing).toMatchObject({
     node: 1,
-    did: expect.stringMatching(/^handle\(.*returned undefined; it must return an array of effects/),
+    actual: expect.stringMatching(/^handle\(.*returned undefined; it must return an array of effects/),
   });
-  expect(throwing!.promise).toBeUndefined();
-  const sharing = await failureOf(step, mistaken(step, 'Copies the list, and not the updates in it'));
-  expect(sharing!.did).toContain('sends its stored update instead of a copy');
+  expect(throwing!.invariant).toBeUndefined();
+  const sharing = await counterexampleFor(step, mistaken(step, 'Copies the list, and not the updates in it'));
+  expect(sharing!.actual).toContain('sends its stored update instead of a copy');
 });

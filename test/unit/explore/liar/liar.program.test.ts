@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { rumorHere } from '../../support/cli.ts';
 
-test('a liar runs beside right nodes, in the run that was asked for', async () => {
+test('compares a liar with the reference in the requested scenario', async () => {
   const { code, stdout } = await rumorHere(['liar', '3', '3', '--nodes', '30']);
   expect(code).toBe(0);
   expect(stdout).toMatch(/reference +liar/);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SeededRandom } from '../../../../src/host/node/random.ts';
-import { Draws } from '../../../../src/explore/hunt/draws.ts';
+import { ScriptedRandom } from '../../../../src/explore/hunt/scripted-random.ts';
 import { chiSquareBound, Z } from '../../../support/statistics.ts';
 
 const DRAWS = 20_000;
@@ -97,7 +97,7 @@ describe('the seeded random numbers', () => {
   });
 });
 
-it.each([() => new SeededRandom(1), () => new Draws(1)])('next and int work when a step passes them on: %s', (make) => {
+it.each([() => new SeededRandom(1), () => new ScriptedRandom(1)])('next and int work when a step passes them on: %s', (make) => {
   const [{ next, int }, whole] = [make(), make()];
   expect([next(), int(7)]).toEqual([whole.next(), whole.int(7)]);
 });

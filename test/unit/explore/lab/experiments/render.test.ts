@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { jsonOf, plainSheet, renderSheet } from '../../../../../src/explore/lab/experiments/render.ts';
-import type { Sheet } from '../../../../../src/explore/lab/sheets.ts';
+import type { Sheet } from '../../../../../src/explore/lab/result-sheets.ts';
 
 const THEORY: Sheet = {
   block: { title: 'with 3 helpers', rowsAre: 'loss', rows: ['5 %', '20 %'], series: [], theory: { label: 'formula', values: [0.000622, 0.0741] } },

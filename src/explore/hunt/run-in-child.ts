@@ -4,31 +4,30 @@ import { STEPS } from '../../course/content/steps.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
 import { startJob, runJob } from '../../runner/jobs/run-job.ts';
 import type { HuntJob } from './child.ts';
-import type { HuntReport, HuntRequest } from './report.ts';
+import type { HuntReport, HuntRequest } from './run-hunt.ts';
 
-/** What came of a search. */
 export type HuntResult = (HuntReport | { readonly fault: RunFault }) & {
   /** What the code printed. */
   readonly printed: string;
 };
 
 export interface HuntOptions {
-  /** The machine is so busy that this takes longer. */
+  /** Called if a busy machine slows the search down. */
   readonly onBusy?: () => void;
-  /** A process that {@link startHunter} has started before. */
-  readonly hunter?: ChildProcess;
+  /** A process from {@link startSearchProcess}. */
+  readonly child?: ChildProcess;
 }
 
 const CHILD = join(import.meta.dirname, 'child.ts');
 
-/** Starts a process for one search before it is needed: most of what a short search takes is this. */
-export function startHunter(): ChildProcess {
+/** Starts a process ahead of time, because startup takes most of a short search's time. */
+export function startSearchProcess(): ChildProcess {
   return startJob(CHILD);
 }
 
-/** Searches the code of a folder for the smallest world in which it breaks a promise, in a process of its own. */
-export async function huntCode(request: HuntRequest, { onBusy, hunter }: HuntOptions = {}): Promise<HuntResult> {
-  const job = await runJob<HuntJob>(hunter ?? CHILD, request, {
+/** Searches the code in a folder for a minimal counterexample, in a child process. */
+export async function huntInChild(request: HuntRequest, { onBusy, child }: HuntOptions = {}): Promise<HuntResult> {
+  const job = await runJob<HuntJob>(child ?? CHILD, request, {
     step: STEPS[request.step - 1]!,
     code: request.code,
     onBusy,

@@ -4,9 +4,9 @@ import type { CreateNode } from '../../gossip/types.ts';
 import { faultOutside, guarded, loadGuarded } from '../../runner/jobs/guard.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
 import type { Talk } from '../../view/sequence/talk.ts';
-import { hunt } from './hunt.ts';
-import { PAUSE } from './search.ts';
-import { toldIn, type SmallFailure } from './story.ts';
+import { findCounterexample } from './find-counterexample.ts';
+import { STATES_PER_YIELD } from './breadth-first-search.ts';
+import { toCounterexample, type Counterexample } from './sequence-diagram.ts';
 
 export interface HuntRequest {
   readonly step: number;
@@ -19,8 +19,8 @@ export interface HuntRequest {
 export interface HuntReport {
   readonly states: number;
   /** The search covered every run with this many deviations from the default; -1 if not even those with none. */
-  readonly surprises: number;
-  readonly found?: SmallFailure;
+  readonly deviations: number;
+  readonly found?: Counterexample;
 }
 
 /** No scenario in a search is larger, so the code gets its usual time limit. */
@@ -33,12 +33,12 @@ export async function runHunt(
 ): Promise<HuntReport | { readonly fault: RunFault }> {
   try {
     const createNode = (await loadGuarded(code, ALL_STEPS[step - 1]!, SIZE.nodes)) as CreateNode<Talk>;
-    let pieces = 0;
-    const { failure, ...covered } = hunt(createNode, step, states, (piece) => {
-      onProgress(Math.min(1, (PAUSE * pieces++) / states));
-      return guarded(SIZE, piece);
+    let batches = 0;
+    const { failure, ...covered } = findCounterexample(createNode, step, states, (work) => {
+      onProgress(Math.min(1, (STATES_PER_YIELD * batches++) / states));
+      return guarded(SIZE, work);
     });
-    return { ...covered, ...(failure && { found: toldIn(failure) }) };
+    return { ...covered, ...(failure && { found: toCounterexample(failure) }) };
   } catch (error) {
     return { fault: faultOutside(error, code) };
   }

@@ -1,0 +1,121 @@
+import type { CreateNode } from '../../gossip/types.ts';
+import { EndlessError } from '../../host/watchdog/cpu-limit.ts';
+import { callOf } from '../../host/node/node-fault.ts';
+import type { Talk } from '../../view/sequence/talk.ts';
+import type { NodeConfig } from './node-snapshot.ts';
+import { NodeReplayer } from './node-replayer.ts';
+import { shrinkTrace, traceOf, type TraceEntry } from './shrink-trace.ts';
+import { ReplayCache, search, type Violation, type SearchResult } from './breadth-first-search.ts';
+import { SEARCH_SCENARIOS, type SearchScenario } from './scenarios.ts';
+
+/** A larger search would take longer than reading the code. */
+export const MAX_STATES = 10_000;
+/** A deviation is a non-default random draw or a reordered message. With more, counterexamples become implausible. */
+const MAX_DEVIATIONS = 2;
+
+const DEFAULT_CONFIG: Omit<NodeConfig, 'members'> = {
+  fanout: 1,
+  k: 2,
+  decay: 'feedback-counter',
+  pingTimeout: 300,
+  proxies: 3,
+  probeOrder: 'round-robin',
+  suspicionTimeout: 1500,
+  repairEvery: 2,
+  graceRounds: 9,
+  budget: Infinity,
+};
+
+export interface HuntOutcome {
+  /** The number of states explored. */
+  readonly states: number;
+  /** The search covered every run with up to this many deviations; -1 if it did not finish those with none. */
+  readonly deviations: number;
+  readonly failure?: FailingRun;
+}
+
+/** An invariant violation and the events that led to it. */
+export interface FailingRun {
+  readonly trace: readonly TraceEntry[];
+  readonly violation: Violation;
+}
+
+/** Runs part of the search, and throws an {@link EndlessError} if it does not return. */
+export type Guard = <T>(work: () => T) => T;
+
+/**
+ * Finds the smallest scenario in which a step's nodes violate an invariant, allowing zero, one, then two deviations.
+ */
+export function findCounterexample(
+  createNode: CreateNode<Talk>,
+  step: number,
+  maxStates = MAX_STATES,
+  guard: Guard = (work) => work(),
+): HuntOutcome {
+  const scenarios = SEARCH_SCENARIOS[step]!.map((scenario) => ({
+    small: scenario,
+    memory: createCache(createNode, scenario, step),
+  }));
+  let states = 0;
+  for (let deviations = 0; deviations <= MAX_DEVIATIONS; deviations++) {
+    for (const { small, memory } of scenarios) {
+      const result = searchGuarded(small, memory, deviations, maxStates - states, guard);
+      states += result.states;
+      if (result.found !== undefined) return { states, deviations: deviations - 1, failure: result.found };
+      if (!result.isExhaustive) return { states, deviations: deviations - 1 };
+    }
+  }
+  return { states, deviations: MAX_DEVIATIONS };
+}
+
+function searchGuarded(
+  scenario: SearchScenario,
+  cache: ReplayCache,
+  deviations: number,
+  maxStates: number,
+  guard: Guard,
+): Omit<SearchResult, 'failure'> & { readonly found?: FailingRun } {
+  const iterator = search(scenario, cache, deviations, maxStates);
+  try {
+    let next = guard(() => iterator.next());
+    while (next.done !== true) next = guard(() => iterator.next());
+    const { failure, ...searched } = next.value;
+    if (failure === undefined) return searched;
+    const trace = tryShrink(() => guard(() => shrinkTrace(failure, cache))) ?? traceOf(failure.cluster);
+    return { ...searched, found: { trace, violation: failure.violation } };
+  } catch (error) {
+    if (!(error instanceof EndlessError)) throw error;
+    return { states: 0, isExhaustive: false, found: infiniteLoopFailure(cache, error) };
+  }
+}
+
+/** A shorter trace may send the code into an infinite loop. */
+function tryShrink(run: () => TraceEntry[]): TraceEntry[] | undefined {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof EndlessError) return undefined;
+    throw error;
+  }
+}
+
+function infiniteLoopFailure({ current }: ReplayCache, error: EndlessError): FailingRun {
+  const { cluster, due } = current!;
+  const before = cluster.snapshots[due.to]!;
+  const { event } = due;
+  const call = event.type === 'write' || event.type === 'began' ? 'write(update)' : callOf(event);
+  const snapshot = { ...before, before, event, effects: [], effectsJson: '[]' };
+  return {
+    trace: [...traceOf(cluster), { transition: { ...due, node: due.to, fate: 'happened' }, snapshot }],
+    violation: { actual: `${call} ${error.message}: ${error.because}` },
+  };
+}
+
+function createCache(createNode: CreateNode<Talk>, { nodes, config }: SearchScenario, step: number): ReplayCache {
+  const fullConfig: NodeConfig = {
+    ...DEFAULT_CONFIG,
+    ...config,
+    members: Array.from({ length: nodes }, (_, id) => id),
+  };
+  return new ReplayCache(new NodeReplayer(createNode, fullConfig), fullConfig, step);
+}

@@ -1,0 +1,74 @@
+import type { Belief, Effect, GossipEvent, NodeId, NodeSetup, Update } from '../../gossip/types.ts';
+import type { Talk, Version } from '../../view/sequence/talk.ts';
+
+/**
+ * A node's state is a function of its event history. So instead of copying node objects, the search represents a node
+ * as a linked list of snapshots, each with an event, the resulting effects, and the observable state afterward.
+ */
+export interface Snapshot {
+  readonly node: NodeId;
+  /** Undefined before the first event. */
+  readonly before: Snapshot | undefined;
+  readonly event: NodeEvent;
+  /** The values that `random` returned during the event. */
+  readonly draws: readonly number[];
+  /** Deep copies, so later changes to the originals have no effect. */
+  readonly effects: readonly Effect<Talk>[];
+  /** For cheap comparison. */
+  readonly effectsJson: string;
+  readonly view: ObservedState;
+  /** A unique ID. */
+  readonly number: number;
+}
+
+/** `began` is a placeholder for the initial snapshot, before any event. */
+export type NodeEvent =
+  | GossipEvent<Talk>
+  | { readonly type: 'write'; readonly update: Update }
+  | { readonly type: 'began' };
+
+/** The state that is visible through a node's public interface. */
+export interface ObservedState {
+  readonly known: ReadonlyMap<string, Update>;
+  readonly hot: ReadonlySet<string>;
+  readonly beliefs: ReadonlyMap<NodeId, Belief>;
+  readonly idle: boolean;
+}
+
+/** The settings that all nodes in a scenario share. */
+export type NodeConfig = Omit<NodeSetup, 'id' | 'random'>;
+
+export function sendsOf({ effects }: Snapshot): { readonly to: NodeId; readonly message: Talk }[] {
+  return effects.filter((effect) => effect.type === 'send');
+}
+
+export function timersOf({ effects }: Snapshot): { readonly id: string; readonly after: number }[] {
+  return effects.filter((effect) => effect.type === 'timer');
+}
+
+export function receivedUpdates({ event }: Pick<Snapshot, 'event'>): readonly Update[] {
+  if (event.type === 'write') return [event.update];
+  return event.type === 'message' ? (event.message.updates ?? []) : [];
+}
+
+/** Iterates backward from `last` to the first event. */
+export function* historyOf(last: Snapshot | undefined): Generator<Snapshot> {
+  for (let snapshot = last; snapshot?.before !== undefined; snapshot = snapshot.before) yield snapshot;
+}
+
+/** The snapshot at the start of the current round, or undefined before the first round. */
+export function roundStart(snapshot: Snapshot | undefined): Snapshot | undefined {
+  for (const each of historyOf(snapshot)) if (each.event.type === 'round') return each;
+  return undefined;
+}
+
+/** The last-writer-wins rule from step 03. */
+export function wins(update: Version, current: Version | undefined): boolean {
+  if (current === undefined || update.version !== current.version)
+    return update.version > (current?.version ?? -Infinity);
+  return update.writer > current.writer;
+}
+
+export function isSameVersion(one: Partial<Version> | undefined, other: Partial<Version> | undefined): boolean {
+  return one?.key === other?.key && one?.version === other?.version && one?.writer === other?.writer;
+}
