@@ -66,6 +66,14 @@ export function numberVersions(writes: readonly Omit<Write, 'version'>[]): Write
   return writes.map((write) => ({ ...write, version: rounds.indexOf(write.round) + 1 }));
 }
 
+/** A write as a flag or slide attribute gives it, where the version is optional. */
+export type TypedWrite = Omit<Write, 'version'> & { readonly version: number | undefined };
+
+/** Numbers the writes by round, except for those that state their own version. */
+export function withDefaultVersions(writes: readonly TypedWrite[]): Write[] {
+  return numberVersions(writes).map((write, i) => ({ ...write, version: writes[i]!.version ?? write.version }));
+}
+
 /** Fills in the defaults. Throws a {@link ScenarioError} if the result cannot be played. */
 export function defineScenario(wanted: Partial<Scenario> = {}): Scenario {
   object('a scenario', wanted);

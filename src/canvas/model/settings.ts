@@ -1,7 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { FAULT_FLAGS } from '../../course/scenario/fault-flags.ts';
 import { KNOB_NAMES, knobRow, type Knobs } from '../../sim/knobs.ts';
-import { DEFAULTS, defineScenario, numberVersions, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
+import { DEFAULTS, defineScenario, withDefaultVersions, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
 import { RUMOR } from './film.ts';
 
 /** What a picture is about. */
@@ -106,9 +106,10 @@ function numeric<T>(name: string, text: string, value: T): T {
 function readWrites(text: string | null): readonly Write[] {
   if (text === null) return DEFAULTS.writes;
   if (text === 'none') return [];
-  return numberVersions(text.split(' ').map((write) => {
+  return withDefaultVersions(text.split(' ').map((write) => {
     const [round, node, value] = write.split(':');
-    return { round: Number(round), node: Number(node), key: RUMOR, value: value ?? 'a' };
+    const version = /^(?:[^:]*:){3}v(\d+)$/.exec(write)?.[1];
+    return { round: Number(round), node: Number(node), key: RUMOR, value: value ?? 'a', version: version === undefined ? undefined : Number(version) };
   }));
 }
 

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { UNLIMITED, type Kind } from '../../sim/kinds.ts';
 import { checkKnobs, KNOB_NAMES, knobRow } from '../../sim/knobs.ts';
-import { defineScenario, numberVersions, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
+import { defineScenario, withDefaultVersions, type Fault, type Scenario, type TypedWrite } from '../../sim/scenario.ts';
 import { jsonIn } from '../source/read-json.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { existing, FAULT_FLAGS, flagNames, type FaultFlag } from './fault-flags.ts';
@@ -15,7 +15,7 @@ import { tellNearFile } from '../source/misplaced-files.ts';
 export const SCENARIO_FLAGS: Flags = {
   ...Object.fromEntries(KNOB_NAMES.map(knobRow).map(({ flag, value, help }) => [flag, { type: 'string', value, help }])),
   ...Object.fromEntries(FAULT_FLAGS.flatMap(flagDefinitions)),
-  write: { type: 'string', multiple: true, value: 'NODE=VALUE@ROUND', help: "add a client write, replacing the step's default writes (repeatable)" },
+  write: { type: 'string', multiple: true, value: 'NODE=VALUE@ROUND', help: "add a client write, replacing the step's default writes (repeatable); 0=b@2:v1 also sets its version" },
   scenario: { type: 'string', value: 'FILE', help: 'load a scenario from a JSON file; other flags override it' },
 };
 
@@ -39,7 +39,7 @@ export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
   const nodes = (changes.nodes ?? base.nodes) as number;
   checkRounds(args, (changes.rounds ?? base.rounds) as number);
   const writes = args.texts('write').map((text) => writeOf(text, nodes));
-  if (writes.length > 0) changes.writes = numberVersions(writes);
+  if (writes.length > 0) changes.writes = withDefaultVersions(writes);
   const faults = FAULT_FLAGS.flatMap((flag) =>
     flagNames(flag).flatMap((name) => args.texts(name).map((text) => flag.read(text, nodes, name))),
   );
@@ -117,8 +117,9 @@ function bytesOf(file: string): Buffer {
   }
 }
 
-function writeOf(text: string, nodes: number): Omit<Write, 'version'> {
-  const match = /^(\d+)=(.*)@(\d+)$/.exec(text);
+function writeOf(text: string, nodes: number): TypedWrite {
+  const match = /^(\d+)=(.*)@(\d+)(?::v([1-9]\d{0,14}))?$/.exec(text);
   if (match === null) throw new UsageError(`--write ${text}: expected NODE=VALUE@ROUND, for example --write 0=a@1`);
-  return { node: existing(Number(match[1]), nodes, `--write ${text}`), key: 'rumor', value: match[2]!, round: Number(match[3]) };
+  const version = match[4] === undefined ? undefined : Number(match[4]);
+  return { node: existing(Number(match[1]), nodes, `--write ${text}`), key: 'rumor', value: match[2]!, round: Number(match[3]), version };
 }

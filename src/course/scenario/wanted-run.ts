@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { ROOT } from '../../platform/fs/root.ts';
 import { needsDemo } from '../source/edition.ts';
 import type { Scenario } from '../../sim/scenario.ts';
-import { UsageError, type Arguments, type Flags } from '../../terminal/usage.ts';
+import { parse, UsageError, type Arguments, type Flags } from '../../terminal/usage.ts';
 import { onlyStep } from '../content/pick-step.ts';
 import { codeFolder } from '../source/code-folder.ts';
 import type { Spot } from './replay.ts';
@@ -66,4 +66,9 @@ export function wantedRun(args: Arguments, code: string, { allowRecorded = false
     request: { step: step.number, code: folder, scenario, key, whole: round !== undefined || args.text('level') !== undefined, trace: false },
     spot: { round, node },
   };
+}
+
+/** The run that `node rumor play` shows for these arguments. */
+export function runForArguments(words: readonly string[], code: string): { request: RunRequest; spot: Spot } {
+  return wantedRun(parse({ name: 'play', flags: { ...RUN_FLAGS, ...LEVEL_FLAGS } }, words), code, { allowRecorded: true });
 }

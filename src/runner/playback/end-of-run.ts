@@ -23,6 +23,7 @@ export class EndOfRun {
   readonly #crashed = new Set<NodeId>();
   #round = 0;
   #lastSaid = 0;
+  #pushesThisRound = 0;
 
   constructor(scenario: Scenario) {
     this.#scenario = scenario;
@@ -38,7 +39,13 @@ export class EndOfRun {
       case 'learned':
         this.#learned(event.node, event.update);
         break;
+      case 'round':
+        this.#pushesThisRound = 0;
+        break;
       case 'sent':
+        if (event.message.type === 'push') this.#pushesThisRound++;
+        this.#lastSaid = event.round;
+        break;
       case 'timer':
         this.#lastSaid = event.round;
         break;
@@ -58,6 +65,8 @@ export class EndOfRun {
   /** Why the run can end now. Runs without a write are about something else, and play all their rounds. */
   get now(): Ending | undefined {
     if (this.#held.size === 0 || this.#round < this.#lastScripted) return undefined;
+    // A broadcast storm converges at once. Ending there would make it look like an improvement.
+    if (this.#pushesThisRound > this.#scenario.nodes * this.#scenario.fanout) return undefined;
     if ([...this.#held.values()].every((holders) => this.#agree(holders)) && this.#wrong.now === 0) return 'agreed';
     return this.#round - this.#lastSaid >= this.#patience ? 'silent' : undefined;
   }

@@ -199,5 +199,6 @@ function summary(film: Film, last: Frame): string {
       : `${percent(believersOf(film, last))} of live nodes consider node ${film.subjects[0]} dead`;
   const wronged = last.wronged === 0 ? 'none' : last.wronged;
   const written = writtenWords(film, last).map((words) => ` ${words}.`);
-  return `end: ${found}. Live nodes declared dead during the run: ${wronged}. ${last.total.sent} sent, ${last.total.lost} lost.${written.join('')}`;
+  const remaining = last.wrongPairs === 0 ? '' : ` False positives at the end: ${last.wrongPairs}.`;
+  return `end: ${found}. Live nodes declared dead during the run: ${wronged}.${remaining} ${last.total.sent} sent, ${last.total.lost} lost.${written.join('')}`;
 }

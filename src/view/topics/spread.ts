@@ -39,6 +39,18 @@ export function newcomers(frame: Frame): string {
   return fresh.length === 0 ? '' : `new: ${named(fresh)}`;
 }
 
+/** A value in quotes. An empty value marks a deleted key. */
+export function valueName(value: string): string {
+  return value === '' ? 'the delete' : `"${inline(value)}"`;
+}
+
+/** The value with its version and writer, provided that only one write has that value. */
+export function valueWithVersion({ scenario, key }: Film, value: string): string {
+  const [write, another] = scenario.writes.filter((each) => each.key === key && each.value === value);
+  if (write === undefined || another !== undefined) return valueName(value);
+  return `${valueName(value)} (v${write.version} by ${write.node})`;
+}
+
 const STATE_WORDS: Record<number, string> = { [FRESH]: 'new this round', [INFECTIVE]: 'infective', [REMOVED]: 'removed' };
 
 /** `withValue`: also which of several values it holds. `role` replaces the epidemic state. */
@@ -47,7 +59,7 @@ export function knowerWords(film: Film, frame: Frame, node: NodeId, withValue: b
   const state = `${isDown(frame, node) ? 'down, ' : ''}${role ?? STATE_WORDS[cell & STATE_BITS] ?? 'susceptible'}`;
   const way = wayTo(film, node, frame.round);
   const value = (cell >> VALUE_SHIFT) & VALUE_BITS;
-  const holds = withValue && value > 0 ? `, holds "${inline(film.values[value - 1]!)}"` : '';
+  const holds = withValue && value > 0 ? `, holds ${valueWithVersion(film, film.values[value - 1]!)}` : '';
   const how = way.length === 0 ? 'not reached yet' : way.length === 1 ? `received a client write in round ${way[0]!.round}` : `heard it ${wayWords(way)}`;
   const others = toldBy(film, node, frame.round);
   return [`node ${node}: ${state}${holds}, ${how}`, others.length === 0 ? 'has not informed any peers' : `informed ${others.join(' ')}`];

@@ -22,9 +22,10 @@ export function topicNamed(name: TopicName): Topic {
   return TOPICS[name];
 }
 
-/** The rumor view tracks a single value, so a scenario that writes several uses the values view instead. */
+/** A scenario that writes several values is about data, which the rumor and membership views cannot show. */
 export function topicFor(usual: TopicName, scenario: Scenario): Topic {
-  return TOPICS[usual === 'rumor' && writesSeveralValues(scenario) ? 'values' : usual];
+  const isAboutData = (usual === 'rumor' || usual === 'beliefs') && writesSeveralValues(scenario);
+  return TOPICS[isAboutData ? 'values' : usual];
 }
 
 export function writesSeveralValues({ writes }: Scenario): boolean {

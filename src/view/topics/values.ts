@@ -5,7 +5,7 @@ import { percent } from '../../platform/text/brief.ts';
 import { roundAxes } from '../figures.ts';
 import { CRASHED, FRESH, STATE_BITS, SUSCEPTIBLE, VALUE_BITS, VALUE_SHIFT, type Film, type Frame } from '../film/film.ts';
 import { DOWN, downEntry, STATES, type Glyphs } from '../glyphs.ts';
-import { knowerWords, newcomers, SPREAD_SIGNS, spreadNews, trafficSentence, trafficWords } from './spread.ts';
+import { knowerWords, newcomers, SPREAD_SIGNS, spreadNews, trafficSentence, trafficWords, valueName, valueWithVersion } from './spread.ts';
 import type { Curves, Figure, Topic } from './topic.ts';
 
 /** Several values of one key: who holds which. */
@@ -20,7 +20,7 @@ export const VALUES: Topic = {
   figures,
   news: (_, frame) => spreadNews(frame),
   nodeWords: (film, frame, node) => knowerWords(film, frame, node, true),
-  key: (film) => film.values.map((value, i) => `${valueShape(i).text} is "${inline(value)}"`).join(', '),
+  key: (film) => film.values.map((value, i) => `${valueShape(i).text} is ${valueWithVersion(film, value)}`).join(', '),
   story: (film, frame) => [
     film.values.map((_, i) => `${frame.holders[i] ?? 0} hold ${valueShape(i).text}`).join(', ') + `, ${film.scenario.nodes - frame.knowing} empty`,
     newcomers(frame),
@@ -57,8 +57,8 @@ function valueGlyphs(film: Film, frame: Frame): Glyphs {
     legend: [
       ...film.values.map((value, i) => ({
         ...valueShape(i),
-        meaning: `holds "${inline(value)}"`,
-        short: `holds "${firstColumns(inline(value), 6)}"`,
+        meaning: value === '' ? 'deleted' : `holds ${valueName(value)}`,
+        short: value === '' ? 'deleted' : `holds "${firstColumns(inline(value), 6)}"`,
         count: frame.holders[i] ?? 0,
       })),
       { ...STATES[SUSCEPTIBLE]!, meaning: 'no value yet', short: 'none', count: cells.length - frame.knowing },
@@ -94,7 +94,8 @@ function curves(film: Film, position: number, _about: undefined, unicode: boolea
 
 function summary(film: Film, last: Frame): string {
   const { sent, duplicates, lost } = last.total;
-  const agreed = Math.max(0, ...last.holders) === film.scenario.nodes;
-  const held = film.values.map((value, i) => `${last.holders[i] ?? 0} hold "${inline(value)}"`).join(', ');
-  return `end: ${agreed ? 'all replicas converged' : `not converged: ${held}`}. ${sent} sent, ${duplicates} redundant, ${lost} lost.`;
+  const winner = film.values[last.holders.indexOf(film.scenario.nodes)];
+  const held = film.values.map((value, i) => `${last.holders[i] ?? 0} hold ${valueName(value)}`).join(', ');
+  const result = winner === undefined ? `not converged: ${held}` : `all replicas converged on ${valueName(winner)}`;
+  return `end: ${result}. ${sent} sent, ${duplicates} redundant, ${lost} lost.`;
 }

@@ -1,5 +1,8 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { join } from 'node:path';
+import { ALL_STEPS } from '../../../course/content/steps.ts';
+import { mistakesOf } from '../../../course/content/variants.ts';
+import { inScratchFolder, writeSteps } from '../../../course/source/workspace.ts';
 
 /** Stands between the outputs of two commands. No command prints it. */
 const END = '\u001e end of output \u001e';
@@ -24,6 +27,19 @@ export class Printer {
     this.#before = printed.catch(() => undefined);
     this.#printed.set(key, printed);
     return printed;
+  }
+
+  /** Runs the command on the known mistake with this title. */
+  async printWithMistake(argv: readonly string[], title: string): Promise<string> {
+    for (const step of ALL_STEPS) {
+      const source = mistakesOf(this.#root, step).find(({ names }) => names.includes(title))?.source;
+      if (source === undefined) continue;
+      return inScratchFolder(this.#root, (folder) => {
+        writeSteps(this.#root, folder, step, source);
+        return this.print([...argv, '--code', folder]);
+      });
+    }
+    return `test/mistakes has no mistake titled ${title}`;
   }
 
   close(): void {

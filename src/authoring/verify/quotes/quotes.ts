@@ -13,14 +13,28 @@ const WITH_CODE = ['start', 'step', 'play', 'lab', 'list'];
 /** Stands for any text, and at the beginning or end of a line also for lines. */
 const LEFT_OUT = '…';
 
-/** What a document quotes: a command after `$ `, and lines that it prints. A block may hold several. */
-export function quotesIn(document: Document): Fence[] {
-  return document.fences
-    .filter(({ language }) => language === 'console')
-    .flatMap(({ language, line, lines }) => {
-      const starts = lines.flatMap((text, i) => (i === 0 || text.startsWith('$ ') ? [i] : []));
-      return starts.map((start, i) => ({ language, line: line + start, lines: lines.slice(start, starts[i + 1]) }));
-    });
+/** Marks the block below it as the output of a known mistake. That block is `text`, so the browser does not run it. */
+const MISTAKE = /^<!-- mistake: (.+) -->$/;
+
+/** A command after `$ `, followed by lines of its output. */
+export interface Quote extends Fence {
+  /** The title of the known mistake to run instead of the reference solution. */
+  readonly mistake: string | undefined;
+}
+
+/** The quotes in a document. One block may hold several. */
+export function quotesIn({ fences, prose }: Document): Quote[] {
+  return fences.flatMap(({ language, line, lines }) => {
+    const mistake = MISTAKE.exec(prose.find((above) => above.line === line - 1)?.text ?? '')?.[1];
+    if (language !== 'console' && mistake === undefined) return [];
+    const starts = lines.flatMap((text, i) => (i === 0 || text.startsWith('$ ') ? [i] : []));
+    return starts.map((start, i) => ({
+      language,
+      mistake,
+      line: line + start,
+      lines: lines.slice(start, starts[i + 1]),
+    }));
+  });
 }
 
 /** Does each program still print what the document quotes? */
@@ -45,7 +59,7 @@ export async function updateQuotes(root: string, { where }: Document, printer: P
   if (text !== readText(root, where)) replaceFile(file, savedLike(readFileSync(file), text));
 }
 
-async function checkQuote(file: string, quote: Fence, printer: Printer): Promise<Finding[]> {
+async function checkQuote(file: string, quote: Quote, printer: Printer): Promise<Finding[]> {
   const [first = '', ...lines] = quote.lines;
   const output = await printedFor(quote, printer);
   if (output === undefined) {
@@ -61,10 +75,13 @@ async function checkQuote(file: string, quote: Fence, printer: Printer): Promise
 }
 
 /** What the command prints that a quote begins with; undefined where it begins with none of ours. */
-async function printedFor({ lines: [first = ''] }: Fence, printer: Printer): Promise<string[] | undefined> {
+async function printedFor({ lines: [first = ''], mistake }: Quote, printer: Printer): Promise<string[] | undefined> {
   const command = first.startsWith('$ ') ? readCommandLine(first.slice(2)) : undefined;
   if (command === undefined) return undefined;
-  const output = await printer.print([command.name, ...command.args, ...codeFor(command)]);
+  const argv = [command.name, ...command.args];
+  const output = await (mistake === undefined
+    ? printer.print([...argv, ...codeFor(command)])
+    : printer.printWithMistake(argv, mistake));
   return output.split('\n').map((line) => line.trimEnd());
 }
 
