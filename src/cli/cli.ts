@@ -18,6 +18,7 @@ export const COMMANDS: Commands = {
   play: async () => (await import('./commands/play.ts')).play,
   hunt: async () => (await import('./commands/hunt.ts')).hunt,
   liar: async () => (await import('./commands/liar.ts')).liar,
+  incident: async () => (await import('./commands/incident.ts')).incident,
   cluster: async () => (await import('./commands/cluster.ts')).cluster,
   room: async () => (await import('./commands/room.ts')).room,
   'hand-in': async () => (await import('./commands/hand-in.ts')).handIn,

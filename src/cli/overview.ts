@@ -14,7 +14,7 @@ const GROUPS: readonly Group[] = [
       ['start', 'watch mode: test the current step on every save'],
       ['step 3', 'run the tests for step 3 once'],
       ['play 4', 'watch a run: --nodes 200 --loss 0.1 --seed 7 --kill 17@5'],
-      ['lab', 'compare your results with published ones'],
+      ['lab, incident', 'compare with published results; diagnose a real failure'],
       ['list', 'show your progress on all steps'],
       ['hint 3', 'show the next hint for step 3'],
       ['catch-up 4', 'skip to step 4: back up 1 to 3 and use their solutions'],

@@ -22,6 +22,9 @@ test('publish, get stuck, release a solution, update, submit and grade', async (
   const [recorded, live] = await Promise.all([student.run(...demo), instructor.run(...demo)]);
   expect(recorded).toEqual({ ...live, code: 0 });
   expect((await student.run(...demo, '--seed', '99')).stderr).toContain('has not released the solution for step 06');
+  expect((await student.run('incident', '4', '--remedy', 'b')).stdout).toMatch(
+    /^Reference solution[^]*converged on "new"/,
+  );
 
   for (const step of [ALL_STEPS[0]!, ALL_STEPS[1]!, decay!]) {
     student.save(step, `${solutionOf(ROOT, step)}export const ownWork = true;\n`);

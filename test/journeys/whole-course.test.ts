@@ -3,6 +3,21 @@ import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { alternativesOf, mistakesOf } from '../../src/course/content/variants.ts';
 import { ROOT } from '../unit/support/cli.ts';
 import { HAS_TERMINAL, Workshop } from './workshop.ts';
+import type { Drive } from '../unit/support/terminal.ts';
+
+async function tryRemedies(watch: Drive) {
+  await watch.shows('g diagnose incidents');
+  watch.press('g1');
+  await watch.shows('Incident 1: Bad routes');
+  for (const [letter, outcome] of Object.entries({ a: /"junk"[^]*This fails/, c: /"fixed"[^]*This works/ })) {
+    watch.press(letter);
+    await watch.shows('Anti-entropy, remedy');
+    watch.press('q');
+    await watch.shows(outcome);
+  }
+  watch.press('e');
+  await watch.shows('Amazon S3');
+}
 
 test.runIf(HAS_TERMINAL)(
   'one watch-mode process leads through every step, and the work earns full points',
@@ -29,6 +44,8 @@ test.runIf(HAS_TERMINAL)(
       }
       await watch.shows(/all \d+ pass/);
       await watch.shows(/round +\d+\/\d+/);
+
+      if (step.reward === 'incidents') await tryRemedies(watch);
 
       watch.press('n');
       if (step.number === 8) {

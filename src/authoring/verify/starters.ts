@@ -43,10 +43,15 @@ export function compareStarter(root: string, step: Step): Finding[] {
   return [{ where: `${where}:${at + 1}`, problem: `differs from the starter derived from the solution: expected ${expected} here` }];
 }
 
+/** Gives a newly added step its starter. */
+export function addMissingStarter(root: string, step: Step): void {
+  const file = join(root, 'steps', fileOf(step));
+  if (!existsSync(file)) replaceFile(file, starterOf(solutionOf(root, step), step.number));
+}
+
 /** Writes what the learner should start from, unless somebody has written in the gaps. */
 export function updateStarter(root: string, step: Step): void {
   const where = `steps/${fileOf(step)}`;
-  if (!existsSync(join(root, where))) return replaceFile(join(root, where), starterOf(solutionOf(root, step), step.number));
   if (!isStarter(root, where)) return;
   const [starter, ...earlier] = [solutionOf(root, step), ...earlierSolutionsOf(root, step)].map((solution) =>
     starterOf(solution, step.number),
@@ -71,7 +76,7 @@ export function stepsAreUntouched(root: string): boolean {
     return changed.every((line) => isStarter(root, line.slice(3)));
   } catch {
     // Without git, only the gaps can tell.
-    return ALL_STEPS.map((step) => `steps/${fileOf(step)}`).every((where) => !existsSync(join(root, where)) || isStarter(root, where));
+    return ALL_STEPS.every((step) => isStarter(root, `steps/${fileOf(step)}`));
   }
 }
 

@@ -18,10 +18,11 @@ import { checkRooms } from './layers.ts';
 import { Runners } from './runners.ts';
 import { runStep, type RunsOptions, type Seen } from './runs.ts';
 import { searchSmallWorlds, type SmallWorlds } from './counterexamples/small-worlds.ts';
-import { checkDerivation, compareStarter, stepsAreUntouched, updateStarter } from './starters.ts';
+import { addMissingStarter, checkDerivation, compareStarter, stepsAreUntouched, updateStarter } from './starters.ts';
 import { findStray, findStrayFolders } from './stray.ts';
 import { checkTypes, snippetsIn } from './types.ts';
 import { checkVsCodeTask } from './vscode-task.ts';
+import { INCIDENT_INDEX, incidentPages } from '../../course/content/incidents.ts';
 
 export interface VerifyOptions {
   /** The folder of the repository. */
@@ -76,6 +77,7 @@ interface Staff {
 /** Looks whether steps, solutions, tests, mistakes and lessons are true to each other. Reports step by step. */
 export async function* verify(options: VerifyOptions): AsyncGenerator<Report> {
   const { root, steps, runners } = options;
+  if (options.update) for (const step of steps) addMissingStarter(root, step);
   const inSteps = options.compareSteps ?? stepsAreUntouched(root);
   const isWhole = runners !== 0 && options.wanted === undefined;
   const staff: Staff = {
@@ -167,7 +169,7 @@ async function verifyWhole({ inSteps, printer }: Staff, { root, steps, quotes, c
   const failing = update && quotes ? await updateSnapshots(root) : [];
   const reference = await checkCommandReference(root, commands, update);
   const manual = filesIn(root, 'docs').filter((name) => name.endsWith('.md')).map((name) => `docs/${name}`);
-  const documents = await readDocuments([...DOCUMENTS, ...manual], root, update && quotes ? printer : undefined);
+  const documents = await readDocuments([...DOCUMENTS, ...manual, INCIDENT_INDEX, ...incidentPages(root)], root, update && quotes ? printer : undefined);
   const findings = await Promise.all([
     ...documents.map((document) => checkLinks(root, document, commands)),
     failing,

@@ -8,7 +8,7 @@ import { EDITION_FOLDER } from '../../course/source/edition.ts';
 export const KNOWN = [
   ...['.ci', '.devcontainer', '.github', '.vscode', 'docs', 'slides', 'solutions', 'src', 'steps', 'take-home', 'test'],
   ...['.gitattributes', '.gitignore', '.npmrc', 'AGENTS.md', 'CONTRIBUTING.md', 'LICENSE', 'README.md', 'WORKSHOP.md', 'package-lock.json', 'package.json', 'rumor.js', 'tsconfig.json', 'vitest.config.ts'],
-  ...['pnpm-workspace.yaml', 'rumor.cmd', 'web'],
+  ...['incidents', 'pnpm-workspace.yaml', 'rumor.cmd', 'web'],
 ];
 
 /** What is made here, at any depth of the folders that are known. */

@@ -9,15 +9,18 @@ import { demoFile, recordNodes } from '../../course/source/recorded-nodes.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { parse, type Grammar } from '../../terminal/usage.ts';
+import { incidentPages } from '../../course/content/incidents.ts';
 
 const PLAY: Grammar = {
   name: 'play',
   flags: { ...RUN_FLAGS, ...LEVEL_FLAGS, code: codeFlag, plain: { type: 'boolean', help: '' } },
 };
 
-/** Records each withheld step's standard run, and every `play` command whose output a lesson shows. */
+/** Records each withheld step's standard run, and every `play` command that a lesson or incident quotes. */
 export async function recordDemos(released: number): Promise<Map<string, Buffer>> {
-  const runs = REQUIRED_STEPS.flatMap((step) => [{ step, scenario: standardScenario(step) }, ...runsInLesson(step)]);
+  const pages = [...REQUIRED_STEPS.map(({ folder }) => `steps/${folder}/README.md`), ...incidentPages(ROOT)];
+  const standardRuns = REQUIRED_STEPS.map((step) => ({ step, scenario: standardScenario(step) }));
+  const runs = [...standardRuns, ...pages.flatMap(runsInPage)];
   const demos = new Map<string, Buffer>();
   for (const { step, scenario } of runs) {
     const file = demoFile(step, scenario);
@@ -28,8 +31,8 @@ export async function recordDemos(released: number): Promise<Map<string, Buffer>
   return demos;
 }
 
-function runsInLesson({ folder }: Step): { step: Step; scenario: Scenario }[] {
-  const commands = readText(ROOT, `steps/${folder}/README.md`).matchAll(/^\$ node rumor play (.+)$/gm);
+function runsInPage(page: string): { step: Step; scenario: Scenario }[] {
+  const commands = readText(ROOT, page).matchAll(/^\$ node rumor play (.+)$/gm);
   return [...commands].map(([, words]) => {
     const { request } = wantedRun(parse(PLAY, words!.trim().split(/\s+/)), join(ROOT, 'solutions'));
     return { step: ALL_STEPS[request.step - 1]!, scenario: request.scenario };

@@ -34,7 +34,7 @@ export interface Step {
   /** The figure that watch mode compares with the previous step's, on this step's scenario. */
   readonly improves?: 'values' | 'messages' | 'awareness' | 'accused' | 'falsePositives';
   /** What the g key offers in watch mode. */
-  readonly reward?: 'paper' | 'cluster' | 'scorecard';
+  readonly reward?: 'paper' | 'incidents' | 'cluster' | 'scorecard';
 }
 
 const PUSH: readonly Setting[] = ['fanout'];
@@ -138,6 +138,7 @@ export const ALL_STEPS: readonly Step[] = [
     settings: REPAIR,
     membership: true,
     improves: 'falsePositives',
+    reward: 'incidents',
   },
   {
     number: 8,

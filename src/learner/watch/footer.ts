@@ -6,6 +6,7 @@ import { wrap } from '../../terminal/wrap.ts';
 import { questionAsked } from './guess.ts';
 import { rewardOf } from './reward.ts';
 import { gapAtHand, isGreen, isLast, stepOf, type LoopState } from './state.ts';
+import { incidentMenu } from './incident-panel.ts';
 
 /** A question, or what was just done and the keys. */
 export function footLines(state: LoopState, columns: number): Line[] {
@@ -39,6 +40,7 @@ function furtherShown({ outcome }: LoopState): string {
 
 /** The keys, the most needed first: every save runs the tests again, so r is the least. What does not fit is behind `?`. */
 function menu(state: LoopState, columns: number): Line {
+  if (state.panel === 'incidents') return line(` ${incidentMenu(state.incidents!)}`);
   const green = isGreen(state);
   const reward = rewardOf(state) ?? [];
   const goOn = !green ? [] : isLast(state) ? ['n finish'] : ['n next step'];

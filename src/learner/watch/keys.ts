@@ -4,6 +4,7 @@ import { hintsNow } from './hints-now.ts';
 import { openFurther } from '../../runner/tests/outcome.ts';
 import { rewardOf } from './reward.ts';
 import { hintedTest, isGreen, stepOf, type LoopState, type Next, type Panel, type Question, type Reach } from './state.ts';
+import { incidentKey } from './incident-panel.ts';
 
 /** Gone when the step is done. */
 export const NOT_YET = 'This step is not passing yet. Press c to catch up or l to jump to a step.';
@@ -19,10 +20,11 @@ export function pressed(before: LoopState, key: string, reach?: Reach): Next {
     if (typed === 'incomplete') return awaitDigit(state, key);
     if (typed !== undefined) return jump(state, typed.number);
   }
-  const answer = answering(state, key);
+  const answer = state.panel === 'incidents' ? incidentKey(state, state.incidents!, key) : answering(state, key);
   if (answer !== undefined) return answer;
   switch (key) {
     case 'q':
+      if (state.panel === 'incidents') return open(state, 'verdict');
       // As in the viewer, it leads back from where one has gone. Where text is only appended, nobody has gone anywhere.
       return state.panel === 'verdict' || reach === undefined ? { state, todo: [{ do: 'quit' }] } : open(state, 'verdict');
     case 'ctrl-c':
@@ -44,7 +46,7 @@ export function pressed(before: LoopState, key: string, reach?: Reach): Next {
     case 'n':
       return next(state);
     case 'g':
-      if (state.panel === 'scorecard') return open(state, 'verdict');
+      if (state.panel === 'scorecard' || state.panel === 'incidents') return open(state, 'verdict');
       return rewardOf(state) === undefined ? stay(state) : { state, todo: [{ do: 'reward' }] };
     case 'w':
       // While tests run, the drawing is of the code before.

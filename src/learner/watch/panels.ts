@@ -9,6 +9,7 @@ import { hintsNow } from './hints-now.ts';
 import { figureLines } from './reward.ts';
 import { stepOf, type LoopState } from './state.ts';
 import { scorecardLines } from '../../explore/scorecard/scorecard.ts';
+import { incidentLines, incidentMenu } from './incident-panel.ts';
 
 /** After the last step: what was built, what it took, and where to go. The picture of the last step stands below. */
 export function endLines(state: LoopState, columns = Infinity): Line[] {
@@ -94,6 +95,8 @@ export function panelLines(state: LoopState, columns: number, plain = false): Li
       return state.figures === undefined ? [] : figureLines(state.figures.table, state.figures.trials, columns);
     case 'scorecard':
       return state.scorecard === undefined ? [] : scorecardLines(state.scorecard, columns);
+    case 'incidents':
+      return [...incidentLines(state.incidents!, columns), ...(plain ? [line(`Keys: ${incidentMenu(state.incidents!)}`)] : [])];
     case 'help':
       return helpLines(columns, plain);
   }

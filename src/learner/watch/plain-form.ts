@@ -9,6 +9,7 @@ import { guessLines, questionLines } from './guess.ts';
 import { panelLines } from './panels.ts';
 import { BUSY_LINE } from '../../terminal/progress.ts';
 import { positionOf, isGreen, isLast, stepOf, type LoopState } from './state.ts';
+import { rewardOf } from './reward.ts';
 
 /**
  * What there is to say when the loop goes from one state to the next. The plain form of the screen:
@@ -55,7 +56,9 @@ function verdict(state: LoopState, columns: number): Line[] {
   const done = isGreen(state)
     ? [line(isLast(state) ? 'This step is done, and it was the last one. Press l to list all steps.' : 'This step is done. Press n for the next one.', 'good')]
     : [];
-  return [[], ...verdictLines(outcome, { width: columns, keys: true }), ...done, ...guessLines(state, columns), ...tellPrinted(outcome.printed)];
+  const reward = rewardOf(state);
+  const offer = reward === undefined ? [] : [line(`Another key: ${reward}.`)];
+  return [[], ...verdictLines(outcome, { width: columns, keys: true }), ...done, ...offer, ...guessLines(state, columns), ...tellPrinted(outcome.printed)];
 }
 
 /** The other steps are tested after the verdict: what comes of it is said when it is known. */
@@ -68,6 +71,6 @@ function earlierSaid(before: LoopState | undefined, now: LoopState, columns: num
 function page(before: LoopState | undefined, now: LoopState, columns: number): Line[] {
   if (now.panel === 'verdict') return [];
   const step = now.progress.current;
-  const same = before?.panel === now.panel && before.progress.hints[step] === now.progress.hints[step];
+  const same = before?.panel === now.panel && before.incidents === now.incidents && before.progress.hints[step] === now.progress.hints[step];
   return same ? [] : [[], ...panelLines(now, columns, true)];
 }

@@ -52,6 +52,8 @@ export function reduce(state: LoopState, event: LoopEvent): Next {
       return stay(event.open ? withNotice({ ...state, smallWorld: event.lines, panel: 'worlds', scroll: 0 }, '') : { ...state, smallWorld: event.lines, failingWorld: event.lines });
     case 'scored':
       return stay(withNotice({ ...state, panel: 'scorecard', scroll: 0, scorecard: event.scorecard }, ''));
+    case 'incidents':
+      return stay({ ...state, panel: 'incidents', scroll: 0, incidents: event.incidents });
     case 'measured':
       return stay(withNotice({ ...state, panel: 'figures', scroll: 0, figures: event.figures }, ''));
     case 'compare':

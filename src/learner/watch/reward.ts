@@ -9,6 +9,7 @@ import { isGreen, stepOf, type LoopState } from './state.ts';
 /** What g does when a step is done, as the menu says it. */
 const REWARDS: Readonly<Record<NonNullable<Step['reward']>, string>> = {
   paper: 'g compare with the paper',
+  incidents: 'g diagnose incidents',
   cluster: 'g run your cluster',
   scorecard: 'g scorecard',
 };

@@ -14,9 +14,19 @@ import { explanationIn } from '../../runner/tests/explanation.ts';
 import { firstFailure } from '../../runner/tests/render-outcome.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
 import type { Scorecard } from '../../explore/scorecard/child.ts';
+import type { Incident, Remedy } from '../../course/content/incidents.ts';
 
 /** What fills the space between the first lines and the menu. */
-export type Panel = 'verdict' | 'tests' | 'steps' | 'hint' | 'why' | 'end' | 'compare' | 'figures' | 'scorecard' | 'worlds' | 'help';
+export type Panel = 'verdict' | 'tests' | 'steps' | 'hint' | 'why' | 'end' | 'compare' | 'figures' | 'scorecard' | 'incidents' | 'worlds' | 'help';
+
+export interface IncidentPanel {
+  readonly all: readonly Incident[];
+  /** Undefined while the list is shown. */
+  readonly open?: Incident;
+  /** The remedy whose run the learner has just watched. */
+  readonly tried?: { readonly remedy: Remedy; readonly film: Film };
+  readonly isExplained?: true;
+}
 
 /** Something that must be confirmed before it is done. */
 export type Question =
@@ -85,6 +95,7 @@ export interface LoopState {
   /** The last step has passed since it was entered, so its cluster does not start by itself again. */
   readonly finished?: boolean;
   readonly scorecard?: Scorecard;
+  readonly incidents?: IncidentPanel;
   /** What step 04 does, in the figures of 1987. */
   readonly figures?: { readonly table: LabTable; readonly trials: number };
   /** How many lines stand in the gaps of the learner's own files, for the page after the last step. */
@@ -137,6 +148,7 @@ export type LoopEvent =
   | { readonly type: 'small world'; readonly lines: readonly Line[]; readonly open: boolean }
   | { readonly type: 'measured'; readonly figures: NonNullable<LoopState['figures']> }
   | { readonly type: 'scored'; readonly scorecard: Scorecard }
+  | { readonly type: 'incidents'; readonly incidents: IncidentPanel }
   | { readonly type: 'ended'; readonly written: number }
   | { readonly type: 'compare'; readonly mine: string; readonly solution: string };
 
@@ -146,6 +158,7 @@ export type Todo =
   | { readonly do: 'remember' }
   | { readonly do: 'go to'; readonly step: number }
   | { readonly do: 'view' }
+  | { readonly do: 'play incident'; readonly incident: Incident; readonly remedy: Remedy | undefined }
   | { readonly do: 'locate' }
   | { readonly do: 'read both' }
   | { readonly do: 'end' }

@@ -1,10 +1,9 @@
 import { resolve } from 'node:path';
 import type { Film } from '../../view/film/film.ts';
-import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../course/scenario/wanted-run.ts';
+import { runForArguments, type RunRequest } from '../../course/scenario/wanted-run.ts';
 import { argumentsOf, type Spot } from '../../course/scenario/replay.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { standardScenario } from '../../course/content/steps.ts';
-import { parse } from '../../terminal/usage.ts';
 import { replayOf, shownFailure, stepOf, type LoopState } from './state.ts';
 
 /** A run to open in the viewer. */
@@ -12,7 +11,7 @@ export interface RunToView {
   readonly request: RunRequest;
   readonly spot: Spot;
   /** Which one it is, for the title. */
-  readonly which: 'failing run' | 'standard run';
+  readonly which: 'failing run' | 'standard run' | 'incident' | 'remedy';
 }
 
 /**
@@ -22,7 +21,7 @@ export interface RunToView {
  */
 export function runToView(state: LoopState): RunToView {
   const replay = replayOf(shownFailure(state));
-  if (replay !== undefined) return { ...wantedRun(parse({ name: 'play', flags: { ...RUN_FLAGS, ...LEVEL_FLAGS } }, argumentsOf(replay)), state.code), which: 'failing run' };
+  if (replay !== undefined) return { ...runForArguments(argumentsOf(replay), state.code), which: 'failing run' };
   const step = stepOf(state);
   return { request: { step: step.number, code: resolve(ROOT, state.code), scenario: standardScenario(step), trace: false }, spot: {}, which: 'standard run' };
 }

@@ -33,10 +33,14 @@ import { Recordings } from './recordings.ts';
 import { firstState, reduce } from './reduce.ts';
 import { stepOf, type LoopEvent, type LoopState, type Look, type Todo } from './state.ts';
 import { Surface } from './surface.ts';
-import { runToView, titled } from './view-run.ts';
+import { runToView, titled, type RunToView } from './view-run.ts';
 import { watchFiles, type Watcher } from './watcher.ts';
 import { StatusWriter } from './status-file.ts';
 import { measureScorecard } from '../../explore/scorecard/scorecard.ts';
+import { readIncidents, type Incident, type Remedy } from '../../course/content/incidents.ts';
+import { runForArguments } from '../../course/scenario/wanted-run.ts';
+import { Refusal } from '../../platform/refusal.ts';
+import type { Film } from '../../view/film/film.ts';
 
 export interface LoopOptions {
   /** The folder of the code, relative to the root: `steps`. */
@@ -128,7 +132,9 @@ class Loop {
       case 'go to':
         return this.#goTo(ALL_STEPS[todo.step - 1]!);
       case 'view':
-        return void this.#view();
+        return void this.#view(runToView(this.#state));
+      case 'play incident':
+        return void this.#playIncident(todo.incident, todo.remedy).catch((error) => this.#showRefusal(error));
       case 'locate':
         return this.#answers.locate(step);
       case 'read both':
@@ -136,6 +142,7 @@ class Loop {
       case 'end':
         return this.#dispatch({ type: 'ended', written: this.#written() });
       case 'reward':
+        if (step.reward === 'incidents') return this.#listIncidents();
         if (step.reward === 'scorecard') return void this.#score();
         return void (step.reward === 'paper' ? this.#measure() : this.#runCluster());
       case 'finale':
@@ -287,14 +294,14 @@ class Loop {
   }
 
   /** The viewer takes the whole screen, and gives it back. Who leaves it with Ctrl-C wants to leave altogether. */
-  async #view(): Promise<void> {
-    if (this.#surface.lent !== undefined) return;
-    const wanted = runToView(this.#state);
+  async #view(wanted: RunToView): Promise<Film | undefined> {
+    if (this.#surface.lent !== undefined) return undefined;
     this.#dispatch({ type: 'notice', text: `Recording the ${wanted.which} …` });
     const recording = await this.#recordings.of(wanted.request, () => this.#dispatch({ type: 'notice', text: `Recording the ${wanted.which}: ${BUSY} …` }));
     const film = filmWorthShowing(recording);
     if (film === undefined) {
-      return this.#dispatch({ type: 'viewed', text: recording.fault?.sentence ?? 'There is nothing to view yet.' });
+      this.#dispatch({ type: 'viewed', text: recording.fault?.sentence ?? 'There is nothing to view yet.' });
+      return undefined;
     }
     // Tests go on meanwhile.
     await this.#surface.lend('viewer', async () => {
@@ -307,6 +314,29 @@ class Loop {
       if (played?.interrupted === true) this.#quit(0);
     });
     this.#dispatch({ type: 'viewed', text: '' });
+    return film;
+  }
+
+  #listIncidents(): void {
+    try {
+      this.#dispatch({ type: 'incidents', incidents: { all: readIncidents(ROOT) } });
+    } catch (error) {
+      this.#showRefusal(error);
+    }
+  }
+
+  async #playIncident(open: Incident, remedy: Remedy | undefined): Promise<void> {
+    const run = runForArguments((remedy ?? open).run, this.#options.code);
+    const film = await this.#view({ ...run, which: remedy === undefined ? 'incident' : 'remedy' });
+    // A save during the run closes the panel, to show the test result.
+    if (film === undefined || film.fault !== undefined || this.#state.panel !== 'incidents') return;
+    this.#dispatch({ type: 'incidents', incidents: { all: this.#state.incidents!.all, open, tried: remedy && { remedy, film } } });
+  }
+
+  /** Learners may edit an incident's files, and a typo there must not end watch mode. */
+  #showRefusal(error: unknown): void {
+    if (!(error instanceof Refusal)) throw error;
+    this.#dispatch({ type: 'viewed', text: error.message });
   }
 
   async #score(): Promise<void> {

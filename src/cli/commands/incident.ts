@@ -1,0 +1,90 @@
+import { join } from 'node:path';
+import { openGap } from '../../course/content/gaps.ts';
+import { readIncidents, type Incident } from '../../course/content/incidents.ts';
+import { ALL_STEPS, dependenciesOf, fileOf } from '../../course/content/steps.ts';
+import { runForArguments } from '../../course/scenario/wanted-run.ts';
+import { codeFlag } from '../../course/source/code-folder.ts';
+import { briefingPage, explanationPage, listPage, remedyPage } from '../../learner/incidents/pages.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { record } from '../../runner/playback/record.ts';
+import { showRun } from '../../runner/playback/show-run.ts';
+import { displayOf } from '../../terminal/display.ts';
+import { line, type Line } from '../../terminal/line.ts';
+import { tellBusy } from '../../terminal/progress.ts';
+import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
+import type { Film } from '../../view/film/film.ts';
+
+export const incident: Command = {
+  name: 'incident',
+  summary: 'Diagnose a failure from a real system, replayed on your step 07.',
+  usage: '[number] [flags]',
+  flags: {
+    play: { type: 'boolean', help: 'watch the incident happen' },
+    remedy: { type: 'string', value: 'LETTER', help: 'watch what this remedy does' },
+    explain: { type: 'boolean', help: 'read what happened in the real system' },
+    code: { ...codeFlag, help: 'code to run: steps (the default once step 07 is written), solutions, or a folder' },
+    plain: { type: 'boolean', help: 'print one line per round instead of redrawing the screen' },
+  },
+  examples: ['node rumor incident', 'node rumor incident 1 --play', 'node rumor incident 1 --remedy b'],
+  async run(args) {
+    const actions = [args.on('play'), args.text('remedy') !== undefined, args.on('explain')].filter(Boolean);
+    if (actions.length > 1) throw new UsageError('use only one of --play, --remedy and --explain');
+    const incidents = readIncidents(ROOT);
+    const display = displayOf({ plain: args.on('plain') });
+    const columns = process.stdout.columns || Infinity;
+    if (args.positionals.length === 0 && actions.length === 0) {
+      display.print([...listPage(incidents, columns), [], line('  Start with: node rumor incident 1')]);
+      return 0;
+    }
+
+    const chosen = incidents.find(({ number }) => number === Number(args.positionals.join(' ')));
+    if (chosen === undefined) throw new UsageError(`expected an incident number from 1 to ${incidents.length}`);
+    const page = await investigate(chosen, args, columns);
+    if (page === undefined) return 1;
+    display.print(args.on('explain') ? page : [...page, [], ...nextCommands(chosen, args.text('code'))]);
+    return 0;
+  },
+};
+
+/** Plays the run that the flags ask for, if any, and returns the page to print. Undefined if the step's code failed. */
+async function investigate(chosen: Incident, args: Arguments, columns: number): Promise<Line[] | undefined> {
+  if (args.on('explain')) return explanationPage(chosen, columns);
+  const letter = args.text('remedy');
+  if (letter === undefined) {
+    if (args.on('play') && (await play(chosen.run, args)) === undefined) return undefined;
+    return briefingPage(chosen, columns);
+  }
+  const remedy = chosen.remedies.find((each) => each.letter === letter.toLowerCase());
+  if (remedy === undefined) {
+    const letters = chosen.remedies.map((each) => each.letter).join(', ');
+    throw new UsageError(`--remedy ${letter}: expected one of ${letters}`);
+  }
+  const film = await play(remedy.run, args);
+  return film && remedyPage(chosen, remedy, film, columns);
+}
+
+async function play(words: readonly string[], args: Arguments): Promise<Film | undefined> {
+  const code = args.text('code') ?? (isStepWritten() ? 'steps' : 'solutions');
+  const { request, spot } = runForArguments(words, code);
+  const recording = await record(request, tellBusy);
+  const title = code === 'solutions' ? 'Reference solution' : 'Your code';
+  const film = recording.film && { ...recording.film, title };
+  await showRun({ ...recording, film }, request, { plain: args.on('plain'), keys: true, ...spot });
+  return recording.fault === undefined ? film : undefined;
+}
+
+function isStepWritten(): boolean {
+  const step = ALL_STEPS.find(({ reward }) => reward === 'incidents')!;
+  const sources = [...dependenciesOf(step), step].map((each) => readIfThere(join(ROOT, 'steps', fileOf(each))));
+  return sources.every((source) => source !== undefined && openGap(source) === undefined);
+}
+
+function nextCommands({ number }: Incident, code: string | undefined): Line[] {
+  const command = `node rumor incident ${number}${code === 'solutions' ? ' --code solutions' : ''}`;
+  return [
+    line(`  Watch the incident:    ${command} --play`),
+    line(`  Try a remedy:          ${command} --remedy a`),
+    line(`  What really happened:  ${command} --explain`),
+  ];
+}
