@@ -5,9 +5,12 @@ import { wrap } from '../../terminal/wrap.ts';
 import type { Film } from '../../view/film/film.ts';
 import { topicOf } from '../../view/topics/topics.ts';
 
+const VIEWER_KEYS =
+  'In a run, the arrow keys step through the rounds, a number selects a node, w traces how it found out, and m lists the messages.';
+
 export function listPage(incidents: readonly Incident[], columns: number): Line[] {
   const titles = incidents.map(({ number, title }) => `${number}  ${title}`).join('\n');
-  return page('Incidents', ['Each one replays a failure from a real system on step 07.', titles], columns);
+  return page('Incidents', ['Each one replays a failure from a real system on step 07.', titles, VIEWER_KEYS], columns);
 }
 
 export function briefingPage(incident: Incident, columns: number): Line[] {
