@@ -1,4 +1,5 @@
-# 25 members, a pod each. First push the image to where your nodes can pull it, and name it under `image`.
+# Runs a 25-member cluster, with one member per pod. Push the image to a registry that your
+# Kubernetes nodes can reach, set `image` below, and choose your own secret:
 #   kubectl create secret generic rumor --from-literal=secret=k7f3-9qmx-2wtb
 #   kubectl apply --filename src/cluster/containers/kubernetes.yaml
 apiVersion: v1
@@ -6,9 +7,9 @@ kind: Service
 metadata:
   name: rumor
 spec:
-  # Headless: rumor-0.rumor is the address of that one pod.
+  # A headless Service gives each pod a stable DNS name, such as rumor-0.rumor.
   clusterIP: None
-  # A pod can be found before it is ready; a cluster in which all wait for all would never start.
+  # Publish those names before the pods are ready, so that members can find the seed nodes during startup.
   publishNotReadyAddresses: true
   selector:
     app: rumor
@@ -24,7 +25,7 @@ metadata:
 spec:
   serviceName: rumor
   replicas: 25
-  # All at once: a member needs no other one to start.
+  # Start all pods at once. Each member retries the seed nodes until one answers.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -34,14 +35,14 @@ spec:
       labels:
         app: rumor
     spec:
-      # Time to say goodbye: two seconds at most.
+      # A graceful leave takes at most two seconds.
       terminationGracePeriodSeconds: 5
       containers:
         - name: member
           image: rumor
           imagePullPolicy: IfNotPresent
           env:
-            # A pod that is started again has the number of before, so its member keeps its id (Kubernetes 1.28 and later).
+            # A restarted pod keeps its index, so its member keeps its ID. This label needs Kubernetes 1.28 or later.
             - name: INDEX
               valueFrom:
                 fieldRef:
@@ -51,6 +52,7 @@ spec:
                 secretKeyRef:
                   name: rumor
                   key: secret
+          # The first three pods are the seed nodes.
           args: ["--code", "solutions", "--first", "$(INDEX)", "--join", "rumor-0.rumor:7946", "--join", "rumor-1.rumor:7946", "--join", "rumor-2.rumor:7946", "--secret", "$(SECRET)"]
           ports:
             - containerPort: 7946
