@@ -10,6 +10,7 @@ import type { Deed } from './script.ts';
 import type { Truth } from './truth.ts';
 import type { Dropping } from './ipc-messages.ts';
 import type { Failure } from '../host/failure/failure.ts';
+import { MEMBER_KEY } from '../host/node/membership.ts';
 
 export interface ClusterOptions {
   /** The program of a member, ready to be run. */
@@ -172,7 +173,7 @@ export class Cluster {
     const { members } = this;
     const look = await lookAt(members, patience, this.#numbering, () => this.#truth());
     for (const member of members) {
-      const heardOf = look.minds.get(member.id)?.known.filter(({ key }) => key.startsWith('member/')) ?? [];
+      const heardOf = look.minds.get(member.id)?.known.filter(({ key }) => MEMBER_KEY.test(key)) ?? [];
       if (heardOf.length > 1) this.#joined.add(member);
     }
     this.#hasMetOthers ||= look.others.known > 0;

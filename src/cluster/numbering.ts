@@ -2,11 +2,11 @@ import { randomInt } from 'node:crypto';
 import type { Belief, NodeId, Update } from '../gossip/types.ts';
 import type { TraceEvent } from '../host/node/trace.ts';
 import type { Mind } from './ipc-messages.ts';
+import { memberKey, memberOfKey } from '../host/node/membership.ts';
 
 /** So many ids belong to a machine that draws; it has fewer members. */
 const BLOCK = 1_000;
 const MOST_BLOCKS = 1_000_000;
-const STATEMENT = /^member\/(\d+)$/;
 
 /** Of ten machines that draw, two draw the same block once in 22,000 classes: 45 pairs, 10^6 blocks. */
 export function drawFirst(): NodeId {
@@ -60,7 +60,7 @@ export class Numbering {
   divide({ known, beliefs, traffic }: Mind): { readonly here: Mind; readonly others: ReadonlyMap<NodeId, OthersBelief> } {
     const others = new Map<NodeId, OthersBelief>();
     for (const { key } of known) {
-      const id = memberIn(key);
+      const id = memberOfKey(key);
       if (id !== undefined && this.numberOf(id) === undefined) others.set(id, 'alive');
     }
     const ours: (readonly [NodeId, Belief])[] = [];
@@ -74,14 +74,9 @@ export class Numbering {
 
   /** Undefined for what is said about a member of another machine. */
   #updateHere(update: Update): Update | undefined {
-    const id = memberIn(update.key);
+    const id = memberOfKey(update.key);
     if (id === undefined) return update;
     const number = this.numberOf(id);
-    return number === undefined ? undefined : { ...update, key: `member/${number}`, writer: number };
+    return number === undefined ? undefined : { ...update, key: memberKey(number), writer: number };
   }
-}
-
-function memberIn(key: string): NodeId | undefined {
-  const digits = STATEMENT.exec(key)?.[1];
-  return digits === undefined ? undefined : Number(digits);
 }

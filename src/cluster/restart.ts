@@ -4,13 +4,14 @@
  */
 import type { NodeId, StoringNode, Update } from '../gossip/types.ts';
 import type { WiredWorld } from '../wire/world.ts';
+import { memberKey } from '../host/node/membership.ts';
 
 /** Well within the six bytes that an envelope has for it. */
 const MAX_LIFE = 2 ** 46;
 
 /** Any reply ends a member's attempts to join, so this also introduces the seed. */
 export function recordsForStaleJoiner(seed: StoringNode, joiner: NodeId): Update[] {
-  return [joiner, seed.id].flatMap((id) => [`address/${id}`, `member/${id}`]).flatMap((key) => seed.read(key) ?? []);
+  return [joiner, seed.id].flatMap((id) => [`address/${id}`, memberKey(id)]).flatMap((key) => seed.read(key) ?? []);
 }
 
 /** Restores the node's address if a message replaces it. Only once, or two members with one ID would never stop. */

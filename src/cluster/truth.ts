@@ -1,5 +1,6 @@
 import type { NodeId, Update } from '../gossip/types.ts';
 import type { Mind } from './ipc-messages.ts';
+import { memberKey } from '../host/node/membership.ts';
 
 /** What is really so: which members live, which are gone, and what has been written. */
 export interface Truth {
@@ -33,11 +34,11 @@ export function errorsOf(id: NodeId, { known, beliefs }: Mind, { living, gone, w
   const errors: string[] = [];
   for (const other of living) {
     if (other === id) continue;
-    if (!heardOf.has(`member/${other}`)) errors.push(`has not discovered member ${other}`);
+    if (!heardOf.has(memberKey(other))) errors.push(`has not discovered member ${other}`);
     else if (believed.has(other)) errors.push(`considers member ${other} ${believed.get(other)}, but it is alive`);
   }
   for (const other of gone) {
-    if (heardOf.has(`member/${other}`) && believed.get(other) !== 'dead') errors.push(`considers member ${other} ${believed.get(other) ?? 'alive'}, but it is down`);
+    if (heardOf.has(memberKey(other)) && believed.get(other) !== 'dead') errors.push(`considers member ${other} ${believed.get(other) ?? 'alive'}, but it is down`);
   }
   for (const [key, update] of written) {
     const here = heardOf.get(key);

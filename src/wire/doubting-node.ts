@@ -1,5 +1,6 @@
 import type { Effect, GossipEvent, Message, NodeId, StoringNode, Update } from '../gossip/types.ts';
 import { OuterNode } from './outer-node.ts';
+import { incarnationOf, memberKey, stateOf, versionOf } from '../host/node/membership.ts';
 
 const MAX_PINGS_PER_ROUND = 32;
 /** In milliseconds. The limit ensures that even an always-busy member detects crashes. */
@@ -53,8 +54,9 @@ export class DoubtingNode extends OuterNode<Message> {
     return this.inner.handle({ type: 'timer', id: id ?? timer });
   }
 
-  #isDoubtful({ key, value, writer: member }: Update, from: NodeId, others: readonly Update[]): boolean {
-    if (value !== 'dead' || key !== `member/${member}` || member === from || member === this.id) return false;
+  #isDoubtful({ key, value, version, writer: member }: Update, from: NodeId, others: readonly Update[]): boolean {
+    if (stateOf(version) !== 'dead') return false;
+    if (value !== 'dead' || key !== memberKey(member) || member === from || member === this.id) return false;
     if ((this.read(key)?.value ?? 'dead') === 'dead') return false;
     const address = `address/${member}`;
     const hasLeft = [this.read(address), ...others].some((each) => each?.key === address && each.value === 'left');
@@ -63,7 +65,7 @@ export class DoubtingNode extends OuterNode<Message> {
 
   #pingSuspects(): Effect[] {
     const suspicions = [...this.beliefs].flatMap(([member, belief]) => {
-      return belief === 'suspect' ? (this.read(`member/${member}`) ?? []) : [];
+      return belief === 'suspect' ? (this.read(memberKey(member)) ?? []) : [];
     });
     return Array.from({ length: Math.min(suspicions.length, MAX_PINGS_PER_ROUND) }, () => {
       const suspicion = suspicions[this.#nextSuspect++ % suspicions.length]!;
@@ -73,7 +75,7 @@ export class DoubtingNode extends OuterNode<Message> {
 }
 
 function asSuspicion(death: Update): Update {
-  return { ...death, value: 'suspect', version: death.version - 1 };
+  return { ...death, value: 'suspect', version: versionOf(incarnationOf(death.version), 'suspect') };
 }
 
 function send<M extends Message>(to: NodeId, message: M): Effect {

@@ -1,5 +1,6 @@
 import type { Message, NodeId, Update } from '../gossip/types.ts';
 import { MOST_ID } from './envelope.ts';
+import { MEMBER_KEY, VERSIONS_PER_INCARNATION } from '../host/node/membership.ts';
 
 /*
  * A member of the cluster may be broken, or lie. What it sends is of the right form by now; here it is
@@ -12,7 +13,7 @@ const LONGEST_VALUE = 1_000;
 /** Far from 2^53, where counting ends, and far above what anybody writes. */
 export const MOST_VERSION = 2 ** 51;
 /** Whoever accuses must leave room for a denial, whose version is at most so much greater. */
-const DENIAL = 3;
+const DENIAL = VERSIONS_PER_INCARNATION;
 /** More keys than this are not taken in. */
 export const MOST_KEYS = 2_048;
 /** Nor statements about more members, or their addresses. Digests hold all of them, so this is what they weigh at most: some 60 kB. */
@@ -25,7 +26,7 @@ export const MOST_MEMBERS = 512;
  */
 export const MOST_STRANGERS = 96;
 export const MORE_FOR_EACH_HEARD = 8;
-const [STATEMENT, ADDRESS] = [/^member\/(.*)/, /^address\/(.*)/];
+const ADDRESS = /^address\/(.*)/;
 /** What a member wears, only itself may say. It is no longer than a badge is wide. */
 const BADGE = /^badge\/(.*)/;
 const LONGEST_BADGE = 200;
@@ -38,7 +39,7 @@ type Refusal = Unfit | 'early';
 /** Remembers which keys were let in, so that nobody can fill the memory of others, or make them talk to the air. */
 export class Guard {
   readonly #keys = new Set<string>();
-  readonly #about = new Map([STATEMENT, ADDRESS].map((kind) => [kind, new Set<string>()]));
+  readonly #about = new Map([MEMBER_KEY, ADDRESS].map((kind) => [kind, new Set<string>()]));
   readonly #heard: Set<string>;
 
   constructor(own: NodeId) {
@@ -97,6 +98,6 @@ export class Guard {
 }
 
 function isFit({ key, value, version, writer }: Update): boolean {
-  const most = STATEMENT.test(key) && value !== 'alive' ? MOST_VERSION - DENIAL : MOST_VERSION;
+  const most = MEMBER_KEY.test(key) && value !== 'alive' ? MOST_VERSION - DENIAL : MOST_VERSION;
   return key.length <= LONGEST_KEY && value.length <= LONGEST_VALUE && version <= most && writer < MOST_ID;
 }

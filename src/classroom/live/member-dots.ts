@@ -2,11 +2,11 @@ import { hasLeft } from '../../cluster/assemble.ts';
 import type { NodeId, StoringNode } from '../../gossip/types.ts';
 import { badgeOf } from './badge.ts';
 import type { Dot } from './view-types.ts';
+import { memberOfKey } from '../../host/node/membership.ts';
 
 /** Shown for a member whose name has not arrived yet, or was hidden by the instructor. */
 const ANONYMOUS = 'anonymous';
 const REMOVE_DEAD_AFTER_MS = 30_000;
-const MEMBER = /^member\/(\d+)$/;
 
 /** The dots in the projector view: each member as the projector node sees it, and which one is selected. */
 export class Dots {
@@ -22,11 +22,10 @@ export class Dots {
   /** All other members, sorted by ID. Omits those that left, or were declared dead long before `actStart`. */
   at(now: number, actStart = now): Dot[] {
     const read = this.#node.read.bind(this.#node);
-    const ids = this.#node.readAll().flatMap(({ key }) => MEMBER.exec(key)?.[1] ?? []);
+    const ids = this.#node.readAll().flatMap(({ key }) => memberOfKey(key) ?? []);
     const isGone = (id: NodeId): boolean =>
       actStart - this.#deadSince(id, now) > REMOVE_DEAD_AFTER_MS || hasLeft(read(`address/${id}`));
     return ids
-      .map(Number)
       .filter((id) => id !== this.#node.id && !isGone(id))
       .sort((a, b) => a - b)
       .map((id) => {

@@ -4,6 +4,7 @@ import { isProjectorDead, type Badge } from './badge.ts';
 import type { CodeFault } from './blame-step.ts';
 import type { Notice } from './notice.ts';
 import type { RelayAddress } from './transports.ts';
+import { MEMBER_KEY } from '../../host/node/membership.ts';
 
 export interface MemberConfig {
   readonly id: NodeId;
@@ -31,7 +32,7 @@ export interface PeerCounts {
 export function countPeers(node: StoringNode): PeerCounts {
   const beliefs = [...(node.beliefs?.values() ?? [])];
   const count = (wanted: string): number => beliefs.filter((belief) => belief === wanted).length;
-  const others = node.readAll().filter(({ key }) => key.startsWith('member/')).length - 1;
+  const others = node.readAll().filter(({ key }) => MEMBER_KEY.test(key)).length - 1;
   return { others, suspect: count('suspect'), dead: count('dead'), isWallGone: isProjectorDead(node) };
 }
 

@@ -1,5 +1,5 @@
 /** The notes in a sequence diagram that show what happens inside a node. */
-import { factOf, incarnationOf, memberIn } from '../../view/sequence/talk.ts';
+import { factOf, memberIn } from '../../view/sequence/talk.ts';
 import {
   historyOf,
   receivedUpdates,
@@ -11,6 +11,7 @@ import {
 } from './node-snapshot.ts';
 import { SUSPICION_TIMER } from './invariants/suspicion.ts';
 import { probesIn } from './invariants/probe-history.ts';
+import { incarnationOf, memberKey } from '../../host/node/membership.ts';
 
 /** Describes how the event changed the node's state. */
 export function changesIn({ node, event, before, view }: Snapshot): string[] {
@@ -22,7 +23,7 @@ export function changesIn({ node, event, before, view }: Snapshot): string[] {
   const reheated = [...view.hot].filter(
     (key) => !old.hot.has(key) && isSameVersion(view.known.get(key), old.known.get(key)),
   );
-  const self = view.known.get(`member/${node}`);
+  const self = view.known.get(memberKey(node));
   const members = new Set([...old.beliefs.keys(), ...view.beliefs.keys()]);
   return [
     ...(event.type === 'write' ? [] : learned.map(factOf)),
@@ -56,7 +57,7 @@ export function omissions(snapshot: Snapshot, showsSent: boolean): string[] {
 export function describeTimer(timer: string, snapshot: Snapshot): string {
   const [, member, version] = SUSPICION_TIMER.exec(timer) ?? [];
   if (member !== undefined) {
-    const isOld = snapshot.before!.view.known.get(`member/${member}`)?.version !== Number(version);
+    const isOld = snapshot.before!.view.known.get(memberKey(Number(member)))?.version !== Number(version);
     return isOld ? `old timer for ${member}` : `timeout for ${member}`;
   }
   const past = [...historyOf(snapshot.before)];

@@ -9,6 +9,7 @@ import { ChangeLog } from './change-log.ts';
 import type { Denial, Film, FilmFault, Frame } from './film.ts';
 import { Probes } from './probes.ts';
 import { Traffic } from './traffic.ts';
+import { incarnationOf, memberKey } from '../../host/node/membership.ts';
 
 /** What a film keeps of a run; a topic says so. */
 export interface Focus {
@@ -172,10 +173,9 @@ export class FilmMaker {
     if (from === -1 && belief !== BELIEF_CODES.alive) this.#probes.explain(change, node, peer);
   }
 
-  /** Of what is said about a member, the version is 3 times the incarnation, and 1 for alive, 2 for suspect, 3 for dead. */
   #noteDenial(node: NodeId, { key, writer, value, version }: Update): void {
-    const incarnation = Math.floor((version - 1) / 3);
-    if (this.#focus.keeps !== 'beliefs' || key !== `member/${node}` || writer !== node || value !== 'alive' || incarnation < 1) return;
+    const incarnation = incarnationOf(version);
+    if (this.#focus.keeps !== 'beliefs' || key !== memberKey(node) || writer !== node || value !== 'alive' || incarnation < 1) return;
     this.#denials.push({ round: this.#round, node, incarnation });
   }
 

@@ -1,4 +1,5 @@
 import type { Message, NodeId, Update } from '../../gossip/types.ts';
+import { incarnationOf, memberOfKey } from '../../host/node/membership.ts';
 
 /** A message of any step, with all that it may hold. */
 export interface Talk extends Message {
@@ -57,7 +58,8 @@ function withFacts(word: string, facts: readonly string[]): string {
   return facts.length === 0 ? word : `${word}: ${facts.join(', ')}`;
 }
 
-const MEMBER = /^(?:member|dead)\/(\d+)$/;
+/** Step 05 records only deaths, under its own keys. */
+const DEATH_KEY = /^dead\/(\d+)$/;
 
 /** `door=blue`, or what an update says about a member: `1 is suspect`. */
 export function factOf({ key, value, version }: Update): string {
@@ -68,11 +70,6 @@ export function factOf({ key, value, version }: Update): string {
 
 /** Whom a key of steps 05 and 06 is about. */
 export function memberIn(key: string): NodeId | undefined {
-  const id = MEMBER.exec(key)?.[1];
-  return id === undefined ? undefined : Number(id);
-}
-
-/** Step 06 counts three versions for each incarnation: alive, suspect, dead. */
-export function incarnationOf(version: number): number {
-  return Math.floor((version - 1) / 3);
+  const id = DEATH_KEY.exec(key)?.[1];
+  return id === undefined ? memberOfKey(key) : Number(id);
 }

@@ -4,7 +4,8 @@ import { NodeCaller } from '../../host/node/validate-effects.ts';
 import type { Address } from '../transport.ts';
 import { decodePacket, encodeIntent, encodePackets } from './codec.ts';
 import type { ClusterState, Identity, MemberRecord, WireMessage } from './codec.ts';
-import { addressOf, Directory, keyOf, SELF, toUpdate } from './directory.ts';
+import { addressOf, Directory, SELF, toUpdate } from './directory.ts';
+import { memberKey } from '../../host/node/membership.ts';
 
 /** memberlist's LAN defaults, where step 06 has an equivalent. The last three belong to step 07 and are unused. */
 const SETTINGS: Omit<NodeSetup, 'id' | 'members' | 'random'> = {
@@ -133,7 +134,7 @@ export class SerfBridge {
   }
 
   #recordOf(id: NodeId): MemberRecord | undefined {
-    const update = this.#node.read(keyOf(id));
+    const update = this.#node.read(memberKey(id));
     return update && this.#directory.toRecord(update);
   }
 
@@ -144,7 +145,7 @@ export class SerfBridge {
       const rounds = (this.#departedRounds.get(id) ?? 0) + 1;
       this.#departedRounds.set(id, rounds);
       if (record.status !== 'left' || rounds < KEEP_LEFT_ROUNDS) continue;
-      (this.#node as Partial<StoringNode<StepMessage>>).forget?.(keyOf(id));
+      (this.#node as Partial<StoringNode<StepMessage>>).forget?.(memberKey(id));
       this.#directory.retire(id);
     }
   }

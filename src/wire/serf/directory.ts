@@ -2,12 +2,11 @@ import type { NodeId, Update } from '../../gossip/types.ts';
 import { MOST_MEMBERS } from '../guard.ts';
 import type { Address } from '../transport.ts';
 import type { Identity, MemberRecord, Status } from './codec.ts';
+import { incarnationOf, memberKey, stateOf, versionOf } from '../../host/node/membership.ts';
 
 /** The local node's ID. IDs never leave this process, because memberlist identifies members by name. */
 export const SELF: NodeId = 0;
 
-/** Step 06 numbers its versions in this order within each incarnation. */
-const STATES = ['alive', 'suspect', 'dead'] as const;
 const IPV4_MAPPED_PREFIX = Buffer.from('00000000000000000000ffff', 'hex');
 
 /** Translates between memberlist's named records and step 06's numbered members. */
@@ -62,20 +61,16 @@ export class Directory {
   /** Returns undefined unless the update is about a known member. */
   toRecord({ key, version, writer }: Update): MemberRecord | undefined {
     const identity = this.#identities[writer];
-    const state = STATES[(version - 1) % STATES.length];
-    if (identity === undefined || state === undefined || key !== keyOf(writer)) return undefined;
+    const state = stateOf(version);
+    if (identity === undefined || state === undefined || key !== memberKey(writer)) return undefined;
     const status = state === 'dead' && this.#left.has(writer) ? 'left' : state;
-    return { ...identity, Incarnation: Math.floor((version - 1) / STATES.length), status };
+    return { ...identity, Incarnation: incarnationOf(version), status };
   }
-}
-
-export function keyOf(id: NodeId): string {
-  return `member/${id}`;
 }
 
 export function toUpdate(id: NodeId, incarnation: number, status: Status): Update {
   const value = status === 'left' ? 'dead' : status;
-  return { key: keyOf(id), value, version: STATES.length * incarnation + STATES.indexOf(value) + 1, writer: id };
+  return { key: memberKey(id), value, version: versionOf(incarnation, value), writer: id };
 }
 
 /** Go represents an IPv4 address in either 4 or 16 bytes. Returns undefined for any other address. */

@@ -2,6 +2,7 @@ import type { NodeId, Update } from '../../../gossip/types.ts';
 import { memberIn } from '../../../view/sequence/talk.ts';
 import { receivedUpdates, isSameVersion, wins, type Snapshot, type ObservedState } from '../node-snapshot.ts';
 import type { Mismatch, Invariant } from './invariant.ts';
+import { memberKey } from '../../../host/node/membership.ts';
 
 export const lastWriterWins: Invariant = {
   description: 'For each key, a node keeps the newest update that it has received.',
@@ -56,5 +57,5 @@ export function beliefIn({ beliefs }: ObservedState, member: NodeId): string {
 
 /** A member's status according to the stored updates. Step 05 stores nothing about live members. */
 function stateIn({ known }: ObservedState, member: NodeId): string {
-  return (known.get(`member/${member}`) ?? known.get(`dead/${member}`))?.value ?? 'alive';
+  return (known.get(memberKey(member)) ?? known.get(`dead/${member}`))?.value ?? 'alive';
 }

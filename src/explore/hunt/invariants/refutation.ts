@@ -1,8 +1,9 @@
 import type { NodeId } from '../../../gossip/types.ts';
-import { factOf, incarnationOf, type Talk } from '../../../view/sequence/talk.ts';
+import { factOf, type Talk } from '../../../view/sequence/talk.ts';
 import { receivedUpdates, isSameVersion, sendsOf, type Snapshot } from '../node-snapshot.ts';
 import { pendingProbe, NOTIFY_SEQ } from './probe-history.ts';
 import type { Mismatch, Invariant } from './invariant.ts';
+import { incarnationOf, memberKey, versionOf } from '../../../host/node/membership.ts';
 
 export const refutation: Invariant = {
   description: 'A suspect is notified, and refutes the suspicion with a higher incarnation.',
@@ -12,7 +13,7 @@ export const refutation: Invariant = {
 };
 
 function checkRefutation(now: Snapshot): Mismatch | undefined {
-  const key = `member/${now.node}`;
+  const key = memberKey(now.node);
   const heard = receivedUpdates(now).filter((update) => update.key === key);
   const newest = [now.before!.view.known.get(key), ...heard].reduce((one, other) =>
     (other?.version ?? 0) > (one?.version ?? 0) ? other : one,
@@ -25,7 +26,7 @@ function checkRefutation(now: Snapshot): Mismatch | undefined {
         expected: 'no update: there is nothing to refute',
       }
     );
-  const expected = newest.value === 'alive' ? newest.version : 3 * (incarnationOf(newest.version) + 1) + 1;
+  const expected = newest.value === 'alive' ? newest.version : versionOf(incarnationOf(newest.version) + 1, 'alive');
   if (stored?.version === expected) return undefined;
   const reason =
     newest.value === 'alive'
@@ -56,7 +57,7 @@ function checkPiggybacking(now: Snapshot): Mismatch | undefined {
   for (const { to, message } of sendsOf(now)) {
     const subject = subjectOf(now.node, to, message);
     if (subject === undefined) continue;
-    const stored = now.view.known.get(`member/${subject}`);
+    const stored = now.view.known.get(memberKey(subject));
     const piggybacked = message.updates ?? [];
     const needed = stored !== undefined && (stored.value !== 'alive' || subject === now.node);
     if (needed && !piggybacked.some((update) => isSameVersion(update, stored)))

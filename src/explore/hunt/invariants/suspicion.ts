@@ -1,10 +1,11 @@
 import { plural } from '../../../terminal/line.ts';
-import { incarnationOf, memberIn } from '../../../view/sequence/talk.ts';
+import { memberIn } from '../../../view/sequence/talk.ts';
 import { receivedUpdates, timersOf, type NodeConfig, type Snapshot } from '../node-snapshot.ts';
 import { beliefIn, checkBeliefs } from './last-writer-wins.ts';
 import { pendingProbe } from './probe-history.ts';
 import type { Mismatch, Invariant } from './invariant.ts';
 import { formatNodes } from './node-lists.ts';
+import { incarnationOf, memberKey, stateOf, versionOf } from '../../../host/node/membership.ts';
 
 export const suspicion: Invariant = {
   description: 'A peer is suspected or declared dead exactly when it fails a probe or does not refute in time.',
@@ -34,8 +35,7 @@ function checkDeclaredDead(now: Snapshot): Mismatch | undefined {
   return { actual: `declares node ${unresponsive} dead but writes no update`, expected: 'a membership update' };
 }
 
-const STATES = ['alive', 'suspect', 'dead'];
-const ALIVE = 1;
+const ALIVE = versionOf(0, 'alive');
 
 /** From step 06 on, a peer that fails a probe is suspected, and is declared dead unless it refutes in time. */
 function checkMembershipUpdates(now: Snapshot): Mismatch | undefined {
@@ -45,7 +45,7 @@ function checkMembershipUpdates(now: Snapshot): Mismatch | undefined {
   for (const key of new Set([
     ...stored.keys(),
     ...now.view.known.keys(),
-    ...(unresponsive === undefined ? [] : [`member/${unresponsive}`]),
+    ...(unresponsive === undefined ? [] : [memberKey(unresponsive)]),
   ])) {
     const member = memberIn(key);
     if (member === undefined || member === now.node) continue;
@@ -53,8 +53,10 @@ function checkMembershipUpdates(now: Snapshot): Mismatch | undefined {
       .filter((update) => update.key === key)
       .map(({ version }) => version);
     let expected = Math.max(stored.get(key)?.version ?? ALIVE, ...heard);
-    if (member === unresponsive) expected = Math.max(expected, 3 * incarnationOf(expected) + 2);
-    if (member === expired?.member && expected === expired.version) expected++;
+    if (member === unresponsive) expected = Math.max(expected, versionOf(incarnationOf(expected), 'suspect'));
+    if (member === expired?.member && expected === expired.version) {
+      expected = versionOf(incarnationOf(expected), 'dead');
+    }
     const actual = now.view.known.get(key)?.version ?? ALIVE;
     if (actual !== expected)
       return { actual: `says that node ${member} is ${stateText(actual)}`, expected: stateText(expected) };
@@ -63,7 +65,7 @@ function checkMembershipUpdates(now: Snapshot): Mismatch | undefined {
 }
 
 function stateText(version: number): string {
-  return `${STATES[(version - 1) % 3]} in incarnation ${incarnationOf(version)}`;
+  return `${stateOf(version)} in incarnation ${incarnationOf(version)}`;
 }
 
 export const SUSPICION_TIMER = /^suspect (\d+) (\d+)$/;
@@ -72,7 +74,7 @@ export const SUSPICION_TIMER = /^suspect (\d+) (\d+)$/;
 function expiredSuspicion({ event }: Snapshot): { member: number; version: number } | undefined {
   const [, member, version] = (event.type === 'timer' && SUSPICION_TIMER.exec(event.id)) || [];
   // A timer has no effect on a member that is already dead.
-  return member === undefined || STATES[(Number(version) - 1) % 3] !== 'suspect'
+  return member === undefined || stateOf(Number(version)) !== 'suspect'
     ? undefined
     : { member: Number(member), version: Number(version) };
 }
