@@ -47,11 +47,6 @@ const GROUPS: readonly Group[] = [
 /** Commands of who works on the workshop itself. */
 export const AUTHORS = ['test', 'verify', 'typecheck', 'bench', 'maelstrom'] as const;
 
-/** The commands that the overview describes, a list for each group. */
-export function grouped(): string[][] {
-  return GROUPS.map(({ wishes }) => wishes.flatMap(([commands]) => commands.split(', ').map((command) => command.split(' ')[0]!)));
-}
-
 /** `node rumor help`: the right command for a wish, on one screen. */
 export function overview(): string {
   const width = Math.max(...GROUPS.flatMap(({ wishes }) => wishes.map(([command]) => command.length)));

@@ -6,13 +6,9 @@ export class WrongPairs {
   /** For each believer, whom it believes dead. */
   readonly #dead = new Map<NodeId, Set<NodeId>>();
   readonly #down = new Set<NodeId>();
-  readonly #ended: number[] = [];
 
   readonly listen = (event: TraceEvent): void => {
     switch (event.type) {
-      case 'round':
-        this.#ended.push(this.now);
-        break;
       case 'believes':
         this.#believes(event.node, event.peer, event.belief === 'dead');
         break;
@@ -34,11 +30,6 @@ export class WrongPairs {
       for (const peer of peers) if (!this.#down.has(peer)) pairs++;
     }
     return pairs;
-  }
-
-  /** How many there were at the end of each round, by its number; in round 0 nothing has happened yet. */
-  get byRound(): readonly number[] {
-    return [...this.#ended, this.now];
   }
 
   #believes(node: NodeId, peer: NodeId, dead: boolean): void {

@@ -1,10 +1,6 @@
 import type { Readable, Writable } from 'node:stream';
-import { MOST_CARRIED, type Address, type Listener, type Transport } from './transport.ts';
 
-/*
- * Datagrams as lines of JSON, as a test bench passes them to a program on its standard streams:
- * `{ "src": "n1", "dest": "n2", "body": { "type": "datagram", "bytes": "…" } }`, the bytes in base 64.
- */
+// Maelstrom passes messages on the standard streams, as one line of JSON each.
 
 /** What a line holds, whoever wrote it: nothing in it can be trusted. */
 export interface Envelope {
@@ -45,26 +41,4 @@ function envelopeIn(line: string): Envelope | undefined {
 
 export function writeEnvelope(output: Writable, envelope: Envelope): void {
   output.write(`${JSON.stringify(envelope)}\n`);
-}
-
-/** Datagrams to and from `address` on two streams. What else arrives there goes to `others`. */
-export function overStreams(address: Address, input: Readable, output: Writable, others: (envelope: Envelope) => void = () => {}): Transport {
-  let listener: Listener = () => {};
-  let closed = false;
-  readEnvelopes(input, (envelope) => {
-    const { src, dest, body } = envelope;
-    if (closed || dest !== address) return;
-    if (body.type === 'datagram' && typeof body['bytes'] === 'string') listener(src, new Uint8Array(Buffer.from(body['bytes'], 'base64')));
-    else others(envelope);
-  });
-  return {
-    address,
-    send: (to, datagram) => {
-      if (!closed && datagram.length <= MOST_CARRIED) writeEnvelope(output, { src: address, dest: to, body: { type: 'datagram', bytes: Buffer.from(datagram).toString('base64') } });
-    },
-    listen: (next) => void (listener = next),
-    close: async () => {
-      closed = true;
-    },
-  };
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { Refusal } from '../../../src/platform/refusal.ts';
 import { COMMANDS, run } from '../../../src/cli/cli.ts';
-import { AUTHORS, grouped } from '../../../src/cli/overview.ts';
+import { AUTHORS } from '../../../src/cli/overview.ts';
 import { rumor, rumorHere } from '../support/cli.ts';
 import { STEPS } from '../../../src/course/content/steps.ts';
 
@@ -92,18 +92,18 @@ test('--help names the flags of a command, and help the commands', async () => {
   expect(play.stdout).toContain('--kill NODE@ROUND');
   expect(await rumorHere(['help', 'play'])).toEqual(play);
   expect(overview).toMatchObject({ code: 0, stderr: '' });
-  for (const name of ['start', 'step', 'play', 'lab', 'hint', 'catch-up', 'undo']) expect(overview.stdout).toContain(`  ${name} `);
+  for (const name of ['start', 'step', 'play', 'lab', 'hint', 'catch-up', 'undo']) expect(overview.stdout).toMatch(new RegExp(`^  ${name}[ ,]`, 'm'));
 });
 
 test('the overview fits on one screen, and names each command once, by who needs it', async () => {
   const lines = (await rumorHere(['help'])).stdout.trimEnd().split('\n');
   expect(lines.length).toBeLessThan(24);
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
-  const [learner, ...others] = grouped();
-  expect(learner!.length).toBeLessThanOrEqual(9);
+  expect(lines.slice(1, lines.indexOf('More commands')).length).toBeLessThanOrEqual(9);
+  const described = lines.flatMap((line) => /^ {2}(.+?) {2}/.exec(line)?.[1]!.split(', ') ?? []).map((example) => example.split(' ')[0]);
   // The launcher answers these itself.
   const launched = ['doctor', 'test', 'ui'];
-  expect([...learner!, ...others.flat(), ...AUTHORS].sort()).toEqual([...Object.keys(COMMANDS), ...launched].sort());
+  expect([...described, ...AUTHORS].sort()).toEqual([...Object.keys(COMMANDS), ...launched].sort());
 });
 
 test('a scenario whose numbers are anything else gets one sentence', async () => {

@@ -12,7 +12,7 @@ import { expect, test } from 'vitest';
 import { standardScenario, STEPS } from '../../../src/course/content/steps.ts';
 import type { Fault, Scenario } from '../../../src/sim/scenario.ts';
 import { Simulation } from '../../../src/sim/simulate.ts';
-import { periodsToFirstProbe } from '../../../src/sim/theory.ts';
+import { periodsToFirstProbe } from '../sim/first-probe-model.ts';
 import { createNode as detect } from '../../../solutions/05-failure-detection/failure-detection.ts';
 import { createNode as suspect } from '../../../solutions/06-suspicion/suspicion.ts';
 import { createNode as repair } from '../../../solutions/07-anti-entropy/anti-entropy.ts';

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { Simulation } from '../../../src/sim/simulate.ts';
-import { falseAccusations, periodsToFirstProbe, pushCurve, repairCurve, roundsToAll } from '../../../src/sim/theory.ts';
+import { falseAccusations, pushCurve, repairCurve, roundsToAll } from '../../../src/sim/theory.ts';
 import { createNode } from '../../../solutions/02-push/push.ts';
+import { periodsToFirstProbe } from './first-probe-model.ts';
 
 const ROUNDS = 20;
 

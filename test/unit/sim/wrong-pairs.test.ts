@@ -26,11 +26,6 @@ test.each(['recovered', 'restarted'])('the down are not wronged, and do no wrong
   expect(after(...crashed, { type, node: 2 }).now).toBe(3);
 });
 
-test('they are counted at the end of each round', () => {
-  const round = { type: 'round' };
-  expect(after(round, believes(1, 2, 'dead'), round, round, believes(1, 2, 'alive')).byRound).toEqual([0, 1, 1, 0]);
-});
-
 /** Pairs at the end of a whole trace, counted in another way: the last belief of each pair, and who was up last. */
 function counted(trace: readonly TraceEvent[]): number {
   const last = new Map<string, string>();
@@ -57,7 +52,6 @@ test.each<[string, Partial<Scenario>, least: number]>([
     pairs.listen(event);
   });
   expect(pairs.now).toBe(counted(trace));
-  expect(pairs.byRound.at(-1)).toBe(pairs.now);
   if (least === 0) expect(pairs.now).toBe(0);
   else expect(pairs.now).toBeGreaterThanOrEqual(least);
 });

@@ -4,7 +4,7 @@ import { BLUE } from '../../../src/canvas/draw/palette.ts';
 import { readText } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { SeededRandom } from '../../../src/host/node/random.ts';
-import { roundsToReachAll } from '../../../src/sim/exchange.ts';
+import { roundsToReachAll } from '../sim/phone-call-model.ts';
 import { picture } from './runs.ts';
 
 test.each(['push', 'pull', 'push-pull'] as const)('the slide gives the simulated mean rounds for %s', (style) => {

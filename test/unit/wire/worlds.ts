@@ -1,10 +1,8 @@
 import { networkInterfaces } from 'node:os';
-import { PassThrough } from 'node:stream';
 import { onTestFinished } from 'vitest';
 import { MemoryNetwork, VirtualClock } from '../../../src/wire/memory.ts';
 import { openRelay, openRelayed } from '../../../src/wire/relay.ts';
 import { overSeveralWays } from '../../../src/wire/multi-transport.ts';
-import { overStreams, readEnvelopes, writeEnvelope } from '../../../src/wire/streams.ts';
 import type { Transport } from '../../../src/wire/transport.ts';
 import { openUdp } from '../../../src/wire/udp.ts';
 
@@ -48,21 +46,6 @@ export const NETWORKS: Readonly<Record<string, () => Promise<TestNetwork>>> = {
       return overSeveralWays(cable.open(name), { radio: radio.open(name) });
     };
     return { open, nobody: 'radio/nobody', settle: () => clock.pass(10) };
-  },
-  'standard streams': async () => {
-    // The bench between the programs: it passes each line on to whom it is for.
-    const inputs = new Map<string, PassThrough>();
-    let count = 0;
-    const open = async (): Promise<Transport> => {
-      const [input, output, name] = [new PassThrough(), new PassThrough(), `n${count++}`];
-      inputs.set(name, input);
-      readEnvelopes(output, (envelope) => {
-        const to = inputs.get(envelope.dest);
-        if (to !== undefined) writeEnvelope(to, envelope);
-      });
-      return overStreams(name, input, output);
-    };
-    return { open, nobody: 'nobody', settle: () => {} };
   },
 };
 

@@ -1,9 +1,11 @@
 import type { CreateNode, Effect, GossipNode, Message, NodeSetup } from '../../../gossip/types.ts';
 import { withHandle } from '../../../host/node/with-handle.ts';
-import type { ExchangeStyle } from '../../../sim/exchange.ts';
 import { defineScenario } from '../../../sim/scenario.ts';
 import { Simulation } from '../../../sim/simulate.ts';
 import { play, Unfit, type Block, type Experiment, type Run } from './experiment.ts';
+
+/** The direction in which updates travel when a node contacts a peer. */
+export type ExchangeStyle = 'push' | 'pull' | 'push-pull';
 
 const STYLES: readonly ExchangeStyle[] = ['push', 'pull', 'push-pull'];
 const NODES = 1000;

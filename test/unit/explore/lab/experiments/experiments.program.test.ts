@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { starterOf } from '../../../../../src/course/content/gaps.ts';
 import { fileOf, STEPS } from '../../../../../src/course/content/steps.ts';
 import { SeededRandom } from '../../../../../src/host/node/random.ts';
-import { roundsToReachAll } from '../../../../../src/sim/exchange.ts';
+import { roundsToReachAll } from '../../../sim/phone-call-model.ts';
 import { successBounds } from '../../../../support/chernoff.ts';
 import { ROOT, rumorHere } from '../../../support/cli.ts';
 import { solutionsWith } from '../../../support/code-folder.ts';

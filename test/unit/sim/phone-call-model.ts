@@ -1,7 +1,5 @@
-import type { Random } from '../gossip/types.ts';
-
-/** The direction in which updates travel when a node contacts a peer. */
-export type ExchangeStyle = 'push' | 'pull' | 'push-pull';
+import type { Random } from '../../../src/gossip/types.ts';
+import type { ExchangeStyle } from '../../../src/explore/lab/experiments/push-pull.ts';
 
 /**
  * The random phone call model, without messages or node code: every round, each node contacts one random peer, and
