@@ -22,7 +22,14 @@ const ROOMS = ['test/unit/**/[^.]*.test.ts'];
 const INSTRUCTOR = ['test/unit/{grade,classroom/deck,classroom/kit}/**/[^.]*.test.ts', 'test/unit/classroom/[^.]*.test.ts'];
 
 /** What needs programs, terminals and test runners of its own: most of what all tests cost. CI runs it whole; `npm test` keeps one walk. */
-const PROGRAMS = ['test/unit/**/[^.]*.program.test.ts'];
+const PROGRAMS = [
+  'test/unit/**/[^.]*.program.test.ts',
+  // These also start processes or run long simulations.
+  'test/unit/authoring/verify/{command,picture}.test.ts',
+  'test/unit/cluster/liar.test.ts',
+  'test/unit/course/source/earlier-files.test.ts',
+  'test/unit/host/watchdog/cpu-limit.test.ts',
+];
 
 /** Often they wait for what they have started: one worker more than cores leaves no core idle meanwhile. Vitest wants a place in its order for that. */
 const WAITING = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder: 1 } };
@@ -40,7 +47,7 @@ export default defineConfig({
     maxWorkers: '100%',
     projects: learnerFiles ? [steps] : [
       { test: { name: 'rooms', include: ROOMS, exclude: [...INSTRUCTOR, ...PROGRAMS], ...SHARED, ...PATIENT } },
-      { test: { name: 'programs', include: PROGRAMS, ...SHARED, ...WAITING, ...PATIENT } },
+      { test: { name: 'programs', include: PROGRAMS, exclude: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
       { test: { name: 'instructor', include: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
       { test: { name: 'journeys', include: ['test/journeys/[^.]*.test.ts'], ...SHARED, ...WAITING, ...PATIENT } },
       // In Wine, where test/windows/setup.sh has put one; skipped elsewhere.

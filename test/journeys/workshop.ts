@@ -4,8 +4,9 @@ import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync
 import { dirname, join } from 'node:path';
 import { fileOf, type Step } from '../../src/course/content/steps.ts';
 import { ROOT, rumor, type Finished } from '../unit/support/cli.ts';
-import { putStarters, temporaryFolder } from '../unit/support/code-folder.ts';
+import { putStarters } from '../unit/support/code-folder.ts';
 import { drive, type Drive } from '../unit/support/terminal.ts';
+import { reusedFolder } from '../unit/support/reused-folder.ts';
 
 export { HAS_TERMINAL } from '../unit/support/terminal.ts';
 
@@ -21,7 +22,7 @@ export class Workshop {
 
   /** What a learner gets from a download: every file that Git does not ignore, with untouched steps. */
   static fresh(): Workshop {
-    const root = temporaryFolder();
+    const root = reusedFolder();
     const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
     const files = execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' }).split('\0');
     for (const file of files.filter((name) => name !== '' && existsSync(join(ROOT, name)))) {

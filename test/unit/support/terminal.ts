@@ -5,7 +5,8 @@ import { onTestFailed, onTestFinished } from 'vitest';
 import { STEPS } from '../../../src/course/content/steps.ts';
 import { ScreenModel } from '../view/fakes.ts';
 import { ROOT } from './cli.ts';
-import { putStarters, temporaryFolder } from './code-folder.ts';
+import { putStarters } from './code-folder.ts';
+import { reusedFolder } from './reused-folder.ts';
 
 /**
  * Is there a `script` that lends us a pseudo-terminal, with the options of Linux? In CI on Linux there has to
@@ -15,7 +16,7 @@ export const HAS_TERMINAL = (process.env['CI'] !== undefined && process.platform
 
 /** A copy of the repository in which nobody has worked yet, whatever has been done in this one. */
 export function workshopCopy(): string {
-  const root = temporaryFolder();
+  const root = reusedFolder();
   for (const part of ['rumor.js', 'src', 'steps', 'solutions', 'test/setup', 'test/support', 'package.json', 'tsconfig.json', 'vitest.config.ts']) {
     mkdirSync(join(root, part, '..'), { recursive: true });
     cpSync(join(ROOT, part), join(root, part), { recursive: true });

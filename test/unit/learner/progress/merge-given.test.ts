@@ -1,38 +1,11 @@
-import { parseSync } from 'vite';
 import { expect, test } from 'vitest';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
-import { earlierSolutionsOf, readText, solutionOf } from '../../../../src/course/content/material.ts';
+import { earlierSolutionsOf, readText } from '../../../../src/course/content/material.ts';
 import { originOf } from '../../../../src/course/source/origin.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
 import { mergeGiven } from '../../../../src/learner/progress/merge-given.ts';
 import { ROOT } from '../../support/cli.ts';
-
-const versions = STEPS.map((step) => {
-  const old = earlierSolutionsOf(ROOT, step).at(-1)!;
-  const [before, now] = [old, solutionOf(ROOT, step)].map((solution) => starterOf(solution, step.number));
-  return { number: step.number, old, before: before!, now: now! };
-});
-
-test.each(versions)('step $number still parses, and keeps a note on any line with a brace', ({ old, before, now }) => {
-  const lines = old.split('\n');
-  const broken = lines.filter((line, i) => {
-    if (!/[{}]$/.test(line)) return false;
-    const { text } = mergeGiven(lines.with(i, `${line} // my note`).join('\n'), before, now);
-    return !text.includes('my note') || parseSync('step.ts', text).errors.length > 0;
-  });
-  expect(broken).toEqual([]);
-});
-
-test.each(versions)('step $number keeps an edit of a line that we have not changed', ({ old, before, now }) => {
-  const lines = old.split('\n');
-  const isInBoth = (line: string) => [before, now].every((given) => given.split('\n').includes(line));
-  const lost = lines.filter((line, i) => {
-    if (!/^\s*(?!import )\w/.test(line) || !isInBoth(line)) return false;
-    const edited = line.replace(/\w+(?=\W*$)/, '$&Mine');
-    return !mergeGiven(lines.with(i, edited).join('\n'), before, now).text.split('\n').includes(edited);
-  });
-  expect(lost).toEqual([]);
-});
+import { versions } from './step-versions.ts';
 
 test.each(['  /** Says whether it cooled. */\n', '  mine = 1;\n', ''])('an edit stays, and %j above it', (own) => {
   const { old, before, now } = versions[3]!;

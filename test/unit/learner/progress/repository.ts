@@ -2,11 +2,11 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileOf, STEPS, type Step } from '../../../../src/course/content/steps.ts';
 import { ROOT } from '../../support/cli.ts';
-import { temporaryFolder } from '../../support/code-folder.ts';
+import { reusedFolder } from '../../support/reused-folder.ts';
 
 /** A repository in which the learner has written `mine` in every step. */
 export function learnersRepository() {
-  const root = temporaryFolder();
+  const root = reusedFolder();
   cpSync(join(ROOT, 'solutions'), join(root, 'solutions'), { recursive: true });
   cpSync(join(ROOT, 'steps'), join(root, 'steps'), { recursive: true });
   const write = (step: number, text: string): void => writeFileSync(join(root, 'steps', fileOf(STEPS[step - 1]!)), text);

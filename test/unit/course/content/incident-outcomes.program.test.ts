@@ -4,7 +4,7 @@ import { readIncidents } from '../../../../src/course/content/incidents.ts';
 import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
 import type { Scenario } from '../../../../src/sim/scenario.ts';
 import { simulate } from '../../../../src/sim/simulate.ts';
-import { ROOT, rumorHere } from '../../support/cli.ts';
+import { ROOT } from '../../support/cli.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 const FIREWALLED_NODE = 13;
@@ -51,21 +51,4 @@ describe.each(readIncidents(ROOT))('incident $number, $title', (incident) => {
       expect(outcome[0]!.startsWith('This fails.')).toBe(expected === symptom);
     },
   );
-
-  test('keeps the answers out of the briefing, and links a source', async () => {
-    const briefing = await rumorHere(['incident', String(incident.number)]);
-    expect(briefing.stdout).toContain(incident.remedies[2]!.title);
-    expect(briefing.stdout).not.toMatch(/This (fails|works)|https:|<details|```/);
-    const explanation = await rumorHere(['incident', String(incident.number), '--explain']);
-    expect(explanation.stdout).toMatch(/https:[^]*Where our model differs/);
-  });
-});
-
-test.each([
-  ['5', 'expected an incident number from 1 to 4'],
-  ['--play', 'expected an incident number from 1 to 4'],
-  ['1 --remedy z', '--remedy z: expected one of a, b, c'],
-  ['1 --play --explain', 'use only one of --play, --remedy and --explain'],
-])('incident %s is refused', async (args, message) => {
-  expect(await rumorHere(['incident', ...args.split(' ')])).toEqual({ code: 2, stdout: '', stderr: `${message}\n` });
 });

@@ -1,0 +1,22 @@
+import { describe, expect, test } from 'vitest';
+import { readIncidents } from '../../../src/course/content/incidents.ts';
+import { ROOT, rumorHere } from '../support/cli.ts';
+
+describe.each(readIncidents(ROOT))('incident $number', (incident) => {
+  test('keeps the answers out of the briefing, and links a source', async () => {
+    const briefing = await rumorHere(['incident', String(incident.number)]);
+    expect(briefing.stdout).toContain(incident.remedies[2]!.title);
+    expect(briefing.stdout).not.toMatch(/This (fails|works)|https:|<details|```/);
+    const explanation = await rumorHere(['incident', String(incident.number), '--explain']);
+    expect(explanation.stdout).toMatch(/https:[^]*Where our model differs/);
+  });
+});
+
+test.each([
+  ['5', 'expected an incident number from 1 to 4'],
+  ['--play', 'expected an incident number from 1 to 4'],
+  ['1 --remedy z', '--remedy z: expected one of a, b, c'],
+  ['1 --play --explain', 'use only one of --play, --remedy and --explain'],
+])('incident %s is refused', async (args, message) => {
+  expect(await rumorHere(['incident', ...args.split(' ')])).toEqual({ code: 2, stdout: '', stderr: `${message}\n` });
+});
