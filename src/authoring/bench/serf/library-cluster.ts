@@ -10,11 +10,17 @@ export class LibraryCluster extends Subject {
   readonly #secret = randomUUID();
   readonly #ports: number[] = [];
   readonly #crashed = new Set<number>();
+  #isStopping = false;
 
   constructor(size: number, bundle: string) {
     super(size);
     const dgram = { createSocket: (options: SocketOptions): Socket => this.#meter(createSocket(options)) };
-    this.#library = loadLibrary(bundle, { 'node:dgram': dgram });
+    // The scenario ends with crashed members, so the library would rightly warn that no peer took the test data.
+    const emitWarning = (warning: string | Error): void => {
+      if (!this.#isStopping) process.emitWarning(warning);
+    };
+    const { env, stdout, stderr } = process;
+    this.#library = loadLibrary(bundle, { 'node:dgram': dgram }, { process: { env, stdout, stderr, emitWarning } });
   }
 
   async start(): Promise<void> {
@@ -33,6 +39,7 @@ export class LibraryCluster extends Subject {
   }
 
   async stop(): Promise<void> {
+    this.#isStopping = true;
     await Promise.all(this.members.map((member) => member.leave()));
   }
 
