@@ -8,6 +8,9 @@ import type * as TakeHome from '../../../../take-home/index.ts';
 
 export type Library = typeof TakeHome;
 type Replacements = Readonly<Record<string, unknown>>;
+type Compiled = ReturnType<typeof compileFunction>;
+
+let lastCompiled: { readonly bundle: string; readonly signature: string; readonly run: Compiled } | undefined;
 
 export async function bundleLibrary(code: string, library = join(ROOT, 'take-home')): Promise<string> {
   const steps: Plugin = {
@@ -34,6 +37,15 @@ export function loadLibrary(bundle: string, modules: Replacements, globals: Repl
   const realRequire = createRequire(import.meta.url);
   const module = { exports: {} };
   const scope = { ...globals, module, require: (name: string): unknown => modules[name] ?? realRequire(name) };
-  compileFunction(bundle, Object.keys(scope))(...Object.values(scope));
+  compile(bundle, Object.keys(scope))(...Object.values(scope));
   return module.exports as Library;
+}
+
+/** Each virtual member loads its own copy of the library. Sharing the code lets V8 parse and optimize it only once. */
+function compile(bundle: string, parameters: string[]): Compiled {
+  const signature = parameters.join();
+  if (lastCompiled?.bundle !== bundle || lastCompiled.signature !== signature) {
+    lastCompiled = { bundle, signature, run: compileFunction(bundle, parameters) };
+  }
+  return lastCompiled.run;
 }
