@@ -77,7 +77,7 @@ export class Agent {
   async join(): Promise<JoinResult> {
     const { config, node, transport } = this.#context;
     const seeds = this.#discovery.seeds();
-    const arrival = new Arrival(this.#context, this.#sync);
+    const arrival = new Arrival(this.#context, this.#sync, this.#timers);
     this.#arrival = arrival;
     transport.onMessage = (from, payload) => this.#receive(from, payload);
     this.#timers.every(config.round, () => this.#tick());
@@ -90,7 +90,7 @@ export class Agent {
     this.#arrival = undefined;
 
     this.#discovery.checkSeeds();
-    if (result === 'partial') transport.warnOnce("joined without the cluster's state: the peers stopped replying");
+    if (result === 'partial') transport.warnOnce('the peers stopped replying during join: some keys may be missing');
     for (const key of recordKeys(node.id)) this.#eager.add(key);
     for (const source of arrival.sources) {
       for (const delay of FOLLOW_UP_SYNCS) this.#timers.after(delay * config.round, () => this.#sync.start(source));
@@ -117,10 +117,12 @@ export class Agent {
   }
 
   async leave(): Promise<void> {
-    const { transport } = this.#context;
+    const { membership, transport } = this.#context;
     const seeds = this.#discovery.seeds();
     const lost = this.#reaper.lostAddresses().slice(0, MAX_LOST_FALLBACKS);
-    this.#departure = new Departure(this.#context, this.#sync, this.#store.updates(), [...seeds, ...lost]);
+    const newcomers = membership.newcomers().flatMap((peer) => transport.addressesOf(peer));
+    const fallbacks = [...seeds, ...lost, ...newcomers];
+    this.#departure = new Departure(this.#context, this.#sync, this.#store.updates(), fallbacks);
     this.#member.leave();
     this.#timers.stop();
     const unsent = await this.#departure.run();
@@ -135,6 +137,7 @@ export class Agent {
   #tick(): void {
     for (const key of this.#store.tick()) this.#sync.valueChanged(key);
     for (const member of this.#reaper.tick()) this.#memberChanged(member);
+    this.#identity.tick();
     this.#budget.tick();
     this.#discovery.tick();
     this.#sync.tick();

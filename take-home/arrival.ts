@@ -3,13 +3,13 @@
  * rolling restart could replace every replica with an empty one.
  */
 import type { NodeId } from '../src/gossip/types.ts';
-import { Comparison } from './comparison.ts';
+import { Comparison, isComparisonRequest } from './comparison.ts';
 import type { Context } from './context.ts';
 import type { Packet } from './packets.ts';
 import { statusPing, subjectOf } from './records.ts';
 import { ATTEMPTS_PER_ROUND, Retry, retryInterval } from './retry.ts';
 import type { Sync } from './sync.ts';
-import { waitUntil } from './timers.ts';
+import { waitUntil, type Timers } from './timers.ts';
 
 /**
  * `synced`: the member has a peer's state. `alone`: no peer replied. `partial`: a peer replied, but the download
@@ -18,6 +18,11 @@ import { waitUntil } from './timers.ts';
 export type JoinResult = 'synced' | 'alone' | 'partial';
 
 const SEARCH_ROUNDS = 2;
+/**
+ * Members that restart together must not mistake each other's empty replicas for the cluster's state. So a joining
+ * member serves no download until running members, which look for their seeds twice per round, could have found it.
+ */
+const WITHHOLD_ROUNDS = 0.75;
 /** Each stalled download takes a round. Fewer are tolerated once one download is complete. */
 const MAX_STALLS = 10;
 const MAX_STALLS_WHEN_SYNCED = 2;
@@ -33,10 +38,14 @@ export class Arrival {
   readonly #sync: Sync;
   readonly #responders = new Set<NodeId>();
   #download: { readonly peer: NodeId; receive(packet: Packet): void } | undefined;
+  #isWithholding = true;
 
-  constructor(context: Context, sync: Sync) {
+  constructor(context: Context, sync: Sync, timers: Timers) {
     this.#context = context;
     this.#sync = sync;
+    timers.after(WITHHOLD_ROUNDS * context.config.round, () => {
+      this.#isWithholding = false;
+    });
   }
 
   async run(seeds: readonly string[]): Promise<JoinResult> {
@@ -46,18 +55,20 @@ export class Arrival {
     const stalled: NodeId[] = [];
     while (!this.sources.includes(peer)) {
       const isBasic = this.#context.outbox.formatFor(peer) === 'basic';
-      const isComplete = await (isBasic ? this.#downloadBasic(peer) : this.#downloadFrom(peer));
+      const hasBetterSource = (): boolean => this.#bestSource(stalled) !== peer;
+      const isComplete = await (isBasic ? this.#downloadBasic(peer) : this.#downloadFrom(peer, hasBetterSource));
       if (isComplete) this.sources.push(peer);
-      else stalled.push(peer);
+      else if (!hasBetterSource()) stalled.push(peer);
       if (stalled.length >= (this.sources.length > 0 ? MAX_STALLS_WHEN_SYNCED : MAX_STALLS)) break;
       peer = this.#bestSource(stalled);
     }
     return this.sources.length > 0 ? 'synced' : 'partial';
   }
 
-  /** Returns true if the packet belongs to the download, and background anti-entropy should not answer it. */
+  /** Returns true if background anti-entropy should not answer the packet. */
   receive(from: NodeId, packet: Packet): boolean {
     if (packet.type !== 'superseded') this.#responders.add(from);
+    if (isComparisonRequest(packet)) return this.#isWithholding;
     if (from !== this.#download?.peer) return false;
     this.#download.receive(packet);
     return packet.type === 'hashes' || packet.type === 'range';
@@ -77,16 +88,18 @@ export class Arrival {
   /** The first peer to reply may have just started itself. The one that has run longest is the safest source. */
   #bestSource(stalled: readonly NodeId[]): NodeId {
     const { membership, transport, outbox } = this.#context;
-    const others = membership.livePeers().filter((peer) => outbox.formatFor(peer) === 'extended');
+    // Behind a partition, trying one listed member after another would use up the attempts before any responder's turn.
+    const listed = this.sources.length > 0 || stalled.length % 2 === 1 ? membership.livePeers() : [];
+    const others = listed.filter((peer) => outbox.formatFor(peer) === 'extended');
     const stalls = (peer: NodeId): number => stalled.filter((other) => other === peer).length;
     const candidates = [...this.sources, ...this.#responders, ...others];
     return candidates.sort((a, b) => stalls(a) - stalls(b) || transport.lifeOf(a) - transport.lifeOf(b))[0]!;
   }
 
-  async #downloadFrom(peer: NodeId): Promise<boolean> {
+  async #downloadFrom(peer: NodeId, hasBetterSource: () => boolean): Promise<boolean> {
     const comparison = new Comparison(this.#context, this.#sync, peer);
     this.#download = comparison;
-    if (!(await comparison.run())) return false;
+    if (!(await comparison.run(hasBetterSource))) return false;
 
     const wanted = new Map(comparison.missingHere.map(({ key, version }) => [key, version]));
     const retry = new Retry(this.#context, peer);

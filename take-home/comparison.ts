@@ -15,6 +15,11 @@ import type { Sync } from './sync.ts';
 
 const NO_MATCH = -1;
 
+/** True if the sender is running a comparison of its own, and waits for the answer. */
+export function isComparisonRequest(packet: Packet): boolean {
+  return packet.type === 'hashes' && Object.values(packet.hashes).includes(NO_MATCH);
+}
+
 export class Comparison {
   readonly peer: NodeId;
   /** The entries in which the peer is ahead. */
@@ -33,12 +38,13 @@ export class Comparison {
     this.peer = peer;
   }
 
-  /** Resolves to false if the peer stops answering. */
-  run(): Promise<boolean> {
-    return this.#retry.until(
-      () => this.#unanswered.size === 0,
+  /** Resolves to false if the peer stops answering, or if `hasBetterPeer` holds before its first answer. */
+  async run(hasBetterPeer = (): boolean => false): Promise<boolean> {
+    await this.#retry.until(
+      () => this.#unanswered.size === 0 || (this.#unanswered.has(ROOT) && hasBetterPeer()),
       () => this.#ask([...this.#unanswered]),
     );
+    return this.#unanswered.size === 0;
   }
 
   /** Call this with each packet from the peer. */

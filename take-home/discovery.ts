@@ -2,16 +2,19 @@
  * Keeps looking for members. Step 08 stops at the first seed that replies, so groups that formed separately would
  * never meet. A ping is enough to connect them: its receiver syncs with any sender that it doesn't know.
  */
+import type { NodeId } from '../src/gossip/types.ts';
 import { canReach, formatAddress, isLoopback, parseSeed, resolveSeeds, type Endpoint } from './address.ts';
 import type { Context } from './context.ts';
 import { random } from './options.ts';
 import type { Reaper } from './reaper.ts';
-import { statusPing } from './records.ts';
+import { eagerPush, statusPing } from './records.ts';
 import type { UdpSocket } from './socket.ts';
 
 const RETRY_ROUNDS = 5;
 /** How many members watch for the return of a seed while none is running. */
 const SEED_WATCHERS = 2;
+/** In half rounds. It is shorter than the search of a joining member. */
+const HEARTBEAT_INTERVAL = 3;
 
 export class Discovery {
   readonly #context: Context;
@@ -20,6 +23,7 @@ export class Discovery {
   #resolved: readonly Endpoint[];
   #isResolving = false;
   #round = 0;
+  #halfRounds = 0;
 
   constructor(context: Context, socket: UdpSocket, reaper: Reaper, resolvedSeeds: readonly Endpoint[]) {
     this.#context = context;
@@ -57,13 +61,27 @@ export class Discovery {
    * the lowest IDs ping it often enough to find it before its `join` gives up.
    */
   watchSeeds(): void {
-    const { node, membership } = this.#context;
+    const { node, membership, transport } = this.#context;
     const peers = membership.livePeers();
     if (peers.filter((peer) => peer < node.id).length >= SEED_WATCHERS) return;
     const seeds = this.seeds();
     const isSeed = this.#resolved.some((seed) => this.#socket.isOwnAddress(formatAddress(seed)));
-    if (isSeed || this.#unconnected(seeds).length < seeds.length) return;
-    for (const seed of seeds) this.#ping(seed);
+    if (isSeed) return;
+    const running = peers.filter((peer) => transport.addressesOf(peer).some((address) => seeds.includes(address)));
+    if (running.length === 0) {
+      for (const seed of seeds) this.#ping(seed);
+    } else if (running.length === 1) {
+      this.#sendHeartbeat(running[0]!, peers);
+    }
+  }
+
+  /** The only seed may crash and restart before a probe notices, so one member keeps sending it an empty packet. */
+  #sendHeartbeat(seed: NodeId, peers: readonly NodeId[]): void {
+    const { node, outbox } = this.#context;
+    const others = peers.filter((peer) => peer !== seed);
+    // Without other peers, every probe goes to the seed anyway.
+    if (others.length === 0 || others.some((peer) => peer < node.id)) return;
+    if (++this.#halfRounds % HEARTBEAT_INTERVAL === 0) outbox.send(seed, eagerPush(seed, []));
   }
 
   /** Call once per round. Tries every seed at first, and later one seed and one lost member at a time. */

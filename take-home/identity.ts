@@ -13,6 +13,9 @@ import type { Destination, Route } from './transport.ts';
 /** Well within the six bytes that a datagram has for it. */
 const MAX_LIFE = 2 ** 46;
 const FIRST_GUESS = 60_000;
+/** Datagrams from before a restart can arrive late. Only a sender that persists for this long is a second process. */
+const CONFLICT_ROUNDS = 3;
+const KEEP_STALE_SENDER_ROUNDS = 60;
 
 export class Identity {
   readonly #context: Context;
@@ -20,6 +23,8 @@ export class Identity {
   /** An established member yields to a running namesake. Otherwise, the two would outbid each other forever. */
   #isEstablished = false;
   #guess = FIRST_GUESS;
+  /** For each address that has sent a datagram from a superseded life, the rounds since it first did. */
+  readonly #staleSenders = new Map<string, number>();
 
   constructor(context: Context, address: string) {
     this.#context = context;
@@ -37,6 +42,14 @@ export class Identity {
   /** Call this after each message that a peer has sent to the node. */
   confirm(): void {
     this.#isEstablished ||= this.#context.membership.livePeers().length > 0;
+  }
+
+  /** Call once per round. */
+  tick(): void {
+    for (const [source, rounds] of this.#staleSenders) {
+      if (rounds < KEEP_STALE_SENDER_ROUNDS) this.#staleSenders.set(source, rounds + 1);
+      else this.#staleSenders.delete(source);
+    }
   }
 
   onSuperseded(from: NodeId, { life, isRunning }: Superseded): void {
@@ -74,7 +87,10 @@ export class Identity {
     const isRunning = membership.isLive(from) && !current.addresses.includes(source);
     const notice: Superseded = { type: 'superseded', life: current.life, isRunning };
     for (const payload of pack([notice], 'extended')) transport.send(source, payload);
-    return !isRunning;
+    if (!isRunning) return true;
+    const rounds = this.#staleSenders.get(source) ?? 0;
+    this.#staleSenders.set(source, rounds);
+    return rounds < CONFLICT_ROUNDS;
   }
 
   /** A basic-format peer returns a stale datagram without saying which life it knows, so search in doubling steps. */

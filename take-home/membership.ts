@@ -47,6 +47,12 @@ export class Membership {
     return this.peers().filter((member) => this.isLive(member));
   }
 
+  /** Peers that have sent a packet, but whose status has not arrived yet. */
+  newcomers(): NodeId[] {
+    const senders = this.peers().filter((member) => this.#entries.get(member)!.format !== undefined);
+    return senders.filter((member) => this.stateOf(member) === undefined && !this.hasLeft(member));
+  }
+
   randomLivePeers(count: number): NodeId[] {
     return selectPeers(this.#node.id, [this.#node.id, ...this.livePeers()], count, random);
   }

@@ -13,7 +13,6 @@ export const SECRET = 'for tests';
 export const SEEDS = ['127.0.0.1:7001', '127.0.0.1:7002'];
 const INTERFACES = { lo: [{ address: LOOPBACK, cidr: '127.0.0.1/8', internal: true }] };
 const ROUND = 1_000;
-const LATENCY = 1;
 /** Promises run between steps of virtual time. The library polls its own at this interval. */
 const STEP = 10;
 const EPOCH = 1.8e12;
@@ -50,6 +49,8 @@ export class VirtualNetwork {
   readonly dns = new Map<string, string>();
   readonly warnings: string[] = [];
   drop: (from: string, to: string) => boolean = () => false;
+  /** In milliseconds, for the datagrams that are sent from now on. */
+  latency = 1;
   datagrams = 0;
   bytes = 0;
   largestDatagram = 0;
@@ -191,7 +192,7 @@ export class VirtualNetwork {
       this.largestDatagram = Math.max(this.largestDatagram, datagram.length);
       const receiver = this.#sockets.get(to);
       if (this.drop(key, to) || receiver === undefined) return;
-      this.#after(receiver.owner, LATENCY, () => {
+      this.#after(receiver.owner, this.latency, () => {
         if (this.#sockets.get(to) === receiver) receiver.events.emit('message', Buffer.from(datagram), own);
       });
     };

@@ -32,6 +32,7 @@ const action = fc.oneof(
   { weight: 2, arbitrary: fc.record({ kind: kind('rolling restart'), member, gap }) },
   { weight: 2, arbitrary: fc.record({ kind: kind('isolate'), member }) },
   fc.record({ kind: kind('delete during an outage'), member, group, othersRestart: fc.boolean() }),
+  fc.record({ kind: kind('restart all others at once'), member, gap }),
   fc.record({ kind: kind('restart'), member, gap }),
   fc.record({ kind: kind('crash'), member, gap }),
   fc.record({ kind: kind('block'), from: member, to: member }),
@@ -124,6 +125,8 @@ class Run {
       case 'rolling restart':
         for (let turn = 0; turn < size; turn++) await this.#restart((index + turn) % size, next.gap, 'restart');
         return;
+      case 'restart all others at once':
+        return this.#restartAllExcept(index, next.gap);
       case 'restart':
       case 'crash':
         return this.#restart(index, next.gap, next.kind);
@@ -177,9 +180,13 @@ class Run {
     return `${++this.#writes}/${noise.join('')}`;
   }
 
-  async #start(index: number) {
+  #start(index: number) {
+    return this.#net.finish(this.#launch(index));
+  }
+
+  async #launch(index: number) {
     const seeds = this.#names.slice(0, this.#scenario.seeds).map((_, seed) => `${hostOf(seed)}:7001`);
-    const started = await this.#net.join(this.#names[index]!, { host: hostOf(index), seeds, skew: this.#skews[index] });
+    const started = await this.#net.launch(this.#names[index]!, { host: hostOf(index), seeds, skew: this.#skews[index] });
     const replay = new Map<string, Value>();
     started.on('change', (key, value) => replay.set(key, value));
     started.on('member', ({ name }) => this.#announced.add(name));
@@ -208,6 +215,19 @@ class Run {
     if (this.#isHealthy) this.#checkJoin(index, warnings);
     else this.#behind.add(index);
     await this.#net.rounds(rounds);
+  }
+
+  async #restartAllExcept(survivor: number, rounds: number) {
+    if (!this.#isHealthy) await this.#settle();
+    const others = [...this.#names.keys()].filter((index) => index !== survivor);
+    const warnings = this.#net.warnings.length;
+    await this.#net.finish(Promise.all(others.map((index) => this.#members[index]!.leave())));
+    await this.#net.rounds(rounds);
+    const joins = others.map(async (index) => {
+      await this.#launch(index);
+      this.#checkJoin(index, warnings);
+    });
+    await this.#net.finish(Promise.all(joins));
   }
 
   #checkJoin(index: number, earlierWarnings: number) {

@@ -55,6 +55,18 @@ test('a rolling restart keeps a full store', async () => {
   await restartInTurn(net, all, fill(all[0], 10_000), { seeds, gap: 0 });
 });
 
+test('the only seed gets the state back whenever it restarts right after a crash', async () => {
+  const seeds = SEEDS.slice(0, 1);
+  let [seed] = await net.group(6, { seeds });
+  const keys = fill(seed, 1);
+  for (let restart = 0; restart < 20; restart++) {
+    await net.rounds(4.3);
+    net.crash(seed);
+    seed = await net.join('n0', { seeds });
+    expect([seed.joinResult, missing(seed, keys)]).toEqual(['synced', 0]);
+  }
+});
+
 test('members that join at once are announced only by name', async () => {
   const seed = await net.join('n0');
   const names = Array.from({ length: 32 }, (_, index) => `n${index}`);

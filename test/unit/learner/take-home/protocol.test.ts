@@ -102,13 +102,30 @@ describe('joining', () => {
     expect([anna.joinResult, ben.joinResult, missing(ben, keys)]).toEqual(['alone', 'synced', 0]);
   });
 
+  test('two members that start at the same moment answer each other', async () => {
+    const both = await net.finish(Promise.all([net.launch('anna'), net.launch('ben')]));
+    expect(both.map(({ joinResult }) => joinResult)).toEqual(['synced', 'synced']);
+    expect(net.warnings).toEqual([]);
+  });
+
+  test('a member that leaves hands its data to one that is still downloading it', async () => {
+    const anna = await net.join('anna', { seeds: [] });
+    const keys = fill(anna, 150);
+    const joining = net.launch('ben', { seeds: [anna.address] });
+    while (net.datagrams === 0) await net.rounds(0.001);
+    await net.rounds(0.001);
+    await net.finish(anna.leave());
+    expect(net.warnings).toEqual([]);
+    expect(missing(await net.finish(joining), keys)).toBe(0);
+  });
+
   test('a download that stalls is reported', async () => {
     const anna = await net.join('anna');
     fill(anna, 400);
     const cutoff = net.clock.now() + 20;
     net.drop = () => net.clock.now() > cutoff;
     expect((await net.join('ben')).joinResult).toBe('partial');
-    expect(net.warnings).toEqual([expect.stringContaining("joined without the cluster's state")]);
+    expect(net.warnings).toEqual([expect.stringContaining('the peers stopped replying during join')]);
   });
 
   test.each([
@@ -130,6 +147,15 @@ describe('restarts', () => {
     const seeds = [7001, 7002, 7003].slice(0, count).map((port) => `127.0.0.1:${port}`);
     const all = await net.group(3, { seeds });
     await restartInTurn(net, all, fill(all[0], 150), { seeds, gap });
+  });
+
+  test("members that restart together get the cluster's state, not each other's", async () => {
+    const all = await net.group(4);
+    const keys = fill(all[0], 5);
+    await net.finish(Promise.all(all.slice(0, 3).map((member) => member.leave())));
+    await net.rounds(1);
+    const joins = ['n0', 'n1', 'n2'].map(async (name) => missing(await net.launch(name), keys));
+    expect(await net.finish(Promise.all(joins))).toEqual([0, 0, 0]);
   });
 
   test('a member that lacks only tombstones gets them from anti-entropy', async () => {
@@ -165,6 +191,18 @@ describe('restarts', () => {
     await net.rounds(20);
     expectConnected(all);
     expect(all.map((member) => member.get('color'))).toEqual(['new', 'new', 'new']);
+    expect(net.warnings).toEqual([]);
+  });
+
+  test('a late datagram from before a restart is not reported as a name conflict', async () => {
+    const [, , cleo] = await net.group(3);
+    net.latency = 900;
+    cleo.set('color', 'red');
+    await net.rounds(0.01);
+    net.latency = 1;
+    await net.finish(cleo.leave());
+    await net.join('n2');
+    await net.rounds(2);
     expect(net.warnings).toEqual([]);
   });
 
