@@ -1,7 +1,7 @@
 /** The long and large scenarios. `protocol.test.ts` has the quick ones. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { bundleLibrary } from '../../../../src/authoring/bench/serf/load-library.ts';
 import { SEEDS, VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
 import { readText } from '../../../../src/course/content/material.ts';
@@ -49,10 +49,18 @@ test.for(['15f5f68', '40bd00d2'])(
   },
 );
 
-test('a rolling restart keeps a full store', async () => {
+test('a rolling restart keeps a full store, which refuses new keys until one is deleted', async () => {
   const seeds = SEEDS.slice(0, 1);
   const all = await net.group(2, { seeds });
-  await restartInTurn(net, all, fill(all[0], 10_000), { seeds, gap: 0 });
+  const keys = fill(all[0], 10_000);
+  await restartInTurn(net, all, keys, { seeds, gap: 0 });
+
+  const [anna] = all;
+  expect(() => anna.set('extra', 'x')).toThrow('extra: the store holds at most 10,000 keys');
+  anna.set(keys[0]!, 'changed');
+  anna.delete(keys[0]!);
+  anna.set('extra', 'x');
+  expect(anna.get('extra')).toBe('x');
 });
 
 test('the only seed gets the state back whenever it restarts right after a crash', async () => {
@@ -80,16 +88,6 @@ test('members that join at once are announced only by name', async () => {
   expect(announced).toEqual(new Set(names));
 });
 
-test('by default, a key deleted during an hour offline stays deleted', async () => {
-  const [anna, ben] = await net.group(2);
-  anna.set('token', 'old');
-  await net.rounds(10);
-  anna.delete('token');
-  await net.isolate(ben, 3_700);
-  await net.rounds(20);
-  expect([anna.get('token'), ben.get('token')]).toEqual([undefined, undefined]);
-});
-
 test('32 members join cheaply, idle cheaply, survive a returning member and detect a crash', async () => {
   const all = await net.group(32);
   await net.rounds(15);
@@ -110,14 +108,18 @@ test('32 members join cheaply, idle cheaply, survive a returning member and dete
   expect(new Set(rest.map((member) => stateOf(member, 'n0')))).toEqual(new Set(['dead']));
 });
 
-test('a partition heals without seeds after both sides have reaped each other', async () => {
+test('an hour-long partition heals without seeds, and a key deleted during it stays deleted', async () => {
   const seed = await net.join('seed', { seeds: [] });
   const [anna, ben] = await net.group(2, { seeds: [seed.address] });
+  anna.set('token', 'old');
   await net.finish(seed.leave());
+  await net.rounds(10);
+  anna.delete('token');
   await net.isolate(ben, 3_700);
   expect(anna.members()).toEqual([{ name: 'n0', state: 'alive' }]);
   await net.rounds(20);
   expectConnected([anna, ben]);
+  expect([anna.get('token'), ben.get('token')]).toEqual([undefined, undefined]);
 });
 
 test('5,000 incompressible keys converge under loss, and then cost nothing', async () => {
@@ -131,22 +133,15 @@ test('5,000 incompressible keys converge under loss, and then cost nothing', asy
   expect(await idleBytesPerSecond(net, 3)).toBeLessThan(300);
 });
 
-test('a full store refuses new keys until one is deleted', async () => {
-  const anna = await net.join('anna');
-  const [key] = fill(anna, 10_000);
-  expect(() => anna.set('extra', 'x')).toThrow('extra: the store holds at most 10,000 keys');
-  anna.set(key!, 'changed');
-  anna.delete(key!);
-  anna.set('extra', 'x');
-  expect(anna.get('extra')).toBe('x');
-});
-
 // A step 04 that drops the provided `readAll` passes its own tests, but steps 07 and 08 cannot run on it.
 const alternatives = STEPS.map((step) =>
   alternativesOf(ROOT, step).filter(({ source }) => step.number !== 4 || source?.includes('readAll')),
 );
 const count = Math.max(...alternatives.map(({ length }) => length));
 test.each([...Array(count).keys()])('works on alternative solution %i of every step', async (index) => {
+  // One alternative logs every update.
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+  onTestFinished(() => log.mockRestore());
   const folder = temporaryFolder();
   for (const step of STEPS) {
     const source = alternatives[step.number - 1]![index]?.source ?? readText(ROOT, `solutions/${fileOf(step)}`);
