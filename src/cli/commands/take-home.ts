@@ -8,16 +8,16 @@ import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import { outdated } from '../../learner/progress/update.ts';
-import { installFromHere } from '../../learner/take-home/compiler.ts';
-import { commitAll, refusePlace, writeRepository } from '../../learner/take-home/repository.ts';
+import { installOffline } from '../../learner/take-home/offline-install.ts';
+import { commitAll, validateTarget, writeRepository } from '../../learner/take-home/repository.ts';
 import { passesOnReference } from '../../learner/take-home/on-reference.ts';
-import { PortraitError } from '../../learner/take-home/readme-results.ts';
+import { MeasurementError } from '../../learner/take-home/readme-results.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
 
-/** They take some three seconds. */
+/** This many runs take about three seconds. */
 const TRIALS = 50;
 
 export const takeHome: Command = {
@@ -32,22 +32,22 @@ export const takeHome: Command = {
       throw new UsageError('take-home needs one new folder: node rumor take-home ../my-gossip');
     }
     const folder = resolve(named);
-    refusePlace(ROOT, folder);
+    validateTarget(ROOT, folder);
     const own = await stepsToKeep(args.text('code') ?? 'steps');
     process.stdout.write('\nRecording a run and measuring the code …\n');
-    // A signal alone would end us without the clean-up, and leave half a repository.
+    // By default, a signal skips the exit handler that removes a partial export.
     for (const signal of ENDINGS) process.once(signal, () => process.exit(exitCodeOf(signal)));
     const wanted = { root: ROOT, folder, own, trials: TRIALS, onBusy: tellBusy, onSlow: tellSlow };
     await writeRepository(wanted).catch((error: unknown) => {
-      const old = error instanceof PortraitError && outdated(ROOT).find(({ number }) => own.has(number));
+      const old = error instanceof MeasurementError && outdated(ROOT).find(({ number }) => own.has(number));
       throw old ? new UsageError(`your step ${old.number} is from an older version: run node rumor update`) : error;
     });
     const committed = commitAll(folder);
-    const isReady = await installFromHere(folder);
+    const isReady = await installOffline(folder);
     const way = relative(process.cwd(), folder) || '.';
     const lines = [
       `Created ${folder}.`,
-      ...(committed === 'nameless' ? ['Nothing was committed: set user.name and user.email in git first.'] : []),
+      ...(committed === 'no identity' ? ['Nothing was committed: set user.name and user.email in git first.'] : []),
       '',
       `  cd ${/\s/.test(way) ? `"${way}"` : way}`,
       ...(isReady ? [] : [`  ${NPM} install`]),

@@ -6,19 +6,19 @@ import { STEPS } from '../../course/content/steps.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { Refusal } from '../../platform/refusal.ts';
-import { portray, type Waiting } from './readme-results.ts';
+import { measureResults, type ProgressListeners } from './readme-results.ts';
 import { stepFiles } from './step-files.ts';
 import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
 
-/** What became of it: `nameless` is a git that does not know whose commit it would be. */
-export type Committed = 'done' | 'no git' | 'nameless';
+/** `no identity` means that git has no user name or email address to commit with. */
+export type CommitResult = 'done' | 'no git' | 'no identity';
 
-/** A git that started us, for a hook say, has set these, and they lead to its own repository. */
-const LEADS_AWAY = /^GIT_(DIR|WORK_TREE|INDEX_FILE|OBJECT_DIRECTORY|COMMON_DIR|PREFIX)$/;
+/** Git sets these for its hooks. They would redirect the commands below to that repository. */
+const GIT_LOCATION_VARIABLES = /^GIT_(DIR|WORK_TREE|INDEX_FILE|OBJECT_DIRECTORY|COMMON_DIR|PREFIX)$/;
 
-/** Makes a repository of `folder`, unless it is one, with all its files in a first commit. */
-export function commitAll(folder: string): Committed {
-  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !LEADS_AWAY.test(name)));
+/** Initializes a repository in `folder` if needed, and commits all its files. */
+export function commitAll(folder: string): CommitResult {
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !GIT_LOCATION_VARIABLES.test(name)));
   const git = (...args: string[]): void => void execFileSync('git', args, { cwd: folder, env, stdio: 'pipe' });
   try {
     if (!existsSync(join(folder, '.git'))) git('init', '--quiet');
@@ -27,7 +27,7 @@ export function commitAll(folder: string): Committed {
     return 'no git';
   }
   try {
-    // Nobody is there to type the password of a key, and hooks of other repositories have no say here.
+    // Signing could prompt for a passphrase, and global hooks are meant for other projects.
     git(
       'commit',
       '--quiet',
@@ -38,68 +38,69 @@ export function commitAll(folder: string): Committed {
     );
     return 'done';
   } catch {
-    return 'nameless';
+    return 'no identity';
   }
 }
 
-/** What stands around the steps in the new repository. It works in this folder, too. */
-const GIVEN = 'take-home';
-/** The name of the new repository in those files. */
-const MODEL = 'my-gossip';
-/** npm packs no files with these names, so they are no files here. */
-const HIDDEN = { '.gitignore': 'node_modules/\ndist/\n.env\n', '.npmrc': 'update-notifier=false\n' };
+/** The library code around the steps. It also runs in place. */
+const TEMPLATE_FOLDER = 'take-home';
+/** The placeholder for the package name in the template. */
+const TEMPLATE_NAME = 'my-gossip';
+/** npm omits these files from a package, so they are generated. */
+const DOTFILES = { '.gitignore': 'node_modules/\ndist/\n.env\n', '.npmrc': 'update-notifier=false\n' };
 
-class PlaceError extends Refusal {}
-class TornError extends Refusal {}
+class TargetError extends Refusal {}
+class MergeConflictError extends Refusal {}
 
-/** Throws a {@link Refusal} where no repository can be made in `folder`. An empty one of git may be there. */
-export function refusePlace(root: string, folder: string): void {
-  const way = relative(root, folder);
-  if (!way.startsWith('..') && !isAbsolute(way)) {
-    throw new PlaceError(`${folder} is inside the workshop; choose a folder outside it, such as ../${MODEL}`);
+/** Throws a {@link Refusal} unless `folder` is outside the workshop, and is new or empty apart from `.git`. */
+export function validateTarget(root: string, folder: string): void {
+  const relativePath = relative(root, folder);
+  if (!relativePath.startsWith('..') && !isAbsolute(relativePath)) {
+    throw new TargetError(`${folder} is inside the workshop; choose a folder outside it, such as ../${TEMPLATE_NAME}`);
   }
-  const there = statSync(folder, { throwIfNoEntry: false });
-  if (there?.isDirectory() === false) throw new PlaceError(`${folder} is a file; choose a new folder`);
-  const [first] = written(folder);
-  if (first !== undefined) throw new PlaceError(`${folder} is not empty (it contains ${first}); choose a new folder`);
+  const stats = statSync(folder, { throwIfNoEntry: false });
+  if (stats?.isDirectory() === false) throw new TargetError(`${folder} is a file; choose a new folder`);
+  const [first] = entriesIn(folder);
+  if (first !== undefined) throw new TargetError(`${folder} is not empty (it contains ${first}); choose a new folder`);
 }
 
-function written(folder: string): string[] {
+function entriesIn(folder: string): string[] {
   return existsSync(folder) ? readdirSync(folder).filter((name) => name !== '.git') : [];
 }
 
-export interface Wanted extends Waiting {
+export interface ExportOptions extends ProgressListeners {
   /** The folder of the workshop. */
   readonly root: string;
   /** The new folder. */
   readonly folder: string;
-  /** The numbers of the steps that are taken as the learner wrote them. */
+  /** The numbers of the steps to export as the learner wrote them. */
   readonly own: ReadonlySet<number>;
-  /** How many runs each figure in the README is the mean of. */
+  /** The number of runs behind each mean in the README. */
   readonly trials: number;
 }
 
-/** Writes the files of the new repository. If it cannot be finished, nothing of it is left. */
-export async function writeRepository({ root, folder, own, trials, ...waiting }: Wanted): Promise<void> {
+/** Writes the files of the new repository, and removes them if the export fails. */
+export async function writeRepository({ root, folder, own, trials, ...listeners }: ExportOptions): Promise<void> {
   const isNew = !existsSync(folder);
   const write = (name: string, content: string | Uint8Array): void => replaceFile(join(folder, name), content);
-  const given = (name: string): string => atTheTop(readGiven(root, `${GIVEN}/${name}`), packageName(folder));
+  const template = (name: string): string =>
+    adaptTemplate(readTemplate(root, `${TEMPLATE_FOLDER}/${name}`), packageName(folder));
   const cleanUp = (): void => {
-    for (const name of written(folder)) removeFolder(join(folder, name));
+    for (const name of entriesIn(folder)) removeFolder(join(folder, name));
     if (isNew) removeFolder(folder);
   };
   process.once('exit', cleanUp);
   try {
     for (const [name, content] of stepFiles(root, own)) write(name, content);
     for (const name of ['LICENSE', 'src/gossip/types.ts']) write(name, readText(root, name));
-    for (const name of filesIn(root, GIVEN)) write(name, given(name));
-    for (const [name, text] of Object.entries(HIDDEN)) write(name, text);
-    const { picture, figures } = await portray(join(folder, 'steps'), trials, waiting);
-    write('run.svg', picture);
+    for (const name of filesIn(root, TEMPLATE_FOLDER)) write(name, template(name));
+    for (const [name, text] of Object.entries(DOTFILES)) write(name, text);
+    const { svg, figures } = await measureResults(join(folder, 'steps'), trials, listeners);
+    write('run.svg', svg);
     write(
       'README.md',
-      given('README.md')
-        .replace('{{whose}}', whose(own))
+      template('README.md')
+        .replace('{{whose}}', attribution(own))
         .replace('{{figures}}', () => figures),
     );
   } catch (error) {
@@ -110,18 +111,18 @@ export async function writeRepository({ root, folder, own, trials, ...waiting }:
   }
 }
 
-function readGiven(root: string, name: string): string {
+function readTemplate(root: string, name: string): string {
   const text = readText(root, name);
-  if (hasConflict(text)) throw new TornError(`${name} ${conflictIn(text)}`);
+  if (hasConflict(text)) throw new MergeConflictError(`${name} ${conflictIn(text)}`);
   return text;
 }
 
-/** In the workshop, these files are one folder below `steps` and `src`; there they are beside them. */
-function atTheTop(text: string, name: string): string {
-  return text.replaceAll(/(['"])\.\.(?=['"/])/g, '$1.').replaceAll(MODEL, name);
+/** Sets the package name, and adjusts relative paths: the template moves up to the root of the repository. */
+function adaptTemplate(text: string, name: string): string {
+  return text.replaceAll(/(['"])\.\.(?=['"/])/g, '$1.').replaceAll(TEMPLATE_NAME, name);
 }
 
-/** The name of the folder, as far as npm takes it for a package. */
+/** Turns the folder name into a valid npm package name. */
 function packageName(folder: string): string {
   const name = basename(folder).normalize('NFKD').toLowerCase();
   return (
@@ -129,12 +130,12 @@ function packageName(folder: string): string {
       .replace(/\p{M}+/gu, '')
       .replace(/[^a-z0-9]+/g, '-')
       .replace(/^-|-$/g, '')
-      .slice(0, 100) || MODEL
+      .slice(0, 100) || TEMPLATE_NAME
   );
 }
 
 /** Says who wrote the steps. */
-function whose(own: ReadonlySet<number>): string {
+function attribution(own: ReadonlySet<number>): string {
   if (own.size === 0) return 'The protocol in `steps/` is the reference solution of the *Rumor Has It* workshop. ';
   const claim = 'I wrote the protocol in `steps/` during the *Rumor Has It* workshop. ';
   const others = STEPS.filter(({ number }) => !own.has(number)).map(({ folder }) => `\`${folder}\``);

@@ -9,7 +9,7 @@ import { fileOf, STEPS } from '../../course/content/steps.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
 import { Refusal } from '../../platform/refusal.ts';
 
-/** What is put into the new repository: paths with slashes, and what is in the files. */
+/** File contents by slash-separated path in the new repository. */
 export type Contents = ReadonlyMap<string, string | Uint8Array>;
 
 class ImportError extends Refusal {}
@@ -18,14 +18,14 @@ class ImportError extends Refusal {}
 const IMPORTED = /(?<=\b(?:from|import)\s*['"])[^'"\n]+(?=['"])/g;
 
 /**
- * The code of all steps: the learner's own where the step is in `own`, else the reference. Their bytes stay as they
- * are, except that an import gets the ending which the loop does without and Node needs.
+ * The learner's code for the steps in `own`, and the reference for the rest. Files are copied byte for byte, except
+ * that imports get their file extension, which is optional in watch mode but required by Node.
  */
 export function stepFiles(root: string, own: ReadonlySet<number>): Contents {
   const files = new Map<string, Buffer>(
     STEPS.flatMap(({ number, folder }) => {
       const from = `${own.has(number) ? 'steps' : 'solutions'}/${folder}`;
-      // Whoever has cut a step into several files takes all of them along.
+      // A learner may have split a step into several files.
       const names = filesIn(root, from).filter((name) => /^[^.].*(?<!\.d)\.ts$/.test(name));
       return names.map((name) => [`steps/${folder}/${name}`, readFileSync(join(root, from, name))] as const);
     }),
@@ -43,7 +43,7 @@ export function stepFiles(root: string, own: ReadonlySet<number>): Contents {
     });
     files.set(name, Buffer.from(text, 'latin1'));
   }
-  // A first try that nothing imports would fail the build of the library.
+  // An unused draft that does not compile would break the library's build.
   return new Map([...files].filter(([name, bytes]) => used.has(name) || compiles(decode(bytes))));
 }
 

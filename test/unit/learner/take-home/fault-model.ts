@@ -186,7 +186,11 @@ class Run {
 
   async #launch(index: number) {
     const seeds = this.#names.slice(0, this.#scenario.seeds).map((_, seed) => `${hostOf(seed)}:7001`);
-    const started = await this.#net.launch(this.#names[index]!, { host: hostOf(index), seeds, skew: this.#skews[index] });
+    const started = await this.#net.launch(this.#names[index]!, {
+      host: hostOf(index),
+      seeds,
+      skew: this.#skews[index],
+    });
     const replay = new Map<string, Value>();
     started.on('change', (key, value) => replay.set(key, value));
     started.on('member', ({ name }) => this.#announced.add(name));

@@ -4,21 +4,21 @@ import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { stepFiles } from '../../../../src/learner/take-home/step-files.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
-function takenWith(source: string): Record<string, string> {
+function exportedWith(source: string): Record<string, string> {
   const root = temporaryFolder();
   replaceFile(join(root, 'steps/02-push/push.ts'), source);
   replaceFile(join(root, 'steps/lïb/index.ts'), '// ä');
   return Object.fromEntries([...stepFiles(root, new Set([2]))].map(([name, bytes]) => [name, String(bytes)]));
 }
 
-test.each(['../lïb', '../lïb/index', '../lïb/index.js'])('an import of %s comes along, as Node needs it', (path) => {
-  expect(takenWith(`import {\n  a,\n} from "${path}";`)).toEqual({
+test.each(['../lïb', '../lïb/index', '../lïb/index.js'])('an import of %s is exported with its extension', (path) => {
+  expect(exportedWith(`import {\n  a,\n} from "${path}";`)).toEqual({
     'steps/02-push/push.ts': 'import {\n  a,\n} from "../lïb/index.ts";',
     'steps/lïb/index.ts': '// ä',
   });
 });
 
-test('a package that the library will not have is named', () => {
-  expect(() => takenWith("import chalk from 'chalk';\nchalk('a');")).toThrow('push.ts imports chalk');
-  expect(() => takenWith("import chalk from 'chalk';\nimport 'node:util';")).not.toThrow();
+test('a runtime import of a package is rejected by name', () => {
+  expect(() => exportedWith("import chalk from 'chalk';\nchalk('a');")).toThrow('push.ts imports chalk');
+  expect(() => exportedWith("import chalk from 'chalk';\nimport 'node:util';")).not.toThrow();
 });

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { npm } from '../../../../src/platform/process/run-npm.ts';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
-import { installFromHere } from '../../../../src/learner/take-home/compiler.ts';
+import { installOffline } from '../../../../src/learner/take-home/offline-install.ts';
 import { commitAll, writeRepository } from '../../../../src/learner/take-home/repository.ts';
 import { openUdp } from '../../../../src/wire/udp.ts';
 import type { Gossip, Options } from '../../../../take-home/index.ts';
@@ -15,28 +15,29 @@ import { ROOT } from '../../support/cli.ts';
 
 const above = mkdtempSync(join(tmpdir(), 'rumor-home-'));
 const folder = join(above, 'Mine & yours');
-let joinThere: (options: Options) => Promise<Gossip>;
+let joinExported: (options: Options) => Promise<Gossip>;
 
 beforeAll(async () => {
   await writeRepository({ root: ROOT, folder, own: new Set(), trials: 5, onBusy: () => {} });
-  expect(await installFromHere(folder)).toBe(true);
+  expect(await installOffline(folder)).toBe(true);
   await npm(['test'], folder);
-  ({ join: joinThere } = await import(pathToFileURL(join(folder, 'dist', 'index.js')).href));
+  ({ join: joinExported } = await import(pathToFileURL(join(folder, 'dist', 'index.js')).href));
 });
 afterAll(() => removeFolder(above));
 
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
 
-/** Ten rounds a second. It leaves when the test is over. */
+/** Starts a member at ten rounds per second, which leaves when the test ends. */
 async function start(name: string, seeds: readonly string[], secret = 'for tests'): Promise<Gossip> {
-  const member = await joinThere({ name, seeds, secret, round: 100 });
+  const member = await joinExported({ name, seeds, secret, round: 100 });
   onTestFinished(() => member.leave());
   return member;
 }
 
-const until = (isSo: () => boolean): Promise<boolean> => vi.waitUntil(isSo, { timeout: 120_000, interval: 20 });
+const until = (condition: () => boolean): Promise<boolean> =>
+  vi.waitUntil(condition, { timeout: 120_000, interval: 20 });
 
-test('it has a name that npm takes, and says what is not theirs', () => {
+test('the package name is valid, and the README credits the reference solution', () => {
   expect(JSON.parse(read('package.json'))).toMatchObject({ name: 'mine-yours' });
   expect(read('README.md')).toContain("import { join } from 'mine-yours'");
   expect(read('README.md')).toContain('is the reference solution of the');
@@ -45,7 +46,7 @@ test('it has a name that npm takes, and says what is not theirs', () => {
   expect(read('README.md')).not.toMatch(/\{\{|my-gossip/);
 });
 
-test('all of it is in a first commit, and what is made there is not', () => {
+test('the first commit has the sources but no build output', () => {
   vi.stubEnv('GIT_AUTHOR_NAME', 'Ann').stubEnv('GIT_AUTHOR_EMAIL', 'ann@localhost');
   vi.stubEnv('GIT_COMMITTER_NAME', 'Ann').stubEnv('GIT_COMMITTER_EMAIL', 'ann@localhost');
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -56,16 +57,16 @@ test('all of it is in a first commit, and what is made there is not', () => {
   expect(git('ls-files')).not.toMatch(/node_modules|dist/);
 });
 
-test('who comes later hears of all that is there, and who comes back after a goodbye was never dead', async () => {
+test('a newcomer gets events for existing state, and a member that leaves and rejoins is never dead', async () => {
   const anna = await start('anna', []);
   const states: string[] = [];
   anna.on('member', ({ name, state }) => name === 'ben' && states.push(state));
-  anna.set('colour', 'red');
-  const ben = await joinThere({ name: 'ben', seeds: [anna.address], secret: 'for tests', round: 100 });
+  anna.set('color', 'red');
+  const ben = await joinExported({ name: 'ben', seeds: [anna.address], secret: 'for tests', round: 100 });
   const heard: unknown[] = [];
   ben.on('change', (...news) => heard.push(news)).on('member', (peer) => heard.push(peer));
   await until(() => heard.length === 2);
-  expect(heard).toEqual(expect.arrayContaining([['colour', 'red'], { name: 'anna', state: 'alive' }]));
+  expect(heard).toEqual(expect.arrayContaining([['color', 'red'], { name: 'anna', state: 'alive' }]));
   await ben.leave();
   await until(() => states.at(-1) === 'left');
   await start('ben', [anna.address]);
@@ -73,15 +74,15 @@ test('who comes later hears of all that is there, and who comes back after a goo
   expect(states).toEqual(['alive', 'left', 'alive']);
 });
 
-test('what is set after a restart is newer, and two who set a key at once end with one value', async () => {
+test('a write after a restart wins, and concurrent writes converge', async () => {
   const anna = await start('anna', []);
-  const ben = await joinThere({ name: 'ben', seeds: [anna.address], secret: 'for tests', round: 100 });
-  for (const value of ['1', '2', '3']) ben.set('colour', value);
-  await until(() => anna.get('colour') === '3');
+  const ben = await joinExported({ name: 'ben', seeds: [anna.address], secret: 'for tests', round: 100 });
+  for (const value of ['1', '2', '3']) ben.set('color', value);
+  await until(() => anna.get('color') === '3');
   await ben.leave();
   const again = await start('ben', [anna.address]);
-  again.set('colour', '4');
-  await until(() => anna.get('colour') === '4');
+  again.set('color', '4');
+  await until(() => anna.get('color') === '4');
   const lost = new Promise((done) => [anna, again].map((each) => each.once('change', (...news) => done(news))));
   anna.set('animal', 'ant');
   again.set('animal', 'bee');
@@ -107,13 +108,13 @@ test('5,000 random keys converge through real socket buffers', async () => {
   await until(() => entries.every(([key, value]) => ben.get(key) === value && cleo.get(key) === value));
 });
 
-test('who has another secret is not heard', async () => {
+test('a member with a different secret is ignored', async () => {
   const anna = await start('anna', []);
   const eve = await start('eve', [anna.address], 'a guess');
   expect([anna.members().length, eve.members().length]).toEqual([1, 1]);
 });
 
-test('what cannot be sent is refused where it is set', async () => {
+test('invalid writes and options are rejected', async () => {
   const anna = await start('anna', []);
   expect(() => anna.set('load', 5 as unknown as string)).toThrow(
     'load: the value must be a string; use JSON.stringify',
@@ -124,7 +125,7 @@ test('what cannot be sent is refused where it is set', async () => {
   await expect(start('', [])).rejects.toThrow('join needs a unique name');
 });
 
-test('it is a member of node rumor cluster like any other', async () => {
+test('the exported library joins node rumor cluster', async () => {
   const free = await openUdp({ host: '127.0.0.1', port: 0 });
   await free.close();
   const port = free.address.split(':')[1]!;

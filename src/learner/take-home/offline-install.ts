@@ -6,18 +6,17 @@ import { copyTree } from '../../platform/fs/copy-tree.js';
 import { removeFolder } from '../../platform/fs/remove.js';
 
 /**
- * Installs what the new repository in `folder` is built with, out of the packages of this workshop, and builds
- * it: in a room full of people, `npm install` may take minutes. Where that does not work, it leaves nothing
- * behind, and answers with false.
+ * Copies the build tools from the workshop's packages and builds the library, because `npm install` can take minutes
+ * on classroom Wi-Fi. On failure, removes the copies and returns false.
  */
-export async function installFromHere(folder: string): Promise<boolean> {
+export async function installOffline(folder: string): Promise<boolean> {
   const installed = join(folder, 'node_modules');
   try {
     const { devDependencies = {} } = manifestIn(folder);
     for (const [name, from] of packages(Object.keys(devDependencies), import.meta.filename)) {
       copyTree(from, join(installed, name));
     }
-    // This fetches nothing, and makes the compiler a command.
+    // Links the compiler into node_modules/.bin without downloading anything.
     await npm(['rebuild', '--ignore-scripts'], folder);
     await npm(['run', 'prepare'], folder);
     return true;
@@ -27,27 +26,27 @@ export async function installFromHere(folder: string): Promise<boolean> {
   }
 }
 
-/** What a package needs. Only the names matter here. */
+/** The dependency fields of a package.json. Only their keys are used. */
 type Manifest = Partial<Record<'dependencies' | 'devDependencies' | 'optionalDependencies', object>>;
 
 function manifestIn(folder: string): Manifest {
   return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
 }
 
-/** Where these packages are, as the file `asker` would find them, and all that they need in turn. */
-function packages(names: readonly string[], asker: string): [name: string, folder: string][] {
+/** Resolves the packages from the file `importer`, along with their transitive dependencies. */
+function packages(names: readonly string[], importer: string): [name: string, folder: string][] {
   return names.flatMap((name) => {
-    const folder = dirname(createRequire(asker).resolve(`${name}/package.json`));
+    const folder = dirname(createRequire(importer).resolve(`${name}/package.json`));
     const { dependencies = {}, optionalDependencies = {} } = manifestIn(folder);
     const here = Object.keys(optionalDependencies).filter((each) => isInstalled(each, folder));
     return [[name, folder], ...packages([...Object.keys(dependencies), ...here], join(folder, 'package.json'))];
   });
 }
 
-/** Packages for other systems are not. */
-function isInstalled(name: string, asker: string): boolean {
+/** Optional dependencies for other platforms are not installed. */
+function isInstalled(name: string, importer: string): boolean {
   try {
-    return createRequire(join(asker, 'package.json')).resolve(`${name}/package.json`) !== '';
+    return createRequire(join(importer, 'package.json')).resolve(`${name}/package.json`) !== '';
   } catch {
     return false;
   }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
-import { refusePlace, writeRepository } from '../../../../src/learner/take-home/repository.ts';
+import { validateTarget, writeRepository } from '../../../../src/learner/take-home/repository.ts';
 import { stepFiles } from '../../../../src/learner/take-home/step-files.ts';
 import { ROOT, rumorHere } from '../../support/cli.ts';
 
@@ -14,19 +14,19 @@ function emptyFolder(): string {
   return folder;
 }
 
-test('a new repository may lie in a new folder, an empty one, or an empty repository of git', () => {
+test('the target may be a new folder, an empty folder or an empty git repository', () => {
   const folder = emptyFolder();
-  refusePlace(ROOT, join(folder, 'new'));
-  refusePlace(ROOT, folder);
+  validateTarget(ROOT, join(folder, 'new'));
+  validateTarget(ROOT, folder);
   mkdirSync(join(folder, '.git'));
-  refusePlace(ROOT, folder);
+  validateTarget(ROOT, folder);
   writeFileSync(join(folder, 'notes.txt'), 'mine');
-  expect(() => refusePlace(ROOT, folder)).toThrow('is not empty (it contains notes.txt); choose a new folder');
-  expect(() => refusePlace(ROOT, join(folder, 'notes.txt'))).toThrow('is a file; choose a new folder');
-  expect(() => refusePlace(ROOT, join(ROOT, 'my-gossip'))).toThrow('is inside the workshop');
+  expect(() => validateTarget(ROOT, folder)).toThrow('is not empty (it contains notes.txt); choose a new folder');
+  expect(() => validateTarget(ROOT, join(folder, 'notes.txt'))).toThrow('is a file; choose a new folder');
+  expect(() => validateTarget(ROOT, join(ROOT, 'my-gossip'))).toThrow('is inside the workshop');
 });
 
-test('a conflict in a given file is not copied into the new repository', async () => {
+test('a template file with a merge conflict is rejected', async () => {
   const [root, folder] = [emptyFolder(), emptyFolder()];
   for (const name of ['LICENSE', 'src/gossip/types.ts']) replaceFile(join(root, name), '');
   replaceFile(join(root, 'take-home/chat.ts'), '<<<<<<< ours\n=======\n>>>>>>> theirs\n');
@@ -34,13 +34,13 @@ test('a conflict in a given file is not copied into the new repository', async (
   await expect(written).rejects.toThrow('take-home/chat.ts has git merge conflict markers');
 });
 
-test('without a folder, or with two, it says what to type', async () => {
+test('the command requires exactly one folder', async () => {
   const refusal = { code: 2, stderr: 'take-home needs one new folder: node rumor take-home ../my-gossip\n' };
   expect(await rumorHere(['take-home'])).toMatchObject(refusal);
   expect(await rumorHere(['take-home', '../my', 'gossip'])).toMatchObject(refusal);
 });
 
-test('their steps are taken byte by byte, with all their files, and others from the reference', () => {
+test('finished steps are copied byte for byte with their helpers, and the reference fills in the rest', () => {
   const root = emptyFolder();
   const inLatin1 = Buffer.from('// Größe', 'latin1');
   const [first, second] = ['01-peer-selection', '02-push'];
