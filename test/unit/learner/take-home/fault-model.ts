@@ -13,9 +13,9 @@ import { VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-net
 import type { Gossip } from '../../../../take-home/index.ts';
 
 const MAX_MEMBERS = 5;
-/** Enough keys for a Merkle tree of two levels. A write or a delete covers one group of them. */
+/** Too many keys for one digest, so a sync skips matching ranges. A write or a delete covers one group of them. */
 const GROUPS = 4;
-const KEYS = Array.from({ length: 48 }, (_, index) => `key/${index}`);
+const KEYS = Array.from({ length: 96 }, (_, index) => `key/${index}`);
 const SETTLE_ROUNDS = 90;
 /** Long enough for a departed member to be removed. */
 const LONG_WAIT = 70;
@@ -31,7 +31,7 @@ const action = fc.oneof(
   { weight: 2, arbitrary: fc.record({ kind: kind('wait'), rounds: fc.constantFrom(0.1, 1, 8, LONG_WAIT) }) },
   { weight: 2, arbitrary: fc.record({ kind: kind('rolling restart'), member, gap }) },
   { weight: 2, arbitrary: fc.record({ kind: kind('isolate'), member }) },
-  fc.record({ kind: kind('delete during an outage'), member, group, othersRestart: fc.boolean() }),
+  fc.record({ kind: kind('delete during an outage'), member, othersRestart: fc.constantFrom(true, true, false) }),
   fc.record({ kind: kind('restart all others at once'), member, gap }),
   fc.record({ kind: kind('restart'), member, gap }),
   fc.record({ kind: kind('crash'), member, gap }),
@@ -137,7 +137,8 @@ class Run {
         return this.#net.setSkew(this.#members[index]!, this.#skews[index]);
       case 'delete during an outage':
         this.#isolate(index);
-        this.#write((index + 1) % size, next.group, 'delete');
+        // Deleting most keys leaves ranges that hold nothing but tombstones.
+        for (let group = 1; group < GROUPS; group++) this.#write((index + 1) % size, group, 'delete');
         this.#isHealthy = false;
         for (let turn = 1; turn < size; turn++) {
           if (turn <= 2) await this.#net.rounds(LONG_WAIT);
@@ -176,7 +177,7 @@ class Run {
 
   /** The first group's values are long and random, so that transferring them takes several bursts. */
   #newValue(group: number) {
-    const noise = Array.from({ length: group === 0 ? 85 : 1 }, () => this.#net.random.next().toString(36).slice(2, 13));
+    const noise = Array.from({ length: group === 0 ? 45 : 1 }, () => this.#net.random.next().toString(36).slice(2, 13));
     return `${++this.#writes}/${noise.join('')}`;
   }
 
