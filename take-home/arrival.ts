@@ -37,6 +37,8 @@ export class Arrival {
   readonly #context: Context;
   readonly #sync: Sync;
   readonly #responders = new Set<NodeId>();
+  /** Peers that are joining or leaving themselves. A slow clock can make one of them look like the oldest. */
+  readonly #unsettled = new Set<NodeId>();
   #download: { readonly peer: NodeId; receive(packet: Packet): void } | undefined;
   #isWithholding = true;
 
@@ -68,7 +70,10 @@ export class Arrival {
   /** Returns true if background anti-entropy should not answer the packet. */
   receive(from: NodeId, packet: Packet): boolean {
     if (packet.type !== 'superseded') this.#responders.add(from);
-    if (isComparisonRequest(packet)) return this.#isWithholding;
+    if (isComparisonRequest(packet)) {
+      this.#unsettled.add(from);
+      return this.#isWithholding;
+    }
     if (from !== this.#download?.peer) return false;
     this.#download.receive(packet);
     return packet.type === 'hashes' || packet.type === 'range';
@@ -91,9 +96,10 @@ export class Arrival {
     // Behind a partition, trying one listed member after another would use up the attempts before any responder's turn.
     const listed = this.sources.length > 0 || stalled.length % 2 === 1 ? membership.livePeers() : [];
     const others = listed.filter((peer) => outbox.formatFor(peer) === 'extended');
-    const stalls = (peer: NodeId): number => stalled.filter((other) => other === peer).length;
+    const penalty = (peer: NodeId): number =>
+      stalled.filter((other) => other === peer).length + Number(this.#unsettled.has(peer));
     const candidates = [...this.sources, ...this.#responders, ...others];
-    return candidates.sort((a, b) => stalls(a) - stalls(b) || transport.lifeOf(a) - transport.lifeOf(b))[0]!;
+    return candidates.sort((a, b) => penalty(a) - penalty(b) || transport.lifeOf(a) - transport.lifeOf(b) || a - b)[0]!;
   }
 
   async #downloadFrom(peer: NodeId, hasBetterSource: () => boolean): Promise<boolean> {

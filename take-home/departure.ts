@@ -114,8 +114,14 @@ export class Departure {
     return this.#context.membership.livePeers().filter((peer) => !this.#leaving.has(peer));
   }
 
+  /** Prefers the peer that has run longest, because that is the one that a restarted member downloads from. */
   async #findRecipient(): Promise<NodeId | undefined> {
-    const { node, outbox } = this.#context;
+    const { node, outbox, transport } = this.#context;
+    const byAge = (a: NodeId, b: NodeId): number => transport.lifeOf(a) - transport.lifeOf(b) || a - b;
+    const [oldest] = this.#stayingPeers().sort(byAge);
+    if (oldest !== undefined) {
+      await waitUntil(() => !this.#uninformed.has(oldest), retryInterval(this.#context));
+    }
     const hasReply = (): boolean => this.#recipients.size > 0;
     for (let attempt = 0; attempt < ATTEMPTS_PER_ROUND && !hasReply(); attempt++) {
       const peers = selectPeers(node.id, [node.id, ...this.#stayingPeers()], CANDIDATES_PER_ATTEMPT, random);
@@ -124,7 +130,7 @@ export class Departure {
       for (const candidate of candidates) outbox.send(candidate, statusPing(node.id));
       await waitUntil(hasReply, retryInterval(this.#context));
     }
-    const recipients = [...this.#recipients];
+    const recipients = [...this.#recipients].sort(byAge);
     return recipients.find((peer) => outbox.formatFor(peer) === 'extended') ?? recipients[0];
   }
 

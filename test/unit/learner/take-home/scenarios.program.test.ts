@@ -152,6 +152,28 @@ describe('restarts', () => {
     expect(await net.finish(Promise.all(joins))).toEqual([0, 0, 0]);
   });
 
+  test('a member gets its last writes back, although only one peer took them', async () => {
+    const oldest = await net.join('oldest', { seeds: [] });
+    await net.rounds(1);
+    const seeds = [(await net.join('seed', { seeds: [oldest.address] })).address];
+    const writer = await net.join('writer', { seeds });
+    await net.rounds(2);
+    const keys = fill(writer, 300);
+    await net.finish(writer.leave());
+    expect(missing(oldest, keys)).toBe(0);
+    expect(missing(await net.join('writer', { seeds }), keys)).toBe(0);
+  });
+
+  test('a restarting seed does not take a newcomer with a slow clock for the oldest member', async () => {
+    const seeds = SEEDS.slice(0, 1);
+    const [seed] = await net.group(2, { seeds });
+    const keys = fill(seed, 5);
+    await net.finish(seed.leave());
+    const joins = [net.launch('n0', { seeds }), net.launch('slow', { seeds, skew: -HOUR })];
+    const counts = joins.map(async (joining) => missing(await joining, keys));
+    expect(await net.finish(Promise.all(counts))).toEqual([0, 0]);
+  });
+
   test('a member that lacks only tombstones gets them from anti-entropy', async () => {
     const [anna, ben] = await net.group(2);
     const keys = Array.from({ length: 300 }, (_, index) => `token/${index}`);
