@@ -46,11 +46,14 @@ export interface Walkthrough extends Story {
   readonly rows: readonly CaptionedRow[];
 }
 
-export interface TestReport {
+export interface GapHints {
+  readonly gap: string | undefined;
+  readonly hints: readonly Hint[];
+}
+
+export interface TestReport extends GapHints {
   readonly outcome: StepOutcome;
   readonly lines: readonly Line[];
-  readonly hints: readonly Hint[];
-  readonly gap: string | undefined;
   /** Scenario files that the failure messages refer to. */
   readonly replays: Files;
   readonly hasSyntaxError: boolean;
@@ -114,6 +117,8 @@ export interface SymbolInfo {
 
 export interface RunnerApi {
   test: (files: Files, step: number, untilFailure?: boolean) => Promise<TestReport>;
+  /** Finds the gap that caused `outcome`, by swapping in one reference function at a time. */
+  locate: (files: Files, outcome: StepOutcome) => Promise<GapHints>;
   play: (files: Files, args: string, view?: View) => Promise<Recording>;
   /** One report for each round, starting with round 0. */
   inspect: (files: Files, args: string, view: View, node: number) => Promise<NodeReport[]>;

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { readText, solutionOf } from '../../src/course/content/material.ts';
 import { CHALLENGE, fileOf, STEPS } from '../../src/course/content/steps.ts';
+import { mistakesOf } from '../../src/course/content/variants.ts';
 import { bringOver } from '../../src/learner/progress/bring-over.ts';
 import { catchUpHistory } from '../../src/learner/progress/catch-up-history.ts';
 import { unpackSteps } from '../../src/learner/progress/unpack-steps.ts';
@@ -69,6 +70,7 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
     await expectText(page, '#compare', 'Yours');
     await page.click('text=Continue to step');
   }
+  await page.click('[data-panel=hints]');
   await expectText(page, '#hints', 'statement');
   await replaceCode(page, '// my attempt');
   await page.click('nav [href="#7"]');
@@ -125,6 +127,19 @@ test('broken code gets a message, and work survives a reload and a second tab', 
   await second.goto(url);
   await replaceCode(second, '// from the second tab');
   await expectText(page, '#editor', '// from the second tab');
+});
+
+test('hints are for the faulty gap, even if the failing test is about another one', async () => {
+  const step = STEPS[3]!;
+  const mistake = mistakesOf(ROOT, step).find(({ names }) => names.includes('Pushes cooled rumors too'))!;
+  const page = await open();
+  await goToStep(page, step.number);
+  await page.click('#catch-up');
+  await page.click('text=Use the solutions');
+  await replaceCode(page, mistake.source!);
+  await expectText(page, '#status', 'tests pass');
+  await page.click('[data-panel=hints]');
+  await expectText(page, '#hints h2', 'spread: ');
 });
 
 test('a hang that has no loop is stopped, and the next edit runs', async () => {

@@ -7,6 +7,7 @@ import { catchUp, reset, undo } from './actions.ts';
 import { byId, closeDialog, onPress } from './dom.ts';
 import { editorText, focusEditor, onRunShortcut, openEditor } from './editor/editor.ts';
 import { emit, on } from './events.ts';
+import { clearHints } from './hints.ts';
 import { resetLab, setUpLab } from './lab/lab.ts';
 import { selectPanel, setUpLayout, showPane } from './layout.ts';
 import { discardFigures } from './lesson/figure.ts';
@@ -67,7 +68,8 @@ function openStep(step: Lesson, article: Article | undefined): void {
   showPane('lesson');
   reader.replaceChildren(article ? renderArticle(article, step) : renderLesson(step));
   reader.scrollTop = load(`scroll:${page}`, 0);
-  for (const id of ['tests', 'hints', 'compare']) byId(id).replaceChildren();
+  for (const id of ['tests', 'compare']) byId(id).replaceChildren();
+  clearHints();
   selectPanel('tests');
   resetSimulation(step);
   resetLab(step);

@@ -1,4 +1,4 @@
-/** The Tests, Hints and Compare panels. Everything that comes from learner code is inserted as text. */
+/** The Tests and Compare panels. Everything that comes from learner code is inserted as text. */
 import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { gapsIn } from '../../src/course/content/gaps.ts';
@@ -11,7 +11,7 @@ import { focusEditor } from './editor/editor.ts';
 import { commandButton } from './lesson/commands.ts';
 import { explainAnswer } from './lesson/lesson.ts';
 import { renderMarkdown } from './lesson/markdown.ts';
-import { load, save, workOn } from './store.ts';
+import { load, workOn } from './store.ts';
 
 export function showStatus(text: string, style: 'good' | 'bad' | 'dim'): void {
   byId('status').textContent = text;
@@ -36,7 +36,7 @@ export function showReport(lesson: Lesson, report: TestReport): void {
       button(`Go to line ${next.line}`, () => focusEditor(next.line), 'primary'),
     );
   } else {
-    const { failure } = tests.find(({ passed }) => !passed) ?? {};
+    const { failure } = tests.find((test) => !test.passed && !isWaiting(outcome.gaps, test)) ?? {};
     const count =
       failure?.kind === 'todo' && failure.step < lesson.number
         ? `Waiting for step ${failure.step}`
@@ -47,7 +47,6 @@ export function showReport(lesson: Lesson, report: TestReport): void {
     else if (!outcome.trouble && isHuntable(lesson)) panel.append(renderHuntOffer(lesson));
   }
   if (outcome.printed) panel.append(el('h2', {}, 'Console output'), el('pre', {}, outcome.printed));
-  showHints(lesson, report);
   showComparison(lesson, isDone(outcome));
 }
 
@@ -79,21 +78,6 @@ function renderSuccess(lesson: Lesson): HTMLElement {
     guess && el('p', {}, `You guessed ${guess}). ${explainAnswer(lesson.questions.guess, guess)}`),
     el('p', { class: 'row wrap' }, commandButton(`node rumor play ${lesson.number}`)!, onward),
   );
-}
-
-function showHints(lesson: Lesson, report: TestReport): void {
-  const { hints, gap = '' } = report;
-  const key = `hints:${lesson.number}:${gap}`;
-  const count = load<number>(key, 1);
-  const panel = byId('hints');
-  panel.replaceChildren(...hints.slice(0, count).map(({ title, text }) => renderMarkdown(`## ${title}\n${text}`)));
-  const reveal = (): void => {
-    save(key, count + 1);
-    showHints(lesson, report);
-    panel.focus();
-    panel.children[count]?.scrollIntoView({ block: 'nearest' });
-  };
-  if (count < hints.length) panel.append(button(`Show hint ${count + 1} of ${hints.length}`, reveal));
 }
 
 function showComparison(lesson: Lesson, isUnlocked: boolean): void {

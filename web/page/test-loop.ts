@@ -6,6 +6,7 @@ import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { focusEditor } from './editor/editor.ts';
 import { emit } from './events.ts';
+import { offerHints } from './hints.ts';
 import { showNotice, showReport, showStatus } from './panels.ts';
 import { currentFiles, lessonOf } from './store.ts';
 import { firstTypeError, hasPassed, retestOtherSteps, TEST_TIMEOUT_MS, testStep } from './testing.ts';
@@ -39,9 +40,11 @@ export async function runTests(lesson: Lesson): Promise<void> {
   const run = latestRun;
   showStatus('Testing…', 'dim');
   try {
-    const report = await testStep(lesson, currentFiles(), runner);
+    const files = currentFiles();
+    const report = await testStep(lesson, files, runner);
     if (run !== latestRun) return;
     showReport(lesson, report);
+    offerHints({ lesson, guess: report, locate: () => runner.call('locate', files, report.outcome) });
     emit('codeSettled');
     await addNotices(lesson, report, () => run === latestRun);
   } catch (error) {

@@ -6,13 +6,14 @@ import { orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints
 import { placeIn } from '../../src/course/source/stack-location.ts';
 import { turns } from '../../src/host/watchdog/turns.ts';
 import { runTests } from '../../src/runner/quick/run-tests.ts';
+import { findFaultyGap } from '../../src/runner/tests/find-faulty-gap.ts';
 import { gapToHint } from '../../src/runner/tests/hint-choice.ts';
 import type { StepOutcome, Trouble } from '../../src/runner/tests/outcome.ts';
 import { verdictLines } from '../../src/runner/tests/render-outcome.ts';
 import { withStandIns } from '../../src/runner/tests/stand-ins.ts';
 import { filesBelow, mount, ROOT } from '../platform/files.ts';
 import { EndlessError, resetLoopLimit } from '../platform/loop-limit.ts';
-import type { Files, RunnerApi, TestReport } from '../protocol.ts';
+import type { Files, GapHints, RunnerApi, TestReport } from '../protocol.ts';
 import { fillOpenGaps } from './choose-code.ts';
 import { explore } from './explore.ts';
 import { captureConsole, CompileError } from './learner-code.ts';
@@ -20,12 +21,20 @@ import { inspect, record } from './record.ts';
 import { serve } from './serve.ts';
 import { createTestLoader, skipRemainingTests } from './test-loader.ts';
 
+let isCancelled = false;
+
 serve<RunnerApi>(
-  { test, play: withFiles(record), inspect: withFiles(inspect), explore: withFiles(explore) },
-  skipRemainingTests,
+  { test, locate, play: withFiles(record), inspect: withFiles(inspect), explore: withFiles(explore) },
+  cancel,
 );
 
+function cancel(): void {
+  isCancelled = true;
+  skipRemainingTests();
+}
+
 function begin(files: Files): void {
+  isCancelled = false;
   mount(files);
   resetLoopLimit();
   // A simulation in this worker may have left its listener behind.
@@ -57,17 +66,27 @@ async function test(files: Files, number: number, untilFailure = false): Promise
   return {
     outcome: { ...outcome, printed: printer.text },
     lines: verdictLines(outcome, { step: number }),
-    hints: orderHints(
-      hintsOf(ROOT, step),
-      shuffledGaps(solutionIfGiven(ROOT, step) ?? ''),
-      gap,
-      partial === undefined,
-      step.entry === 'replica',
-    ),
-    gap,
+    ...hintsFor(outcome, gap),
     replays: filesBelow('.workshop'),
     hasSyntaxError,
   };
+}
+
+async function locate(files: Files, outcome: StepOutcome): Promise<GapHints> {
+  begin(files);
+  const step = ALL_STEPS[outcome.step - 1]!;
+  const gap = await findFaultyGap(ROOT, 'steps', step, outcome, async (source) => {
+    const trial = await test({ ...files, [`steps/${fileOf(step)}`]: source }, step.number, true);
+    return isCancelled ? undefined : trial.outcome;
+  });
+  return hintsFor(outcome, gap);
+}
+
+function hintsFor(outcome: StepOutcome, gap: string | undefined): GapHints {
+  const step = ALL_STEPS[outcome.step - 1]!;
+  const shuffled = shuffledGaps(solutionIfGiven(ROOT, step) ?? '');
+  const isWritten = outcome.gaps === undefined;
+  return { gap, hints: orderHints(hintsOf(ROOT, step), shuffled, gap, isWritten, step.entry === 'replica') };
 }
 
 function troubleOf(error: unknown): Trouble {
