@@ -28,7 +28,8 @@ afterAll(async () => {
 
 /** Fails the test on any uncaught error or network request. */
 async function open(setup = ''): Promise<Page> {
-  const context = await browser.newContext();
+  // These tests never look at the lessons' animations, which are costly to draw without a GPU.
+  const context = await browser.newContext({ reducedMotion: 'reduce' });
   const page = await context.newPage();
   const problems: string[] = [];
   page.on('pageerror', ({ message }) => problems.push(message));

@@ -36,6 +36,14 @@ function call<T>(method: keyof RunnerApi, ...args: unknown[]): Promise<T> {
   );
 }
 
+const lessonRuns = new Map<string, Promise<Recording>>();
+
+/** Several lessons and tests use the same runs, so each is recorded once. */
+function lessonRun(args: string): Promise<Recording> {
+  if (!lessonRuns.has(args)) lessonRuns.set(args, call('play', solutions, args));
+  return lessonRuns.get(args)!;
+}
+
 describe.each(STEPS)('$folder', (step) => {
   const solution = solutionOf(ROOT, step);
   const report = (source: string, untilFailure = false): Promise<TestReport> =>
@@ -62,7 +70,7 @@ describe.each(STEPS)('$folder', (step) => {
   test("the lesson's play commands run", async () => {
     const lesson = readText(ROOT, `steps/${step.folder}/README.md`).replaceAll(' --plain', '');
     for (const args of new Set([String(step.number), ...(lesson.match(/(?<=rumor play )\d[^`\n]*/g) ?? [])])) {
-      expect.soft((await call<Recording>('play', solutions, args)).fault, args).toBeUndefined();
+      expect.soft((await lessonRun(args)).fault, args).toBeUndefined();
     }
   });
 });
@@ -72,7 +80,7 @@ test('the page reports the runs that the lessons quote', async () => {
   for (const { lines } of STEPS.flatMap(({ folder }) => quotesIn(readDocument(ROOT, `steps/${folder}/README.md`)))) {
     const args = /rumor play (.*) --plain/.exec(lines[0]!)?.[1];
     if (args === undefined) continue;
-    const { transcript } = await call<Recording>('play', solutions, args);
+    const { transcript } = await lessonRun(args);
     expect.soft(compareQuote(lines.slice(1), transcript), args).toBeUndefined();
   }
 });
