@@ -58,6 +58,7 @@ test('a newcomer starts, and always knows whose code runs', async () => {
   await expectText(page, 'figure.run .author', 'The reference solution');
   await page.click('[data-panel=simulation]');
   await expectText(page, '#simulation .author', 'The goal');
+  await expectText(page, '#author [aria-pressed=true]', 'Reference');
   await page.click('figure.run .play');
   await expectText(page, '#simulation .author', 'The reference solution');
   await replaceCode(page, 'export function selectPeers() { console.log("<b>seen"); return []; }');
@@ -70,6 +71,17 @@ test('a newcomer starts, and always knows whose code runs', async () => {
   await expectText(page, '#simulation .notice', 'too many loop iterations');
   await page.locator('.cm-line span', { hasText: /^selectPeers$/ }).hover();
   await expectText(page, '.symbol', 'function selectPeers(): void');
+});
+
+test('a reload keeps the open panel, and does not bring back the reference after an edit', async () => {
+  await page.click('[data-code=solutions]');
+  await expectCommand('--code solutions');
+  await page.click('[data-panel=tests]');
+  await replaceCode(page, 'export const selectPeers = () => [];');
+  await page.reload();
+  await page.waitForSelector('#tests .line');
+  await page.click('[data-panel=simulation]');
+  await expectText(page, '#simulation .author', 'Your code');
 });
 
 test('direct manipulation edits a command that the terminal and a link reproduce', async () => {
@@ -94,6 +106,10 @@ test('direct manipulation edits a command that the terminal and a link reproduce
   await page.press('#partition', 'Enter');
   await expectCommand('--partition 20@10-13');
   await page.fill('[data-knob=proxies] input', '1');
+  await expectCommand('--proxies 1');
+  await page.locator('[data-knob=nodes] input').press('Home');
+  await expectText(page, '#simulation .notice', 'Not changed');
+  await page.click('#scenario :text-is("Run")');
   await expectCommand('--proxies 1');
 
   const args = ['rumor.js', 'play', ...(await page.inputValue('#flags')).split(' '), '--code', 'solutions', '--plain'];
@@ -193,4 +209,12 @@ test('an incident and the cluster lesson draw their runs in place', async () => 
   await page.click('nav [href="#8"]');
   await page.locator('figure.run').last().scrollIntoViewIfNeeded();
   await page.waitForSelector('figure.run [aria-label="The network of 8 nodes in round 40"]');
+});
+
+test("the cluster lesson's links keep the faults that the learner has added", async () => {
+  await page.click('#lesson .link:text-is("Crash")');
+  await page.click('#node-actions :text("Crash")');
+  await expectCommand('--kill 0@');
+  await page.click('#lesson .link:text-is("Restart")');
+  expect(await page.inputValue('#flags')).toContain('--kill 0@');
 });

@@ -20,8 +20,12 @@ export async function catchUp(target: Lesson): Promise<void> {
   const files = { ...currentFiles() };
   const failing: Lesson[] = [];
   const title = `Catch up to step ${target.number}`;
+  const waiting = el('p', { class: 'dim' }, 'Testing your earlier steps…');
+  showDialog(title, waiting);
   for (const lesson of lessons.filter(({ number, optional }) => number < target.number && !optional)) {
-    if (isDone((await testStep(lesson, files)).outcome)) continue;
+    const { outcome } = await testStep(lesson, files);
+    if (!waiting.checkVisibility()) return;
+    if (isDone(outcome)) continue;
     if (lesson.solution === undefined) {
       return showDialog(
         title,

@@ -5,6 +5,12 @@ import { load, save } from './store.ts';
 
 type Pane = 'lesson' | 'code' | 'result';
 
+/** What is in front. It is kept in the history entry, so that a reload and Back return to it. */
+export interface Place {
+  readonly pane: Pane;
+  readonly panel: string;
+}
+
 /** Default sizes, as a percentage of the parent. Panels with pictures get more room than panels with text. */
 const SIZES = { lesson: 36, text: 38, picture: 60 };
 const PICTURE_PANELS = ['simulation', 'lab'];
@@ -30,12 +36,14 @@ export function setUpLayout(): void {
 export function showPane(pane: Pane): void {
   workshop.dataset.pane = pane;
   press('pane', pane);
+  remember({ pane });
   if (pane !== 'result') maximize(false);
 }
 
 /** Selects a panel of the result pane, without leaving the current pane. */
 export function selectPanel(name: string): void {
   press('panel', name);
+  remember({ panel: name });
   for (const panel of byId('result').querySelectorAll<HTMLElement>(':scope > section')) {
     panel.hidden = panel.id !== name;
   }
@@ -47,6 +55,15 @@ export function revealPanel(name: string): void {
   selectPanel(name);
   showPane('result');
   emit('panelShown', name);
+}
+
+export function returnTo({ pane, panel }: Place): void {
+  revealPanel(panel);
+  showPane(pane);
+}
+
+function remember(change: Partial<Place>): void {
+  history.replaceState({ ...(history.state as Place | null), ...change }, '');
 }
 
 function maximize(isMaximized: boolean): void {

@@ -9,7 +9,7 @@ import { editorText, focusEditor, onRunShortcut, openEditor } from './editor/edi
 import { emit, on } from './events.ts';
 import { clearHints } from './hints.ts';
 import { resetLab, setUpLab } from './lab/lab.ts';
-import { selectPanel, setUpLayout, showPane } from './layout.ts';
+import { returnTo, selectPanel, setUpLayout, showPane, type Place } from './layout.ts';
 import { discardFigures } from './lesson/figure.ts';
 import { renderArticle, renderLesson } from './lesson/lesson.ts';
 import { showDocument } from './lesson/markdown.ts';
@@ -32,6 +32,7 @@ let page = '';
 
 function openRoute(): void {
   const route = currentRoute();
+  const place = history.state as Place | null;
   const lastStep = lessons[load('step', 0) - 1];
   const wanted = route.page || load('article', '') || String(lastStep?.number);
   const article = articles.find(({ id }) => id === wanted);
@@ -50,6 +51,7 @@ function openRoute(): void {
   }
   openStep(step, article);
   if (route.run) play(route.run);
+  if (place) returnTo(place);
 }
 
 /** An article opens beside the latest step that it runs. */

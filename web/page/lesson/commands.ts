@@ -13,7 +13,7 @@ import type { Files, Lesson } from '../../protocol.ts';
 import { byId } from '../dom.ts';
 import { explore } from '../lab/lab.ts';
 import { revealPanel } from '../layout.ts';
-import { play } from '../simulation/simulation.ts';
+import { controlNode, play } from '../simulation/simulation.ts';
 import { renderFigure } from './figure.ts';
 
 const PREFIX = 'node rumor ';
@@ -103,7 +103,7 @@ function needsTerminal(): HTMLElement {
 }
 
 function openCluster(): void {
-  play(withFlag(runOf('cluster')!, 'node', 0));
+  controlNode(runOf('cluster')!);
 }
 
 function replayFailure({ number }: Lesson): void {

@@ -1,4 +1,5 @@
 import { setText } from '../../../src/canvas/draw/controls.ts';
+import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import type { RunFault } from '../../../src/runner/jobs/job.ts';
 import type { Author } from '../../protocol.ts';
 import { asSentence } from '../dom.ts';
@@ -6,7 +7,7 @@ import { asSentence } from '../dom.ts';
 const LABELS: Readonly<Record<Author, string>> = {
   learner: 'Your code',
   mixed: 'Your code, with the reference in its open gaps',
-  goal: 'The goal: the reference runs until you write this step',
+  goal: 'The goal, from the reference solution',
   reference: 'The reference solution, not your code',
 };
 
@@ -20,7 +21,8 @@ export function showAuthor(label: HTMLElement, author: Author | undefined): HTML
 
 export function describeFault({ sentence, place, failure }: RunFault): string {
   if (failure?.kind === 'todo') {
-    return `This run needs step ${failure.step}, which still has an open gap. Finish it, or use Catch up.`;
+    const advice = ALL_STEPS[failure.step - 1]?.optional ? 'Write it first.' : 'Finish it, or use Catch up.';
+    return `This run needs step ${failure.step}, which still has an open gap. ${advice}`;
   }
   return asSentence(place === undefined ? sentence : `${sentence} (${place})`);
 }

@@ -17,7 +17,7 @@ import type { View } from '../../../src/canvas/model/settings.ts';
 import { isCutIn, cutBetween, toggleCut, type Change } from '../../../src/sim/changes.ts';
 import { knobRow, type Knobs } from '../../../src/sim/knobs.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
-import type { Lesson } from '../../protocol.ts';
+import type { Author, Lesson } from '../../protocol.ts';
 import { asSentence, byId, closeDialog, onPress, press, saveFile, showDialog } from '../dom.ts';
 import { on } from '../events.ts';
 import { revealPanel } from '../layout.ts';
@@ -32,7 +32,10 @@ const FROM_THE_START: Playhead = { position: 0, playing: true };
 const recorder = createRecorder();
 const flags = byId<HTMLInputElement>('flags');
 const stage = new Stage({
-  node: (node) => stage.select(node),
+  node: (node) => {
+    stage.select(node);
+    byId('controls').scrollTop = 0;
+  },
   cut: partitionAlong,
   changeView: (wanted) => {
     view = wanted;
@@ -45,6 +48,8 @@ const inspector = new Inspector(stage, changeScenario, (node) =>
 );
 let openLesson: Lesson | undefined;
 let command: PlayCommand = { args: '' };
+/** The command of the run on screen. */
+let recorded = command;
 let view: View | undefined;
 let sliders: { step: number; controls: KnobControl[] } | undefined;
 /** The command or the code has changed since the picture was recorded. */
@@ -96,10 +101,21 @@ export function play({ view: wanted, ...wantedCommand }: LinkedRun): void {
   revealPanel('simulation');
 }
 
-/** Whoever edits code expects to see that code run, even if a lesson asked for the reference. */
+/** Opens a node's controls. If the panel already has the cluster of `run`, the learner's changes to it are kept. */
+export function controlNode(run: PlayCommand): void {
+  const isSameCluster = flagValue(command, 'nodes') === flagValue(run, 'nodes');
+  if (stage.run === undefined || !isSameCluster) return play(withFlag(run, 'node', 0));
+  stage.select(stage.run.chosen ?? 0);
+  revealPanel('simulation');
+}
+
+/** A learner who edits code expects to see that code run, even if a lesson asked for the reference. */
 function returnToOwnCode(): void {
   recorder.cancel();
-  command = withoutFlags(command, 'code');
+  if (flagValue(command, 'code') !== undefined) {
+    command = withoutFlags(command, 'code');
+    updateAddress();
+  }
   isStale = true;
   isRecording = false;
 }
@@ -115,7 +131,11 @@ function sameMoment(): Playhead {
   return run.head.position >= run.end ? { position: Infinity, playing: false } : run.head;
 }
 
-async function rerun(wanted: PlayCommand, head?: Playhead, { compare = false, said = '' } = {}): Promise<void> {
+async function rerun(
+  wanted: PlayCommand,
+  head?: Playhead,
+  { compare = false, said = '', revertOnError = false } = {},
+): Promise<void> {
   recorder.cancel();
   command = flagValue(wanted, 'scenario') === SCENARIO_FILE ? wanted : { args: wanted.args };
   isStale = false;
@@ -123,23 +143,47 @@ async function rerun(wanted: PlayCommand, head?: Playhead, { compare = false, sa
   flags.value = command.args;
   byId('simulation').ariaBusy = 'true';
   byId('save-scenario').hidden = command.file === undefined;
-  press('code', flagValue(command, 'code') ?? 'steps');
+  if (stage.recording?.author !== 'goal') showCodeChoice();
   try {
     const recording = await recorder.call('play', filesFor(command), command.args, view);
     const requested = recording.round === undefined ? FROM_THE_START : { position: recording.round, playing: false };
     isRecording = false;
+    recorded = command;
     stage.said = said;
     stage.show(recording, head ?? requested, { compare });
     showSliders(lessons[recording.step - 1]!);
-    history.replaceState(null, '', linkTo({ ...command, view }));
+    showCodeChoice(recording.author);
+    updateAddress();
   } catch (error) {
     if (error instanceof CancelledError) return;
     isRecording = false;
-    stage.showNothing(asSentence((error as Error).message));
+    const message = asSentence((error as Error).message);
+    if (revertOnError && stage.recording) {
+      // A slider can conflict with the scenario, for example by removing a node that a fault names.
+      command = recorded;
+      flags.value = command.args;
+      showSliders(lessons[stage.recording.step - 1]!);
+      stage.showProblem(`Not changed. ${message}`);
+    } else {
+      stage.showNothing(message);
+      showCodeChoice();
+    }
   }
   byId('simulation').ariaBusy = 'false';
   byId('printed').hidden = !stage.recording?.printed;
   byId('printed').querySelector('pre')!.textContent = stage.recording?.printed ?? '';
+}
+
+/** The switch must agree with the picture: an unwritten step runs the reference, whatever the command says. */
+function showCodeChoice(author?: Author): void {
+  const own = byId('author').querySelector('button')!;
+  own.disabled = author === 'goal';
+  own.title = own.disabled ? 'Your code runs once you have written a gap' : '';
+  press('code', own.disabled ? 'solutions' : (flagValue(command, 'code') ?? 'steps'));
+}
+
+function updateAddress(): void {
+  history.replaceState(history.state, '', linkTo({ ...command, view }));
 }
 
 /** Applies a change from the next round on. The rounds before it stay the same, because runs are deterministic. */
@@ -178,7 +222,7 @@ function showSliders(lesson: Lesson): void {
     const controls = slidersFor(lesson, lessons[lesson.number - 2]).map((knob) =>
       knobControl(knob, (value) => {
         const { flag } = knobRow(knob.name as keyof Knobs);
-        void rerun(withFlag(withoutSpot(), flag, value), sameMoment(), { compare: true });
+        void rerun(withFlag(withoutSpot(), flag, value), sameMoment(), { compare: true, revertOnError: true });
       }),
     );
     byId('sliders').replaceChildren(...controls.map(({ element }) => element));

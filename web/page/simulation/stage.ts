@@ -117,6 +117,10 @@ export class Stage {
     this.#update();
   }
 
+  showProblem(text: string): void {
+    setText(this.#problem, text);
+  }
+
   /** Replaces the picture with a message. */
   showNothing(text: string): void {
     this.recording = undefined;
