@@ -77,7 +77,8 @@ describe.each(STEPS)('$folder', (step) => {
 
 test('the page reports the runs that the lessons quote', async () => {
   expect.hasAssertions();
-  for (const { lines } of STEPS.flatMap(({ folder }) => quotesIn(readDocument(ROOT, `steps/${folder}/README.md`)))) {
+  const quotes = STEPS.flatMap(({ folder }) => quotesIn(readDocument(ROOT, `steps/${folder}/README.md`)));
+  for (const { lines } of quotes.filter(({ mistake }) => mistake === undefined)) {
     const args = /rumor play (.*) --plain/.exec(lines[0]!)?.[1];
     if (args === undefined) continue;
     const { transcript } = await lessonRun(args);

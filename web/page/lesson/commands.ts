@@ -52,6 +52,8 @@ export function adaptCode(code: HTMLElement, lesson: Lesson): void {
   const block = code.closest('pre');
   const text = code.textContent;
   if (block !== null) {
+    // A `text` block quotes a known mistake, so its output is not the reference solution's.
+    if (code.classList.contains('language-text')) return;
     if (/^(\$ )?node rumor /.test(text)) block.replaceWith(...text.split(/^(?=(?:\$ )?node rumor )/m).map(renderQuote));
   } else if (text.startsWith(PREFIX)) {
     const runnable = commandButton(text);
