@@ -17,8 +17,8 @@ import { simulateLaptop, type SimulatedLaptop } from './simulated-class.ts';
 import type { Transports } from './transports.ts';
 import type { Route } from './web-server.ts';
 
-const MAX_SEATS = 200;
-const SEAT_KEY = /^[\da-f]{24}$/;
+export const MAX_SEATS = 200;
+export const SEAT_KEY = /^[\da-f]{24}$/;
 /** A node whose owner is silent for this long pauses, so that a locked phone looks like a failed node. */
 const PAUSE_AFTER_MS = 3_000;
 const FREE_AFTER_MS = 10 * 60_000;
@@ -40,6 +40,11 @@ interface Seat {
   member?: { readonly participant: RunningParticipant; readonly laptop: SimulatedLaptop };
 }
 
+/** The ID follows from the key, so that a restarted room does not show the same learner twice. */
+export function seatId(key: string): NodeId {
+  return FIRST_ID + createHash('sha256').update(key).digest().readUInt32BE();
+}
+
 export function openSeats({ ticket, board, openTransports, ...setup }: SeatsOptions): {
   route: Route;
   close(): Promise<void>;
@@ -48,8 +53,7 @@ export function openSeats({ ticket, board, openTransports, ...setup }: SeatsOpti
   const allows = reportLimiter();
 
   async function startNode(key: string, seat: Seat): Promise<void> {
-    // The ID follows from the key, so that a restarted room does not show the same learner twice.
-    const id = FIRST_ID + createHash('sha256').update(key).digest().readUInt32BE();
+    const id = seatId(key);
     const { transport, addresses } = await openTransports(id);
     if (seats.get(key) !== seat) return transport.close();
     const laptop = simulateLaptop(transport, machineClock);

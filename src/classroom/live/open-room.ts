@@ -11,6 +11,7 @@ import { connectionAdvice, joinCommand, HTTP_PORT_OFFSET } from './invitation.ts
 import { buildPages } from './pages.ts';
 import { SEAT_PATH } from './hosted-client.ts';
 import { openSeats } from './hosted-seats.ts';
+import { openGateway } from './phone-gateway.ts';
 import { saveSession, ticketFor, type Session } from './session.ts';
 import type { View } from './projector-view.ts';
 import { openProjector, type Projector } from './projector.ts';
@@ -90,9 +91,12 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
     projector.act(undefined);
     const phones = openSeats({ code, secret, ticket, seeds, board, openTransports: transportsFor });
     closers.push(() => phones.close());
+    const { node } = projector.participant;
+    const gateway = openGateway({ secret, ticket, seeds, node, openTransports: transportsFor });
+    closers.push(() => gateway.close());
     const routes = {
       ...projectorRoutes(projector, key),
-      [SEAT_PATH]: phones.route,
+      [SEAT_PATH]: (query: URLSearchParams) => (query.has('seat') ? gateway.route : phones.route),
       [REPORT_PATH]: reportRoute(board, secret),
     };
     const web = await startWebServer(host, relay.port + HTTP_PORT_OFFSET, pages, routes);

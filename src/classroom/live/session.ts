@@ -52,7 +52,7 @@ export function saveSession(session: Session): void {
   }
 }
 
-/** The invitation in the addresses for phones and browsers. It lets them join, but not send gossip of their own. */
+/** The invitation in the addresses for phones and browsers. It lets them join without revealing the secret. */
 export function ticketFor(secret: string): string {
   const digest = createHmac('sha256', secret).update('room ticket').digest();
   return makeSecret(digest);

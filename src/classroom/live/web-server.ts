@@ -24,6 +24,9 @@ export interface Route {
   readonly maxBytes?: number;
 }
 
+/** By path. A path that serves several protocols chooses one from the query. */
+type Routes = Readonly<Record<string, Route | ((query: URLSearchParams) => Route)>>;
+
 export interface WebServer {
   readonly port: number;
   close(): Promise<void>;
@@ -33,7 +36,7 @@ export async function startWebServer(
   host: string,
   port: number,
   pages: ReadonlyMap<string, Page>,
-  routes: Readonly<Record<string, Route>>,
+  routes: Routes,
 ): Promise<WebServer> {
   const instance = randomUUID();
   const server = createServer((request, response) => {
@@ -59,7 +62,7 @@ async function handleRequest(
   request: IncomingMessage,
   response: ServerResponse,
   pages: ReadonlyMap<string, Page>,
-  routes: Readonly<Record<string, Route>>,
+  routes: Routes,
 ): Promise<void> {
   const { url = '/', method } = request;
   const end = (status: number, type = 'text/plain', text = ''): void =>
@@ -70,7 +73,8 @@ async function handleRequest(
   const { pathname, searchParams } = new URL(url, BASE_URL);
   const page = pages.get(pathname);
   if (method === 'GET' && page !== undefined) return end(200, page.type, page.text);
-  const route = Object.hasOwn(routes, pathname) ? routes[pathname] : undefined;
+  const entry = Object.hasOwn(routes, pathname) ? routes[pathname] : undefined;
+  const route = typeof entry === 'function' ? entry(searchParams) : entry;
   if (method === 'GET' && route?.open !== undefined) {
     const sendHeaders = (): void => {
       if (response.headersSent) return;

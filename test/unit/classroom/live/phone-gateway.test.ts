@@ -1,0 +1,44 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { openGateway } from '../../../../src/classroom/live/phone-gateway.ts';
+import { startParticipant } from '../../../../src/classroom/live/start-participant.ts';
+import type { Transports } from '../../../../src/classroom/live/transports.ts';
+import { openUdp } from '../../../../src/wire/udp.ts';
+import { CODE } from '../../cluster/virtual-cluster.ts';
+
+async function openTransports(): Promise<Transports> {
+  const transport = await openUdp({ host: '127.0.0.1', port: 0 });
+  return { transport, addresses: [transport.address] };
+}
+
+test('an invited client that runs its own node exchanges messages with the room', async () => {
+  const transports = await openTransports();
+  const secret = 'secret';
+  const member = startParticipant({ id: 1, code: CODE, secret, transports, seeds: [], badge: { name: 'Ann' } });
+  onTestFinished(() => member.leave());
+  const gateway = openGateway({
+    secret,
+    ticket: 'ticket',
+    seeds: transports.addresses,
+    node: member.node,
+    openTransports,
+  });
+  onTestFinished(() => gateway.close());
+
+  const seat = `seat=${'a'.repeat(24)}`;
+  expect(gateway.route.open!(new URLSearchParams(seat), () => {})).toBeUndefined();
+  const query = new URLSearchParams(`ticket&${seat}`);
+  const events: string[] = [];
+  gateway.route.open!(query, (text) => events.push(text));
+  const updates = ['greeting', 'address/7'].map((key) => ({
+    key,
+    value: transports.addresses[0],
+    version: 1,
+    writer: 7,
+  }));
+  expect(gateway.route.post!(query, ` ${JSON.stringify({ type: 'push', updates })}`)).toBe(true);
+
+  await expect.poll(() => events[1], { timeout: 20_000 }).toMatch(/^1 \S+$/);
+  expect(Object.keys(JSON.parse(events[0]!))).toEqual(['id', 'life', 'knobs', 'room']);
+  expect(member.node.read('greeting')).toBeDefined();
+  expect(member.node.read('address/7')).toBeUndefined();
+});
