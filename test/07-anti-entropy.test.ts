@@ -1,5 +1,6 @@
 import type { NodeId, NodeSetup, Update } from '../src/gossip/types.ts';
 import { brief } from '../src/platform/text/brief.ts';
+import { sortsAfter } from '../src/platform/tuple-order.ts';
 import type { Fault } from '../src/sim/scenario.ts';
 import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, type Delta, type Digest, type RepairMessage, type Version } from '../steps/07-anti-entropy/anti-entropy.ts';
@@ -439,9 +440,8 @@ function anyUpdate({ setup }: Life, choice: Choice): Update {
 const someUpdates = (life: Life, choice: Choice): Update[] =>
   [...new Map(numbered(choice.int(4)).map(() => anyUpdate(life, choice)).map((one) => [one.key, one])).values()];
 
-/** As step 03 has it. */
 const isLater = (one: Version, other: Version | undefined): boolean =>
-  other === undefined || one.version > other.version || (one.version === other.version && one.writer > other.writer);
+  other === undefined || sortsAfter([one.version, one.writer], [other.version, other.writer]);
 
 function learns({ setup, knows, others }: Life, update: Update): void {
   const { key, version, writer } = update;

@@ -1,4 +1,5 @@
 import type { Belief, Effect, GossipEvent, NodeId, NodeSetup, Update } from '../../gossip/types.ts';
+import { sortsAfter } from '../../platform/tuple-order.ts';
 import type { Talk, Version } from '../../view/sequence/talk.ts';
 
 /**
@@ -62,11 +63,12 @@ export function roundStart(snapshot: Snapshot | undefined): Snapshot | undefined
   return undefined;
 }
 
-/** The last-writer-wins rule from step 03. */
-export function wins(update: Version, current: Version | undefined): boolean {
-  if (current === undefined || update.version !== current.version)
-    return update.version > (current?.version ?? -Infinity);
-  return update.writer > current.writer;
+export function wins(one: Version, other: Version | undefined): boolean {
+  return sortsAfter(rankOf(one), rankOf(other));
+}
+
+function rankOf(entry: Version | undefined): number[] {
+  return entry ? [entry.version, entry.writer] : [-Infinity, -Infinity];
 }
 
 export function isSameVersion(one: Partial<Version> | undefined, other: Partial<Version> | undefined): boolean {

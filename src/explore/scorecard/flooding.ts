@@ -1,5 +1,6 @@
 import type { Replica } from '../../course/challenge/json-node.ts';
 import type { GossipEvent, NodeSetup, Update } from '../../gossip/types.ts';
+import { sortsAfter } from '../../platform/tuple-order.ts';
 
 /** The scorecard's baseline: every node forwards each new update to every peer, once. */
 export function createFloodingNode({ id, members }: NodeSetup): Replica {
@@ -9,7 +10,7 @@ export function createFloodingNode({ id, members }: NodeSetup): Replica {
 
   function write(update: Update): void {
     const current = store.get(update.key);
-    if (current && (update.version - current.version || update.writer - current.writer) <= 0) return;
+    if (current && !sortsAfter([update.version, update.writer], [current.version, current.writer])) return;
     store.set(update.key, update);
     outbox.push(update);
   }
