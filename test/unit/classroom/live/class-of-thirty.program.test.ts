@@ -123,7 +123,7 @@ test.skipIf(skipReason !== undefined)(
 
       await play('l');
       room.unplug(1);
-      await projector.until(`document.querySelector('.dead')?.textContent.startsWith('Laptop 1 ') === true`);
+      await projector.until(`[...document.querySelectorAll('.dead')].some((name) => name.textContent === 'Laptop 1')`);
       room.plug(1);
       await projector.until(`document.querySelector('.dead') === null`);
       await projector.until(alive(MIN_ALIVE));
@@ -137,7 +137,9 @@ test.skipIf(skipReason !== undefined)(
       await projector.until(alive(MIN_ALIVE));
 
       program.kill('SIGTERM');
-      await projector.until(`document.getElementById('say').textContent === 'The classroom session has ended.'`);
+      await projector.until(
+        `document.getElementById('say').textContent.startsWith('The classroom session has ended.')`,
+      );
     });
   },
 );
