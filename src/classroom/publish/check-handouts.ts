@@ -40,11 +40,18 @@ export function courseWarnings(root: string, { folder }: Course): string[] {
   if (!existsSync(folder)) warnings.push(`the student edition is no longer in ${folder}, so it was not checked`);
   const { address } = repositoryOf(originOf(root));
   const opening = readIfThere(join(root, 'slides', 'content', 'opening.md')) ?? '';
-  if (URL.canParse(address) && (opening.includes('{repository}') || opening.includes(`${address}\n`))) {
+  const named = opening.split(/[\s`<>()]+/).map((word) => comparable(repositoryOf(word).address));
+  if (URL.canParse(address) && (opening.includes('{repository}') || named.includes(comparable(address)))) {
     const advice = "put the student edition's address in slides/content/opening.md";
     warnings.push(`the slides tell students to clone ${address}, which has all the solutions; ${advice}`);
+  } else if (opening.includes('{folder}') && !opening.includes('{repository}')) {
+    warnings.push("replace {folder} in slides/content/opening.md with the name of the student edition's repository");
   }
   return warnings;
+}
+
+function comparable(address: string): string {
+  return address.toLowerCase().replace(/(\.git)?\/*$/, '');
 }
 
 function* filesIn(folder: string): Generator<readonly [string, Buffer]> {

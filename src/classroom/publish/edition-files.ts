@@ -32,6 +32,11 @@ export async function editionFiles(released: number, previous?: Manifest): Promi
   return new Map([...files, ...(await recordDemos(released))]);
 }
 
+/** New files and folders that students would get if git tracked them. */
+export function untrackedMaterial(root: string, released: number): string[] {
+  return repositoryFiles(root).strangers.filter((name) => isForStudents(name, released));
+}
+
 /** Unknown top-level entries are left out, because an instructor may keep exams or grades in the repository. */
 function isForStudents(name: string, released: number): boolean {
   const solved = SOLUTION_CODE.exec(name)?.[1];

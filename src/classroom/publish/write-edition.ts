@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { EDITION_FOLDER, MANIFEST_FILE, readManifest, type Manifest } from '../../course/source/edition.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { removeFile } from '../../platform/fs/remove.js';
@@ -12,6 +13,7 @@ import { parseFields } from '../live/badge.ts';
 
 /** The checksum of each file as it was last published. */
 const CHECKSUMS_FILE = `${EDITION_FOLDER}/checksums.json`;
+const STEP_FILES = new Set(ALL_STEPS.map((step) => `steps/${fileOf(step)}`));
 
 export interface Written {
   readonly changed: readonly string[];
@@ -36,6 +38,7 @@ export function writeEdition(folder: string, files: ReadonlyMap<string, Buffer>)
   const checksums: Record<string, unknown> = {};
   const changed: string[] = [];
   const kept: string[] = [];
+  const isRepository = existsSync(join(folder, '.git'));
   // The manifest comes first, so that an interrupted run leaves a folder that the next one accepts.
   for (const name of new Set([MANIFEST_FILE, ...files.keys(), ...Object.keys(before)])) {
     if (name.split(/[\\/]/).includes('..')) continue;
@@ -45,6 +48,11 @@ export function writeEdition(folder: string, files: ReadonlyMap<string, Buffer>)
     const present = existsSync(file) ? checksum(readFileSync(file)) : undefined;
     checksums[name] = wanted;
     if (present === wanted) continue;
+    // A commit to a file that students edit would conflict when they pull. `update` takes the fix from the manifest.
+    if (isRepository && present !== undefined && STEP_FILES.has(name)) {
+      checksums[name] = before[name];
+      continue;
+    }
     if (present !== undefined && present !== before[name] && !name.startsWith(`${EDITION_FOLDER}/`)) {
       checksums[name] = before[name];
       if (wanted !== before[name]) kept.push(name);

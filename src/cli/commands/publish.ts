@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { leaksInBuilds } from '../../classroom/publish/check-handouts.ts';
 import { COURSE_FILE, readCourse, saveCourse } from '../../classroom/publish/course.ts';
-import { editionFiles } from '../../classroom/publish/edition-files.ts';
+import { editionFiles, untrackedMaterial } from '../../classroom/publish/edition-files.ts';
 import { inspectTarget, writeEdition } from '../../classroom/publish/write-edition.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS, labelOf } from '../../course/content/steps.ts';
@@ -35,11 +35,15 @@ export const publish: Command = {
     const lines = [`${named} has ${solutions}. Files changed: ${changed.length}.`];
     if (previous === undefined) lines.push('To hand it out, run git init there and push it to a new repository.');
     else if (changed.length > 0)
-      lines.push('Commit and push it. Students run git pull --autostash, then node rumor update.');
+      lines.push(
+        'Commit and push it. Students run git pull --no-rebase --no-edit --autostash, then node rumor update.',
+      );
     if (isFirst) lines.push(`kit, web and room now withhold the same solutions. Commit ${COURSE_FILE}, which says so.`);
     if (released < (previous?.released ?? 0)) lines.push('Warning: withdrawn solutions remain in any git history.');
     for (const name of kept)
       lines.push(`Kept ${name}, which was edited there. To replace it, delete it and publish again.`);
+    for (const name of untrackedMaterial(ROOT, released))
+      lines.push(`Left out ${name}, which git does not track. To include it, run git add and publish again.`);
     for (const leak of leaksInBuilds(ROOT, released)) lines.push(`Warning: ${leak}.`);
     process.stdout.write(`${lines.join('\n')}\n`);
     return 0;

@@ -4,6 +4,8 @@ import { onlyStep } from '../../course/content/pick-step.ts';
 import { ALL_STEPS, STEPS } from '../../course/content/steps.ts';
 import { showOnce } from '../../learner/watch/once.ts';
 import { commandWords } from '../../learner/editor/editor-call.ts';
+import { refreshStarters } from '../../learner/progress/refresh-starters.ts';
+import { ROOT } from '../../platform/fs/root.ts';
 import { displayOf } from '../../terminal/display.ts';
 import type { Arguments, Command } from '../../terminal/usage.ts';
 
@@ -23,6 +25,7 @@ export const start: Command = {
     const step = args.positionals.length > 0 ? onlyStep(args.positionals, ALL_STEPS) : undefined;
     const code = args.text('code') ?? 'steps';
     codeFolder(code, STEPS[0]!);
+    refreshStarters(ROOT);
     const display = displayOf({ plain: args.on('plain') });
     if (display.keys && !args.on('once')) {
       const { runLoop } = await import('../../learner/watch/watch-mode.ts');

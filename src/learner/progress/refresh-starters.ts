@@ -1,0 +1,20 @@
+import { join } from 'node:path';
+import { readText } from '../../course/content/material.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { readManifest } from '../../course/source/edition.ts';
+import { isFile } from '../../course/source/imported-files.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+
+/**
+ * A student edition delivers corrected starters in its manifest, so even a new clone can have old ones in `steps/`.
+ * Replaces those that the learner has not edited. They need no backup, because the manifest keeps every version.
+ */
+export function refreshStarters(root: string): void {
+  const manifest = readManifest(root);
+  for (const step of ALL_STEPS) {
+    const [current, ...earlier] = manifest?.steps[step.folder]?.starters ?? [];
+    const name = `steps/${fileOf(step)}`;
+    if (current === undefined || !isFile(join(root, name))) continue;
+    if (earlier.includes(readText(root, name))) replaceFile(join(root, name), current);
+  }
+}

@@ -1,0 +1,69 @@
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { courseWarnings } from '../../../../src/classroom/publish/check-handouts.ts';
+import { untrackedMaterial } from '../../../../src/classroom/publish/edition-files.ts';
+import { writeEdition } from '../../../../src/classroom/publish/write-edition.ts';
+import { readText } from '../../../../src/course/content/material.ts';
+import { MANIFEST_FILE, MANIFEST_SCHEMA } from '../../../../src/course/source/edition.ts';
+import { refreshStarters } from '../../../../src/learner/progress/refresh-starters.ts';
+import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
+import { temporaryFolder } from '../../support/code-folder.ts';
+
+const STEP = 'steps/03-merge/merge.ts';
+
+function repository(): string {
+  const root = temporaryFolder();
+  execFileSync('git', ['init', '--quiet'], { cwd: root });
+  return root;
+}
+
+function publishTwice(folder: string): string {
+  for (const starters of [['old\n'], ['new\n', 'old\n']]) {
+    const steps = { '03-merge': { starters, tests: [], baseline: [] } };
+    const manifest = JSON.stringify({ schema: MANIFEST_SCHEMA, version: 1, released: 0, steps });
+    const files = Object.entries({ [MANIFEST_FILE]: manifest, [STEP]: starters[0]!, 'README.md': starters[0]! });
+    writeEdition(folder, new Map(files.map(([name, text]) => [name, Buffer.from(text)])));
+  }
+  return folder;
+}
+
+test('a corrected starter changes the step file in a download, but not in a repository that students pull', () => {
+  expect(readText(publishTwice(temporaryFolder()), STEP)).toBe('new\n');
+  const pulled = publishTwice(repository());
+  expect([readText(pulled, STEP), readText(pulled, 'README.md')]).toEqual(['old\n', 'new\n']);
+});
+
+test.each([
+  ['old\n', 'new\n'],
+  ['old\r\n', 'new\n'],
+  ['old\n// mine\n', 'old\n// mine\n'],
+])('refreshing the starters turns %j into %j', (before, after) => {
+  const root = publishTwice(temporaryFolder());
+  replaceFile(join(root, STEP), before);
+  refreshStarters(root);
+  expect(readText(root, STEP)).toBe(after);
+});
+
+test('untracked course material is reported, and private files are not', () => {
+  const root = publishTwice(repository());
+  execFileSync('git', ['add', '.'], { cwd: root });
+  for (const name of ['steps/03-merge/helper.ts', 'grades.csv']) replaceFile(join(root, name), '');
+  expect(untrackedMaterial(root, 0)).toEqual(['steps/03-merge/helper.ts']);
+});
+
+test.each([
+  ['{repository}\n', ['has all the solutions']],
+  ['https://git.example.org/you/rumor.git\r\n', ['has all the solutions']],
+  ['https://git.example.org/you/rumor class\n', ['has all the solutions']],
+  ['git@git.example.org:you/rumor.git\n', ['has all the solutions']],
+  ['https://git.example.org/you/rumor-students\ncd {folder}\n', ['replace {folder}']],
+  ['https://git.example.org/you/rumor-students\n', []],
+])('a slide that clones %j gets the warnings %j', (slide, expected) => {
+  const root = repository();
+  execFileSync('git', ['remote', 'add', 'origin', 'https://git.example.org/you/rumor.git'], { cwd: root });
+  replaceFile(join(root, 'slides', 'content', 'opening.md'), `git clone ${slide}`);
+  expect(courseWarnings(root, { folder: root, released: 0 })).toEqual(
+    expected.map((text) => expect.stringContaining(text)),
+  );
+});
