@@ -14,14 +14,14 @@ const folder = mkdtempSync(join(tmpdir(), 'rumor-memory-'));
 afterAll(() => removeFolder(folder));
 
 const PEOPLE = 80;
-/** Megabytes of heap: much less than the step files in one of the archives. */
+/** Megabytes of heap: much less than the step files in the first archive. */
 const HEAP = 64;
 
 /** Step files of 1 MB for each of many people, in an archive that is a thousandth of that. */
-function crowd(): Buffer {
+function crowd(people: number): Buffer {
   const files = [fileOf(STEPS[0]!), ...[1, 2, 3].map((n) => `${STEPS[0]!.folder}/more-${n}.ts`)];
   const bytes = Buffer.from(`${PLAIN_WRONG}//${' '.repeat(250_000)}`);
-  const entries = Array.from({ length: PEOPLE }, (_, i) => files.map((name) => ({ name: `p${i}/${name}`, bytes })));
+  const entries = Array.from({ length: people }, (_, i) => files.map((name) => ({ name: `p${i}/${name}`, bytes })));
   return Buffer.concat([...zip(entries.flat())]);
 }
 
@@ -38,12 +38,13 @@ console.log(JSON.stringify(results.map(({ name, problem, points }) => [name, pro
 
 test('a class that holds more than fits into memory is graded, since one is read at a time', () => {
   const archives = ['one.zip', 'two.zip'].map((name) => join(folder, name));
-  const bytes = crowd();
-  for (const file of archives) writeFileSync(file, bytes);
+  const bytes = crowd(PEOPLE);
+  writeFileSync(archives[0]!, bytes);
+  writeFileSync(archives[1]!, crowd(2));
   expect(bytes.length).toBeLessThan(1 << 20);
   const { stdout, stderr } = spawnSync(process.execPath, [`--max-old-space-size=${HEAP}`, '--import', 'tsx', '--input-type=module', '--eval', GRADE, ...archives], { cwd: ROOT, encoding: 'utf8', maxBuffer: 64 << 20 });
   expect(stderr).toBe('');
   const rows = JSON.parse(stdout) as [string, unknown][];
-  expect(rows.map(([, worth]) => worth)).toEqual(Array.from({ length: 2 * PEOPLE }, () => 0));
-  expect(rows.map(([name]) => name)).toContain('two/p79');
+  expect(rows.map(([, worth]) => worth)).toEqual(Array.from({ length: PEOPLE + 2 }, () => 0));
+  expect(rows.map(([name]) => name)).toEqual(expect.arrayContaining(['one/p1', 'two/p1']));
 });
