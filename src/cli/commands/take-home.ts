@@ -79,7 +79,8 @@ async function passingSteps(): Promise<ReadonlySet<number>> {
     const isOwn = files[step.number - 1]!.file === 'own';
     const isDone = status === 'done' || (isOwn && (await passesOnReference(ROOT, step, own, createSandboxCheck)));
     if (isDone) own.add(step.number);
-    process.stdout.write(`${rowOf(step, isDone ? 'done' : `${far}: using the reference solution`)}\n`);
+    const unfinished = hasSolutions(ROOT, step.number) ? `${far}: using the reference solution` : far;
+    process.stdout.write(`${rowOf(step, isDone ? 'done' : unfinished)}\n`);
   }
   if (own.size === 0) throw new UsageError('none of your own steps passes yet: run npm start to continue');
   if (own.size < STEPS.length && !hasSolutions(ROOT)) {

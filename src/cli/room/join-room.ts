@@ -98,6 +98,7 @@ class Teller {
   #question: Question | undefined;
   #believed = '';
   #silent = 0;
+  #hasJoined = false;
   #withoutWall = 0;
   #help = false;
 
@@ -126,7 +127,8 @@ class Teller {
   }
 
   tellBeliefs({ others, suspect, dead, isWallGone }: PeerCounts): void {
-    if (others < 1 && ++this.#silent === LONGEST_JOIN) {
+    this.#hasJoined ||= others > 0;
+    if (!this.#hasJoined && ++this.#silent === LONGEST_JOIN) {
       this.say(
         'No response yet. Check that the address and secret match the projector and that Caps Lock is off. ' +
           'Run node rumor doctor --network to test network access.',
@@ -137,7 +139,8 @@ class Teller {
     if (this.#withoutWall === LONGEST_WITHOUT_WALL) this.say(`The instructor's machine is not responding.${ALONE}`);
     const doubts = suspect === 0 ? '' : `, ${suspect} of them suspected`;
     const believed = `Your node sees ${living} live peer${living === 1 ? '' : 's'}${doubts}.`;
-    const now = others < 1 ? '' : believed + (living === 0 ? ALONE : '');
+    const withoutPeers = this.#hasJoined && isWallGone ? 'The room is not responding. Reconnecting …' : '';
+    const now = others < 1 ? withoutPeers : believed + (living === 0 ? ALONE : '');
     if (now !== this.#believed && now !== '') this.say(now);
     this.#believed = now;
   }
