@@ -15,6 +15,8 @@ import { leakFinder, leaksIn, type LeakFinder } from './leaks.ts';
 import { recordDemos } from './record-demos.ts';
 
 const FOR_AUTHORS = /^(slides\/|\.ci\/|\.github\/|docs\/authoring\.md$|steps\/submission\.json$)/;
+/** The parts of the deck that building the browser edition needs. */
+const SHARED_WITH_PAGE = ['slides/model/walkthrough.ts', 'slides/element/style.css', 'slides/tsconfig.json'];
 const STEP_TESTS = /^test\/(\d\d-[^/]+\.test\.ts$|support\/|setup\/)/;
 const SOLUTION_CODE = /^(?:solutions|test\/(?:earlier|mistakes|alternatives))\/(\d\d)-/;
 
@@ -38,7 +40,8 @@ export function untrackedMaterial(root: string, released: number): string[] {
 }
 
 /** Unknown top-level entries are left out, because an instructor may keep exams or grades in the repository. */
-function isForStudents(name: string, released: number): boolean {
+export function isForStudents(name: string, released: number): boolean {
+  if (SHARED_WITH_PAGE.includes(name)) return true;
   const solved = SOLUTION_CODE.exec(name)?.[1];
   if (solved !== undefined) return Number(solved) <= released;
   if (name.startsWith('test/')) return STEP_TESTS.test(name);

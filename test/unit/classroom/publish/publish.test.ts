@@ -1,13 +1,15 @@
 import { execFileSync } from 'node:child_process';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
+import { repositoryFiles } from '../../../../src/classroom/kit/repository-files.ts';
 import { courseWarnings } from '../../../../src/classroom/publish/check-handouts.ts';
-import { untrackedMaterial } from '../../../../src/classroom/publish/edition-files.ts';
+import { isForStudents, untrackedMaterial } from '../../../../src/classroom/publish/edition-files.ts';
 import { writeEdition } from '../../../../src/classroom/publish/write-edition.ts';
 import { readText } from '../../../../src/course/content/material.ts';
 import { MANIFEST_FILE, MANIFEST_SCHEMA } from '../../../../src/course/source/edition.ts';
 import { refreshStarters } from '../../../../src/learner/progress/refresh-starters.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
+import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
 const STEP = 'steps/03-merge/merge.ts';
@@ -43,6 +45,18 @@ test.each([
   replaceFile(join(root, STEP), before);
   refreshStarters(root);
   expect(readText(root, STEP)).toBe(after);
+});
+
+test('the edition contains every file that its code imports', () => {
+  const sources = repositoryFiles(ROOT).files.filter(
+    (name) => /^(src|web|test)\/.*\.ts$/.test(name) && isForStudents(name, 0),
+  );
+  const imported = sources.flatMap((name) => {
+    const imports = readText(ROOT, name).matchAll(/^import (?!type )[^']*'(\.[^'?]+)/gm);
+    return [...imports].map(([, path]) => posix.join(name, '..', path!));
+  });
+  expect(imported).toContain('src/sim/simulate.ts');
+  expect(imported.filter((name) => !isForStudents(name, 0))).toEqual([]);
 });
 
 test('untracked course material is reported, and private files are not', () => {
