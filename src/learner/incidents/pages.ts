@@ -6,7 +6,8 @@ import type { Film } from '../../view/film/film.ts';
 import { topicOf } from '../../view/topics/topics.ts';
 
 const VIEWER_KEYS =
-  'In a run, the arrow keys step through the rounds, a number selects a node, w traces how it found out, and m lists the messages.';
+  'In a run, the arrow keys step through the rounds, a number selects a node, ' +
+  'w traces how it found out, and m lists the messages.';
 
 export function listPage(incidents: readonly Incident[], columns: number): Line[] {
   const titles = incidents.map(({ number, title }) => `${number}  ${title}`).join('\n');
