@@ -12,7 +12,7 @@ import { currentFiles, lessonOf } from './store.ts';
 import { firstTypeError, hasPassed, retestOtherSteps, TEST_TIMEOUT_MS, testStep } from './testing.ts';
 import { CancelledError, WorkerClient } from './worker-client.ts';
 
-const TYPING_PAUSE_MS = 400;
+const TYPING_PAUSE_MS = 350;
 const runner = new WorkerClient<RunnerApi>(workers.runner, TEST_TIMEOUT_MS);
 let typingTimer: number | undefined;
 let latestRun = 0;
