@@ -280,3 +280,17 @@ test('shortcuts leave characters typed with AltGr alone', async () => {
   }
   expect(await isSwallowed({ key: 's', code: 'KeyS', ctrlKey: true })).toBe(true);
 });
+
+test('lesson 07 leads to an incident, whose remedies run when they are opened', async () => {
+  const page = await open();
+  await page.click('nav [href="#7"]');
+  await page.click('#lesson >> text=four real incidents');
+  await page.click('dialog >> text=Bad routes');
+  await expectText(page, '#page-title', 'Bad routes');
+  for (const [index, value] of ['junk', 'junk', 'fixed'].entries()) {
+    const remedy = page.locator('#lesson details').nth(index);
+    await remedy.getByText('Try it').click();
+    await remedy.locator('figure').scrollIntoViewIfNeeded();
+    await expect.poll(() => remedy.locator('.legend').textContent()).toMatch(new RegExp(`${value}”\\s*12`));
+  }
+});
