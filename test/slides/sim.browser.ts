@@ -90,7 +90,7 @@ describe.skipIf(SKIP)('a picture between other slides', () => {
   });
 
   test('plays together with the one beside it, by a click or Enter', async () => {
-    await goTo(page, await slideCalled(page, 'Three rounds each. Why is one faster?'));
+    await goTo(page, await slideCalled(page, 'One is much faster. What does it cost?'));
     const playing = () => sim.evaluateAll((both) => both.map((one) => (one as GossipSim).playing));
     await sim.first().click();
     expect(await playing()).toEqual([true, true]);

@@ -42,14 +42,14 @@ describe.skipIf(SKIP)('explanatory slides', () => {
   });
 
   test('a comparison hides its answer until the next key press', async () => {
-    await show('Three rounds each. Why is one faster?');
+    await show('One is much faster. What does it cost?');
     await page
       .locator('section.present gossip-sim')
       .first()
-      .evaluate((sim) => (sim as GossipSim).seek(3));
+      .evaluate((sim) => (sim as GossipSim).seek(13));
     expect(await visible('.said')).toEqual([]);
     await page.keyboard.press('PageDown');
-    expect(await visible('.said')).toEqual([expect.stringContaining('29 nodes'), expect.stringContaining('8 nodes')]);
+    expect(await visible('.said')).toEqual([expect.stringContaining('57,380'), expect.stringContaining('319')]);
     await page.keyboard.press('PageUp');
     expect(await visible('.said')).toEqual([]);
   });

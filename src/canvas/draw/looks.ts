@@ -34,10 +34,11 @@ const SUSPECTING: Look = { ...AWARE, word: 'doubts a peer' };
 const SUSPECTED: Look = { word: 'suspected', shape: 'triangle', color: PINK };
 const ACCUSED: Look = { word: 'falsely dead', shape: 'diamond', color: VERMILLION };
 const NOTHING: Look = { word: 'no value', shape: 'ring', color: INK };
+/** The second value is often the corrupt or conflicting one, so it must not be green. */
 const VALUES: readonly Look[] = [
   { word: 'a', shape: 'square', color: ORANGE },
-  { word: 'b', shape: 'disc', color: GREEN },
-  { word: 'c', shape: 'diamond', color: VIOLET },
+  { word: 'b', shape: 'disc', color: VIOLET },
+  { word: 'c', shape: 'diamond', color: GREEN },
   { word: 'd', shape: 'triangle', color: YELLOW },
   { word: 'e', shape: 'square', color: PINK },
   { word: 'f', shape: 'disc', color: BLUE },

@@ -5,7 +5,10 @@ import { withoutFences } from '../../course/content/without-fences.js';
 
 const PLACEHOLDER = /^\{solution (\d+) ([\w ]+?)(?: without (.+))?\}\s*$/;
 const TOKEN = /('[^']*')|\b(?:case|const|continue|else|for|function|if|let|of|return|switch)\b/g;
-const SLIDE_COLUMNS = 76;
+/** Line lengths to try, longest first. Shorter lines allow a larger font, but need more rows. */
+const LINE_LENGTHS = [76, 68, 60];
+/** The space on a slide is about this many times wider, in characters, than it is high, in rows. */
+const COLUMNS_PER_ROW = 5.4;
 /** Where to break a long line, best first: after a condition, or before a ternary, a nested object or a parameter. */
 const BREAKS = [/(?<=\bif \(.*\)) (?=\w)/, / (?=\? )/, /(?<=,) (?=\w+: \{)/, /(?<=,) /];
 const FALLBACK = '<blockquote>Who would like to walk us through their solution?</blockquote>';
@@ -33,11 +36,13 @@ export function withSolutionExcerpts(
     const code = names.split(' ').flatMap((name) => {
       const excerpt = functionLines(source, name);
       if (excerpt === undefined) warn(`${line}: the solution has no function ${name} that starts with a gap`);
-      return excerpt ?? [];
+      return excerpt === undefined ? [] : ['', ...excerpt];
     });
-    const shown = code.filter((text) => omitted === undefined || !text.includes(omitted));
+    const shown = code.slice(1).filter((text) => omitted === undefined || !text.includes(omitted));
     if (shown.length === 0) return FALLBACK;
-    return `<pre class="solution"><code>${shown.flatMap(wrap).map(lineHtml).join('')}</code></pre>`;
+    const rows = wrapToFit(shown);
+    const size = `--rows: ${rows.length}; --columns: ${longest(rows)}`;
+    return `<pre class="solution" style="${size}"><code>${rows.map(lineHtml).join('')}</code></pre>`;
   });
   return lines.join('\n');
 }
@@ -64,8 +69,19 @@ function functionLines(source: string, name: string): string[] | undefined {
   return undefined;
 }
 
-function wrap(line: string): string[] {
-  if (line.length <= SLIDE_COLUMNS) return [line];
+/** Picks the wrapping that allows the largest font. The style sheet scales the code to fill the slide. */
+function wrapToFit(lines: readonly string[]): string[] {
+  const extent = (rows: readonly string[]): number => Math.max(longest(rows), rows.length * COLUMNS_PER_ROW);
+  const layouts = LINE_LENGTHS.map((length) => lines.flatMap((line) => wrap(line, length)));
+  return layouts.sort((a, b) => extent(a) - extent(b))[0]!;
+}
+
+function longest(rows: readonly string[]): number {
+  return Math.max(...rows.map(({ length }) => length));
+}
+
+function wrap(line: string, maxLength: number): string[] {
+  if (line.length <= maxLength) return [line];
   const at = BREAKS.map((pattern) => line.search(pattern)).find((index) => index > 0);
   if (at === undefined) return [line];
   return [line.slice(0, at), ' '.repeat(line.search(/\S/) + 2) + line.slice(at + 1)];
@@ -73,6 +89,7 @@ function wrap(line: string): string[] {
 
 /** Each line is a block, so a long line wraps below its own indentation. Braces would be read as placeholders. */
 function lineHtml(line: string): string {
+  if (line === '') return '<span class="separator"></span>';
   const escaped = line.trimStart().replace(/[&<>{}]/g, (character) => `&#${character.charCodeAt(0)};`);
   const html = escaped.replace(TOKEN, (token, string?: string) => (string ? `<i>${token}</i>` : `<b>${token}</b>`));
   return `<span style="--indent: ${line.search(/\S/)}ch">${html}</span>`;

@@ -41,3 +41,9 @@ test.each(STEPS.slice(0, 5))('the exercise of $folder is followed by its code', 
   expect(withSolutionExcerpts(after!, (step) => solutionOf(ROOT, step), warn)).toContain('<b>return</b>');
   expect(warn).not.toHaveBeenCalled();
 });
+
+test('separates two functions, and reports the size of the code', () => {
+  const html = withSolutionExcerpts('{solution 1 isSmall isSmall}', () => SOURCE, vi.fn());
+  expect(html.match(/class="separator"/g)).toHaveLength(1);
+  expect(html).toContain('--rows: 9; --columns: 29');
+});
