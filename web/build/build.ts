@@ -30,7 +30,7 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
     'generated:page': dataModule({
       lessons: await Promise.all(ALL_STEPS.map((step) => lessonOf(step, reference))),
       articles: articlesIn(options.articleRoot ?? ROOT),
-      documents: readAll(['docs/node-api.md', 'docs/glossary.md', 'incidents/README.md']),
+      documents: readAll(['docs/node-api.md', 'docs/glossary.md', 'docs/real-systems.md', 'incidents/README.md']),
       workers: { runner, language, intake },
     }),
   });

@@ -56,7 +56,9 @@ const STATE_WORDS: Record<number, string> = { [FRESH]: 'new this round', [INFECT
 /** `withValue`: also which of several values it holds. `role` replaces the epidemic state. */
 export function knowerWords(film: Film, frame: Frame, node: NodeId, withValue: boolean, role?: string): [string, string] {
   const cell = frame.cells[node]!;
-  const state = `${isDown(frame, node) ? 'down, ' : ''}${role ?? STATE_WORDS[cell & STATE_BITS] ?? 'susceptible'}`;
+  // Beside a value, "removed" would read as "deleted".
+  const word = withValue && (cell & STATE_BITS) === REMOVED ? 'quiet' : STATE_WORDS[cell & STATE_BITS];
+  const state = `${isDown(frame, node) ? 'down, ' : ''}${role ?? word ?? 'susceptible'}`;
   const way = wayTo(film, node, frame.round);
   const value = (cell >> VALUE_SHIFT) & VALUE_BITS;
   const holds = withValue && value > 0 ? `, holds ${valueWithVersion(film, film.values[value - 1]!)}` : '';

@@ -21,10 +21,11 @@ test('news leads back to the client that wrote it', () => {
 });
 
 test('who has heard of nothing says so, and a small screen shows how it ends', () => {
-  expect(whyLines(found, 1, 5).map(textOf)).toEqual(['Node 5 has received no updates as of round 1.']);
+  expect(whyLines(found, 1, 5).map(textOf)).toEqual(['Node 5 has not suspected node 17 as of round 1.']);
   const page = drawWhy(found, 15, 5, { columns: 60, rows: 10 }).map(textOf);
   expect(page).toHaveLength(9);
   expect(page[0]).toContain('How does node 5 know');
+  expect(page.slice(1, 3).join()).toMatch(/node \d+ +node \d+/);
   expect(page.at(-3)).toContain('round 9');
   for (const [columns, rows] of [
     [20, 6],
