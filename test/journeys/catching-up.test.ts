@@ -18,6 +18,8 @@ test.runIf(HAS_TERMINAL)(
   'catching up keeps passing steps, and the work scores the same however it travels',
   async () => {
     const workshop = Workshop.fresh();
+    workshop.git('init', '--quiet');
+    workshop.git('add', '--', '.', ':!node_modules');
     const own = alternativesOf(ROOT, third)[0]!.source!;
     workshop.save(first, alternativesOf(ROOT, first)[0]!.source!);
     workshop.save(second, solutionOf(ROOT, second).replace('if (updates.length === 0) return [];', 'throw 1;'));
@@ -40,9 +42,7 @@ test.runIf(HAS_TERMINAL)(
     const points = await pointsFor(workshop, 'ann.zip');
     expect(points).toBeGreaterThanOrEqual(20);
 
-    workshop.git('init', '--quiet');
-    workshop.git('add', '--', '.', ':!node_modules');
-    workshop.git('commit', '--quiet', '--message', 'My work');
+    workshop.git('commit', '--quiet', '--all', '--message', 'My work');
     const folder = join(temporaryFolder(), 'clone');
     workshop.git('clone', '--quiet', '.', folder);
     expect(await pointsFor(workshop, folder)).toBe(points);

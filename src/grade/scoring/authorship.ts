@@ -61,10 +61,12 @@ export function withResumedAttempts(submission: Submission): Submission {
 }
 
 /** The submission as it was before catching up. Attempts run together, because one may import from another. */
-export function beforeCatchUp(submission: Submission): Submission {
+export function beforeCatchUp(submission: Submission, known: KnownCode): Submission {
   const files = new Map(submission.files);
   for (const [file, { caughtUp, attempt }] of submission.record ?? []) {
-    if (caughtUp && attempt !== undefined && files.has(file)) files.set(file, attempt);
+    if (!caughtUp || attempt === undefined || !files.has(file)) continue;
+    // A step that was never started keeps its solution, which later attempts were written against.
+    if (!known.starters.get(file)?.includes(normalised(attempt))) files.set(file, attempt);
   }
   return { ...submission, files };
 }

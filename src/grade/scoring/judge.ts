@@ -154,7 +154,7 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
   const submission = withResumedAttempts(withLooseHelpers(await withMisplacedWork(handedIn, bench.copies)));
   const own = await compileAll(submission.files);
   const authorship = new Map(bench.steps.map((step) => [step, bench.reference.has(fileOf(step)) ? authorshipOf(step, submission, own, bench) : OWN_FILE]));
-  const attempts = beforeCatchUp(submission);
+  const attempts = beforeCatchUp(submission, bench);
   const attemptModules = [...authorship.values()].some(({ graded }) => graded === 'attempt') ? await compileAll(attempts.files) : own;
   const cell = new Cell(bench.kit, bench.titles, bench.patience);
   const judged: StepResult[] = [];

@@ -2,6 +2,7 @@
  * Tracks which steps are caught up. The record is kept in `steps/submission.json`, so it travels with the work in a
  * zip, a commit or a second clone. Folders from earlier releases have only backups, from which it is reconstructed.
  */
+import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ALL_STEPS, fileOf, STEPS, type Step } from '../../course/content/steps.ts';
@@ -83,7 +84,17 @@ export function trackChange(root: string, steps: readonly Step[], reason: Reason
   return (backup) => {
     if (backup !== undefined) replaceFile(join(root, backup, PREVIOUS_RECORD), serializeRecord(before));
     saveHistory(root, after);
+    if (reason.why.startsWith('catch-up')) addRecordToGit(root);
   };
+}
+
+/** `git commit -a` skips untracked files, and a commit without the record loses the points for replaced attempts. */
+function addRecordToGit(root: string): void {
+  if (!existsSync(join(root, '.git'))) return;
+  const git = (...args: string[]): number | null =>
+    spawnSync('git', [...args, '--', `steps/${RECORD_FILE}`], { cwd: root, stdio: 'ignore' }).status;
+  // A missing or failing Git is not an error: the learner may hand in a zip.
+  if (git('ls-files', '--error-unmatch') !== 0) git('add');
 }
 
 /** Takes over the history of steps that were just copied from another folder. */

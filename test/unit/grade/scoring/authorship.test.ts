@@ -131,3 +131,14 @@ test('an attempt that is restored in an editor and continued counts, even after 
   catchUp(root, third, NOW);
   expect(state()).toEqual({ caughtUp: true, attempt: finished });
 });
+
+test('an attempt is not run against the starter of an earlier step that was skipped', async () => {
+  const { root, write } = learnersRepository();
+  write(1, starterOf(solutionOf(first), 1));
+  catchUp(root, second, NOW);
+  write(2, ownOf(second));
+  catchUp(root, third, NOW);
+  const result = await submitAndGrade(root);
+  expect(result.total).toBe(10);
+  expect(JSON.stringify(result)).not.toContain('TODO step 01');
+});
