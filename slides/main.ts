@@ -11,8 +11,8 @@ import { isExercise, minutesOf, textOf, type Slide } from './slides.ts';
 import { Countdown } from './stage/countdown.ts';
 import { layOutOverview } from './stage/overview.ts';
 import { mendSpeakersPage } from './stage/speaker-page.ts';
-import { runIn } from './stage/one-run.ts';
-import { Tally } from './stage/tally.ts';
+import { linkedRunSlide } from './stage/linked-run-slide.ts';
+import { Tally } from './stage/vote-tally.ts';
 import { Theme } from './stage/theme.ts';
 import { Windows } from './stage/windows.ts';
 
@@ -34,7 +34,7 @@ const theme = new Theme();
 
 customElements.define('gossip-sim', GossipSim);
 customElements.define('gossip-walkthrough', GossipWalkthrough);
-const run = runIn(query);
+const run = linkedRunSlide(query);
 if (run === undefined) fill(document.querySelector('.slides')!);
 else document.querySelector('.slides')!.append(run);
 

@@ -1,4 +1,4 @@
-import { withKeys } from './keys.ts';
+import { withKeys } from './shortcut-notes.ts';
 import { withQuestion, type Questions } from './question.ts';
 
 /** What a slide can say that stands elsewhere: what the lessons ask, and where the repository is. */

@@ -11,7 +11,7 @@ import { replayOf } from './support/run.ts';
 import { seed, seeded } from './support/seed.ts';
 import { KEEP_SELF, listed, numbered } from './support/show.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
-import { Story, tellStories, type Choice } from './support/story.ts';
+import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 
 const RUMOR: Update = { key: 'rumor', value: 'a', version: 1, writer: 4 };
 const OTHER: Update = { key: 'other', value: 'b', version: 3, writer: 5 };
@@ -326,14 +326,14 @@ test('lets the given merge function decide what to store', () => {
 
 /** Node 0 of three, which calls both others, and what it should know by now. */
 interface Life {
-  readonly story: Story;
+  readonly story: EventLog;
   readonly one: OneNode<Push>;
   readonly knows: Map<string, Update>;
 }
 
 function begin(): Life {
   const one = oneNode<Push>((setup) => createNode(setup, lastHeard), { members: [0, 1, 2], fanout: 2 });
-  return { story: new Story(), one, knows: new Map() };
+  return { story: new EventLog(), one, knows: new Map() };
 }
 
 const named = (updates: readonly Update[]): string =>
@@ -379,7 +379,7 @@ function playsRound({ story, one, knows }: Life): void {
 }
 
 test('handles a random mix of messages, writes and rounds', () => {
-  tellStories({ count: 8, length: 12, begin, happenings: [getsPush, getsPush, getsWrite, playsRound, playsRound] });
+  checkSequences({ count: 8, length: 12, begin, events: [getsPush, getsPush, getsWrite, playsRound, playsRound] });
 });
 
 exercises('push', 'handle');

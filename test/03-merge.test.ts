@@ -10,7 +10,7 @@ import { seed } from './support/seed.ts';
 import { lostInAnObject, snapshot } from './support/show.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
 
-/** Key, version and writer name an update. No two have the same value, and it says nothing about their order. */
+/** Key, version and writer identify an update. Values are unique, and unrelated to the updates' order. */
 function update(version: number, writer = 4, key = 'rumor'): Update {
   const letter = 'fbdace'[(5 * version + 7 * writer + key.length) % 6]!;
   return { key, value: `${letter}${version}.${writer}`, version, writer };
@@ -21,7 +21,7 @@ const named = ({ version, writer, key }: Update): string =>
 
 const all = (updates: readonly Update[]): string => updates.map(named).join(', ') || 'nothing';
 
-/** The same updates in the same order, whichever objects they are. */
+/** Compares by value, in order. */
 const same = (a: readonly Update[], b: readonly Update[]): boolean =>
   a.length === b.length && a.every((one, i) => isSame(one, b[i]));
 
@@ -34,13 +34,13 @@ const knownFrom = (...updates: Update[]): Map<string, Update> => new Map(updates
 
 /** `newer` must replace `older`, and not the other way round. */
 function ordered(older: Update, newer: Update, because: string): void {
-  const [there, back] = [isNewer({ ...newer }, { ...older }), isNewer({ ...older }, { ...newer })];
-  ensure(there === true && back === false, () => ({
+  const [forward, backward] = [isNewer({ ...newer }, { ...older }), isNewer({ ...older }, { ...newer })];
+  ensure(forward === true && backward === false, () => ({
     did:
-      `isNewer(${named(newer)}, ${named(older)}) returned ${brief(there)};\n` +
-      `with the arguments swapped, it returned ${brief(back)}`,
+      `isNewer(${named(newer)}, ${named(older)}) returned ${brief(forward)};\n` +
+      `with the arguments swapped, it returned ${brief(backward)}`,
     expected: 'true for the first call, and false for the swapped one',
-    because: there === back ? (there ? NEVER_SETTLE : FIRST_STAYS) : because,
+    because: forward === backward ? (forward ? NEVER_SETTLE : FIRST_STAYS) : because,
   }));
 }
 
@@ -135,11 +135,11 @@ test('compares version and writer, never the value', () => {
       { ...update(2), value: is },
       { ...update(1, 9), value: is },
     ]) {
-      const [there, back] = [isNewer(newer, older), isNewer(older, newer)];
-      ensure(there === true && back === false, () => ({
+      const [forward, backward] = [isNewer(newer, older), isNewer(older, newer)];
+      ensure(forward === true && backward === false, () => ({
         did: [
           `isNewer(${brief(newer)},`,
-          `        ${brief(older)}) returned ${brief(there)}; swapped, it returned ${brief(back)}`,
+          `        ${brief(older)}) returned ${brief(forward)}; swapped, it returned ${brief(backward)}`,
         ].join('\n'),
         expected: 'true for the first call, and false for the swapped one',
         because: 'a value can be empty, or the same as before: it says nothing about which update is newer',
@@ -148,7 +148,7 @@ test('compares version and writer, never the value', () => {
   }
 });
 
-/** Calls `merge`, and says so if the answer is no list of updates. */
+/** Calls `merge`, and fails unless it returns an array of updates. */
 function merged(known: Map<string, Update>, incoming: readonly Update[]): Update[] {
   const news: unknown = merge(known, incoming);
   ensure(Array.isArray(news) && news.every((one) => typeof one?.key === 'string'), () => ({
@@ -161,7 +161,7 @@ function merged(known: Map<string, Update>, incoming: readonly Update[]): Update
 
 exercises('merge', 'isNewer');
 
-// This comes first: code that writes into updates makes all its other answers look strange.
+// This comes first, because code that mutates updates fails the other tests in confusing ways.
 test('does not modify any update or the incoming array', () => {
   const known = [update(1, 4, 'held'), update(3, 4, 'other')];
   const incoming = [update(5, 6, 'held'), update(2, 9, 'other'), update(1, 1, 'third'), update(2, 0, 'held')];
@@ -240,7 +240,7 @@ test('ignores stale and duplicate updates', () => {
 
 test('returns exactly the new updates, in arrival order', () => {
   const known = knownFrom(update(5, 4, 'a'), update(5, 4, 'c'), update(5, 4, 'e'), update(9, 4, 'f'));
-  // One writer for all, so that it need not be repeated for each.
+  // All these updates have the same writer, so the message omits it.
   const versions = (updates: readonly Update[]): string =>
     updates.map(({ key, version }) => `'${key}' version ${version}`).join(', ') || 'nothing';
   const knew = versions([...known.values()]);
@@ -295,7 +295,7 @@ test('keeps the newest of several updates in one array, in any order', () => {
     const known = new Map<string, Update>();
     const news = merged(known, copies(incoming));
     const newest = right.at(-1)!;
-    // What was overtaken later in the same list may be left out.
+    // An update that is superseded later in the same batch may be omitted.
     const stayed = right.filter((next) => next === newest || next === other);
     ensure(isSame(known.get('rumor'), newest) && (same(news, right) || same(news, stayed)), () => ({
       did: `received ${all(incoming)},\nthen held ${all([...known.values()])}, and returned ${all(news)}`,
@@ -317,21 +317,21 @@ test('keeps the newest of several updates in one array, in any order', () => {
   }
 });
 
-/** A tie, a greater version by a smaller writer, and another key. */
+/** Covers a tie, a higher version from a lower writer ID, and a second key. */
 const ANY = [update(1, 4), update(1, 9), update(2, 0), update(1, 4, 'other')];
 
-/** Everything that is known after hearing these lists, one after the other. */
+/** The state after merging these batches in order. */
 function after(...lists: readonly (readonly Update[])[]): Update[] {
   const known = new Map<string, Update>();
   for (const list of lists) merged(known, copies(list));
   return [...known.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-/** A way of hearing three messages, and what is known then. */
-type Way = readonly [how: string, hear: (a: Update[], b: Update[], c: Update[]) => Update[]];
+/** One way to deliver three messages. Returns the resulting state. */
+type Delivery = readonly [how: string, hear: (a: Update[], b: Update[], c: Update[]) => Update[]];
 
-/** Tries both ways with any three updates. */
-function equally([how, hear]: Way, [otherHow, otherHear]: Way, because: string): void {
+/** Checks that both deliveries give the same state for every combination of three updates. */
+function ensureEquivalent([how, hear]: Delivery, [otherHow, otherHear]: Delivery, because: string): void {
   for (const a of ANY)
     for (const b of ANY)
       for (const c of ANY) {
@@ -347,7 +347,7 @@ function equally([how, hear]: Way, [otherHow, otherHear]: Way, because: string):
 }
 
 test('commutative: the order in which messages arrive does not matter', () => {
-  equally(
+  ensureEquivalent(
     ['given A, then B, then C', (a, b, c) => after(a, b, c)],
     ['given C, then A, then B', (a, b, c) => after(c, a, b)],
     'replicas receive messages in different orders, and must still converge',
@@ -355,7 +355,7 @@ test('commutative: the order in which messages arrive does not matter', () => {
 });
 
 test('associative: how updates are grouped does not matter', () => {
-  equally(
+  ensureEquivalent(
     ['given A and B merged, then C', (a, b, c) => after(after(a, b), c)],
     ['given A, then B and C merged', (a, b, c) => after(a, after(b, c))],
     'an update may come straight from its writer, or merged with others on the way',
@@ -363,7 +363,7 @@ test('associative: how updates are grouped does not matter', () => {
 });
 
 test('idempotent: receiving an update again changes nothing', () => {
-  equally(
+  ensureEquivalent(
     ['given A, B and C once', (a, b, c) => after(a, b, c)],
     ['given A, B and C twice', (a, b, c) => after(a, b, c, a, b, c)],
     'gossip delivers each update many times: that is how it survives message loss',
@@ -373,11 +373,10 @@ test('idempotent: receiving an update again changes nothing', () => {
 const write = (node: number, value: string): Write => ({ round: 1, node, key: 'rumor', value, version: 1 });
 
 /**
- * Plays 40 nodes until everybody holds `winner`. When half of the cluster is convinced, a node hears
- * nothing from them in a round with probability below e^(−1/2), and in the last 100 of 150 rounds
- * below e^(−50).
+ * Runs 40 nodes until they all hold `winner`. Once half of them do, a node hears from none of those in a round with
+ * probability below e^(−1/2), and in the last 100 of 150 rounds with probability below e^(−50).
  */
-function settles(winner: string, writes: readonly Write[]): void {
+function ensureConverges(winner: string, writes: readonly Write[]): void {
   const scenario = defineScenario({ nodes: 40, rounds: 150, seed: seed(1), writes });
   const simulation = new Simulation(scenario, createNode);
   const holding = (value: string): number =>
@@ -392,6 +391,6 @@ function settles(winner: string, writes: readonly Write[]): void {
 }
 
 test('all replicas converge after two concurrent writes', () => {
-  settles('b', [write(0, 'a'), write(20, 'b')]);
-  settles('a', [write(0, 'b'), write(20, 'a')]);
+  ensureConverges('b', [write(0, 'a'), write(20, 'b')]);
+  ensureConverges('a', [write(0, 'b'), write(20, 'a')]);
 });

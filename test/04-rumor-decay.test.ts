@@ -13,17 +13,17 @@ import { replayOf } from './support/run.ts';
 import { seeded, seeds } from './support/seed.ts';
 import { numbered } from './support/show.ts';
 import { ensure, exercises, inSituation, test } from './support/step-test.ts';
-import { Story, tellStories, type Choice } from './support/story.ts';
+import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 
 type Rumors = OneNode<Push | Feedback>;
 
 const RUMOR: Update = { key: 'rumor', value: 'a', version: 1, writer: 4 };
 const OTHER: Update = { key: 'other', value: 'b', version: 1, writer: 4 };
 const NEWER: Update = { ...RUMOR, value: 'c', version: 2 };
-/** The same version by a greater writer, which replaces that of {@link RUMOR}. */
+/** The same version as {@link RUMOR} from a higher writer ID, so it wins the tie. */
 const TWIN: Update = { ...RUMOR, value: 'c', writer: 6 };
 
-/** Rumors that have all but the key in common. */
+/** Rumors that differ only in their keys. */
 const MANY: readonly Update[] = numbered(20).map((n) => ({ ...RUMOR, key: `rumor ${n}` }));
 
 const nameOf = ({ key, version, writer }: Omit<Update, 'value'>): string =>
@@ -45,8 +45,8 @@ function spreading(updates: readonly Update[], changes: Partial<NodeSetup> = {})
   return one;
 }
 
-/** Tells a node that its contacts were unnecessary, `times` times. */
-function bore(one: Rumors, update: Update, times: number): void {
+/** Sends `times` feedback messages saying that the peer already had the update. */
+function sendRedundantFeedback(one: Rumors, update: Update, times: number): void {
   for (let i = 0; i < times; i++) one.tell(1 + i, answer(update, false));
 }
 
@@ -54,13 +54,13 @@ const contacts = (times: number): string => `${times} redundant ${times === 1 ? 
 
 const hot = ({ node }: Rumors): string => `${node.isHot('rumor') ? 'kept' : 'stopped'} spreading the rumor`;
 
-/** What the answers among the messages say. */
+/** The `news` flags of the feedback messages. */
 const newsOf = (sent: ReturnType<Rumors['tell']>): string =>
   only('feedback', sent)
     .map(({ message }) => message.news)
     .join();
 
-/** How many pushes it sends in the first rounds. */
+/** The number of pushes that the node sends in each of the first rounds. */
 const pushesIn = (rounds: number, one: Rumors): string =>
   numbered(rounds)
     .map(() => only('push', one.round()).length)
@@ -116,7 +116,7 @@ test('sends all hot rumors in one message to each peer', () => {
 exercises('hear');
 
 test('replies news: true when an update is new', () => {
-  // Node 4 has written it.
+  // Node 4 is the update's writer.
   for (const from of [7, 4]) {
     const sent = start().tell(from, pushOf(RUMOR));
     const { key, version, writer, news } = (sent[0]?.message ?? {}) as Partial<Feedback>;
@@ -130,7 +130,7 @@ test('replies news: true when an update is new', () => {
 });
 
 test('replies news: false when it has known the rumor for a round', () => {
-  // Node 0 has written it, and hears it from somebody else.
+  // Node 0 receives its own update from a peer.
   const own = { ...RUMOR, writer: 0 };
   const sent = spreading([own]).tell(8, pushOf(own));
   ensure(newsOf(sent) === 'false', () => ({
@@ -159,7 +159,7 @@ test('replies news: true to every sender in the round it learns a rumor', () => 
   }
 });
 
-/** Tells a node updates, of which it may have no hot rumor about the first. */
+/** Pushes updates to a node that may have no hot rumor for the first one. */
 const tellStale = (one: Rumors, updates: readonly Update[], when: string): ReturnType<Rumors['tell']> =>
   inSituation(
     {
@@ -175,7 +175,7 @@ const NOT_FRESH =
   'the update is stale or has cooled, so it is not news';
 
 test('replies to each update in a push, with the same key, version and writer', () => {
-  // The newer of two versions comes first: the other way round, both are news to code that learns one at a time.
+  // The newer version comes first. In the other order, both are new to code that learns one update at a time.
   const cases = [
     [OTHER, [OTHER, RUMOR], 'the first', RUMOR],
     [NEWER, [RUMOR], nameOf(NEWER), undefined],
@@ -223,13 +223,13 @@ exercises('losesInterest', 'judge');
 
 test('cools a rumor after exactly k redundant pushes in a row', () => {
   for (const k of [1, 2, 5]) {
-    // Its own is a rumor like any other.
+    // A node's own write cools like any other rumor.
     const rumor = { ...RUMOR, writer: k === 5 ? 0 : RUMOR.writer };
     const one = spreading([rumor], { k });
     for (let times = 1; times <= k; times++) {
       // One contact a round, as with fanout 1.
       one.round();
-      bore(one, rumor, 1);
+      sendRedundantFeedback(one, rumor, 1);
       ensure(one.node.isHot('rumor') === times < k, () => ({
         did: `with k = ${k}, ${hot(one)} after ${contacts(times)}${times === 1 ? '' : ', one per round'}`,
         expected: times < k ? `still hot: that was ${times} of ${k}` : `cooled: that was ${times} of ${k}`,
@@ -266,7 +266,7 @@ test('resets the counter after a useful push', () => {
 
 test('keeps a cooled update, and replies news: false to it', () => {
   const one = spreading([RUMOR], { k: 2 });
-  bore(one, RUMOR, 2);
+  sendRedundantFeedback(one, RUMOR, 2);
   const known = one.node.read('rumor');
   ensure(known?.value === 'a', () => ({
     did: `read('rumor') returned ${known && JSON.stringify(known)} after the rumor had cooled`,
@@ -282,7 +282,7 @@ test('keeps a cooled update, and replies news: false to it', () => {
   }));
 });
 
-/** Delivers an answer about an update that it has no hot rumor about. */
+/** Delivers feedback for an update that is not hot. */
 const tellLate = (one: Rumors, about: Update, news: boolean, when: string): ReturnType<Rumors['tell']> =>
   inSituation(
     {
@@ -309,7 +309,7 @@ test('ignores feedback for a rumor that is not hot', () => {
     });
   }
   const cooled = spreading([RUMOR], { k: 1 });
-  bore(cooled, RUMOR, 1);
+  sendRedundantFeedback(cooled, RUMOR, 1);
   const when = 'on receiving news: true for a rumor that had already cooled';
   tellLate(cooled, RUMOR, true, when);
   ensure(!cooled.node.isHot('rumor'), {
@@ -322,9 +322,9 @@ test('ignores feedback for a rumor that is not hot', () => {
 test('cools each rumor independently', () => {
   const [a, b, c] = ['a', 'b', 'c'].map((key) => ({ ...RUMOR, key })) as [Update, Update, Update];
   const one = spreading([a, b, c], { k: 2 });
-  for (const rumor of [a, c, b]) bore(one, rumor, 1);
+  for (const rumor of [a, c, b]) sendRedundantFeedback(one, rumor, 1);
   one.tell(5, answer(c, true));
-  bore(one, b, 1);
+  sendRedundantFeedback(one, b, 1);
   const left = only('push', one.round()).flatMap(({ message }) => message.updates.map(({ key }) => `'${key}'`));
   ensure(left.sort().join() === "'a','c'", () => ({
     did: [
@@ -334,7 +334,7 @@ test('cools each rumor independently', () => {
     expected: "'a' and 'c': only 'b' has had two in a row",
     because: 'one rumor may be old news while others are just starting to spread',
   }));
-  bore(one, a, 1);
+  sendRedundantFeedback(one, a, 1);
   ensure(!one.node.isHot('a'), {
     did: "with k = 2, kept spreading 'a' after two redundant pushes; in between, 'b' cooled and 'c' was news",
     expected: "'a' cooled: it has had two in a row",
@@ -342,53 +342,53 @@ test('cools each rumor independently', () => {
   });
 });
 
-/** A node that hears of one key, and what it should make of that by now. */
-interface Life {
-  readonly story: Story;
+/** A node under test, and its expected state for one key. */
+interface Model {
+  readonly story: EventLog;
   readonly one: Rumors;
   readonly k: number;
   readonly fanout: number;
   readonly peers: number;
   known?: Update | undefined;
-  /** Has it heard of another key, too? That one never cools. */
+  /** Whether the node has also received a second key, which never cools. */
   hasOther?: boolean;
   fresh: boolean;
   unnecessary: number;
 }
 
-/** From old to new. The node wrote the last one itself, before a restart made it forget. */
+/** Oldest first. The node wrote the last one itself, then lost it in a restart. */
 const VERSIONS: readonly Update[] = [RUMOR, TWIN, { ...NEWER, value: '', writer: 0 }];
 
-const isHot = ({ known, unnecessary, k }: Life): boolean => known !== undefined && unnecessary < k;
+const isHot = ({ known, unnecessary, k }: Model): boolean => known !== undefined && unnecessary < k;
 
-function begin(choice: Choice): Life {
+function begin(choice: Choice): Model {
   const [k, fanout, peers] = [1 + choice.int(3), 1 + choice.int(2), choice.of([3, 1, 3, 1, 0])];
   const one = start({ k, fanout, members: numbered(peers + 1) });
-  return { story: new Story(), one, k, fanout, peers, fresh: false, unnecessary: 0 };
+  return { story: new EventLog(), one, k, fanout, peers, fresh: false, unnecessary: 0 };
 }
 
-function ensureHeat(life: Life): void {
-  const { story, one, k, peers, known, unnecessary } = life;
-  story.ensure(one.node.isHot('rumor') === isHot(life), () => ({
-    did: `with k = ${k}, in a cluster of ${peers + 1}, treated the rumor as ${isHot(life) ? 'cooled' : 'hot'}`,
-    expected: `${isHot(life) ? 'hot' : 'cooled'}: ${nameOf(known ?? RUMOR)} has had ${contacts(unnecessary)} in a row`,
+function ensureHotness(model: Model): void {
+  const { story, one, k, peers, known, unnecessary } = model;
+  story.ensure(one.node.isHot('rumor') === isHot(model), () => ({
+    did: `with k = ${k}, in a cluster of ${peers + 1}, treated the rumor as ${isHot(model) ? 'cooled' : 'hot'}`,
+    expected: `${isHot(model) ? 'hot' : 'cooled'}: ${nameOf(known ?? RUMOR)} has had ${contacts(unnecessary)} in a row`,
     because: 'only feedback for this exact update counts, and only a newer update makes the key hot again',
   }));
 }
 
-function getsPush(life: Life, choice: Choice): void {
+function getsPush(model: Model, choice: Choice): void {
   const update = choice.of(VERSIONS);
   const from = choice.of([1, 1, 9]);
-  // Not a happening of its own: it would rarely fall between two pushes of one round.
-  if (choice.int(4) === 3) getsOtherKey(life);
-  const sender = from > life.peers ? `${from} (not in setup.members)` : from;
-  life.story.happens(() => `node ${sender} pushed ${nameOf(update)}${update.value ? '' : " (value '')"}`);
-  if (life.known === undefined || VERSIONS.indexOf(update) > VERSIONS.indexOf(life.known)) {
-    [life.known, life.fresh, life.unnecessary] = [update, true, 0];
+  // As a separate event, this would rarely fall between two pushes in one round.
+  if (choice.int(4) === 3) getsOtherKey(model);
+  const sender = from > model.peers ? `${from} (not in setup.members)` : from;
+  model.story.happens(() => `node ${sender} pushed ${nameOf(update)}${update.value ? '' : " (value '')"}`);
+  if (model.known === undefined || VERSIONS.indexOf(update) > VERSIONS.indexOf(model.known)) {
+    [model.known, model.fresh, model.unnecessary] = [update, true, 0];
   }
-  const sent = life.one.tell(from, pushOf(update));
-  const news = update === life.known && life.fresh;
-  life.story.ensure(newsOf(sent) === String(news), () => ({
+  const sent = model.one.tell(from, pushOf(update));
+  const news = update === model.known && model.fresh;
+  model.story.ensure(newsOf(sent) === String(news), () => ({
     did: `as node 0, ${told(sent)}`,
     expected: `one reply, with news: ${news}`,
     because:
@@ -396,56 +396,56 @@ function getsPush(life: Life, choice: Choice): void {
         ? 'every sender needs feedback, or its rumor never cools. Why did this one get none?'
         : 'any update is news for the whole round in which you learn it, unless you know a newer one',
   }));
-  ensureHeat(life);
+  ensureHotness(model);
 }
 
-function getsOtherKey(life: Life): void {
-  life.story.happens(() => `node 1 pushed ${nameOf(OTHER)}`);
-  life.hasOther = true;
-  life.one.tell(1, pushOf(OTHER));
+function getsOtherKey(model: Model): void {
+  model.story.happens(() => `node 1 pushed ${nameOf(OTHER)}`);
+  model.hasOther = true;
+  model.one.tell(1, pushOf(OTHER));
 }
 
-function forgets(life: Life): void {
-  const node = life.one.node as Partial<StoringNode<Push | Feedback>>;
-  // Only what has cooled, so that no count is cut short. Given code of earlier versions may have no forget.
-  if (isHot(life) || node.forget === undefined) return;
-  life.story.happens(() => "forget('rumor') removed the key, as step 07 will do");
+function forgets(model: Model): void {
+  const node = model.one.node as Partial<StoringNode<Push | Feedback>>;
+  // Forget only cooled rumors, so that no counter is cut short. Older starters may have no `forget`.
+  if (isHot(model) || node.forget === undefined) return;
+  model.story.happens(() => "forget('rumor') removed the key, as step 07 will do");
   node.forget('rumor');
-  life.known = undefined;
+  model.known = undefined;
 }
 
-function getsAnswer(life: Life, choice: Choice): void {
-  if (life.known === undefined || life.peers === 0) return;
-  // Nobody answers before the node has told them.
-  if (life.fresh) playsRound(life);
-  const about = choice.of([life.known, ...VERSIONS.slice(0, VERSIONS.indexOf(life.known))]);
+function getsFeedback(model: Model, choice: Choice): void {
+  if (model.known === undefined || model.peers === 0) return;
+  // Feedback can only follow a push.
+  if (model.fresh) playsRound(model);
+  const about = choice.of([model.known, ...VERSIONS.slice(0, VERSIONS.indexOf(model.known))]);
   const news = choice.of([false, false, true]);
-  life.story.happens(() => `node 1 replied that ${nameOf(about)} was ${news ? 'news' : 'known'}`);
-  if (about === life.known && isHot(life)) life.unnecessary = news ? 0 : life.unnecessary + 1;
-  life.one.tell(1, answer(about, news));
-  ensureHeat(life);
+  model.story.happens(() => `node 1 replied that ${nameOf(about)} was ${news ? 'news' : 'known'}`);
+  if (about === model.known && isHot(model)) model.unnecessary = news ? 0 : model.unnecessary + 1;
+  model.one.tell(1, answer(about, news));
+  ensureHotness(model);
 }
 
-function playsRound(life: Life): void {
-  life.story.happens(() => 'a round began');
-  life.fresh = false;
-  const calls = only('push', life.one.round()).filter(
-    ({ message }) => life.hasOther !== true || message.updates.some(({ key }) => key === 'rumor'),
+function playsRound(model: Model): void {
+  model.story.happens(() => 'a round began');
+  model.fresh = false;
+  const calls = only('push', model.one.round()).filter(
+    ({ message }) => model.hasOther !== true || message.updates.some(({ key }) => key === 'rumor'),
   ).length;
-  const right = isHot(life) ? Math.min(life.fanout, life.peers) : 0;
-  life.story.ensure(calls === right, () => ({
-    did: `with k = ${life.k} and fanout ${life.fanout}, sent 'rumor' to ${calls} of its ${life.peers} peers`,
-    expected: `${right} of them: ${isHot(life) ? 'the rumor is still hot' : 'the rumor is not hot'}`,
+  const right = isHot(model) ? Math.min(model.fanout, model.peers) : 0;
+  model.story.ensure(calls === right, () => ({
+    did: `with k = ${model.k} and fanout ${model.fanout}, sent 'rumor' to ${calls} of its ${model.peers} peers`,
+    expected: `${right} of them: ${isHot(model) ? 'the rumor is still hot' : 'the rumor is not hot'}`,
     because: 'send a rumor with the full fanout until it has cooled, then stop',
   }));
-  ensureHeat(life);
+  ensureHotness(model);
 }
 
 exercises('judge', 'hear', 'spread', 'losesInterest');
 
 test('handles a random mix of pushes, feedback and rounds', () => {
-  const usual = [getsPush, getsAnswer, getsAnswer, getsAnswer, playsRound];
-  tellStories({ count: 60, length: 20, begin, happenings: [...usual, ...usual, getsPush, forgets] });
+  const usual = [getsPush, getsFeedback, getsFeedback, getsFeedback, playsRound];
+  checkSequences({ count: 60, length: 20, begin, events: [...usual, ...usual, getsPush, forgets] });
 });
 
 exercises('losesInterest', 'judge', 'hear', 'spread');
@@ -462,11 +462,11 @@ test('matches the residue and traffic in the 1987 paper', () => {
     ['residue', 'of the nodes never heard the rumor', 0.18, 0.05, 0.36],
     ['traffic', 'pushes were sent per node', 1.7, 1.33, 2.03],
   ] as const;
-  for (const [figure, what, published, least, most] of figures) {
+  for (const [figure, what, published, least, max] of figures) {
     const median = medianRun(runs, (each) => each[figure]);
-    ensure(median[figure] >= least && median[figure] <= most, () => ({
+    ensure(median[figure] >= least && median[figure] <= max, () => ({
       did: `with k = 1, ${median[figure]} ${what}:\nthe median of ${RUNS} runs with 100 nodes`,
-      expected: `about ${published}; ${least} to ${most} is normal variation`,
+      expected: `about ${published}; ${least} to ${max} is normal variation`,
       because: 'this figure depends on which pushes count as useful, and how many redundant ones cool a rumor',
       replay: () => replayOf(4, median.scenario, { round: median.rounds }),
     }));
@@ -482,10 +482,10 @@ function toss(changes: Partial<NodeSetup>, probability: number, when: string, pl
     play(one);
     lost += MANY.filter(({ key }) => !one.node.isHot(key)).length;
   }
-  const [least, most] = successBounds(1000, probability);
-  ensure(lost >= least && lost <= most, () => ({
+  const [least, max] = successBounds(1000, probability);
+  ensure(lost >= least && lost <= max, () => ({
     did: `with k = ${changes.k}, cooled the rumor in ${lost} of 1000 trials ${when}`,
-    expected: `about ${1000 * probability} times; ${Math.ceil(least)} to ${Math.floor(most)} is normal variation`,
+    expected: `about ${1000 * probability} times; ${Math.ceil(least)} to ${Math.floor(max)} is normal variation`,
     because: 'flip the coin once per redundant push; it cools the rumor with probability 1/k',
   }));
 }
@@ -510,7 +510,7 @@ for (const decay of ['blind-counter', 'blind-coin'] as const) {
       expected: 'nothing sent: blind means no feedback',
       because: 'replying to every push doubles the traffic, which this variant avoids',
     }));
-    bore(one, RUMOR, 1);
+    sendRedundantFeedback(one, RUMOR, 1);
     ensure(one.node.isHot('rumor'), {
       did: `with decay '${decay}' and k = 1, ${hot(one)} on receiving news: false`,
       expected: 'still hot: it has not been pushed yet',

@@ -16,8 +16,8 @@ import { run } from './support/run.ts';
 import { seeded } from './support/seed.ts';
 import { KEEP_SELF, numbered, snapshot } from './support/show.ts';
 import { ensure, exercises, inSituation, test } from './support/step-test.ts';
-import { Story, tellStories, type Choice } from './support/story.ts';
-import { Turns } from './support/turns.ts';
+import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
+import { RoundRobinCheck } from './support/round-robin.ts';
 
 type AnyMessage = Ping | PingReq | Ack | Push | Feedback;
 type Detector = OneNode<AnyMessage>;
@@ -26,7 +26,7 @@ const TIMEOUT = 300;
 
 const start = (changes: Partial<NodeSetup> = {}): Detector => oneNode<AnyMessage>(createNode, changes);
 
-/** Begins a round, and returns the one ping that belongs to it. `where` is the cluster, where that matters. */
+/** Starts a round and returns its single ping. `where` describes the cluster in failure messages. */
 function probe(one: Detector, where = ''): { readonly target: NodeId; readonly ping: Ping } {
   const sent = one.round();
   const pings = only('ping', sent);
@@ -38,11 +38,11 @@ function probe(one: Detector, where = ''): { readonly target: NodeId; readonly p
     because:
       to === id ? '`this.alive` includes the node itself' : 'if a node is never probed, its failure goes unnoticed',
   }));
-  // A copy: what was sent must not change with what the code does to its object later.
+  // Copy the message, in case the code mutates it later.
   return { target: to!, ping: { ...message! } };
 }
 
-/** The ack that the target of a ping owes to whoever sent it. */
+/** The expected ack for a ping. */
 const ackOf = ({ seq, origin }: Ping): Ack => ({ type: 'ack', seq, origin });
 
 const answered = (one: Detector, from: NodeId, ping: Ping): Sent<AnyMessage>[] => one.tell(from, ackOf(ping));
@@ -67,7 +67,7 @@ exercises('startProbe', 'nextTarget');
 
 for (const probeOrder of ['round-robin', 'random'] as const) {
   test(`pings one other node when a round begins (${probeOrder})`, () => {
-    // Whoever may pick itself does so in one of thirty groups of two, except with probability 2^−30.
+    // Code that can pick itself will do so in one of 30 two-node clusters, except with probability 2^−30.
     for (const n of numbered(30)) {
       const { ping } = probe(
         start({ probeOrder, id: 3, members: [3, 4], random: seeded(n) }),
@@ -198,7 +198,7 @@ test('keeps its probe order when a peer dies, and skips that peer', () => {
   });
 });
 
-/** Somebody tells it that `dead` is dead. */
+/** Delivers a push saying that `dead` is dead. */
 function hearsOfDeath(one: Detector, dead: NodeId): void {
   const update = { key: `dead/${dead}`, value: 'dead', version: 1, writer: dead };
   one.tell(9, { type: 'push', updates: [update] });
@@ -259,7 +259,7 @@ function whyOtherAck({ to, message }: Sent<Ack>, from: NodeId, origin: NodeId): 
 }
 
 test('still probes a peer that has pinged it', () => {
-  // Left out of this order, it is the first of the next in one group of four.
+  // A peer skipped in this pass comes first in the next one with probability 1/4, so try several seeds.
   for (const n of numbered(8)) {
     const one = start({ members: numbered(5), random: seeded(n) });
     const [first] = targets(one, 1);
@@ -398,8 +398,8 @@ test('keeps responsive peers in `this.alive`', () => {
 });
 
 test('sends ping-reqs to up to `proxies` peers, never to the target', () => {
-  // Eight of nine: whoever asks the silent peer as well, or leaves it out too late, is caught in one of the ten
-  // groups of that size, except with probability (1/9)^10.
+  // With eight proxies among nine peers, code that includes the target, or filters it out too late, is caught in one of
+  // ten clusters, except with probability (1/9)^10.
   for (const [size, proxies, groups] of [
     [10, 3, 1],
     [10, 8, 10],
@@ -463,7 +463,7 @@ test('sends ping-reqs to up to `proxies` peers, never to the target', () => {
 });
 
 test('ignores the timer of an earlier ping', () => {
-  // Two others: so half of the earlier pings went to the same peer as the present one. Pings 1 and 10 begin alike.
+  // With two peers, half of the earlier pings had the same target. Sequence numbers 1 and 10 share a prefix.
   const one = start({ members: numbered(3) });
   for (let n = 1; n <= 12; n++) {
     const earlier = [...new Set(one.timers.set)];
@@ -545,18 +545,18 @@ test('gives a peer until the next round to answer', () => {
   }
 });
 
-/** The verdict that node `id` pushes when it has found `dead` silent, after some rounds in which all answered. */
-function verdictOf(id: NodeId, dead: NodeId, earlier = 0): Update {
+/** The update that node `id` pushes when its probe of `dead` fails, after `earlier` successful rounds. */
+function deathUpdateOf(id: NodeId, dead: NodeId, earlier = 0): Update {
   const third = [5, 6, 7].find((other) => other !== id && other !== dead)!;
-  const finder = start({ id, members: [id, dead, third] });
-  targets(finder, earlier);
+  const prober = start({ id, members: [id, dead, third] });
+  targets(prober, earlier);
   for (;;) {
-    const { target, ping } = probe(finder);
+    const { target, ping } = probe(prober);
     if (target === dead) break;
-    answered(finder, target, ping);
+    answered(prober, target, ping);
   }
-  finder.wait(999);
-  const sent = finder.round();
+  prober.wait(999);
+  const sent = prober.round();
   const updates = only('push', sent).flatMap(({ message }) => message.updates);
   ensure(updates.length === 1, {
     did: `${told(sent)}\nin the round in which node ${id} declared node ${dead} dead, and only node ${third} was left`,
@@ -568,7 +568,7 @@ function verdictOf(id: NodeId, dead: NodeId, earlier = 0): Update {
 
 test('spreads the same membership update, whichever node detects the failure', () => {
   const text = ({ key, value, version, writer }: Update): string => JSON.stringify({ key, value, version, writer });
-  const [one, other] = [text(verdictOf(0, 1)), text(verdictOf(2, 1, 8))];
+  const [one, other] = [text(deathUpdateOf(0, 1)), text(deathUpdateOf(2, 1, 8))];
   ensure(one === other, {
     did: `node 0 wrote ${one}\nand node 2 wrote ${other}`,
     expected: 'identical updates: `verdictOn(peer)`',
@@ -689,23 +689,23 @@ test("does not count another node's ack as its own", () => {
   });
 });
 
-// ---- all of it
+// ---- all gaps together
 exercises('answer', 'askOthers', 'startProbe', 'nextTarget', 'declareDead');
 
-/** A node, and what the others can expect of it by now. */
-interface Life {
-  readonly story: Story;
+/** A node under test, and its expected state. */
+interface Model {
+  readonly story: EventLog;
   readonly one: Detector;
   readonly setup: Pick<NodeSetup, 'id' | 'members' | 'pingTimeout' | 'proxies' | 'probeOrder'>;
-  /** Whom it has found silent, or has heard to be dead. */
+  /** Peers that failed a probe or were reported dead. */
   readonly dead: Set<NodeId>;
-  /** The others. */
-  readonly living: Turns;
+  /** The live peers. */
+  readonly living: RoundRobinCheck;
   readonly probes: Probe[];
   /** Is this round nearly over? */
   late: boolean;
   rounds: number;
-  /** In half of the stories all answer at once, and this node pings it in every round. */
+  /** Set in half of the sequences: every probe is acked at once, and this peer pings the node each round. */
   readonly caller: NodeId | undefined;
 }
 
@@ -716,7 +716,7 @@ interface Probe {
   answered: boolean;
 }
 
-function begin(choice: Choice): Life {
+function begin(choice: Choice): Model {
   const id = choice.of([0, 3]);
   const others = numbered(7)
     .filter((peer) => peer !== id)
@@ -728,10 +728,10 @@ function begin(choice: Choice): Life {
     proxies: choice.int(4),
     probeOrder: choice.of(['round-robin', 'round-robin', 'random'] as const),
   };
-  const living = new Turns(others);
+  const living = new RoundRobinCheck(others);
   const caller = choice.of([undefined, others[0]]);
   return {
-    story: new Story(),
+    story: new EventLog(),
     one: start(setup),
     setup,
     dead: new Set(),
@@ -744,23 +744,23 @@ function begin(choice: Choice): Life {
 }
 
 /** The probe that waits for its ack. */
-const waiting = ({ probes }: Life): Probe | undefined =>
+const waiting = ({ probes }: Model): Probe | undefined =>
   probes.at(-1)?.answered === false ? probes.at(-1) : undefined;
 
-/** Anybody but the node itself, on its list or not. */
-const somebody = ({ setup }: Life, choice: Choice, but?: NodeId): NodeId =>
-  choice.of(numbered(8).filter((peer) => peer !== setup.id && peer !== but));
+/** Any other node, whether or not it is in the membership list. */
+const anyPeer = ({ setup }: Model, choice: Choice, except?: NodeId): NodeId =>
+  choice.of(numbered(8).filter((peer) => peer !== setup.id && peer !== except));
 
-/** Others count their pings from 1 as well, so their numbers are those of its own. */
-const someNumber = ({ probes }: Life, choice: Choice): number => choice.of([probes.at(-1)?.ping.seq ?? 1, 1, 2]);
+/** Every node numbers its pings from 1, so peers' sequence numbers collide with the node's own. */
+const collidingSeq = ({ probes }: Model, choice: Choice): number => choice.of([probes.at(-1)?.ping.seq ?? 1, 1, 2]);
 
-function dies({ setup, dead, living }: Life, peer: NodeId): void {
+function dies({ setup, dead, living }: Model, peer: NodeId): void {
   if (peer === setup.id) return;
   dead.add(peer);
   living.remove(peer);
 }
 
-function ensureBeliefs({ story, one, setup, dead }: Life, because: string): void {
+function ensureBeliefs({ story, one, setup, dead }: Model, because: string): void {
   const believed = deadFor(one);
   story.ensure(believed.length === dead.size && believed.every((peer) => dead.has(peer)), () => ({
     did: `considered ${list(believed)} dead`,
@@ -769,7 +769,7 @@ function ensureBeliefs({ story, one, setup, dead }: Life, because: string): void
   }));
 }
 
-function ensureSent({ story }: Life, sent: readonly Sent<AnyMessage>[], to: NodeId, right: Ping | Ack): void {
+function ensureSent({ story }: Model, sent: readonly Sent<AnyMessage>[], to: NodeId, right: Ping | Ack): void {
   const [first] = sent;
   const same =
     first !== undefined && Object.entries(right).every(([name, value]) => Reflect.get(first.message, name) === value);
@@ -782,7 +782,7 @@ function ensureSent({ story }: Life, sent: readonly Sent<AnyMessage>[], to: Node
   }));
 }
 
-function ensureSilent({ story }: Life, sent: readonly object[], because: string): void {
+function ensureSilent({ story }: Model, sent: readonly object[], because: string): void {
   story.ensure(sent.length === 0, () => ({ did: `returned ${brief(sent, 120)}`, expected: 'nothing', because }));
 }
 
@@ -790,36 +790,36 @@ const ONLY_THAT =
   "an ack counts if it has your ping's seq, and your ID as the origin. Any node can deliver it,\n" +
   'until the next round begins';
 
-function getsPing(life: Life, from: NodeId, seq: number, origin = from): void {
+function getsPing(model: Model, from: NodeId, seq: number, origin = from): void {
   const ping = { type: 'ping', seq, origin } as const;
-  life.story.happens(() => `node ${from} sent it ${brief(ping)}`);
-  ensureSent(life, life.one.tell(from, ping), from, { ...ping, type: 'ack' });
+  model.story.happens(() => `node ${from} sent it ${brief(ping)}`);
+  ensureSent(model, model.one.tell(from, ping), from, { ...ping, type: 'ack' });
 }
 
-function getsAck(life: Life, from: NodeId): void {
-  const probe = waiting(life);
+function getsAck(model: Model, from: NodeId): void {
+  const probe = waiting(model);
   if (probe === undefined) return;
-  life.story.happens(() => `node ${from} delivered the ack with seq ${probe.ping.seq}`);
+  model.story.happens(() => `node ${from} delivered the ack with seq ${probe.ping.seq}`);
   probe.answered = true;
-  ensureSilent(life, answered(life.one, from, probe.ping), 'an ack needs no reply');
+  ensureSilent(model, answered(model.one, from, probe.ping), 'an ack needs no reply');
 }
 
 const HAPPENINGS = {
-  /** The time-out passes, and nearly all of the round. */
-  timePasses(life: Life): void {
-    if (life.late) return;
-    life.late = true;
-    const { story, one, setup, living } = life;
-    const probe = waiting(life);
+  /** Advances past the ping timeout, almost to the end of the round. */
+  timePasses(model: Model): void {
+    if (model.late) return;
+    model.late = true;
+    const { story, one, setup, living } = model;
+    const probe = waiting(model);
     const sent = one.wait(998);
-    if (probe === undefined) return ensureSilent(life, sent, 'no ack is outstanding, so you need no indirect probe');
+    if (probe === undefined) return ensureSilent(model, sent, 'no ack is outstanding, so you need no indirect probe');
     const {
       target,
       ping: { seq },
     } = probe;
     story.now(() => `node ${target} had not answered for 998 ms, with a pingTimeout of ${setup.pingTimeout}`);
-    if (setup.pingTimeout > 998) return ensureSilent(life, sent, 'the timeout has not expired');
-    // Whoever is said to be dead in the meantime need not be looked for.
+    if (setup.pingTimeout > 998) return ensureSilent(model, sent, 'the timeout has not expired');
+    // A target that was reported dead in the meantime needs no indirect probe.
     if (!living.has(target) && sent.length === 0) return;
     const helpers = living.peers.filter((peer) => peer !== target);
     const count = Math.min(setup.proxies, helpers.length);
@@ -836,16 +836,16 @@ const HAPPENINGS = {
     }));
   },
 
-  round(life: Life): void {
-    HAPPENINGS.timePasses(life);
-    const { story, one, setup, living, probes } = life;
-    const silent = waiting(life);
+  round(model: Model): void {
+    HAPPENINGS.timePasses(model);
+    const { story, one, setup, living, probes } = model;
+    const silent = waiting(model);
     if (silent !== undefined) {
       silent.answered = true;
-      dies(life, silent.target);
+      dies(model, silent.target);
     }
-    life.rounds++;
-    const round = `round ${life.rounds}`;
+    model.rounds++;
+    const round = `round ${model.rounds}`;
     const found = silent === undefined ? '' : `declared node ${silent.target} dead, and `;
     story.now(
       () => `${round} began`,
@@ -853,8 +853,8 @@ const HAPPENINGS = {
     );
     const timers = one.timers.set.length;
     const sent = one.round();
-    life.late = false;
-    ensureBeliefs(life, ONLY_THAT);
+    model.late = false;
+    ensureBeliefs(model, ONLY_THAT);
     const pings = only('ping', sent);
     const { to: target, message: ping } = pings[0] ?? {};
     const isNew = probes.every((earlier) => earlier.ping.seq !== ping?.seq);
@@ -889,68 +889,72 @@ const HAPPENINGS = {
       expected: 'each peer once per pass, in any order',
       because: 'if you skip a peer, its failure goes unnoticed',
     }));
-    if (life.caller === undefined) return;
-    getsAck(life, target);
-    getsPing(life, life.caller, life.rounds);
+    if (model.caller === undefined) return;
+    getsAck(model, target);
+    getsPing(model, model.caller, model.rounds);
   },
 
-  ack(life: Life, choice: Choice): void {
-    getsAck(life, choice.of([waiting(life)?.target ?? 1, ...life.living.peers, ...life.dead]));
+  ack(model: Model, choice: Choice): void {
+    getsAck(model, choice.of([waiting(model)?.target ?? 1, ...model.living.peers, ...model.dead]));
   },
 
-  lateAck(life: Life, choice: Choice): void {
-    const old = choice.of(life.probes);
-    if (old === undefined || old === waiting(life)) return;
-    life.story.happens(() => `the ack with seq ${old.ping.seq} arrived late or twice`);
-    ensureSilent(life, answered(life.one, old.target, old.ping), 'networks can delay and duplicate messages');
-    ensureBeliefs(life, 'the peer has been declared dead and the update is spreading: one node cannot retract it');
+  lateAck(model: Model, choice: Choice): void {
+    const old = choice.of(model.probes);
+    if (old === undefined || old === waiting(model)) return;
+    model.story.happens(() => `the ack with seq ${old.ping.seq} arrived late or twice`);
+    ensureSilent(model, answered(model.one, old.target, old.ping), 'networks can delay and duplicate messages');
+    ensureBeliefs(model, 'the peer has been declared dead and the update is spreading: one node cannot retract it');
   },
 
-  lateTimer(life: Life, choice: Choice): void {
-    const old = choice.of(life.probes);
-    if (old?.timer === undefined || old === waiting(life)) return;
-    life.story.happens(() => `the timer '${old.timer}', set with seq ${old.ping.seq}, fired late`);
-    const effects = life.one.node.handle({ type: 'timer', id: old.timer });
-    ensureSilent(life, effects, 'timers fire late on a busy machine');
+  lateTimer(model: Model, choice: Choice): void {
+    const old = choice.of(model.probes);
+    if (old?.timer === undefined || old === waiting(model)) return;
+    model.story.happens(() => `the timer '${old.timer}', set with seq ${old.ping.seq}, fired late`);
+    const effects = model.one.node.handle({ type: 'timer', id: old.timer });
+    ensureSilent(model, effects, 'timers fire late on a busy machine');
   },
 
-  ping(life: Life, choice: Choice): void {
-    const from = choice.of([waiting(life)?.target ?? 4, somebody(life, choice)]);
-    getsPing(life, from, someNumber(life, choice), choice.of([from, somebody(life, choice)]));
+  ping(model: Model, choice: Choice): void {
+    const from = choice.of([waiting(model)?.target ?? 4, anyPeer(model, choice)]);
+    getsPing(model, from, collidingSeq(model, choice), choice.of([from, anyPeer(model, choice)]));
   },
 
-  pingReq(life: Life, choice: Choice): void {
-    const from = somebody(life, choice);
-    const request = { type: 'ping-req', seq: someNumber(life, choice), target: somebody(life, choice, from) } as const;
-    life.story.happens(() => `node ${from} sent it ${brief(request)}`);
-    ensureSent(life, life.one.tell(from, request), request.target, { type: 'ping', seq: request.seq, origin: from });
+  pingReq(model: Model, choice: Choice): void {
+    const from = anyPeer(model, choice);
+    const request = {
+      type: 'ping-req',
+      seq: collidingSeq(model, choice),
+      target: anyPeer(model, choice, from),
+    } as const;
+    model.story.happens(() => `node ${from} sent it ${brief(request)}`);
+    ensureSent(model, model.one.tell(from, request), request.target, { type: 'ping', seq: request.seq, origin: from });
   },
 
-  ackForOther(life: Life, choice: Choice): void {
-    const origin = somebody(life, choice);
-    const from = choice.of([waiting(life)?.target ?? 1, somebody(life, choice)]);
-    if (from === origin || from === life.setup.id) return;
-    const ack = { type: 'ack', seq: someNumber(life, choice), origin } as const;
-    life.story.happens(() => `node ${from} sent it ${brief(ack)}`);
-    ensureSent(life, life.one.tell(from, { ...ack }), origin, ack);
+  ackForOther(model: Model, choice: Choice): void {
+    const origin = anyPeer(model, choice);
+    const from = choice.of([waiting(model)?.target ?? 1, anyPeer(model, choice)]);
+    if (from === origin || from === model.setup.id) return;
+    const ack = { type: 'ack', seq: collidingSeq(model, choice), origin } as const;
+    model.story.happens(() => `node ${from} sent it ${brief(ack)}`);
+    ensureSent(model, model.one.tell(from, { ...ack }), origin, ack);
   },
 
-  verdict(life: Life, choice: Choice): void {
-    const peer = choice.of(life.setup.members);
-    life.story.happens(() => `it heard that node ${peer} is dead`);
-    dies(life, peer);
-    hearsOfDeath(life.one, peer);
-    ensureBeliefs(life, 'apply the membership updates you receive about other nodes');
+  verdict(model: Model, choice: Choice): void {
+    const peer = choice.of(model.setup.members);
+    model.story.happens(() => `it heard that node ${peer} is dead`);
+    dies(model, peer);
+    hearsOfDeath(model.one, peer);
+    ensureBeliefs(model, 'apply the membership updates you receive about other nodes');
   },
 
-  /** Step 06 does this with somebody new, and with a dead node that turns out to live. */
-  welcome(life: Life, choice: Choice): void {
-    const { one, dead, living } = life;
+  /** Step 06 calls `welcome` for a new member, and for one that refutes its death. */
+  welcome(model: Model, choice: Choice): void {
+    const { one, dead, living } = model;
     const node = one.node as Partial<DetectorNode>;
-    // Given code of earlier versions has no welcome, and when all are dead it does not end its last probe.
+    // Older starters have no `welcome`, and do not end their last probe when all peers are dead.
     if (node.welcome === undefined || living.peers.length === 0) return;
     const peer = choice.of([...dead, 9]);
-    life.story.happens(() => `welcome(${peer}) put node ${peer} in \`this.alive\`, as step 06 will do`);
+    model.story.happens(() => `welcome(${peer}) put node ${peer} in \`this.alive\`, as step 06 will do`);
     node.welcome(peer);
     dead.delete(peer);
     living.add(peer);
@@ -974,7 +978,7 @@ test('handles a random mix of pings, acks, timers and deaths', () => {
     verdict,
     welcome,
   ];
-  tellStories({ count: 26, length: 25, begin, happenings });
+  checkSequences({ count: 26, length: 25, begin, events: happenings });
 });
 
 test('one broken link causes no false positives', () => {

@@ -9,24 +9,24 @@ import { LARGE_ID, WHY_LARGE_ID } from './support/large-values.ts';
 import { run } from './support/run.ts';
 import { numbered } from './support/show.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
-import { Story, tellStories, type Choice } from './support/story.ts';
-import { Turns } from './support/turns.ts';
+import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
+import { RoundRobinCheck } from './support/round-robin.ts';
 
 type Node = OneNode<SuspicionMessage>;
 
 // In `suspect` and `condemn` you call `hear`, and what they send goes through `alongWith`: so those are tested first.
 
-/** Another length than the rounds, and than any time-out of the earlier steps. */
-const PATIENCE = 2300;
-/** No suspicion ends within a test. */
+/** Differs from the round length and from every timeout in the earlier steps. */
+const TIMEOUT = 2300;
+/** Long enough that no suspicion expires during a test. */
 const LONG = 60_000;
 const STATES: readonly State[] = ['alive', 'suspect', 'dead'];
 
 const start = (changes: Partial<NodeSetup> = {}): Node =>
-  oneNode<SuspicionMessage>(createNode, { suspicionTimeout: PATIENCE, ...changes });
+  oneNode<SuspicionMessage>(createNode, { suspicionTimeout: TIMEOUT, ...changes });
 
-/** What the lesson says a statement is, worked out without the learner's code. */
-function said(member: NodeId, incarnation: number, state: State): Update {
+/** Builds a membership update as the lesson specifies, without using the learner's code. */
+function memberUpdate(member: NodeId, incarnation: number, state: State): Update {
   return {
     key: `member/${member}`,
     value: state,
@@ -37,14 +37,14 @@ function said(member: NodeId, incarnation: number, state: State): Update {
 
 const pushOf = (...updates: Update[]): Push => ({ type: 'push', updates: updates.map((update) => ({ ...update })) });
 
-/** Node 8 tells it what is said. */
+/** Delivers a push from node 8. */
 const hears = (one: Node, ...updates: Update[]): Sent<SuspicionMessage>[] => one.tell(8, pushOf(...updates));
 
 const beliefOf = ({ node }: Node, peer: NodeId): Belief | 'alive' => node.beliefs?.get(peer) ?? 'alive';
 
-const words = ({ value, version }: Update): string => `${value} in incarnation ${Math.floor((version - 1) / 3)}`;
+const label = ({ value, version }: Update): string => `${value} in incarnation ${Math.floor((version - 1) / 3)}`;
 
-const inWords = (update: Update): string => `${words(update)} (version ${update.version})`;
+const inWords = (update: Update): string => `${label(update)} (version ${update.version})`;
 
 function knownOf({ node }: Node, member: NodeId): string {
   const update = node.read(`member/${member}`);
@@ -57,14 +57,14 @@ function firedTimers({ timers }: Node): string {
   return `suspicion timers fired: ${ids.map((id) => brief(id)).join(', ') || 'none'}`;
 }
 
-/** The statements in what was sent. */
+/** The membership updates in the sent messages. */
 const carried = (sent: readonly Sent<SuspicionMessage>[]): Update[] =>
   sent.flatMap(({ message }) => message.updates ?? []);
 
 const same = (a: Update | undefined, b: Update): boolean =>
   a !== undefined && a.key === b.key && a.value === b.value && a.version === b.version && a.writer === b.writer;
 
-/** Tells a node so often that an update is old news that it does not spread it any more. */
+/** Sends enough feedback to cool an update. */
 function cool(one: Node, { key, version, writer }: Update): void {
   for (let i = 0; i < 4; i++) one.tell(8, { type: 'feedback', key, version, writer, news: false });
 }
@@ -92,7 +92,7 @@ function answeredRound(one: Node): readonly Sent<SuspicionMessage>[] {
   return sent;
 }
 
-/** Lets so many milliseconds pass, in rounds whose probes are answered. */
+/** Advances time, acking every probe. */
 function pass(one: Node, milliseconds: number): void {
   for (let left = milliseconds; left > 0; left -= 1000) {
     if (left < 1000) one.wait(left);
@@ -101,7 +101,7 @@ function pass(one: Node, milliseconds: number): void {
 }
 
 /** A node whose first probe stayed unanswered, and all that it sent when the round was over. */
-function accuser(changes: Partial<NodeSetup> = {}): {
+function afterFailedProbe(changes: Partial<NodeSetup> = {}): {
   readonly one: Node;
   readonly silent: NodeId;
   readonly sent: Sent<SuspicionMessage>[];
@@ -123,7 +123,7 @@ test('builds updates whose versions increase with incarnation and state', () => 
     [LARGE_ID, 0],
   ] as const) {
     for (const state of STATES) {
-      const right = said(member, incarnation, state);
+      const right = memberUpdate(member, incarnation, state);
       const made = statement(member, incarnation, state);
       ensure(same(made, right) && Object.keys(made).length === 4, () => ({
         did: `statement(${member}, ${incarnation}, '${state}') returned ${brief(made, 100)}`,
@@ -142,13 +142,15 @@ test('builds updates whose versions increase with incarnation and state', () => 
 // ---- hear
 exercises('hear');
 
-/** All ways in which a statement can meet another: the states, and a smaller, an equal or a greater incarnation. */
-const MEETINGS = STATES.flatMap((held) =>
-  STATES.flatMap((heard) => [0, 1, 2].map((incarnation) => [said(0, 1, held), said(0, incarnation, heard)] as const)),
+/** Every pair of a stored and an incoming update: all states, with a lower, equal or higher incarnation. */
+const UPDATE_PAIRS = STATES.flatMap((held) =>
+  STATES.flatMap((heard) =>
+    [0, 1, 2].map((incarnation) => [memberUpdate(0, 1, held), memberUpdate(0, incarnation, heard)] as const),
+  ),
 );
 
 test('lets your merge decide which of two membership updates wins', () => {
-  for (const [held, heard] of MEETINGS) {
+  for (const [held, heard] of UPDATE_PAIRS) {
     const one = start({ id: 3 });
     hears(one, held);
     hears(one, heard);
@@ -156,11 +158,11 @@ test('lets your merge decide which of two membership updates wins', () => {
     const belief = one.node.beliefs?.get(0);
     ensure(belief === (holds.value === 'alive' ? undefined : holds.value), () => ({
       did:
-        `heard ${words(held)} about node 0, then ${words(heard)},\n` +
+        `heard ${label(held)} about node 0, then ${label(heard)},\n` +
         `and had ${belief === undefined ? 'no entry' : `'${belief}'`} for it in \`beliefs\`; it held ` +
         `${knownOf(one, 0)}`,
       expected:
-        `${holds.value === 'alive' ? 'no entry' : `'${holds.value}'`}: ${words(holds)} has the higher version, ` +
+        `${holds.value === 'alive' ? 'no entry' : `'${holds.value}'`}: ${label(holds)} has the higher version, ` +
         `${holds.version}`,
       because:
         holds === heard
@@ -172,9 +174,9 @@ test('lets your merge decide which of two membership updates wins', () => {
 });
 
 test('gives a suspect `suspicionTimeout` to refute', () => {
-  for (const suspicionTimeout of [PATIENCE, 700]) {
+  for (const suspicionTimeout of [TIMEOUT, 700]) {
     const { node } = start({ suspicionTimeout, members: numbered(30) });
-    const effects = node.handle({ type: 'message', from: 8, message: pushOf(said(42, 0, 'suspect')) });
+    const effects = node.handle({ type: 'message', from: 8, message: pushOf(memberUpdate(42, 0, 'suspect')) });
     const timers = effects.filter((effect) => effect.type === 'timer');
     ensure(timers.length > 0 && timers.every(({ after }) => after === suspicionTimeout), {
       did:
@@ -190,21 +192,25 @@ test('gives a suspect `suspicionTimeout` to refute', () => {
 });
 
 test('contacts every peer that is not dead', () => {
-  const [suspect, dead, denial] = [said(3, 0, 'suspect'), said(3, 0, 'dead'), said(3, 1, 'alive')];
+  const [suspect, dead, denial] = [
+    memberUpdate(3, 0, 'suspect'),
+    memberUpdate(3, 0, 'dead'),
+    memberUpdate(3, 1, 'alive'),
+  ];
   const stories = [
     [suspect],
     [dead],
     [dead, denial],
-    [dead, said(3, 1, 'suspect')],
-    [dead, denial, said(3, 1, 'dead')],
-    [said(42, 0, 'alive')],
-    [said(42, 0, 'suspect')],
+    [dead, memberUpdate(3, 1, 'suspect')],
+    [dead, denial, memberUpdate(3, 1, 'dead')],
+    [memberUpdate(42, 0, 'alive')],
+    [memberUpdate(42, 0, 'suspect')],
   ];
   for (const story of stories) {
     const one = start({ members: numbered(4), fanout: 4, suspicionTimeout: LONG });
     for (const update of story) hears(one, update);
     const { value, writer: member } = story.at(-1)!;
-    // Everybody has a turn in seven rounds: there are four others at most.
+    // There are at most four peers, so seven rounds probe them all.
     const types = new Set(
       numbered(7).flatMap(() =>
         answeredRound(one)
@@ -214,7 +220,7 @@ test('contacts every peer that is not dead', () => {
     );
     ensure(value === 'dead' ? types.size === 0 : types.has('ping') && types.has('push'), () => ({
       did:
-        `heard ${story.map(words).join(', then ')} about node ` +
+        `heard ${story.map(label).join(', then ')} about node ` +
         `${member}${member === 42 ? ', which was not in its member list' : ''},\n` +
         `and sent it ${[...types].join(' and ') || 'nothing'} in the next seven rounds`,
       expected:
@@ -235,16 +241,24 @@ const WHY_CALL: Readonly<Record<State, string>> = {
 test('refutes a suspicion with a higher incarnation', () => {
   const one = start({ id: 3 });
   const story = [
-    [said(3, 0, 'suspect'), 1, 'you are alive, and a higher incarnation overrides the suspicion everywhere'],
-    [said(3, 1, 'dead'), 2, 'being declared dead can be a false positive too'],
-    [said(3, 5, 'alive'), 5, 'there is nothing to refute, and every node would have to spread the new incarnation'],
-    [said(3, 700, 'suspect'), 701, '700 may be from before a restart: a refutation with a lower incarnation loses'],
+    [memberUpdate(3, 0, 'suspect'), 1, 'you are alive, and a higher incarnation overrides the suspicion everywhere'],
+    [memberUpdate(3, 1, 'dead'), 2, 'being declared dead can be a false positive too'],
+    [
+      memberUpdate(3, 5, 'alive'),
+      5,
+      'there is nothing to refute, and every node would have to spread the new incarnation',
+    ],
+    [
+      memberUpdate(3, 700, 'suspect'),
+      701,
+      '700 may be from before a restart: a refutation with a lower incarnation loses',
+    ],
   ] as const;
   for (const [heard, incarnation, because] of story) {
     hears(one, heard);
-    const right = said(3, incarnation, 'alive');
+    const right = memberUpdate(3, incarnation, 'alive');
     ensure(same(one.node.read('member/3'), right), {
-      did: `as node 3, heard ${words(heard)} about itself, and then held ${knownOf(one, 3)}`,
+      did: `as node 3, heard ${label(heard)} about itself, and then held ${knownOf(one, 3)}`,
       expected: inWords(right),
       because,
     });
@@ -259,10 +273,10 @@ test('refutes a suspicion with a higher incarnation', () => {
   });
   const pushed = carried(only('push', one.round()));
   ensure(
-    pushed.some((update) => same(update, said(3, 701, 'alive'))),
+    pushed.some((update) => same(update, memberUpdate(3, 701, 'alive'))),
     {
       did:
-        `pushed ${pushed.map(words).join(', ') || 'nothing'} in the round after it had heard ` +
+        `pushed ${pushed.map(label).join(', ') || 'nothing'} in the round after it had heard ` +
         'that it is suspect in incarnation 700',
       expected: 'alive in incarnation 701: `this.detector.write` makes it a hot rumor',
       because: 'your peers have to hear your refutation',
@@ -272,13 +286,13 @@ test('refutes a suspicion with a higher incarnation', () => {
 
 test('does not keep setting timers for a dead node', () => {
   const one = start();
-  hears(one, said(3, 0, 'dead'));
-  pass(one, 5 * PATIENCE);
+  hears(one, memberUpdate(3, 0, 'dead'));
+  pass(one, 5 * TIMEOUT);
   const gone = one.timers.gone.filter((id) => id.startsWith('suspect 3 '));
-  // One that goes off and changes nothing harms nobody. One that sets the next never ends.
+  // A single timer that does nothing is harmless. One that sets another would repeat forever.
   ensure(gone.length <= 1, {
     did:
-      `heard that node 3 is dead, and ${gone.length} timers for it fired in the next ${5 * PATIENCE} ms, one ` +
+      `heard that node 3 is dead, and ${gone.length} timers for it fired in the next ${5 * TIMEOUT} ms, one ` +
       `after the other;\n${firedTimers(one)}`,
     expected: 'none: only a suspect is given time to refute',
     because: 'each of these timers sets another when it fires, so they never stop',
@@ -297,14 +311,14 @@ test('piggybacks the latest update about the target on every ping', () => {
       expected: 'a ping without updates: `alongWith` returns undefined, as `this.read` does',
       because: 'there is nothing to piggyback. A made-up “alive” would be news, and every node would spread it',
     });
-    const right = said(0, 2, state);
+    const right = memberUpdate(0, 2, state);
     hears(one, right);
     for (const also of ['', ', and had sent that before', ', a rumor that had cooled']) {
       if (also.endsWith('cooled')) cool(one, right);
       const sent = one.tell(8, { type: 'ping-req', seq: 7, target: 0 });
       ensure(carried(sent).length === 1 && same(carried(sent)[0], right), {
-        did: `${told(sent)}\nfor node 8, when it held ${words(right)} about node 0${also}`,
-        expected: `a ping to node 0 with updates: [${words(right)}]: what \`alongWith('ping', 0)\` returns`,
+        did: `${told(sent)}\nfor node 8, when it held ${label(right)} about node 0${also}`,
+        expected: `a ping to node 0 with updates: [${label(right)}]: what \`alongWith('ping', 0)\` returns`,
         because: 'a node can only refute what it has heard, and the rumor and earlier pings may be lost',
       });
     }
@@ -313,14 +327,14 @@ test('piggybacks the latest update about the target on every ping', () => {
 
 test('piggybacks the latest update about itself on every ack', () => {
   const one = start({ id: 3 });
-  const right = said(3, 3, 'alive');
+  const right = memberUpdate(3, 3, 'alive');
   for (const also of ['', ' again', ', after its refutation had cooled']) {
     if (also.endsWith('cooled')) cool(one, right);
-    const sent = one.tell(4, { type: 'ping', seq: 9, origin: 4, updates: [said(3, 2, 'suspect')] });
+    const sent = one.tell(4, { type: 'ping', seq: 9, origin: 4, updates: [memberUpdate(3, 2, 'suspect')] });
     ensure(sent.length === 1 && carried(sent).length === 1 && same(carried(sent)[0], right), {
-      did: `${told(sent)}\nwhen node 4 pinged it, node 3, with ${words(said(3, 2, 'suspect'))}${also}`,
+      did: `${told(sent)}\nwhen node 4 pinged it, node 3, with ${label(memberUpdate(3, 2, 'suspect'))}${also}`,
       expected:
-        `an ack to node 4 with updates: [${words(right)}], its refutation: ` + `what \`alongWith('ack', 4)\` returns`,
+        `an ack to node 4 with updates: [${label(right)}], its refutation: ` + `what \`alongWith('ack', 4)\` returns`,
       because: 'the node that suspects you gets your refutation right away, even if it misses the rumor',
     });
   }
@@ -330,7 +344,7 @@ test('piggybacks the latest update about itself on every ack', () => {
 exercises('suspect', 'hear');
 
 test('suspects an unresponsive peer instead of declaring it dead', () => {
-  const { one, silent } = accuser();
+  const { one, silent } = afterFailedProbe();
   ensure(beliefOf(one, silent) === 'suspect', {
     did: `considered node ${silent} ${beliefOf(one, silent)} when its ping still had no ack at the next round`,
     expected: 'suspect',
@@ -345,14 +359,14 @@ test("spreads a suspicion with the suspect's latest incarnation", () => {
   const one = start({ members: [0, 4], suspicionTimeout: LONG });
   probe(one);
   for (const incarnation of [0, 4]) {
-    const known = said(4, incarnation, 'alive');
+    const known = memberUpdate(4, incarnation, 'alive');
     hears(one, known);
     const sent = one.round();
-    const right = said(4, incarnation, 'suspect');
+    const right = memberUpdate(4, incarnation, 'suspect');
     const nothingNew = same(one.node.read(right.key), known);
     ensure(same(one.node.read(right.key), right), {
       did:
-        `held ${words(known)} about node 4, which then failed a probe, and afterward held ${knownOf(one, 4)}` +
+        `held ${label(known)} about node 4, which then failed a probe, and afterward held ${knownOf(one, 4)}` +
         (nothingNew ? ':\nit wrote nothing, or something that your merge saw as older' : ''),
       expected: inWords(right),
       because: 'that is the incarnation that failed the probe. Only the node itself may start a new one',
@@ -361,8 +375,8 @@ test("spreads a suspicion with the suspect's latest incarnation", () => {
     ensure(
       pushed.some((update) => same(update, right)),
       {
-        did: `pushed ${pushed.map(words).join(', ') || 'nothing'} in the round it started to suspect node 4`,
-        expected: `${words(right)}: \`this.detector.write\` makes it a hot rumor`,
+        did: `pushed ${pushed.map(label).join(', ') || 'nothing'} in the round it started to suspect node 4`,
+        expected: `${label(right)}: \`this.detector.write\` makes it a hot rumor`,
         because: 'tell your peers too. One of them may know that the node is alive',
       },
     );
@@ -370,8 +384,8 @@ test("spreads a suspicion with the suspect's latest incarnation", () => {
 });
 
 test('pings the suspect again right away, piggybacking the suspicion', () => {
-  const { one, silent, sent: first } = accuser({ id: 3, members: [3, 0], suspicionTimeout: LONG });
-  const right = said(silent, 0, 'suspect');
+  const { one, silent, sent: first } = afterFailedProbe({ id: 3, members: [3, 0], suspicionTimeout: LONG });
+  const right = memberUpdate(silent, 0, 'suspect');
   for (const [sent, time] of [
     [first, 'first'],
     [one.round(), 'second'],
@@ -381,7 +395,7 @@ test('pings the suspect again right away, piggybacking the suspicion', () => {
       did: `${told(pings)}\nwhen node ${silent}, its only peer, failed a probe for the ${time} time`,
       expected:
         `two pings to node ${silent}, the regular one and \`this.pingOnce(peer)\`, both with updates: ` +
-        `[${words(right)}]`,
+        `[${label(right)}]`,
       because:
         time === 'first'
           ? 'the sooner a suspect finds out, the sooner it can refute'
@@ -394,8 +408,8 @@ test('pings the suspect again right away, piggybacking the suspicion', () => {
 exercises('condemn', 'hear', 'suspect');
 
 test('declares a suspect dead when the timeout expires, and not before', () => {
-  for (const suspicionTimeout of [PATIENCE, 700]) {
-    const { one, silent } = accuser({ suspicionTimeout });
+  for (const suspicionTimeout of [TIMEOUT, 700]) {
+    const { one, silent } = afterFailedProbe({ suspicionTimeout });
     pass(one, suspicionTimeout - 1);
     ensure(beliefOf(one, silent) === 'suspect', {
       did: `considered node ${silent} ${beliefOf(one, silent)} within ${suspicionTimeout} ms;\n${firedTimers(one)}`,
@@ -403,7 +417,7 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
       because: 'a suspect gets that long to hear about the suspicion and refute it',
     });
     one.wait(1);
-    const right = said(silent, 0, 'dead');
+    const right = memberUpdate(silent, 0, 'dead');
     const written = same(one.node.read(right.key), right);
     const timers = one.timers.set.filter((id) => !id.startsWith('ping'));
     const timerId = `suspect ${silent} 2`;
@@ -427,8 +441,8 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
       did:
         `${told(wasted)}\n` +
         `to node ${silent} in nine rounds after it had declared it dead, and pushed ` +
-        `${[...new Set(carried(only('push', sent)).map(words))].join(', ') || 'nothing'}`,
-      expected: `nothing to node ${silent}, and a push with ${words(right)} to others`,
+        `${[...new Set(carried(only('push', sent)).map(label))].join(', ') || 'nothing'}`,
+      expected: `nothing to node ${silent}, and a push with ${label(right)} to others`,
       because: 'stop contacting a dead node, and tell your peers',
     });
   }
@@ -445,10 +459,10 @@ test('does not let an old timer end a new suspicion', () => {
     const one = start({ id: 3 });
     const story =
       `heard of two suspicions of node ${member}, ` + `1,000 ms apart (versions ${3 * first + 2} and ${3 * first + 5})`;
-    hears(one, said(member, first, 'suspect'));
+    hears(one, memberUpdate(member, first, 'suspect'));
     pass(one, 1000);
-    hears(one, said(member, first + 1, 'suspect'));
-    pass(one, PATIENCE - 1000 + 500);
+    hears(one, memberUpdate(member, first + 1, 'suspect'));
+    pass(one, TIMEOUT - 1000 + 500);
     ensure(beliefOf(one, member) === 'suspect', {
       did:
         `${story}, and considered it ${beliefOf(one, member)}\n` +
@@ -457,7 +471,7 @@ test('does not let an old timer end a new suspicion', () => {
       because: 'the timer ID holds the version it was set for. Is that still the latest version?',
     });
     pass(one, 500);
-    const right = said(member, first + 1, 'dead');
+    const right = memberUpdate(member, first + 1, 'dead');
     ensure(same(one.node.read(right.key), right), {
       did:
         `${story}, and held ${knownOf(one, member)}\n` +
@@ -468,43 +482,43 @@ test('does not let an old timer end a new suspicion', () => {
   }
 });
 
-// ---- all of it
+// ---- all gaps together
 exercises('hear', 'condemn', 'suspect', 'alongWith');
 
-/** A node, and what the others can expect of it by now. */
-interface Life {
-  readonly story: Story;
+/** A node under test, and its expected state. */
+interface Model {
+  readonly story: EventLog;
   readonly one: Node;
   readonly setup: Pick<NodeSetup, 'id' | 'members' | 'suspicionTimeout'>;
-  /** What holds about each member that somebody has spoken of. */
+  /** The winning update for each member that has one. */
   readonly holds: Map<NodeId, Update>;
-  /** Since when, for those that are suspect. */
+  /** When each suspicion began. */
   readonly since: Map<NodeId, number>;
-  /** Everybody else but the dead. */
-  readonly called: Turns;
+  /** The peers that are not dead. */
+  readonly called: RoundRobinCheck;
   /** The ping that waits for its ack. */
   probe: Sent<Ping> | undefined;
   now: number;
 }
 
-function begin(choice: Choice): Life {
+function begin(choice: Choice): Model {
   const id = choice.of([0, 3]);
   const others = numbered(5)
     .filter((peer) => peer !== id)
     .slice(0, 1 + choice.int(3));
-  const setup = { id, members: [id, ...others], suspicionTimeout: choice.of([700, PATIENCE]) };
-  const [holds, since, called] = [new Map(), new Map(), new Turns(others)];
-  return { story: new Story(), one: start(setup), setup, holds, since, called, probe: undefined, now: 0 };
+  const setup = { id, members: [id, ...others], suspicionTimeout: choice.of([700, TIMEOUT]) };
+  const [holds, since, called] = [new Map(), new Map(), new RoundRobinCheck(others)];
+  return { story: new EventLog(), one: start(setup), setup, holds, since, called, probe: undefined, now: 0 };
 }
 
 const incarnationIn = ({ version }: Update): number => Math.floor((version - 1) / 3);
 
-/** Somebody says so, or the node itself. The greatest version holds, but whoever is accused denies it. */
-function isSaid({ setup, holds, since, called, now }: Life, update: Update): void {
+/** Applies a received or local update. The highest version wins, but the node refutes claims that it has failed. */
+function applyToModel({ setup, holds, since, called, now }: Model, update: Update): void {
   const { writer: member, version } = update;
   if (version <= (holds.get(member)?.version ?? 0)) return;
   const isDenied = member === setup.id && update.value !== 'alive';
-  holds.set(member, isDenied ? said(member, incarnationIn(update) + 1, 'alive') : update);
+  holds.set(member, isDenied ? memberUpdate(member, incarnationIn(update) + 1, 'alive') : update);
   since.delete(member);
   if (member === setup.id) return;
   if (update.value === 'suspect') since.set(member, now);
@@ -512,8 +526,8 @@ function isSaid({ setup, holds, since, called, now }: Life, update: Update): voi
   else called.add(member);
 }
 
-/** Looks whether it believes of everybody what holds. */
-function ensureHolds({ story, one, setup, holds }: Life): void {
+/** Checks the node's beliefs against the model. */
+function ensureBeliefs({ story, one, setup, holds }: Model): void {
   for (const [member, update] of holds) {
     const belief = one.node.beliefs?.get(member);
     const right = update.value === 'alive' ? undefined : update.value;
@@ -528,33 +542,33 @@ function ensureHolds({ story, one, setup, holds }: Life): void {
   }
 }
 
-/** Lets time pass, and looks who is dead by then. */
-function passes(life: Life, milliseconds: number): void {
-  const { story, one, setup, since, holds } = life;
-  life.now += milliseconds;
+/** Advances time, and checks which suspects have been declared dead. */
+function passes(model: Model, milliseconds: number): void {
+  const { story, one, setup, since, holds } = model;
+  model.now += milliseconds;
   one.wait(milliseconds);
-  story.now(() => `${life.now} ms had passed`);
+  story.now(() => `${model.now} ms had passed`);
   for (const [member, from] of since) {
-    const isOver = life.now - from >= setup.suspicionTimeout;
+    const isOver = model.now - from >= setup.suspicionTimeout;
     if (!isOver) continue;
-    isSaid(life, said(member, incarnationIn(holds.get(member)!), 'dead'));
+    applyToModel(model, memberUpdate(member, incarnationIn(holds.get(member)!), 'dead'));
     story.amend(() => `node ${member} did not refute within ${setup.suspicionTimeout} ms`);
   }
-  ensureHolds(life);
+  ensureBeliefs(model);
 }
 
-/** Pings and acks tell who is accused that it is, and of whoever has denied that it has. */
-function ensureTold({ story, setup, holds }: Life, sent: readonly Sent<SuspicionMessage>[]): void {
+/** Pings must tell a suspect about the suspicion, and acks must carry the refutation. */
+function ensurePiggybacked({ story, setup, holds }: Model, sent: readonly Sent<SuspicionMessage>[]): void {
   for (const { to, message } of sent) {
     if (message.type !== 'ping' && message.type !== 'ack') continue;
     const right = holds.get(message.type === 'ping' ? to : setup.id);
     const told = message.updates ?? [];
-    // “Alive” need not be told to whoever it is about.
+    // A member does not need to be told that it is alive.
     if (told.length === 0 && (right === undefined || (message.type === 'ping' && right.value === 'alive'))) continue;
     story.ensure(right !== undefined && told.length === 1 && same(told[0], right), () => ({
-      did: `sent node ${to} the ${message.type} with ${told.map(words).join(' and ') || 'nothing'} in its updates`,
+      did: `sent node ${to} the ${message.type} with ${told.map(label).join(' and ') || 'nothing'} in its updates`,
       expected:
-        right === undefined ? 'nothing: no membership update yet' : `${words(right)} about node ${right.writer}`,
+        right === undefined ? 'nothing: no membership update yet' : `${label(right)} about node ${right.writer}`,
       because: 'a ping piggybacks the update about its target, and an ack the one about its sender',
     }));
   }
@@ -563,22 +577,22 @@ function ensureTold({ story, setup, holds }: Life, sent: readonly Sent<Suspicion
 const WAYS = ['push', 'ping', 'ack', 'write'] as const;
 
 const HAPPENINGS = {
-  round(life: Life): void {
-    const { story, one, called, probe, holds, since } = life;
-    passes(life, 999 - (life.now % 1000));
-    life.now++;
+  round(model: Model): void {
+    const { story, one, called, probe, holds, since } = model;
+    passes(model, 999 - (model.now % 1000));
+    model.now++;
     const silent = probe?.to;
-    const seconds = life.now / 1000;
+    const seconds = model.now / 1000;
     story.now(() => `round ${seconds} began`);
     if (silent !== undefined) {
       const known = holds.get(silent);
-      isSaid(life, said(silent, known === undefined ? 0 : incarnationIn(known), 'suspect'));
-      // Also if that was no news: its timer may be lost.
-      if (holds.get(silent)!.value === 'suspect' && !since.has(silent)) since.set(silent, life.now);
+      applyToModel(model, memberUpdate(silent, known === undefined ? 0 : incarnationIn(known), 'suspect'));
+      // This applies even if the suspicion is not new, because its timer may have been lost.
+      if (holds.get(silent)!.value === 'suspect' && !since.has(silent)) since.set(silent, model.now);
     }
     const sent = one.round();
-    ensureHolds(life);
-    ensureTold(life, sent);
+    ensureBeliefs(model);
+    ensurePiggybacked(model, sent);
     const [ping] = only('ping', sent).filter(({ message }) => message.seq !== -1);
     const pings = only('ping', sent).filter(({ to }) => to === silent).length - (ping?.to === silent ? 1 : 0);
     story.ensure(silent === undefined || holds.get(silent)!.value !== 'suspect' || pings > 0, () => ({
@@ -597,7 +611,7 @@ const HAPPENINGS = {
         because: 'contact every peer that is not dead, including suspects and nodes that refuted their death',
       }),
     );
-    life.probe = ping && { to: ping.to, message: { ...ping.message } };
+    model.probe = ping && { to: ping.to, message: { ...ping.message } };
     const so = silent === undefined ? '' : `got no ack from node ${silent}, and `;
     story.amend(() => `round ${seconds}: it ${so}pinged ${ping === undefined ? 'no peer' : `node ${ping.to}`}`);
     const passedOver = ping && called.take(ping.to);
@@ -608,29 +622,29 @@ const HAPPENINGS = {
     }));
   },
 
-  ack(life: Life): void {
-    const { story, one, probe } = life;
+  ack(model: Model): void {
+    const { story, one, probe } = model;
     if (probe === undefined) return;
-    life.probe = undefined;
+    model.probe = undefined;
     story.happens(() => `node ${probe.to} answered its ping`);
     one.tell(probe.to, { type: 'ack', seq: probe.message.seq, origin: probe.message.origin });
-    ensureHolds(life);
+    ensureBeliefs(model);
   },
 
-  timePasses(life: Life): void {
-    if (life.now % 1000 === 0) passes(life, 998);
+  timePasses(model: Model): void {
+    if (model.now % 1000 === 0) passes(model, 998);
   },
 
-  /** A statement comes in by any of the doors. */
-  statement(life: Life, choice: Choice): void {
-    const { story, one, setup } = life;
-    const update = said(choice.of([...setup.members, 9]), choice.int(3), choice.of(STATES));
+  /** Delivers a membership update in any message type that can carry one. */
+  statement(model: Model, choice: Choice): void {
+    const { story, one, setup } = model;
+    const update = memberUpdate(choice.of([...setup.members, 9]), choice.int(3), choice.of(STATES));
     const way = choice.of(WAYS);
     const from = choice.of([8, ...numbered(5).filter((peer) => peer !== setup.id)]);
     story.happens(
-      () => `it heard ${words(update)} about ${update.writer === setup.id ? 'itself, ' : ''}node ${update.writer}`,
+      () => `it heard ${label(update)} about ${update.writer === setup.id ? 'itself, ' : ''}node ${update.writer}`,
     );
-    isSaid(life, update);
+    applyToModel(model, update);
     if (way === 'write') one.node.write({ ...update });
     const carrier = {
       ping: { type: 'ping', seq: 77, origin: from },
@@ -640,27 +654,27 @@ const HAPPENINGS = {
     const message =
       way === 'push' ? pushOf(update) : way === 'write' ? carrier.ping : { ...carrier[way], updates: [{ ...update }] };
     const sent = one.tell(from, message);
-    ensureHolds(life);
-    ensureTold(life, sent);
+    ensureBeliefs(model);
+    ensurePiggybacked(model, sent);
   },
 
-  /** What everybody knows is no rumor any more. It holds all the same. */
-  cooling({ one, holds }: Life, choice: Choice): void {
+  /** An update stays in effect after its rumor has cooled. */
+  cooling({ one, holds }: Model, choice: Choice): void {
     const update = choice.of([...holds.values()]);
     if (update !== undefined) cool(one, update);
   },
 
-  isAskedToPing(life: Life, choice: Choice): void {
-    const target = choice.of(numbered(5).filter((peer) => peer !== life.setup.id));
-    life.story.now(() => `node 8 asked it to ping node ${target}`);
-    ensureTold(life, life.one.tell(8, { type: 'ping-req', seq: 78, target }));
+  isAskedToPing(model: Model, choice: Choice): void {
+    const target = choice.of(numbered(5).filter((peer) => peer !== model.setup.id));
+    model.story.now(() => `node 8 asked it to ping node ${target}`);
+    ensurePiggybacked(model, model.one.tell(8, { type: 'ping-req', seq: 78, target }));
   },
 } as const;
 
 test('handles a random mix of membership updates, pings and timeouts', () => {
   const { round, ack, timePasses, statement: hears, cooling, isAskedToPing } = HAPPENINGS;
   const happenings = [round, round, round, ack, ack, timePasses, hears, hears, cooling, isAskedToPing];
-  tellStories({ count: 24, length: 25, begin, happenings });
+  checkSequences({ count: 24, length: 25, begin, events: happenings });
 });
 
 test('ignores membership updates that are inconsistent or cannot be refuted', () => {
@@ -672,7 +686,7 @@ test('ignores membership updates that are inconsistent or cannot be refuted', ()
   ];
   for (const [what, update] of wrong) {
     const one = start();
-    hears(one, update, said(5, 0, 'suspect'));
+    hears(one, update, memberUpdate(5, 0, 'suspect'));
     ensure(beliefOf(one, 3) === 'alive' && beliefOf(one, 5) === 'suspect', {
       did:
         `heard ${brief(update, 90)}, which has ${what},\n` +

@@ -12,7 +12,7 @@ import { replayOf, scenarioOf } from './support/run.ts';
 import { seeded } from './support/seed.ts';
 import { KEEP_SELF, lostInAnObject, numbered, snapshot } from './support/show.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
-import { Story, tellStories, type Choice } from './support/story.ts';
+import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 
 type Node = OneNode<RepairMessage>;
 
@@ -407,7 +407,7 @@ exercises('answer', 'compare', 'delta', 'repair', 'offered');
 
 /** A node, and what it knows by now. */
 interface Life {
-  readonly story: Story;
+  readonly story: EventLog;
   readonly one: Node;
   readonly setup: Pick<NodeSetup, 'id' | 'members' | 'repairEvery'>;
   readonly knows: Map<string, Update>;
@@ -422,7 +422,7 @@ function begin(choice: Choice): Life {
   const id = choice.of([0, 3]);
   const others = numbered(5).filter((peer) => peer !== id).slice(0, 1 + choice.int(3));
   const setup = { id, members: [id, ...others], repairEvery: choice.of([1, 2, 3]) };
-  return { story: new Story(), one: start(setup), setup, knows: new Map(), others: new Set(others), rounds: 0, compared: 0 };
+  return { story: new EventLog(), one: start(setup), setup, knows: new Map(), others: new Set(others), rounds: 0, compared: 0 };
 }
 
 /** Any update, about anything. The same version by the same writer has the same value, and each third one deletes. */
@@ -552,7 +552,7 @@ const HAPPENINGS = {
 
 test('handles a random mix of digests, deltas and rounds', () => {
   const { round: begins, rumor, digest, delta: brings, cooling } = HAPPENINGS;
-  tellStories({ count: 14, length: 20, begin, happenings: [begins, begins, rumor, digest, digest, brings, brings, cooling] });
+  checkSequences({ count: 14, length: 20, begin, events: [begins, begins, rumor, digest, digest, brings, brings, cooling] });
 });
 
 /**

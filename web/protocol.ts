@@ -11,8 +11,8 @@ import type { Scorecard } from '../src/explore/scorecard/designs.ts';
 import type { RunFault } from '../src/runner/jobs/job.ts';
 import type { StepOutcome } from '../src/runner/tests/outcome.ts';
 import type { Line } from '../src/terminal/line.ts';
-import type { Row, Story } from '../src/view/sequence/columns.ts';
-import type { Reason } from '../src/view/sequence/how-it-knows.ts';
+import type { Row, Sequence } from '../src/view/sequence/diagram.ts';
+import type { Reason } from '../src/view/sequence/trace-belief.ts';
 
 /** File contents, by path from the workshop's root. */
 export type Files = Readonly<Record<string, string>>;
@@ -42,7 +42,7 @@ export type CaptionedRow = Row & {
   readonly state?: { readonly text: string; readonly kind: string } | undefined;
 };
 
-export interface Walkthrough extends Story {
+export interface Walkthrough extends Sequence {
   readonly rows: readonly CaptionedRow[];
 }
 
@@ -89,7 +89,7 @@ export interface NodeReport {
 /** What `lab`, `hunt` or `scorecard` has found so far. */
 export type Findings =
   | { readonly kind: 'lab'; readonly request: LabRequest; readonly columns: readonly Column[] }
-  | { readonly kind: 'hunt'; readonly story: Story | undefined; readonly lines: readonly Line[] }
+  | { readonly kind: 'hunt'; readonly story: Sequence | undefined; readonly lines: readonly Line[] }
   | { readonly kind: 'scorecard'; readonly card: Scorecard };
 
 export interface Exploration {

@@ -1,8 +1,8 @@
 import type { Shared } from './windows.ts';
 
-/** Dark, or light for a bright room. Both windows have the same. */
+/** The dark or light theme, synchronized between the presenter and projector windows. */
 export class Theme implements Shared {
-  /** Is told when somebody has changed it here. */
+  /** Called when the theme is toggled in this window. */
   onUse: (theme: Theme) => void = () => {};
 
   get state(): boolean {

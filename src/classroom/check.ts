@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { solutionOf } from '../course/content/material.ts';
-import { tellMissingFile } from '../platform/fs/missing-file.js';
+import { describeMissingFile } from '../platform/fs/missing-file.js';
 import { starterOf, todosOf } from '../course/content/gaps.ts';
 import { record } from '../runner/playback/record.ts';
 import { ROOT } from '../platform/fs/root.ts';
@@ -93,7 +93,7 @@ function checkHandout(step: Step, starter: string): string[] {
   if (read(`steps/${fileOf(step)}`) !== starter) problems.push(`steps/${fileOf(step)} differs from the starter; before distributing it, run: node rumor reset ${step.number}`);
   for (const page of ['README.md', 'hints.md']) {
     const file = join(ROOT, 'steps', step.folder, page);
-    if (!existsSync(file)) problems.push(tellMissingFile(ROOT, file));
+    if (!existsSync(file)) problems.push(describeMissingFile(ROOT, file));
   }
   return problems;
 }

@@ -3,13 +3,13 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { tellMissingFile } from '../platform/fs/missing-file.js';
-import { tellBuildFailure } from './bootstrap/build-failure.js';
+import { describeMissingFile } from '../platform/fs/missing-file.js';
+import { describeBuildFailure } from './bootstrap/build-failure.js';
 import { tellWhatIsMissing } from './bootstrap/packages.js';
 import { refusePath, refuseTempFolder } from './bootstrap/folders.js';
 import { isSetUp, setUp } from './bootstrap/set-up.js';
 import { portForUi } from './bootstrap/ui-port.js';
-import { refuseSettings } from './bootstrap/settings.js';
+import { findConfigProblem } from './bootstrap/check-config.js';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
@@ -38,7 +38,7 @@ export async function launch(argv) {
   if (command === 'doctor') return (await import('./bootstrap/doctor.js')).main(rest);
   const refusal = refusePath(ROOT) ?? refuseTempFolder();
   if (refusal !== undefined) return tell(refusal);
-  const spoiled = refuseSettings(ROOT);
+  const spoiled = findConfigProblem(ROOT);
   if (spoiled !== undefined) return tell(spoiled, 2);
   if (NOT_FOR_STUDENTS.test(command) && existsSync(join(ROOT, 'edition', 'edition.json'))) {
     return tell(`${command} needs the instructor's copy, which has the solutions; to test your steps, run npm start.`, 2);
@@ -51,7 +51,7 @@ export async function launch(argv) {
   } catch (error) {
     const sentence = explain(error);
     if (sentence !== undefined) return tell(sentence);
-    const failure = tellBuildFailure(error) ?? tellMissingModule(error);
+    const failure = describeBuildFailure(error) ?? tellMissingModule(error);
     if (failure === undefined) throw error;
     tell(failure, 2);
   }
@@ -69,7 +69,7 @@ function explain(error) {
 
 function tellMissingModule(error) {
   const file = /^Cannot find module '(.+?)' imported from/.exec(error?.message)?.[1];
-  return file?.startsWith(ROOT) ? `${tellMissingFile(ROOT, file)}.` : undefined;
+  return file?.startsWith(ROOT) ? `${describeMissingFile(ROOT, file)}.` : undefined;
 }
 
 function tell(sentence, code = 1) {

@@ -1,45 +1,47 @@
 // @ts-check
-// For who has installed the workshop as a package. Plain JavaScript, with imports from Node alone.
+// Copies the workshop out of `node_modules` when it was installed as a package. Plain JavaScript, because it runs
+// before TypeScript can be loaded.
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { copyTree } from '../platform/fs/copy-tree.js';
 
 const NAME = 'rumor-has-it';
-/** What package managers and the system put into an empty folder. */
-const OF_THE_INSTALL =
+/** Files that package managers and the operating system add to an otherwise empty folder. */
+const INSTALL_ARTIFACTS =
   /^(\..*|node_modules|package(-lock)?\.json|pnpm-.*|.*\.(tgz|tar|gz|lockb?|Identifier)|desktop\.ini|Thumbs\.db)$/;
 
-/** Is this the copy that a package manager has put away? @param {string} root */
+/** Whether this copy was installed by a package manager. @param {string} root */
 export function isPutAway(root) {
   return root.split(sep).includes('node_modules');
 }
 
 /**
- * Nobody should write below `node_modules`, and Node reads no TypeScript there. So the workshop gets a
- * folder of its own where it is started, once. Its packages are found above it. Answers with the folder;
- * undefined where none can be made, after telling why.
- * @param {string} root @param {string} cwd
+ * Copies the workshop into `cwd` on first use, because learners should not edit `node_modules` and Node loads no
+ * TypeScript there. Dependencies resolve from the parent folder. Returns the workshop's folder, or prints an error and
+ * returns undefined.
+ * @param {string} root
+ * @param {string} cwd
  */
 export function moveOut(root, cwd) {
   const folder = join(cwd, NAME);
   // People often give their empty folder the name of the workshop.
-  const found = workshopAround(cwd) ?? [folder, join(folder, NAME)].find(canStart);
+  const found = findEnclosingWorkshop(cwd) ?? [folder, join(folder, NAME)].find(canStart);
   if (found !== undefined) return found;
   if (isOtherProject(root, folder)) {
     process.stderr.write(`${folder} already exists and is not a workshop folder: try again in an empty folder.\n`);
     return undefined;
   }
   /** @param {string} part */
-  const isMade = (part) => part === 'node_modules' || part === '.workshop';
+  const isGenerated = (part) => part === 'node_modules' || part === '.workshop';
   /** @param {string} path */
   const nameOf = (path) => relative(root, path);
   /** @param {string} path */
-  const isOurs = (path) => nameOf(path) !== 'rumor.js' && !nameOf(path).split(sep).some(isMade);
+  const shouldCopy = (path) => nameOf(path) !== 'rumor.js' && !nameOf(path).split(sep).some(isGenerated);
   try {
-    copyTree(root, folder, (from, to) => isOurs(from) && isFree(from, to));
-    putBackLeftOut(folder);
-    if (readdirSync(cwd).every((name) => name === NAME || OF_THE_INSTALL.test(name))) pointThere(cwd);
-    // It comes last: where it is, all is, and a copy that was broken off is made again.
+    copyTree(root, folder, (from, to) => shouldCopy(from) && canOverwrite(from, to));
+    restoreUnpackedFiles(folder);
+    if (readdirSync(cwd).every((name) => name === NAME || INSTALL_ARTIFACTS.test(name))) writeForwarders(cwd);
+    // Copied last to mark the copy as complete, so that an interrupted copy is retried.
     copyFileSync(join(root, 'rumor.js'), join(folder, 'rumor.js'));
   } catch (error) {
     const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
@@ -56,43 +58,47 @@ function canStart(folder) {
   return ['rumor.js', 'src/cli/launch.js'].every((name) => existsSync(join(folder, name)));
 }
 
-/** Its package.json would stay, and the workshop cannot run with it. @param {string} root @param {string} folder */
+/**
+ * Another project's package.json would not be overwritten, and the workshop cannot run with it.
+ * @param {string} root
+ * @param {string} folder
+ */
 function isOtherProject(root, folder) {
   const file = join(folder, 'package.json');
-  // The name would not tell: `npm init` takes it from the folder. Ours needs Vitest, also when somebody has edited it.
-  return !isFree(join(root, 'package.json'), file) && !readFileSync(file, 'utf8').includes('"vitest"');
+  // The name is unreliable, because `npm init` takes it from the folder. Even an edited copy of ours lists Vitest.
+  return !canOverwrite(join(root, 'package.json'), file) && !readFileSync(file, 'utf8').includes('"vitest"');
 }
 
 /**
- * A file that is there already may be somebody's work. Only one whose copy was broken off is written again.
+ * An existing file may be the learner's work, so only a truncated copy is overwritten.
  * @param {string} from
  * @param {string} to
  */
-function isFree(from, to) {
+function canOverwrite(from, to) {
   if (!existsSync(to) || statSync(from).isDirectory()) return true;
-  const there = readFileSync(to);
-  return readFileSync(from).subarray(0, there.length).equals(there);
+  const existing = readFileSync(to);
+  return readFileSync(from).subarray(0, existing.length).equals(existing);
 }
 
 /**
- * People type the command of the package again once they are in the workshop.
+ * Learners may run the package's command again from inside the workshop.
  * @param {string} folder
  * @returns {string | undefined}
  */
-function workshopAround(folder) {
+function findEnclosingWorkshop(folder) {
   if (isPutAway(folder) || dirname(folder) === folder) return undefined;
   const isWorkshop = canStart(folder) && existsSync(join(folder, 'steps'));
-  return isWorkshop ? folder : workshopAround(dirname(folder));
+  return isWorkshop ? folder : findEnclosingWorkshop(dirname(folder));
 }
 
 /**
- * Lets people type our commands in the folder above, too. Without the package.json, `npx rumor` there asks for a
- * stranger's package of that name.
+ * Makes the commands work in the parent folder too. Without a package.json there, `npx rumor` would fetch an unrelated
+ * package of that name.
  * @param {string} cwd
  */
-function pointThere(cwd) {
-  const door = `${NAME}/rumor.js`;
-  const pointer = `import('./${door}').catch((error) => {
+function writeForwarders(cwd) {
+  const entryPoint = `${NAME}/rumor.js`;
+  const pointer = `import('./${entryPoint}').catch((error) => {
   if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
   console.error('The folder ${NAME} was moved or renamed: run your commands in the new folder.');
   process.exitCode = 1;
@@ -104,26 +110,28 @@ function pointThere(cwd) {
   // Without it, npm asks its registry for a newer npm when you type a command here.
   if (!existsSync(join(cwd, '.npmrc'))) writeFileSync(join(cwd, '.npmrc'), 'update-notifier=false\n');
   const file = join(cwd, 'package.json');
-  const there = existsSync(file) ? ofOurInstall(file) : { name: 'workshop', private: true, bin: { rumor: door } };
-  if (there === undefined) return;
-  const scripts = { start: `node ${door} start`, test: `node ${door} test`, ...there.scripts };
-  writeFileSync(file, `${JSON.stringify({ ...there, scripts }, null, 2)}\n`);
+  const existing = existsSync(file)
+    ? readInstallManifest(file)
+    : { name: 'workshop', private: true, bin: { rumor: entryPoint } };
+  if (existing === undefined) return;
+  const scripts = { start: `node ${entryPoint} start`, test: `node ${entryPoint} test`, ...existing.scripts };
+  writeFileSync(file, `${JSON.stringify({ ...existing, scripts }, null, 2)}\n`);
 }
 
-/** What a package.json holds, if the workshop was installed with it. Any other is left alone. @param {string} file */
-function ofOurInstall(file) {
+/** Parses a package.json that depends on the workshop. Returns undefined for any other. @param {string} file */
+function readInstallManifest(file) {
   try {
-    const there = JSON.parse(readFileSync(file, 'utf8'));
-    return NAME in { ...there.dependencies, ...there.devDependencies } ? there : undefined;
+    const existing = JSON.parse(readFileSync(file, 'utf8'));
+    return NAME in { ...existing.dependencies, ...existing.devDependencies } ? existing : undefined;
   } catch {
     return undefined;
   }
 }
 
-/** npm packs no lock file, .npmrc or .gitignore, so copies of ours travel under other names. @param {string} folder */
-function putBackLeftOut(folder) {
+/** npm omits lock files, .npmrc and .gitignore from packages, so they ship under other names. @param {string} folder */
+function restoreUnpackedFiles(folder) {
   const copies = join(folder, 'src', 'cli', 'left-out');
   for (const name of readdirSync(copies, { recursive: true, encoding: 'utf8' })) {
-    if (name.endsWith('.txt')) copyTree(join(copies, name), join(folder, name.replace(/\.txt$/, '')), isFree);
+    if (name.endsWith('.txt')) copyTree(join(copies, name), join(folder, name.replace(/\.txt$/, '')), canOverwrite);
   }
 }

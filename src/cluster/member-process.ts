@@ -1,6 +1,6 @@
 /** Both ends of a process that runs one member, in a local cluster or in a classroom. */
 import { fork, type ChildProcess } from 'node:child_process';
-import { whenEndless } from './watchdog.ts';
+import { onInfiniteLoop } from './watchdog.ts';
 import { reportsOutOfMemory, formatExit } from '../host/failure/failure.ts';
 import type { MemberFailure } from '../host/failure/describe.ts';
 
@@ -54,7 +54,7 @@ export function spawnMember<Command extends object, Report>(
   child.stderr?.on('data', (data: Buffer) => {
     if (reportsOutOfMemory(data.toString())) kind = 'out-of-memory';
   });
-  whenEndless(child, (stack) => {
+  onInfiniteLoop(child, (stack) => {
     blocked = { kind: 'blocked', stack };
     kill();
   });

@@ -16,7 +16,7 @@ import type { WiredWorld } from '../wire/world.ts';
 import { assemble, sayGoodbye, statedAddresses } from './assemble.ts';
 import { loadClusterCode, type ClusterCode } from './code.ts';
 import { retrySeeds } from './seed-retry.ts';
-import { lookOn } from './watchdog.ts';
+import { startWatchdog } from './watchdog.ts';
 import type { Birth, Dropping, Order, Said } from './ipc-messages.ts';
 import { classifyTodo } from '../host/failure/failure.ts';
 import { serveMember, reportToParent } from './member-process.ts';
@@ -44,7 +44,7 @@ const say = reportToParent<Said>;
 
 async function live(birth: Birth): Promise<void> {
   const { id, seed } = birth;
-  if (birth.watchdog !== undefined) lookOn(birth.watchdog, PATIENCE);
+  if (birth.watchdog !== undefined) startWatchdog(birth.watchdog, PATIENCE);
   const code = await loadClusterCode(birth.code);
   const network = withFaults(await openUdp(birth), machineClock, new SeededRandom(seed, NETWORK_STREAM));
   const told = new Set<string>();

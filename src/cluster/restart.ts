@@ -1,6 +1,6 @@
 /**
- * Lets a member rejoin after a restart with its clock set back. Peers send only to the address of a member's latest
- * life, so a seed tells the member about that life, and the member moves its own past it.
+ * Lets a member rejoin after a restart with its clock set back. Peers send only to the address with the highest `life`
+ * (the process's generation number), so a seed reports that number and the member picks a higher one.
  */
 import type { NodeId, StoringNode, Update } from '../gossip/types.ts';
 import type { WiredWorld } from '../wire/world.ts';

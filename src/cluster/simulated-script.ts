@@ -8,26 +8,26 @@ const FAILURES = { kill: 'crash', leave: 'crash', stop: 'crash', go: 'recover', 
 /** The simulator's equivalent of a `cluster --script`, for places that cannot start processes. */
 export function simulatedScript(script: string, rounds: number, nodes: number): Pick<Scenario, 'writes' | 'faults'> {
   const ids = Array.from({ length: nodes }, (_, id) => id);
-  const deeds = readScript(script, rounds, nodes);
+  const actions = readScript(script, rounds, nodes);
   const writes: Omit<Write, 'version'>[] = [];
   const faults: Fault[] = [];
-  for (const [index, deed] of deeds.entries()) {
-    const at = deed.round;
+  for (const [index, action] of actions.entries()) {
+    const at = action.round;
     const endedBy = (...kinds: string[]): Pick<LinkFault, 'until'> => {
-      const end = deeds.slice(index + 1).find((later) => kinds.includes(later.do));
+      const end = actions.slice(index + 1).find((later) => kinds.includes(later.do));
       return end === undefined ? {} : { until: end.round };
     };
-    if (deed.do === 'write') {
-      writes.push({ round: at, node: deed.id, key: 'rumor', value: deed.value });
-    } else if (deed.do === 'cut') {
-      const from = ids.slice(deed.first, deed.last + 1);
+    if (action.do === 'write') {
+      writes.push({ round: at, node: action.id, key: 'rumor', value: action.value });
+    } else if (action.do === 'cut') {
+      const from = ids.slice(action.first, action.last + 1);
       const to = ids.filter((id) => !from.includes(id));
       faults.push({ type: 'link', from, to, loss: 1, at, ...endedBy('heal', 'cut') });
-    } else if (deed.do === 'loss') {
-      if (deed.share === 0) continue;
-      faults.push({ type: 'link', from: 'all', to: 'all', loss: deed.share, at, ...endedBy('loss') });
-    } else if (deed.do !== 'heal') {
-      faults.push({ type: FAILURES[deed.do], node: deed.id, at });
+    } else if (action.do === 'loss') {
+      if (action.share === 0) continue;
+      faults.push({ type: 'link', from: 'all', to: 'all', loss: action.share, at, ...endedBy('loss') });
+    } else if (action.do !== 'heal') {
+      faults.push({ type: FAILURES[action.do], node: action.id, at });
     }
   }
   return { writes: numberVersions(writes), faults };

@@ -4,26 +4,26 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { Worker } from 'node:worker_threads';
 
-/** The file descriptor that the second thread writes to: the one after a child's three streams and its channel. */
-const FILE = 4;
-/** The program of the second thread. A bundle lies in another folder, and has to be told this path. */
-export const WATCHDOG = join(import.meta.dirname, 'look-on.cjs');
-const SIGN_OF_LIFE = 200;
+/** The watchdog thread's file descriptor, which follows the three standard streams and the IPC channel. */
+const REPORT_FD = 4;
+/** The watchdog thread's entry point. Bundled code lives in another folder, so it must be passed this path. */
+export const WATCHDOG = join(import.meta.dirname, 'watchdog-thread.cjs');
+const HEARTBEAT_MS = 200;
 
-/** Starts a second thread, which reports when this one uses `patience` milliseconds of the processor in one go. */
-export function lookOn(watchdog: string, patience: number): (patience: number) => void {
+/** Starts a thread that reports when this one blocks for `timeout` ms of CPU time. Returns a setter for that limit. */
+export function startWatchdog(watchdog: string, timeout: number): (timeout: number) => void {
   const [life, limit] = [new Int32Array(new SharedArrayBuffer(4)), new Int32Array(new SharedArrayBuffer(4))];
-  const setPatience = (milliseconds: number): void => {
+  const setLimit = (milliseconds: number): void => {
     Atomics.add(life, 0, 1);
     Atomics.store(limit, 0, milliseconds);
   };
-  setPatience(patience);
-  setInterval(() => Atomics.add(life, 0, 1), SIGN_OF_LIFE).unref();
-  new Worker(watchdog, { workerData: { life, patience: limit, reportTo: FILE }, execArgv: [], env: {} }).unref();
-  return setPatience;
+  setLimit(timeout);
+  setInterval(() => Atomics.add(life, 0, 1), HEARTBEAT_MS).unref();
+  new Worker(watchdog, { workerData: { life, patience: limit, reportTo: REPORT_FD }, execArgv: [], env: {} }).unref();
+  return setLimit;
 }
 
-/** Calls back once when the code of a child does not come back, with the stack that it is in. */
-export function whenEndless(child: ChildProcess, then: (stack: string) => void): void {
-  createInterface({ input: child.stdio[FILE] as Readable }).once('line', then);
+/** Calls back once, with the stack trace, if the child's watchdog reports an infinite loop. */
+export function onInfiniteLoop(child: ChildProcess, callback: (stack: string) => void): void {
+  createInterface({ input: child.stdio[REPORT_FD] as Readable }).once('line', callback);
 }

@@ -3,11 +3,11 @@ import { withHandle } from '../host/node/with-handle.ts';
 import type { Scenario } from './scenario.ts';
 import { Simulation } from './simulate.ts';
 
-/** What became of a rumor: the columns of the tables in Demers et al. 1987. */
+/** The metrics for one rumor, as in the tables of Demers et al. (1987). */
 export interface Outcome {
   /** The share of nodes that never heard it: s. */
   readonly residue: number;
-  /** How often it was sent, divided by the number of nodes: m. Answers are not counted, as in the paper. */
+  /** Pushes per node: m. As in the paper, replies are not counted. */
   readonly traffic: number;
   /** The round in which the last node heard it: t_last. */
   readonly lastHeard: number;
@@ -18,8 +18,8 @@ export interface Outcome {
 }
 
 /**
- * A rumor that node 0 is told, among many nodes. Of such a run only the figures are kept: a trace would have
- * tens of thousands of entries, and whoever compares with the paper needs many runs.
+ * Simulates one rumor that starts at node 0. Keeps only the metrics, because a trace would have tens of thousands of
+ * entries and a comparison with the paper needs many runs.
  */
 export class Epidemic<M extends Message> {
   readonly simulation: Simulation<M>;
@@ -30,15 +30,15 @@ export class Epidemic<M extends Message> {
   #spreader: NodeId = 0;
 
   constructor(scenario: Scenario, createNode: CreateNode<M>) {
-    this.simulation = new Simulation<M>(scenario, (setup) => this.#watched(createNode(setup), setup.id));
+    this.simulation = new Simulation<M>(scenario, (setup) => this.#instrument(createNode(setup), setup.id));
   }
 
-  /** Does nobody spread it any more? */
+  /** Whether the rumor has cooled on every node. */
   get isOver(): boolean {
     const { nodes, round } = this.simulation;
     if (round === 0) return false;
-    // Who spread it a round ago probably still does: then nobody else need be asked.
-    for (let asked = 0; asked < nodes.length; asked++) {
+    // Start with the last known spreader. It is probably still active, which avoids a full scan.
+    for (let checked = 0; checked < nodes.length; checked++) {
       if (nodes[this.#spreader]!.isHot('rumor')) return false;
       this.#spreader = (this.#spreader + 1) % nodes.length;
     }
@@ -56,7 +56,7 @@ export class Epidemic<M extends Message> {
     };
   }
 
-  #watched(node: GossipNode<M>, id: NodeId): GossipNode<M> {
+  #instrument(node: GossipNode<M>, id: NodeId): GossipNode<M> {
     let knows = id === 0;
     return withHandle(node, (event) => {
       const effects = node.handle(event);

@@ -1,6 +1,6 @@
 import type { NodeId, Random } from '../gossip/types.ts';
 import type { LossReason } from '../host/node/trace.ts';
-import { Links } from './links.ts';
+import { Links } from './link-faults.ts';
 import type { Scenario } from './scenario.ts';
 
 /** What becomes of a message: how many milliseconds it travels, or why it is lost. */

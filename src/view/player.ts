@@ -13,7 +13,7 @@ import { wrap } from '../terminal/wrap.ts';
 import { paint, painter } from '../terminal/paint.ts';
 import { plainLines, plainSpot } from './plain.ts';
 import { topicOf } from './topics/topics.ts';
-import { drawWhy, whyLines } from './why.ts';
+import { drawWhy, whyLines } from './explain-belief.ts';
 import { openScreen, sizeOf } from '../terminal/screen.ts';
 import { advance, keysOf, openViewer, speedOf, statusOf, type Action, type Viewer, type Wanted } from './viewer.ts';
 

@@ -7,9 +7,9 @@ import { deckOf, SECTIONS } from '../../slides/sections.ts';
 import { printDeck } from '../../src/classroom/deck/pdf.ts';
 import { axeIn, faultsOfSlides } from './axe.ts';
 import { lowContrast } from './contrast.ts';
-import { untrue, type Moment } from './facts.ts';
+import { checkCaption, type Moment } from './caption-claims.ts';
 import { goTo, openBrowser, openDeck, settled, SIZES, SKIP, slideCalled, watch } from './open.ts';
-import { tooSmall } from './small.ts';
+import { tooSmall } from './small-text.ts';
 
 describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
   let browser: Browser;
@@ -92,7 +92,7 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
     expect(pictures.map(({ fault }) => fault).filter(Boolean)).toEqual([]);
     const moments = pictures.flatMap((picture) => picture.moments);
     expect(moments.length).toBeGreaterThan(30);
-    expect(moments.map(untrue).filter(Boolean)).toEqual([]);
+    expect(moments.map(checkCaption).filter(Boolean)).toEqual([]);
   });
 
   test('says so when it is asked for code that it does not have', async () => {

@@ -1,7 +1,7 @@
 import { brief } from '../../src/platform/text/brief.ts';
 import type { Explanation } from './step-test.ts';
 
-/** What an update holds, and each kind of message beside its type. */
+/** The allowed fields of an update and, apart from `type`, of each message. */
 const UPDATE = ['key', 'value', 'version', 'writer'];
 const FIELDS: Readonly<Record<string, readonly string[]>> = {
   push: ['updates'],
@@ -15,7 +15,7 @@ const FIELDS: Readonly<Record<string, readonly string[]>> = {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** A field that this kind of message does not have. The compiler lets it pass where an object is spread. */
+/** Finds a field that this message type does not allow. TypeScript misses those that come from a spread. */
 export function strayField(message: Fields): Explanation | undefined {
   const allowed = FIELDS[message['type'] as string];
   if (allowed === undefined) return undefined;
@@ -29,7 +29,7 @@ export function strayField(message: Fields): Explanation | undefined {
 
 function stray(what: string, object: Fields, allowed: readonly string[]): Explanation | undefined {
   for (const name in object) {
-    // JSON leaves out what is undefined.
+    // JSON omits undefined fields.
     if (allowed.includes(name) || object[name] === undefined) continue;
     return {
       did: `sent ${what} with a field \`${name}\`: ${brief(object, 100)}`,

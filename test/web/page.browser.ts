@@ -6,7 +6,7 @@ import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { readText, solutionOf } from '../../src/course/content/material.ts';
 import { CHALLENGE, fileOf, STEPS } from '../../src/course/content/steps.ts';
 import { mistakesOf } from '../../src/course/content/variants.ts';
-import { bringOver } from '../../src/learner/progress/bring-over.ts';
+import { importWork } from '../../src/learner/progress/import-work.ts';
 import { catchUpHistory } from '../../src/learner/progress/catch-up-history.ts';
 import { unpackSteps } from '../../src/learner/progress/unpack-steps.ts';
 import { copyFolder } from '../../src/platform/fs/copy-folder.ts';
@@ -85,7 +85,7 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
   const terminal = join(folder, 'terminal');
   for (const part of ['steps', 'solutions']) copyFolder(join(ROOT, part), join(terminal, part));
   unpackSteps(zip, join(folder, 'unpacked'));
-  bringOver(terminal, join(folder, 'unpacked'), new Date());
+  importWork(terminal, join(folder, 'unpacked'), new Date());
   expect(readText(terminal, 'steps/02-push/push.ts')).toBe(solutionOf(ROOT, STEPS[1]!));
   expect(catchUpHistory(terminal).get('06-suspicion/suspicion.ts')).toEqual({
     caughtUp: true,

@@ -42,6 +42,6 @@ export function jsonIn(bytes: Uint8Array): unknown {
   return JSON.parse(new TextDecoder().decode(bytes));
 }
 
-export function tellNearFile(): string {
+export function suggestSimilarFile(): string {
   return 'this page has no such file';
 }

@@ -1,5 +1,5 @@
 /** Browsers cannot measure CPU time or interrupt a call, so the time limit becomes a budget of loop iterations. */
-import { whyEndless } from '../../src/host/failure/describe.ts';
+import { timeoutCause } from '../../src/host/failure/describe.ts';
 import type * as CpuLimit from '../../src/host/watchdog/cpu-limit.ts';
 
 const ITERATIONS_PER_MILLISECOND = 2500;
@@ -11,7 +11,7 @@ let remaining = Infinity;
 export class EndlessError extends Error {
   override readonly name = 'EndlessError';
   override readonly message = 'did not return after too many loop iterations and was stopped';
-  readonly because = whyEndless(0);
+  readonly because = timeoutCause(0);
   /** The budget is renewed for each call, so one call used all of it. */
   readonly isSingleCall = true;
 }

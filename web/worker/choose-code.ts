@@ -2,7 +2,7 @@
 import { gapsIn, todoIn } from '../../src/course/content/gaps.ts';
 import { solutionIfGiven } from '../../src/course/content/material.ts';
 import { dependenciesOf, fileOf, labelOf, type Step } from '../../src/course/content/steps.ts';
-import { howFar, isBegun, type SoFar } from '../../src/course/source/partial-step.ts';
+import { readPartialStep, isBegun, type PartialStep } from '../../src/course/source/partial-step.ts';
 import { readText, replaceFile, ROOT } from '../platform/files.ts';
 import { codeFolder } from '../platform/load-code.ts';
 import type { Author } from '../protocol.ts';
@@ -25,8 +25,8 @@ export function chooseCode(step: Step, requested = 'steps', hasDemo = false): Ch
 }
 
 /** Once one gap is written, the reference solution fills the others so that it can be tested. */
-export function fillOpenGaps(step: Step): SoFar | undefined {
-  const partial = howFar(ROOT, 'steps', step);
+export function fillOpenGaps(step: Step): PartialStep | undefined {
+  const partial = readPartialStep(ROOT, 'steps', step);
   if (partial && isBegun(partial)) replaceFile(`steps/${fileOf(step)}`, partial.completed);
   return partial;
 }

@@ -22,7 +22,7 @@ import { FilmMaker } from '../../src/view/film/film-maker.ts';
 import type { Ending } from '../../src/view/film/film.ts';
 import { subjectOf } from '../../src/view/film/reading.ts';
 import { plainLines } from '../../src/view/plain.ts';
-import { howItKnows } from '../../src/view/sequence/how-it-knows.ts';
+import { traceBelief } from '../../src/view/sequence/trace-belief.ts';
 import { withUpdateLabels } from '../../src/view/topics/replicas.ts';
 import { topicFor, writesSeveralValues } from '../../src/view/topics/topics.ts';
 import { beat } from '../platform/heartbeat.ts';
@@ -92,7 +92,7 @@ export async function inspect(text: string, view: View, node: number): Promise<N
   await shoot(plan, view, diary.listen, ({ inTerminal }) => {
     const round = reports.length;
     const details = step.entry === 'node' ? diary.words(settings) : [];
-    const reason = howItKnows(inTerminal, node, round, subjectOf(inTerminal, inTerminal.frames[round]!, undefined));
+    const reason = traceBelief(inTerminal, node, round, subjectOf(inTerminal, inTerminal.frames[round]!, undefined));
     reports.push({ lines: describeNode(inTerminal, node, round, details), reason });
   });
   return reports;

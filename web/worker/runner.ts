@@ -10,7 +10,7 @@ import { findFaultyGap } from '../../src/runner/tests/find-faulty-gap.ts';
 import { gapToHint } from '../../src/runner/tests/hint-choice.ts';
 import type { StepOutcome, Trouble } from '../../src/runner/tests/outcome.ts';
 import { verdictLines } from '../../src/runner/tests/render-outcome.ts';
-import { withStandIns } from '../../src/runner/tests/stand-ins.ts';
+import { partialOutcome } from '../../src/runner/tests/partial-outcome.ts';
 import { filesBelow, mount, ROOT } from '../platform/files.ts';
 import { EndlessError, resetLoopLimit } from '../platform/loop-limit.ts';
 import type { Files, GapHints, RunnerApi, TestReport } from '../protocol.ts';
@@ -61,7 +61,7 @@ async function test(files: Files, number: number, untilFailure = false): Promise
     hasSyntaxError = error instanceof CompileError;
     outcome = { step: number, tests: [], printed: '', trouble: troubleOf(error) };
   }
-  if (partial) outcome = withStandIns(outcome, partial);
+  if (partial) outcome = partialOutcome(outcome, partial);
   const gap = gapToHint(outcome, files[`steps/${fileOf(step)}`]!);
   return {
     outcome: { ...outcome, printed: printer.text },

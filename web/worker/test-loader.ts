@@ -1,7 +1,7 @@
 import { scripts, shared } from 'generated:tests';
 import { fileOf } from '../../src/course/content/steps.ts';
 import type { TestLoader } from '../../src/runner/quick/run-tests.ts';
-import * as vitest from '../../src/runner/quick/vitest-stand-in.ts';
+import * as vitest from '../../src/runner/quick/vitest-shim.ts';
 import { patienceSeconds } from '../platform/heartbeat.ts';
 import { loadIsolated } from '../platform/load-code.ts';
 import { stopIfEndless } from '../platform/loop-limit.ts';
@@ -16,7 +16,7 @@ export function skipRemainingTests(): void {
   vitest.registered.tasks.length = 0;
 }
 
-/** The browser's counterpart of StepWorld, for one run. */
+/** The browser's counterpart of ViteTestLoader, for one run. */
 export function createTestLoader(): TestLoader {
   const loadStep = createLoader();
   const modules: Record<string, object> = { ...shared, vitest };

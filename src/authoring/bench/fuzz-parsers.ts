@@ -16,16 +16,16 @@ import { heapNow } from './fuzz-datagrams.ts';
 import { decodeEnvelope, encodeEnvelope } from '../../wire/envelope.ts';
 import { encodeFrame, frameReader } from '../../wire/frames.ts';
 
-/** Something of ours that reads what others have written, and samples of what it should read. */
-interface Reader {
+/** A parser of untrusted input, with valid samples to mutate. */
+interface Parser {
   readonly samples: readonly (string | Uint8Array)[];
   readonly read: (bytes: Buffer) => unknown;
 }
 
 const CODE = 'a\n  // --- your code starts here: do it ---\n  return 1;\n  // --- your code ends here ---\n';
-const MOST = 100_000;
+const MAX_BYTES = 100_000;
 
-export const READERS: Readonly<Record<string, Reader>> = {
+export const PARSERS: Readonly<Record<string, Parser>> = {
   scenario: {
     samples: [
       '{"nodes":8,"rounds":3,"budget":"unlimited","latency":[10,20]}',
@@ -47,7 +47,7 @@ export const READERS: Readonly<Record<string, Reader>> = {
   },
   'tar.gz': {
     samples: [tarOf('steps/02-push/push.ts', CODE)],
-    read: (bytes) => contents(tarEntries(gzipSync(bytes, { level: 1 }), MOST)),
+    read: (bytes) => contents(tarEntries(gzipSync(bytes, { level: 1 }), MAX_BYTES)),
   },
   gaps: {
     samples: [CODE, CODE.replaceAll('\n', '\r\n')],
@@ -63,22 +63,22 @@ export const READERS: Readonly<Record<string, Reader>> = {
   },
 };
 
-/** What was read, and refused, of so many damaged samples. */
-export interface Fed {
+/** How many mutated samples were accepted and rejected. */
+export interface FuzzCounts {
   readonly read: number;
   readonly refused: number;
 }
 
 /**
- * Gives a reader `times` samples that were damaged on the way. There must be a result, or one sentence:
- * anything else that is thrown is thrown on, with the bytes that did it.
+ * Runs a parser on `times` mutated samples. It must return or throw a one-line `Refusal`. Any other error is rethrown
+ * with the input that caused it.
  */
-export function feed(name: string, times: number, seed: number): Fed {
-  const { samples, read } = READERS[name]!;
+export function fuzz(name: string, times: number, seed: number): FuzzCounts {
+  const { samples, read } = PARSERS[name]!;
   const random = new SeededRandom(seed, 5);
   const fed = { read: 0, refused: 0 };
   for (let i = 0; i < times; i++) {
-    const bytes = damaged(Buffer.from(samples[random.int(samples.length)]!), random);
+    const bytes = mutate(Buffer.from(samples[random.int(samples.length)]!), random);
     try {
       read(bytes);
       fed.read++;
@@ -92,25 +92,24 @@ export function feed(name: string, times: number, seed: number): Fed {
   return fed;
 }
 
-/** What came of feeding all readers for some time. */
-export interface Feast {
+export interface FuzzReport {
   readonly seed: number;
   readonly seconds: number;
-  readonly fed: Readonly<Record<string, Fed>>;
+  readonly fed: Readonly<Record<string, FuzzCounts>>;
   /** In bytes, after the first round and at the end. */
   readonly heap: readonly [early: number, late: number];
 }
 
-const AT_ONCE = 500;
+const BATCH_SIZE = 500;
 
-/** Feeds one reader after the other until the time is over. Each round has a seed of its own. */
-export function feedAll(seconds: number, seed: number): Feast {
+/** Fuzzes each parser in turn until the time is up, with a new seed for each round. */
+export function fuzzAll(seconds: number, seed: number): FuzzReport {
   const end = performance.now() + seconds * 1_000;
-  const fed = Object.fromEntries(Object.keys(READERS).map((name) => [name, { read: 0, refused: 0 }]));
+  const fed = Object.fromEntries(Object.keys(PARSERS).map((name) => [name, { read: 0, refused: 0 }]));
   let early = 0;
   for (let round = 0; round === 0 || performance.now() < end; round++) {
     for (const [name, sum] of Object.entries(fed)) {
-      const { read, refused } = feed(name, AT_ONCE, seed + round);
+      const { read, refused } = fuzz(name, BATCH_SIZE, seed + round);
       sum.read += read;
       sum.refused += refused;
     }
@@ -119,7 +118,7 @@ export function feedAll(seconds: number, seed: number): Feast {
   return { seed, seconds, fed, heap: [early, heapNow()] };
 }
 
-export function renderFeast({ seed, seconds, fed, heap }: Feast): string {
+export function renderFuzzReport({ seed, seconds, fed, heap }: FuzzReport): string {
   const rows = Object.entries(fed).map(([name, { read, refused }]) =>
     [name.padEnd(16), ...[read, refused].map((count) => String(count).padStart(10))].join(''),
   );
@@ -129,34 +128,34 @@ Seed ${seed}, ${seconds} s: no unexpected exceptions. Heap: ${early} MB after th
 `;
 }
 
-/** One to four changes: a byte that is another, some that are gone, come twice, or come from nowhere. */
-function damaged(sound: Buffer, random: Random): Buffer {
-  let bytes = sound;
+/** Applies one to four mutations. Each replaces, deletes or duplicates some bytes, or truncates the input. */
+function mutate(original: Buffer, random: Random): Buffer {
+  let bytes = original;
   for (let changes = random.int(4); changes >= 0; changes--) {
     const from = random.int(bytes.length + 1);
     const to = Math.min(bytes.length, from + random.int(12));
     const [before, part, after] = [bytes.subarray(0, from), bytes.subarray(from, to), bytes.subarray(to)];
     const noise = Buffer.from(Array.from({ length: 1 + random.int(4) }, () => random.int(256)));
-    const ways = [
+    const mutations = [
       [before, noise, after],
       [before, after],
       [before, part, part, after],
       [before, part],
     ];
-    bytes = Buffer.concat(ways[random.int(ways.length)]!);
+    bytes = Buffer.concat(mutations[random.int(mutations.length)]!);
   }
   return bytes;
 }
 
 function contents(entries: readonly Entry[]): Buffer[] {
-  return entries.filter(({ kind }) => kind === 'file').map(({ bytes }) => bytes(MOST));
+  return entries.filter(({ kind }) => kind === 'file').map(({ bytes }) => bytes(MAX_BYTES));
 }
 
 function zipOf(files: Readonly<Record<string, string>>): Buffer {
   return Buffer.concat([...zip(Object.entries(files).map(([name, text]) => ({ name, bytes: Buffer.from(text) })))]);
 }
 
-/** One file, as POSIX ustar has it. */
+/** Builds a POSIX ustar archive with one file. */
 function tarOf(name: string, text: string): Buffer {
   const header = Buffer.alloc(512);
   header.write(name);

@@ -2,51 +2,51 @@ import type { Step } from '../../course/content/steps.ts';
 import type { StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
 import type { Trial } from '../../runner/quick/run-tests.ts';
-import { Workers } from '../../runner/quick/workers.ts';
+import { WorkerPool } from '../../runner/quick/worker-pool.ts';
 
-/** A run of the tests of a step, and the environment of the process that does it. */
-export interface Asked extends Trial {
+/** A test run, with the environment variables for its process. */
+export interface TrialRequest extends Trial {
   readonly env: Readonly<Record<string, string>>;
 }
 
 /**
- * Runs the tests of steps against many solutions: in a few processes that live long, and where something
- * does not hold there, once more as the learner's loop runs them. Its word counts.
+ * Runs step tests against many implementations in a pool of long-lived workers. An unexpected result is checked again
+ * with watch mode's runner, which is authoritative.
  */
 export class Runners {
   readonly #root: string;
-  readonly #quick: Workers;
-  #learners: Promise<TestRunner> | undefined;
-  /** A test runner runs one thing at a time. */
-  #before: Promise<unknown> = Promise.resolve();
+  readonly #quick: WorkerPool;
+  #watchRunner: Promise<TestRunner> | undefined;
+  /** Serializes runs, because a `TestRunner` handles only one at a time. */
+  #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(root: string, most?: number) {
+  constructor(root: string, max?: number) {
     this.#root = root;
-    this.#quick = new Workers(root, most);
+    this.#quick = new WorkerPool(root, max);
   }
 
-  /** What `judge` finds wrong. It may be asked twice, and is right the second time. */
-  async judge(step: Step, asked: Asked, judge: (outcome: StepOutcome) => string[]): Promise<string[]> {
-    const { env, ...trial } = asked;
+  /** Returns the problems that `judge` finds. If it is called twice, the second result is used. */
+  async judge(step: Step, request: TrialRequest, judge: (outcome: StepOutcome) => string[]): Promise<string[]> {
+    const { env, ...trial } = request;
     const outcome = await this.#quick.run(step, trial, env);
     if (outcome !== undefined && judge(outcome).length === 0) return [];
-    return judge(await this.#runAsLearners(step, asked));
+    return judge(await this.#runInWatchRunner(step, request));
   }
 
   /** One quick run. Undefined if the code does not load or does not return. */
-  tryCode(step: Step, source: string, env: Asked['env']): Promise<StepOutcome | undefined> {
+  tryCode(step: Step, source: string, env: TrialRequest['env']): Promise<StepOutcome | undefined> {
     return this.#quick.run(step, { source, untilFailure: true }, env);
   }
 
   async close(): Promise<void> {
     this.#quick.close();
-    await (await this.#learners)?.close();
+    await (await this.#watchRunner)?.close();
   }
 
-  async #runAsLearners(step: Step, asked: Asked): Promise<StepOutcome> {
-    const runner = await (this.#learners ??= TestRunner.open({ root: this.#root, code: 'solutions', ahead: true }));
-    const run = this.#before.then(() => runner.run(step, asked));
-    this.#before = run.catch(() => undefined);
+  async #runInWatchRunner(step: Step, request: TrialRequest): Promise<StepOutcome> {
+    const runner = await (this.#watchRunner ??= TestRunner.open({ root: this.#root, code: 'solutions', ahead: true }));
+    const run = this.#queue.then(() => runner.run(step, request));
+    this.#queue = run.catch(() => undefined);
     return run;
   }
 }

@@ -1,13 +1,13 @@
 import { starterOf, todosOf } from '../../course/content/gaps.ts';
-import { soFar } from '../../course/source/partial-step.ts';
+import { parsePartialStep } from '../../course/source/partial-step.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { fileOf, type Step } from '../../course/content/steps.ts';
 import { alternativesOf, mistakesOf, type Variant } from '../../course/content/variants.ts';
 import type { StepOutcome } from '../../runner/tests/outcome.ts';
 import type { Finding } from './finding.ts';
 import { judgeDeclarations, judgeGap, judgeMistake, judgeRight, judgeStarter, seenFailure } from './judge.ts';
-import { isHintRight } from './hint-share.ts';
-import { readsOf, type Reads } from './messages.ts';
+import { isHintRight } from './hint-accuracy.ts';
+import { messageLinesOf, type MessageLines } from './mistake-messages.ts';
 import type { Trial } from '../../runner/quick/run-tests.ts';
 import type { Runners } from './runners.ts';
 
@@ -26,7 +26,7 @@ export interface Seen {
   readonly mistake: Variant;
   /** The first test that fails. */
   readonly by: string;
-  readonly reads: Reads;
+  readonly reads: MessageLines;
   /** Is the hint for the faulty gap? Undefined if there is no choice of gaps. */
   readonly hinted: boolean | undefined;
 }
@@ -74,10 +74,10 @@ export async function runStep(root: string, step: Step, runners: Runners, option
   };
 
   const findings = await Promise.all([
-    run(where, { source: starterOf(solution, step.number) }, (outcome) => [...judgeStarter(outcome, todos), ...judgeDeclarations(outcome, soFar(solution, solution)?.gaps ?? [])]),
+    run(where, { source: starterOf(solution, step.number) }, (outcome) => [...judgeStarter(outcome, todos), ...judgeDeclarations(outcome, parsePartialStep(solution, solution)?.gaps ?? [])]),
     ...gaps.map((todo, i) => run(where, { source: starterOf(solution, step.number, i) }, (outcome) => judgeGap(outcome, todo))),
     // As long as gaps are open, the reference stands in for them, each on one line.
-    run(where, { source: soFar(starterOf(solution, step.number), solution)?.completed }, (outcome) => judgeRight(outcome, true)),
+    run(where, { source: parsePartialStep(starterOf(solution, step.number), solution)?.completed }, (outcome) => judgeRight(outcome, true)),
     run(where, {}, (outcome) => {
       tests = outcome.tests.length;
       return judgeRight(outcome, true);
@@ -86,7 +86,7 @@ export async function runStep(root: string, step: Step, runners: Runners, option
     ...mistakes.map((each) =>
       runVariant(each, { untilFailure: true }, (outcome, source) => {
         const failure = seenFailure(outcome);
-        const reads = failure === undefined ? [] : readsOf(root, step, source, failure);
+        const reads = failure === undefined ? [] : messageLinesOf(root, step, source, failure);
         if (failure !== undefined) seen.set(each, { mistake: each, by: failure.title, reads, outcome });
         // Under other seeds a message may name other nodes.
         const kept = options.outerSeeds === undefined ? each : { ...each, reads: { language: 'text', line: 0, lines: reads } };

@@ -5,19 +5,19 @@ import { filesIn } from '../../course/content/material.ts';
 import type { Step } from '../../course/content/steps.ts';
 import type { Commands } from '../../terminal/usage.ts';
 import { checkCommandReference } from './command-reference.ts';
-import { checkEarlier, keepEarlier } from './earlier.ts';
+import { checkArchive, archiveSolution } from './solution-archive.ts';
 import type { Finding } from './finding.ts';
-import { checkHintShare, describeHintShare } from './hint-share.ts';
+import { checkHintShare, describeHintShare } from './hint-accuracy.ts';
 import { checkHints, checkLesson } from './lessons.ts';
 import { checkLinks, countLinks } from './links.ts';
-import { updateMessages } from './messages.ts';
+import { updateMessages } from './mistake-messages.ts';
 import { checkPicture, updateSnapshots } from './golden-files.ts';
-import { Printer } from './quotes/printer.ts';
+import { Printer } from './quotes/command-output.ts';
 import { checkQuotes, quotesIn, updateQuotes } from './quotes/quotes.ts';
 import { checkRooms } from './layers.ts';
 import { Runners } from './runners.ts';
 import { runStep, type RunsOptions, type Seen } from './runs.ts';
-import { searchSmallWorlds, type SmallWorlds } from './counterexamples/small-worlds.ts';
+import { searchVariants, type VariantSearch } from './counterexamples/search-variants.ts';
 import { addMissingStarter, checkDerivation, compareStarter, stepsAreUntouched, updateStarter } from './starters.ts';
 import { findStray, findStrayFolders } from './stray.ts';
 import { checkTypes, snippetsIn } from './types.ts';
@@ -71,7 +71,7 @@ interface Staff {
   readonly inSteps: boolean;
   readonly runners: Runners | undefined;
   readonly printer: Printer;
-  readonly smallWorlds: Promise<SmallWorlds>;
+  readonly smallWorlds: Promise<VariantSearch>;
 }
 
 /** Looks whether steps, solutions, tests, mistakes and lessons are true to each other. Reports step by step. */
@@ -84,7 +84,7 @@ export async function* verify(options: VerifyOptions): AsyncGenerator<Report> {
     inSteps,
     runners: runners === 0 ? undefined : new Runners(root, runners),
     printer: new Printer(root),
-    smallWorlds: searchSmallWorlds(root, isWhole ? steps : []),
+    smallWorlds: searchVariants(root, isWhole ? steps : []),
   };
   try {
     // All at once, so that nobody stands idle while the last run of a step is under way.
@@ -112,7 +112,7 @@ async function withHintShare(whole: Promise<Report>, steps: readonly Promise<Rep
 async function verifyStep(step: Step, staff: Staff, options: VerifyOptions): Promise<Report> {
   const { root, update } = options;
   const { inSteps } = staff;
-  if (update) keepEarlier(root, step);
+  if (update) archiveSolution(root, step);
   if (update && inSteps) updateStarter(root, step);
   const still = [...checkDerivation(root, step), ...(inSteps ? compareStarter(root, step) : []), ...findStray(root, step, { inSteps })];
   const [lesson, tests] = await Promise.all([verifyLesson(step, staff, options), verifyTests(step, staff, options)]);
@@ -174,7 +174,7 @@ async function verifyWhole({ inSteps, printer }: Staff, { root, steps, quotes, c
     ...documents.map((document) => checkLinks(root, document, commands)),
     failing,
     reference,
-    steps.flatMap((step) => checkEarlier(root, step)),
+    steps.flatMap((step) => checkArchive(root, step)),
     findStrayFolders(root, steps, { inSteps }),
     checkRooms(root, { inSteps }),
     ...(quotes ? [...documents.map((document) => checkQuotes(document, printer)), checkPicture(root, update)] : []),

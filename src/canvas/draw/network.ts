@@ -1,9 +1,9 @@
 import type { NodeId } from '../../gossip/types.ts';
-import type { Arrow } from '../../view/sequence/columns.ts';
+import type { Arrow } from '../../view/sequence/diagram.ts';
 import type { Flight } from '../model/frame.ts';
 import type { Point } from '../model/place.ts';
 import type { Across, Pending } from '../model/run-state.ts';
-import { fade, paintChain } from './chain.ts';
+import { fade, paintChain } from './causal-chain.ts';
 import type { Layer } from './surface.ts';
 import type { Look } from './looks.ts';
 import { CROWD, paintLines, paintLost, paintMessages, type MovingFlight } from './messages.ts';

@@ -1,6 +1,6 @@
 import type { LinkFault, Scenario } from '../../sim/scenario.ts';
 import { outlineOf, partitionIn, type Partition } from '../model/conditions.ts';
-import type { Chain } from '../model/chain.ts';
+import type { Chain } from '../model/causal-chain.ts';
 import { NOBODY, type Flight, type Frame, type NodeState } from '../model/frame.ts';
 import type { Run } from '../model/run.ts';
 import type { Across } from '../model/run-state.ts';

@@ -4,7 +4,7 @@ import { Simulation } from '../../sim/simulate.ts';
 import { brief } from '../../platform/text/brief.ts';
 import type { Film as TerminalFilm } from '../../view/film/film.ts';
 import { topicOf } from '../../view/topics/topics.ts';
-import { chainTo, type Chain } from './chain.ts';
+import { chainTo, type Chain } from './causal-chain.ts';
 import { Diary } from './diary.ts';
 import type { Film } from './film.ts';
 import type { Flight, Frame } from './frame.ts';

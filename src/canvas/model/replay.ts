@@ -7,7 +7,7 @@ import { Run } from './run.ts';
 import { readSettings, type Settings, type View } from './settings.ts';
 import { warpOf } from './warp.ts';
 
-/** A finished film as plain data. */
+/** A finished recording as plain data. */
 export interface FilmData extends Pick<Film, 'scenario' | 'frames' | 'values'> {
   readonly step: number;
   readonly view: View;

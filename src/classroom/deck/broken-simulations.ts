@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasSolutions, readText } from '../../course/content/material.ts';
-import { tellMissingFile } from '../../platform/fs/missing-file.js';
+import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { STEPS } from '../../course/content/steps.ts';
-import { mistakesFile, mistakesOf, tellUnfit } from '../../course/content/variants.ts';
+import { mistakesFile, mistakesOf, describeStaleMistakes } from '../../course/content/variants.ts';
 import { withoutFences } from '../../course/content/without-fences.js';
 import { visibleFilesIn } from './deck-files.ts';
 
@@ -24,8 +24,8 @@ function whyUnavailable(root: string, title: string): string | undefined {
   for (const step of STEPS) {
     if (!hasSolutions(root, step.number)) return `the solution for step ${step.number} is missing`;
     const mistake = mistakesOf(root, step).find((each) => each.names.includes(title));
-    if (mistake !== undefined) return mistake.source === undefined ? tellUnfit(step) : undefined;
+    if (mistake !== undefined) return mistake.source === undefined ? describeStaleMistakes(step) : undefined;
   }
   const missing = STEPS.map((step) => join(root, mistakesFile(step))).find((file) => !existsSync(file));
-  return missing === undefined ? `test/mistakes has no heading “${title}”` : tellMissingFile(root, missing);
+  return missing === undefined ? `test/mistakes has no heading “${title}”` : describeMissingFile(root, missing);
 }

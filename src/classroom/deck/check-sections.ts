@@ -6,7 +6,7 @@ import { readText } from '../../course/content/material.ts';
 import { withoutFences } from '../../course/content/without-fences.js';
 import { plainName } from '../../course/source/misnamed-steps.ts';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
-import { encodingOf } from '../../platform/fs/decode.ts';
+import { encodingOf } from '../../platform/fs/text-encoding.ts';
 import { checkSources } from './check-sources.ts';
 import { DeckError, visibleFilesIn, type Warn } from './deck-files.ts';
 import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { transform, type TransformFailure } from 'esbuild';
 import { readText } from '../../course/content/material.ts';
-import { tellMissingFile } from '../../platform/fs/missing-file.js';
+import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { DeckError, visibleFilesIn, type Warn } from './deck-files.ts';
 import { diagnoseSlideSource } from '../../course/source/diagnose.ts';
 import { describeDiagnosis } from '../../course/source/diagnosis.ts';
@@ -22,7 +22,7 @@ export async function checkSources(root: string, warn: Warn): Promise<void> {
 }
 
 function requireFile(root: string, file: string): void {
-  if (!existsSync(join(root, file))) throw new DeckError(tellMissingFile(root, join(root, file)));
+  if (!existsSync(join(root, file))) throw new DeckError(describeMissingFile(root, join(root, file)));
 }
 
 async function checkSource(root: string, file: string, warn: Warn): Promise<void> {

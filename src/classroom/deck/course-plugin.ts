@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
-import { decode, encodingOf } from '../../platform/fs/decode.ts';
+import { decode, encodingOf } from '../../platform/fs/text-encoding.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { filesIn, hasSolutions, readText, solutionIfGiven } from '../../course/content/material.ts';
 import { questionsOf } from '../../course/content/questions.ts';

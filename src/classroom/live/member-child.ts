@@ -1,6 +1,6 @@
 /** The child process that runs a learner's node in the room, so that faulty code cannot take down the parent. */
 import { loadClusterCode } from '../../cluster/code.ts';
-import { lookOn, WATCHDOG } from '../../cluster/watchdog.ts';
+import { startWatchdog, WATCHDOG } from '../../cluster/watchdog.ts';
 import type { StoringNode, World } from '../../gossip/types.ts';
 import { brief } from '../../platform/text/brief.ts';
 import { SocketError } from '../../wire/udp.ts';
@@ -20,7 +20,7 @@ const FEEDBACK_WEIGHT = 0.1;
 /** Joining is tried over UDP once per second, this many times, before falling back to the relay. */
 const UDP_JOIN_ATTEMPTS = 3;
 
-const setCpuLimit = lookOn(WATCHDOG, LOAD_CPU_LIMIT_MS);
+const setCpuLimit = startWatchdog(WATCHDOG, LOAD_CPU_LIMIT_MS);
 let participant: RunningParticipant | undefined;
 let hasFailed = false;
 

@@ -1,17 +1,17 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
-import { decode } from '../../platform/fs/decode.ts';
+import { decode } from '../../platform/fs/text-encoding.ts';
 import { gapsIn, todoIn } from '../../course/content/gaps.ts';
 import { helpersOf, isFile } from '../../course/source/imported-files.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { howFar, isBegun } from '../../course/source/partial-step.ts';
+import { readPartialStep, isBegun } from '../../course/source/partial-step.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { misnamedIn, diagnoseForCopy } from '../../course/source/diagnose.ts';
 import { buildWorkspace } from '../../course/source/workspace.ts';
 import { describeDiagnosis } from '../../course/source/diagnosis.ts';
-import { tellWorkBeside } from '../../course/source/misplaced-files.ts';
+import { describeStrayCopy } from '../../course/source/misplaced-files.ts';
 
 /** Which steps run the learner's code. All others run the reference solution. */
 export interface MixedCode {
@@ -53,7 +53,7 @@ export function modificationTimes(from: string): readonly string[] {
 
 /** Explains why a step is not used even though the learner may have written it. */
 export function whyIgnored(from: string, step: Step): string | undefined {
-  return tellWorkBeside(from, step) ?? misnamedIn(from, step);
+  return describeStrayCopy(from, step) ?? misnamedIn(from, step);
 }
 
 /** Why the room cannot load a step. It reads UTF-16, but copies nothing from outside `from`. */
@@ -69,7 +69,7 @@ function readLearnerStep(
 ): { readonly text: string; readonly isComplete: boolean } | undefined {
   const file = join(from, fileOf(step));
   if (!isFile(file)) return undefined;
-  const progress = howFar(ROOT, from, step);
+  const progress = readPartialStep(ROOT, from, step);
   const text = decode(readFileSync(file));
   if (progress === undefined) return gapsIn(text).some(todoIn) ? undefined : { text, isComplete: true };
   return isBegun(progress) && !progress.open[0]?.isWithheld

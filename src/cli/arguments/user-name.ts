@@ -1,6 +1,6 @@
 import { userInfo } from 'node:os';
 
-/** Who is logged in. Empty on a machine that does not say, such as a container. */
+/** The login name, or an empty string if there is none, as in some containers. */
 export function userName(): string {
   try {
     return userInfo().username;

@@ -12,10 +12,10 @@ import { NPM } from '../../platform/process/npm-command.js';
 import { removeFile } from '../../platform/fs/remove.js';
 import { refusePath, refuseTempFolder } from './folders.js';
 import { INSTALL_NODE, neededInsteadOf } from './node-version.js';
-import { isCutOff } from './binaries.js';
+import { isInstallIncomplete } from './native-binaries.js';
 import { IF_AGAIN, missingPackages, readPackage, tellWhatIsBlocked } from './packages.js';
 import { PLUG_AND_PLAY } from './set-up.js';
-import { refuseSettings } from './settings.js';
+import { findConfigProblem } from './check-config.js';
 import { isTunnel, PHYSICAL } from '../../wire/network-interfaces.js';
 
 const SCREEN = { columns: 80, rows: 24 };
@@ -61,7 +61,7 @@ function packages({ root, pnp }) {
 async function tools({ root, loadTools }) {
   try {
     // Half a binary would crash this process.
-    if (isCutOff(root)) throw new Error('the install did not finish');
+    if (isInstallIncomplete(root)) throw new Error('the install did not finish');
     await loadTools(root);
     return good('tools', `esbuild, rolldown, lightningcss, tsx and tsc run on ${process.platform} ${process.arch}`);
   } catch (error) {
@@ -266,7 +266,7 @@ export async function main(flags) {
   } else if (flags.some((flag) => flag === '--help' || flag === '-h')) process.stdout.write(HELP);
   else {
     const asked = flags.includes('--network') ? { neighbour: neighbour() } : {};
-    const facts = { ...FACTS, ...asked, spoiled: refuseSettings(FACTS.root) };
+    const facts = { ...FACTS, ...asked, spoiled: findConfigProblem(FACTS.root) };
     process.exitCode = await examine(facts, flags, (text) => process.stdout.write(text));
   }
 }

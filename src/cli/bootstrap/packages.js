@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { NPM } from '../../platform/process/npm-command.js';
-import { tellTornFile } from '../../platform/fs/merge-conflicts.js';
+import { describeConflictError } from '../../platform/fs/merge-conflicts.js';
 
 /** What `package.json` says. Some editors put a mark before its first letter, which Node and npm pass over. @param {string} root */
 export function readPackage(root) {
@@ -74,7 +74,7 @@ export function tellWhatIsMissing(error) {
   if (missing !== undefined) return `The package ${missing} is missing: run ${NPM} ci and try again.`;
   const unread = /^Error parsing: (.*package\.json)$/.exec(text)?.[1];
   if (unread !== undefined) return `${unread} cannot be read: save it as JSON, in UTF-8 without a byte order mark (BOM).`;
-  const torn = tellTornFile(text);
+  const torn = describeConflictError(text);
   if (torn !== undefined) return torn;
   const blocked = tellWhatIsBlocked(error);
   if (blocked !== undefined) return blocked;

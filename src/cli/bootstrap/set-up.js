@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { clearLine, cursorTo } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { removeFile } from '../../platform/fs/remove.js';
-import { isCutOff, missingBinaries } from './binaries.js';
+import { isInstallIncomplete, missingBinaries } from './native-binaries.js';
 import { missingPackages, packageFolders } from './packages.js';
 
 const REPAINT = 200;
@@ -35,7 +35,7 @@ const TAKES_LONG = '\nStill installing. If it has stalled, press Ctrl-C and try 
 /** Is everything there, and no install half done? @param {string} root */
 export function isSetUp(root) {
   // Under Yarn's Plug'n'Play, what npm has installed is not used.
-  return !process.versions.pnp && !isHalfDone(root) && !isCutOff(root) && missingPackages(root).length === 0;
+  return !process.versions.pnp && !isHalfDone(root) && !isInstallIncomplete(root) && missingPackages(root).length === 0;
 }
 
 /** What npm, pnpm, Yarn and Yarn 1 write last: their own list of the packages. */
@@ -114,7 +114,7 @@ async function tryToInstall(root) {
   if (missing.length > 0) return `it reported success, but ${missing.join(', ')} ${missing.length === 1 ? 'is' : 'are'} missing`;
   const [binary] = reason === undefined ? missingBinaries(root) : [];
   if (binary !== undefined) return `${binary} was not downloaded; the connection may have dropped`;
-  if (reason === undefined && isCutOff(root)) return 'a file was truncated; the disk may be full';
+  if (reason === undefined && isInstallIncomplete(root)) return 'a file was truncated; the disk may be full';
   if (reason === undefined) removeFile(markOf(root));
   return reason;
 }

@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 
 const VITEST_PORT = 51_204;
 
-/** Flags for Vitest's page. It fails at a port that Windows has reserved for Hyper-V, WSL or Docker. */
+/** Picks a port for the Vitest UI. Windows may have reserved the default for Hyper-V, WSL or Docker. */
 export async function portForUi() {
   const port = (await tryPort(VITEST_PORT)) ?? (await tryPort(0));
   return port === undefined ? [] : [`--api.port=${port}`];

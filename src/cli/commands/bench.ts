@@ -5,7 +5,7 @@ import { bench as measureAll } from '../../authoring/bench/bench.ts';
 import { measureAllFrames, renderFrames } from '../../authoring/bench/frames.ts';
 import { besiege, renderSiege } from '../../authoring/bench/fuzz-datagrams.ts';
 import { measureLoop, renderLoop } from '../../authoring/bench/watch-latency.ts';
-import { feedAll, renderFeast } from '../../authoring/bench/fuzz-parsers.ts';
+import { fuzzAll, renderFuzzReport } from '../../authoring/bench/fuzz-parsers.ts';
 import { compareWithSerf, renderComparison, SERF_SIZES } from '../../authoring/bench/serf/compare.ts';
 import { measureVirtual, renderVirtual, VIRTUAL_SIZES } from '../../authoring/bench/serf/virtual.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
@@ -46,8 +46,8 @@ const SECTIONS: Readonly<Record<string, Section>> = {
     return siege;
   },
   async readers(args, _code, write) {
-    const feast = feedAll(args.wholeNumber('seconds', 1, 1e6) ?? SECONDS, args.wholeNumber('seed', 0, 1e9) ?? 1);
-    write(renderFeast(feast));
+    const feast = fuzzAll(args.wholeNumber('seconds', 1, 1e6) ?? SECONDS, args.wholeNumber('seed', 0, 1e9) ?? 1);
+    write(renderFuzzReport(feast));
     return feast;
   },
   async serf(args, code, write) {

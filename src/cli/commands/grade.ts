@@ -19,12 +19,12 @@ import { fill, describeFillResult } from '../../grade/gradebook/fill-gradebook.t
 import { openStore } from '../../grade/scoring/result-cache.ts';
 import { checkWalls, endCells, isNetworkClosed, limitCellMemory } from '../../grade/sandbox/isolation.ts';
 import { parseStepRanges } from '../../grade/step-ranges.ts';
-import { writeKeeping } from '../../platform/fs/write-with-backup.ts';
+import { writeWithBackup } from '../../platform/fs/write-with-backup.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { progressBar } from '../../terminal/progress.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { expandStars } from '../arguments/shell-repairs.ts';
-import { tellNearFile } from '../../course/source/misplaced-files.ts';
+import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';
 import { renderGradescope, renderGradescopeFailure } from '../../grade/report/gradescope.ts';
 import { readManifest } from '../../course/source/edition.ts';
 
@@ -91,7 +91,7 @@ function writeGradescope(args: Arguments, text: () => string): void {
 function fillGradebook(args: Arguments, file: string, bytes: Buffer, report: Report): boolean {
   const most = mostPoints(report);
   const filled = fill(bytes, report.results, most, args.text('column'), pointsFlag(args, 'out-of'));
-  const earlier = filled.count === 0 ? undefined : writing('--into', () => writeKeeping(file, filled.bytes));
+  const earlier = filled.count === 0 ? undefined : writing('--into', () => writeWithBackup(file, filled.bytes));
   process.stderr.write(`${describeFillResult(filled, file, earlier, most).join('\n')}\n`);
   return filled.count > 0;
 }
@@ -173,7 +173,7 @@ function sheetOf(args: Arguments): { readonly file: string; readonly bytes: Buff
   try {
     bytes = readFileSync(file);
   } catch {
-    const why = tellNearFile(file) ?? 'no such file. Export the gradebook from Moodle or Canvas first';
+    const why = suggestSimilarFile(file) ?? 'no such file. Export the gradebook from Moodle or Canvas first';
     throw new UsageError(`--into ${file}: ${why}`);
   }
   fill(bytes, [], 1, args.text('column'), pointsFlag(args, 'out-of'));
@@ -189,7 +189,7 @@ function writeReport(args: Arguments, flag: string, text: () => string): void {
     // --csv is an easy slip for --into, and then the file is somebody's gradebook.
     const isSheet = flag === 'csv' && isFile(file) && !/^\uFEFF?("?submission"?,|$)/.test(readFileSync(file, 'utf8'));
     if (!isSheet) return replaceFile(file, text());
-    const earlier = writeKeeping(file, Buffer.from(text()));
+    const earlier = writeWithBackup(file, Buffer.from(text()));
     process.stderr.write(`${file} contained a different table, which was moved to ${earlier}. To fill in a gradebook, use --into.\n`);
   });
 }

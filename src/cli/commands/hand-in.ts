@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path';
 import { ROOT } from '../../platform/fs/root.ts';
 import { archiveFor, packSteps, type HandIn } from '../../grade/hand-in/pack.ts';
 import { canPreviewScore, previewScore } from '../../grade/hand-in/score-preview.ts';
-import { writeKeeping } from '../../platform/fs/write-with-backup.ts';
+import { writeWithBackup } from '../../platform/fs/write-with-backup.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
@@ -25,7 +25,7 @@ export const handIn: Command = {
     syncHistory(ROOT);
     const packed = packSteps(ROOT, catchUpHistory(ROOT));
     await tellHowFar(packed, args.on('tests'));
-    const earlier = writeKeeping(resolve(file), packed.bytes);
+    const earlier = writeWithBackup(resolve(file), packed.bytes);
     const lines = [...told(packed), '', `Submit this file: ${resolve(file)}`, ...(earlier === undefined ? [] : [`The previous file was renamed to ${earlier}.`]), ...(name === undefined ? ['It is named after your username. To change that, run node rumor hand-in <your name>.'] : [])];
     process.stdout.write(`${lines.join('\n')}\n`);
     return 0;

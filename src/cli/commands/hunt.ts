@@ -39,14 +39,14 @@ export const hunt: Command = {
     tellAbout({ printed: result.printed, ...('fault' in result && { fault: result.fault }) }, false);
     if ('fault' in result) return 1;
     const lines = result.found === undefined ? coverageLines(step, result) : failureLines(result.found, COLUMNS);
-    displayOf({ plain: true }).print([...lines, ...(result.found === undefined ? [] : [again(step, args)])]);
+    displayOf({ plain: true }).print([...lines, ...(result.found === undefined ? [] : [rerunHint(step, args)])]);
     if (file !== undefined) write(file, lines, `${step.title}: ${lines.map(textOf).join(' ').replaceAll(/\s+/g, ' ')}`);
     return result.found === undefined ? 0 : 1;
   },
 };
 
-/** The search is always the same, so it finds this world again until the code is right. */
-function again({ number }: Step, args: Arguments): Line {
+/** The search is deterministic, so it finds the same counterexample until the code is fixed. */
+function rerunHint({ number }: Step, args: Arguments): Line {
   const code = args.text('code') === undefined ? '' : ` --code ${args.text('code')}`;
   return line(`Fix the code, then search again: node rumor hunt ${number}${code}`);
 }

@@ -35,16 +35,16 @@ export const liar: Command = {
     'node rumor liar 4 2',
   ],
   async run(args) {
-    const { step, number, asked } = askedFor(args);
-    const said = args.text('say');
+    const { step, number, asked } = selectLiar(args);
+    const answer = args.text('say');
     const lines =
-      said === undefined ? await besideEachOther(args, step, number, asked) : judge(said, step, number, asked);
+      answer === undefined ? await compareRuns(args, step, number, asked) : checkAnswer(answer, step, number, asked);
     displayOf({ plain: true }).print(lines);
     return 0;
   },
 };
 
-function askedFor({ positionals }: Arguments): { step: Step; number: number; asked: Liar } {
+function selectLiar({ positionals }: Arguments): { step: Step; number: number; asked: Liar } {
   const [first, second = '1', ...more] = positionals;
   const step = pickStep(first);
   const liars = liarsOf(step);
@@ -58,10 +58,10 @@ function askedFor({ positionals }: Arguments): { step: Step; number: number; ask
   return { step, number: Number(second), asked };
 }
 
-/** One run of the reference, and the same run of the liar. */
-async function besideEachOther(args: Arguments, step: Step, number: number, asked: Liar): Promise<Line[]> {
+/** Runs the same scenario with the reference solution and with the faulty node. */
+async function compareRuns(args: Arguments, step: Step, number: number, asked: Liar): Promise<Line[]> {
   const code = writeLiar(ROOT, step, mistakeOf(ROOT, step, asked).source);
-  // All rounds: what goes on after everybody knows tells a lot.
+  // Play every round, because traffic after convergence can reveal the bug.
   const wanted = wantedRun({ ...args, positionals: [String(step.number)] }, 'solutions');
   const request = { ...wanted.request, whole: true };
   const [right, wrong] = await Promise.all([record(request, tellBusy), record({ ...request, code }, tellBusy)]);
@@ -98,9 +98,9 @@ function flagsIn(args: Arguments): string {
     .join('');
 }
 
-function judge(said: string, step: Step, number: number, asked: Liar): Line[] {
-  const choice = choicesOf(step).find(({ letter }) => letter === said.toLowerCase());
-  if (choice === undefined) throw new UsageError(`--say ${said}: expected a, b, c or d`);
+function checkAnswer(answer: string, step: Step, number: number, asked: Liar): Line[] {
+  const choice = choicesOf(step).find(({ letter }) => letter === answer.toLowerCase());
+  if (choice === undefined) throw new UsageError(`--say ${answer}: expected a, b, c or d`);
   if (choice.liar !== asked) {
     const hunted = isHuntable(step)
       ? [line(`Find a counterexample:  node rumor hunt ${step.number} --code .workshop/liar`)]

@@ -3,7 +3,7 @@ import { register } from 'tsx/cjs/api';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { loadCode } from '../../course/source/load-code.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
-import { MOST_AT_ONCE } from '../../course/scenario/key-limits.ts';
+import { MAX_HOT_KEYS } from '../../course/scenario/key-limits.ts';
 import type { Decay } from '../../gossip/types.ts';
 import { EndlessError, stopIfEndless } from '../../host/watchdog/cpu-limit.ts';
 import { NodeFault } from '../../host/node/node-fault.ts';
@@ -16,7 +16,7 @@ import { endSoon } from '../../runner/jobs/serve-job.ts';
 const FIRST_STEP = 2;
 /** In milliseconds of the processor, for one message or round. */
 const PATIENCE = 5_000;
-const TOO_MANY = `, or it has more than ${MOST_AT_ONCE} hot rumors and needs a lower rate`;
+const TOO_MANY = `, or it has more than ${MAX_HOT_KEYS} hot rumors and needs a lower rate`;
 
 export const maelstrom: Command = {
   name: 'maelstrom',
@@ -75,7 +75,7 @@ function faultIn(piece: () => void, broadcasts: number): string | undefined {
     stopIfEndless(PATIENCE, piece);
     return undefined;
   } catch (error) {
-    const orElse = broadcasts > MOST_AT_ONCE ? TOO_MANY : '';
+    const orElse = broadcasts > MAX_HOT_KEYS ? TOO_MANY : '';
     if (error instanceof EndlessError) return `the node ${error.message}: ${error.because}${orElse}`;
     if (error instanceof NodeFault) return error.message;
     throw error;

@@ -12,7 +12,7 @@ import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../course
 import { ALL_STEPS, STEPS } from '../../course/content/steps.ts';
 import type { Film } from '../../view/film/film.ts';
 import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/export.ts';
-import { savedBeside } from '../../runner/tests/source-troubles.ts';
+import { strayCopyProblem } from '../../runner/tests/source-problems.ts';
 
 export const play: Command = {
   name: 'play',
@@ -42,7 +42,7 @@ export const play: Command = {
     const files = filesOf(args);
     if (files.length > 0 && (trace || plain)) throw new UsageError('--svg and --cast cannot be combined with --json or --plain');
     const recording = await record({ ...request, trace }, tellBusy);
-    const beside = recording.fault && savedBeside(ROOT, relative(ROOT, request.code), ALL_STEPS[request.step - 1]!);
+    const beside = recording.fault && strayCopyProblem(ROOT, relative(ROOT, request.code), ALL_STEPS[request.step - 1]!);
     if (beside !== undefined) throw new UsageError(beside.message);
     if (files.length > 0) takeHome(files, recording, spot);
     else if (trace) tellAbout(recording, false);

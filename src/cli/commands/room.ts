@@ -13,9 +13,9 @@ import { isForMany, isMistyped, loopbackOr } from '../../wire/own-addresses.ts';
 import { SocketError } from '../../wire/udp.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
 
-const MOST_ALONE = 200;
+const MAX_SIMULATED = 200;
 
-/** The class on the wall: the instructor's side, and that of everybody who joins. */
+/** Hosts a classroom session, or joins one if an address is given. */
 export const room: Command = {
   name: 'room',
   summary: "Classroom mode: join everyone's laptops and phones into one cluster, shown on the projector.",
@@ -50,15 +50,15 @@ export const room: Command = {
     'node rumor room --alone 30                    simulates a class of 30',
   ],
   async run(args) {
-    const [where, words, ...more] = args.positionals;
+    const [address, secret, ...more] = args.positionals;
     if (more.length > 0)
       throw new UsageError(`unexpected argument ${JSON.stringify(more[0])}; room takes an address and a secret`);
-    return where === undefined ? openForAll(args) : joinRoom(where, words, args);
+    return address === undefined ? hostRoom(args) : joinRoom(address, secret, args);
   },
 };
 
-async function openForAll(args: Arguments): Promise<number> {
-  const alone = args.wholeNumber('alone', 1, MOST_ALONE) ?? 0;
+async function hostRoom(args: Arguments): Promise<number> {
+  const alone = args.wholeNumber('alone', 1, MAX_SIMULATED) ?? 0;
   const given = args.text('host');
   if (given !== undefined && (/:|^$/.test(given) || isMistyped(given) || isForMany(given))) {
     throw new UsageError(`--host ${given || '""'}: expected an IPv4 address of this machine, without a port`);
@@ -74,14 +74,14 @@ async function openForAll(args: Arguments): Promise<number> {
   if (!hasSolutions(ROOT))
     throw new UsageError("hosting a room needs all the solutions: use the instructor's copy, or restore solutions/");
   const host = await loopbackOr(given ?? (alone > 0 ? '127.0.0.1' : '0.0.0.0'));
-  const opened = await orRefuse(openRoom({ host, session, alone, open: given !== undefined || alone === 0 }));
+  const opened = await withUsageErrors(openRoom({ host, session, alone, open: given !== undefined || alone === 0 }));
   await showRoom(opened, given && host);
   await opened.close();
   return 0;
 }
 
-/** A port that somebody else has is no fault of ours. */
-async function orRefuse<T>(opening: Promise<T>): Promise<T> {
+/** Reports a socket error, such as a port in use, as a usage error instead of a crash. */
+async function withUsageErrors<T>(opening: Promise<T>): Promise<T> {
   try {
     return await opening;
   } catch (error) {

@@ -4,7 +4,7 @@ import { workingCompiler } from '../../course/source/compiler.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { NPM } from '../../platform/process/npm-command.js';
-import { tellMissingFile } from '../../platform/fs/missing-file.js';
+import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
@@ -24,7 +24,7 @@ export const typecheck: Command = {
     if (unreadable !== undefined) throw new UsageError(`steps/${unreadable}`);
     const { command, args } = await workingCompiler();
     if (!isFile(join(ROOT, 'steps', 'tsconfig.json'))) {
-      throw new UsageError(tellMissingFile(ROOT, join(ROOT, 'steps', 'tsconfig.json')));
+      throw new UsageError(describeMissingFile(ROOT, join(ROOT, 'steps', 'tsconfig.json')));
     }
     // An instructor may hold the solutions back, and our own tests import them.
     for (const project of hasSolutions(ROOT) ? PROJECTS : ['steps']) {

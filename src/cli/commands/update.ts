@@ -10,7 +10,7 @@ import { removeFolder } from '../../platform/fs/remove.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
-import { bringOver } from '../../learner/progress/bring-over.ts';
+import { importWork } from '../../learner/progress/import-work.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
 import { stepsToKeep } from '../../learner/progress/steps-to-keep.ts';
 import { lookThrough, type Far } from '../../learner/progress/test-steps.ts';
@@ -61,7 +61,7 @@ function workshopIn(folder: string): string {
 /** Returns how many steps stay as they are here. */
 async function copyFrom(folder: string, from = folder): Promise<number> {
   const kept = await stepsToKeep(ROOT, folder);
-  const backup = bringOver(ROOT, folder, new Date(), kept);
+  const backup = importWork(ROOT, folder, new Date(), kept);
   const what = kept === 0 ? 'Copied your steps and progress' : `Kept your work here up to step ${kept}, and copied any other steps`;
   process.stdout.write(`${what} from ${from}. If you have slides or notes there, copy them manually.\n`);
   if (kept > 0) process.stdout.write('To import every step instead, run node rumor reset all first.\n');

@@ -20,50 +20,56 @@ import { keysLine, untilQuit } from './until-quit.ts';
 import { userName } from '../arguments/user-name.ts';
 import { shareProgress, WHAT_IS_SHARED } from './share-progress.ts';
 
-const PLACE = /^([\w.-]{1,253})(?::(\d{1,5}))?$/;
-/** Where nobody answers for so many seconds, something is wrong. */
-const LONGEST_JOIN = 10;
-/** In seconds. An act may cut you off from the wall for a while, and that is no reason to leave. */
-const LONGEST_WITHOUT_WALL = FAULT_DURATION_MS / 1_000 + 10;
+const ADDRESS = /^([\w.-]{1,253})(?::(\d{1,5}))?$/;
+const JOIN_WARNING_SECONDS = 10;
+/** Longer than an injected partition, which makes the projector unreachable on purpose. */
+const PROJECTOR_WARNING_SECONDS = FAULT_DURATION_MS / 1_000 + 10;
 const HOSTED = "on the instructor's machine, because running your code needs solutions that are not released";
-const ALONE = ' If this continues, press q and rejoin with the command on the projector.';
+const REJOIN_ADVICE = ' If this continues, press q and rejoin with the command on the projector.';
 
-/** Is a member of the room at `where` until its owner leaves. */
-export async function joinRoom(where: string, secret: string | undefined, args: Arguments): Promise<number> {
-  const [, host, port = String(PORT)] = PLACE.exec(where) ?? [];
+/** Joins the room at `address` and runs a node until the learner quits. */
+export async function joinRoom(address: string, secret: string | undefined, args: Arguments): Promise<number> {
+  const [, host, port = String(PORT)] = ADDRESS.exec(address) ?? [];
   if (host === undefined || isMistyped(host) || Number(port) < 1 || Number(port) > 65_534) {
     throw new UsageError(
-      `${where} is not a valid address; use the command on the projector: node rumor room 192.168.1.5 k7f3-9qmx-2wtb`,
+      `${address} is not a valid address; use the command on the projector: node rumor room 192.168.1.5 k7f3-9qmx-2wtb`,
     );
   }
   if (secret === undefined) throw new UsageError('missing the secret after the address; copy it from the projector');
   const code = codeFolder(args.text('code') ?? 'steps', STEPS[0]!);
-  // If esbuild may not run, it must fail here: later it would look like a fault in their steps.
+  // If esbuild is blocked, fail now. Later it would look like a bug in the learner's steps.
   await transform('');
   const open = STEPS.find((step) => solutionIfGiven(ROOT, step) === undefined && !isComplete(code, step.number));
   const join = open === undefined ? joinWithOwnCode : joinHosted;
   const name = await nameOf(args);
   if (name === undefined) return 0;
   const projector = { host, port: Number(port) };
-  const teller = new Teller();
-  const attending = join({
+  const reporter = new StatusReporter();
+  const connection = join({
     ...{ name, code, secret },
     host: host.startsWith('127.') ? '127.0.0.1' : '0.0.0.0',
     projector,
-    onNotice: (notice) => teller.ask(notice),
-    onPeerCounts: (beliefs) => teller.tellBeliefs(beliefs),
-    onChanged: (sentence) => teller.say(sentence),
+    onNotice: (notice) => reporter.ask(notice),
+    onPeerCounts: (beliefs) => reporter.reportPeers(beliefs),
+    onChanged: (sentence) => reporter.say(sentence),
   });
-  teller.greet(name, attending);
-  for (const why of STEPS.flatMap((step) => whyIgnored(code, step) ?? [])) teller.say(`${why}.`);
-  const stopSharing = shareProgress({ name, code, secret, projector, attending, wantsHelp: () => teller.wantsHelp });
-  await untilQuit((key) => teller.press(key, attending));
+  reporter.greet(name, connection);
+  for (const why of STEPS.flatMap((step) => whyIgnored(code, step) ?? [])) reporter.say(`${why}.`);
+  const stopSharing = shareProgress({
+    name,
+    code,
+    secret,
+    projector,
+    attending: connection,
+    wantsHelp: () => reporter.wantsHelp,
+  });
+  await untilQuit((key) => reporter.press(key, connection));
   stopSharing();
-  await attending.leave();
+  await connection.leave();
   return 0;
 }
 
-/** Nothing but a name is asked for. Undefined after Ctrl-C or Ctrl-D. */
+/** Returns `--name`, or prompts for a name. Undefined after Ctrl-C or Ctrl-D. */
 async function nameOf(args: Arguments): Promise<string | undefined> {
   const given = args.text('name');
   if (given !== undefined) {
@@ -71,17 +77,19 @@ async function nameOf(args: Arguments): Promise<string | undefined> {
     if (why !== undefined) throw new UsageError(`--name: ${why}`);
     return sanitizeName(given);
   }
-  const usual = validateName(userName()) === undefined ? userName() : 'anonymous';
-  if (!displayOf({ plain: false }).keys) return usual;
-  // Node gives the terminal back when it exits, but not when Ctrl+Break kills it.
+  const defaultName = validateName(userName()) === undefined ? userName() : 'anonymous';
+  if (!displayOf({ plain: false }).keys) return defaultName;
+  // Node restores the terminal on a normal exit, but not when Ctrl+Break kills it.
   const end = (signal: NodeJS.Signals): never => process.exit(exitCodeOf(signal));
   for (const signal of ENDINGS) process.once(signal, end);
   const reader = createInterface({ input: process.stdin, output: process.stdout });
   try {
     for (;;) {
-      const typed = (await reader.question(`Your name on the projector (default: ${printableName(usual)}): `)).trim();
+      const typed = (
+        await reader.question(`Your name on the projector (default: ${printableName(defaultName)}): `)
+      ).trim();
       const why = typed === '' ? undefined : validateName(typed);
-      if (why === undefined) return typed === '' ? usual : sanitizeName(typed);
+      if (why === undefined) return typed === '' ? defaultName : sanitizeName(typed);
       process.stdout.write(`${why}.\n`);
     }
   } catch (error) {
@@ -93,13 +101,13 @@ async function nameOf(args: Arguments): Promise<string | undefined> {
   }
 }
 
-/** Tells the owner of a node what becomes of it. Each line is appended, and none is repeated. */
-class Teller {
+/** Prints a line whenever the status of the learner's node changes. */
+class StatusReporter {
   #question: Question | undefined;
-  #believed = '';
-  #silent = 0;
+  #lastStatus = '';
+  #secondsJoining = 0;
   #hasJoined = false;
-  #withoutWall = 0;
+  #secondsWithoutProjector = 0;
   #help = false;
 
   get wantsHelp(): boolean {
@@ -126,23 +134,24 @@ class Teller {
     return own.length === STEPS.length ? 'all of your steps' : runs;
   }
 
-  tellBeliefs({ others, suspect, dead, isWallGone }: PeerCounts): void {
+  reportPeers({ others, suspect, dead, isWallGone }: PeerCounts): void {
     this.#hasJoined ||= others > 0;
-    if (!this.#hasJoined && ++this.#silent === LONGEST_JOIN) {
+    if (!this.#hasJoined && ++this.#secondsJoining === JOIN_WARNING_SECONDS) {
       this.say(
         'No response yet. Check that the address and secret match the projector and that Caps Lock is off. ' +
           'Run node rumor doctor --network to test network access.',
       );
     }
     const living = others - dead;
-    this.#withoutWall = isWallGone && living > 0 ? this.#withoutWall + 1 : 0;
-    if (this.#withoutWall === LONGEST_WITHOUT_WALL) this.say(`The instructor's machine is not responding.${ALONE}`);
-    const doubts = suspect === 0 ? '' : `, ${suspect} of them suspected`;
-    const believed = `Your node sees ${living} live peer${living === 1 ? '' : 's'}${doubts}.`;
+    this.#secondsWithoutProjector = isWallGone && living > 0 ? this.#secondsWithoutProjector + 1 : 0;
+    if (this.#secondsWithoutProjector === PROJECTOR_WARNING_SECONDS)
+      this.say(`The instructor's machine is not responding.${REJOIN_ADVICE}`);
+    const suspected = suspect === 0 ? '' : `, ${suspect} of them suspected`;
+    const summary = `Your node sees ${living} live peer${living === 1 ? '' : 's'}${suspected}.`;
     const withoutPeers = this.#hasJoined && isWallGone ? 'The room is not responding. Reconnecting …' : '';
-    const now = others < 1 ? withoutPeers : believed + (living === 0 ? ALONE : '');
-    if (now !== this.#believed && now !== '') this.say(now);
-    this.#believed = now;
+    const now = others < 1 ? withoutPeers : summary + (living === 0 ? REJOIN_ADVICE : '');
+    if (now !== this.#lastStatus && now !== '') this.say(now);
+    this.#lastStatus = now;
   }
 
   ask({ question }: Notice): void {
@@ -152,14 +161,14 @@ class Teller {
     this.say(`\n${question.text}\n${question.answers.map((answer, i) => `  ${'abc'[i]}  ${answer}`).join('\n')}`);
   }
 
-  press(key: string, attending: RoomConnection): void {
+  press(key: string, connection: RoomConnection): void {
     const answer = this.#question?.answers['abc'.indexOf(key)];
     if (answer !== undefined) {
-      attending.updateBadge({ guess: `${this.#question!.number}${key}` });
+      connection.updateBadge({ guess: `${this.#question!.number}${key}` });
       this.say(`Your guess: ${answer}.`);
     } else if (key === 'h') {
       this.#help = !this.#help;
-      attending.updateBadge({ help: this.#help });
+      connection.updateBadge({ help: this.#help });
       this.say(
         this.#help ? 'The projector shows that you need help. Press h again to cancel.' : 'Help request canceled.',
       );

@@ -17,42 +17,42 @@ const STEPS: Readonly<Record<string, 1 | -1>> = { right: 1, down: 1, left: -1, u
 const KEYS =
   'r rumor   l close a lid   c partition   x loss (press once to ask, again to start)   ' +
   'esc stop   arrows select   h hide   q quit';
-const EVERY = 1_000;
+const REFRESH_MS = 1_000;
 
-/** Tells in lines what the wall shows, each when it changes, and takes the same keys. Ends when somebody quits. */
+/** Mirrors the projector view as text in the terminal, with the same keys, until the instructor quits. */
 export async function showRoom({ projector, page, boardPage, advice }: Room, host = ''): Promise<void> {
   let { join } = projector.view();
-  say(`Open this on the projector: ${page}`);
-  if (join !== undefined) say(`Join with: ${join}`);
-  say(`Your private progress board: ${boardPage}`);
+  print(`Open this on the projector: ${page}`);
+  if (join !== undefined) print(`Join with: ${join}`);
+  print(`Your private progress board: ${boardPage}`);
   const setup = builtEdition() === undefined ? ' (run node rumor web build first)' : '';
-  say(`Browser edition${setup}: ${projector.view().workshop ?? new URL('/workshop', page).href}`);
-  let told = new Set(advice());
-  told.forEach(say);
-  say(keysLine(KEYS));
-  const tell = (): void => {
+  print(`Browser edition${setup}: ${projector.view().workshop ?? new URL('/workshop', page).href}`);
+  let printed = new Set(advice());
+  printed.forEach(print);
+  print(keysLine(KEYS));
+  const printChanges = (): void => {
     const view = projector.view();
-    if (view.join !== join) say(`This machine's address has changed. Join with: ${(join = view.join)}`);
+    if (view.join !== join) print(`This machine's address has changed. Join with: ${(join = view.join)}`);
     const now = [...linesOf(view), advice(), tellLostHost(host) ?? []].flat();
-    for (const line of now) if (!told.has(line)) say(line);
-    told = new Set(now);
+    for (const line of now) if (!printed.has(line)) print(line);
+    printed = new Set(now);
   };
-  const timer = setInterval(tell, EVERY);
+  const timer = setInterval(printChanges, REFRESH_MS);
   await untilQuit((key) => {
     if (Object.hasOwn(ACTS, key)) projector.act(ACTS[key]);
     if (Object.hasOwn(STEPS, key)) projector.moveSelection(STEPS[key]!);
     if (key === 'h') projector.toggleName();
-    tell();
+    printChanges();
   });
   clearInterval(timer);
 }
 
-/** What is so: a line each for what is asked, who is chosen, who is believed what, and how far a rumor is. */
+/** The current state as text: the question, the selected node, membership and the rumor's progress. */
 function linesOf(view: View): string[] {
   const { dots, say: sentence, act, asked = [], guesses = [], right, curve, chosen, hint, note } = view;
-  const named = (isMeant: (dot: View['dots'][number]) => boolean, before: string): string[] => {
-    const names = dots.filter(isMeant).map(({ name }) => name);
-    return names.length === 0 ? [] : [before + names.join(', ')];
+  const named = (matches: (dot: View['dots'][number]) => boolean, prefix: string): string[] => {
+    const names = dots.filter(matches).map(({ name }) => name);
+    return names.length === 0 ? [] : [prefix + names.join(', ')];
   };
   const beliefs = [
     `${dots.filter(({ belief }) => belief === 'alive').length} alive`,
@@ -75,7 +75,7 @@ function linesOf(view: View): string[] {
   ];
 }
 
-/** Names are those of strangers. */
-function say(line: string): void {
+/** Sanitizes the line, because participants' names are untrusted. */
+function print(line: string): void {
   process.stdout.write(`${printableName(line)}\n`);
 }

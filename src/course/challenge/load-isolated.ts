@@ -5,7 +5,7 @@ import { dirname, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
-import { fileMeantBy, isFile } from '../source/imported-files.ts';
+import { resolveImport, isFile } from '../source/imported-files.ts';
 import { REPLICA_METHODS, type CreateReplica, type Replica } from './json-node.ts';
 import { withPrivateModules } from './private-modules.ts';
 
@@ -56,7 +56,7 @@ function compileWithImports(entry: string, entrySource: string): Modules {
     });
     const imports = new Map<string, string>();
     for (const [, path = ''] of code.matchAll(/\brequire\("(\.[^"]*)"\)/g)) {
-      const target = fileMeantBy(resolve(dirname(file), path));
+      const target = resolveImport(resolve(dirname(file), path));
       if (!target.startsWith(folder) || !/\.[jt]s$/.test(target) || !isFile(target)) continue;
       imports.set(path, target);
       files.add(target);

@@ -13,7 +13,7 @@ export interface Heading {
   readonly line: number;
 }
 
-/** A document: what stands in fences, and the rest, line by line. */
+/** A Markdown file, split into fenced code blocks, headings and lines of prose. */
 export interface Document {
   /** Relative to the root, with slashes. */
   readonly where: string;

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { decode } from '../../platform/fs/decode.ts';
-import { NOBODYS } from '../../platform/fs/junk.ts';
+import { decode } from '../../platform/fs/text-encoding.ts';
+import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { ALL_STEPS, fileOf, STEPS, type Step } from './steps.ts';
 
 /** Reads a file below `root`, with the line ends of this repository. */
@@ -33,5 +33,5 @@ export function earlierSolutionsOf(root: string, step: Step): string[] {
 /** The names in a folder, sorted, without what the system has put there; none if there is no such folder. */
 export function filesIn(root: string, folder: string): string[] {
   const names = existsSync(join(root, folder)) ? readdirSync(join(root, folder)) : [];
-  return names.filter((name) => !NOBODYS.test(name)).sort();
+  return names.filter((name) => !JUNK_FILES.test(name)).sort();
 }

@@ -9,32 +9,32 @@ export interface Question {
   /** The answers a, b and c. */
   readonly answers: readonly string[];
   readonly right: 'a' | 'b' | 'c';
-  /** What is right, and why, in a sentence or two. */
+  /** A short explanation of the correct answer. */
   readonly because: string;
 }
 
 export interface Questions {
-  /** About the step before. */
+  /** A review question about the previous step. */
   readonly last?: Question;
   readonly guess: Question;
 }
 
-/** Where a lesson has a question, and the line that unfolds its answer. */
+/** The heading above each question, and the `<summary>` that reveals its answer. */
 export const PLACES = {
   last: { heading: 'From last time', summary: 'The answer' },
   guess: { heading: 'Guess first', summary: 'Was your guess right?' },
 } as const;
 
-/** Learners may delete a lesson, or write in it. What cannot be read any more asks nothing: it has no answers. */
-const NOTHING: Question = { text: '', answers: [], right: 'a', because: '' };
+/** The fallback if a learner has deleted or edited a lesson so that its question cannot be parsed. */
+const NO_QUESTION: Question = { text: '', answers: [], right: 'a', because: '' };
 
-/** What a lesson asks. It stands there once, for readers and for the loop. */
+/** Reads the questions from a lesson's README, which is also watch mode's only source for them. */
 export function questionsOf(root: string, { folder }: Pick<Step, 'folder'>): Questions {
   const where = `steps/${folder}/README.md`;
-  if (!existsSync(join(root, where))) return { guess: NOTHING };
+  if (!existsSync(join(root, where))) return { guess: NO_QUESTION };
   const lesson = readDocument(root, where);
   const last = questionIn(lesson, 'last');
-  return { ...(last && { last }), guess: questionIn(lesson, 'guess') ?? NOTHING };
+  return { ...(last && { last }), guess: questionIn(lesson, 'guess') ?? NO_QUESTION };
 }
 
 /** Undefined if the question, one of its three answers or the right one is missing. */
@@ -47,7 +47,7 @@ export function questionIn(lesson: Document, place: keyof typeof PLACES): Questi
     const line = lines[first + i];
     return first !== -1 && line?.startsWith(letter) ? [plain([line.slice(letter.length)])] : [];
   });
-  const [, right, because] = /^\*\*([abc])\)\*\* (.+)$/s.exec(foldedUnder(lesson, summary)) ?? [];
+  const [, right, because] = /^\*\*([abc])\)\*\* (.+)$/s.exec(detailsText(lesson, summary)) ?? [];
   if (text === '' || answers.length < 3 || because === undefined) return undefined;
   return { text, answers, right: right as Question['right'], because: plain([because]) };
 }
@@ -59,8 +59,8 @@ function linesUnder({ headings, prose }: Document, title: string): string[] {
   return prose.filter(({ line }) => line > headings[at]!.line && line < end).map(({ text }) => text);
 }
 
-/** What `<details>` hides until somebody opens it. */
-function foldedUnder({ prose }: Document, summary: string): string {
+/** The contents of the `<details>` element with this summary. */
+function detailsText({ prose }: Document, summary: string): string {
   const [, after = ''] = prose
     .map(({ text }) => text)
     .join('\n')
@@ -68,7 +68,7 @@ function foldedUnder({ prose }: Document, summary: string): string {
   return after.split('</details>')[0]!.trim();
 }
 
-/** Without Markdown's marks, in one line. */
+/** Strips Markdown formatting and joins the lines. */
 function plain(lines: readonly string[]): string {
   return lines
     .join(' ')

@@ -5,13 +5,13 @@ import { readDocument, type Document, type Fence } from './markdown.ts';
 import { filesIn, readText, solutionOf } from './material.ts';
 import { fileOf, type Step } from './steps.ts';
 
-/** Lines of a file and what to put in their place, as a `diff` block has them. */
+/** The lines of a `diff` code block. */
 export type Edit = readonly string[];
 
-/** Begins the next place in a file; what follows on its line is for the reader. */
-const NEXT_PLACE = /^@@/;
+/** Starts a hunk. The rest of the line is ignored. */
+const HUNK_HEADER = /^@@/;
 
-/** The lines that an edit wants to change are not in the file, or not any more. */
+/** The file does not contain the lines that an edit replaces. */
 export class LostLinesError extends Error {
   override readonly name = 'LostLinesError';
   readonly lines: readonly string[];
@@ -22,67 +22,63 @@ export class LostLinesError extends Error {
   }
 }
 
-/**
- * The file with the edit made. Each part of it is found by its own lines, wherever they stand, but after
- * the part before it. So the file may change around them.
- */
+/** Applies the hunks in order. They are located by content, so changes elsewhere in the file do not break them. */
 export function applyEdit(code: string, edit: Edit): string {
   const lines = code.split('\n');
   let from = 0;
-  for (const part of partsOf(edit)) {
-    const old = part.filter((line) => !line.startsWith('+')).map((line) => line.slice(1));
-    const now = part.filter((line) => !line.startsWith('-')).map((line) => line.slice(1));
+  for (const hunk of hunksOf(edit)) {
+    const old = hunk.filter((line) => !line.startsWith('+')).map((line) => line.slice(1));
+    const replacement = hunk.filter((line) => !line.startsWith('-')).map((line) => line.slice(1));
     const at = lines.findIndex((_, i) => i >= from && old.every((line, j) => lines[i + j] === line));
     if (at === -1) throw new LostLinesError(old);
-    lines.splice(at, old.length, ...now);
-    from = at + now.length;
+    lines.splice(at, old.length, ...replacement);
+    from = at + replacement.length;
   }
   return lines.join('\n');
 }
 
-function partsOf(edit: Edit): string[][] {
-  const parts: string[][] = [[]];
+function hunksOf(edit: Edit): string[][] {
+  const hunks: string[][] = [[]];
   for (const line of edit) {
-    if (NEXT_PLACE.test(line)) parts.push([]);
-    else parts.at(-1)!.push(line);
+    if (HUNK_HEADER.test(line)) hunks.push([]);
+    else hunks.at(-1)!.push(line);
   }
-  return parts.filter((part) => part.length > 0);
+  return hunks.filter((hunk) => hunk.length > 0);
 }
 
-/** A solution that is written otherwise than the reference. */
+/** An implementation that differs from the reference solution. */
 export interface Variant {
-  /** Where it is told, with its line: `test/mistakes/03-merge.md:12`. */
+  /** Where it is defined, such as `test/mistakes/03-merge.md:12`. */
   readonly where: string;
-  /** What is different, or wrong, in a sentence without its full stop. */
+  /** Describes the difference in one sentence, without a final period. */
   readonly title: string;
-  /** The whole file. Undefined where the reference no longer has the lines that differ. */
+  /** The whole file, or undefined if the diff no longer applies to the reference solution. */
   readonly source: string | undefined;
-  /** Which lines those are. */
+  /** Why the diff does not apply. */
   readonly lost?: string;
 }
 
-/** What learners get wrong. */
+/** A known learner mistake. */
 export interface Mistake extends Variant {
   /** The heading, then its aliases: earlier headings that an instructor's slides may still use. */
   readonly names: readonly string[];
-  /** Why one might write it so. */
+  /** Why a learner might make this mistake. */
   readonly tempting: string | undefined;
-  /** What the learner then reads: the test that fails, and its message. Not known of a new one. */
+  /** The title and message of the failing test. Undefined until they have been recorded. */
   readonly reads: Fence | undefined;
 }
 
-/** Where the mistakes of a step are told. */
 export const mistakesFile = (step: Step): string => `test/mistakes/${step.folder}.md`;
 
 /** Why a mistake has no source. Mistakes are kept as changes to single lines of the solution. */
-export function tellUnfit(step: Step): string {
+export function describeStaleMistakes(step: Step): string {
   return `solutions/${fileOf(step)} was edited or formatted, so its known mistakes no longer apply: restore that file`;
 }
 
 const TEMPTING = 'Tempting: ';
 const ALIAS = /^<!-- alias: (.+) -->/;
 
-/** The wrong solutions of a step, as its file tells them from top to bottom. */
+/** A step's known mistakes, in file order. */
 export function mistakesOf(root: string, step: Step): Mistake[] {
   return sectionsOf(root, mistakesFile(step)).map((section) => ({
     ...variantOf(root, step, section),
@@ -92,7 +88,7 @@ export function mistakesOf(root: string, step: Step): Mistake[] {
   }));
 }
 
-/** The other right ways: those that differ by a few lines from one document, and the rest as whole files. */
+/** A step's other correct solutions. Small variations are diffs in one document; the rest are whole files. */
 export function alternativesOf(root: string, step: Step): Variant[] {
   const folder = `test/alternatives/${step.folder}`;
   const whole = filesIn(root, folder).map((name): Variant => {
@@ -120,13 +116,13 @@ function variantOf(root: string, step: Step, { where, title, line, fences }: Sec
   const linesOf = (wanted: string): readonly string[] | undefined =>
     fences.find(({ language }) => language === wanted)?.lines;
   const gap = linesOf('ts');
-  const told = { where: `${where}:${line}`, title };
+  const origin = { where: `${where}:${line}`, title };
   try {
-    // Where a step has one gap, it may be shown as somebody would have filled it.
+    // For a step with one gap, a `ts` block may give the gap's contents instead of a diff.
     const solution = gap === undefined ? solutionOf(root, step) : fillGaps(solutionOf(root, step), () => gap);
-    return { ...told, source: applyEdit(withoutMarks(solution), linesOf('diff') ?? []) };
+    return { ...origin, source: applyEdit(withoutMarks(solution), linesOf('diff') ?? []) };
   } catch (error) {
     if (!(error instanceof LostLinesError)) throw error;
-    return { ...told, source: undefined, lost: error.message };
+    return { ...origin, source: undefined, lost: error.message };
   }
 }

@@ -5,7 +5,7 @@ export function withoutComments(code: string): string {
   return code.replace(STRING_OR_COMMENT, (text, string: string | undefined) => string ?? text.replace(/.+/g, ''));
 }
 
-/** The same, and without its strings too. */
+/** Removes both comments and strings, preserving line numbers. */
 export function withoutText(code: string): string {
   return code.replace(STRING_OR_COMMENT, (text) => text.replace(/.+/g, ''));
 }

@@ -1,45 +1,45 @@
 import { refuse } from '../../sim/checks.ts';
-import { workOf } from '../../sim/member-rumors.ts';
+import { workOf } from '../../sim/membership-load.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import type { Step } from '../content/steps.ts';
 import { busiestRound } from './busiest-round.ts';
 
 type Writes = Scenario['writes'];
 
-/** Each push copies all that a node spreads. A small group can carry more keys, up to so many copies in all. */
-const [MOST_KEYS, MOST_COPIES] = [5_000, 300_000];
-/** In a large group, fewer: the calls of one round carry at most so many keys. */
-const MOST_CARRIED = 4_000_000;
+/** Each push copies all hot keys. A small cluster may exceed the key limit, up to a total number of copies. */
+const [MAX_KEYS, MAX_COPIES] = [5_000, 300_000];
+/** The limit on keys in all of one round's pushes, which constrains large clusters. */
+const MAX_KEYS_SENT = 4_000_000;
 const ROUNDS_TO_SPREAD = 10;
-/** Where each update is answered, the work grows with the square of the keys that are hot together. */
-export const MOST_AT_ONCE = 1_500;
-/** Keys that are written within so many rounds are hot together. */
-const TOGETHER = 3;
+/** With feedback for each update, the work is quadratic in the number of hot keys. */
+export const MAX_HOT_KEYS = 1_500;
+/** Keys written within this many rounds are hot at the same time. */
+const HOT_WINDOW = 3;
 /** An estimate of the work at which a round of the reference gets too slow. */
-const MOST_WORK = 600_000_000;
+const MAX_WORK = 600_000_000;
 
 /** Refuses a run with more keys than its nodes can spread. */
 export function checkKeys(step: Step, scenario: Scenario): void {
   const { nodes, writes, rounds, decay } = scenario;
   const spreading = writes.filter(({ round }) => round + ROUNDS_TO_SPREAD <= rounds);
   const cools = step.settings.includes('decay') || step.entry === 'replica';
-  const isAnswered = cools && !decay.startsWith('blind');
-  if (isAnswered) checkOneRound(spreading, scenario);
+  const hasFeedback = cools && !decay.startsWith('blind');
+  if (hasFeedback) checkOneRound(spreading, scenario);
   const all = new Set(spreading.map(({ key }) => key)).size;
-  const mostKeys = Math.max(MOST_KEYS, Math.floor(MOST_COPIES / nodes));
-  if (all > mostKeys) refuse('the number of keys that spread', all, `at most ${mostKeys} with ${nodes} nodes`);
+  const maxKeys = Math.max(MAX_KEYS, Math.floor(MAX_COPIES / nodes));
+  if (all > maxKeys) refuse('the number of keys that spread', all, `at most ${maxKeys} with ${nodes} nodes`);
   // With a large fanout, the writes of the last rounds get far too.
-  for (const some of [spreading, writes]) checkBusiestRound(some, scenario, cools, isAnswered);
+  for (const some of [spreading, writes]) checkBusiestRound(some, scenario, cools, hasFeedback);
 }
 
-function checkBusiestRound(writes: Writes, scenario: Scenario, cools: boolean, isAnswered: boolean): void {
+function checkBusiestRound(writes: Writes, scenario: Scenario, cools: boolean, hasFeedback: boolean): void {
   const { nodes, fanout } = scenario;
-  const { keys, calls } = busiestSpan(writes, cools ? TOGETHER : Infinity, scenario);
-  let most = Math.min(keys, Math.ceil(MOST_CARRIED / calls));
-  if (isAnswered) while (workOf(calls, most) > MOST_WORK) most--;
-  if (keys === most) return;
-  const what = cools ? `written within ${TOGETHER} rounds` : 'that spread';
-  refuse(`the number of keys ${what}`, keys, `at most ${most} with ${nodes} nodes and fanout ${fanout}`);
+  const { keys, calls } = busiestSpan(writes, cools ? HOT_WINDOW : Infinity, scenario);
+  let max = Math.min(keys, Math.ceil(MAX_KEYS_SENT / calls));
+  if (hasFeedback) while (workOf(calls, max) > MAX_WORK) max--;
+  if (keys === max) return;
+  const what = cools ? `written within ${HOT_WINDOW} rounds` : 'that spread';
+  refuse(`the number of keys ${what}`, keys, `at most ${max} with ${nodes} nodes and fanout ${fanout}`);
 }
 
 function checkOneRound(spreading: Writes, scenario: Scenario): void {
@@ -50,14 +50,14 @@ function checkOneRound(spreading: Writes, scenario: Scenario): void {
     1,
     scenario,
   ).keys;
-  const atOnce = inShortRun > MOST_KEYS ? inShortRun : busiestSpan(spreading, 1, scenario).keys;
-  if (atOnce > MOST_AT_ONCE) {
-    const allowed = `at most ${MOST_AT_ONCE} from step 04 on, or ${MOST_KEYS} in the last ${ROUNDS_TO_SPREAD} rounds`;
+  const atOnce = inShortRun > MAX_KEYS ? inShortRun : busiestSpan(spreading, 1, scenario).keys;
+  if (atOnce > MAX_HOT_KEYS) {
+    const allowed = `at most ${MAX_HOT_KEYS} from step 04 on, or ${MAX_KEYS} in the last ${ROUNDS_TO_SPREAD} rounds`;
     refuse('the number of keys written in one round', atOnce, allowed);
   }
 }
 
-/** The most keys that are written within so many rounds, and how many calls of one round then carry them. */
+/** The most keys written in any window of `length` rounds, and the peak pushes per round that carry them. */
 function busiestSpan(writes: Writes, length: number, scenario: Scenario): { keys: number; calls: number } {
   const inOrder = writes.toSorted((a, b) => a.round - b.round);
   const counts = new Map<string, number>();

@@ -9,7 +9,7 @@ import { existing, FAULT_FLAGS, flagNames, type FaultFlag } from './fault-flags.
 import { checkSize } from './size-limits.ts';
 import { standardScenario, type Step } from '../content/steps.ts';
 import { UsageError, type Arguments, type Flag, type Flags } from '../../terminal/usage.ts';
-import { tellNearFile } from '../source/misplaced-files.ts';
+import { suggestSimilarFile } from '../source/misplaced-files.ts';
 
 /** The flags that change a run. `replay.ts` writes them, this file reads them. */
 export const SCENARIO_FLAGS: Flags = {
@@ -113,7 +113,7 @@ function bytesOf(file: string): Buffer {
     // A replay that a message names lies in the repository, wherever the command is typed.
     return readFileSync([resolve(file), join(ROOT, file)].find((path) => existsSync(path)) ?? file);
   } catch {
-    throw new UsageError(`--scenario ${file}: ${tellNearFile(file) ?? 'the file cannot be read'}`);
+    throw new UsageError(`--scenario ${file}: ${suggestSimilarFile(file) ?? 'the file cannot be read'}`);
   }
 }
 

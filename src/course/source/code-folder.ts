@@ -5,7 +5,7 @@ import { fileOf, type Step } from '../content/steps.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { UsageError, type Flag } from '../../terminal/usage.ts';
 import { notReleased } from './edition.ts';
-import { insteadOf, tellNearFile } from './misplaced-files.ts';
+import { insteadOf, suggestSimilarFile } from './misplaced-files.ts';
 
 /** The absolute path, without links, of a folder that holds the code of `step`. A name without a slash may be `steps` or `solutions`. */
 export function codeFolder(named: string, step: Step, flag = '--code'): string {
@@ -13,7 +13,7 @@ export function codeFolder(named: string, step: Step, flag = '--code'): string {
   if (folder === undefined || !existsSync(folder) || !statSync(folder).isDirectory()) {
     if (named === 'steps') throw new UsageError('the steps folder is missing; if you renamed it, rename it back to steps (lowercase)');
     const usual = 'no such folder; expected steps, solutions, or a folder with the same layout';
-    throw new UsageError(`${flag} ${named}: ${tellNearFile(named, 'folder') ?? usual}`);
+    throw new UsageError(`${flag} ${named}: ${suggestSimilarFile(named, 'folder') ?? usual}`);
   }
   if (!existsSync(join(folder, fileOf(step)))) {
     if (folder === join(ROOT, 'solutions')) throw new UsageError(`${flag} ${named}: ${notReleased(step)}`);

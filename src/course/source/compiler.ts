@@ -4,7 +4,7 @@ import module from 'node:module';
 import path, { dirname, join } from 'node:path';
 import url, { pathToFileURL } from 'node:url';
 import { UsageError } from '../../terminal/usage.ts';
-import { IF_NO_PROGRAM } from './esbuild.ts';
+import { REINSTALL_ADVICE } from './esbuild.ts';
 
 /** The TypeScript compiler: a program, and the arguments that come first. */
 export interface Compiler {
@@ -37,6 +37,6 @@ export async function workingCompiler(folder = OURS): Promise<Compiler> {
   const { error, stdout } = spawnSync(compiler.command, [...compiler.args, '--version'], { encoding: 'utf8' });
   if (error?.message.match(/EPERM|EACCES|UNKNOWN/)) throw error;
   // An emptied program may end well, and says nothing.
-  if (!stdout) throw new UsageError(`the TypeScript compiler is corrupted: ${IF_NO_PROGRAM}`);
+  if (!stdout) throw new UsageError(`the TypeScript compiler is corrupted: ${REINSTALL_ADVICE}`);
   return compiler;
 }

@@ -2,7 +2,7 @@ import { transformSync, type Location, type TransformFailure } from 'esbuild';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
-import { encodingOf, decode } from '../../platform/fs/decode.ts';
+import { encodingOf, decode } from '../../platform/fs/text-encoding.ts';
 import { helpersOf, isFile } from './imported-files.ts';
 import { plainName } from './misnamed-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -12,7 +12,7 @@ import { jsonIn } from './read-json.ts';
 import { withoutComments } from '../content/without-comments.ts';
 import { tryTransform } from './esbuild.ts';
 import { type Diagnosis, describeDiagnosis } from './diagnosis.ts';
-import { MARK, hasConflict } from './conflict-markers.ts';
+import { CONFLICT_MARKER, hasConflict } from './conflict-markers.ts';
 import { insteadOf, renamedIn } from './misplaced-files.ts';
 
 /** TypeScript allows these, but Node does not. */
@@ -31,9 +31,10 @@ export function diagnose(file: string): Diagnosis | undefined {
   if (text.startsWith('{\\rtf')) return { kind: 'rich-text', file };
   if (text.includes('\0')) return { kind: 'mixed-encoding', file, line: lineOf(/\0/, text) };
   // Conflict markers and unusual characters are harmless in comments and strings.
-  const error = MARK.test(text) || /(?!^\uFEFF)[\p{Cf}\uFFFD]/u.test(text) ? syntaxErrorIn(text) : undefined;
+  const error = CONFLICT_MARKER.test(text) || /(?!^\uFEFF)[\p{Cf}\uFFFD]/u.test(text) ? syntaxErrorIn(text) : undefined;
   if (error === undefined) return undefined;
-  if (hasConflict(text) || MARK.test(error.lineText)) return { kind: 'merge-conflict', file, line: lineOf(MARK, text) };
+  if (hasConflict(text) || CONFLICT_MARKER.test(error.lineText))
+    return { kind: 'merge-conflict', file, line: lineOf(CONFLICT_MARKER, text) };
   const rest = Buffer.from(error.lineText).subarray(error.column).toString();
   if (/^\w*\uFFFD/.test(rest)) return { kind: 'invalid-utf-8', file, line: error.line };
   return /^\p{Cf}/u.test(rest) ? { kind: 'invisible-character', file, line: error.line } : undefined;
@@ -103,7 +104,7 @@ export function diagnoseSlideSource(file: string): Diagnosis | undefined {
   const role = 'slides';
   const bytes = readFileSync(file);
   const text = decode(bytes);
-  if (hasConflict(text)) return { kind: 'merge-conflict', file, role, line: lineOf(MARK, text) };
+  if (hasConflict(text)) return { kind: 'merge-conflict', file, role, line: lineOf(CONFLICT_MARKER, text) };
   if (isUtf16(file)) return { kind: 'utf-16', file, role };
   const line = lineOf(file.endsWith('.css') ? /\0/ : /[\0\uFFFD]/, bytes.toString());
   if (line > 0) return { kind: 'invalid-utf-8', file, role, line };
@@ -138,7 +139,7 @@ export function misnamedIn(folder: string, step: Step): string | undefined {
   return diagnosis && describeDiagnosis(diagnosis, fileOf(step));
 }
 
-/** Says so if an import failed because the file of a step is gone. */
+/** Returns an error message if an import failed because a step file is missing. */
 export function missingStep(folder: string, error: unknown): string | undefined {
   const step = ALL_STEPS.find((each) => String(error).includes(each.file) && !existsSync(join(folder, fileOf(each))));
   if (step === undefined) return undefined;

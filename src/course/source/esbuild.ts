@@ -3,15 +3,15 @@ import { NPM } from '../../platform/process/npm-command.js';
 
 const FAILURE = /The service (was stopped|is no)|(installed|needed by) esbuild|spawn\w* (.*esbuild|E[A-Z]+|UNKNOWN)/;
 
-/** What to do when a program in the packages does not run. */
-export const IF_NO_PROGRAM = `run ${NPM} ci; if that does not help, allow node_modules in your security software`;
+/** Advice for when a dependency's native binary does not run. */
+export const REINSTALL_ADVICE = `run ${NPM} ci; if that does not help, allow node_modules in your security software`;
 
-/** tsx keeps what it has translated, so a late file may be the first that needs esbuild. `text` is the error. */
-export function tellNoEsbuild(text: string): string | undefined {
-  return FAILURE.test(text) ? `esbuild failed to start: ${IF_NO_PROGRAM}` : undefined;
+/** Recognizes esbuild's startup errors. tsx caches its output, so any import may be the first that needs esbuild. */
+export function describeEsbuildFailure(text: string): string | undefined {
+  return FAILURE.test(text) ? `esbuild failed to start: ${REINSTALL_ADVICE}` : undefined;
 }
 
-/** What esbuild makes of a text. If it does not parse, there is no code, and the complaints say why. */
+/** If the source does not parse, `code` is missing and `complaints` holds the errors. Otherwise it holds warnings. */
 export interface Transformed {
   readonly code?: string;
   readonly complaints: readonly Message[];

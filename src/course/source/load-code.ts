@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url';
 import type { CreateNode, SelectPeers } from '../../gossip/types.ts';
 import { brief } from '../../platform/text/brief.ts';
 import { UsageError } from '../../terminal/usage.ts';
-import { tellNoEsbuild } from './esbuild.ts';
+import { describeEsbuildFailure } from './esbuild.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { fileOf, type Step } from '../content/steps.ts';
 import { callerNode } from '../../host/node/caller-node.ts';
@@ -51,7 +51,7 @@ function moduleUrl(source: string): string {
 
 function whyNotCompiled(error: unknown, folder: string): string | undefined {
   const diagnosis = diagnoseImportError(error);
-  if (diagnosis === undefined) return tellNoEsbuild(error instanceof Error ? error.message : '');
+  if (diagnosis === undefined) return describeEsbuildFailure(error instanceof Error ? error.message : '');
   const { kind, file } = diagnosis;
   return describeDiagnosis(diagnosis, kind === 'missing-export' ? file : slashed(relative(folder, file)));
 }

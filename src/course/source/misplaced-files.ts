@@ -6,9 +6,9 @@ import { filesIn, readText } from '../content/material.ts';
 import { nearMiss, plainName } from './misnamed-steps.ts';
 import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
 
-/** What lies in place of the file of a step: `push.ts.txt`, `Push.ts`, or the file itself in another folder. */
+/** Finds a step file that was renamed (`push.ts.txt`, `Push.ts`) or moved to another folder. */
 export function insteadOf(folder: string, step: Step): string | undefined {
-  // A slip of the mouse in the editor's tree of files moves one.
+  // It is easy to drag a file by accident in an editor's file tree.
   const elsewhere = [
     step.file,
     ...ALL_STEPS.filter((each) => each !== step).map((each) => `${each.folder}/${step.file}`),
@@ -25,28 +25,27 @@ export function renamedIn(folder: string, step: Step): string | undefined {
 }
 
 /**
- * A file beside that of a step, with another letter case or ending, in which more gaps are written. "Save as" in
- * Notepad makes one, and then the work goes on in a file that nothing reads.
+ * Finds a copy of a step file, with different case or extension, that has more gaps filled in. Notepad's "Save as"
+ * creates one, and the learner then keeps editing a file that is never loaded.
  */
-export function workBeside(folder: string, step: Step): string | undefined {
+export function findStrayCopy(folder: string, step: Step): string | undefined {
   const textOf = (name: string): string => readText(folder, `${step.folder}/${name}`);
   const todosIn = (name: string): number => textOf(name).split('TODO step').length;
-  const alike = new RegExp(`^${basename(step.file, '.ts')}(\\.ts)?\\.(txt|[mc]?[jt]sx?)$`, 'i');
+  const similarName = new RegExp(`^${basename(step.file, '.ts')}(\\.ts)?\\.(txt|[mc]?[jt]sx?)$`, 'i');
   if (!isFile(join(folder, fileOf(step)))) return undefined;
   return filesIn(folder, step.folder)
-    .filter((name) => alike.test(name) && isFile(join(folder, step.folder, name)))
+    .filter((name) => similarName.test(name) && isFile(join(folder, step.folder, name)))
     .find((name) => /^export /m.test(textOf(name)) && todosIn(name) < todosIn(step.file));
 }
 
-/** Says so if there is such a file, and what to do. */
-export function tellWorkBeside(folder: string, step: Step): string | undefined {
-  const other = workBeside(folder, step);
+export function describeStrayCopy(folder: string, step: Step): string | undefined {
+  const other = findStrayCopy(folder, step);
   const advice = `if it is your work, rename it to ${step.file}; otherwise move it out of the folder`;
   return other && `${step.folder}/${other} has more gaps filled in than ${step.file}: ${advice}`;
 }
 
-/** Says so if a file is not there, but one with another letter case or ending is. */
-export function tellNearFile(file: string, noun: 'file' | 'folder' = 'file'): string | undefined {
+/** Returns a message if a file is missing, but one with different case or extension exists. */
+export function suggestSimilarFile(file: string, noun: 'file' | 'folder' = 'file'): string | undefined {
   const near = existsSync(file) ? undefined : nearPath(file);
   return near === undefined ? undefined : `no such ${noun}, but ${near} exists`;
 }
@@ -56,9 +55,10 @@ function nearPath(path: string): string | undefined {
   const folder = dirname(path) === path ? undefined : nearPath(dirname(path));
   if (folder === undefined) return undefined;
   const names = namesIn(folder);
-  const meant = plainName(basename(path));
+  const wanted = plainName(basename(path));
   const found =
-    names.find((name) => plainName(name) === meant) ?? names.find((name) => stemOf(plainName(name)) === stemOf(meant));
+    names.find((name) => plainName(name) === wanted) ??
+    names.find((name) => stemOf(plainName(name)) === stemOf(wanted));
   return found === undefined ? undefined : join(folder, found);
 }
 

@@ -1,3 +1,4 @@
+/** Makes a partly written step runnable by using the reference solution as a fallback for its unwritten gaps. */
 import { resolve } from 'node:path';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { gapsIn, starterOf, todoIn, type Gap, fillGaps } from '../content/gaps.ts';
@@ -5,25 +6,25 @@ import { earlierSolutionsOf, solutionIfGiven } from '../content/material.ts';
 import { fileOf, type Step } from '../content/steps.ts';
 import { withoutComments } from '../content/without-comments.ts';
 import { knownStarters } from './edition.ts';
-import { originOf } from './origin.ts';
+import { originOf } from './starter-origin.ts';
 
 const IMPORT = /^import \{([^}]+)\} from ('[^']+');/gm;
 /** A name with no dot before it: `push(…)` and `...push(…)`, but not `list.push(…)`. */
 const NO_PROPERTY = /(?<![\w$]|[^.]\.)[\w$]+/g;
 const STRING = /'[^'\n]*'|"[^"\n]*"/g;
 
-/** The reference's lines for the open gaps use what was given around them, and the learner may have changed that. */
-export interface StandInNeeds {
-  /** The imports that are gone. "Organise imports" removes all that a half-written file does not use yet. */
+/** Fallback code depends on the provided code around the gaps, which the learner may have changed. */
+export interface FallbackNeeds {
+  /** Imports to restore. "Organize Imports" removes those that a half-written file does not use yet. */
   readonly imports: readonly string[];
-  /** Something else was renamed or deleted, so those lines cannot run. */
+  /** Another name was changed or deleted, so the fallback code cannot run. */
   readonly isNameLost: boolean;
 }
 
-/** What the lines in `standIns`, for the functions `open`, miss in the file `mine`, which began as `starter`. */
-function standInNeeds(standIns: string, open: readonly string[], mine: string, starter: string): StandInNeeds {
-  const needed = wordsIn(standIns);
-  const free = wordsIn(mine, NO_PROPERTY);
+/** Finds the names that the fallbacks for the `open` functions need, and that `starter` had but `source` lacks. */
+function fallbackNeeds(fallbacks: string, open: readonly string[], source: string, starter: string): FallbackNeeds {
+  const needed = wordsIn(fallbacks);
+  const free = wordsIn(source, NO_PROPERTY);
   const imports = [...starter.matchAll(IMPORT)].flatMap(([, names = '', from]) => {
     const lost = names
       .split(',')
@@ -33,11 +34,11 @@ function standInNeeds(standIns: string, open: readonly string[], mine: string, s
   });
   const imported = wordsIn(starter.match(/(?<=^import .*)\{.*\}/gm)?.join('\n') ?? '');
   const losesName = (before: string, now: string): boolean => {
-    const [given, there] = [wordsIn(before), wordsIn(now)];
-    return [...needed].some((name) => given.has(name) && !there.has(name) && !imported.has(name));
+    const [given, present] = [wordsIn(before), wordsIn(now)];
+    return [...needed].some((name) => given.has(name) && !present.has(name) && !imported.has(name));
   };
-  const losesParameter = (name: string): boolean => losesName(parametersOf(name, starter), parametersOf(name, mine));
-  return { imports, isNameLost: losesName(starter, mine) || open.some(losesParameter) };
+  const losesParameter = (name: string): boolean => losesName(parametersOf(name, starter), parametersOf(name, source));
+  return { imports, isNameLost: losesName(starter, source) || open.some(losesParameter) };
 }
 
 function parametersOf(name: string, code: string): string {
@@ -48,89 +49,88 @@ function wordsIn(code: string, word = /[\w$]+/g): Set<string> {
   return new Set(withoutComments(code).replace(STRING, '').match(word));
 }
 
-/** A gap that is still to be written, as the learner is told of it. */
+/** A gap that the learner has not written yet. */
 export interface OpenGap {
-  /** The function that it stands in. */
+  /** The enclosing function. */
   readonly name: string;
   /** The line of its TODO. */
   readonly line: number;
-  /** What it throws as long as nothing is written. */
+  /** The message that its TODO throws. */
   readonly todo: string;
-  /** What it is for: the comment above its function. */
+  /** The doc comment of the enclosing function. */
   readonly about: string;
   /** Its solution is not released, so it keeps its TODO, and the tests that reach it wait. */
   readonly isWithheld?: true;
 }
 
-/** How far a file is. */
-export interface SoFar {
+export interface PartialStep {
   /** The functions with a gap, in the order of the file. */
   readonly gaps: readonly string[];
   readonly open: readonly OpenGap[];
-  /** The file with the reference in its open gaps, so that what is written can run already. No line moves. */
+  /** The file with the reference solution in its open gaps. Line numbers are preserved. */
   readonly completed: string;
 }
 
-/** How far the step's file in the folder `code` is, if some of its gaps are open. */
-export function howFar(root: string, code: string, step: Step): SoFar | undefined {
-  const [mine, solution] = [readIfThere(resolve(root, code, fileOf(step))), solutionIfGiven(root, step)];
-  if (mine === undefined) return undefined;
-  if (solution === undefined) return withoutStandIns(mine, knownStarters(root, step)[0] ?? mine);
-  const far = soFar(mine, solution);
-  if (far === undefined || far.open.length === 0) return undefined;
-  if (!isBegun(far)) {
+/** Reads the step's file in the folder `code`. Undefined if no gap is open or the fallbacks cannot run. */
+export function readPartialStep(root: string, code: string, step: Step): PartialStep | undefined {
+  const [source, solution] = [readIfThere(resolve(root, code, fileOf(step))), solutionIfGiven(root, step)];
+  if (source === undefined) return undefined;
+  if (solution === undefined) return withoutFallbacks(source, knownStarters(root, step)[0] ?? source);
+  const partial = parsePartialStep(source, solution);
+  if (partial === undefined || partial.open.length === 0) return undefined;
+  if (!isBegun(partial)) {
     // Watch mode runs an untouched starter as it is, so it should not have to wait for the version search.
     return {
-      gaps: far.gaps,
-      open: far.open,
+      gaps: partial.gaps,
+      open: partial.open,
       get completed() {
-        return (soFar(mine, matchingSolution(root, step, mine, solution)) ?? far).completed;
+        return (parsePartialStep(source, matchingSolution(root, step, source, solution)) ?? partial).completed;
       },
     };
   }
-  const version = matchingSolution(root, step, mine, solution);
-  const best = soFar(mine, version) ?? far;
-  const lines = mine.split(/\r?\n/);
-  const standIns = best.completed.split('\n').filter((line, i) => line !== lines[i]);
-  const { imports, isNameLost } = standInNeeds(
-    standIns.join('\n'),
+  const version = matchingSolution(root, step, source, solution);
+  const best = parsePartialStep(source, version) ?? partial;
+  const lines = source.split(/\r?\n/);
+  const fallbacks = best.completed.split('\n').filter((line, i) => line !== lines[i]);
+  const { imports, isNameLost } = fallbackNeeds(
+    fallbacks.join('\n'),
     best.open.map(({ name }) => name),
-    mine,
+    source,
     starterOf(version, step.number),
   );
-  // Imports count wherever they stand, and at the end they move no line.
+  // Imports are hoisted, so appending them works and preserves line numbers.
   return isNameLost ? undefined : { ...best, completed: [best.completed, ...imports].join('\n') };
 }
 
-function withoutStandIns(mine: string, starter: string): SoFar | undefined {
-  const far = soFar(mine, starter);
-  if (far === undefined || far.open.length === 0) return undefined;
-  return { gaps: far.gaps, open: far.open.map((gap) => ({ ...gap, isWithheld: true })), completed: mine };
+function withoutFallbacks(source: string, starter: string): PartialStep | undefined {
+  const partial = parsePartialStep(source, starter);
+  if (partial === undefined || partial.open.length === 0) return undefined;
+  return { gaps: partial.gaps, open: partial.open.map((gap) => ({ ...gap, isWithheld: true })), completed: source };
 }
 
 let lastMatch: { readonly key: string; readonly solution: string } | undefined;
 
 /**
- * The solution for the starter that `mine` began as; today's may call helpers that an older file lacks. The search
- * is slow and ignores what is inside the gaps, so most saves reuse its last result.
+ * The solution for the starter that `source` began as; the current one may call helpers that an older file lacks. The
+ * search is slow and ignores the gaps' contents, so most saves reuse its last result.
  */
-function matchingSolution(root: string, step: Step, mine: string, current: string): string {
+function matchingSolution(root: string, step: Step, source: string, current: string): string {
   const versions = [current, ...earlierSolutionsOf(root, step)];
-  const key = [fillGaps(mine, () => []), ...versions].join('\0');
+  const key = [fillGaps(source, () => []), ...versions].join('\0');
   if (lastMatch?.key !== key) {
     const starters = versions.map((version) => starterOf(version, step.number));
-    lastMatch = { key, solution: versions[starters.indexOf(originOf(mine, starters))]! };
+    lastMatch = { key, solution: versions[starters.indexOf(originOf(source, starters))]! };
   }
   return lastMatch.solution;
 }
 
-/** Is something written beside what is open? */
-export function isBegun({ gaps, open }: Pick<SoFar, 'gaps' | 'open'>): boolean {
+/** Whether at least one gap is written. */
+export function isBegun({ gaps, open }: Pick<PartialStep, 'gaps' | 'open'>): boolean {
   return open.length < gaps.length;
 }
 
-/** How far `code` is, of which `solution` is the reference. Undefined where its marks say nothing. */
-export function soFar(code: string, solution: string): SoFar | undefined {
+/** Finds the open gaps and fills them from `solution`. Undefined if the markers are missing, unclosed or unknown. */
+export function parsePartialStep(code: string, solution: string): PartialStep | undefined {
   const lines = code.split(/\r?\n/);
   const gaps = gapsIn(code);
   if (gaps.length === 0 || gaps.some(({ closed }) => !closed)) return undefined;
@@ -140,9 +140,9 @@ export function soFar(code: string, solution: string): SoFar | undefined {
   for (const gap of gaps) {
     const todo = todoIn(gap);
     if (todo === undefined) continue;
-    const theirs = reference.get(gap.task);
-    if (theirs === undefined) return undefined;
-    completed[gap.from - 1] = onOneLine(theirs);
+    const solved = reference.get(gap.task);
+    if (solved === undefined) return undefined;
+    completed[gap.from - 1] = onOneLine(solved);
     completed.fill('', gap.from, gap.from - 1 + gap.lines.length);
     const at = gap.lines.findIndex((text) => text.includes('throw new Error('));
     open.push({ ...functionAround(lines, gap), line: gap.from + at, todo });
@@ -151,7 +151,7 @@ export function soFar(code: string, solution: string): SoFar | undefined {
   return { gaps: names, open, completed: withOwnTimer(completed.join('\n'), open) };
 }
 
-/** In step 05 one gap names a timer and a later one looks for it. The stand-in takes the name that the learner gave. */
+/** In step 05, one gap sets a timer and a later one checks its ID. The fallback must accept the learner's ID. */
 function withOwnTimer(code: string, open: readonly OpenGap[]): string {
   const isOpen = (gap: string): boolean => open.some(({ name }) => name === gap);
   const call = '...this.startProbe()';
@@ -171,7 +171,7 @@ function onOneLine({ lines }: Gap): string {
 const FUNCTION = /^\s*(?:(?:export|private|async|const|function) )*(\w+)\b.*[({]/;
 const CONTROL = /^(?:if|for|while|switch|return)$/;
 
-/** The function that a gap stands in, and the comment above that. */
+/** The name and doc comment of the function that contains a gap. */
 function functionAround(lines: readonly string[], { from }: Gap): Pick<OpenGap, 'name' | 'about'> {
   for (let at = from - 3; at >= 0; at--) {
     const name = FUNCTION.exec(lines[at]!)?.[1];

@@ -1,32 +1,29 @@
 import { UsageError } from '../../terminal/usage.ts';
-import { decode } from '../../platform/fs/decode.ts';
+import { decode } from '../../platform/fs/text-encoding.ts';
 import { tryTransform } from './esbuild.ts';
-import { conflictIn, MARK } from './conflict-markers.ts';
+import { conflictIn, CONFLICT_MARKER } from './conflict-markers.ts';
 
-/**
- * What a JSON file of somebody's holds, whatever it was saved in. Throws a {@link UsageError} that says what is
- * wrong in which line.
- */
+/** Parses a user's JSON file in any supported encoding. Throws a {@link UsageError} with the problem and its line. */
 export function jsonIn(bytes: Uint8Array, name: string): unknown {
   // Some tools add a byte order mark to a file that has one.
   const text = decode(bytes).replace(/^\uFEFF+/, '');
   try {
     return JSON.parse(text);
   } catch {
-    if (MARK.test(text)) throw new UsageError(`${name} ${conflictIn(text)}`);
-    throw new UsageError(`${name}${whatIsWrong(text)}`);
+    if (CONFLICT_MARKER.test(text)) throw new UsageError(`${name} ${conflictIn(text)}`);
+    throw new UsageError(`${name}${describeSyntaxError(text)}`);
   }
 }
 
-/** Node does not always say where, and never plainly; esbuild does both. */
-function whatIsWrong(text: string): string {
+/** Uses esbuild, because Node's errors are obscure and do not always include a position. */
+function describeSyntaxError(text: string): string {
   if (text.trim() === '') return ': the file is empty';
   const { code, complaints } = tryTransform(text, { loader: 'json' });
   if (code !== undefined) {
-    // Web pages have spaces at which no line ends, and esbuild takes them for others.
-    const odd = text.split('\n').findIndex((each) => /[^\S \t]/.test(each)) + 1;
-    if (odd === 0) return ': the file is not valid JSON';
-    return `, line ${odd}: found a special space character, probably pasted from a web page; retype the line`;
+    // Text pasted from a web page may contain non-breaking spaces, which esbuild accepts.
+    const badLine = text.split('\n').findIndex((each) => /[^\S \t]/.test(each)) + 1;
+    if (badLine === 0) return ': the file is not valid JSON';
+    return `, line ${badLine}: found a special space character, probably pasted from a web page; retype the line`;
   }
   const first = complaints[0]!;
   const line = first.location?.line ?? 1;

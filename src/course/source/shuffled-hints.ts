@@ -1,7 +1,7 @@
 import { SeededRandom } from '../../host/node/random.ts';
 import { gapsIn } from '../content/gaps.ts';
 import type { Hint } from '../content/hints.ts';
-import { soFar } from './partial-step.ts';
+import { parsePartialStep } from './partial-step.ts';
 
 /**
  * The hints for `gap`, followed by its shuffled lines. With `includeOthers`, the remaining hints come after those,
@@ -24,7 +24,7 @@ export function orderHints(
 /** A whole protocol in random order would help no one. */
 const MAX_SHUFFLED_LINES = 40;
 
-/** The last hint for a gap: to put its lines in order teaches as much as to write them. None for a single line. */
+/** A gap's last hint: its solution lines, shuffled. Ordering them still teaches the logic. */
 export function lastHint(gap: string | undefined, shuffled: Readonly<Record<string, readonly string[]>>): Hint[] {
   const lines = gap === undefined ? [] : (shuffled[gap] ?? []);
   if (lines.length < 2 || lines.length > MAX_SHUFFLED_LINES) return [];
@@ -34,7 +34,7 @@ export function lastHint(gap: string | undefined, shuffled: Readonly<Record<stri
 
 /** The lines of each gap of a solution, by the name of its function, out of order. */
 export function shuffledGaps(solution: string): Readonly<Record<string, readonly string[]>> {
-  const names = soFar(solution, solution)?.gaps ?? [];
+  const names = parsePartialStep(solution, solution)?.gaps ?? [];
   return Object.fromEntries(gapsIn(solution).map((gap, i) => [names[i], shuffled(gap.lines)]));
 }
 

@@ -58,10 +58,10 @@ export async function inScratchFolder<T>(root: string, trial: Trial<T>): Promise
   }
 }
 
-/** Runs a trial in a copy of `steps/`, where the reference stands in for these steps. */
-export function inCopyOfSteps<T>(root: string, standIns: readonly Step[], trial: Trial<T>, of = 'steps'): Promise<T> {
+/** Runs a trial in a copy of `steps/` that uses the reference solutions for the `replaced` steps. */
+export function inCopyOfSteps<T>(root: string, replaced: readonly Step[], trial: Trial<T>, of = 'steps'): Promise<T> {
   return inScratchFolder(root, (folder) => {
-    buildWorkspace(folder, { copy: { from: resolve(root, of) }, sources: referenceSources(root, standIns) });
+    buildWorkspace(folder, { copy: { from: resolve(root, of) }, sources: referenceSources(root, replaced) });
     return trial(folder);
   });
 }

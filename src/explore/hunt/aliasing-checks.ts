@@ -1,5 +1,5 @@
 import type { Effect } from '../../gossip/types.ts';
-import type { Talk } from '../../view/sequence/talk.ts';
+import type { StepMessage } from '../../view/sequence/message-labels.ts';
 import type { ObservedState } from './node-snapshot.ts';
 
 /** Tracks objects that a node has received or sent, which it must not modify afterward. */
@@ -18,12 +18,12 @@ export class MutationTracker {
 }
 
 /** Nodes have reason to keep only a message's arrays, so only such messages need tracking across events. */
-export function containsArrays(message: Talk): boolean {
+export function containsArrays(message: StepMessage): boolean {
   return message.updates !== undefined || message.versions !== undefined || message.wanted !== undefined;
 }
 
 /** Detects two messages that share an object, so that changing one would change the other. */
-export function checkSharedObjects(effects: readonly Effect<Talk>[]): string | undefined {
+export function checkSharedObjects(effects: readonly Effect<StepMessage>[]): string | undefined {
   const seen = new Set<unknown>();
   for (const effect of effects) {
     if (effect.type !== 'send') continue;
@@ -38,7 +38,10 @@ export function checkSharedObjects(effects: readonly Effect<Talk>[]): string | u
 }
 
 /** A receiver may modify a message. This mutates the outgoing messages to see whether the sender's state changes. */
-export function checkLeakedState(effects: readonly Effect<Talk>[], observe: () => ObservedState): string | undefined {
+export function checkLeakedState(
+  effects: readonly Effect<StepMessage>[],
+  observe: () => ObservedState,
+): string | undefined {
   const before = serialize(observe());
   for (const effect of effects) {
     if (effect.type !== 'send') continue;

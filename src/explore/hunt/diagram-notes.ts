@@ -1,5 +1,5 @@
 /** The notes in a sequence diagram that show what happens inside a node. */
-import { factOf, memberIn } from '../../view/sequence/talk.ts';
+import { updateLabel, memberIn } from '../../view/sequence/message-labels.ts';
 import {
   historyOf,
   receivedUpdates,
@@ -26,7 +26,7 @@ export function changesIn({ node, event, before, view }: Snapshot): string[] {
   const self = view.known.get(memberKey(node));
   const members = new Set([...old.beliefs.keys(), ...view.beliefs.keys()]);
   return [
-    ...(event.type === 'write' ? [] : learned.map(factOf)),
+    ...(event.type === 'write' ? [] : learned.map(updateLabel)),
     ...[...old.known.keys()].filter((key) => !view.known.has(key)).map((key) => `forgets ${key}`),
     ...cooled.map((key) => `${key} has cooled`),
     ...reheated.map((key) => `${key} is hot again`),
@@ -48,8 +48,8 @@ export function omissions(snapshot: Snapshot, showsSent: boolean): string[] {
   if (answered !== undefined && view.hot.has(answered)) return [`${answered} stays hot`];
   return receivedUpdates(snapshot).flatMap((update) => {
     const known = view.known.get(update.key);
-    if (known === undefined) return [`drops ${factOf(update)}`];
-    return isSameVersion(known, update) ? [] : [`keeps ${factOf(known)}`];
+    if (known === undefined) return [`drops ${updateLabel(update)}`];
+    return isSameVersion(known, update) ? [] : [`keeps ${updateLabel(known)}`];
   });
 }
 

@@ -1,7 +1,7 @@
 import type { CreateNode } from '../../gossip/types.ts';
 import { EndlessError } from '../../host/watchdog/cpu-limit.ts';
 import { callOf } from '../../host/node/node-fault.ts';
-import type { Talk } from '../../view/sequence/talk.ts';
+import type { StepMessage } from '../../view/sequence/message-labels.ts';
 import type { NodeConfig } from './node-snapshot.ts';
 import { NodeReplayer } from './node-replayer.ts';
 import { shrinkTrace, traceOf, type TraceEntry } from './shrink-trace.ts';
@@ -47,7 +47,7 @@ export type Guard = <T>(work: () => T) => T;
  * Finds the smallest scenario in which a step's nodes violate an invariant, allowing zero, one, then two deviations.
  */
 export function findCounterexample(
-  createNode: CreateNode<Talk>,
+  createNode: CreateNode<StepMessage>,
   step: number,
   maxStates = MAX_STATES,
   guard: Guard = (work) => work(),
@@ -111,7 +111,11 @@ function infiniteLoopFailure({ current }: ReplayCache, error: EndlessError): Fai
   };
 }
 
-function createCache(createNode: CreateNode<Talk>, { nodes, config }: SearchScenario, step: number): ReplayCache {
+function createCache(
+  createNode: CreateNode<StepMessage>,
+  { nodes, config }: SearchScenario,
+  step: number,
+): ReplayCache {
   const fullConfig: NodeConfig = {
     ...DEFAULT_CONFIG,
     ...config,

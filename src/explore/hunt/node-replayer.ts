@@ -1,7 +1,7 @@
 import type { CreateNode, Effect, GossipNode, NodeId, Update } from '../../gossip/types.ts';
 import { NodeFault } from '../../host/node/node-fault.ts';
 import { NodeCaller, type Surroundings } from '../../host/node/validate-effects.ts';
-import type { Talk } from '../../view/sequence/talk.ts';
+import type { StepMessage } from '../../view/sequence/message-labels.ts';
 import { ScriptedRandom } from './scripted-random.ts';
 import {
   historyOf,
@@ -14,7 +14,7 @@ import {
 import { containsArrays, checkLeakedState, MutationTracker, checkSharedObjects } from './aliasing-checks.ts';
 
 /** Nodes have `readAll` from step 04 on. */
-type ListableNode = GossipNode<Talk> & { readonly readAll?: () => Update[] };
+type ListableNode = GossipNode<StepMessage> & { readonly readAll?: () => Update[] };
 
 function observe(node: ListableNode, before: ObservedState, event: NodeEvent): ObservedState {
   const known = new Map<string, Update>();
@@ -54,11 +54,11 @@ const EMPTY_STATE: ObservedState = { known: new Map(), hot: new Set(), beliefs: 
 
 /** Delivers an event to a node by creating a fresh node and replaying its whole history first. */
 export class NodeReplayer {
-  readonly #createNode: CreateNode<Talk>;
+  readonly #createNode: CreateNode<StepMessage>;
   readonly #config: NodeConfig;
   #nextId = 0;
 
-  constructor(createNode: CreateNode<Talk>, config: NodeConfig) {
+  constructor(createNode: CreateNode<StepMessage>, config: NodeConfig) {
     this.#createNode = createNode;
     this.#config = config;
   }
@@ -93,14 +93,14 @@ export class NodeReplayer {
   #replay(before: Snapshot, event: NodeEvent, script: readonly number[], random: ScriptedRandom): EventOutcome {
     const { node: id } = before;
     const members = [...this.#config.members];
-    const caller = new NodeCaller<Talk>(new ValidationContext(members));
+    const caller = new NodeCaller<StepMessage>(new ValidationContext(members));
     const mutations = new MutationTracker();
     const deliver = (
-      node: GossipNode<Talk>,
+      node: GossipNode<StepMessage>,
       input: NodeEvent,
       draws: readonly number[],
       isLatest: boolean,
-    ): Effect<Talk>[] => {
+    ): Effect<StepMessage>[] => {
       random.setScript(draws);
       const copy = deepCopy(input);
       if (isLatest || (input.type === 'message' && containsArrays(input.message))) mutations.add(copy);
@@ -135,7 +135,11 @@ export class NodeReplayer {
 
 type EventOutcome = Pick<Snapshot, 'effects' | 'view'> & Pick<ReplayResult, 'problem'>;
 
-function dispatch(caller: NodeCaller<Talk>, node: GossipNode<Talk>, event: NodeEvent): Effect<Talk>[] {
+function dispatch(
+  caller: NodeCaller<StepMessage>,
+  node: GossipNode<StepMessage>,
+  event: NodeEvent,
+): Effect<StepMessage>[] {
   if (event.type === 'began') return [];
   if (event.type !== 'write') return caller.handle(node.id, node, event);
   caller.write(node.id, node, event.update);
@@ -150,7 +154,7 @@ function deepCopy<T>(value: T): T {
 }
 
 /** Lets `NodeCaller` validate effects without performing them. The search schedules them itself. */
-class ValidationContext implements Surroundings<Talk> {
+class ValidationContext implements Surroundings<StepMessage> {
   readonly round = undefined;
   readonly #members: readonly NodeId[];
   readonly #size: number;

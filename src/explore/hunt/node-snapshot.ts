@@ -1,6 +1,6 @@
 import type { Belief, Effect, GossipEvent, NodeId, NodeSetup, Update } from '../../gossip/types.ts';
 import { sortsAfter } from '../../platform/tuple-order.ts';
-import type { Talk, Version } from '../../view/sequence/talk.ts';
+import type { StepMessage, Version } from '../../view/sequence/message-labels.ts';
 
 /**
  * A node's state is a function of its event history. So instead of copying node objects, the search represents a node
@@ -14,7 +14,7 @@ export interface Snapshot {
   /** The values that `random` returned during the event. */
   readonly draws: readonly number[];
   /** Deep copies, so later changes to the originals have no effect. */
-  readonly effects: readonly Effect<Talk>[];
+  readonly effects: readonly Effect<StepMessage>[];
   /** For cheap comparison. */
   readonly effectsJson: string;
   readonly view: ObservedState;
@@ -24,7 +24,7 @@ export interface Snapshot {
 
 /** `began` is a placeholder for the initial snapshot, before any event. */
 export type NodeEvent =
-  | GossipEvent<Talk>
+  | GossipEvent<StepMessage>
   | { readonly type: 'write'; readonly update: Update }
   | { readonly type: 'began' };
 
@@ -39,7 +39,7 @@ export interface ObservedState {
 /** The settings that all nodes in a scenario share. */
 export type NodeConfig = Omit<NodeSetup, 'id' | 'random'>;
 
-export function sendsOf({ effects }: Snapshot): { readonly to: NodeId; readonly message: Talk }[] {
+export function sendsOf({ effects }: Snapshot): { readonly to: NodeId; readonly message: StepMessage }[] {
   return effects.filter((effect) => effect.type === 'send');
 }
 

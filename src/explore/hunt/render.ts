@@ -3,7 +3,7 @@ import { line, type Line } from '../../terminal/line.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { explanation } from '../../runner/tests/render-outcome.ts';
 import { explanationText } from '../../runner/tests/explanation.ts';
-import { drawColumns } from '../../view/sequence/columns.ts';
+import { drawSequence } from '../../view/sequence/diagram.ts';
 import { SEARCH_SCENARIOS } from './scenarios.ts';
 import type { Counterexample } from './sequence-diagram.ts';
 import type { HuntReport } from './run-hunt.ts';
@@ -14,7 +14,7 @@ const LEGEND = 'Only relevant events are shown. "..." is a message in flight, "X
 export function failureLines(found: Counterexample, width = 80): Line[] {
   if (found.failure?.kind === 'todo') return violationLines(found, width);
   const legend = wrap(LEGEND, width).map((text) => line(text, 'dim'));
-  return [...drawColumns(found.story, width), [], ...violationLines(found, width), ...legend];
+  return [...drawSequence(found.story, width), [], ...violationLines(found, width), ...legend];
 }
 
 /** The explanation without the diagram. */

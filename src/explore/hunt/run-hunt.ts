@@ -3,7 +3,7 @@ import { ALL_STEPS } from '../../course/content/steps.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 import { faultOutside, guarded, loadGuarded } from '../../runner/jobs/guard.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
-import type { Talk } from '../../view/sequence/talk.ts';
+import type { StepMessage } from '../../view/sequence/message-labels.ts';
 import { findCounterexample } from './find-counterexample.ts';
 import { STATES_PER_YIELD } from './breadth-first-search.ts';
 import { toCounterexample, type Counterexample } from './sequence-diagram.ts';
@@ -32,7 +32,7 @@ export async function runHunt(
   onProgress: (share: number) => void,
 ): Promise<HuntReport | { readonly fault: RunFault }> {
   try {
-    const createNode = (await loadGuarded(code, ALL_STEPS[step - 1]!, SIZE.nodes)) as CreateNode<Talk>;
+    const createNode = (await loadGuarded(code, ALL_STEPS[step - 1]!, SIZE.nodes)) as CreateNode<StepMessage>;
     let batches = 0;
     const { failure, ...covered } = findCounterexample(createNode, step, states, (work) => {
       onProgress(Math.min(1, (STATES_PER_YIELD * batches++) / states));

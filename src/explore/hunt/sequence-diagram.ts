@@ -1,7 +1,7 @@
 import type { Update, NodeId } from '../../gossip/types.ts';
 import { ROUND } from '../../host/node/round.ts';
-import type { Arrow, Note, Row, Story } from '../../view/sequence/columns.ts';
-import { factOf, wordsOf } from '../../view/sequence/talk.ts';
+import type { Arrow, Note, Row, Sequence } from '../../view/sequence/diagram.ts';
+import { updateLabel, messageLabel } from '../../view/sequence/message-labels.ts';
 import type { FailingRun } from './find-counterexample.ts';
 import { receivedUpdates, isSameVersion, type Snapshot } from './node-snapshot.ts';
 import { changesIn, omissions, describeTimer } from './diagram-notes.ts';
@@ -14,7 +14,7 @@ import { classifyTodo, type Failure } from '../../host/failure/failure.ts';
 
 /** A sequence diagram of a failing run, and the violation that it ends in. */
 export interface Counterexample {
-  readonly story: Story;
+  readonly story: Sequence;
   readonly node: NodeId;
   readonly actual: string;
   /** Absent if the code failed outright, for example by throwing. */
@@ -38,7 +38,7 @@ export function toCounterexample({ trace, violation }: FailingRun): Counterexamp
 }
 
 /** Converts a trace to diagram rows. The last entry is the violation. */
-function diagramOf(trace: readonly TraceEntry[], violation: Violation): Story {
+function diagramOf(trace: readonly TraceEntry[], violation: Violation): Sequence {
   const rows = trace.flatMap((entry, i) =>
     rowsOf(entry, i, trace, violation).map((row): Row => ({ round: Math.floor(entry.transition.at / ROUND), ...row })),
   );
@@ -84,14 +84,14 @@ function eventRows(i: number, trace: readonly TraceEntry[], isRelevant: boolean)
         {
           from: event.from,
           to: node,
-          text: delivery.prefix + wordsOf(event.message, event.from, node, updates),
+          text: delivery.prefix + messageLabel(event.message, event.from, node, updates),
           fate: delivery.fate,
         },
       ];
     case 'write': {
       const { update } = event;
       const hasConflict = updates.some((other) => other.key === update.key && !isSameVersion(other, update));
-      return [{ node, text: `* writes ${factOf(update)}${hasConflict ? ` v${update.version}` : ''}` }];
+      return [{ node, text: `* writes ${updateLabel(update)}${hasConflict ? ` v${update.version}` : ''}` }];
     }
     case 'timer':
       return isRelevant ? [{ node, text: `* ${describeTimer(event.id, snapshot!)}` }] : [];
@@ -110,7 +110,7 @@ function outgoingArrows(snapshot: Snapshot, i: number, trace: readonly TraceEntr
   return causedBy(snapshot).flatMap(({ to, event, name }): Arrow[] => {
     if (event.type !== 'message') return [];
     const { message } = event;
-    const arrow = { from: snapshot.node, to, text: wordsOf(message, snapshot.node, to, updatesIn(trace)) };
+    const arrow = { from: snapshot.node, to, text: messageLabel(message, snapshot.node, to, updatesIn(trace)) };
     const isProbe = message.seq !== undefined && message.seq !== NOTIFY_SEQ;
     const end = trace.findIndex(
       ({ transition }, j) =>

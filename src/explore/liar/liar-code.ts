@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import { diffPatch } from 'node-diff3';
 import { withoutMarks } from '../../course/content/gaps.ts';
 import { solutionOf } from '../../course/content/material.ts';
-import { tellMisnamed } from '../../platform/fs/missing-file.js';
+import { describeMisnamed } from '../../platform/fs/missing-file.js';
 import type { Step } from '../../course/content/steps.ts';
-import { mistakesFile, mistakesOf, tellUnfit, type Mistake } from '../../course/content/variants.ts';
+import { mistakesFile, mistakesOf, describeStaleMistakes, type Mistake } from '../../course/content/variants.ts';
 import { join as joined, line, type Line } from '../../terminal/line.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { Liar } from './liars.ts';
@@ -19,13 +19,13 @@ export function mistakeOf(root: string, step: Step, liar: Liar): Mistake & { rea
     if (step.number > (readManifest(root)?.released ?? Infinity)) {
       throw new UsageError(`${notReleased(step)}, in which liar hides its bugs`);
     }
-    const misnamed = tellMisnamed(root, join(root, mistakesFile(step)));
+    const misnamed = describeMisnamed(root, join(root, mistakesFile(step)));
     throw new UsageError(misnamed ?? `the hidden bugs for step ${step.number} are missing from test/mistakes`);
   }
   if (found.length > 1) {
     throw new UsageError(`${found.length} headings in ${mistakesFile(step)} begin with "${liar.mistake}": reword one`);
   }
-  if (mistake.source === undefined) throw new UsageError(tellUnfit(step));
+  if (mistake.source === undefined) throw new UsageError(describeStaleMistakes(step));
   return { ...mistake, source: mistake.source };
 }
 

@@ -1,4 +1,4 @@
-import { decodeByLine } from '../../platform/fs/decode.ts';
+import { decodeByLine } from '../../platform/fs/text-encoding.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
 

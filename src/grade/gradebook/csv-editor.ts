@@ -1,4 +1,4 @@
-import { decode, encodingOf } from '../../platform/fs/decode.ts';
+import { decode, encodingOf } from '../../platform/fs/text-encoding.ts';
 import { UsageError } from '../../terminal/usage.ts';
 
 /** A CSV cell's value and its range in the file, including any quotes. */

@@ -1,4 +1,4 @@
-import { decode, encodingOf } from '../../platform/fs/decode.ts';
+import { decode, encodingOf } from '../../platform/fs/text-encoding.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { SubmissionResult } from '../result.ts';
 import { detectColumns, NO, type Columns } from './detect-columns.ts';

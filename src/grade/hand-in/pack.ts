@@ -1,8 +1,8 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { encodingOf } from '../../platform/fs/decode.ts';
-import { isFile, NOT_THEIRS } from '../../course/source/imported-files.ts';
-import { NOBODYS } from '../../platform/fs/junk.ts';
+import { encodingOf } from '../../platform/fs/text-encoding.ts';
+import { isFile, PROVIDED_FILES } from '../../course/source/imported-files.ts';
+import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { zip } from '../../platform/fs/zip-writer.ts';
@@ -74,7 +74,7 @@ function inCodePage(file: string): Buffer | undefined {
 }
 
 function leftIn(steps: string, files: ReadonlyMap<string, string>): string[] {
-  const isTheirs = (name: string): boolean => ![NOT_THEIRS, NOBODYS].some((other) => other.test(basename(name)));
+  const isTheirs = (name: string): boolean => ![PROVIDED_FILES, JUNK_FILES].some((other) => other.test(basename(name)));
   const names = folderEntries(steps).filter(({ kind }) => kind !== 'folder').map(({ name }) => name);
   return names.filter((name) => name !== RECORD_FILE && !files.has(name) && isTheirs(name)).sort();
 }

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { decode } from '../../platform/fs/decode.ts';
+import { decode } from '../../platform/fs/text-encoding.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { Report, Shard } from './report.ts';
 import type { Marked, SubmissionResult } from '../result.ts';
 import { findTwins, fingerprintsOfSolutions } from '../scoring/same-files.ts';
-import { tellNearFile } from '../../course/source/misplaced-files.ts';
+import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';
 
 /** The fields of the `--json` output that merging needs. */
 interface ShardReport {
@@ -75,6 +75,6 @@ function readJson(file: string): ShardReport | undefined {
     return JSON.parse(decode(readFileSync(file)).replace(/^\s*(> .*\s+)+/, '')) as ShardReport;
   } catch (error) {
     if (error instanceof SyntaxError) return undefined;
-    throw new UsageError(`${file}: ${tellNearFile(file) ?? 'the file does not exist or cannot be read'}`);
+    throw new UsageError(`${file}: ${suggestSimilarFile(file) ?? 'the file does not exist or cannot be read'}`);
   }
 }

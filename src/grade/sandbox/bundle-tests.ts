@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { build, type Plugin } from 'esbuild';
-import { tellMissingFile } from '../../platform/fs/missing-file.js';
+import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import type { Step } from '../../course/content/steps.ts';
@@ -25,7 +25,7 @@ const HERE = import.meta.dirname;
 /** Compiles the pristine tests of this repository, and the cell they run in. */
 export async function compileKit(steps: readonly Step[]): Promise<Kit> {
   const missing = steps.map(({ folder }) => join(ROOT, 'test', `${folder}.test.ts`)).find((file) => !existsSync(file));
-  if (missing !== undefined) throw new UsageError(tellMissingFile(ROOT, missing));
+  if (missing !== undefined) throw new UsageError(describeMissingFile(ROOT, missing));
   const [cell, realm, ...tests] = await Promise.all([
     bundle(join(HERE, 'guest', 'cell.ts'), { platform: 'node' }),
     bundle(join(HERE, 'guest', 'realm.ts'), { platform: 'neutral', globalName: 'opened', footer: { js: 'return opened.realm;' } }),

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
-import { filesMeantBy } from '../../course/source/files-meant-by.ts';
+import { importCandidates } from '../../course/source/import-candidates.ts';
 import { knownStarters } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { MOST_FILES } from '../archives/limits.ts';
@@ -11,7 +11,7 @@ import { finderAmong, pathOfImport } from '../sandbox/guest/imports.ts';
 import { importsIn, type OtherFile } from '../submissions/read-steps.ts';
 import { onOneLine, type Submission } from '../submissions/take-in.ts';
 import { normalised } from './same-files.ts';
-import { isCopyOf } from '../../course/source/origin.ts';
+import { isCopyOf } from '../../course/source/starter-origin.ts';
 
 /** Files that are uploaded one by one lose their folders. This puts each helper where a step imports it from. */
 export function withLooseHelpers(submission: Submission): Submission {
@@ -26,7 +26,7 @@ export function withLooseHelpers(submission: Submission): Submission {
     const missing = importsIn(text)
       .map((path) => pathOfImport(importer, path))
       .filter((path) => path.startsWith('steps/') && findFile(path) === undefined);
-    for (const path of missing.flatMap(filesMeantBy)) {
+    for (const path of missing.flatMap(importCandidates)) {
       const found = helpers.get(posix.basename(path));
       if (found === undefined || files.size >= MOST_FILES) continue;
       files.set(path.slice('steps/'.length), found.helper!);

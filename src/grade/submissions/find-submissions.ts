@@ -1,7 +1,7 @@
 import { existsSync, lstatSync, realpathSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { IntakeError } from '../archives/limits.ts';
-import { tellNearFile } from '../../course/source/misplaced-files.ts';
+import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';
 
 /** Something that is handed over: a folder or an archive. */
 export interface Handed {
@@ -21,7 +21,7 @@ export function findSubmissions(paths: readonly string[]): Handed[] {
   const named = [...new Set(paths.map((path) => {
     const whole = resolve(path.replace(/[\\/]\*$/, ''));
     if (lstatSync(whole, { throwIfNoEntry: false }) === undefined) {
-      throw new IntakeError(`${path}: ${tellNearFile(path) ?? 'no such file or folder'}`);
+      throw new IntakeError(`${path}: ${suggestSimilarFile(path) ?? 'no such file or folder'}`);
     }
     // Of several, some may come from a pattern, and then a link among them is somebody else's.
     return paths.length === 1 && existsSync(whole) ? realpathSync(whole) : whole;

@@ -1,5 +1,5 @@
 import { ALL_STEPS } from '../../course/content/steps.ts';
-import { NOBODYS } from '../../platform/fs/junk.ts';
+import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import type { Entry } from '../archives/entry.ts';
 import { submittersIn } from './gradescope.ts';
 import { itemOf } from './part.ts';
@@ -163,7 +163,7 @@ export function groupBySubmitter(
 } {
   const items = entries.map(itemOf);
   const visible = items.filter(
-    ({ parts }) => parts.length > 0 && !NOBODYS.test(parts.at(-1)!) && !parts.includes('__MACOSX'),
+    ({ parts }) => parts.length > 0 && !JUNK_FILES.test(parts.at(-1)!) && !parts.includes('__MACOSX'),
   );
   const level = commonDepth(visible.filter(({ parts }) => !isTopLevelDocument(parts)));
   // Next to one learner's steps, `old-push.ts` is that learner's file, not a learner named "old".

@@ -1,7 +1,7 @@
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import type { Entry } from '../archives/entry.ts';
 import { DamagedFile, IntakeError, megabytes, MOST_FILE, MOST_FILES, MOST_OF_A_PERSON, ofOneRoot, textOf } from '../archives/limits.ts';
-import { filesMeantBy } from '../../course/source/files-meant-by.ts';
+import { importCandidates } from '../../course/source/import-candidates.ts';
 import { pathOfImport } from '../sandbox/guest/imports.ts';
 import type { Part, StepFile } from './part.ts';
 import { parseRecord, RECORD_FILE, type SubmissionRecord } from '../../course/content/submission-record.ts';
@@ -94,7 +94,7 @@ function besideThem(root: string, known: Set<string>, other: Found['other']): (i
   };
   return (importer, text) =>
     importsIn(text).flatMap((path) => {
-      const meant = filesMeantBy(pathOfImport(importer, path)).filter((file) => file.startsWith('steps/'));
+      const meant = importCandidates(pathOfImport(importer, path)).filter((file) => file.startsWith('steps/'));
       const first = meant.flatMap((file) => find(file.slice('steps/'.length))).slice(0, 1);
       for (const { name } of first) known.add(name);
       return first;

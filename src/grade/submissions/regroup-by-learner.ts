@@ -1,4 +1,4 @@
-import { NOBODYS } from '../../platform/fs/junk.ts';
+import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { nearMiss } from '../../course/source/misnamed-steps.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import type { Entry } from '../archives/entry.ts';
@@ -30,7 +30,7 @@ export function regroupByLearner(entries: readonly Entry[]): readonly Entry[] {
   return entries.flatMap((entry) => {
     const stepEntry = stepEntries.get(entry);
     if (stepEntry !== undefined)
-      return NOBODYS.test(stepEntry.child) ? [] : [{ ...entry, name: regroupedPath(stepEntry) }];
+      return JUNK_FILES.test(stepEntry.child) ? [] : [{ ...entry, name: regroupedPath(stepEntry) }];
     // Drop the step folders themselves, so that they are not mistaken for learners.
     return BY_FOLDER.has(partsOf(entry).at(-1) ?? '') ? [] : [entry];
   });

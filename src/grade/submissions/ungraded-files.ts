@@ -1,5 +1,5 @@
-import { decode } from '../../platform/fs/decode.ts';
-import { NOBODYS } from '../../platform/fs/junk.ts';
+import { decode } from '../../platform/fs/text-encoding.ts';
+import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import type { Entry } from '../archives/entry.ts';
 import { IntakeError, MOST_FILE, MOST_FILES, OF_THE_WORKSHOP } from '../archives/limits.ts';
@@ -41,7 +41,7 @@ export function estimateAuthorCount(others: readonly OtherFile[]): number {
 export function withOtherFiles(steps: Steps, items: readonly Item[] = []): Steps {
   const manifest = items.find(({ parts }) => parts.join('/') === 'package.json');
   const learnerItems = [...items, ...(manifest?.entry.unlisted?.() ?? []).map(itemOf)].filter(({ entry, parts }) => {
-    if (entry.kind !== 'file' || NOBODYS.test(parts.at(-1)!) || PROVIDED_FILE.test(parts.at(-1)!)) return false;
+    if (entry.kind !== 'file' || JUNK_FILES.test(parts.at(-1)!) || PROVIDED_FILE.test(parts.at(-1)!)) return false;
     if (parts.slice(0, -1).some((part) => part.startsWith('.'))) return false;
     return manifest === undefined || !OF_THE_WORKSHOP.test(parts[0]!);
   });

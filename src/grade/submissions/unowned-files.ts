@@ -1,4 +1,4 @@
-import { NOBODYS } from '../../platform/fs/junk.ts';
+import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { intendedStepFile } from './misnamed-files.ts';
 import { isGenericName } from './group-by-name.ts';
 import { MAY_BE_WORK } from './ungraded-files.ts';
@@ -11,7 +11,7 @@ const GENERIC_WORD = /^(notes?|report|readme|answers?|sheet|index|scan|image|hw)
 
 /** For example, `ann_report.pdf` gives `ann`. */
 function guessLearnerName(file: string): string | undefined {
-  if (NOBODYS.test(file) || !MAY_BE_WORK.test(file) || intendedStepFile(file) !== undefined) return undefined;
+  if (JUNK_FILES.test(file) || !MAY_BE_WORK.test(file) || intendedStepFile(file) !== undefined) return undefined;
   const words = wordsOf(file.replace(/(\.(zip|ts))?\.\w+$/i, '').replace(/\(\d+\)|select-peers/g, ''));
   if (COURSE_MATERIAL.test(words.join(' '))) return undefined;
   const name = words

@@ -49,7 +49,7 @@ export function describeTestFailure(failure: ProcessFailure, file: string, test:
     case 'timeout':
       return (
         `${unfinished} within ${failure.limit} of CPU time and was stopped.\n` +
-        `${capitalize(whyEndless(failure.printed))}: check the exit condition of each while and for loop.`
+        `${capitalize(timeoutCause(failure.printed))}: check the exit condition of each while and for loop.`
       );
     case 'out-of-memory':
       return `The code stopped ${where} (${failure.exit}): it probably ran out of memory.`;
@@ -71,7 +71,7 @@ export function describeJobFailure(failure: ProcessFailure, { file, round, heapM
     case 'idle':
       return `${subject} was stopped: it was waiting for something that never happened`;
     case 'timeout':
-      return `${subject} ${describeLimit(failure)} and was stopped: ${whyEndless(failure.printed)}`;
+      return `${subject} ${describeLimit(failure)} and was stopped: ${timeoutCause(failure.printed)}`;
     case 'out-of-memory':
       return `${subject} probably ran out of memory (the limit is ${heapMegabytes} MB, or less on a small machine)`;
     case 'exited':
@@ -99,15 +99,15 @@ export function describeLimit(failure: Failure): string | undefined {
 const SLOW_OUTPUT_BYTES = 500_000;
 
 /** Advice for code that timed out after printing `printed` bytes, if the printing may be the cause. */
-export function tellPrinting(printed: number): string | undefined {
+export function describeSlowOutput(printed: number): string | undefined {
   if (printed < SLOW_OUTPUT_BYTES) return undefined;
   const megabytes = (printed / 1e6).toFixed(1);
   return `it printed ${megabytes} MB, which is slow: remove console.log calls, including those in earlier steps`;
 }
 
 /** The likely cause of a timeout. */
-export function whyEndless(printed: number): string {
-  const printing = tellPrinting(printed);
+export function timeoutCause(printed: number): string {
+  const printing = describeSlowOutput(printed);
   if (printing === undefined) return 'this is probably an infinite loop';
   return `${printing}. If that does not help, look for an infinite loop`;
 }

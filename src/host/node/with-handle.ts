@@ -1,15 +1,12 @@
 import type { GossipNode, Message, NodeId, Update } from '../../gossip/types.ts';
 
-/**
- * The same node, with somebody in between who hears each event and answers in its place. What is no node is
- * left for the simulation to refuse.
- */
+/** Wraps a node to intercept its events. An invalid node is returned unchanged, for the simulator to reject. */
 export function withHandle<M extends Message>(node: GossipNode<M>, handle: GossipNode<M>['handle']): GossipNode<M> {
-  return typeof node?.handle === 'function' ? new Handled(node, handle) : node;
+  return typeof node?.handle === 'function' ? new WrappedNode(node, handle) : node;
 }
 
-/** A class, and not an object with functions of its own: a run has a thousand of them. */
-class Handled<M extends Message> implements GossipNode<M> {
+/** A class, so that the thousand nodes of a run share their methods. */
+class WrappedNode<M extends Message> implements GossipNode<M> {
   readonly id: NodeId;
   readonly handle: GossipNode<M>['handle'];
   readonly #node: GossipNode<M>;

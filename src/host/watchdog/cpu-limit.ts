@@ -2,7 +2,7 @@ import { Session } from 'node:inspector';
 import { stopAfter } from './stop-after.ts';
 import { canWatch, watch, WORD } from './watch.ts';
 import type { Failure } from '../failure/failure.ts';
-import { describeLimit, whyEndless } from '../failure/describe.ts';
+import { describeLimit, timeoutCause } from '../failure/describe.ts';
 
 /** Code that was stopped because it did not come back. */
 export class EndlessError extends Error {
@@ -18,7 +18,7 @@ export class EndlessError extends Error {
     super(`${describeLimit(failure)} and was stopped`);
     this.failure = failure;
     this.printed = printed;
-    this.because = whyEndless(printed);
+    this.because = timeoutCause(printed);
   }
 }
 

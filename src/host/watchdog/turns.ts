@@ -1,2 +1,4 @@
-/** Whoever stops slow code listens here, to tell one call that never ends from many that take too long together. */
+/**
+ * A hook that the simulator calls as each turn begins. It lets the watchdog tell an infinite loop from many slow calls.
+ */
 export const turns = { onBegin: (): void => {} };

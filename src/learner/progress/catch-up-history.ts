@@ -9,7 +9,7 @@ import { ALL_STEPS, fileOf, STEPS, type Step } from '../../course/content/steps.
 import { isTracked, parseRecord, RECORD_FILE, serializeRecord } from '../../course/content/submission-record.ts';
 import type { StepRecord, SubmissionRecord } from '../../course/content/submission-record.ts';
 import { resumesAttempt } from '../../course/source/resumed-attempt.ts';
-import { decode } from '../../platform/fs/decode.ts';
+import { decode } from '../../platform/fs/text-encoding.ts';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { knownStarters } from '../../course/source/edition.ts';
 import { helpersOf } from '../../course/source/imported-files.ts';
 import { earlierSolutionsOf } from '../../course/content/material.ts';
-import { isCopyOf } from '../../course/source/origin.ts';
+import { isCopyOf } from '../../course/source/starter-origin.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ALL_STEPS, fileOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
 

@@ -8,7 +8,7 @@ import { DONE, lookThrough, passingIn, scoreOf } from './test-steps.ts';
 import { lookAt } from './standing.ts';
 import { inCopyOfSteps, inScratchFolder } from '../../course/source/workspace.ts';
 
-/** A step that was caught up is better than one that fails, and worse than one that you have finished yourself. */
+/** A caught-up step ranks above a failing one, and below one that the learner finished. */
 const CAUGHT_UP = DONE - 1;
 
 /**
@@ -40,7 +40,7 @@ export async function stepsToKeep(root: string, from: string): Promise<number> {
   return isBroken ? lastPassing : kept;
 }
 
-/** How the steps of `from` do here, with this folder's packages, and with this folder's files for `staying`. */
+/** Scores the steps in `from` using this folder's packages, and this folder's files for `staying`. */
 function scoresWith(root: string, from: string, staying: readonly Step[]): Promise<(number | undefined)[]> {
   return inScratchFolder(root, (copy) => {
     if (staying.length > 0) copyFolder(join(root, 'steps'), copy);
@@ -49,7 +49,7 @@ function scoresWith(root: string, from: string, staying: readonly Step[]): Promi
   });
 }
 
-/** The score of each step; undefined where it is not begun. */
+/** The score of each step, or undefined if it is not started. */
 async function scoresIn(root: string, code: string): Promise<(number | undefined)[]> {
   const files = lookAt(root, code);
   const scores: (number | undefined)[] = [];

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { decode } from '../../platform/fs/decode.ts';
+import { decode } from '../../platform/fs/text-encoding.ts';
 import { FileTrouble, nameOf } from '../../platform/fs/file-errors.ts';
 import { moveFile, replaceFile } from '../../platform/fs/replace-file.ts';
 import { ALL_STEPS, REQUIRED_STEPS } from '../../course/content/steps.ts';

@@ -5,7 +5,7 @@ import { TestRunner, type SecondOpinion } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { activeSteps, standingOf, type Written } from './standing.ts';
 import { rootCause } from '../../course/source/diagnosis.ts';
-import { insteadOf, workBeside } from '../../course/source/misplaced-files.ts';
+import { insteadOf, findStrayCopy } from '../../course/source/misplaced-files.ts';
 
 /** The score of a step that does not load. */
 export const DOES_NOT_RUN = -1;
@@ -61,7 +61,7 @@ export async function* lookThrough(root: string, code: string, files: readonly W
 }
 
 function tellUntested(folder: string, step: Step, { file }: Written): string {
-  const beside = workBeside(folder, step);
+  const beside = findStrayCopy(folder, step);
   if (file !== 'missing') return beside === undefined ? 'not started' : `started in ${beside}`;
   const instead = insteadOf(folder, step);
   return instead === undefined ? 'missing' : `found only ${instead}`;

@@ -12,16 +12,16 @@ import { knownStarters } from '../../course/source/edition.ts';
 import { withoutComments } from '../../course/content/without-comments.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
 import { helpersOf, isFile } from '../../course/source/imported-files.ts';
-import { isCopyOf, missingIn, originOf } from '../../course/source/origin.ts';
-import { decode, decodeAsSaved, savedLike } from '../../platform/fs/decode.ts';
+import { isCopyOf, missingIn, originOf } from '../../course/source/starter-origin.ts';
+import { decode, decodeAsSaved, savedLike } from '../../platform/fs/text-encoding.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { UsageError } from '../../terminal/usage.ts';
-import { laidOutAs } from './lay-out.ts';
-import { mergeGiven, type Left, type Merged } from './merge-given.ts';
+import { restoreFormatting } from './restore-formatting.ts';
+import { mergeStarter, type DisplacedLines, type Merged } from './merge-starter.ts';
 import { replace, type Change } from './replace-files.ts';
 import { passingIn } from './test-steps.ts';
-import { wouldBreak, type Score, type Spared } from './would-break.ts';
+import { wouldBreak, type Score, type SkippedStep } from './update-dry-run.ts';
 import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
 import { conflictIn, hasConflictInCode } from '../../course/source/conflict-markers.ts';
 import { DAMAGED } from '../../course/source/diagnosis.ts';
@@ -59,9 +59,9 @@ export const BEFORE_UTF8 = '.workshop/utf-16';
 /** What an update did. */
 export interface Updated extends Change {
   /** What the learner wrote in places that this version does not have. */
-  readonly left: readonly (Left & { readonly step: Step })[];
+  readonly left: readonly (DisplacedLines & { readonly step: Step })[];
   /** Steps that would pass fewer tests with the code of this version: they are as they were. */
-  readonly spared: readonly (Spared & { readonly clash?: string })[];
+  readonly spared: readonly (SkippedStep & { readonly clash?: string })[];
   /** Helpers and spared steps that were in UTF-16, and are in UTF-8 now. */
   readonly converted: readonly string[];
 }
@@ -157,9 +157,9 @@ function mergedFor(root: string, step: Step, { comments }: { comments: boolean }
   const isOld = comments ? before !== now : missingIn(mine, before) < missingIn(mine, now);
   // Merged, a step that was caught up would be the solution of no version, and pass for their own.
   if (isOld && today !== undefined && isCopyOf(mine, earlier)) return { text: today, left: [] };
-  if (isOld && gapsIn(mine).length > 0) return mergeGiven(laidOutAs(before, mine), before, now);
+  if (isOld && gapsIn(mine).length > 0) return mergeStarter(restoreFormatting(before, mine), before, now);
   const bare = withoutMarks(before);
-  if (isOld && withoutItsMarks(mine, before)) return mergeGiven(laidOutAs(bare, mine), bare, withoutMarks(now));
+  if (isOld && withoutItsMarks(mine, before)) return mergeStarter(restoreFormatting(bare, mine), bare, withoutMarks(now));
   return inUtf8;
 }
 

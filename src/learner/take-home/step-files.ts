@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join, posix } from 'node:path';
-import { decode } from '../../platform/fs/decode.ts';
-import { filesMeantBy } from '../../course/source/files-meant-by.ts';
+import { decode } from '../../platform/fs/text-encoding.ts';
+import { importCandidates } from '../../course/source/import-candidates.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { filesIn } from '../../course/content/material.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
@@ -35,7 +35,7 @@ export function stepFiles(root: string, own: ReadonlySet<number>): Contents {
     const bytes = files.get(name) ?? readFileSync(join(root, name));
     refusePackages(name, decode(bytes));
     const text = bytes.toString('latin1').replace(IMPORTED, (path) => {
-      const endings = path.startsWith('.') ? filesMeantBy(Buffer.from(path, 'latin1').toString()) : [];
+      const endings = path.startsWith('.') ? importCandidates(Buffer.from(path, 'latin1').toString()) : [];
       const found = endings.find((each) => isFile(join(root, name, '..', each)));
       const target = found && posix.join(name, '..', found);
       if (target?.startsWith('steps/')) used.add(target);

@@ -4,7 +4,7 @@ import { ALL_STEPS, standardScenario, type Step } from '../../course/content/ste
 import type { Film } from '../../view/film/film.ts';
 import { openQuickSearcher, runFullSearch } from '../../explore/hunt/watch-mode-search.ts';
 import { filmWorthShowing } from '../../runner/playback/show-run.ts';
-import { standIn } from '../../runner/playback/stand-ins.ts';
+import { fillOpenGaps } from '../../runner/playback/fill-open-gaps.ts';
 import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import type { TestRunner } from '../../runner/tests/runner.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
@@ -12,7 +12,7 @@ import { firstFailure } from '../../runner/tests/render-outcome.ts';
 import { syncHistory } from '../progress/catch-up-history.ts';
 import { standingsOf } from '../progress/standing.ts';
 import type { Recordings } from './recordings.ts';
-import { compareFilms, runBefore } from './before-and-now.ts';
+import { compareRecordings, runBefore } from './step-comparison.ts';
 import { isGreen, type LoopEvent, type LoopState } from './state.ts';
 import { checkTypes } from './type-check.ts';
 
@@ -140,14 +140,14 @@ export class Answers {
   /** The folder of the code, with the reference in what is still open. */
   #codeOf(step: Step): string {
     const code = resolve(ROOT, this.#options.code);
-    return standIn(code, step)?.folder ?? code;
+    return fillOpenGaps(code, step)?.folder ?? code;
   }
 
   /** The same run through the step before shows what this one is good for. */
   async #playBefore(step: Step, save: number, now: Film): Promise<void> {
     const request = runBefore(step, resolve(ROOT, this.#options.code));
     const before = request && (await this.#options.recordings.of(request)).film;
-    const compared = before && compareFilms(step, before, now);
+    const compared = before && compareRecordings(step, before, now);
     if (compared !== undefined) this.#tell(save, { type: 'shown beside', compared });
   }
 

@@ -2,7 +2,7 @@ import { line, type Line } from '../../terminal/line.ts';
 import { printable } from '../../terminal/printable.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { gapsIn, type Gap } from '../../course/content/gaps.ts';
-import { soFar } from '../../course/source/partial-step.ts';
+import { parsePartialStep } from '../../course/source/partial-step.ts';
 
 /** What is compared. */
 export interface Comparison {
@@ -19,7 +19,7 @@ export function compareLines({ mine, solution, only }: Comparison, columns: numb
   if (yours.length === 0 || theirs.length === 0) {
     return [line('  The markers around your code are missing, so the whole file is shown.', 'dim'), [], ...pair(linesOf(mine), linesOf(solution), columns)];
   }
-  const names = soFar(solution, solution)?.gaps ?? [];
+  const names = parsePartialStep(solution, solution)?.gaps ?? [];
   return theirs.flatMap((gap, i) => {
     if (only !== undefined && names[i] !== only) return [];
     const own = dedented(partnerOf(gap, i, yours)?.lines ?? []);

@@ -1,6 +1,6 @@
 import { ALL_STEPS, nextStep, type Step } from '../../course/content/steps.ts';
 import { answering } from './guess.ts';
-import { hintsNow } from './hints-now.ts';
+import { currentHints } from './current-hints.ts';
 import { openFurther } from '../../runner/tests/outcome.ts';
 import { rewardOf } from './reward.ts';
 import { hintedTest, isGreen, stepOf, type LoopState, type Next, type Panel, type Question, type Reach } from './state.ts';
@@ -130,7 +130,7 @@ export function hint(state: LoopState): Next {
     const searching: LoopState = { ...state, locating: true, notice: 'Looking for the gap that causes this failure …' };
     return { state: searching, todo: state.locating === true ? [] : [{ do: 'locate' }] };
   }
-  const hints = hintsNow(state);
+  const hints = currentHints(state);
   if (hints.length === 0) return stay({ ...state, notice: 'This step has no hints.' });
   // Pressed with the hint on the screen, it reveals the next one; pressed elsewhere, it shows the last one again.
   const wanted = state.panel === 'hint' || shown === 0 ? shown + 1 : shown;

@@ -5,7 +5,7 @@ import { join, line, type Line } from '../../terminal/line.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { standingsOf, type Standing, type Written } from '../progress/standing.ts';
 import { compareLines } from './compare.ts';
-import { hintsNow } from './hints-now.ts';
+import { currentHints } from './current-hints.ts';
 import { figureLines } from './reward.ts';
 import { stepOf, type LoopState } from './state.ts';
 import { scorecardLines } from '../../explore/scorecard/scorecard.ts';
@@ -164,7 +164,7 @@ function stepLines({ progress, files }: LoopState, columns: number): Line[] {
 
 function hintLines(state: LoopState, columns: number): Line[] {
   const shown = state.progress.hints[state.progress.current] ?? 0;
-  const hints = hintsNow(state);
+  const hints = currentHints(state);
   const hint = hints[Math.min(shown, hints.length) - 1];
   if (hint === undefined) return [];
   const more = shown < hints.length ? `Press h for the next hint: "${hints[shown]!.title}"` : 'This is the last hint.';

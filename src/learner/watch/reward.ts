@@ -6,7 +6,7 @@ import { POPULATION } from '../../explore/lab/tables.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { isGreen, stepOf, type LoopState } from './state.ts';
 
-/** What g does when a step is done, as the menu says it. */
+/** The menu label for the g key, which finishing a step unlocks. */
 const REWARDS: Readonly<Record<NonNullable<Step['reward']>, string>> = {
   paper: 'g compare with the paper',
   incidents: 'g diagnose incidents',
@@ -23,7 +23,7 @@ export function rewardOf(state: LoopState): string | undefined {
 
 const WIDTHS = [3, 12, 10, 14, 10];
 
-/** What the learner's rumors do, beside what the paper says that those of 1987 did. */
+/** A table that compares the learner's results with those of Demers et al. (1987). */
 export function figureLines({ rows }: LabTable, trials: number, columns = Infinity): Line[] {
   const cells = (texts: readonly string[]): string => texts.map((text, i) => text.padStart(WIDTHS[i]!)).join('');
   const share = (value = 0): string => `${short(value * 100, 2)} %`;

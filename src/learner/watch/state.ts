@@ -1,5 +1,5 @@
 import { failureToHint, gapsOf, gapToHint } from '../../runner/tests/hint-choice.ts';
-import type { BeforeAndNow } from './before-and-now.ts';
+import type { StepComparison } from './step-comparison.ts';
 import type { Comparison } from './compare.ts';
 import type { Film } from '../../view/film/film.ts';
 import type { Hint } from '../../course/content/hints.ts';
@@ -59,7 +59,7 @@ export interface LoopState {
   readonly film?: Film;
   readonly fault?: RunFault;
   /** What this step is good for, in a number. */
-  readonly compared?: BeforeAndNow;
+  readonly compared?: StepComparison;
   /** Which frame of the film is on the screen. */
   readonly position: number;
   /** The first type error of the step, and how many there are. */
@@ -134,7 +134,7 @@ export type LoopEvent =
   | { readonly type: 'checked'; readonly first: string | undefined; readonly count: number }
   /** Another step was tested, on the files with this fingerprint. */
   | { readonly type: 'surveyed'; readonly step: number; readonly of: string; readonly passed: boolean }
-  | { readonly type: 'shown beside'; readonly compared: BeforeAndNow }
+  | { readonly type: 'shown beside'; readonly compared: StepComparison }
   | { readonly type: 'located'; readonly gap: string | undefined }
   | { readonly type: 'tick' }
   | { readonly type: 'notice'; readonly text: string }

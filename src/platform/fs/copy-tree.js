@@ -5,7 +5,7 @@ import { copyFileSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 /**
- * Copies a file or a folder. Links are followed, and programs can still be run.
+ * Copies a file or folder, following symlinks and preserving execute permissions.
  * @param {string} from
  * @param {string} to
  * @param {(from: string, to: string) => boolean} isWanted

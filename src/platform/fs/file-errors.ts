@@ -1,6 +1,6 @@
 import { isAbsolute, relative } from 'node:path';
 import { Refusal } from '../refusal.ts';
-import { tellMisnamed } from './missing-file.js';
+import { describeMisnamed } from './missing-file.js';
 import { ROOT } from './root.ts';
 import { slashed } from './slashed.ts';
 
@@ -51,7 +51,7 @@ export function fileTrouble(error: unknown, target?: string): FileTrouble | unde
   if (code === undefined || syscall === undefined || !OF_FILES.has(syscall)) return undefined;
   const reason = REASONS[code] ?? 'file system error';
   if (target !== undefined) return new FileTrouble(`${nameOf(target)} cannot be written: ${reason} (${code})`);
-  const misnamed = code === 'ENOENT' && syscall === 'open' && path !== undefined && tellMisnamed(ROOT, path);
+  const misnamed = code === 'ENOENT' && syscall === 'open' && path !== undefined && describeMisnamed(ROOT, path);
   if (misnamed) return new FileTrouble(misnamed);
   if (code === 'ENOENT' && path !== undefined && SOLUTION.test(nameOf(path))) {
     return new FileTrouble(`this command needs ${nameOf(path)}, which is missing: ask your instructor for it`);

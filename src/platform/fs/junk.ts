@@ -2,5 +2,5 @@ const NAMES = /\._.*|\.DS_Store|(eh)?thumbs\.db|desktop\.ini|\.localized|\.direc
 /** Windows marks each file of a download. In WSL, that mark becomes a file of its own. */
 const DOWNLOAD_MARK = /.+Zone\.Identifier/;
 
-/** What systems put beside people's files, and nobody wrote. */
-export const NOBODYS = new RegExp(`^(${NAMES.source}|${DOWNLOAD_MARK.source})$`, 'i');
+/** Matches the metadata and lock files that operating systems and office programs create. */
+export const JUNK_FILES = new RegExp(`^(${NAMES.source}|${DOWNLOAD_MARK.source})$`, 'i');

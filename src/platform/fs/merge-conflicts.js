@@ -2,15 +2,15 @@
 // Plain JavaScript: it is needed before TypeScript can be loaded, too.
 import { stripVTControlCharacters } from 'node:util';
 
-/** It goes on after the name of a file. */
+/** The error message, to follow a file name. */
 export const CONFLICT =
   'has git merge conflict markers (<<<<<<<, =======, >>>>>>>): ' +
   'keep the lines you want, then delete the rest and the markers';
 
-/** One sentence if `text` has the error of esbuild or Vite about git's marks in a file. @param {string} text */
-export function tellTornFile(text) {
+/** Returns a message if `text` is an esbuild or Vite error caused by Git conflict markers. @param {string} text */
+export function describeConflictError(text) {
   const plain = stripVTControlCharacters(text);
-  const ofVite = /Encountered diff marker\s+╭─\[ (.+):\d+ \]/.exec(plain);
-  const [, place] = /^(.+:\d+):\d+: ERROR: .*"<<"/m.exec(plain) ?? ofVite ?? [];
+  const viteMatch = /Encountered diff marker\s+╭─\[ (.+):\d+ \]/.exec(plain);
+  const [, place] = /^(.+:\d+):\d+: ERROR: .*"<<"/m.exec(plain) ?? viteMatch ?? [];
   return place && `${place} ${CONFLICT}.`;
 }

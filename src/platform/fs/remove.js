@@ -4,10 +4,10 @@
 import { lstatSync, readdirSync, rmdirSync, unlinkSync } from 'node:fs';
 import { sep } from 'node:path';
 
-const TRIES = 6;
-/** In milliseconds. Each pause is that much longer than the one before. */
-const PAUSE = 100;
-const HELD = ['EBUSY', 'ENOTEMPTY', 'EPERM'];
+const MAX_ATTEMPTS = 6;
+/** Each retry waits this much longer than the previous one. */
+const BACKOFF_MS = 100;
+const RETRYABLE_CODES = ['EBUSY', 'ENOTEMPTY', 'EPERM'];
 
 /** Removes a file if it is there. @param {string} file */
 export function removeFile(file) {
@@ -27,8 +27,8 @@ export function removeFolder(folder) {
     try {
       return removeAll(Buffer.from(folder));
     } catch (error) {
-      if (tries === TRIES || !HELD.includes(codeOf(error))) throw error;
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, tries * PAUSE);
+      if (tries === MAX_ATTEMPTS || !RETRYABLE_CODES.includes(codeOf(error))) throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, tries * BACKOFF_MS);
     }
   }
 }

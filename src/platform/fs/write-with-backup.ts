@@ -2,22 +2,19 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, parse } from 'node:path';
 import { moveFile, replaceFile } from './replace-file.ts';
 
-/**
- * Writes a file. What had its name before gets another one, and is the answer; undefined where
- * nothing was there, or the very same.
- */
-export function writeKeeping(file: string, bytes: Buffer): string | undefined {
-  const earlier = existsSync(file) && !isSame(file, bytes) ? freeName(file) : undefined;
-  if (earlier !== undefined) moveFile(file, earlier);
+/** Writes a file, first renaming an existing one with different contents. Returns the backup's path, if any. */
+export function writeWithBackup(file: string, bytes: Buffer): string | undefined {
+  const backup = existsSync(file) && !isSame(file, bytes) ? freeName(file) : undefined;
+  if (backup !== undefined) moveFile(file, backup);
   replaceFile(file, bytes);
-  return earlier;
+  return backup;
 }
 
 function isSame(file: string, bytes: Buffer): boolean {
   try {
     return readFileSync(file).equals(bytes);
   } catch {
-    // A folder, say: it is put aside as well.
+    // Anything unreadable, such as a folder, is backed up too.
     return false;
   }
 }

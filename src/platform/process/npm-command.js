@@ -1,3 +1,3 @@
 // @ts-check
-/** What to type for npm. A new PowerShell refuses `npm`, which is a script there; every shell takes `npm.cmd`. */
+/** The npm command to suggest. PowerShell's default policy blocks the `npm` script; `npm.cmd` works in every shell. */
 export const NPM = process.platform === 'win32' ? 'npm.cmd' : 'npm';

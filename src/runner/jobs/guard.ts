@@ -2,7 +2,7 @@ import type { CreateNode, Decay, Message } from '../../gossip/types.ts';
 import { brief } from '../../platform/text/brief.ts';
 import { NodeFault } from '../../host/node/node-fault.ts';
 import { Refusal } from '../../platform/refusal.ts';
-import { workOf } from '../../sim/member-rumors.ts';
+import { workOf } from '../../sim/membership-load.ts';
 import type { Simulation } from '../../sim/simulate.ts';
 import { EndlessError, stopIfEndless } from '../../host/watchdog/cpu-limit.ts';
 import { turns } from '../../host/watchdog/turns.ts';
@@ -14,7 +14,7 @@ import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { forbidWorld } from '../../host/node/forbid-globals.ts';
 import { FloodError } from './flood.ts';
 import type { RunFault } from './job.ts';
-import { tellPrinting } from '../../host/failure/describe.ts';
+import { describeSlowOutput } from '../../host/failure/describe.ts';
 import { type Failure, classifyTodo, isBareTodo } from '../../host/failure/failure.ts';
 import { isWritten } from '../../course/scenario/variant.ts';
 
@@ -96,7 +96,7 @@ export function guarded<T>({ nodes, step, fanout = 1, keys = 1, accused = 0 }: S
   } catch (error) {
     if (!(error instanceof EndlessError) || error.isSingleCall || now() - lastCall > LONG_CALL) throw error;
     const why = keys > Math.max(FEW_KEYS, nodes) ? TOO_SLOW_FOR_KEYS : TOO_SLOW;
-    throw new TooSlowError(error, tellPrinting(error.printed) ?? why);
+    throw new TooSlowError(error, describeSlowOutput(error.printed) ?? why);
   } finally {
     restore?.();
   }

@@ -1,10 +1,10 @@
 import { relative } from 'node:path';
 import { fork, type ChildProcess } from 'node:child_process';
-import { tellNoEsbuild } from '../../course/source/esbuild.ts';
+import { describeEsbuildFailure } from '../../course/source/esbuild.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { fileOf, type Step } from '../../course/content/steps.ts';
-import { tellTornFile } from '../../platform/fs/merge-conflicts.js';
+import { describeConflictError } from '../../platform/fs/merge-conflicts.js';
 import { seconds } from '../../host/watchdog/cpu-limit.ts';
 import { hearChild, reporting, type Judgement } from '../../host/watchdog/hear-child.ts';
 import { classifyExit, type ProcessFailure, formatExit } from '../../host/failure/failure.ts';
@@ -83,7 +83,8 @@ export function runJob<J extends Job>(
   const outcomeOf = (exitCode: number | null, signal: string | null): JobOutcome<J> => {
     if (last?.type === 'result') return { ok: true, result: last.result, printed };
     // If the child could not load one of our own files, the step is not to blame.
-    const sentence = last === undefined ? (tellTornFile(printed) ?? tellNoEsbuild(printed)) : undefined;
+    const sentence =
+      last === undefined ? (describeConflictError(printed) ?? describeEsbuildFailure(printed)) : undefined;
     if (sentence !== undefined) return { ok: false, fault: { sentence, round: 0 }, exitCode, printed: '' };
     const failure = stopped ?? classifyExit(formatExit(exitCode, signal));
     const round = last?.type === 'progress' ? last.progress.round : undefined;

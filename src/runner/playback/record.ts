@@ -6,7 +6,7 @@ import { slashed } from '../../platform/fs/slashed.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { printStatus } from '../../terminal/progress.ts';
 import type { Film } from '../../view/film/film.ts';
-import { standIn } from './stand-ins.ts';
+import { fillOpenGaps } from './fill-open-gaps.ts';
 import { refuseIfTooLarge } from './too-large.ts';
 import { READER_GONE, type Outcome, type RunFault, type RoundProgress } from '../jobs/job.ts';
 import { runJob } from '../jobs/run-job.ts';
@@ -40,7 +40,7 @@ export interface Recording extends Outcome {
 export async function record(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<Recording> {
   const step = ALL_STEPS[request.step - 1]!;
   if (needsDemo(request.code, step)) requireDemo(step, request.scenario);
-  const stoodIn = standIn(request.code, step);
+  const stoodIn = fillOpenGaps(request.code, step);
   const played = { ...request, code: stoodIn?.folder ?? request.code };
   const recording = await recordCode(played, onBusy, signal);
   await refuseIfTooLarge(played, recording, (other) => recordCode(other, onBusy, signal));

@@ -7,16 +7,16 @@ import { UsageError } from '../../terminal/usage.ts';
 import type { Outcome } from '../jobs/job.ts';
 import { describeLimit } from '../../host/failure/describe.ts';
 
-/** Up to so many nodes, keys, updates a round, and letters in all writes, right code is far from every limit. */
+/** Below these sizes, correct code is far from every limit. Updates are per round; characters cover all writes. */
 const FEW_NODES = 1_000;
 const FEW_KEYS = 100;
 const FEW_UPDATES = 20_000;
-const FEW_LETTERS = 100_000;
+const FEW_CHARACTERS = 100_000;
 const ADVICE = 'use fewer nodes, keys or proxies, shorter values, or a smaller fanout';
 
 /**
- * Refuses a run that was stopped for its size, so that right code is not blamed. What is too large depends on all
- * knobs together, and on the machine: the reference finds out.
+ * Throws a usage error if a run was stopped because of its size, so that correct code is not blamed. The threshold
+ * depends on all the settings and on the machine, so this tries the same run with the reference solution.
  */
 export async function refuseIfTooLarge(
   request: RunRequest,
@@ -28,7 +28,7 @@ export async function refuseIfTooLarge(
   const code = join(ROOT, 'solutions');
   if (request.code === code) throw tooLarge(limit);
   if (isSmall(request)) return;
-  // The step's own run comes first: it takes seconds, and code that is stopped there was not stopped for the size.
+  // Try the standard run first. It is quick, and if it also hits a limit, size is not the cause.
   const standard = await play({ ...request, scenario: standardScenario(ALL_STEPS[request.step - 1]!), trace: false });
   if (limitIn(standard) !== undefined) return;
   if (standard.fault === undefined && !hasSolutions(ROOT, request.step)) {
@@ -36,9 +36,11 @@ export async function refuseIfTooLarge(
   }
   const isSlow = outcome.fault?.failure?.kind === 'timeout';
   const rounds = isSlow ? Math.max(1, outcome.fault!.round) : request.scenario.rounds;
-  const itsLimit = limitIn(await play({ ...request, code, scenario: { ...request.scenario, rounds }, trace: false }));
-  if (itsLimit !== undefined) throw tooLarge(itsLimit);
-  // Right code may be much slower than the reference.
+  const referenceLimit = limitIn(
+    await play({ ...request, code, scenario: { ...request.scenario, rounds }, trace: false }),
+  );
+  if (referenceLimit !== undefined) throw tooLarge(referenceLimit);
+  // Correct code may be much slower than the reference.
   if (!isSlow || standard.fault !== undefined) return;
   throw new UsageError(
     `this code handles the standard run but seems too slow for this run (a round ${limit}): ` +
@@ -57,6 +59,6 @@ function limitIn({ fault }: Outcome): string | undefined {
 function isSmall({ step, scenario: { nodes, fanout, proxies, writes } }: RunRequest): boolean {
   // There may be a rumor about each member.
   const keys = Math.max(1, writes.length) + (ALL_STEPS[step - 1]!.membership === true ? nodes : 0);
-  if (writes.reduce((sum, { key, value }) => sum + key.length + value.length, 0) > FEW_LETTERS) return false;
+  if (writes.reduce((sum, { key, value }) => sum + key.length + value.length, 0) > FEW_CHARACTERS) return false;
   return nodes <= FEW_NODES && keys <= FEW_KEYS && nodes * Math.max(fanout, proxies) * keys <= FEW_UPDATES;
 }

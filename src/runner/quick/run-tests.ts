@@ -3,13 +3,12 @@ import { placeIn } from '../../course/source/stack-location.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { causes, classify, type VitestError } from '../tests/explain.ts';
 import { FURTHER, type StepOutcome, type TestOutcome } from '../tests/outcome.ts';
-import type { registered, Task } from './vitest-stand-in.ts';
+import type { registered, Task } from './vitest-shim.ts';
 
-/** What is run, and how far. */
 export interface Trial {
-  /** What is read in place of the solution of the step. */
+  /** Code to load instead of the step's solution. */
   readonly source?: string;
-  /** Leave out what comes after the first failure. */
+  /** Stop at the first failure. */
   readonly untilFailure?: boolean;
 }
 
@@ -20,19 +19,19 @@ export interface TestLoader {
   load(step: Step, source: string | undefined): Promise<typeof registered>;
 }
 
-/** Runs the tests of a step in this process. Throws what a file throws while it is loaded. */
-export async function runTests(root: string, step: Step, world: TestLoader, trial: Trial): Promise<StepOutcome> {
-  const tests = await world.load(step, trial.source);
+/** Runs a step's tests in this process. Errors from loading a file propagate. */
+export async function runTests(root: string, step: Step, loader: TestLoader, trial: Trial): Promise<StepOutcome> {
+  const tests = await loader.load(step, trial.source);
   const outcomes: TestOutcome[] = [];
   for (const task of tests.tasks) {
     if (trial.untilFailure === true && outcomes.some(({ passed }) => !passed)) break;
-    outcomes.push(outcomeOf(task, await errorOf(task, tests), root, world.codeFolder));
+    outcomes.push(outcomeOf(task, await errorOf(task, tests), root, loader.codeFolder));
   }
   for (const hook of tests.afterTheLast) await hook();
   return { step: step.number, tests: outcomes, printed: '' };
 }
 
-/** The first error of a test and of what is looked at after it. */
+/** Runs a test and its `afterEach` hooks, and returns the first error. */
 async function errorOf(task: Task, { afterEachTest }: typeof registered): Promise<readonly [error?: unknown]> {
   const errors: [error?: unknown] = [];
   for (const part of [task.body, ...afterEachTest.map((hook) => () => hook({ task }))]) {
@@ -51,7 +50,7 @@ function outcomeOf({ name }: Task, errors: readonly [error?: unknown], root: str
   const about = { title: further ? name.slice(FURTHER.length) : name, further };
   if (errors.length === 0) return { ...about, passed: true };
   const [error] = errors;
-  // Vitest has words of its own for what is no error.
+  // Leave these to Vitest, which has its own formatting for thrown non-errors.
   if (!(error instanceof Error)) throw new TypeError('a value other than an Error was thrown');
   const place = [...causes(error as VitestError)]
     .map(({ stack = '' }) => placeIn(stack, join(root, code), root))

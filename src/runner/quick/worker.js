@@ -1,5 +1,5 @@
 // @ts-check
-// Vite first, and only then tsx, which would take a second to read it.
+// Import Vite before registering tsx, which would spend a second processing it.
 await import('vite');
 const { register } = await import('tsx/esm/api');
 register();

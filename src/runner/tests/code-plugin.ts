@@ -1,6 +1,6 @@
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Plugin } from 'vitest/config';
-import { fileMeantBy } from '../../course/source/imported-files.ts';
+import { resolveImport } from '../../course/source/imported-files.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { LOADING_BEGINS, LOADING_ENDS } from './heartbeat.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
@@ -34,7 +34,7 @@ export function codeFrom(root: string, folder: string, standIns: ReadonlyMap<str
       if (!isInside(steps, target)) return from === importer ? null : slashed(target);
       const replica = replicas.find((step) => target === join(steps, fileOf(step)));
       if (replica !== undefined && !isInside(code, importer)) return ISOLATED + replica.folder;
-      return slashed(fileMeantBy(join(code, relative(steps, target))));
+      return slashed(resolveImport(join(code, relative(steps, target))));
     },
     load(id) {
       const replica = replicas.find(({ folder: name }) => id === ISOLATED + name);

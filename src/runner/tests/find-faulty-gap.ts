@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { solutionIfGiven } from '../../course/content/material.ts';
 import { fileOf, type Step } from '../../course/content/steps.ts';
-import { howFar } from '../../course/source/partial-step.ts';
+import { readPartialStep } from '../../course/source/partial-step.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { gapToHint, locateFault, type TryCode } from './hint-choice.ts';
 import type { StepOutcome } from './outcome.ts';
@@ -17,5 +17,5 @@ export async function findFaultyGap(
   const source = readIfThere(resolve(root, code, fileOf(step))) ?? '';
   const solution = solutionIfGiven(root, step);
   if (solution === undefined) return gapToHint(outcome, source);
-  return locateFault(outcome, howFar(root, code, step)?.completed ?? source, solution, tryCode);
+  return locateFault(outcome, readPartialStep(root, code, step)?.completed ?? source, solution, tryCode);
 }

@@ -1,6 +1,6 @@
 /** Chooses the gap to give hints for. Nothing here does I/O, so it also runs in a browser. */
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
-import { soFar } from '../../course/source/partial-step.ts';
+import { parsePartialStep } from '../../course/source/partial-step.ts';
 import { holds, isWaiting, type StepOutcome, type TestOutcome } from './outcome.ts';
 
 /** Runs a step's tests, up to the first failure, with `source` as its file. */
@@ -63,7 +63,7 @@ export function failureToHint({ tests, gaps }: StepOutcome): TestOutcome | undef
 
 /** A step's gaps as the file's own markers show them. */
 export function gapsOf(source: string): StepOutcome['gaps'] {
-  return soFar(source, source);
+  return parsePartialStep(source, source);
 }
 
 function writtenGaps(outcome: StepOutcome, source: string): string[] {

@@ -2,7 +2,7 @@ import type { Plugin } from 'vite';
 
 const LINK_TO_THE_WEB = /<link\s[^>]*href="https:[^>]*>/g;
 
-/** The page of @vitest/ui asks Google for a font, and on a bad network it stays blank until the answer comes. */
+/** Removes the Google Fonts links from the Vitest UI, which stays blank on a slow network until they load. */
 export function noWebFonts(): Plugin {
   return {
     name: 'rumor:no-web-fonts',

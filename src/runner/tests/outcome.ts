@@ -1,5 +1,5 @@
 import type { Place } from '../../course/source/stack-location.ts';
-import type { SoFar } from '../../course/source/partial-step.ts';
+import type { PartialStep } from '../../course/source/partial-step.ts';
 import type { Diagnosis } from '../../course/source/diagnosis.ts';
 import type { Failure } from '../../host/failure/failure.ts';
 
@@ -48,7 +48,7 @@ export interface StepOutcome {
   /** What the code printed. */
   readonly printed: string;
   /** How many gaps are written. While some are open, the reference stands in for them where others are written. */
-  readonly gaps?: Pick<SoFar, 'gaps' | 'open'>;
+  readonly gaps?: Pick<PartialStep, 'gaps' | 'open'>;
 }
 
 /** The tests that must pass before the step is done. */

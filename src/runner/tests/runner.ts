@@ -4,7 +4,7 @@ import { createVitest, type TestCase, type TestModule, type Vitest } from 'vites
 import { codeFrom } from './code-plugin.ts';
 import { placeAmong, placeIn, type Place } from '../../course/source/stack-location.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { howFar, isBegun } from '../../course/source/partial-step.ts';
+import { readPartialStep, isBegun } from '../../course/source/partial-step.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { causes, doesNotParse, early, ended, type VitestError, classify } from './explain.ts';
@@ -14,9 +14,9 @@ import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyFailure, type EarlyPas
 import { Nursery } from './spare-workers.ts';
 import { printable } from '../../terminal/printable.ts';
 import { FURTHER, holds, isDone, isWaiting, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
-import { withStandIns } from './stand-ins.ts';
+import { partialOutcome } from './partial-outcome.ts';
 import { stepTests } from './step-tests.ts';
-import { cannotBeRead, savedBeside, unreadableTests, promiseIn } from './source-troubles.ts';
+import { findUnreadableStep, strayCopyProblem, unreadableTests, promiseIn } from './source-problems.ts';
 
 export interface RunnerOptions {
   /** The folder of the repository. */
@@ -161,21 +161,21 @@ export class TestRunner {
 
   /** The reference stands in for open gaps beside written ones, so that each gap is tested as soon as it is written. */
   async #runWritten(step: Step, options: RunOptions): Promise<StepOutcome> {
-    const far = options.source === undefined ? howFar(this.#root, this.#code, step) : undefined;
+    const far = options.source === undefined ? readPartialStep(this.#root, this.#code, step) : undefined;
     if (far === undefined) return this.#runOnce(step, options);
     const { onPass, onFailure, onTodo } = options;
     const outcome = await this.#runOnce(step, {
       ...options,
       ...(isBegun(far) ? { source: far.completed } : {}),
-      onPass: onPass && ((passed) => onPass(withStandIns(passed, far))),
+      onPass: onPass && ((passed) => onPass(partialOutcome(passed, far))),
       onFailure: (test) => {
-        if (isWaiting(far, test)) onTodo?.(withStandIns({ step: step.number, tests: [test], printed: '' }, far));
+        if (isWaiting(far, test)) onTodo?.(partialOutcome({ step: step.number, tests: [test], printed: '' }, far));
         else onFailure?.(test);
       },
     });
     // Somebody may do without the last one.
     const whole = far.open.length === 1 && holds(outcome) ? await this.#runOnce(step, { ...options, onPass: undefined, onFailure: undefined }) : undefined;
-    return whole !== undefined && holds(whole) ? whole : withStandIns(outcome, far);
+    return whole !== undefined && holds(whole) ? whole : partialOutcome(outcome, far);
   }
 
   async #runOnce(step: Step, options: RunOptions): Promise<StepOutcome> {
@@ -183,7 +183,7 @@ export class TestRunner {
     this.#forgetChanged(step);
     this.#happened.onBusy = options.onBusy ?? (() => undefined);
     const cause =
-      this.#missingExport(step, options.source) ?? this.#promiseIn(step) ?? savedBeside(this.#root, this.#code, step);
+      this.#missingExport(step, options.source) ?? this.#promiseIn(step) ?? strayCopyProblem(this.#root, this.#code, step);
     let told: readonly string[] = [];
     this.#happened.onEarly = (sign) => {
       if (sign.rumorHasIt === 'pass') {
@@ -299,7 +299,7 @@ export class TestRunner {
     if (ending !== undefined) return { message: ended(ending, file), ...(ending.during === undefined ? {} : { stopped: true }) };
     const error = (module?.errors()[0] ?? unhandled[0]) as VitestError | undefined;
     if (error === undefined) return undefined;
-    const unreadable = cannotBeRead(this.#root, this.#code, step, this.#standIns);
+    const unreadable = findUnreadableStep(this.#root, this.#code, step, this.#standIns);
     const known = unreadable ?? unreadableTests(this.#root, step) ?? doesNotParse(error);
     if (known !== undefined) return known;
     const place = this.#placeOf(error);

@@ -1,59 +1,56 @@
 import type { NodeId } from '../../gossip/types.ts';
-import type { Talk } from '../sequence/talk.ts';
+import type { StepMessage } from '../sequence/message-labels.ts';
 
-/** A message that was sent to find out whether somebody lives. */
+/** A ping, ping-req or ack. */
 export interface ProbeMessage {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly message: Talk;
-  /** `leaves`: it was still under way when the round was over. */
+  readonly message: StepMessage;
+  /** `leaves` means that it was still in flight at the end of the round. */
   readonly fate: 'arrives' | 'lost' | 'leaves';
 }
 
-/** More accusations than this are a picture of their own: nobody asks after each. */
-const MOST = 500;
+/** Beyond this many failed probes, users are unlikely to inspect individual ones. */
+const MAX_KEPT = 500;
 
 type Sent = Map<NodeId, { -readonly [K in keyof ProbeMessage]: ProbeMessage[K] }[]>;
 
-/**
- * Remembers the pings, the requests for help and the acks of this round and the last one, by who wants to know.
- * So whoever accuses somebody can be asked why.
- */
+/** Tracks the probe messages of the current and previous rounds by prober, so that a suspicion can be explained. */
 export class Probes {
-  /** For some entries in `film.changes`, the messages that led there. */
+  /** The messages of each failed probe, keyed by the index of the resulting entry in `film.changes`. */
   readonly kept = new Map<number, readonly ProbeMessage[]>();
-  #present: Sent = new Map();
-  #last: Sent = new Map();
+  #current: Sent = new Map();
+  #previous: Sent = new Map();
 
   open(): void {
-    this.#last = this.#present;
-    this.#present = new Map();
+    this.#previous = this.#current;
+    this.#current = new Map();
   }
 
-  sent(from: NodeId, to: NodeId, message: Talk): void {
-    const asker = askerOf(from, message);
-    if (asker === undefined) return;
-    const sent = this.#present.get(asker);
-    if (sent === undefined) this.#present.set(asker, [{ from, to, message, fate: 'leaves' }]);
+  sent(from: NodeId, to: NodeId, message: StepMessage): void {
+    const prober = proberOf(from, message);
+    if (prober === undefined) return;
+    const sent = this.#current.get(prober);
+    if (sent === undefined) this.#current.set(prober, [{ from, to, message, fate: 'leaves' }]);
     else sent.push({ from, to, message, fate: 'leaves' });
   }
 
-  /** What arrives in a later round than it was sent in has come too late. */
-  ended(from: NodeId, to: NodeId, message: Talk, fate: 'arrives' | 'lost'): void {
-    const asker = askerOf(from, message);
-    if (asker === undefined) return;
-    // On a real network, what arrives is a copy of what was sent.
+  /** Only this round's messages are updated. One that arrives in a later round is too late for its probe. */
+  ended(from: NodeId, to: NodeId, message: StepMessage, fate: 'arrives' | 'lost'): void {
+    const prober = proberOf(from, message);
+    if (prober === undefined) return;
+    // Compare by value, because a real network delivers a copy.
     const isSame = (each: ProbeMessage): boolean =>
       each.from === from && each.to === to && each.message.type === message.type && each.message.seq === message.seq;
-    const sent = this.#present.get(asker)?.find(isSame);
+    const sent = this.#current.get(prober)?.find(isSame);
     if (sent !== undefined) sent.fate = fate;
   }
 
-  /** `node` has found out by itself that `peer` does not answer. That is the entry `change`. */
+  /** Saves the messages of `node`'s failed probe of `peer` as the cause of entry `change`. */
   explain(change: number, node: NodeId, peer: NodeId): void {
-    const all = this.#last.get(node) ?? [];
+    const all = this.#previous.get(node) ?? [];
     const ping = all.find(({ from, to, message }) => from === node && to === peer && message.type === 'ping');
-    if (ping === undefined || this.kept.size === MOST) return;
+    if (ping === undefined || this.kept.size === MAX_KEPT) return;
     this.kept.set(
       change,
       all.filter(({ message }) => message.seq === ping.message.seq),
@@ -61,8 +58,8 @@ export class Probes {
   }
 }
 
-/** Who wants to know; undefined for messages about something else. */
-function askerOf(from: NodeId, { type, origin }: Talk): NodeId | undefined {
+/** The node that started the probe, or undefined for other messages. */
+function proberOf(from: NodeId, { type, origin }: StepMessage): NodeId | undefined {
   if (type === 'ping-req') return from;
   return type === 'ping' || type === 'ack' ? origin : undefined;
 }

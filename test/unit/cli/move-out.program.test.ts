@@ -5,26 +5,26 @@ import { expect, test } from 'vitest';
 import { temporaryFolder } from '../support/code-folder.ts';
 import { ROOT } from '../support/cli.ts';
 
-const PUT_AWAY = join('node_modules', 'rumor-has-it');
+const PACKAGE_FOLDER = join('node_modules', 'rumor-has-it');
 
-/** A folder in which somebody has installed the workshop as a package. */
+/** Creates a folder with the workshop installed as a package. */
 function installed(): string {
   const home = join(temporaryFolder(), 'Übung 1');
-  const rooms = ['src/cli', 'src/course', 'src/platform', 'src/wire'];
-  for (const part of ['rumor.js', 'rumor.cmd', 'package.json', 'steps', ...rooms]) {
-    cpSync(join(ROOT, part), join(home, PUT_AWAY, part), { recursive: true });
+  const modules = ['src/cli', 'src/course', 'src/platform', 'src/wire'];
+  for (const part of ['rumor.js', 'rumor.cmd', 'package.json', 'steps', ...modules]) {
+    cpSync(join(ROOT, part), join(home, PACKAGE_FOLDER, part), { recursive: true });
   }
   return home;
 }
 
-/** Starts what needs no packages. */
+/** Runs a command that needs no dependencies. */
 function start(home: string): { code: number | null; stdout: string; stderr: string } {
-  const args = [join(PUT_AWAY, 'rumor.js'), 'doctor', '--help'];
+  const args = [join(PACKAGE_FOLDER, 'rumor.js'), 'doctor', '--help'];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: home, encoding: 'utf8' });
   return { code: status, stdout, stderr };
 }
 
-test('who installs the workshop as a package gets it in a folder of its own, once', () => {
+test('an installed package copies the workshop to its own folder, once', () => {
   const home = installed();
   const first = start(home);
   expect(first.stderr).toMatch(/^The workshop is in .+rumor-has-it\. Run your next commands there: cd rumor-has-it/);
@@ -35,7 +35,7 @@ test('who installs the workshop as a package gets it in a folder of its own, onc
   expect(readFileSync(file, 'utf8')).toBe('// mine');
 });
 
-test('your steps stay when the workshop is made again around them, and half a file is made whole', () => {
+test("copying again keeps the learner's steps and repairs truncated files", () => {
   const home = installed();
   start(home);
   const [mine, half] = ['steps/02-push/push.ts', 'src/cli/launch.js'].map((name) => join(home, 'rumor-has-it', name));
@@ -47,7 +47,7 @@ test('your steps stay when the workshop is made again around them, and half a fi
   expect([mine, half].map((file) => readFileSync(file!, 'utf8'))).toEqual(['// mine', whole]);
 });
 
-test('what npm leaves out of a package is in that folder too, as it is here', () => {
+test('restores the files that npm omits from packages', () => {
   const home = installed();
   start(home);
   const settings = ['.', 'test/coverage', 'test/lint', 'test/slides', 'web'].map((folder) => join(folder, '.npmrc'));
@@ -57,9 +57,9 @@ test('what npm leaves out of a package is in that folder too, as it is here', ()
   }
 });
 
-test('a copy that was broken off is made again', () => {
+test('retries an interrupted copy', () => {
   const home = installed();
-  // A folder that cannot be copied to breaks it off, as a full disk or a closed window does.
+  // A file in place of a folder interrupts the copy, as a full disk or a closed terminal would.
   const inTheWay = join(home, 'rumor-has-it', 'steps');
   mkdirSync(join(home, 'rumor-has-it'));
   writeFileSync(inTheWay, '');
@@ -68,7 +68,7 @@ test('a copy that was broken off is made again', () => {
   expect(start(home)).toMatchObject({ code: 0, stderr: expect.stringMatching(/^The workshop is in /) as string });
 });
 
-test('where no folder can be made, one sentence says so', () => {
+test('prints a one-line error if the folder cannot be created', () => {
   const home = installed();
   writeFileSync(join(home, 'rumor-has-it'), 'a file is in its place');
   const { code, stderr } = start(home);
@@ -76,17 +76,17 @@ test('where no folder can be made, one sentence says so', () => {
   expect(stderr).toMatch(/^Cannot write the workshop to .+rumor-has-it \(\w+\)\. Try again in a writable folder /);
 });
 
-test('a file that is named is one of the folder where the command is typed', () => {
+test('resolves file arguments against the working directory', () => {
   const home = installed();
   const launch = "import fs from 'node:fs'; export const launch = () => console.log(fs.existsSync('mine.json'));";
-  writeFileSync(join(home, PUT_AWAY, 'src', 'cli', 'launch.js'), launch);
+  writeFileSync(join(home, PACKAGE_FOLDER, 'src', 'cli', 'launch.js'), launch);
   writeFileSync(join(home, 'mine.json'), '{}');
   expect(start(home).stdout).toContain('true');
 });
 
-test('an empty folder gets a package.json by which npx finds the workshop, and no other folder does', () => {
+test('creates a package.json for npx only in an empty folder', () => {
   const [home, empty] = [installed(), temporaryFolder()];
-  spawnSync(process.execPath, [join(home, PUT_AWAY, 'rumor.js'), 'doctor', '--help'], { cwd: empty });
+  spawnSync(process.execPath, [join(home, PACKAGE_FOLDER, 'rumor.js'), 'doctor', '--help'], { cwd: empty });
   expect(readFileSync(join(empty, 'package.json'), 'utf8')).toContain('"rumor": "rumor-has-it/rumor.js"');
   expect(readFileSync(join(empty, '.npmrc'), 'utf8')).toBe('update-notifier=false\n');
   writeFileSync(join(home, 'package.json'), '{}');
@@ -94,7 +94,7 @@ test('an empty folder gets a package.json by which npx finds the workshop, and n
   expect(readFileSync(join(home, 'package.json'), 'utf8')).toBe('{}');
 });
 
-test('npm start works in the folder where npm install has brought the package', () => {
+test('npm start works in the folder where the package was installed', () => {
   const home = installed();
   const [dependencies, scripts] = [{ 'rumor-has-it': '*' }, { test: 'mine' }];
   writeFileSync(join(home, 'package.json'), JSON.stringify({ dependencies, scripts }));
@@ -112,30 +112,32 @@ test('node rumor works in the folder where the package was installed', () => {
   expect(stdout).toMatch(/^Check that this machine is ready/);
 });
 
-test('inside the workshop, the package makes no second one', () => {
+test('makes no second copy when run inside the workshop', () => {
   const home = installed();
   start(home);
   const inside = { cwd: join(home, 'rumor-has-it', 'steps'), encoding: 'utf8' } as const;
-  expect(spawnSync(process.execPath, [join(home, PUT_AWAY, 'rumor.js'), 'doctor', '--help'], inside).stderr).toBe('');
+  expect(spawnSync(process.execPath, [join(home, PACKAGE_FOLDER, 'rumor.js'), 'doctor', '--help'], inside).stderr).toBe(
+    '',
+  );
 });
 
-test('from above a folder that has the name of the workshop, it is found, or one sentence says that it is gone', () => {
+test('finds a workshop nested in a folder of the same name, or reports that it is gone', () => {
   const home = installed();
   const named = join(home, 'rumor-has-it');
   mkdirSync(named);
-  spawnSync(process.execPath, [join(home, PUT_AWAY, 'rumor.js'), 'doctor', '--help'], { cwd: named });
+  spawnSync(process.execPath, [join(home, PACKAGE_FOLDER, 'rumor.js'), 'doctor', '--help'], { cwd: named });
   expect(start(home)).toMatchObject({ code: 0, stderr: '' });
   renameSync(join(named, 'rumor-has-it'), join(named, 'gossip'));
   expect(start(home).stderr).toMatch(/^.* is not a workshop folder: .*\n$/);
 });
 
-test('under yarn dlx, the workshop goes on in a process that Yarn has not hooked into', () => {
+test("under yarn dlx, relaunches without Yarn's module hooks", () => {
   const home = installed();
   const env = { ...process.env, NODE_OPTIONS: '--import data:text/javascript,process.versions.pnp=3' };
   start(home);
   const tell = "console.log([typeof process.versions.pnp, process.argv[2]].join(' '));";
   writeFileSync(join(home, 'rumor-has-it', 'rumor.js'), tell);
-  const { stdout } = spawnSync(process.execPath, [join(PUT_AWAY, 'rumor.js'), 'list'], { cwd: home, env });
+  const { stdout } = spawnSync(process.execPath, [join(PACKAGE_FOLDER, 'rumor.js'), 'list'], { cwd: home, env });
   expect(String(stdout)).toBe('undefined list\n');
 });
 

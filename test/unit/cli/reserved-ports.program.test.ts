@@ -16,7 +16,7 @@ function reserve(reserved: number): void {
   onTestFinished(() => spy.mockRestore());
 }
 
-test('the slides take another port where theirs is reserved', async () => {
+test('the slides use another port if the default is reserved', async () => {
   reserve(5173);
   const { url, server } = await serve(5173);
   onTestFinished(() => server.close());
@@ -24,7 +24,7 @@ test('the slides take another port where theirs is reserved', async () => {
   expect((await fetch(url)).status).toBe(200);
 });
 
-test('so does the page of Vitest', async () => {
+test('the Vitest UI uses another port if the default is reserved', async () => {
   const { portForUi } = await import(pathToFileURL(join(ROOT, 'src', 'cli', 'bootstrap', 'ui-port.js')).href);
   reserve(51_204);
   expect(await portForUi()).toEqual([expect.stringMatching(/^--api\.port=(?!51204$)\d+$/)]);

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import type { Input } from '../../../src/terminal/io.ts';
 import { listenToKeys } from '../../../src/terminal/keys.ts';
 
-/** What is heard when a terminal sends these bytes at once. */
-async function heard(bytes: string): Promise<string[]> {
+/** The keys reported when a terminal sends these bytes in one chunk. */
+async function keysFor(bytes: string): Promise<string[]> {
   const input = new PassThrough();
   const keys: string[] = [];
   const stop = listenToKeys(input as unknown as Input, (key) => keys.push(key));
@@ -21,5 +21,5 @@ test.each([
   ['a capital', 'L', ['L']],
   ['Ctrl-C', '\x03', ['ctrl-c']],
 ])('%s', async (_what, bytes, keys) => {
-  expect(await heard(bytes)).toEqual(keys);
+  expect(await keysFor(bytes)).toEqual(keys);
 });

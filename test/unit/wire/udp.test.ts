@@ -2,7 +2,7 @@ import { createSocket, type Socket, type SocketOptions } from 'node:dgram';
 import { expect, onTestFinished, test } from 'vitest';
 import { openUdp } from '../../../src/wire/udp.ts';
 
-test('a socket that has had an error is opened anew, at the same address', async () => {
+test('reopens a socket at the same address after an error', async () => {
   const sockets: Socket[] = [];
   const create = (options: SocketOptions): Socket => {
     sockets.push(createSocket(options));
@@ -13,14 +13,14 @@ test('a socket that has had an error is opened anew, at the same address', async
   onTestFinished(async () => void (await Promise.all([one.close(), other.close()])));
   sockets[0]!.emit('error', Object.assign(new Error('read'), { code: 'ENETRESET' }));
   const heard = new Promise<string>((done) => one.listen((_from, bytes) => done(Buffer.from(bytes).toString())));
-  // What is sent before it listens again is lost, as on any network.
+  // Datagrams sent before the socket reopens are lost, so keep sending.
   const sending = setInterval(() => other.send(one.address, Buffer.from('still there?')), 20);
   onTestFinished(() => clearInterval(sending));
   expect(await heard).toBe('still there?');
   expect(sockets).toHaveLength(2);
 });
 
-test('a socket that cannot get its port is closed, or each try would leave one behind', async () => {
+test('closes a socket that fails to bind, so that retries do not leak', async () => {
   const holder = await openUdp({ host: '127.0.0.1', port: 0 });
   onTestFinished(() => holder.close());
   const socket = createSocket('udp4');

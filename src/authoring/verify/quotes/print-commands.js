@@ -1,5 +1,5 @@
 // @ts-check
-// Runs one command of the workshop after the other, as if somebody typed them, and says where the output of each ends.
+// Runs the CLI commands that the parent process sends, and prints a delimiter after the output of each.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { register } from 'tsx/esm/api';

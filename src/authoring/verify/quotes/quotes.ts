@@ -1,17 +1,18 @@
+/** Checks and updates the command output that the documentation quotes. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { savedLike } from '../../../platform/fs/decode.ts';
+import { savedLike } from '../../../platform/fs/text-encoding.ts';
 import { readText } from '../../../course/content/material.ts';
 import { readDocument, type Document, type Fence } from '../../../course/content/markdown.ts';
 import { replaceFile } from '../../../platform/fs/replace-file.ts';
 import { readCommandLine, type CommandLine } from '../command-line.ts';
 import type { Finding } from '../finding.ts';
-import type { Printer } from './printer.ts';
+import type { Printer } from './command-output.ts';
 
-/** Commands that take `--code`: quoted is what they print with the reference. */
+/** Commands that take `--code`. Documents quote their output for the reference solution. */
 const WITH_CODE = ['start', 'step', 'play', 'lab', 'list'];
-/** Stands for any text, and at the beginning or end of a line also for lines. */
-const LEFT_OUT = '…';
+/** Matches any text. At the start or end of a line, it also matches whole lines. */
+const ELLIPSIS = '…';
 
 /** Marks the block below it as the output of a known mistake. That block is `text`, so the browser does not run it. */
 const MISTAKE = /^<!-- mistake: (.+) -->$/;
@@ -43,11 +44,11 @@ export async function checkQuotes(document: Document, printer: Printer): Promise
   return findings.flat();
 }
 
-/** Makes every quote of a document what is printed now. Which lines it leaves out stays as it is. */
+/** Updates every quote in a document to the current output, preserving its ellipses. */
 export async function updateQuotes(root: string, { where }: Document, printer: Printer): Promise<void> {
   const document = readDocument(root, where);
   const lines = readText(root, where).split('\n');
-  // From the last to the first, so that the others stay where they are.
+  // Edit from the bottom up, so that the remaining line numbers stay valid.
   for (const quote of quotesIn(document).reverse()) {
     const output = await printedFor(quote, printer);
     if (output === undefined) continue;
@@ -74,7 +75,7 @@ async function checkQuote(file: string, quote: Quote, printer: Printer): Promise
   return [{ where: `${file}:${quote.line + 2 + line}`, problem: `${quoted}, but \`${first.slice(2)}\` ${now}` }];
 }
 
-/** What the command prints that a quote begins with; undefined where it begins with none of ours. */
+/** Runs the command on a quote's first line. Undefined if it is not a workshop command. */
 async function printedFor({ lines: [first = ''], mistake }: Quote, printer: Printer): Promise<string[] | undefined> {
   const command = first.startsWith('$ ') ? readCommandLine(first.slice(2)) : undefined;
   if (command === undefined) return undefined;
@@ -90,8 +91,8 @@ function codeFor({ name, args }: CommandLine): string[] {
 }
 
 /**
- * The same quote of another output: each line that is not printed any more gives way to the one that stands
- * there, or is most like it. Where only numbers have changed, what the line leaves out stays left out.
+ * Replaces each outdated line with the output line in that position, or the most similar one. A line keeps its ellipses
+ * if only its numbers changed.
  */
 export function requote(quoted: readonly string[], output: readonly string[]): string[] {
   const lines = [...quoted];
@@ -107,7 +108,7 @@ export function requote(quoted: readonly string[], output: readonly string[]): s
 interface Mismatch {
   /** The first quoted line that was not printed where it should be, counted from 0. */
   readonly line: number;
-  /** What was printed there; undefined where the output had ended. */
+  /** The actual line, or undefined if the output had ended. */
   readonly printed: string | undefined;
 }
 
@@ -117,22 +118,21 @@ export function compareQuote(quoted: readonly string[], printed: readonly string
   let gap = false;
   for (const [line, raw] of quoted.entries()) {
     const text = raw.trimEnd();
-    gap ||= text.startsWith(LEFT_OUT);
-    if (text === LEFT_OUT) continue;
-    const quoting = patternOf(text);
-    const found = output.findIndex((each, i) => (gap ? i >= at : i === at) && quoting.test(each));
-    if (found === -1) return { line, printed: gap ? likest(text, output.slice(at)) : output[at] };
+    gap ||= text.startsWith(ELLIPSIS);
+    if (text === ELLIPSIS) continue;
+    const pattern = patternOf(text);
+    const found = output.findIndex((each, i) => (gap ? i >= at : i === at) && pattern.test(each));
+    if (found === -1) return { line, printed: gap ? closestLine(text, output.slice(at)) : output[at] };
     at = found + 1;
-    gap = text.endsWith(LEFT_OUT);
+    gap = text.endsWith(ELLIPSIS);
   }
   return gap || at >= output.length ? undefined : { line: quoted.length, printed: output[at] };
 }
 
-/** The lines that a quoted one may stand for. */
 function patternOf(quoted: string): RegExp {
   return new RegExp(
     `^${partsOf(quoted)
-      .map((part, i) => (i % 2 === 0 ? escaped(part) : '.*'))
+      .map((part, i) => (i % 2 === 0 ? escapeRegExp(part) : '.*'))
       .join('')}$`,
   );
 }
@@ -140,17 +140,17 @@ function patternOf(quoted: string): RegExp {
 /** The quoted line with the numbers of the printed one; undefined if more than numbers differs. */
 function withNumbersOf(printed: string, quoted: string): string | undefined {
   const parts = partsOf(quoted);
-  const anyNumbers = parts.map((part, i) => (i % 2 === 0 ? escaped(part).replace(/\d+/g, '\\d+') : '.*?'));
+  const anyNumbers = parts.map((part, i) => (i % 2 === 0 ? escapeRegExp(part).replace(/\d+/g, '\\d+') : '.*?'));
   const found = new RegExp(`^(${anyNumbers.join(')(')})$`).exec(printed)?.slice(1);
   return found?.map((part, i) => (i % 2 === 0 ? part : parts[i])).join('');
 }
 
-/** What is quoted of a line, and between that what stands for the rest, with the spaces around it. */
+/** Splits a line into literal text (even indexes) and ellipses with their surrounding spaces (odd indexes). */
 function partsOf(quoted: string): string[] {
   return quoted.split(/( *… *)/);
 }
 
-function escaped(text: string): string {
+function escapeRegExp(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }
 
@@ -160,13 +160,13 @@ function trimEnd(lines: readonly string[]): readonly string[] {
   return lines.slice(0, end);
 }
 
-/** The line that begins most like `text`; one that differs in numbers only comes first. */
-function likest(text: string, lines: readonly string[]): string | undefined {
-  const alike = (line: string): number => {
+/** The line that shares the longest prefix with `text`, preferring lines that differ only in their numbers. */
+function closestLine(text: string, lines: readonly string[]): string | undefined {
+  const commonPrefixLength = (line: string): number => {
     let length = 0;
     while (length < text.length && line[length] === text[length]) length++;
     return length;
   };
   const same = lines.filter((line) => withNumbersOf(line, text) !== undefined);
-  return (same.length > 0 ? same : [...lines]).sort((a, b) => alike(b) - alike(a))[0];
+  return (same.length > 0 ? same : [...lines]).sort((a, b) => commonPrefixLength(b) - commonPrefixLength(a))[0];
 }

@@ -1,5 +1,5 @@
 import type { NodeId, Update } from '../../../gossip/types.ts';
-import { memberIn } from '../../../view/sequence/talk.ts';
+import { memberIn } from '../../../view/sequence/message-labels.ts';
 import { receivedUpdates, isSameVersion, wins, type Snapshot, type ObservedState } from '../node-snapshot.ts';
 import type { Mismatch, Invariant } from './invariant.ts';
 import { memberKey } from '../../../host/node/membership.ts';

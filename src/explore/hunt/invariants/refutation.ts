@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../gossip/types.ts';
-import { factOf, type Talk } from '../../../view/sequence/talk.ts';
+import { updateLabel, type StepMessage } from '../../../view/sequence/message-labels.ts';
 import { receivedUpdates, isSameVersion, sendsOf, type Snapshot } from '../node-snapshot.ts';
 import { pendingProbe, NOTIFY_SEQ } from './probe-history.ts';
 import type { Mismatch, Invariant } from './invariant.ts';
@@ -22,7 +22,7 @@ function checkRefutation(now: Snapshot): Mismatch | undefined {
   if (newest === undefined)
     return (
       stored && {
-        actual: `announces "${factOf(stored)}" unprompted`,
+        actual: `announces "${updateLabel(stored)}" unprompted`,
         expected: 'no update: there is nothing to refute',
       }
     );
@@ -33,7 +33,7 @@ function checkRefutation(now: Snapshot): Mismatch | undefined {
       ? 'there is nothing to refute'
       : `it was marked ${newest.value} in incarnation ${incarnationOf(newest.version)}`;
   return {
-    actual: `stores "${stored === undefined ? 'nothing' : factOf(stored)}" about itself`,
+    actual: `stores "${stored === undefined ? 'nothing' : updateLabel(stored)}" about itself`,
     expected: `alive in incarnation ${incarnationOf(expected)}, since ${reason}`,
   };
 }
@@ -62,17 +62,17 @@ function checkPiggybacking(now: Snapshot): Mismatch | undefined {
     const needed = stored !== undefined && (stored.value !== 'alive' || subject === now.node);
     if (needed && !piggybacked.some((update) => isSameVersion(update, stored)))
       return {
-        actual: `leaves "${factOf(stored)}" out of its ${message.type} to node ${to}`,
+        actual: `leaves "${updateLabel(stored)}" out of its ${message.type} to node ${to}`,
         expected: 'to piggyback it',
       };
     const unstored = piggybacked.find((update) => !isSameVersion(update, now.view.known.get(update.key)));
     if (unstored !== undefined)
-      return { actual: `tells node ${to} "${factOf(unstored)}"`, expected: 'only updates that it has stored' };
+      return { actual: `tells node ${to} "${updateLabel(unstored)}"`, expected: 'only updates that it has stored' };
   }
   return undefined;
 }
 
-function subjectOf(self: NodeId, to: NodeId, { type }: Talk): NodeId | undefined {
+function subjectOf(self: NodeId, to: NodeId, { type }: StepMessage): NodeId | undefined {
   if (type === 'ping') return to;
   return type === 'ack' ? self : undefined;
 }

@@ -1,13 +1,13 @@
 import type { NodeId, Update } from '../../../gossip/types.ts';
 import { brief } from '../../../platform/text/brief.ts';
-import { wordsOf, type Talk } from '../../../view/sequence/talk.ts';
+import { messageLabel, type StepMessage } from '../../../view/sequence/message-labels.ts';
 import { receivedUpdates, isSameVersion, roundStart, sendsOf, wins, type Snapshot } from '../node-snapshot.ts';
 import { sameData, type Invariant } from './invariant.ts';
 import { formatList } from './node-lists.ts';
 
 interface Sent {
   readonly to: NodeId;
-  readonly message: Talk;
+  readonly message: StepMessage;
 }
 
 export const replies: Invariant = {
@@ -21,7 +21,7 @@ export const replies: Invariant = {
     const sent = sendsOf(now).map(({ to, message }) => ({ to, message: withoutPiggyback(message) }));
     if (sameData(sent, expected)) return undefined;
     const context = [...now.before!.view.known.values(), ...receivedUpdates(now)];
-    const quote = ({ to, message }: Sent): string => wordsOf(message, now.node, to, context);
+    const quote = ({ to, message }: Sent): string => messageLabel(message, now.node, to, context);
     const allToSender = [...sent, ...expected].every(({ to }) => to === event.from);
     const summarize = (all: readonly Sent[]): string =>
       formatList(all.map((each) => `"${quote(each)}"${allToSender ? '' : ` to node ${each.to}`}`));
@@ -30,7 +30,7 @@ export const replies: Invariant = {
       summarize(sent) === summarize(expected)
         ? (all: readonly Sent[]): string => formatList(all.map(({ message }) => brief(message)))
         : summarize;
-    const received = `"${wordsOf(event.message, event.from, now.node)}" from node ${event.from}`;
+    const received = `"${messageLabel(event.message, event.from, now.node)}" from node ${event.from}`;
     return {
       actual: sent.length === 0 ? `does not reply to ${received}` : `receives ${received} and sends ${describe(sent)}`,
       expected:
@@ -51,7 +51,7 @@ const RULES: Readonly<Record<string, string>> = {
   delta: 'A node replies to a delta with the requested updates and nothing else.',
 };
 
-function expectedReplies(now: Snapshot, from: NodeId, message: Talk, step: number): Sent[] {
+function expectedReplies(now: Snapshot, from: NodeId, message: StepMessage, step: number): Sent[] {
   const { seq, origin } = message;
   switch (message.type) {
     case 'push':
@@ -85,7 +85,7 @@ function expectedReplies(now: Snapshot, from: NodeId, message: Talk, step: numbe
 }
 
 /** An update is news if nothing newer is known, unless the node knew it when the round began or it has cooled since. */
-function expectedFeedback(now: Snapshot, update: Update): Talk {
+function expectedFeedback(now: Snapshot, update: Update): StepMessage {
   const { key, version, writer } = update;
   const before = now.before!.view;
   const isNewest = ![before.known.get(key), ...receivedUpdates(now).filter((other) => other.key === key)].some(
@@ -97,7 +97,7 @@ function expectedFeedback(now: Snapshot, update: Update): Talk {
   return { type: 'feedback', key, version, writer, news: isNewest && isFresh };
 }
 
-function expectedDelta({ before }: Snapshot, from: NodeId, { versions = [] }: Talk): Sent[] {
+function expectedDelta({ before }: Snapshot, from: NodeId, { versions = [] }: StepMessage): Sent[] {
   const { known } = before!.view;
   const remote = new Map(versions.map((version) => [version.key, version]));
   const updates = [...known.values()].filter((update) => wins(update, remote.get(update.key)));
@@ -106,7 +106,7 @@ function expectedDelta({ before }: Snapshot, from: NodeId, { versions = [] }: Ta
 }
 
 /** The refutation invariant checks the updates piggybacked on pings and acks. */
-function withoutPiggyback(message: Talk): Talk {
+function withoutPiggyback(message: StepMessage): StepMessage {
   if (message.type !== 'ping' && message.type !== 'ack') return message;
   const { updates: _, ...rest } = message;
   return rest;

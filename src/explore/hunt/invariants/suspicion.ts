@@ -1,5 +1,5 @@
 import { plural } from '../../../terminal/line.ts';
-import { memberIn } from '../../../view/sequence/talk.ts';
+import { memberIn } from '../../../view/sequence/message-labels.ts';
 import { receivedUpdates, timersOf, type NodeConfig, type Snapshot } from '../node-snapshot.ts';
 import { beliefIn, checkBeliefs } from './last-writer-wins.ts';
 import { pendingProbe } from './probe-history.ts';

@@ -1,5 +1,5 @@
 /** The files that a stranger's import may mean: a realm looks for them, and so does whoever must know what a step stands on. */
-import { filesMeantBy } from '../../../course/source/files-meant-by.ts';
+import { importCandidates } from '../../../course/source/import-candidates.ts';
 
 /** A path that a step may import: code in `steps/`, with or without its ending. */
 export const OWN_CODE = /^steps\/(.*\.[tj]s|[^.]+)$/;
@@ -21,7 +21,7 @@ export function finderAmong(files: Iterable<string>): (path: string) => string |
   const exact = new Map([...files].map((file) => [`steps/${file}`, file]));
   const small = new Map([...exact].map(([path, file]) => [path.toLowerCase(), file]));
   return (path) => {
-    const meant = filesMeantBy(path);
+    const meant = importCandidates(path);
     const found = meant.find((each) => exact.has(each));
     if (found !== undefined) return exact.get(found);
     return small.get(meant.map((each) => each.toLowerCase()).find((each) => small.has(each)) ?? '');

@@ -8,7 +8,7 @@ import { brief } from '../../../platform/text/brief.ts';
 import { forbidWorld } from '../../../host/node/forbid-globals.ts';
 import { openDoors } from './boundary.ts';
 import { Buffer, isUtf8 } from './buffer-shim.ts';
-import { filesMeantBy } from '../../../course/source/files-meant-by.ts';
+import { importCandidates } from '../../../course/source/import-candidates.ts';
 import { finderAmong, NOT_HANDED_IN, OWN_CODE, pathOfImport, IMPORT_RULE } from './imports.ts';
 import { lockDown, removeGlobals } from './lockdown.ts';
 import { shimFor } from './node-shims.ts';
@@ -86,7 +86,7 @@ function importFrom(importer: string, path: unknown): object {
   const ofNode = typeof path === 'string' ? shimFor(path, printer.console) : undefined;
   if (ofNode !== undefined) return ofNode;
   const name = typeof path === 'string' ? pathOfImport(importer, path) : '';
-  if (filesMeantBy(name).includes('src/gossip/types.ts')) return {};
+  if (importCandidates(name).includes('src/gossip/types.ts')) return {};
   const file = findFile(name);
   if (file !== undefined) return strangersModule(file);
   if (OWN_CODE.test(name)) throw new Error(`steps/${importer} imports ${brief(path)}, which ${NOT_HANDED_IN}`);

@@ -28,7 +28,7 @@ function checkWith(files: Record<string, string | Buffer>): Promise<void> {
 test.each([
   ['content/push.md', 'has git merge conflict markers', inUtf16(SLIDE + CONFLICT_MARKERS)],
   ['sections.ts', 'has git merge conflict markers', CONFLICT_MARKERS],
-  ['model/address.ts', 'has git merge conflict markers', CONFLICT_MARKERS],
+  ['model/url-attributes.ts', 'has git merge conflict markers', CONFLICT_MARKERS],
   ['theme.css', 'has git merge conflict markers', CONFLICT_MARKERS],
   ['sections.ts', 'save it as UTF-8', inUtf16('export {};')],
   ['sections.ts', 'line 1: invalid UTF-8', Buffer.from('// Grüße', 'latin1')],

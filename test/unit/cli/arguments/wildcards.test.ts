@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { rumorHere } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
-test('grade finds the files for a star that the shell has left as it is', async () => {
+test('grade expands wildcards that the shell did not', async () => {
   const folder = temporaryFolder();
   for (const name of ['._part (1).json', 'other.json', 'part (1).JSON']) writeFileSync(join(folder, name), '{}');
   expect((await rumorHere(['grade', '--merge', join(folder, '*part (*).json')])).stderr).toContain('part (1).JSON');

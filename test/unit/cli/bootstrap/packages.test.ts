@@ -15,11 +15,11 @@ test.each([
   'The service was stopped: spawn /ws/node_modules/@esbuild/linux-x64/bin/esbuild EACCES',
   'spawn C:\\ws\\node_modules\\@esbuild\\win32-x64\\esbuild.exe EPERM',
   'An Application Control policy has blocked this file.\nC:\\ws\\node_modules\\@rolldown\\binding\\rolldown.node',
-])('a program that may not run is no package of another system: %s', (message) => {
+])('reports a blocked binary, not a platform mismatch: %s', (message) => {
   expect(tellWhatIsMissing(new Error(message))).toMatch(/^A program in node_modules was blocked/);
 });
 
-test('so it is where only the cause says it', () => {
+test("detects a blocked binary from the error's cause", () => {
   const cause = new Error('dlopen(/ws/node_modules/x.node): Operation not permitted');
   const message = tellWhatIsMissing(new Error('Cannot find native binding', { cause }));
   expect(message).toMatch(/^A program in node_modules was blocked/);
@@ -32,7 +32,7 @@ test.each([
   ['Invalid package config /ws/node_modules/chalk/package.json while importing "chalk" from /ws/src/a.ts.', 'chalk'],
   ["The requested module 'vitest/node' does not provide an export named 'createVitest'", 'vitest'],
   ['The service was stopped: write EPIPE', 'esbuild'],
-])('a package that an install has left half-done is named: %s', (message, name) => {
+])('names a partly installed package: %s', (message, name) => {
   const sentence = `The package ${name} is incomplete or corrupted: run ${NPM} ci and try again`;
   const orElse = 'if that does not help, allow node_modules in your security software';
   expect(tellWhatIsMissing(new Error(message))).toBe(`${sentence}; ${orElse}.`);
@@ -42,14 +42,14 @@ test.each([
   "Cannot find module '/ws/src/view/player.ts' imported from /ws/src/cli/a.ts",
   "The requested module './a.ts' does not provide an export named 'b'",
   "EACCES: permission denied, open '/ws/steps/a.ts'",
-])('what no install can mend is not laid on the packages: %s', (message) => {
+])('does not blame packages for errors that reinstalling cannot fix: %s', (message) => {
   expect(tellWhatIsMissing(new Error(message))).toBeUndefined();
 });
 
 test.each([
   "[lightningcss minify] Cannot find module '../lightningcss.linux-x64-gnu.node'",
   'Cannot find native binding. npm has a bug related to optional dependencies',
-])('a program that is gone or emptied may be the work of security software: %s', (message) => {
+])('mentions security software for a missing or empty binary: %s', (message) => {
   expect(tellWhatIsMissing(new Error(message))).toMatch(/run npm(\.cmd)? ci --include=optional.*security software/);
 });
 
@@ -57,11 +57,11 @@ test.each([
   ['another platform: the "a" package is present but this platform\nneeds the "a" package', 'missing or corrupted'],
   ['Transform failed:\nsrc/a.ts:7:0: ERROR: Unexpected "<<"', 'src/a.ts:7 has git merge conflict markers'],
   ['Executable not found: tsc', 'security software'],
-])('%j gets a sentence', (message, sentence) => {
+])('explains %j', (message, sentence) => {
   expect(tellWhatIsMissing(new Error(message))).toContain(sentence);
 });
 
-test('a library on a disk that runs no programs is blocked, however deep the cause lies', () => {
+test('detects a library on a noexec mount from a deeply nested cause', () => {
   const deepest = new Error('/ws/node_modules/x.node: failed to map segment from shared object');
   const error = new Error('Cannot find native binding', { cause: new Error('Cannot find module', { cause: deepest }) });
   expect(tellWhatIsMissing(error)).toMatch(/^A program in node_modules was blocked/);

@@ -9,11 +9,11 @@ test.each([
   ['the second of two equal lines, by the one above it', [' c', '-  b'], 'a\n  b\nc\nd'],
   ['two places, each found after the one before', ['-  b', '+1', '@@', '-  b', '+2'], 'a\n1\nc\n2\nd'],
   ['nothing', [], CODE],
-])('an edit makes %s', (_what, edit, now) => {
+])('applies an edit: %s', (_what, edit, now) => {
   expect(applyEdit(CODE, edit)).toBe(now);
 });
 
-test('lines that are not there, or not after the place before, are lost', () => {
+test('throws if a hunk is missing or out of order', () => {
   expect(() => applyEdit(CODE, ['-x'])).toThrow(LostLinesError);
   expect(() => applyEdit(CODE, ['-d', '@@', '-a'])).toThrow('cannot find the block that starts with "a"');
 });

@@ -77,6 +77,6 @@ test.each([
   ['deleted', undefined],
   ['without the right answer', LESSON.replaceAll(/\*\*[ac]\)\*\*/g, '')],
   ['without an answer', LESSON.replaceAll(/^b\).*\n/gm, '')],
-])('a lesson that is %s asks nothing', (_what, lesson) => {
+])('finds no question in a lesson that is %s', (_what, lesson) => {
   expect(questionsIn(lesson)).toEqual({ guess: expect.objectContaining({ answers: [] }) });
 });

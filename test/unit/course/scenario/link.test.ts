@@ -5,7 +5,7 @@ import { RUN_FLAGS, wantedRun } from '../../../../src/course/scenario/wanted-run
 import { standardScenario, STEPS } from '../../../../src/course/content/steps.ts';
 import type { Scenario } from '../../../../src/sim/scenario.ts';
 import { parse } from '../../../../src/terminal/usage.ts';
-import { attributesIn } from '../../../../slides/model/address.ts';
+import { attributesIn } from '../../../../slides/model/url-attributes.ts';
 import { readSettings, scenarioOf } from '../../../../src/canvas/model/settings.ts';
 
 const play = { name: 'play', flags: RUN_FLAGS };
@@ -28,16 +28,16 @@ describe.each(RUNS)('the run of play %s %s %s', (...flags) => {
   const scenario = fromFlags(flags.filter((flag) => typeof flag === 'string'));
   const step = STEPS[Number(flags[0]) - 1]!;
 
-  test('is the same at its address', () => {
+  test('round-trips through a URL', () => {
     expect(fromAddress(runQuery(step, scenario)!)).toEqual(scenario);
   });
 
-  test('is the same by its command', () => {
+  test('round-trips through a command', () => {
     expect(fromFlags(argumentsOf(runCommand(step, scenario)!))).toEqual(scenario);
   });
 });
 
-test('an address can be read', () => {
+test('links are readable', () => {
   expect(runLink(STEPS[4]!, fromFlags(['5', '--seed', '7']))).toBe('http://127.0.0.1:5173/?step=5&seed=7');
 });
 
@@ -45,7 +45,7 @@ test('a fault may be given several times, as in a command', () => {
   expect(fromAddress('step=5&kill=17@5&kill=4@7')).toEqual(fromFlags(['5', '--kill', '17@5', '--kill', '4@7']));
 });
 
-test('what neither can say has neither', () => {
+test('returns undefined for scenarios that URLs and flags cannot express', () => {
   const [first] = STEPS;
   const scenario = standardScenario(first!);
   const odd = { ...scenario, faults: [{ type: 'link', from: [1, 5], to: [2], loss: 0.5, at: 1 }] } as const;

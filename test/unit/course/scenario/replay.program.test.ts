@@ -11,7 +11,7 @@ import { parse } from '../../../../src/terminal/usage.ts';
 import { wantedRun } from '../../../../src/course/scenario/wanted-run.ts';
 import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
-import { mistaken } from '../../support/variants.ts';
+import { mistakeSource } from '../../support/variants.ts';
 
 /** What the nodes of one run handled and answered, from first to last: two runs that differ anywhere differ here. */
 interface Story {
@@ -111,26 +111,26 @@ test('step 02, a rumor that stops short of some: all 300 rounds, and somebody wh
 });
 
 test('step 02, a rumor that is not told for long enough', async () => {
-  const { recording, last } = await replayOf(PUSH, mistaken(PUSH, 'Tells a rumor five times'), /even with 50% message loss/);
+  const { recording, last } = await replayOf(PUSH, mistakeSource(PUSH, 'Tells a rumor five times'), /even with 50% message loss/);
   expect(last).toBe(300);
   expect(recording.film!.frames.at(-1)!.knowing).toBeLessThan(40);
 });
 
 test('step 03, values that never agree: all rounds, also those in which nothing is learned', async () => {
-  const { message, spot, last } = await replayOf(MERGE, mistaken(MERGE, 'Compares the versions with `>`'), /two concurrent writes/);
+  const { message, spot, last } = await replayOf(MERGE, mistakeSource(MERGE, 'Compares the versions with `>`'), /two concurrent writes/);
   expect(message).toContain(`after ${last} rounds`);
   expect(spot).toEqual({ round: 150 });
 });
 
 test('step 04, a residue that is off: the run in the middle, at its end', async () => {
-  const { message, recording, spot, last } = await replayOf(DECAY, mistaken(DECAY, 'Needs one contact too many'), /^matches the residue and traffic/);
+  const { message, recording, spot, last } = await replayOf(DECAY, mistakeSource(DECAY, 'Needs one contact too many'), /^matches the residue and traffic/);
   const left = 100 - recording.film!.frames.at(-1)!.knowing;
   expect(message).toContain(`${left / 100} of the nodes never heard the rumor`);
   expect(spot).toEqual({ round: last });
 });
 
 test('step 05, somebody living who is believed dead: that node, in that round', async () => {
-  const { message, recording, spot } = await replayOf(DETECTION, mistaken(DETECTION, 'The ack goes straight to the origin'), /one broken link/);
+  const { message, recording, spot } = await replayOf(DETECTION, mistakeSource(DETECTION, 'The ack goes straight to the origin'), /one broken link/);
   expect(message).toContain(`node ${spot.node} was wrongly declared dead, first by node`);
   expect(recording.film!.frames[spot.round!]!.wronged).toBeGreaterThan(0);
   expect(recording.film!.frames[spot.round! - 1]!.wronged).toBe(0);

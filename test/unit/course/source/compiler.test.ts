@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { findCompiler, workingCompiler } from '../../../../src/course/source/compiler.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
-// Whoever installs without our lock file gets the newest TypeScript. From 7.1 on it wants Node's modules handed in.
+// An install without our lock file gets the newest TypeScript. From 7.1, it takes Node's modules as arguments.
 test('the compiler of a newer TypeScript is found too', async () => {
   const folder = temporaryFolder();
   mkdirSync(join(folder, 'lib'));
@@ -18,7 +18,7 @@ test('the compiler of a newer TypeScript is found too', async () => {
 test.skipIf(process.platform === 'win32').each([
   [0o644, /EACCES/],
   [0o755, /the TypeScript compiler is corrupted.*security software/],
-])('a command that needs the compiler learns at once that it does not run (mode %i)', async (mode, why) => {
+])('fails early if the compiler cannot run (mode %i)', async (mode, why) => {
   const folder = temporaryFolder();
   mkdirSync(join(folder, 'lib'));
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');

@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { readText } from '../../../../src/course/content/material.ts';
-import { soFar } from '../../../../src/course/source/partial-step.ts';
+import { parsePartialStep } from '../../../../src/course/source/partial-step.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
 import { isDone } from '../../../../src/runner/tests/outcome.ts';
 import { TestRunner } from '../../../../src/runner/tests/runner.ts';
@@ -34,7 +34,7 @@ test.each(STEPS.slice(0, 5).map((step) => [step.title, step] as const))('files o
 test('the reference that stands in knows a timer by the name that the learner gave it', async () => {
   const given = readText(ROOT, 'test/earlier/05-failure-detection/failure-detection-640c0a9.ts.txt');
   const mine = starterOf(given, 5, 3).replace('id: `ping ', 'id: `timeout-');
-  const { tests } = await runner.run(STEPS[4]!, { patience: 60, source: soFar(mine, given)!.completed });
+  const { tests } = await runner.run(STEPS[4]!, { patience: 60, source: parsePartialStep(mine, given)!.completed });
   expect(tests).not.toEqual([]);
   expect(tests.filter(({ passed }) => !passed)).toEqual([]);
 });

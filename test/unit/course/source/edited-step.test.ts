@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { earlierSolutionsOf, solutionOf } from '../../../../src/course/content/material.ts';
-import { originOf } from '../../../../src/course/source/origin.ts';
+import { originOf } from '../../../../src/course/source/starter-origin.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
@@ -17,7 +17,7 @@ test.each(STEPS)('$folder is not taken for an older one when its comments or a f
     expect(versions.indexOf(originOf(versions[0]!.replace(deleted, ''), versions))).toBe(0);
 });
 
-test('the zeros that a power cut leaves are called damaged, and update leaves them alone', async () => {
+test('a file zeroed by a power failure is reported as corrupted, and update leaves it alone', async () => {
   const [root, step] = [temporaryFolder(), STEPS[0]!];
   const file = join(root, 'steps', fileOf(step));
   replaceFile(file, Buffer.alloc(300));
@@ -26,7 +26,7 @@ test('the zeros that a power cut leaves are called damaged, and update leaves th
   expect(readFileSync(file)).toHaveLength(300);
 });
 
-test('nor is a step in which the learner has inlined a helper, as an older version had it', () => {
+test('inlining a helper does not make a step look like an older version', () => {
   const versions = [solutionOf(ROOT, STEPS[4]!), ...earlierSolutionsOf(ROOT, STEPS[4]!)];
   const mine = versions[0]!.replace(/^function timerId.*?^}\n/ms, '').replace(/timerId\((.+?)\)/g, '`ping $${$1}`');
   expect(versions.indexOf(originOf(mine, versions))).toBe(0);

@@ -5,7 +5,7 @@ import { loadCode } from '../../../../src/course/source/load-code.ts';
 import { NPM } from '../../../../src/platform/process/npm-command.js';
 import { STEPS } from '../../../../src/course/content/steps.ts';
 import { solutionsWith, temporaryFolder } from '../../support/code-folder.ts';
-import { cannotBeRead } from '../../../../src/runner/tests/source-troubles.ts';
+import { findUnreadableStep } from '../../../../src/runner/tests/source-problems.ts';
 
 const SENTENCE = 'is encoded as UTF-16 and cannot be run: save it as UTF-8 (node rumor update converts files in steps/)';
 
@@ -24,18 +24,18 @@ test('a character that nobody sees is told with its line, and may stand in a com
   const [FILE, STEP] = ['01-peer-selection/select-peers.ts', STEPS[0]!];
   const folder = solutionsWith(FILE, withHidden('const others'));
   const sentence = /select-peers\.ts has an invisible character on line 19/;
-  expect(cannotBeRead(folder, '.', STEP)?.message).toMatch(sentence);
+  expect(findUnreadableStep(folder, '.', STEP)?.message).toMatch(sentence);
   await expect(loadCode(folder, STEP)).rejects.toThrow(sentence);
-  expect(cannotBeRead(solutionsWith(FILE, withHidden('Step 01')), '.', STEP)).toBeUndefined();
+  expect(findUnreadableStep(solutionsWith(FILE, withHidden('Step 01')), '.', STEP)).toBeUndefined();
 });
 
 test('the file that stands in the way is named, also where it is that of an earlier step', () => {
   const folder = solutionsWith('01-peer-selection/select-peers.ts', (code) => `<<<<<<< mine\n${code}=======\n>>>>>>> theirs\n`);
-  const trouble = cannotBeRead(folder, '.', STEPS[2]!);
+  const trouble = findUnreadableStep(folder, '.', STEPS[2]!);
   expect(trouble?.message).toMatch(/^\.\/01-peer-selection\/select-peers\.ts has git merge conflict markers/);
   expect(trouble?.place?.line).toBe(1);
   rmSync(join(folder, '02-push/push.ts'));
-  expect(cannotBeRead(folder, '.', STEPS[2]!, new Map([['01-peer-selection/select-peers.ts', '']]))?.message).toMatch(/push\.ts is missing\..*node rumor reset 2/);
+  expect(findUnreadableStep(folder, '.', STEPS[2]!, new Map([['01-peer-selection/select-peers.ts', '']]))?.message).toMatch(/push\.ts is missing\..*node rumor reset 2/);
 });
 
 test('an export that is missing is named', async () => {
@@ -58,14 +58,14 @@ test('a run names the file of an earlier step that cannot be read, or lies there
 test('a helper file with other capitals is named', () => {
   const folder = solutionsWith('01-peer-selection/select-peers.ts', (code) => `import { x } from './my-helper.ts';\n${code}`);
   writeFileSync(join(folder, '01-peer-selection', 'MyHelper.ts'), '');
-  expect(cannotBeRead(folder, '.', STEPS[0]!)?.message).toContain('imports my-helper.ts, but the file is named MyHelper.ts');
+  expect(findUnreadableStep(folder, '.', STEPS[0]!)?.message).toContain('imports my-helper.ts, but the file is named MyHelper.ts');
 });
 
 test('so is one that is imported with await', () => {
   const awaiting = (code: string) => `const { x } = await import('./h.ts');\n${code}`;
   const folder = solutionsWith('01-peer-selection/select-peers.ts', awaiting);
   writeFileSync(join(folder, '01-peer-selection', 'h.ts'), '\uFEFFexport const x = 1;', 'utf16le');
-  expect(cannotBeRead(folder, '.', STEPS[0]!)?.message).toMatch(/imports h.ts, .*UTF-16/);
+  expect(findUnreadableStep(folder, '.', STEPS[0]!)?.message).toMatch(/imports h.ts, .*UTF-16/);
 });
 
 test('a run names it too, also where another helper imports it', async () => {
@@ -90,24 +90,24 @@ test.each([
   ['class A { static accessor count = 0 }', 'uses an accessor field on line 1'],
 ])('%s in a step is named', (line, sentence) => {
   const folder = solutionsWith('01-peer-selection/select-peers.ts', (code) => `${line}\n${code}`);
-  expect(cannotBeRead(folder, '.', STEPS[0]!)?.message).toContain(sentence);
+  expect(findUnreadableStep(folder, '.', STEPS[0]!)?.message).toContain(sentence);
 });
 
 test('nothing inside a comment is blamed', () => {
   const folder = solutionsWith('02-push/push.ts', (code) => `/*\n<<<<<<< a\n=======\n>>>>>>> b\n@todo\nimport './Push.ts.bak';\n*/\n${code}`);
-  expect(cannotBeRead(folder, '.', STEPS[1]!)).toBeUndefined();
+  expect(findUnreadableStep(folder, '.', STEPS[1]!)).toBeUndefined();
 });
 
 test.each(['const zähler = 1;', '\u00a0let a;'])('%s in a Windows code page is told to be saved in UTF-8', (line) => {
   const folder = solutionsWith('02-push/push.ts', () => '');
   writeFileSync(join(folder, '02-push/push.ts'), `// ü\n${line}`, 'latin1');
-  expect(cannotBeRead(folder, '.', STEPS[1]!)?.message).toContain('invalid UTF-8 on line 2');
+  expect(findUnreadableStep(folder, '.', STEPS[1]!)?.message).toContain('invalid UTF-8 on line 2');
 });
 
 test('a helper in JSON that cannot be read is named with its line', () => {
   const folder = solutionsWith('01-peer-selection/select-peers.ts', (code) => `import k from '../k.json';\n${code}`);
   writeFileSync(join(folder, 'k.json'), '{\n"k": 4,\n}');
-  expect(cannotBeRead(folder, '.', STEPS[0]!)?.message).toContain('imports k.json, line 2: ');
+  expect(findUnreadableStep(folder, '.', STEPS[0]!)?.message).toContain('imports k.json, line 2: ');
 });
 
 test('a type that is exported like a value gets advice', async () => {

@@ -5,7 +5,7 @@ import { failureLines } from '../../../../src/explore/hunt/render.ts';
 import { SEARCH_SCENARIOS } from '../../../../src/explore/hunt/scenarios.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
 import { ROOT } from '../../support/cli.ts';
-import { mistaken } from '../../support/variants.ts';
+import { mistakeSource } from '../../support/variants.ts';
 import { counterexampleFor } from './search-source.ts';
 
 /** Enough to reach every kind of scenario while staying fast. */
@@ -29,18 +29,18 @@ test.each([
   [6, 'The timer kills, denied or not', 'ignored-refutation'],
 ])('step %i: "%s …" produces a short sequence diagram', async (number, title, name) => {
   const step = stepNumbered(number);
-  const failure = await counterexampleFor(step, mistaken(step, title));
+  const failure = await counterexampleFor(step, mistakeSource(step, title));
   await expect(`${failureLines(failure!).map(textOf).join('\n')}\n`).toMatchFileSnapshot(`golden/${name}.txt`);
 });
 
 test('reports invalid return values and leaked state', async () => {
   const step = stepNumbered(2);
-  const throwing = await counterexampleFor(step, mistaken(step, 'Returns nothing when there is nothing to do'));
+  const throwing = await counterexampleFor(step, mistakeSource(step, 'Returns nothing when there is nothing to do'));
   expect(throwing).toMatchObject({
     node: 1,
     actual: expect.stringMatching(/^handle\(.*returned undefined; it must return an array of effects/),
   });
   expect(throwing!.invariant).toBeUndefined();
-  const sharing = await counterexampleFor(step, mistaken(step, 'Copies the list, and not the updates in it'));
+  const sharing = await counterexampleFor(step, mistakeSource(step, 'Copies the list, and not the updates in it'));
   expect(sharing!.actual).toContain('sends its stored update instead of a copy');
 });

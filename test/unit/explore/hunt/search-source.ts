@@ -3,7 +3,7 @@ import { loadCode } from '../../../../src/course/source/load-code.ts';
 import type { Step } from '../../../../src/course/content/steps.ts';
 import { findCounterexample } from '../../../../src/explore/hunt/find-counterexample.ts';
 import { toCounterexample, type Counterexample } from '../../../../src/explore/hunt/sequence-diagram.ts';
-import type { Talk } from '../../../../src/view/sequence/talk.ts';
+import type { StepMessage } from '../../../../src/view/sequence/message-labels.ts';
 import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { writeSteps } from '../../../../src/course/source/workspace.ts';
@@ -16,7 +16,7 @@ export async function counterexampleFor(
 ): Promise<Counterexample | undefined> {
   const folder = temporaryFolder();
   writeSteps(ROOT, folder, step, source);
-  const createNode = (await loadCode(folder, step)) as CreateNode<Talk>;
+  const createNode = (await loadCode(folder, step)) as CreateNode<StepMessage>;
   const { failure } = findCounterexample(createNode, step.number, states);
   return failure && toCounterexample(failure);
 }

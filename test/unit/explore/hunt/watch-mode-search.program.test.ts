@@ -3,14 +3,14 @@ import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { openQuickSearcher, runFullSearch } from '../../../../src/explore/hunt/watch-mode-search.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
 import { solutionsWith } from '../../support/code-folder.ts';
-import { mistaken } from '../../support/variants.ts';
+import { mistakeSource } from '../../support/variants.ts';
 
 const step = STEPS[3]!;
 
 test('consecutive quick searches find a bug, and nothing in correct code', async () => {
   const searcher = openQuickSearcher();
   onTestFinished(searcher.close);
-  const source = mistaken(step, 'Judges by what it knew before the push');
+  const source = mistakeSource(step, 'Judges by what it knew before the push');
   const wrong = await searcher.find({ step, code: solutionsWith(fileOf(step), () => source), width: 80 });
   expect(wrong!.map(textOf).join('\n')).toMatch(/round 2 .*\n(.*\n)+.*!! this is wrong/);
   const correct = solutionsWith(fileOf(step), (text) => `${text}\n`);

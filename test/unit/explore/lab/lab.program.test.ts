@@ -6,7 +6,7 @@ import { STEPS } from '../../../../src/course/content/steps.ts';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { ROOT, rumorHere } from '../../support/cli.ts';
 import { solutionsWith } from '../../support/code-folder.ts';
-import { otherwise } from '../../support/variants.ts';
+import { alternativeSource } from '../../support/variants.ts';
 
 /** On a busy machine the lab says how long it takes. */
 const SLOW = /^This takes about .*\n/;
@@ -36,7 +36,7 @@ test('an untouched step answers with its own TODO sentence', async () => {
 });
 
 test('a variant that the code does not do is told, and not measured', async () => {
-  const noVariants = otherwise(STEPS[3]!, 'Nothing but the task');
+  const noVariants = alternativeSource(STEPS[3]!, 'Nothing but the task');
   const folder = solutionsWith(FILE, () => noVariants);
   const { code, stdout, stderr } = await rumorHere(['lab', '--code', folder, '--trials', '1', '--json']);
   expect([code, stderr.replace(SLOW, '')]).toEqual([0, '']);

@@ -8,7 +8,7 @@ import { archiveFor, packSteps } from '../../../../src/grade/hand-in/pack.ts';
 import { takeIn } from '../../../../src/grade/submissions/take-in.ts';
 import { zipEntries } from '../../../../src/grade/archives/zip.ts';
 import { judge } from '../../../../src/grade/scoring/judge.ts';
-import { writeKeeping } from '../../../../src/platform/fs/write-with-backup.ts';
+import { writeWithBackup } from '../../../../src/platform/fs/write-with-backup.ts';
 import { benchFor, ownOf } from '../bench.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-hand-in-'));
@@ -79,10 +79,10 @@ describe('the archive that is handed in', () => {
 test('what had the name of the archive before is kept under another', () => {
   const file = join(folder, 'kept', 'bob.zip');
   mkdirSync(dirname(file));
-  expect(writeKeeping(file, Buffer.from('1'))).toBeUndefined();
-  expect(writeKeeping(file, Buffer.from('1'))).toBeUndefined();
-  expect(writeKeeping(file, Buffer.from('2'))).toBe(join(folder, 'kept', 'bob-before-1.zip'));
-  expect(writeKeeping(file, Buffer.from('3'))).toBe(join(folder, 'kept', 'bob-before-2.zip'));
+  expect(writeWithBackup(file, Buffer.from('1'))).toBeUndefined();
+  expect(writeWithBackup(file, Buffer.from('1'))).toBeUndefined();
+  expect(writeWithBackup(file, Buffer.from('2'))).toBe(join(folder, 'kept', 'bob-before-1.zip'));
+  expect(writeWithBackup(file, Buffer.from('3'))).toBe(join(folder, 'kept', 'bob-before-2.zip'));
   expect(readdirSync(dirname(file)).sort().map((name) => [name, readFileSync(join(dirname(file), name), 'utf8')])).toEqual([['bob-before-1.zip', '1'], ['bob-before-2.zip', '2'], ['bob.zip', '3']]);
 });
 

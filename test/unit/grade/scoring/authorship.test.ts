@@ -9,7 +9,7 @@ import { renderJunit } from '../../../../src/grade/report/junit.ts';
 import { pointsOf } from '../../../../src/grade/result.ts';
 import { judge } from '../../../../src/grade/scoring/judge.ts';
 import { takeIn } from '../../../../src/grade/submissions/take-in.ts';
-import { bringOver } from '../../../../src/learner/progress/bring-over.ts';
+import { importWork } from '../../../../src/learner/progress/import-work.ts';
 import { catchUpHistory } from '../../../../src/learner/progress/catch-up-history.ts';
 import { catchUp, reset } from '../../../../src/learner/progress/replace-files.ts';
 import { undo, undoTo } from '../../../../src/learner/progress/undo.ts';
@@ -110,7 +110,7 @@ test.each([
   if (there) catchUp(source.root, second, NOW);
   reset(root, [first], NOW);
   if (here) catchUp(root, second, NOW);
-  bringOver(root, source.root, NOW);
+  importWork(root, source.root, NOW);
   const expected = there ? { caughtUp: true, attempt: 'imported attempt' } : { caughtUp: false };
   expect(catchUpHistory(root).get(fileOf(first))).toEqual(expected);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { EndlessError, stopIfEndless } from '../../../../src/host/watchdog/cpu-limit.ts';
-import { whyEndless } from '../../../../src/host/failure/describe.ts';
+import { timeoutCause } from '../../../../src/host/failure/describe.ts';
 
 const LITTLE = 200;
 
@@ -58,7 +58,7 @@ describe('code that does not come back', () => {
   });
 
   test('is told to print too much where it does', () => {
-    expect(whyEndless(10)).toBe('this is probably an infinite loop');
-    expect(whyEndless(3_210_000)).toMatch(/^it printed 3.2 MB, .*remove console.log calls, including those in earlier steps\. If that does not help, look for an infinite loop$/);
+    expect(timeoutCause(10)).toBe('this is probably an infinite loop');
+    expect(timeoutCause(3_210_000)).toMatch(/^it printed 3.2 MB, .*remove console.log calls, including those in earlier steps\. If that does not help, look for an infinite loop$/);
   });
 });

@@ -1,13 +1,13 @@
 import { parseSync } from 'vite';
 import { expect, test } from 'vitest';
-import { mergeGiven } from '../../../../src/learner/progress/merge-given.ts';
+import { mergeStarter } from '../../../../src/learner/progress/merge-starter.ts';
 import { versions } from './step-versions.ts';
 
 test.each(versions)('step $number still parses, and keeps a note on any line with a brace', ({ old, before, now }) => {
   const lines = old.split('\n');
   const broken = lines.filter((line, i) => {
     if (!/[{}]$/.test(line)) return false;
-    const { text } = mergeGiven(lines.with(i, `${line} // my note`).join('\n'), before, now);
+    const { text } = mergeStarter(lines.with(i, `${line} // my note`).join('\n'), before, now);
     return !text.includes('my note') || parseSync('step.ts', text).errors.length > 0;
   });
   expect(broken).toEqual([]);
@@ -19,7 +19,7 @@ test.each(versions)('step $number keeps an edit of a line that we have not chang
   const lost = lines.filter((line, i) => {
     if (!/^\s*(?!import )\w/.test(line) || !isInBoth(line)) return false;
     const edited = line.replace(/\w+(?=\W*$)/, '$&Mine');
-    return !mergeGiven(lines.with(i, edited).join('\n'), before, now).text.split('\n').includes(edited);
+    return !mergeStarter(lines.with(i, edited).join('\n'), before, now).text.split('\n').includes(edited);
   });
   expect(lost).toEqual([]);
 });

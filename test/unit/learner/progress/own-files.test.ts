@@ -6,7 +6,7 @@ import { nearMiss } from '../../../../src/course/source/misnamed-steps.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
-import { bringOver } from '../../../../src/learner/progress/bring-over.ts';
+import { importWork } from '../../../../src/learner/progress/import-work.ts';
 import { reset } from '../../../../src/learner/progress/replace-files.ts';
 import { lookAt } from '../../../../src/learner/progress/standing.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
@@ -25,7 +25,7 @@ function workshop(text?: string): string {
   return root;
 }
 
-test('a helper is part of its step, also where it is imported without an ending', () => {
+test('a helper counts as part of its step, even if imported without an extension', () => {
   const root = workshop("import './util';");
   const before = lookAt(root, 'steps')[1]!.fingerprint;
   replaceFile(join(root, HELPER), Buffer.from('a();', 'utf16le'));
@@ -33,7 +33,7 @@ test('a helper is part of its step, also where it is imported without an ending'
   expect(firstUnreadable(join(root, 'steps'), STEPS[1]!)).toContain('util.ts, which is encoded as UTF-16');
 });
 
-test('what Windows adds to a file or its name is named', () => {
+test('detects appended UTF-16 text and a doubled extension', () => {
   const root = workshop('a();\n');
   appendFileSync(join(root, STEP), '// note\r\n', 'utf16le');
   expect(firstUnreadable(join(root, 'steps'), STEPS[1]!)).toContain('UTF-16 text on line 2');
@@ -42,23 +42,23 @@ test('what Windows adds to a file or its name is named', () => {
 
 test('a step that is not begun in the old folder replaces no work in the new one', () => {
   const fresh = workshop('mine');
-  bringOver(fresh, workshop(), NOW);
+  importWork(fresh, workshop(), NOW);
   expect(readText(fresh, STEP)).toBe('mine');
 });
 
-test('undo in the new folder goes on where it was in the old one', () => {
+test('the undo history carries over to the new folder', () => {
   const [old, fresh] = [workshop('first'), workshop()];
   reset(old, [STEPS[1]!], NOW);
   replaceFile(join(old, STEP), 'second');
-  bringOver(fresh, old, NOW);
+  importWork(fresh, old, NOW);
   undo(fresh, NOW);
   expect(readText(fresh, STEP)).toBe('first');
 });
 
-test('a helper outside steps/ is not left behind without a word', () => {
+test('reports a helper outside steps/ instead of leaving it behind', () => {
   const old = workshop("import '../../src/util.ts';");
   replaceFile(join(old, 'src/util.ts'), '');
-  expect(() => bringOver(workshop(), old, NOW)).toThrow('src/util.ts');
+  expect(() => importWork(workshop(), old, NOW)).toThrow('src/util.ts');
 });
 
 test('a row of arrows in a comment is not a conflict', () => {

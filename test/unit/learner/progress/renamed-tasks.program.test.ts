@@ -6,7 +6,7 @@ import { fillGaps, gapsIn, hasTodo, starterOf, withoutMarks } from '../../../../
 import { readText, solutionOf } from '../../../../src/course/content/material.ts';
 import { RENAMED_TASKS } from '../../../../src/course/content/renamed-tasks.ts';
 import { shuffledGaps } from '../../../../src/course/source/shuffled-hints.ts';
-import { howFar } from '../../../../src/course/source/partial-step.ts';
+import { readPartialStep } from '../../../../src/course/source/partial-step.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { tryTransform } from '../../../../src/course/source/esbuild.ts';
 import { lookAt } from '../../../../src/learner/progress/standing.ts';
@@ -58,7 +58,7 @@ describe.each(STEPS)('$folder with the old markers', (step) => {
 
   test.each([...gaps.keys()])('with %i gaps written, runs and has task text and hints', (count) => {
     const { root } = repositoryWith(withWork(old, count));
-    const { open, completed } = howFar(root, 'steps', step)!;
+    const { open, completed } = readPartialStep(root, 'steps', step)!;
     expect(open.map(({ name }) => name)).toEqual(Object.keys(shuffledGaps(current)).slice(count));
     expect(open[0]!.todo).toBe(`TODO step 0${step.number}: ${gaps[count]!.wording}`);
     expect(open[0]!.about).not.toBe('');

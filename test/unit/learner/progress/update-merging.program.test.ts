@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fillGaps, gapsIn, starterOf, withoutMarks } from '../../../../src/course/content/gaps.ts';
 import { readText } from '../../../../src/course/content/material.ts';
-import { howFar as howFarWritten } from '../../../../src/course/source/partial-step.ts';
+import { readPartialStep as howFarWritten } from '../../../../src/course/source/partial-step.ts';
 import { fileOf, STEPS, type Step } from '../../../../src/course/content/steps.ts';
 import { withoutComments } from '../../../../src/course/content/without-comments.ts';
 import { lookAt } from '../../../../src/learner/progress/standing.ts';

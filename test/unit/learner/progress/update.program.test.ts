@@ -19,10 +19,10 @@ function runnable() {
   return { root, read, write, solution };
 }
 
-test('a half-finished step that would no longer run stays as it was, and keeps no later one back', async () => {
+test('skips a half-finished step that would break, and still updates later ones', async () => {
   const { root, read, write } = runnable();
   const given = readText(ROOT, 'test/earlier/05-failure-detection/failure-detection-640c0a9.ts.txt');
-  // The given code of today has a helper of this name too.
+  // The current starter has a helper with this name too.
   const mine = `${given.replace('    this.bury(peer);\n', '')}const timerId = String;\n`;
   write(5, mine);
   // Some people keep their work elsewhere and link to it. The trial must not write through the link.
@@ -34,7 +34,7 @@ test('a half-finished step that would no longer run stays as it was, and keeps n
   expect(read(5)).toBe(mine);
 });
 
-test('a step that would lose a further task stays as it was', async () => {
+test('skips a step whose bonus task would break', async () => {
   const { root, read, write, solution } = runnable();
   // A newer version changes the very line that the learner edits below.
   const newer = solution(4).replace('losesInterest(rumor: Rumor)', 'losesInterest(rumor: Required<Rumor>)');
@@ -70,12 +70,12 @@ test('tests that were saved in UTF-16 are named, and not the file of the step', 
   const { root } = runnable();
   const name = 'test/01-peer-selection.test.ts';
   writeFileSync(join(root, name), `\uFEFF${readText(ROOT, name)}`, 'utf16le');
-  const said = [];
-  for await (const [, { trouble }] of testSteps(root, 'steps', [STEPS[0]!])) said.push(trouble?.message);
-  expect(said).toEqual([`${name} is encoded as UTF-16 and cannot be run: save it as UTF-8.`]);
+  const messages = [];
+  for await (const [, { trouble }] of testSteps(root, 'steps', [STEPS[0]!])) messages.push(trouble?.message);
+  expect(messages).toEqual([`${name} is encoded as UTF-16 and cannot be run: save it as UTF-8.`]);
 });
 
-test('nor does it hide the harm to a step that uses an export of the learner’s own', async () => {
+test("an unfinished earlier step does not hide a regression in a step that uses a learner's export", async () => {
   const { root, write, solution } = runnable();
   const given = readText(ROOT, 'test/earlier/05-failure-detection/failure-detection-640c0a9.ts.txt');
   write(1, `${solution(1)}export const same = (id: number): number => id;\n`);
@@ -86,7 +86,7 @@ test('nor does it hide the harm to a step that uses an export of the learner’s
   expect(numbers((await update(root, [STEPS[4]!], new Date())).spared)).toEqual([5]);
 });
 
-test('nor does a step in UTF-16 hide the harm to a later one', async () => {
+test('a UTF-16 step does not hide a regression in a later one', async () => {
   const { root, write, solution } = runnable();
   const given = readText(ROOT, 'test/earlier/05-failure-detection/failure-detection-640c0a9.ts.txt');
   writeFileSync(join(root, 'steps', fileOf(STEPS[1]!)), `\uFEFF${solution(2)}`, 'utf16le');

@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import { STATE_FILE } from '../../../../src/learner/progress/store.ts';
 import { drive, HAS_TERMINAL, workshopCopy } from '../../support/terminal.ts';
 
-test.runIf(HAS_TERMINAL)('a look at the solutions leaves your own place alone', async () => {
+test.runIf(HAS_TERMINAL)('watch mode on the solutions does not change the saved progress', async () => {
   const root = workshopCopy();
-  const loop = drive(root, ['start', '--code', 'solutions']);
-  await loop.shows(/Step [2-8] of 8/);
-  loop.signal('SIGTERM');
-  await loop.ended;
+  const watchMode = drive(root, ['start', '--code', 'solutions']);
+  await watchMode.shows(/Step [2-8] of 8/);
+  watchMode.signal('SIGTERM');
+  await watchMode.ended;
   expect(existsSync(join(root, STATE_FILE))).toBe(false);
 });

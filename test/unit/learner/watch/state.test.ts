@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { AT_THE_START } from '../../../../src/learner/progress/store.ts';
 import { endLines } from '../../../../src/learner/watch/panels.ts';
 import { guessLines, questionLines } from '../../../../src/learner/watch/guess.ts';
-import { hintsNow } from '../../../../src/learner/watch/hints-now.ts';
+import { currentHints } from '../../../../src/learner/watch/current-hints.ts';
 import type { Question, Questions } from '../../../../src/course/content/questions.ts';
 import type { OpenGap } from '../../../../src/course/source/partial-step.ts';
 import { reduce } from '../../../../src/learner/watch/reduce.ts';
@@ -339,7 +339,7 @@ describe('a step that is written in part', () => {
   const gap = (name: string, line: number): OpenGap => ({ name, line, todo: `TODO step 01: ${name}`, about: `What ${name} is for.` });
   const gaps = { gaps: ['one', 'two', 'three'], open: [gap('two', 20), gap('three', 30)] };
   const shuffled = { one: ['a', 'b'], two: ['c', 'd'], three: ['e', 'f'] };
-  const titles = (state: LoopState): string[] => hintsNow(state).map(({ title }) => title);
+  const titles = (state: LoopState): string[] => currentHints(state).map(({ title }) => title);
 
   test('is at the next gap when what is written holds, and else at the last one written', () => {
     const begun = { ...START, shuffled };

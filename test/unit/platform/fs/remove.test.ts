@@ -7,7 +7,7 @@ import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
-test('a folder is removed with all that is in it, but not what a link in it leads to', () => {
+test('removes a folder recursively without following symlinks', () => {
   const [folder, other] = [join(temporaryFolder(), 'Jürgen'), temporaryFolder()];
   for (const file of [join(folder, 'a', 'b.txt'), join(other, 'kept.txt')]) replaceFile(file, '');
   symlinkSync(other, join(folder, 'link'), 'junction');

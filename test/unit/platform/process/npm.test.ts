@@ -5,10 +5,10 @@ import { npm } from '../../../../src/platform/process/run-npm.ts';
 import { Refusal } from '../../../../src/platform/refusal.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
-test('an npm without a network gets one sentence', async () => {
+test('reports an npm network failure in one sentence', async () => {
   const folder = temporaryFolder();
-  const said = JSON.stringify('npm error code EAI_AGAIN\nnpm error request failed\nnpm error A complete log');
-  writeFileSync(join(folder, 'npm-cli.js'), `console.error(${said}); process.exitCode = 1;`);
+  const output = JSON.stringify('npm error code EAI_AGAIN\nnpm error request failed\nnpm error A complete log');
+  writeFileSync(join(folder, 'npm-cli.js'), `console.error(${output}); process.exitCode = 1;`);
   vi.stubEnv('npm_execpath', join(folder, 'npm-cli.js'));
   onTestFinished(() => void vi.unstubAllEnvs());
   const error = await npm(['cache', 'add'], folder).catch((thrown) => thrown);

@@ -6,7 +6,7 @@ import { faultOf } from '../../../../src/runner/jobs/guard.ts';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
 import { Simulation } from '../../../../src/sim/simulate.ts';
 
-test('messages that cause messages are stopped before they fill the memory', () => {
+test('stops a message storm before it exhausts memory', () => {
   const scenario = defineScenario({ nodes: 40 });
   const message = { type: 'push', updates: [] };
   const two = (id: number): Effect[] => [1, 2].map((more) => ({ type: 'send', to: (id + more) % 40, message }));
@@ -24,14 +24,14 @@ test('messages that cause messages are stopped before they fill the memory', () 
   expect(fault).toEqual({ sentence, round: 1, failure: { kind: 'too-many-messages', limit: 48000 } });
 });
 
-test.each([1, 2, 3])('answers to late and doubled pushes are no flood: seed %i', (seed) => {
+test.each([1, 2, 3])('allows replies to delayed and duplicated pushes: seed %i', (seed) => {
   const writes = Array.from({ length: 100 }, (_, i) => ({ round: 1, node: 0, key: `k${i}`, value: 'v', version: 1 }));
   const scenario = defineScenario({ nodes: 2, latency: [50, 5000], duplicate: 1, k: 100, seed, writes });
   const simulation = new Simulation(scenario, createNode, new Flood(scenario).listen);
   expect(() => Array.from({ length: 40 }, () => simulation.playRound())).not.toThrow();
 });
 
-test('an answer to each rumor about a member is no flood', () => {
+test('allows a reply to every membership update', () => {
   const { listen } = new Flood(defineScenario({ nodes: 400, fanout: 1, proxies: 0 }));
   for (let peer = 0; peer < 400; peer++) listen({ type: 'believes', round: 1, at: 0, node: 0, peer, belief: 'dead' });
   const sent = { type: 'sent', round: 2, at: 0, from: 0, to: 1, message: { type: 'feedback' } } as const;

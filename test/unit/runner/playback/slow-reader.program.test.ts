@@ -17,7 +17,7 @@ fs.writeSync = (file, bytes, ...rest) => {
 syncBuiltinESMExports();
 `;
 
-test('right code is not blamed when the reader of its trace takes a break', async () => {
+test('a slow reader of the trace does not cause a timeout', async () => {
   const code = solutionsWith('02-push/push.ts', (text) => text + FULL_PIPE);
   const { fault } = await record({ step: 2, code, scenario: standardScenario(STEPS[1]!), trace: true });
   expect(fault).toBeUndefined();

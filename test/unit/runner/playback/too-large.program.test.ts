@@ -23,7 +23,7 @@ test.each([
   '5 --nodes 1000 --loss 1',
   '5 --nodes 520 --cut 260@1-20 --decay blind-counter',
   '5 --nodes 230 --cut 115@1-20 --fanout 20',
-])('what right code can play is not refused: %s', (words) => {
+])('accepts a run that correct code can handle: %s', (words) => {
   expect(() => wantedRun(parse({ name: 'play', flags: RUN_FLAGS }, words.split(' ')), 'solutions')).not.toThrow();
 });
 
@@ -57,7 +57,7 @@ test('ten thousand keys among forty nodes are refused before anything is played'
   expect(() => wantedRun({ ...args, positionals: ['4'] }, 'solutions')).toThrow('at most 1500 from step 04 on');
 });
 
-test.each([5, 10])('so are they in a run of %i rounds', (rounds) => {
+test.each([5, 10])('ten thousand keys are also refused in a run of %i rounds', (rounds) => {
   const file = join(temporaryFolder(), 'keys.json');
   writeFileSync(file, JSON.stringify({ rounds, writes: writesOf(10_000) }));
   const args = parse({ name: 'play', flags: RUN_FLAGS }, ['4', '--scenario', file]);
@@ -79,7 +79,7 @@ test.each([
   ['2 --nodes 20000', 4000, 1],
   ['3 --nodes 2000 --fanout 10', 4000, 40],
   ['4 --fanout 6 --rounds 10', 4000, 1],
-])('%s with %i keys over %i rounds is told how many keys it can have', (words, keys, overRounds) => {
+])('%s with %i keys over %i rounds reports the key limit', (words, keys, overRounds) => {
   expect(runWithKeys(words, keys, overRounds)).toThrow(/at most \d+ with \d+ nodes and fanout/);
 });
 
@@ -94,14 +94,14 @@ test.each([
   expect(runWithKeys(words, keys, overRounds)).not.toThrow();
 });
 
-test('right code may answer each of a thousand keys', async () => {
+test('correct code may send feedback for each of a thousand keys', async () => {
   const file = join(temporaryFolder(), 'keys.json');
   writeFileSync(file, JSON.stringify({ nodes: 2, writes: writesOf(1100) }));
   const played = await rumorHere(['play', '4', '--code', 'solutions', '--scenario', file]);
   expect(played).toMatchObject({ code: 0, stderr: '' });
 });
 
-test('in step 01, a thousand nodes may all call each other, and ten thousand are told their limit', async () => {
+test('step 01 allows full fanout with 1,000 nodes, and reports the limit with 10,000', async () => {
   const words = 'play 1 --fanout 999 --rounds 1 --code solutions --plain --nodes'.split(' ');
   const play = (nodes: number) => rumorHere([...words, String(nodes)]);
   expect((await play(1000)).code).toBe(0);

@@ -11,7 +11,7 @@ const TIMEOUT = { kind: 'timeout', limit: '3 s', printed: 0 } as const;
 const STOPPED = { fault: { sentence: 'any wording', round: 1, failure: TIMEOUT } };
 const LARGE = { step: 4, code: 'mine', scenario: defineScenario({ nodes: 20_000 }), trace: false };
 
-test('code that runs out of time only in a large group is called slow, and not endless', async () => {
+test('code that times out only in a large cluster is reported as slow, not as an infinite loop', async () => {
   await expect(refuseIfTooLarge(LARGE, STOPPED, async () => ({}))).rejects.toThrow('too slow for this run');
   const endless = async ({ code }: RunRequest) => (code === 'mine' ? STOPPED : {});
   await expect(refuseIfTooLarge(LARGE, STOPPED, endless)).resolves.toBeUndefined();
@@ -29,7 +29,7 @@ test('a run in which the reference is stopped too is refused, with the limit', a
   await expect(refusal).rejects.toThrow('too large even for the reference solution (did not return within 3 s');
 });
 
-test('nobody waits for the reference to play a whole large run after code was stopped', async () => {
+test('does not replay a whole large run on the reference after a timeout', async () => {
   const runsAfter = async (outcome: Partial<typeof STOPPED>): Promise<string[]> => {
     const runs: string[] = [];
     await refuseIfTooLarge(LARGE, STOPPED, async ({ scenario }) => {
@@ -48,7 +48,7 @@ test('a key of the viewer cannot start a run that the command line would refuse'
   await expect(film).rejects.toThrow(/too many membership updates; .* at most \d+ nodes/);
 });
 
-test('a long run of any size says now and then how far it is', () => {
+test('a long run reports progress periodically, whatever its size', () => {
   onTestFinished(() => void vi.restoreAllMocks());
   const now = vi.spyOn(performance, 'now').mockReturnValue(0);
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
@@ -63,13 +63,13 @@ test('a long run of any size says now and then how far it is', () => {
   ]);
 });
 
-test('rumors about many members give a round more time, and a loop among forty is stopped as soon as ever', () => {
+test('many membership updates extend the time limit, but not in a 40-node cluster', () => {
   expect(patienceForAccused(400, 2, 400)).toBeGreaterThan(60_000);
   expect(patienceForAccused(400, 2, 1)).toBe(0);
   expect(patienceForAccused(40, 2, 40)).toBe(0);
 });
 
-test('a small group is too large, too, when everybody is a proxy', async () => {
+test('a small cluster can be too large if every node is a proxy', async () => {
   const many = { ...LARGE, step: 5, scenario: defineScenario({ nodes: 99, proxies: 97 }) };
   const refusal = refuseIfTooLarge(many, STOPPED, async ({ scenario }) => (scenario.nodes > 40 ? STOPPED : {}));
   await expect(refusal).rejects.toThrow('too large even for the reference');

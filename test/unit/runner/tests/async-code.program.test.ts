@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { rumor } from '../../support/cli.ts';
 import { solutionsWith } from '../../support/code-folder.ts';
-import { promiseIn } from '../../../../src/runner/tests/source-troubles.ts';
+import { promiseIn } from '../../../../src/runner/tests/source-problems.ts';
 
 test('a step that fails because it waits for a promise is told so, with the line', async () => {
   const later = (code: string): string =>
@@ -11,7 +11,7 @@ test('a step that fails because it waits for a promise is told so, with the line
   expect(stdout).toMatch(/the tests are synchronous[^]*cluster\.ts:68/);
 });
 
-test('comments, strings and names are no promises', () => {
+test('does not mistake comments, strings or identifiers for promises', () => {
   expect(promiseIn("// await it\nconsole.log('await ack', awaited, then());", 'a.ts')).toBeUndefined();
   expect(promiseIn('let a;\nawait sleep(1);', 'a.ts')).toMatchObject({ place: { line: 2 }, promise: true });
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { checkHintShare } from '../../../../src/authoring/verify/hint-share.ts';
+import { checkHintShare } from '../../../../src/authoring/verify/hint-accuracy.ts';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { hintsOf } from '../../../../src/course/content/hints.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
 import { CHALLENGE, fileOf, STEPS } from '../../../../src/course/content/steps.ts';
-import { soFar } from '../../../../src/course/source/partial-step.ts';
+import { parsePartialStep } from '../../../../src/course/source/partial-step.ts';
 import { AT_THE_START } from '../../../../src/learner/progress/store.ts';
-import { hintsNow } from '../../../../src/learner/watch/hints-now.ts';
+import { currentHints } from '../../../../src/learner/watch/current-hints.ts';
 import { firstState, reduce } from '../../../../src/learner/watch/reduce.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { gapToHint, locateFault } from '../../../../src/runner/tests/hint-choice.ts';
@@ -21,8 +21,8 @@ function failing(step: number, failure: Partial<TestOutcome>): StepOutcome {
 test('watch mode offers the hint for the failing gap first', () => {
   const outcome = failing(5, { exercises: ['declareDead'] });
   const state = { ...firstState(AT_THE_START, 'steps'), hints: hintsOf(ROOT, DETECTION), outcome };
-  expect(hintsNow(state)[0]?.title).toMatch(/^declareDead/);
-  expect(hintsNow(state)).toHaveLength(state.hints.length);
+  expect(currentHints(state)[0]?.title).toMatch(/^declareDead/);
+  expect(currentHints(state)).toHaveLength(state.hints.length);
 });
 
 test.each(['\n', '\r\n'])('the line that threw outranks the declaration (line ending %j)', (ending) => {
@@ -33,7 +33,7 @@ test.each(['\n', '\r\n'])('the line that threw outranks the declaration (line en
 
 test.each(STEPS)('no failure of step $number blames an unwritten gap, whichever gaps are written', (step) => {
   const solution = solutionOf(ROOT, step);
-  const { gaps, open: all } = soFar(starterOf(solution, step.number), solution)!;
+  const { gaps, open: all } = parsePartialStep(starterOf(solution, step.number), solution)!;
   for (const declared of gaps) {
     for (let subset = 1; subset < 2 ** gaps.length; subset++) {
       const written = gaps.filter((_, i) => (subset >> i) & 1);
@@ -55,7 +55,7 @@ test('the hint follows the failure on screen while the other tests are still run
   const state = { ...firstState({ ...AT_THE_START, current: 5 }, 'steps'), hints: hintsOf(ROOT, DETECTION) };
   const early = failing(5, { exercises: ['declareDead'] }).tests[0]!;
   const firstHint = (source: string) =>
-    hintsNow(reduce({ ...state, source }, { type: 'failing', test: early }).state)[0];
+    currentHints(reduce({ ...state, source }, { type: 'failing', test: early }).state)[0];
   expect(firstHint(solution)?.title).toMatch(/^declareDead/);
   expect(firstHint(starterOf(solution, 5))?.title).toMatch(/^startProbe/);
 });
@@ -87,7 +87,7 @@ test('the first h searches for the faulty gap, and the next ones do not', () => 
   const asked = reduce(state, { type: 'key', name: 'h' });
   expect(asked.todo).toEqual([{ do: 'locate' }]);
   const shown = reduce(asked.state, { type: 'located', gap: 'declareDead' }).state;
-  expect([shown.panel, hintsNow(shown)[0]?.title]).toEqual(['hint', expect.stringMatching(/^declareDead/)]);
+  expect([shown.panel, currentHints(shown)[0]?.title]).toEqual(['hint', expect.stringMatching(/^declareDead/)]);
   expect(reduce(shown, { type: 'key', name: 'h' }).state.progress.hints[5]).toBe(2);
 });
 
@@ -95,5 +95,5 @@ test('step 09 offers no hints for levels that pass', () => {
   const hints = hintsOf(ROOT, CHALLENGE);
   const outcome = failing(9, { exercises: ['Level 4'] });
   const state = { ...firstState({ ...AT_THE_START, current: 9 }, 'steps'), hints, outcome };
-  expect(new Set(hintsNow(state).map(({ title }) => title.slice(0, 7)))).toEqual(new Set(['Level 4', 'Level 5']));
+  expect(new Set(currentHints(state).map(({ title }) => title.slice(0, 7)))).toEqual(new Set(['Level 4', 'Level 5']));
 });

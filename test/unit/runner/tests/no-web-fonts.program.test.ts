@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createVitest } from 'vitest/node';
 import { ROOT } from '../../support/cli.ts';
 
-test('the page of node rumor ui asks no other machine for anything', async () => {
+test('the Vitest UI page links to no external resources', async () => {
   const api = { host: '127.0.0.1', port: 51_299 };
   const config = join(ROOT, 'vitest.config.ts');
   const vitest = await createVitest('test', { root: ROOT, config, ui: true, open: false, watch: true, api });

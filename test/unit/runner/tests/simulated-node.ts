@@ -8,7 +8,7 @@ import { ROOT } from '../../support/cli.ts';
 const PUSH = '02-push/push.ts';
 const BODY = 'if (updates.length === 0) return [];';
 
-/** An error in a node that is simulated is told with its line. */
+/** Asserts that an error thrown in a simulated node is reported with its source line. */
 export async function expectLineInSimulatedNode(runner: TestRunner): Promise<void> {
   const wrong = `if (setup.members.length > 30) (undefined as any).length;\n${BODY}`;
   const source = readFileSync(join(ROOT, 'solutions', PUSH), 'utf8').replace(BODY, wrong);

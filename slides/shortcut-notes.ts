@@ -1,0 +1,24 @@
+const VOTING_KEYS = 'A, B and C each add a vote, and Backspace undoes the last one. ';
+/** Matches a simulation that waits for Enter. The one on the title slide plays automatically. */
+const SIMULATION = /<gossip-sim (?![^>]*\bautoplay\b)[^>]*>/g;
+const ROUND = /(?:"|\| )(\d+): /g;
+
+/** Adds a slide's keyboard shortcuts to its speaker notes, after the "Say" paragraph. */
+export function withKeys(text: string, isExercise: boolean): string {
+  const keys = isExercise ? 'The countdown starts automatically. Enter pauses it.' : keysOf(text);
+  if (keys === undefined) return text;
+  return text.replace(/^\*\*Say\.\*\* .*$/m, (sayLine) => `${sayLine}\n\n**Keys.** ${keys}`);
+}
+
+function keysOf(text: string): string | undefined {
+  if (text.includes('<gossip-walkthrough')) return 'Right arrow shows the next row. Left arrow goes back.';
+  if (text.includes('class="pair fragment')) return 'Enter runs both. Discuss, then right arrow reveals the answer.';
+  const [simulation, other] = text.match(SIMULATION) ?? [];
+  if (simulation === undefined) return undefined;
+  if (other !== undefined) return 'Enter runs both.';
+  const [, stops = ''] = /\bstops=("[^"]*")/.exec(simulation) ?? [];
+  const rounds = [...stops.matchAll(ROUND)].map(([, round]) => round);
+  const enter =
+    rounds.length > 1 ? `Enter runs to the next stop: round ${rounds.join(', then ')}.` : 'Enter runs the simulation.';
+  return `${text.includes('<ol class="answers">') ? VOTING_KEYS : ''}${enter}`;
+}

@@ -1,0 +1,100 @@
+/**
+ * Implements `update --from`, which copies the learner's work into a newer workshop folder. This works the same for a
+ * clone, a zip and a package, and leaves the old folder usable.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join, posix, relative, resolve } from 'node:path';
+import { copyFolder, filesBelow } from '../../platform/fs/copy-folder.ts';
+import { decode } from '../../platform/fs/text-encoding.ts';
+import { helpersOf, isFile, PROVIDED_FILES } from '../../course/source/imported-files.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
+import { gapsIn, todoIn } from '../../course/content/gaps.ts';
+import { knownStarters } from '../../course/source/edition.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { RECORD_FILE } from '../../course/content/submission-record.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { truePath } from '../../platform/fs/true-path.js';
+import { UsageError } from '../../terminal/usage.ts';
+import { BACKUPS, backupsIn, dropBackup } from './backups.ts';
+import { backUpAttempts, importHistory } from './catch-up-history.ts';
+import { replace } from './replace-files.ts';
+import { activeSteps, lookAt } from './standing.ts';
+import { STATE_FILE } from './store.ts';
+import { isUtf16, misnamedIn } from '../../course/source/diagnose.ts';
+import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';
+
+/**
+ * Copies the steps, helper files and progress, and returns the backup of the replaced steps. If `kept` is nonzero, this
+ * folder keeps its progress and its started steps up to that number.
+ */
+export function importWork(root: string, from: string, now: Date, kept = 0): string | undefined {
+  const refuse = (why: string): never => {
+    throw new UsageError(`--from ${from}: ${why}`);
+  };
+  const [source, target] = [resolve(from, 'steps'), join(root, 'steps')];
+  const steps = ALL_STEPS.filter((step) => existsSync(join(source, fileOf(step))));
+  const noWorkshop = 'no workshop found there; pass the folder that contains your steps/';
+  if (steps.length === 0)
+    refuse(suggestSimilarFile(from, 'folder') ?? suggestSimilarFile(source, 'folder') ?? noWorkshop);
+  if (truePath(resolve(from)) === truePath(root)) refuse('that is the current folder; run this command in the new one');
+  const misnamed = ALL_STEPS.map((step) => misnamedIn(source, step)).find(Boolean);
+  if (misnamed !== undefined) refuse(`steps/${misnamed}`);
+  const outside = steps
+    .flatMap((step) => helpersOf(source, step, from).filter(isFile))
+    .map((file) => slashed(relative(from, file)))
+    .find((name) => !name.startsWith('steps/') && !isFile(join(root, name)));
+  if (outside !== undefined) refuse(`a step imports ${outside}; move that file into steps/ first`);
+
+  const read = (name: string, folder = source): Buffer => readFileSync(join(folder, name));
+  const others = otherFilesIn(source).filter((name) => name !== RECORD_FILE);
+  // Only step files get a backup, so no other file is written over.
+  const isSame = (name: string): boolean => {
+    const [old, here] = [read(name), read(name, target)];
+    // An earlier update may have saved it in UTF-8.
+    return old.equals(here) || (isUtf16(join(source, name)) && decode(old) === decode(here));
+  };
+  const clash = others.find((name) => isFile(join(target, name)) && !isSame(name));
+  if (clash !== undefined) refuse(`the two folders have different files called steps/${clash}; remove one`);
+
+  const here = lookAt(root, 'steps');
+  const isFresh =
+    backupsIn(root).length === 0 && activeSteps(here).every(({ number }) => here[number - 1]!.file === 'starter');
+  // The old folder may lack the solutions needed to recognize an untouched starter.
+  const looks = [lookAt(resolve(from), 'steps'), lookAt(root, source)];
+  const begun = steps
+    .filter(({ number }) => number > kept || here[number - 1]!.file === 'starter')
+    .filter(({ number }) => looks.every((files) => files[number - 1]!.file !== 'starter'))
+    .filter((step) => !seemsUntouched(root, resolve(from), step));
+  for (const name of others) replaceFile(join(target, name), read(name));
+  backUpAttempts(root, resolve(from), begun, now);
+  const { backup } = replace(root, begun, (step) => read(fileOf(step)), now, { why: 'update' });
+  importHistory(root, resolve(from), begun);
+  if (kept === 0 && isFile(resolve(from, STATE_FILE))) replaceFile(join(root, STATE_FILE), read(STATE_FILE, from));
+  if (!isFresh) return backup;
+
+  // This folder had no work, so it takes over the old folder's undo history.
+  if (backup !== undefined) dropBackup(root, backup);
+  if (existsSync(resolve(from, BACKUPS))) copyFolder(resolve(from, BACKUPS), join(root, BACKUPS));
+  return undefined;
+}
+
+/** If neither folder knows the step's starter, a file whose gaps all hold their TODO is taken for one. */
+function seemsUntouched(root: string, from: string, step: Step): boolean {
+  if (knownStarters(from, step).length > 0 || knownStarters(root, step).length > 0) return false;
+  const gaps = gapsIn(readIfThere(join(from, 'steps', fileOf(step))) ?? '');
+  return gaps.length > 0 && gaps.every((gap) => todoIn(gap) !== undefined);
+}
+
+function isInOwnFolder(name: string): boolean {
+  const folder = posix.dirname(name);
+  return /\.(md|json)$/.test(name) && folder !== '.' && !ALL_STEPS.some((step) => step.folder === folder);
+}
+
+/** Lists everything except step files, provided files, and editor or Git metadata. */
+function otherFilesIn(steps: string): string[] {
+  return filesBelow(steps)
+    .filter((name) => !PROVIDED_FILES.test(basename(name)) || isInOwnFolder(name))
+    .filter((name) => !/\.sw[a-p]$|(^|\/)\.(git|idea)(\/|$)/.test(name))
+    .filter((name) => !ALL_STEPS.some((step) => fileOf(step) === name));
+}

@@ -1,0 +1,30 @@
+import { dirname, join, relative } from 'node:path';
+import { helpersOf } from '../../course/source/imported-files.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { readPartialStep, isBegun } from '../../course/source/partial-step.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { firstUnreadable } from '../../course/source/diagnose.ts';
+import { buildWorkspace } from '../../course/source/workspace.ts';
+
+export interface FilledWorkspace {
+  /** A copy of the code with the reference solution in the open gaps. Line numbers are preserved. */
+  readonly folder: string;
+  /** The functions that use the reference solution. */
+  readonly names: readonly string[];
+}
+
+/** Fills the open gaps of `step` with the reference solution, if at least one gap is written. */
+export function fillOpenGaps(code: string, step: Step): FilledWorkspace | undefined {
+  const partial = readPartialStep(ROOT, code, step);
+  if (partial === undefined || !isBegun(partial) || partial.open[0]?.isWithheld) return undefined;
+  // A misnamed file can only be diagnosed in the learner's own folder.
+  if (firstUnreadable(code, step) !== undefined) return undefined;
+  // Nested one level, so that helpers next to the learner's folder can be copied too.
+  const folder = join(ROOT, '.workshop', 'so-far', 'steps');
+  const filesOf = (each: Step): string[] => [join(code, fileOf(each)), ...helpersOf(code, each, dirname(code))];
+  const files = ALL_STEPS.slice(0, step.number)
+    .flatMap(filesOf)
+    .map((file) => relative(code, file));
+  buildWorkspace(folder, { copy: { from: code, files }, sources: new Map([[step, partial.completed]]) });
+  return { folder, names: partial.open.map(({ name }) => name) };
+}

@@ -1,0 +1,66 @@
+/** Problems in source files that explain a failed test run better than the tests can. */
+import { relative, resolve } from 'node:path';
+import { isFile } from '../../course/source/imported-files.ts';
+import { describeMissingFile } from '../../platform/fs/missing-file.js';
+import { slashed } from '../../platform/fs/slashed.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import type { Trouble } from './outcome.ts';
+import { isUtf16, diagnoseFailedStep } from '../../course/source/diagnose.ts';
+import { type Diagnosis, describeDiagnosis } from '../../course/source/diagnosis.ts';
+import { withoutText } from '../../course/content/without-comments.ts';
+import { describeStrayCopy } from '../../course/source/misplaced-files.ts';
+
+/** Finds the first missing or unloadable file in this step or an earlier one. Skips the files in `overrides`. */
+export function findUnreadableStep(
+  root: string,
+  code: string,
+  step: Step,
+  overrides: ReadonlyMap<string, string> = new Map(),
+): Trouble | undefined {
+  for (const each of ALL_STEPS.slice(0, step.number)) {
+    if (overrides.has(fileOf(each))) continue;
+    const diagnosis = diagnoseFailedStep(resolve(root, code), each);
+    if (diagnosis === undefined) continue;
+    const trouble = { ...troubleFrom(diagnosis, `${slashed(code)}/${fileOf(each)}`), inStep: each.number };
+    if (diagnosis.kind !== 'missing') return trouble;
+    if (each === step)
+      return { ...trouble, message: `${trouble.message} Was it deleted, renamed or moved?`, reset: true };
+    return { ...trouble, message: `${trouble.message} Run node rumor reset ${each.number} to restore it.` };
+  }
+  return undefined;
+}
+
+function troubleFrom(diagnosis: Diagnosis, name: string): Trouble {
+  if (diagnosis.kind !== 'merge-conflict') return { message: `${describeDiagnosis(diagnosis, name)}.`, diagnosis };
+  // The line is shown as a location below the message, so the message leaves it out.
+  const { line = 1, ...withoutLine } = diagnosis;
+  return { message: `${describeDiagnosis(withoutLine, name)}.`, place: { file: name, line }, diagnosis };
+}
+
+/** Detects a test file that an editor has renamed or saved in another encoding. */
+export function unreadableTests(root: string, step: Step): Trouble | undefined {
+  const file = resolve(root, 'test', `${step.folder}.test.ts`);
+  if (!isFile(file)) return { message: `${describeMissingFile(resolve(root), file)}.` };
+  if (!isUtf16(file)) return undefined;
+  return troubleFrom({ kind: 'utf-16', file, role: 'test' }, slashed(relative(root, file)));
+}
+
+/** The tests fail because the work is in another file. */
+export function strayCopyProblem(root: string, code: string, step: Step): Trouble | undefined {
+  const sentence = describeStrayCopy(resolve(root, code), step);
+  return sentence === undefined ? undefined : { message: `${slashed(code)}/${sentence}.` };
+}
+
+const ASYNC_CODE = /\bawait\s+[\w(]|\.then\(|\bnew Promise\b|\bqueueMicrotask\(/;
+
+/** The tests are synchronous, so code that waits for a promise would fail them with misleading messages. */
+export function promiseIn(source: string, file: string): Trouble | undefined {
+  const lines = withoutText(source).split('\n');
+  const line = lines.findIndex((text) => ASYNC_CODE.test(text)) + 1;
+  if (line === 0) return undefined;
+  const message =
+    'Your code uses a promise, but the tests are synchronous.\n' +
+    'Remove `await` and `.then`. To do something later, pass a callback to `this.world.after` ' +
+    'in step 08, or return a timer effect in earlier steps.';
+  return { message, place: { file, line }, promise: true };
+}

@@ -1,0 +1,153 @@
+import type { NodeId } from '../../gossip/types.ts';
+import { ascii, cut, inline, join, line, textOf, widthOf, type Line, type Style } from '../../terminal/line.ts';
+import { columnsOf, firstColumns } from '../../terminal/width.ts';
+
+/** The contents of a sequence diagram. */
+export interface Sequence {
+  /** One column per node, from left to right. */
+  readonly nodes: readonly NodeId[];
+  readonly rows: readonly Row[];
+}
+
+export type Row = { readonly round: number } & (Arrow | Note);
+
+export interface Arrow {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly text: string;
+  /** `leaves` and `comes` are the departure and arrival of a delayed message. */
+  readonly fate: 'arrives' | 'lost' | 'leaves' | 'comes';
+  /** Set on the messages of a failed probe: its first ping, or any ping-req, proxied ping or ack that follows. */
+  readonly probe?: 'start' | 'follow-up';
+}
+
+/** A local event or state change at one node. */
+export interface Note {
+  readonly node: NodeId;
+  readonly text: string;
+  readonly style?: Style;
+  /** Ends the node's lifeline. */
+  readonly ends?: boolean;
+}
+
+/** Room for `round 12`. */
+const LABEL_WIDTH = 9;
+/** Columns that are further apart are hard to follow. */
+const MAX_COLUMN_GAP = 30;
+
+/** Draws a sequence diagram with one column per node and one arrow per message. Time runs downward. */
+export function drawSequence({ nodes, rows }: Sequence, width = 80, unicode = false): Line[] {
+  const printable = unicode ? inline : ascii;
+  const gap = Math.min(MAX_COLUMN_GAP, Math.floor((width - LABEL_WIDTH) / nodes.length));
+  const place = (node: NodeId): number => LABEL_WIDTH + nodes.indexOf(node) * gap;
+  const ended = new Set<NodeId>();
+  let round = 0;
+  const drawn = rows.map((row): Line => {
+    const bars = nodes.map((node): Segment => ({ at: place(node), piece: line(ended.has(node) ? '' : '|', 'dim') }));
+    const label: Segment = { at: 0, piece: line(row.round === round ? '' : `round ${row.round}`, 'dim') };
+    round = row.round;
+    const text = printable(row.text);
+    if (!('node' in row)) {
+      return overlay(width, [
+        label,
+        ...bars,
+        arrow(addressed({ ...row, text }, nodes), place(row.from), place(row.to)),
+      ]);
+    }
+    if (row.ends === true) ended.add(row.node);
+    // Where columns are narrow, a note may cover the next ones.
+    const isLast = row.node === nodes.at(-1) || gap < NARROW;
+    const space = isLast ? width - place(row.node) : gap - 1;
+    return overlay(width, [label, ...bars, { at: place(row.node), piece: cut(line(text, row.style), space, '..') }]);
+  });
+  return [heading(nodes, gap, place, width), ...drawn];
+}
+
+/** Columns narrower than this cannot fit a three-word note. */
+const NARROW = 20;
+
+function heading(nodes: readonly NodeId[], gap: number, place: (node: NodeId) => number, width: number): Line {
+  const names = nodes.map((node) => `node ${node}`);
+  const fits = names.every((name) => name.length < gap);
+  return overlay(
+    width,
+    nodes.map((node, i) => ({ at: place(node), piece: line(fits ? names[i]! : String(node), 'bold') })),
+  );
+}
+
+/** A piece of a row, and where it begins. */
+interface Segment {
+  readonly at: number;
+  readonly piece: Line;
+}
+
+/** Pieces on one row. Where two meet, the later one covers the other. */
+function overlay(width: number, segments: readonly Segment[]): Line {
+  let row: Line = [];
+  for (const { at, piece } of segments) {
+    if (piece.length === 0) continue;
+    const end = at + widthOf(piece);
+    const [before, after] = [cut(row, at), drop(row, end)];
+    row = join(before, line(' '.repeat(at - widthOf(before))), piece, after);
+  }
+  return cut(row, width);
+}
+
+/** What is left of a row without its first columns. */
+function drop(row: Line, columns: number): Line {
+  let left = columns;
+  return row.flatMap(({ text, style }) => {
+    const rest = text.slice(firstColumns(text, left).length);
+    left = Math.max(0, left - columnsOf(text));
+    return line(rest, style);
+  });
+}
+
+function arrow({ text, fate }: Arrow, from: number, to: number): Segment {
+  const space = Math.abs(to - from) - 1;
+  const label = fitLabel(text, space - ARROW_OVERHEAD[fate]);
+  const drawn = forward(label, space, fate);
+  const style = fate === 'lost' ? 'dead' : 'plain';
+  if (from < to) return { at: from + 1 + (fate === 'comes' ? space - columnsOf(drawn) : 0), piece: line(drawn, style) };
+  return { at: from - (fate === 'comes' ? space : columnsOf(drawn)), piece: line(mirrored(drawn, label), style) };
+}
+
+/** Adds the sender or recipient to a partial arrow's label, which is ambiguous unless the columns are adjacent. */
+function addressed(row: Arrow, nodes: readonly NodeId[]): Arrow {
+  const isNear = Math.abs(nodes.indexOf(row.from) - nodes.indexOf(row.to)) === 1;
+  if (isNear || row.fate === 'arrives') return row;
+  return { ...row, text: row.fate === 'comes' ? `from ${row.from}: ${row.text}` : `to ${row.to}: ${row.text}` };
+}
+
+/** The minimum width of an arrow, excluding its label. */
+const ARROW_OVERHEAD = { arrives: 2, lost: 3, leaves: 4, comes: 4 };
+
+/** Pads the label if there is space, truncates it if necessary, and omits it if too little would remain. */
+function fitLabel(text: string, space: number): string {
+  if (columnsOf(text) + 2 <= space) return ` ${text} `;
+  if (columnsOf(text) <= space) return text;
+  return space < 8 ? '' : textOf(cut(line(text), space, '..'));
+}
+
+/** Draws a left-to-right arrow. Only a delivered message spans the full width. */
+function forward(label: string, space: number, fate: Arrow['fate']): string {
+  const dashes = space - columnsOf(label) - 1;
+  const tail = '-'.repeat(Math.max(1, Math.min(2, space - columnsOf(label) - ARROW_OVERHEAD[fate] + 1)));
+  switch (fate) {
+    case 'arrives':
+      return `${'-'.repeat(Math.ceil(dashes / 2))}${label}${'-'.repeat(Math.floor(dashes / 2))}>`;
+    case 'lost':
+      return `${tail}${label}${tail}X`;
+    case 'leaves':
+      return `${tail}${label}...`;
+    case 'comes':
+      return `...${label}${tail === '--' ? '-' : ''}>`;
+  }
+}
+
+/** Reverses an arrow's direction without reversing its label. */
+function mirrored(drawn: string, label: string): string {
+  const at = label === '' ? drawn.length : drawn.indexOf(label);
+  const reverse = (part: string): string => part.split('').reverse().join('').replace('>', '<');
+  return `${reverse(drawn.slice(at + label.length))}${label}${reverse(drawn.slice(0, at))}`;
+}

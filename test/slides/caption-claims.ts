@@ -1,0 +1,63 @@
+import type { Totals } from '../../src/canvas/model/frame.ts';
+
+/** A round at which a slide's simulation pauses, with its caption. */
+export interface Moment extends Omit<Totals, 'calls'> {
+  readonly words: string;
+  readonly nodes: number;
+  readonly calls: readonly number[];
+}
+
+/** A check for each claim. Every caption with a number, or about all nodes or none, needs an entry. */
+const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boolean])[] = [
+  ['1,560 messages in one round.', ({ sent }) => sent === 1560],
+  ['5 nodes were missed', ({ calls }) => calls.filter((count) => count === 0).length === 5],
+  ['node 1 is picked 415 times, node 9 only 216', ({ calls }) => calls[1] === 415 && calls[9] === 216],
+  ['every node is picked about 300', ({ calls }) => calls.every((count) => Math.abs(count - 300) < 50)],
+  ['200 messages, none of them carrying data', ({ sent, holders }) => sent === 200 && holders.length === 0],
+  ['every node has the update', ({ knowing, nodes }) => knowing === nodes],
+  ['57,380 messages', ({ sent }) => sent === 57_380],
+  ['After four rounds, 15 nodes', ({ knowing }) => knowing === 15],
+  ['next round: 319 messages', ({ sent }) => sent === 319],
+  ['The split stays at 18 to 22', ({ holders }) => holders[0] === 18 && holders[1] === 22],
+  [
+    'The replicas have diverged',
+    ({ holders }) => holders.every((count) => count > 10) && holders[0]! + holders[1]! === 40,
+  ],
+  ['flipping back and forth', ({ holders }) => holders.every((count) => count > 3)],
+  ['“b” wins', ({ holders }) => holders[1] === 40],
+  ['the old value survives', ({ holders }) => holders[0] === 40],
+  ['all replicas get the new value', ({ holders }) => holders[1] === 40],
+  ['Another 600 messages, all of them redundant', ({ sent, duplicates }) => sent === 919 && duplicates === 880],
+  ['182 nodes never heard it', ({ knowing, hot, nodes }) => nodes - knowing === 182 && hot === 0],
+  ['get reinfected', ({ hot }) => hot > 50],
+  ['Gossip ends with 97 of 100', ({ knowing, hot }) => knowing === 97 && hot === 0],
+  ['Six messages to it were lost, and no node', ({ lost, believers }) => lost === 6 && believers === 0],
+  ['three nodes have detected', ({ believers }) => believers === 3],
+  ['18 live nodes declared dead', ({ accused }) => accused === 18],
+  ['probe: no false positives', ({ accused }) => accused === 0],
+  ['36 live nodes have been declared dead', ({ accused }) => accused === 36],
+  ['32 live nodes declared dead', ({ accused }) => accused === 32],
+  ['suspicion: no false positives', ({ wrongPairs }) => wrongPairs === 0],
+  ['no false positives remain', ({ wrongPairs }) => wrongPairs === 0],
+  ['Each half has declared the other dead', ({ wrongPairs }) => wrongPairs === 800],
+  ['nothing has changed', ({ wrongPairs }) => wrongPairs === 800],
+  ['800 false positives', ({ wrongPairs }) => wrongPairs === 800],
+  ['After the first sync: 1,370', ({ wrongPairs }) => wrongPairs === 1370],
+  ['the cluster stays split', ({ wrongPairs }) => wrongPairs > 800],
+  ['the cluster recovers', ({ wrongPairs }) => wrongPairs === 0],
+  ['the tombstones have expired', ({ holders }) => holders[0] === 1],
+  ['back on all 40 nodes', ({ holders }) => holders[0] === 40],
+  ['Seven seconds later, all peers', ({ believers, nodes }) => believers === nodes - 1],
+  ['All servers hold the correct state', ({ holders, nodes }) => holders[0] === nodes],
+  ['converge on the corrupted state', ({ holders, nodes }) => holders[1] === nodes],
+];
+const CLAIM = /\d\d|\b(every|no node|no false|everybody|nobody|none|all)\b/i;
+
+/** Describes the problem if a caption is false or has no check. */
+export function checkCaption({ words, ...moment }: Moment): string | undefined {
+  const facts = FACTS.filter(([part]) => words.includes(part));
+  const isClaim = CLAIM.test(words.replace(/[Nn]ode \d+/g, ''));
+  if (facts.length === 0) return isClaim ? `${words} (has no row in caption-claims.ts)` : undefined;
+  const isTrue = facts.every(([, holds]) => holds({ words, ...moment }));
+  return isTrue ? undefined : `${words} ${JSON.stringify({ ...moment, calls: undefined })}`;
+}

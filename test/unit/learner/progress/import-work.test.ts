@@ -1,0 +1,53 @@
+import { existsSync, readFileSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
+import { importWork } from '../../../../src/learner/progress/import-work.ts';
+import { temporaryFolder } from '../../support/code-folder.ts';
+
+const [STEP, HELPER, LESSON] = ['steps/02-push/push.ts', 'steps/lib/mine.ts', 'steps/02-push/README.md'] as const;
+const STATE = '.workshop/state.json';
+const NOW = new Date(0);
+
+function workshop(text: string, files: string[]): string {
+  const root = temporaryFolder();
+  replaceFile(join(root, 'steps/03-merge/merge.ts'), text);
+  for (const file of files) replaceFile(join(root, file), Buffer.from(text, 'latin1'));
+  return root;
+}
+
+const read = (root: string, files: string[]) => files.map((file) => readFileSync(join(root, file), 'latin1'));
+
+test('copies steps, helpers and progress byte for byte, and keeps the new lessons', () => {
+  const all = [STEP, HELPER, STATE, LESSON];
+  const [old, fresh] = [workshop('älter', all), workshop('new', [STEP, LESSON])];
+  expect(importWork(fresh, old, NOW)).toContain('backup');
+  expect(importWork(fresh, old, NOW)).toBeUndefined();
+  expect(read(fresh, all)).toEqual(['älter', 'älter', 'älter', 'new']);
+  expect(read(old, all)).toEqual(all.map(() => 'älter'));
+});
+
+test("copies the learner's own folders, but not editor or Git files", () => {
+  const files = ['steps/notes/README.md', 'steps/09-mine/tsconfig.json', 'steps/02-push/.a.swp', 'steps/.git/HEAD'];
+  const [old, fresh] = [workshop('old', [STEP, ...files]), workshop('new', [STEP])];
+  importWork(fresh, old, NOW);
+  expect(files.map((file) => existsSync(join(fresh, file)))).toEqual([true, true, false, false]);
+});
+
+test('rejects an import that would lose work before copying anything', () => {
+  const [old, fresh] = [workshop('old', [STEP, HELPER]), workshop('new', [STEP, HELPER])];
+  expect(() => importWork(fresh, old, NOW)).toThrow(`different files called ${HELPER}`);
+  expect(() => importWork(fresh, `${old} (1)`, NOW)).toThrow(`no such folder, but ${old} exists`);
+  expect(() => importWork(fresh, fresh, NOW)).toThrow('run this command in the new one');
+  expect(() => importWork(fresh, join(old, STEP), NOW)).toThrow('no workshop found there');
+  renameSync(join(old, STEP), join(old, `${STEP}.txt`));
+  expect(() => importWork(fresh, old, NOW)).toThrow('push.ts.txt');
+  expect(read(fresh, [STEP, HELPER])).toEqual(['new', 'new']);
+});
+
+test('ignores macOS and Windows metadata files', () => {
+  const files = ['steps/02-push/._push.ts', 'steps/02-push/.DS_Store', 'steps/02-push/README.md\uF03AZone.Identifier'];
+  const [old, fresh] = [workshop('old', [STEP, ...files]), workshop('new', [STEP, ...files])];
+  importWork(fresh, old, NOW);
+  expect(read(fresh, [STEP, ...files])).toEqual(['old', 'new', 'new', 'new']);
+});

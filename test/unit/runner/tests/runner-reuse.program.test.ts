@@ -1,0 +1,122 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { removeFolder } from '../../../../src/platform/fs/remove.js';
+import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { isDone, type StepOutcome } from '../../../../src/runner/tests/outcome.ts';
+import { TestRunner } from '../../../../src/runner/tests/runner.ts';
+import { ROOT } from '../../support/cli.ts';
+import { expectLineInSimulatedNode } from './simulated-node.ts';
+
+const STEP = STEPS[0]!;
+/** In CPU seconds, for tests that do not depend on the exact limit. */
+const SHORT_TIMEOUT = 0.7;
+
+/** The spare child starts a few event loop turns after a run. */
+async function waitForSpareChild(): Promise<void> {
+  for (let turn = 0; turn < 5; turn++) await new Promise(setImmediate);
+}
+
+describe('a child with preloaded modules', () => {
+  let runner: TestRunner;
+
+  beforeAll(async () => {
+    runner = await TestRunner.open({ root: ROOT, code: 'solutions', ahead: 'between runs' });
+    await runner.run(STEP);
+  });
+  afterAll(() => runner.close());
+  beforeEach(waitForSpareChild);
+
+  test('can load them all outside a test', () => {
+    const folders = ['src/sim', 'test/support'].map((folder) => join(ROOT, folder));
+    const isCode = (name: string): boolean => name.endsWith('.ts');
+    const filesIn = (folder: string): string[] =>
+      readdirSync(folder)
+        .filter(isCode)
+        .map((name) => join(folder, name));
+    const files = folders.flatMap(filesIn).map((file) => pathToFileURL(file).href);
+    const program = `for (const file of ${JSON.stringify(files)}) await import(file);`;
+    const args = ['--import', 'tsx', '--input-type=module', '--eval', program];
+    const { status, stderr } = spawnSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8' });
+    expect([status, stderr]).toEqual([0, '']);
+  });
+
+  // One step is enough here. Other tests check that all the solutions pass.
+  test('runs every test of a step, and prints nothing', async () => {
+    const outcome = await runner.run(STEPS[7]!);
+    expect(outcome.tests.filter(({ passed }) => !passed)).toEqual([]);
+    expect(outcome.printed).toBe('');
+    expect(isDone(outcome)).toBe(true);
+  });
+
+  test('lets code import types without saying that they are types', async () => {
+    const source = readFileSync(join(ROOT, 'solutions', fileOf(STEP)), 'utf8').replace('import type {', 'import {');
+    const outcome = await runner.run(STEP, { source });
+    expect(outcome.trouble).toBeUndefined();
+    expect(isDone(outcome)).toBe(true);
+  });
+
+  test('reports the line of an error in a simulated node', () => expectLineInSimulatedNode(runner));
+});
+
+describe('a reused runner', () => {
+  const code = join(ROOT, '.workshop', `runner-test-${process.pid}`);
+  const file = join(code, fileOf(STEP));
+  const CORRECT =
+    'export const selectPeers = (self, members, fanout) => members.filter((each) => each !== self).slice(0, fanout);';
+  let runner: TestRunner;
+
+  beforeAll(async () => {
+    mkdirSync(dirname(file), { recursive: true });
+    runner = await TestRunner.open({ root: ROOT, code, ahead: 'between runs' });
+  });
+  afterAll(async () => {
+    await runner.close();
+    removeFolder(code);
+  });
+
+  function save(text: string): Promise<StepOutcome> {
+    writeFileSync(file, text);
+    runner.invalidate(file);
+    return runner.run(STEP, { patience: SHORT_TIMEOUT });
+  }
+
+  test('picks up every save, and recovers from an infinite loop', async () => {
+    expect((await save('export const selectPeers = () => [];')).tests[0]!.passed).toBe(false);
+    expect((await save(CORRECT)).tests[0]!.passed).toBe(true);
+    expect((await save('while (true);')).trouble?.message).toContain('did not finish loading');
+    expect((await save(CORRECT)).tests[0]!.passed).toBe(true);
+  });
+
+  test('a canceled run ends immediately, whether or not its process has started', async () => {
+    const early = save('while (true);');
+    runner.cancel();
+    expect((await early).trouble?.message ?? '').not.toContain('did not finish loading');
+
+    const begun = join(code, 'begun');
+    const tellAndLoop = `writeFileSync(${JSON.stringify(begun)}, ''); while (true);`;
+    const late = save(`import { writeFileSync } from 'node:fs'; ${tellAndLoop}`);
+    await expect.poll(() => existsSync(begun), { timeout: 600_000, interval: 5 }).toBe(true);
+    runner.cancel();
+    expect((await late).trouble?.message ?? '').not.toContain('did not finish loading');
+    expect((await save(CORRECT)).tests[0]!.passed).toBe(true);
+  });
+
+  test.each([
+    ['in reserve', 'between runs'],
+    ['that is still starting', undefined],
+  ] as const)('a run can be cancelled at any moment, with a child %s', async (_which, ahead) => {
+    const another = await TestRunner.open({ root: ROOT, code, ahead });
+    writeFileSync(file, CORRECT);
+    for (const milliseconds of [0, 2, 5, 10, 20, 40, 60]) {
+      const cancelled = another.run(STEP);
+      await new Promise((done) => setTimeout(done, milliseconds));
+      another.cancel();
+      await cancelled;
+    }
+    expect((await another.run(STEP)).tests[0]!.passed).toBe(true);
+    await another.close();
+  });
+});

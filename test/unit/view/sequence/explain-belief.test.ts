@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { chainTo } from '../../../../src/canvas/model/causal-chain.ts';
+import { textOf } from '../../../../src/terminal/line.ts';
+import { drawWhy, whyLines } from '../../../../src/view/explain-belief.ts';
+import { filmOf } from '../films.ts';
+
+const found = filmOf('detection', { nodes: 40, rounds: 15 });
+
+test('traces a declared death back to the unanswered ping', async () => {
+  const lines = whyLines(found, Infinity, 5);
+  await expect(`${lines.map(textOf).join('\n')}\n`).toMatchFileSnapshot('golden/verdict.txt');
+});
+
+test('traces an update back to the client write', () => {
+  const [question, , nodes, written, ...told] = whyLines(filmOf('decay'), Infinity, 12).map(textOf);
+  expect(question).toBe('How does node 12 know that rumor=a?');
+  expect(nodes).toMatch(/^ +node 0 .* node 12$/);
+  expect(written).toContain('* writes rumor=a');
+  expect(told.length).toBeGreaterThan(1);
+  for (const row of told) expect(row).toContain('- rumor=a -');
+});
+
+test('reports a node with no suspicion yet, and shows the end of the diagram on a small screen', () => {
+  expect(whyLines(found, 1, 5).map(textOf)).toEqual(['Node 5 has not suspected node 17 as of round 1.']);
+  const page = drawWhy(found, 15, 5, { columns: 60, rows: 10 }).map(textOf);
+  expect(page).toHaveLength(9);
+  expect(page[0]).toContain('How does node 5 know');
+  expect(page.slice(1, 3).join()).toMatch(/node \d+ +node \d+/);
+  expect(page.at(-3)).toContain('round 9');
+  for (const [columns, rows] of [
+    [20, 6],
+    [1, 1],
+    [200, 60],
+  ] as const) {
+    const lines = drawWhy(found, 15, 5, { columns, rows });
+    expect(lines.length).toBeLessThan(Math.max(2, rows));
+    for (const row of lines) expect(textOf(row).length).toBeLessThanOrEqual(columns);
+  }
+});
+
+test('a chain recognizes a probe by its messages, not by their labels', () => {
+  const { arrows, origin } = chainTo(found, 5, 15);
+  expect([...new Set(arrows.map(({ probe }) => probe))]).toEqual(['start', 'follow-up', undefined]);
+  expect(origin).toContain('pinged 17');
+  const rumor = { ...filmOf('decay'), key: 'ping:' };
+  expect(chainTo(rumor, 12, rumor.frames.length - 1).origin).toBeUndefined();
+});
