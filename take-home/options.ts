@@ -58,7 +58,7 @@ export function nodeSetup(id: NodeId): NodeSetup {
     probeOrder: 'round-robin',
     suspicionTimeout: 4_500,
     repairEvery: 5,
-    // These two belong to bonus tasks, so the library expires tombstones and paces deltas itself.
+    // Disabled because they need bonus tasks. The library expires tombstones and rate-limits deltas itself.
     graceRounds: Infinity,
     budget: Infinity,
   };

@@ -2,7 +2,7 @@ import type { Effect, GossipEvent, GossipNode, Message } from '../../src/gossip/
 import { brief } from '../../src/platform/text/brief.ts';
 import { callOf } from '../../src/host/node/node-fault.ts';
 import { ensure, type Explanation } from './step-test.ts';
-import { strayField } from './stray-field.ts';
+import { strayField } from './check-message-fields.ts';
 
 /** What a node answers to an event: looked at here, so that no test stumbles over what the code has made up. */
 export function effectsOf<M extends Message>(node: GossipNode<M>, event: GossipEvent<M>): Effect<M>[] {

@@ -25,8 +25,8 @@ const ADAPTERS: Readonly<Record<string, string>> = {
 /** The grader's intake reads uploaded files instead of the workshop folder. */
 const INTAKE_ADAPTERS: Readonly<Record<string, string>> = {
   ...ADAPTERS,
-  'src/grade/archives/folder.ts': 'uploads.ts',
-  'node:fs': 'uploads.ts',
+  'src/grade/archives/folder.ts': 'upload-fs-shim.ts',
+  'node:fs': 'upload-fs-shim.ts',
   'node:zlib': 'zlib.ts',
 };
 

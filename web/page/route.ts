@@ -1,4 +1,4 @@
-/** The address after `#`: `home`, a step number or an article's folder, optionally followed by a run. */
+/** The URL fragment: `home`, a step number or an article's folder, optionally followed by simulation parameters. */
 import type { PlayCommand } from '../../src/canvas/model/play-command.ts';
 
 export const WELCOME = 'home';

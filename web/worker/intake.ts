@@ -1,6 +1,6 @@
 /** Import: reads one learner's files with the grader's intake, so that both accept the same submissions. */
 import { takeIn, type Submission } from '../../src/grade/submissions/take-in.ts';
-import { mountUploads } from '../platform/uploads.ts';
+import { mountUploads } from '../platform/upload-fs-shim.ts';
 import type { Intake, IntakeApi } from '../protocol.ts';
 import { serve } from './serve.ts';
 

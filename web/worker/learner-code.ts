@@ -20,7 +20,7 @@ export class CompileError extends Error {
 
 let printer = new Printer();
 
-/** Modules that are loaded from now on print to the result, which keeps a bounded amount of text. */
+/** Returns a size-limited buffer that captures console output from modules loaded after this call. */
 export function captureConsole(): Printer {
   printer = new Printer();
   return printer;

@@ -9,7 +9,7 @@ import { judgeDeclarations, judgeGap, judgeMistake, judgeRight, judgeStarter, se
 import { isHintRight } from './hint-accuracy.ts';
 import { messageLinesOf, type MessageLines } from './mistake-messages.ts';
 import type { Trial } from '../../runner/quick/run-tests.ts';
-import type { Runners } from './runners.ts';
+import type { Runners } from './pooled-test-runner.ts';
 
 /** What came of running the tests of a step against everything they must tell apart. */
 export interface Runs {

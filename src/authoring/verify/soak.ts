@@ -1,5 +1,5 @@
 import { fileOf, type Step } from '../../course/content/steps.ts';
-import { Runners } from './runners.ts';
+import { Runners } from './pooled-test-runner.ts';
 import { runSolution } from './runs.ts';
 import type { Report } from './verify.ts';
 

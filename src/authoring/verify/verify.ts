@@ -15,7 +15,7 @@ import { checkPicture, updateSnapshots } from './golden-files.ts';
 import { Printer } from './quotes/command-output.ts';
 import { checkQuotes, quotesIn, updateQuotes } from './quotes/quotes.ts';
 import { checkRooms } from './layers.ts';
-import { Runners } from './runners.ts';
+import { Runners } from './pooled-test-runner.ts';
 import { runStep, type RunsOptions, type Seen } from './runs.ts';
 import { searchVariants, type VariantSearch } from './counterexamples/search-variants.ts';
 import { addMissingStarter, checkDerivation, compareStarter, stepsAreUntouched, updateStarter } from './starters.ts';

@@ -4,7 +4,7 @@ import { join, line, type Line } from '../../terminal/line.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { lacksCloneAddress } from '../../classroom/deck/repository.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { courseWarnings, leaksInHandouts } from '../../classroom/publish/check-handouts.ts';
+import { courseWarnings, leaksInHandouts } from '../../classroom/publish/check-handout-leaks.ts';
 import { readCourse } from '../../classroom/publish/course.ts';
 
 /** Raised when a reader of the old shape would misread the new one. */

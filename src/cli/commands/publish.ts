@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { leaksInBuilds } from '../../classroom/publish/check-handouts.ts';
+import { leaksInBuilds } from '../../classroom/publish/check-handout-leaks.ts';
 import { COURSE_FILE, readCourse, saveCourse } from '../../classroom/publish/course.ts';
 import { editionFiles, untrackedMaterial } from '../../classroom/publish/edition-files.ts';
 import { inspectTarget, writeEdition } from '../../classroom/publish/write-edition.ts';

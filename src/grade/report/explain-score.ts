@@ -39,7 +39,7 @@ export function baselineTests({ results }: Pick<Report, 'results'>): string[] {
   return [...new Set(titles)];
 }
 
-/** Explains each step that has a score between nothing written and full marks. */
+/** Explains the score of each attempted step that earned less than full credit. */
 export function partialScores(steps: readonly StepResult[]): string[] {
   return steps.filter(isPartial).map((step) => `${step.folder.slice(0, 2)}: ${explainScore(step)}`);
 }

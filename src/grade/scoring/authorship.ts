@@ -1,7 +1,7 @@
 /** Decides which code in a submission is the learner's own. Comments and formatting never affect the answer. */
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { isCopyOf } from '../../course/source/starter-origin.ts';
-import { resumesAttempt } from '../../course/source/resumed-attempt.ts';
+import { resumesAttempt } from '../../course/source/detect-resumed-attempt.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Compiled } from '../sandbox/compile.ts';
 import type { Submission } from '../submissions/take-in.ts';

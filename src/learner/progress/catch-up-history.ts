@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { ALL_STEPS, fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { isTracked, parseRecord, RECORD_FILE, serializeRecord } from '../../course/content/submission-record.ts';
 import type { StepRecord, SubmissionRecord } from '../../course/content/submission-record.ts';
-import { resumesAttempt } from '../../course/source/resumed-attempt.ts';
+import { resumesAttempt } from '../../course/source/detect-resumed-attempt.ts';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';

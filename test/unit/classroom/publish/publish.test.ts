@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { repositoryFiles } from '../../../../src/classroom/kit/repository-files.ts';
-import { courseWarnings } from '../../../../src/classroom/publish/check-handouts.ts';
+import { courseWarnings } from '../../../../src/classroom/publish/check-handout-leaks.ts';
 import { isForStudents, untrackedMaterial } from '../../../../src/classroom/publish/edition-files.ts';
 import { writeEdition } from '../../../../src/classroom/publish/write-edition.ts';
 import { readText } from '../../../../src/course/content/material.ts';

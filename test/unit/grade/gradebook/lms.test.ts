@@ -32,13 +32,13 @@ const CANVAS = `Student,ID,SIS Login ID,Section,Gossip (78),Final Score
 `;
 const ANN = ['ashann_101_9001_select-peers-0b9f6a52-7c1d-4e0a-9a55-3f2d1c7e8b41.ts'];
 
-test("a Moodle group reaches its members, not the participant with the group's ID", async () => {
+test("the grade of a Moodle group goes to its members, not the participant with the group's ID", async () => {
   const { code, sheet, stdout } = await gradeInto(MOODLE, [moodle('Pair 1_103')]);
   expect([code, sheet]).toEqual([0, MOODLE.replaceAll('Pair_1,,', 'Pair_1,20,')]);
   expect(stdout, 'file times are not submission times').not.toMatch(/\d{4}-\d\d-\d\d/);
 });
 
-test('a Canvas group reaches the member it identifies, and the others are not called absent', async () => {
+test('a Canvas group grade goes to the member in the file name; the others are not reported missing', async () => {
   const { sheet, stderr } = await gradeInto(CANVAS, ['pair1_101_9001_select-peers.ts']);
   expect(sheet).toBe(CANVAS.replace('u1,S,', 'u1,S,20'));
   expect(stderr).toContain('enter its other members manually: pair1 (Ash, Ann)');
@@ -49,7 +49,7 @@ test.each([
   [MOODLE, moodle('Cy Cedar_103'), 'Cy Cedar (the grade is locked'],
   [MOODLE, moodle('Ann Ash_999'), 'compare with the submissions above: Bob Birch; Cy Cedar'],
   [CANVAS, 'anon_Ab1Cd_9001_select-peers.ts', 'enter it in SpeedGrader'],
-])('filling no row is a failure, with the reason (%#)', async (sheet, file, reason) => {
+])('fails with an explanation when no gradebook row is updated (%#)', async (sheet, file, reason) => {
   expect(await gradeInto(sheet, [file])).toMatchObject({ code: 1, sheet, stderr: expect.stringContaining(reason) });
 });
 

@@ -13,7 +13,7 @@ import { leakFinder, leaksIn } from './leaks.ts';
 const MAX_FILE_BYTES = 64 << 20;
 const NOT_HANDED_OUT = new Set(['.git', 'node_modules', '.workshop']);
 
-/** The page and the kit in `dist/`, which may have been built before solutions were withheld. */
+/** Searches the browser edition and the kit in `dist/`, which may have been built before solutions were withheld. */
 export function leaksInBuilds(root: string, released: number): string[] {
   const findLeak = leakFinder(root, released);
   const leaks: string[] = [];

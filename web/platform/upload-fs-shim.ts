@@ -6,7 +6,7 @@ import type { Upload } from '../protocol.ts';
 const FOLDER = 'upload';
 let entries: Entry[] = [];
 
-/** Returns the path to read: a single archive stands for itself, and anything else is put in a folder. */
+/** Returns the archive's name if the upload is one archive, or else the path of a virtual folder with the files. */
 export function mountUploads(uploads: readonly Upload[]): string {
   entries = uploads.map(({ name, bytes }) => ({
     name,

@@ -25,7 +25,7 @@ export class Runners {
     this.#quick = new WorkerPool(root, max);
   }
 
-  /** Returns the problems that `judge` finds. If it is called twice, the second result is used. */
+  /** Returns the problems that the callback finds. A pooled run with problems is repeated in watch mode's runner. */
   async judge(step: Step, request: TrialRequest, judge: (outcome: StepOutcome) => string[]): Promise<string[]> {
     const { env, ...trial } = request;
     const outcome = await this.#quick.run(step, trial, env);
