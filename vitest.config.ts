@@ -25,7 +25,9 @@ const INSTRUCTOR = ['test/unit/{grade,classroom/deck,classroom/kit}/**/[^.]*.tes
 const PROGRAMS = [
   'test/unit/**/[^.]*.program.test.ts',
   // These also start processes or run long simulations.
+  'test/unit/authoring/bench/{bare-loop,fuzz-*}.test.ts',
   'test/unit/authoring/verify/{command,picture}.test.ts',
+  'test/unit/cli/usage.test.ts',
   'test/unit/cluster/liar.test.ts',
   'test/unit/course/source/earlier-files.test.ts',
   'test/unit/host/watchdog/cpu-limit.test.ts',
