@@ -17,9 +17,9 @@ export function renderMarkdown(markdown: string, folder = 'docs'): HTMLElement {
   return root;
 }
 
-/** Opens the glossary or the node API, at a heading if `anchor` names one. */
+/** Opens a reference page, such as the glossary, at a heading if `anchor` names one. */
 export function showDocument(path: string, anchor?: string): void {
-  const content = renderMarkdown(documents[path]!);
+  const content = renderMarkdown(documents[path]!, path.slice(0, path.lastIndexOf('/')));
   const title = content.querySelector('h1');
   title?.remove();
   showDialog(title?.textContent ?? 'Reference', content);
