@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { fillGaps, withoutMarks } from './gaps.ts';
+import { fillGaps, gapsIn, withoutMarks } from './gaps.ts';
 import { readDocument, type Document, type Fence } from './markdown.ts';
-import { filesIn, readText, solutionOf } from './material.ts';
+import { filesIn, readText, solutionIfGiven, solutionOf } from './material.ts';
 import { fileOf, type Step } from './steps.ts';
 
 /** The lines of a `diff` code block. */
@@ -98,6 +98,30 @@ export function alternativesOf(root: string, step: Step): Variant[] {
   return [...sectionsOf(root, `${folder}.md`).map((section) => variantOf(root, step, section)), ...whole];
 }
 
+/** The alternatives that together form a whole course. Their headings start with `Plain:` and `Unusual:`. */
+export const SOLUTION_STYLES = ['plain', 'unusual'] as const;
+export type SolutionStyle = (typeof SOLUTION_STYLES)[number];
+
+/**
+ * A step's whole file in this style, with its markers. It is the reference solution if the step has no such
+ * alternative, and undefined while the solution is withheld.
+ */
+export function styledSolution(root: string, step: Step, style: SolutionStyle): string | undefined {
+  const reference = solutionIfGiven(root, step);
+  if (reference === undefined) return undefined;
+  const sections = sectionsOf(root, `test/alternatives/${step.folder}.md`);
+  const section = sections.find(({ title }) => title.toLowerCase().startsWith(`${style}:`));
+  return withGapBlocks(reference, section?.fences ?? []) ?? reference;
+}
+
+/** Fills the gaps with the `ts` blocks, if there are any. Returns undefined if their numbers differ. */
+function withGapBlocks(solution: string, fences: readonly Fence[]): string | undefined {
+  const blocks = fences.filter(({ language }) => language === 'ts');
+  if (blocks.length === 0) return solution;
+  if (blocks.length !== gapsIn(solution).length) return undefined;
+  return fillGaps(solution, ({ indent }, index) => blocks[index]!.lines.map((line) => indent + line));
+}
+
 /** A part of a document, from its heading to the next. */
 type Section = Document & { readonly title: string; readonly line: number };
 
@@ -113,14 +137,12 @@ function sectionsOf(root: string, where: string): Section[] {
 }
 
 function variantOf(root: string, step: Step, { where, title, line, fences }: Section): Variant {
-  const linesOf = (wanted: string): readonly string[] | undefined =>
-    fences.find(({ language }) => language === wanted)?.lines;
-  const gap = linesOf('ts');
   const origin = { where: `${where}:${line}`, title };
+  const solution = withGapBlocks(solutionOf(root, step), fences);
+  if (solution === undefined) return { ...origin, source: undefined, lost: 'expected one ts block for each gap' };
+  const edit = fences.find(({ language }) => language === 'diff')?.lines ?? [];
   try {
-    // For a step with one gap, a `ts` block may give the gap's contents instead of a diff.
-    const solution = gap === undefined ? solutionOf(root, step) : fillGaps(solutionOf(root, step), () => gap);
-    return { ...origin, source: applyEdit(withoutMarks(solution), linesOf('diff') ?? []) };
+    return { ...origin, source: applyEdit(withoutMarks(solution), edit) };
   } catch (error) {
     if (!(error instanceof LostLinesError)) throw error;
     return { ...origin, source: undefined, lost: error.message };

@@ -1,15 +1,23 @@
 import { existsSync, statSync } from 'node:fs';
 import { isAbsolute, join, resolve } from 'node:path';
 import { ROOT } from '../../platform/fs/root.ts';
-import { fileOf, type Step } from '../content/steps.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
+import { SOLUTION_STYLES, styledSolution, type SolutionStyle } from '../content/variants.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { UsageError, type Flag } from '../../terminal/usage.ts';
 import { notReleased } from './edition.ts';
 import { insteadOf, suggestSimilarFile } from './misplaced-files.ts';
 
-/** The absolute path, without links, of a folder that holds the code of `step`. A name without a slash may be `steps` or `solutions`. */
+/** The absolute path, without links, of a folder that holds the code of `step`. A name without a slash may be `steps`, `solutions` or a solution style. */
 export function codeFolder(named: string, step: Step, flag = '--code'): string {
   const folder = isAbsolute(named) ? named : [resolve(named), join(ROOT, named)].find((path) => existsSync(path));
+  const style = SOLUTION_STYLES.find((each) => each === named);
+  if (folder === undefined && style !== undefined) {
+    if (styledSolution(ROOT, step, style) === undefined) throw new UsageError(`${flag} ${named}: ${notReleased(step)}`);
+    return styledFolder(ROOT, style);
+  }
   if (folder === undefined || !existsSync(folder) || !statSync(folder).isDirectory()) {
     if (named === 'steps') throw new UsageError('the steps folder is missing; if you renamed it, rename it back to steps (lowercase)');
     const usual = 'no such folder; expected steps, solutions, or a folder with the same layout';
@@ -26,8 +34,19 @@ export function codeFolder(named: string, step: Step, flag = '--code'): string {
   return truePath(folder);
 }
 
+/** Writes the released solutions in this style to a folder laid out like `steps/`, and returns its path. */
+export function styledFolder(root: string, style: SolutionStyle): string {
+  const folder = join(root, '.workshop', 'solutions', style);
+  for (const step of ALL_STEPS) {
+    const source = styledSolution(root, step, style);
+    const file = join(folder, fileOf(step));
+    if (source !== undefined && readIfThere(file) !== source) replaceFile(file, source);
+  }
+  return truePath(folder);
+}
+
 export const codeFlag: Flag = {
   type: 'string',
   value: 'FOLDER',
-  help: 'code to run: steps (yours, the default), solutions, or a folder with the same layout',
+  help: 'code to run: steps (yours, the default), solutions, plain, unusual, or a folder with the same layout',
 };

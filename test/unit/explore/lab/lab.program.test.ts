@@ -36,7 +36,7 @@ test('an untouched step answers with its own TODO sentence', async () => {
 });
 
 test('a variant that the code does not do is told, and not measured', async () => {
-  const noVariants = alternativeSource(STEPS[3]!, 'Nothing but the task');
+  const noVariants = alternativeSource(STEPS[3]!, 'Plain');
   const folder = solutionsWith(FILE, () => noVariants);
   const { code, stdout, stderr } = await rumorHere(['lab', '--code', folder, '--trials', '1', '--json']);
   expect([code, stderr.replace(SLOW, '')]).toEqual([0, '']);
