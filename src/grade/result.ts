@@ -1,5 +1,6 @@
 import { isDone, required } from '../runner/tests/outcome.ts';
 import type { Lms } from './submissions/person.ts';
+import { covers, type Rubric } from './scoring/rubrics.ts';
 
 /** What one test said about a submission. */
 export interface TestResult {
@@ -9,6 +10,8 @@ export interface TestResult {
   readonly further: boolean;
   /** A required test that also passes for code that does nothing. It earns no points, but failing it costs some. */
   readonly baseline?: true;
+  /** A required test that is not in the rubric, and has no effect on the points. */
+  readonly unscored?: true;
   /** What the learner would read. */
   readonly message?: string;
   /** Where in their code: `02-push/push.ts:12`. */
@@ -31,8 +34,10 @@ export interface Share {
 
 /** A run, counted. */
 export interface Marked extends RunResult {
-  /** 0 … {@link POINTS}, to one decimal: the share of the required tests that pass, beyond those that come for free. */
+  /** 0 … {@link POINTS}, to one decimal: the share of the rubric that is met, beyond its baseline. */
   readonly points: number;
+  /** Includes the baseline criteria. Reports from earlier releases lack this field. */
+  readonly criteria?: Share & { readonly baseline: number };
   readonly required: Share;
   readonly further: Share;
 }
@@ -82,19 +87,28 @@ export interface SubmissionResult {
 /** What a step is worth. */
 export const POINTS = 10;
 
-/**
- * Counts a run. One that cannot be judged is worth nothing.
- *
- * @param baseline the required tests that pass when the code answers nothing at all: "never returns the
- *             caller itself" is true of an empty list too, and must not earn anything
- */
-export function mark(run: RunResult, baseline: readonly string[] = []): Marked {
-  const tests = run.tests.map((test): TestResult => (!test.further && baseline.includes(test.title) ? { ...test, baseline: true } : test));
-  const free = tests.filter((test) => test.baseline).length;
-  const mustPass = share(required(run));
-  const earned = run.refusal === undefined ? Math.max(0, mustPass.passed - free) : 0;
-  const points = earned === 0 ? 0 : Math.floor((10 * POINTS * earned) / (mustPass.of - free)) / 10;
-  return { ...run, tests, points, required: mustPass, further: share(run.tests.filter(({ further }) => further)) };
+/** Scores a run against its step's rubric. A rejected run earns nothing. */
+export function mark(run: RunResult, { scored, baseline = [] }: Rubric): Marked {
+  function withRole(test: TestResult): TestResult {
+    if (test.further || scored.some((criterion) => covers(criterion, test.title))) return test;
+    if (baseline.some((criterion) => covers(criterion, test.title))) return { ...test, baseline: true };
+    return { ...test, unscored: true };
+  }
+  function isMet(criterion: string): boolean {
+    const tests = required(run).filter(({ title }) => covers(criterion, title));
+    return tests.length > 0 && tests.every(({ passed }) => passed);
+  }
+  const criteria = [...scored, ...baseline];
+  const met = criteria.filter(isMet).length;
+  const earned = run.refusal === undefined ? Math.max(0, met - baseline.length) : 0;
+  return {
+    ...run,
+    tests: run.tests.map(withRole),
+    points: earned === 0 ? 0 : Math.floor((10 * POINTS * earned) / scored.length) / 10,
+    criteria: { passed: met, of: criteria.length, baseline: baseline.length },
+    required: share(required(run)),
+    further: share(run.tests.filter(({ further }) => further)),
+  };
 }
 
 function share(tests: readonly TestResult[]): Share {

@@ -6,12 +6,12 @@ export const BASELINE_RULE =
   'Baseline tests also pass for code that does nothing, so points start once you pass more tests than that.';
 
 /** For example, `9 of 15 tests pass; beyond the baseline of 5, that is 4 of 10`. */
-export function explainTests({ required, tests }: Marked): string {
-  const baseline = tests.filter((test) => test.baseline).length;
-  const summary = `${required.passed} of ${required.of} tests pass`;
-  if (baseline === 0 || required.passed === required.of) return summary;
-  const earned = Math.max(0, required.passed - baseline);
-  return `${summary}; beyond the baseline of ${baseline}, that is ${earned} of ${required.of - baseline}`;
+export function explainTests({ required, tests, criteria }: Marked): string {
+  const { passed, of, baseline } = criteria ?? { ...required, baseline: tests.filter((test) => test.baseline).length };
+  let summary = `${required.passed} of ${required.of} tests pass`;
+  if (of !== required.of) summary += `, which meets ${passed} of ${of} criteria`;
+  if (baseline === 0 || passed === of) return summary;
+  return `${summary}; beyond the baseline of ${baseline}, that is ${Math.max(0, passed - baseline)} of ${of - baseline}`;
 }
 
 export function explainScore(step: StepResult): string {
@@ -19,8 +19,9 @@ export function explainScore(step: StepResult): string {
   return `${explainTests(run)}: ${run.points} of ${POINTS} points`;
 }
 
-function roleOf({ further, baseline }: TestResult): 'bonus' | 'baseline' | 'counts' {
+function roleOf({ further, baseline, unscored }: TestResult): 'bonus' | 'unscored' | 'baseline' | 'counts' {
   if (further) return 'bonus';
+  if (unscored) return 'unscored';
   return baseline ? 'baseline' : 'counts';
 }
 

@@ -69,7 +69,7 @@ function renderScoring(report: Report): string[] {
   const partial = report.results.flatMap(({ name, steps }) => partialScores(steps).map((score) => `${name}, ${score}`));
   return [
     '<h2>Which tests count</h2>',
-    `<p>Every required test counts, except these. ${BASELINE_RULE}</p>`,
+    `<p>${BASELINE_RULE}</p>`,
     list(baselineTests(report)),
     ...(partial.length === 0 ? [] : ['<h2>Partial scores</h2>', list(partial)]),
   ];

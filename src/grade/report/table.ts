@@ -33,7 +33,7 @@ function scoring(report: Report): Line[] {
   const partial = report.results.flatMap(({ name, steps }) => partialScores(steps).map((score) => line(`  ${listed(name)}, ${score}`)));
   if (partial.length === 0) return [];
   const baseline = baselineTests(report).map((title) => line(`  ${title}`));
-  const rule = baseline.length === 0 ? [] : [[], line(`Every required test counts, except the baseline. ${BASELINE_RULE}`), ...baseline];
+  const rule = baseline.length === 0 ? [] : [[], line(BASELINE_RULE), ...baseline];
   return [[], line('Partial scores:'), ...partial, ...rule];
 }
 

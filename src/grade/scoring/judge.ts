@@ -17,6 +17,7 @@ import { keyOf, type Store } from './result-cache.ts';
 import { fingerprintsOf, fingerprintsOfSolutions, normalised } from './same-files.ts';
 import { authorshipNotes, authorshipOf, beforeCatchUp, withResumedAttempts, type Authorship } from './authorship.ts';
 import { FURTHER } from '../../runner/tests/outcome.ts';
+import { RUBRICS, untestedCriteria, type Rubric } from './rubrics.ts';
 
 type Modules = ReadonlyMap<string, Compiled>;
 
@@ -92,9 +93,13 @@ export async function openBench(steps: readonly Step[], store: Store, jobs = 1):
 
 async function tryOut(bench: Bench, cell: Cell, step: Step, starter: string): Promise<void> {
   const titles = await checkSolution(bench, cell, step);
+  const [untested] = untestedCriteria(RUBRICS[step.folder] ?? { scored: [] }, titles);
+  if (untested !== undefined) {
+    throw new BenchError(`cannot grade: step ${step.folder} has no test titled "${untested}"; restore it, or edit src/grade/scoring/rubrics.ts`);
+  }
   const wrong = await withText(bench, cell, step, starter);
   if (isDoneHere(wrong)) throw new BenchError(`cannot grade: the starter for step ${step.folder} passes its tests`);
-  await measureBaseline(bench, cell, step);
+  await findBaseline(bench, cell, step);
   Object.assign(bench.titles, { [step.folder]: titles });
 }
 
@@ -104,7 +109,7 @@ export async function addBaselines(bench: Bench, steps: readonly Step[]): Promis
   try {
     for (const step of steps) {
       if (bench.baselines[step.folder] !== undefined) continue;
-      await measureBaseline(bench, cell, step);
+      await findBaseline(bench, cell, step);
       const { tests } = await withText(bench, cell, step, currentStarter(ROOT, step));
       Object.assign(bench.titles, { [step.folder]: tests.map(({ title, further }) => (further ? FURTHER + title : title)) });
     }
@@ -113,7 +118,12 @@ export async function addBaselines(bench: Bench, steps: readonly Step[]): Promis
   }
 }
 
-async function measureBaseline(bench: Bench, cell: Cell, step: Step): Promise<void> {
+async function findBaseline(bench: Bench, cell: Cell, step: Step): Promise<void> {
+  const declared = RUBRICS[step.folder];
+  if (declared !== undefined) {
+    Object.assign(bench.baselines, { [step.folder]: declared.baseline ?? [] });
+    return;
+  }
   let baseline: string[] = [];
   for (const answer of IDLE_ANSWERS) {
     const { tests } = await withText(bench, cell, step, idleOf(currentStarter(ROOT, step), answer));
@@ -121,6 +131,13 @@ async function measureBaseline(bench: Bench, cell: Cell, step: Step): Promise<vo
     if (passing.length > baseline.length) baseline = passing;
   }
   Object.assign(bench.baselines, { [step.folder]: baseline });
+}
+
+/** An instructor's own step may have no rubric. Each of its required tests is then a criterion. */
+function rubricOf({ titles, baselines }: Bench, { folder }: Step): Rubric {
+  const baseline = baselines[folder] ?? [];
+  const scored = (titles[folder] ?? []).filter((title) => !title.startsWith(FURTHER) && !baseline.includes(title));
+  return RUBRICS[folder] ?? { scored, baseline };
 }
 
 async function checkSolution(bench: Bench, cell: Cell, step: Step): Promise<readonly string[]> {
@@ -140,9 +157,9 @@ function idleOf(starter: string, answer: string): string {
 }
 
 /** A run of one file on the reference solutions of the other steps. */
-async function withText(bench: Bench, cell: Cell, step: Step, text: string): Promise<Marked> {
+async function withText(bench: Bench, cell: Cell, step: Step, text: string): Promise<RunResult> {
   const module = await compileModule(fileOf(step), text);
-  return mark(explain(await runUnit(bench, cell, step, upTo(step, new Map([...bench.reference, [fileOf(step), module]]))), new Map()));
+  return explain(await runUnit(bench, cell, step, upTo(step, new Map([...bench.reference, [fileOf(step), module]]))), new Map());
 }
 
 /** A step cannot have been caught up before its solution is released. */
@@ -195,14 +212,14 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   if (text === undefined) return absent(bench, step, submission.unread?.has(file) === true ? 'unread' : 'missing', submission);
   if (importsSolution(file, own)) return absent(bench, step, 'caught-up', submission);
   if (bench.starters.get(file)!.includes(normalised(text))) return absent(bench, step, 'untouched', submission);
-  const baseline = bench.baselines[step.folder];
+  const rubric = rubricOf(bench, step);
   // An earlier step that imports its solution is that solution, as after catching up.
   const theirs = new Map([...own, ...[...upTo(step, bench.reference)].filter(([name]) => importsSolution(name, own))]);
-  const first = mark(explain(await runUnit(bench, cell, step, theirs), theirs), baseline);
+  const first = mark(explain(await runUnit(bench, cell, step, theirs), theirs), rubric);
   const mixed = upTo(step, new Map([...own, ...bench.reference, [file, own.get(file)!]]));
   // A second run could add nothing to a step that passes everything on earlier steps that are done.
   const settled = step === ALL_STEPS[0] || (earlier.every((each) => isDoneHere(each.own)) && first.points > 0 && isDoneHere(first) && first.further.passed === first.further.of);
-  const second = settled ? first : mark(explain(await runUnit(bench, cell, step, mixed), mixed), baseline);
+  const second = settled ? first : mark(explain(await runUnit(bench, cell, step, mixed), mixed), rubric);
   const refused = first.refusal ?? second.refusal;
   return { step: step.number, folder: step.folder, state: refused === undefined ? 'graded' : 'refused', own: first, reference: second };
 }
@@ -220,7 +237,7 @@ function absent(bench: Bench, step: Step, state: keyof typeof WHY, { unread }: S
   const message = `${fileOf(step)} ${unread?.get(fileOf(step)) ?? WHY[state]}`;
   const tests = (bench.titles[step.folder] ?? []).map((title) => ({ title, passed: false }));
   const run: RunResult = explain({ tests, trouble: { message, frames: [] }, printed: '' }, new Map());
-  const marked: Marked = { ...mark(run, bench.baselines[step.folder]), points: 0 };
+  const marked: Marked = { ...mark(run, rubricOf(bench, step)), points: 0 };
   return { step: step.number, folder: step.folder, state, own: marked, reference: marked };
 }
 

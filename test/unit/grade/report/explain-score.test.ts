@@ -8,7 +8,8 @@ import { temporaryFolder } from '../../support/code-folder.ts';
 
 test('the explanation gives the fraction that became the points', () => {
   const tests = Array.from({ length: 15 }, (_, i) => ({ title: `t${i}`, passed: i < 9, further: false }));
-  const run = mark({ tests }, ['t0', 't1', 't2', 't3', 't4']);
+  const titles = tests.map(({ title }) => title);
+  const run = mark({ tests }, { baseline: titles.slice(0, 5), scored: titles.slice(5) });
   expect(run.points).toBe(4);
   expect(explainTests(run)).toBe('9 of 15 tests pass; beyond the baseline of 5, that is 4 of 10');
   expect(listTests(run).slice(4, 6)).toEqual(['pass  baseline  t4', 'pass  counts    t5']);
