@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { workingCompiler } from '../../course/source/compiler.ts';
 import { isFile } from '../../course/source/imported-files.ts';
@@ -10,8 +11,20 @@ import { ALL_STEPS } from '../../course/content/steps.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
 
-/** Everything, and then the steps and solutions again, which must do without Node's types. */
-const PROJECTS = ['.', 'steps', 'solutions'];
+/**
+ * Each TypeScript project, with the folders whose packages it needs. The steps and solutions are checked a second
+ * time, without Node's types.
+ */
+const PROJECTS: Readonly<Record<string, readonly string[]>> = {
+  '.': [],
+  steps: [],
+  solutions: [],
+  slides: [],
+  'src/classroom/live/page': [],
+  web: ['web'],
+  'test/slides': ['test/slides'],
+  'test/web': ['web', 'test/slides'],
+};
 const CRASHED = `The compiler crashed and may be corrupted: run ${NPM} ci and try again.\n`;
 
 export const typecheck: Command = {
@@ -27,7 +40,14 @@ export const typecheck: Command = {
       throw new UsageError(describeMissingFile(ROOT, join(ROOT, 'steps', 'tsconfig.json')));
     }
     // An instructor may hold the solutions back, and our own tests import them.
-    for (const project of hasSolutions(ROOT) ? PROJECTS : ['steps']) {
+    const isComplete = hasSolutions(ROOT);
+    if (!isComplete) process.stdout.write('Skipped every folder but steps: the others need the solutions.\n');
+    for (const project of isComplete ? Object.keys(PROJECTS) : ['steps']) {
+      const reason = reasonToSkip(project);
+      if (reason !== undefined) {
+        process.stdout.write(`Skipped ${project}: ${reason}.\n`);
+        continue;
+      }
       const code = await exitCode(command, [...args, '--noEmit', '--project', join(ROOT, project)]);
       if (code === null) process.stderr.write(CRASHED);
       if (code !== 0) return 1;
@@ -35,6 +55,12 @@ export const typecheck: Command = {
     return 0;
   },
 };
+
+function reasonToSkip(project: string): string | undefined {
+  if (!existsSync(join(ROOT, project))) return 'this copy does not have it';
+  const missing = PROJECTS[project]!.find((folder) => !existsSync(join(ROOT, folder, 'node_modules')));
+  return missing && `install its tools with ${NPM} ci --prefix ${missing}`;
+}
 
 function exitCode(program: string, args: readonly string[]): Promise<number | null> {
   return new Promise((resolve, reject) => {
