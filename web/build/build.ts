@@ -68,19 +68,25 @@ function buildLanguageService(): Promise<string> {
 function testsModule(): string {
   const paths = new Set(['test/setup/rejections.ts', ...ALL_STEPS.map(({ folder }) => `test/${folder}.test.ts`)]);
   const shared = new Set<string>();
+  const imports = new Set<string>();
   const scripts: Record<string, string> = {};
   for (const path of paths) {
     const define = { 'import.meta.dirname': JSON.stringify(`/${posix.dirname(path)}`) };
     const { code } = transformSync(readText(ROOT, path), { loader: 'ts', format: 'cjs', define });
     scripts[path] = code;
-    for (const [, specifier = ''] of code.matchAll(/require\("(.+?)"\)/g)) {
+    for (const [, variable, specifier = ''] of code.matchAll(/(?:(\w+) = )?require\("(.+?)"\)/g)) {
       const target = specifier.startsWith('.') ? posix.join(path, '..', specifier) : specifier;
       if (target.startsWith('test/')) paths.add(target);
       else if (target !== 'vitest' && !target.startsWith('steps/')) shared.add(target);
+      if (variable === undefined || !shared.has(target)) continue;
+      // Tests require shared modules at run time. Naming what they use lets the bundler check that it exists.
+      for (const [, name] of code.matchAll(new RegExp(`\\b${variable}\\.(\\w+)`, 'g'))) {
+        imports.add(`export { ${name} as '${target} ${name}' } from '${target.replace(/^src/, './src')}';`);
+      }
     }
   }
   const entries = [...shared].map((name) => `'${name}': require('${name.replace(/^src/, './src')}')`);
-  return `${dataModule({ scripts })}\nexport const shared = { ${entries.join(', ')} };`;
+  return [...imports, dataModule({ scripts }), `export const shared = { ${entries.join(', ')} };`].join('\n');
 }
 
 function readAll(paths: readonly string[]): Files {

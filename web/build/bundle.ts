@@ -50,8 +50,8 @@ export async function bundle(entry: string, generated: Readonly<Record<string, s
 
 function browserPlatform(generated: Readonly<Record<string, string>>, adapters: typeof ADAPTERS): Plugin {
   const load = (name: string): { contents: string; resolveDir: string } | undefined => {
-    // As CommonJS, an adapter may omit exports that only the terminal calls.
-    const adapter = adapters[name] && `module.exports = require('./web/platform/${adapters[name]}');`;
+    // As an ES module, an adapter that lacks an imported name fails the build.
+    const adapter = adapters[name] && `export * from './web/platform/${adapters[name]}';`;
     const contents = generated[name] ?? adapter;
     return contents === undefined ? undefined : { contents, resolveDir: ROOT };
   };

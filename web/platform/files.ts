@@ -34,9 +34,12 @@ export function readText(path: string): string {
   return text;
 }
 
-export function replaceFile(path: string, text: string): void {
-  files.set(relative(ROOT, path), text);
+export function replaceFile(path: string, content: string | Uint8Array): void {
+  files.set(relative(ROOT, path), typeof content === 'string' ? content : new TextDecoder().decode(content));
 }
+
+/** A folder exists as soon as a file is in it. */
+export function mkdirSync(): void {}
 
 export function jsonIn(bytes: Uint8Array): unknown {
   return JSON.parse(new TextDecoder().decode(bytes));

@@ -10,10 +10,15 @@ let remaining = Infinity;
 
 export class EndlessError extends Error {
   override readonly name = 'EndlessError';
-  override readonly message = 'did not return after too many loop iterations and was stopped';
+  readonly failure = undefined;
+  readonly printed = 0;
   readonly because = timeoutCause(0);
   /** The budget is renewed for each call, so one call used all of it. */
   readonly isSingleCall = true;
+
+  constructor() {
+    super('did not return after too many loop iterations and was stopped');
+  }
 }
 
 /** The compiler inserts a call to this into each of the learner's loops, with that loop's own count. */

@@ -19,6 +19,10 @@ export function relative(folder: string, path: string): string {
   return resolve(path).slice(resolve(folder).length).replace(/^\//, '');
 }
 
+export function dirname(path: string): string {
+  return join(path, '..');
+}
+
 export function basename(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }

@@ -11,7 +11,8 @@ export class EndlessError extends Error {
   readonly isSingleCall: boolean = false;
   readonly because: string;
   readonly printed: number;
-  readonly failure: Failure;
+  /** Undefined in the browser edition, which has no limit on CPU time. */
+  readonly failure: Failure | undefined;
 
   constructor(milliseconds: number, printed: number) {
     const failure: Failure = { kind: 'timeout', limit: seconds(milliseconds), printed };

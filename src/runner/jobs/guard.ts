@@ -59,7 +59,7 @@ const LONG_CALL = 1000;
 
 /** A piece of a run that was stopped although no single call took long. */
 class TooSlowError extends Error {
-  readonly failure: Failure;
+  readonly failure: Failure | undefined;
 
   constructor(stopped: EndlessError, why: string) {
     super(`${stopped.message}: ${why}`);
