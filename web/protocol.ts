@@ -1,6 +1,4 @@
 /** The data that passes between the build, the page and its workers. */
-import type { FilmData } from '../src/canvas/model/replay.ts';
-import type { View } from '../src/canvas/model/settings.ts';
 import type { Hint } from '../src/course/content/hints.ts';
 import type { Questions } from '../src/course/content/questions.ts';
 import type { Step } from '../src/course/content/steps.ts';
@@ -13,6 +11,9 @@ import type { StepOutcome } from '../src/runner/tests/outcome.ts';
 import type { Line } from '../src/terminal/line.ts';
 import type { Row, Sequence } from '../src/view/sequence/diagram.ts';
 import type { Reason } from '../src/view/sequence/trace-belief.ts';
+import type { ViewName } from '../src/recording/recording.ts';
+import type { RunRecording } from '../src/runner/playback/record-run.ts';
+import type { Spot } from '../src/course/scenario/replay.ts';
 
 /** File contents, by path from the workshop's root. */
 export type Files = Readonly<Record<string, string>>;
@@ -65,19 +66,12 @@ export interface TestReport extends GapHints {
  */
 export type Author = 'learner' | 'mixed' | 'goal' | 'reference';
 
-export interface Recording extends FilmData {
+export interface PageRecording extends RunRecording, Spot {
+  readonly step: number;
   readonly author: Author;
   /** The views that have something to show for this run. */
-  readonly views: readonly View[];
-  readonly fault: RunFault | undefined;
-  /** How the run differs from the one that was requested. */
-  readonly note: string | undefined;
+  readonly views: readonly ViewName[];
   readonly printed: string;
-  /** The run as `play --plain` prints it, which is what the lessons quote. */
-  readonly transcript: readonly string[];
-  readonly summary: string;
-  readonly round: number | undefined;
-  readonly node: number | undefined;
 }
 
 /** A node at the end of one round. */
@@ -119,9 +113,9 @@ export interface RunnerApi {
   test: (files: Files, step: number, untilFailure?: boolean) => Promise<TestReport>;
   /** Finds the gap that caused `outcome`, by swapping in one reference function at a time. */
   locate: (files: Files, outcome: StepOutcome) => Promise<GapHints>;
-  play: (files: Files, args: string, view?: View) => Promise<Recording>;
+  play: (files: Files, args: string, view?: ViewName) => Promise<PageRecording>;
   /** One report for each round, starting with round 0. */
-  inspect: (files: Files, args: string, view: View, node: number) => Promise<NodeReport[]>;
+  inspect: (files: Files, args: string, view: ViewName, node: number) => Promise<NodeReport[]>;
   /** Runs a `lab`, `hunt` or `scorecard` command, and reports each intermediate `Exploration` as progress. */
   explore: (files: Files, command: string) => Promise<Exploration>;
 }

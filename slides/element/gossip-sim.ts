@@ -2,7 +2,7 @@ import type { Scenario } from '../../src/sim/scenario.ts';
 import type { TraceListener } from '../../src/host/node/trace.ts';
 import { Answers } from '../../src/canvas/model/answer.ts';
 import { codeWanted, loadNode, whenCodeChanges } from '../model/code.ts';
-import type { Film } from '../../src/canvas/model/film.ts';
+import type { Recording } from '../../src/recording/recording.ts';
 import type { Playhead } from '../../src/canvas/model/playhead.ts';
 import { Run } from '../../src/canvas/model/run.ts';
 import type { Across, RunState } from '../../src/canvas/model/run-state.ts';
@@ -70,7 +70,7 @@ export class GossipSim extends HTMLElement {
   }
   #listener: TraceListener | undefined;
 
-  get film(): Film | undefined {
+  get film(): Recording | undefined {
     return this.#run?.film;
   }
 
@@ -175,7 +175,7 @@ export class GossipSim extends HTMLElement {
         cuts: layout.tools.cuts,
         node: (node) => layout.tools.clicked(node),
         message: ({ flight }) => this.#use((run) => {
-          run.asked = { node: flight.from, message: run.frame?.flights.indexOf(flight) ?? -1 };
+          run.asked = { node: flight.from, message: run.frame?.motion?.flights.indexOf(flight) ?? -1 };
         }),
         drag: (line) => {
           this.#dragged = line;
@@ -304,13 +304,13 @@ export class GossipSim extends HTMLElement {
     if (inFrames && run.asked === undefined && beside.every((each, i) => each === this.#beside[i])) return;
     this.#beside = beside;
     this.#layout.show(run, this.#picture, position, answer);
-    this.#layout.fault(run.film.fault);
+    this.#layout.fault(run.film.fault?.sentence);
   }
 
   /** The figures of the moment on screen. */
   #announce(): void {
     const run = this.#run!;
-    if (run.frame === undefined) return;
+    if (run.frame === undefined || run.frame.round === 0) return;
     const { round, phase } = run.now;
     this.#layout.announce(`${phase < 1 ? `In round ${round}` : `Round ${round}`}: ${countWords(this.#picture, run.head.position)}`);
   }

@@ -1,8 +1,7 @@
 import type { CreateNode, Message, NodeId, Update } from '../../src/gossip/types.ts';
 import type { TraceEvent } from '../../src/host/node/trace.ts';
-import type { Scenario } from '../../src/sim/scenario.ts';
+import { DEFAULT_KEY, type Scenario } from '../../src/sim/scenario.ts';
 import { simulate } from '../../src/sim/simulate.ts';
-import { RUMOR } from '../../src/canvas/model/film.ts';
 
 /** One line of a walkthrough script: the trace event to show next, and its caption. */
 export interface Cue {
@@ -88,7 +87,7 @@ function rowAt(trace: readonly TraceEvent[], position: number, cue: Cue): Row {
   const next = trace.findIndex(({ type }, index) => index > position && !CONSEQUENCES.includes(type));
   const past = next === -1 ? trace : trace.slice(0, next);
   const row = { ...cue, label: cue.event, lost: false, state: undefined };
-  if (cue.event === 'read') return { ...row, state: storedValue(past, cue.node, RUMOR) };
+  if (cue.event === 'read') return { ...row, state: storedValue(past, cue.node, DEFAULT_KEY) };
   if (event.type === 'lost') return { ...row, label: messageLabel(event.message), lost: true };
   if (event.type === 'believes' || event.type === 'cooled') return { ...row, label: '', state: stateChange(event) };
 

@@ -2,10 +2,6 @@ import { STEPS } from '../../src/course/content/steps.ts';
 import { el } from '../../src/canvas/draw/controls.ts';
 import { attributesIn } from '../model/url-attributes.ts';
 
-/** The steps that introduce the `k` and `proxies` settings. */
-const FIRST_WITH_K = 4;
-const FIRST_WITH_PROXIES = 5;
-
 /** Builds the slide for a URL that describes a run, such as `?step=5&kill=17@5`. Undefined for other URLs. */
 export function linkedRunSlide(query: URLSearchParams): HTMLElement | undefined {
   const requested = query.get('step');
@@ -16,7 +12,7 @@ export function linkedRunSlide(query: URLSearchParams): HTMLElement | undefined 
     step: requested,
     view: step.topic,
     tools: 'tell kill cut',
-    knobs: knobsFor(step.number),
+    knobs: ['fanout', 'loss', ...step.settings.filter((name) => name === 'k' || name === 'proxies')].join(' '),
     speed: '1.6',
   };
   const sim = el('gossip-sim' as 'div', { ...attributesIn(query, step), ...attributes });
@@ -25,8 +21,4 @@ export function linkedRunSlide(query: URLSearchParams): HTMLElement | undefined 
 
 function slide(title: string, ...content: HTMLElement[]): HTMLElement {
   return el('section', {}, el('h2', {}, title), ...content);
-}
-
-function knobsFor(step: number): string {
-  return ['fanout', 'loss', step >= FIRST_WITH_K ? 'k' : '', step >= FIRST_WITH_PROXIES ? 'proxies' : ''].join(' ');
 }

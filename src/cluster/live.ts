@@ -6,7 +6,7 @@ import { listenToKeys } from '../terminal/keys.ts';
 import { plural } from '../terminal/line.ts';
 import { painter } from '../terminal/paint.ts';
 import { openScreen } from '../terminal/screen.ts';
-import type { FilmMaker } from '../view/film/film-maker.ts';
+import type { Recorder } from '../recording/recorder.ts';
 import { drawFrame } from '../view/frame.ts';
 import type { FrameOptions } from '../view/scene.ts';
 import type { Cluster } from './cluster.ts';
@@ -27,7 +27,7 @@ const QUIT = ['q', 'ctrl-c'];
 
 export interface LiveOptions {
   readonly cluster: Cluster;
-  readonly maker: FilmMaker;
+  readonly maker: Recorder;
   /** Milliseconds a round. */
   readonly round: number;
   /** The members that there can be: those that run, and those that may be started. */

@@ -46,9 +46,11 @@ export interface Scenario extends Knobs {
   readonly faults: readonly Fault[];
 }
 
+export const DEFAULT_KEY = 'rumor';
+
 export const DEFAULTS: Scenario = {
   ...KNOB_DEFAULTS,
-  writes: [{ round: 1, node: 0, key: 'rumor', value: 'a', version: 1 }],
+  writes: [{ round: 1, node: 0, key: DEFAULT_KEY, value: 'a', version: 1 }],
   faults: [],
 };
 

@@ -1,4 +1,4 @@
-import type { CreateNode, Effect, GossipEvent, GossipNode, Message, NodeId } from '../gossip/types.ts';
+import type { CreateNode, Effect, GossipEvent, GossipNode, Message, NodeId, Update } from '../gossip/types.ts';
 import { NodeCaller } from '../host/node/validate-effects.ts';
 import { turns } from '../host/watchdog/turns.ts';
 import { Observer } from '../host/node/observer.ts';
@@ -117,6 +117,12 @@ export class Simulation<M extends Message> {
     this.#applyWrites();
     this.#awake.forEach((id) => this.#act(id, ROUND_EVENT));
     while (world.queue.nextInstant < (world.round + 1) * ROUND) world.queue.drain(this.#play);
+  }
+
+  /** What a node holds under `key`. In a traced run, an invalid result is reported as that node's fault. */
+  read(id: NodeId, key: string): Update | undefined {
+    this.current = id;
+    return this.#observer ? this.#observer.read(this.#nodes[id]!, key) : this.#nodes[id]!.read(key);
   }
 
   #turnTo(id: NodeId): void {

@@ -2,17 +2,17 @@ import type { NodeId } from '../gossip/types.ts';
 import { cut, line, type Line, type Size } from '../terminal/line.ts';
 import { drawSequence } from './sequence/diagram.ts';
 import { traceBelief } from './sequence/trace-belief.ts';
-import type { Film } from './film/film.ts';
-import { subjectOf } from './film/reading.ts';
+import type { Recording } from '../recording/recording.ts';
+import { subjectOf } from '../recording/reading.ts';
 
 /** Draws the messages that caused a node's belief at the end of a round. */
-export function whyLines(film: Film, round: number, node: NodeId, columns?: number, unicode = false): Line[] {
+export function whyLines(film: Recording, round: number, node: NodeId, columns?: number, unicode = false): Line[] {
   const frame = film.frames.findLast((each) => each.round <= round)!;
   const subject = subjectOf(film, frame, undefined);
   const reason = traceBelief(film, node, frame.round, subject);
   if (reason === undefined && subject !== undefined)
     return [line(`Node ${node} has not suspected node ${subject} as of round ${frame.round}.`)];
-  if (reason === undefined) return [line(`Node ${node} has received no updates as of round ${frame.round}.`)];
+  if (reason === undefined) return [line(`Node ${node} holds no value as of round ${frame.round}.`)];
   return [
     line(`How does node ${node} know that ${reason.belief}?`, 'bold'),
     ...reason.stories.flatMap((diagram) => [[], ...drawSequence(diagram, columns, unicode)]),
@@ -20,7 +20,13 @@ export function whyLines(film: Film, round: number, node: NodeId, columns?: numb
 }
 
 /** Draws `whyLines` as a full page. If it is too tall, the start is dropped, because the end answers the question. */
-export function drawWhy(film: Film, position: number, node: NodeId, { columns, rows }: Size, unicode = false): Line[] {
+export function drawWhy(
+  film: Recording,
+  position: number,
+  node: NodeId,
+  { columns, rows }: Size,
+  unicode = false,
+): Line[] {
   const [title = [], ...diagram] = whyLines(film, film.frames[position]!.round, node, columns - 1, unicode);
   const space = rows - 4;
   const page = [title, ...(space < 1 ? [] : lastRows(diagram, space)), [], line('press any key to go back', 'dim')];

@@ -2,7 +2,7 @@ import { toCast } from '../terminal/cast.ts';
 import type { Line, Size } from '../terminal/line.ts';
 import { toMovingSvg, toSvg } from '../terminal/svg.ts';
 import { ascii } from '../terminal/line.ts';
-import type { Film } from './film/film.ts';
+import type { Recording } from '../recording/recording.ts';
 import { drawFrame } from './frame.ts';
 import type { FrameOptions } from './scene.ts';
 
@@ -20,35 +20,35 @@ export interface Wanted {
 }
 
 /** One frame as a picture: the last one, unless told. */
-export function stillSvg(film: Film, { round, mark }: Wanted = {}): string {
+export function stillSvg(film: Recording, { round, mark }: Wanted = {}): string {
   return toSvg(draw(film, within(film, round), { unicode: true, mark }), SIZE.columns, titleOf(film, within(film, round)));
 }
 
 /** The run as a picture that moves, without scripts. It stands still at `round` for whoever wants no movement. */
-export function movingSvg(film: Film, { round, mark }: Wanted = {}): string {
+export function movingSvg(film: Recording, { round, mark }: Wanted = {}): string {
   const positions = shown(film);
   const still = positions.findLastIndex((position) => position <= within(film, round));
   return toMovingSvg(positions.map((position) => draw(film, position, { unicode: true, mark })), still, SIZE.columns, titleOf(film, within(film, round)), SECONDS);
 }
 
 /** The run as a recording for asciinema's player. */
-export function castOf(film: Film, { mark }: Wanted = {}): string {
+export function castOf(film: Recording, { mark }: Wanted = {}): string {
   return toCast(shown(film).map((position) => draw(film, position, { unicode: true, mark })), SIZE, ascii(film.title), SECONDS);
 }
 
-function draw(film: Film, position: number, options: FrameOptions): Line[] {
+function draw(film: Recording, position: number, options: FrameOptions): Line[] {
   return drawFrame(film, position, SIZE, options);
 }
 
-function shown(film: Film): number[] {
+function shown(film: Recording): number[] {
   const stride = Math.ceil(film.frames.length / MOST_FRAMES);
   return film.frames.flatMap((_, at) => (at % stride === 0 || at === film.frames.length - 1 ? [at] : []));
 }
 
-function within(film: Film, round: number | undefined): number {
+function within(film: Recording, round: number | undefined): number {
   return Math.min(film.frames.length - 1, round ?? Infinity);
 }
 
-function titleOf({ title, scenario }: Film, position: number): string {
+function titleOf({ title, scenario }: Recording, position: number): string {
   return `${ascii(title)}, ${scenario.nodes} nodes, round ${position}: a grid of nodes, a timeline with one row per round, and a chart`;
 }

@@ -1,11 +1,15 @@
 import type { Axes } from '../terminal/chart.ts';
 import { cut, line, type Line } from '../terminal/line.ts';
-import type { Film } from './film/film.ts';
+import type { Recording } from '../recording/recording.ts';
 import type { Figure } from './topics/topic.ts';
 
 /** All nodes over all rounds. */
-export function roundAxes({ frames, scenario }: Film): Axes {
+export function roundAxes({ frames, scenario }: Recording): Axes {
   return { points: frames.length, top: String(scenario.nodes), from: '0', to: String(frames.at(-1)!.round), name: 'round' };
+}
+
+export function sharesUpTo(counts: readonly number[], position: number, top: number): number[] {
+  return counts.slice(0, position + 1).map((count) => count / top);
 }
 
 /** As many of the words as fit. */

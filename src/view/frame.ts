@@ -1,7 +1,7 @@
 import { ascii, cut, cutMark, line, type Line, type Size } from '../terminal/line.ts';
 import { wrap } from '../terminal/wrap.ts';
 import { figureRow } from './figures.ts';
-import type { Film } from './film/film.ts';
+import type { Recording } from '../recording/recording.ts';
 import { faultRows, header } from './header.ts';
 import { drawMemberTable } from './member-table.ts';
 import { drawPickBars } from './pick-bars.ts';
@@ -18,7 +18,7 @@ import { drawWide, isWide } from './wide.ts';
  * so that nothing jumps from one round to the next. What there is no room for is left out, the least
  * important first.
  */
-export function drawFrame(film: Film, position: number, size: Size, options: FrameOptions): Line[] {
+export function drawFrame(film: Recording, position: number, size: Size, options: FrameOptions): Line[] {
   const budget = size.rows - 1;
   if (budget < 1 || size.columns < 1) return [];
   const scene = sceneOf(film, position, size, options);
@@ -29,7 +29,7 @@ export function drawFrame(film: Film, position: number, size: Size, options: Fra
 }
 
 function layOut(scene: Scene, parts: Parts, budget: number): Line[] {
-  if (scene.topic.name === 'calls') return drawSinglePanel(drawPickBars, scene, parts, budget);
+  if (scene.film.view === 'calls') return drawSinglePanel(drawPickBars, scene, parts, budget);
   const isRealCluster = scene.film.paused !== undefined;
   if (isRealCluster) return drawSinglePanel(drawMemberTable, scene, parts, budget);
   return (isWide(scene.size) ? drawWide : drawStacked)(scene, parts, budget);

@@ -1,7 +1,7 @@
 import type { NodeId } from '../gossip/types.ts';
 import type { Span } from '../terminal/line.ts';
-import { FRESH, INFECTIVE, REMOVED, SUSCEPTIBLE, type Film, type Frame } from './film/film.ts';
-import { hasCrashes } from './film/reading.ts';
+import { FRESH, INFECTIVE, REMOVED, SUSCEPTIBLE, type Recording, type Frame } from '../recording/recording.ts';
+import { hasCrashes } from '../recording/reading.ts';
 
 /** A shape, what it means, and how many nodes have it. */
 export interface Entry extends Span {
@@ -37,7 +37,7 @@ export const STATES: Record<number, Span> = {
   [REMOVED]: { text: 'o', style: 'removed' },
 };
 
-export function downEntry(film: Film, frame: Frame): Entry[] {
+export function downEntry(film: Recording, frame: Frame): Entry[] {
   return hasCrashes(film) ? [{ ...DOWN, meaning: 'down', short: 'down', count: frame.crashed }] : [];
 }
 

@@ -1,13 +1,13 @@
-import type { Film, Frame } from './film/film.ts';
+import type { Recording, Frame } from '../recording/recording.ts';
 import type { FrameOptions } from './scene.ts';
 import { ascii, cut, join, line, type Line } from '../terminal/line.ts';
 import { wrap } from '../terminal/wrap.ts';
-import { decays } from './film/reading.ts';
+import { decays } from '../recording/reading.ts';
 import { percent } from '../platform/text/brief.ts';
 import { lossIn, outageIn } from '../sim/changes.ts';
 
 /** The first row: which run this is on the left, where we are in it on the right. */
-export function header(film: Film, frame: Frame, { status = '', speed = '', facts }: FrameOptions, columns: number): Line {
+export function header(film: Recording, frame: Frame, { status = '', speed = '', facts }: FrameOptions, columns: number): Line {
   const title = ascii(film.title);
   const words = facts ?? numbersOf(film, frame);
   const outage = outageIn(film.scenario, Math.max(1, frame.round));
@@ -36,7 +36,7 @@ export function header(film: Film, frame: Frame, { status = '', speed = '', fact
 }
 
 /** The numbers of the run, the most important first. */
-function numbersOf(film: Film, frame: Frame): string[] {
+function numbersOf(film: Recording, frame: Frame): string[] {
   const { nodes, fanout, k, duplicate, seed } = film.scenario;
   const loss = lossIn(film.scenario, Math.max(1, frame.round));
   const faults = [...(loss === 0 ? [] : [`loss ${percent(loss, 1)}`]), ...(duplicate === 0 ? [] : [`duplicate ${percent(duplicate, 1)}`])];
@@ -44,7 +44,7 @@ function numbersOf(film: Film, frame: Frame): string[] {
 }
 
 /** Why the film ends early, in as many rows as it takes. */
-export function faultRows(film: Film, atEnd: boolean, columns: number): Line[] {
+export function faultRows(film: Recording, atEnd: boolean, columns: number): Line[] {
   if (film.fault === undefined) return [];
   const rows = wrap(ascii(film.fault.sentence), columns - 2);
   if (atEnd) return rows.map((text) => line(` ${text}`, 'dead'));

@@ -1,8 +1,8 @@
 /** The live cluster view: one row per process, with its real state apart from what it believes. */
 import type { NodeId } from '../gossip/types.ts';
 import { beside, cut, cutMark, join, line, type Line } from '../terminal/line.ts';
-import { BELIEF_CODES, MOST_SUBJECTS } from './film/beliefs.ts';
-import { beliefsAbout, isDown } from './film/reading.ts';
+import { BELIEF_CODES } from '../recording/recording.ts';
+import { beliefsAbout, isDown } from '../recording/reading.ts';
 import { chartBlock, type Scene } from './scene.ts';
 import { upOrPaused } from './topics/believer.ts';
 
@@ -43,8 +43,7 @@ function tableRows({ film, frame, options }: Scene, rows: number): Line[] {
     const view = describeView(believed(node, BELIEF_CODES.dead), believed(node, BELIEF_CODES.suspect));
     return join(name, line(state.padEnd(STATE_WIDTH), state === 'up' ? 'other' : 'infective'), view);
   });
-  const peers = film.subjects.length < MOST_SUBJECTS ? 'its peers' : `the first ${MOST_SUBJECTS} suspected peers`;
-  const heading = line(`${''.padEnd(NAME_WIDTH)}${'real state'.padEnd(STATE_WIDTH)}view of ${peers}`, 'dim');
+  const heading = line(`${''.padEnd(NAME_WIDTH)}${'real state'.padEnd(STATE_WIDTH)}view of its peers`, 'dim');
   const more = count < nodes ? [line(`   ${nodes - count} more: the arrow keys scroll`, 'dim')] : [];
   return [heading, ...members, ...more].slice(0, rows);
 }

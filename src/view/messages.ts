@@ -1,13 +1,13 @@
 import type { NodeId } from '../gossip/types.ts';
-import type { Film, Frame } from './film/film.ts';
+import type { Recording, Frame } from '../recording/recording.ts';
 import { ascii, cut, join, line, widthOf, type Line } from '../terminal/line.ts';
-import { messagesOf, type Listed } from './film/reading.ts';
+import { messagesOf, type Listed } from '../recording/reading.ts';
 import { topicOf } from './topics/topics.ts';
 
 const MESSAGE_STYLES = { new: 'fresh', duplicate: 'dim', plain: 'plain', loss: 'dead', cut: 'dead', crash: 'dead' } as const;
 
 /** One message, as short as it can be told. */
-export function messageWord(film: Film, { from, to, kind, outcome }: Listed): string {
+export function messageWord(film: Recording, { from, to, kind, outcome }: Listed): string {
   const { duplicates, kinds } = topicOf(film).signs;
   const lost = outcome === 'loss' || outcome === 'cut' || outcome === 'crash';
   const sign = lost ? '!' : outcome === 'duplicate' && duplicates ? '=' : '>';
@@ -20,7 +20,7 @@ const LABEL = 7;
  * What the round has brought, in exactly so many rows: who told whom something new, and everything
  * else counted. The last row is for the counts; if there is only one, they stand in it if they fit.
  */
-export function newsRows(film: Film, frame: Frame, columns: number, rows: number, mark?: NodeId): Line[] {
+export function newsRows(film: Recording, frame: Frame, columns: number, rows: number, mark?: NodeId): Line[] {
   if (rows < 1) return [];
   const { told, rest } = topicOf(film).news(film, frame);
   const counted = (label: string): Line => {
@@ -39,14 +39,14 @@ export function newsRows(film: Film, frame: Frame, columns: number, rows: number
 }
 
 /** Every message of the round in at most `rows` rows. What the signs mean comes first. */
-export function messageRows(film: Film, frame: Frame, columns: number, rows: number, mark?: NodeId): Line[] {
+export function messageRows(film: Recording, frame: Frame, columns: number, rows: number, mark?: NodeId): Line[] {
   if (rows < 2) return [];
   const listed = wordRows(film, messagesOf(film, frame), columns - 2, rows - 1, frame.unlisted, mark);
   return [line(` all messages this round ${topicOf(film).signs.screen}`, 'dim'), ...listed.map((row) => join(line(' '), row))];
 }
 
 /** Messages as words, those of the marked node first, and how many there was no room for. */
-function wordRows(film: Film, messages: readonly Listed[], columns: number, rows: number, beyond: number, mark?: NodeId): Line[] {
+function wordRows(film: Recording, messages: readonly Listed[], columns: number, rows: number, beyond: number, mark?: NodeId): Line[] {
   const about = (message: Listed): boolean => message.from === mark || message.to === mark;
   const ordered = mark === undefined ? messages : [...messages.filter(about), ...messages.filter((message) => !about(message))];
   const gap = ' '.repeat(topicOf(film).signs.kinds ? 2 : 1);

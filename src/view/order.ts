@@ -1,5 +1,5 @@
 import type { NodeId } from '../gossip/types.ts';
-import type { Film } from './film/film.ts';
+import type { Recording } from '../recording/recording.ts';
 
 /** In which order nodes stand side by side: as they heard, by their number, or each next to who told it. */
 export const ORDERS = ['heard', 'number', 'teller'] as const;
@@ -12,7 +12,7 @@ export const ORDER_WORDS: Record<Order, string> = {
 };
 
 /** All nodes in that order: about the watched key, or about `subject`. Those that never hear come last. */
-export function inOrder(film: Film, order: Order, subject: NodeId | -1 = -1): NodeId[] {
+export function inOrder(film: Recording, order: Order, subject: NodeId | -1 = -1): NodeId[] {
   const { nodes } = film.scenario;
   const numbers = Array.from({ length: nodes }, (_, node) => node);
   if (order === 'number') return numbers;
@@ -23,7 +23,7 @@ export function inOrder(film: Film, order: Order, subject: NodeId | -1 = -1): No
 }
 
 /** When each node heard something for the first time, in the order of time, and who told it. */
-export function firstHeard({ changes }: Film, subject: NodeId | -1): { first: Map<NodeId, number>; teller: Map<NodeId, NodeId> } {
+export function firstHeard({ changes }: Recording, subject: NodeId | -1): { first: Map<NodeId, number>; teller: Map<NodeId, NodeId> } {
   const { rounds, nodes, froms, about } = changes;
   const first = new Map<NodeId, number>();
   const teller = new Map<NodeId, NodeId>();
@@ -65,7 +65,7 @@ export interface Stop {
 }
 
 /** How `node` came to what it holds at the end of `round`, from the first who had it on; empty where it holds nothing. */
-export function wayTo({ changes }: Film, node: NodeId, round: number, subject: NodeId | -1 = -1): Stop[] {
+export function wayTo({ changes }: Recording, node: NodeId, round: number, subject: NodeId | -1 = -1): Stop[] {
   const { rounds, nodes, froms, about } = changes;
   const way: Stop[] = [];
   let wanted: number = node;

@@ -1,8 +1,8 @@
 /** Step 01's visualization: how often each node was picked, as bars against the fair share. */
 import type { NodeId } from '../gossip/types.ts';
 import { join, line, type Line, type Span } from '../terminal/line.ts';
-import type { Film, Frame } from './film/film.ts';
-import { shareOf, sharesOf } from './film/reading.ts';
+import type { Recording, Frame } from '../recording/recording.ts';
+import { shareOf, sharesOf } from '../recording/reading.ts';
 import { legendRow } from './legend.ts';
 import type { Scene } from './scene.ts';
 
@@ -54,7 +54,7 @@ export function drawPickBars(scene: Scene, rows: number): Line[] {
 }
 
 /** One bar per line, with its count first, so that a screen reader gets the same information. */
-export function plainPickBars(film: Film): string[] {
+export function plainPickBars(film: Recording): string[] {
   const frame = film.frames.at(-1)!;
   const shares = sharesOf(frame);
   const groups = groupNodes([...frame.called.keys()], MAX_PLAIN_BARS);

@@ -2,21 +2,22 @@ import type { NodeId } from '../gossip/types.ts';
 import { percent } from '../platform/text/brief.ts';
 import { lossIn, outageIn } from '../sim/changes.ts';
 import { inline, textOf } from '../terminal/line.ts';
-import type { Film, Frame } from './film/film.ts';
-import { decays, isDown, messagesOf } from './film/reading.ts';
+import type { Recording, Frame } from '../recording/recording.ts';
+import { decays, isDown, messagesOf } from '../recording/reading.ts';
 import { messageWord } from './messages.ts';
 import { firstHeard } from './order.ts';
 import { plainPickBars } from './pick-bars.ts';
 import { drawRow, planRaster, rasterHeading, type Pointed } from './raster.ts';
 import { topicOf } from './topics/topics.ts';
 import { ENDINGS, MOST_NAMED, named } from './words.ts';
+import { summaryOf } from '../recording/views/views.ts';
 
 /** A terminal is this wide at least, and breaks no row. */
 const COLUMNS = 79;
 const MOST_ROWS = 60;
 
 /** The raster of the whole run as text, below a sentence that says the same to whoever cannot see it. */
-function plainRaster(film: Film): string[] {
+function plainRaster(film: Recording): string[] {
   const topic = topicOf(film);
   const last = film.frames.at(-1)!;
   const about = topic.about?.(film, last, undefined);
@@ -34,7 +35,7 @@ function plainRaster(film: Film): string[] {
 }
 
 /** When half of them had heard, nine tenths, and the last: the shape of the raster in words. */
-function spreadSentence(film: Film, about: number | undefined): string {
+function spreadSentence(film: Recording, about: number | undefined): string {
   const { nodes } = film.scenario;
   const heard = [...firstHeard(film, about ?? -1).first.values()];
   if (heard.length < 2) return '';
@@ -50,23 +51,23 @@ function spreadSentence(film: Film, about: number | undefined): string {
  * A film as text that is only ever appended to: a title, one line a round, a summary, the raster. It says all
  * that the screen shows, for pipes, logs and screen readers. Lines are as long as they need to be.
  */
-export function plainLines(film: Film): string[] {
-  return [...plainStory(film), ...(topicOf(film).name === 'calls' ? plainPickBars(film) : plainRaster(film))];
+export function plainLines(film: Recording): string[] {
+  return [...plainStory(film), ...(film.view === 'calls' ? plainPickBars(film) : plainRaster(film))];
 }
 
 /** The same without the raster, for whoever is told the run after every save. */
-export function plainStory(film: Film): string[] {
+export function plainStory(film: Recording): string[] {
   return [plainTitle(film), ...film.frames.slice(1).map((frame) => plainRound(film, frame)), ...plainSummary(film)];
 }
 
-function plainTitle(film: Film): string {
+function plainTitle(film: Recording): string {
   const { nodes, fanout, k, loss, duplicate, seed } = film.scenario;
   const key = topicOf(film).key?.(film);
   const twice = duplicate === 0 ? '' : `, duplicate ${percent(duplicate, 1)}`;
   return `${inline(film.title)}: ${nodes} nodes, fanout ${fanout}${decays(film) ? `, k ${k}` : ''}, loss ${percent(loss, 1)}${twice}, seed ${seed}${key === undefined ? '' : `. ${key}`}`;
 }
 
-function plainRound(film: Film, frame: Frame): string {
+function plainRound(film: Recording, frame: Frame): string {
   const before = film.frames[film.frames.indexOf(frame) - 1] ?? frame;
   const sentences = [
     ...worldSentences(film, frame, before),
@@ -77,7 +78,7 @@ function plainRound(film: Film, frame: Frame): string {
 }
 
 /** Nodes that went down or came back, a network in pieces, a loss that is not the scenario's. */
-function worldSentences(film: Film, frame: Frame, before: Frame): string[] {
+function worldSentences(film: Recording, frame: Frame, before: Frame): string[] {
   const nodes = film.scenario.nodes;
   const changed = (down: boolean): NodeId[] => {
     const found: NodeId[] = [];
@@ -96,7 +97,7 @@ function worldSentences(film: Film, frame: Frame, before: Frame): string[] {
   ];
 }
 
-function messageSentence(film: Film, frame: Frame): string {
+function messageSentence(film: Recording, frame: Frame): string {
   const messages = messagesOf(film, frame);
   if (messages.length === 0) return '';
   const shown = messages.slice(0, MOST_NAMED).map((message) => messageWord(film, message));
@@ -105,11 +106,11 @@ function messageSentence(film: Film, frame: Frame): string {
 }
 
 /** What came of it, and what the signs mean. */
-function plainSummary(film: Film): string[] {
+function plainSummary(film: Recording): string[] {
   const last = film.frames.at(-1)!;
   const topic = topicOf(film);
   return [
-    topic.summary(film, last),
+    `end: ${inline(summaryOf(film))}`,
     ...(film.ending === undefined ? [] : [`finished after round ${last.round}: ${ENDINGS[film.ending].sentence}.`]),
     `legend: ${topic.signs.plain}.`,
     ...(film.fault === undefined ? [] : [`stopped in round ${film.fault.round}: ${inline(film.fault.sentence)}`]),
@@ -117,7 +118,7 @@ function plainSummary(film: Film): string[] {
 }
 
 /** The round and the node that somebody was sent to look at. */
-export function plainSpot(film: Film, round: number | undefined, node: NodeId | undefined): string[] {
+export function plainSpot(film: Recording, round: number | undefined, node: NodeId | undefined): string[] {
   if (round === undefined && node === undefined) return [];
   const frame = film.frames[Math.min(film.frames.length - 1, round ?? Infinity)]!;
   const about = node === undefined ? [] : topicOf(film).nodeWords(film, frame, node);

@@ -2,7 +2,7 @@ import type { NodeId } from '../gossip/types.ts';
 import { sentenceOf } from '../platform/text/brief.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { colourLevel, knowsUnicode, printsUtf8, wantsPlain, type ColourLevel } from '../terminal/colour.ts';
-import type { Film } from './film/film.ts';
+import type { Recording } from '../recording/recording.ts';
 import { drawFrame } from './frame.ts';
 import type { FrameOptions } from './scene.ts';
 import { drawHelp } from './help.ts';
@@ -18,7 +18,7 @@ import { openScreen, sizeOf } from '../terminal/screen.ts';
 import { advance, keysOf, openViewer, speedOf, statusOf, type Action, type Viewer, type Wanted } from './viewer.ts';
 
 /** Records the same code in another world. What it rejects with is shown to the reader. */
-export type Rerun = (scenario: Scenario) => Promise<Film | undefined>;
+export type Rerun = (scenario: Scenario) => Promise<Recording | undefined>;
 
 export interface PlayOptions {
   /** One line a round, never repainted. A pipe, `ACCESSIBLE=1` and TERM=dumb mean the same. */
@@ -36,14 +36,14 @@ export interface PlayOptions {
 
 /** What was on the screen when the reader left. */
 export interface Played {
-  readonly film: Film;
+  readonly film: Recording;
   readonly round: number;
   /** The reader pressed Ctrl-C, and so wants to leave everything. */
   readonly interrupted: boolean;
 }
 
 /** Shows a film: with keys, without, or as lines, as the options and the terminal have it. */
-export async function playFilm(film: Film, io: Io, options: PlayOptions = {}): Promise<Played> {
+export async function playFilm(film: Recording, io: Io, options: PlayOptions = {}): Promise<Played> {
   const { stdin, stdout, env } = io;
   const mark = options.mark ?? film.fault?.node;
   if (options.plain === true || stdout.isTTY !== true || wantsPlain(env)) {
@@ -67,7 +67,7 @@ function withinTerminal(text: string, { stdout }: Io): string[] {
 const WHOLE_FILM = 5000;
 const SLOWEST = 500;
 
-async function playOnce(film: Film, io: Io, options: PlayOptions): Promise<Played> {
+async function playOnce(film: Recording, io: Io, options: PlayOptions): Promise<Played> {
   const level = colourLevel(io.env, io.stdout);
   const unicode = knowsUnicode(io.env, io.platform);
   const last = Math.min(film.frames.length - 1, options.round ?? Infinity);
@@ -109,7 +109,7 @@ function drawViewer(viewer: Viewer, size: { columns: number; rows: number }, uni
   return drawFrame(viewer.film, viewer.position, size, options);
 }
 
-function view(film: Film, io: Io, options: PlayOptions): Promise<Played> {
+function view(film: Recording, io: Io, options: PlayOptions): Promise<Played> {
   const { rerun } = options;
   const unicode = knowsUnicode(io.env, io.platform);
   return new Promise((resolve, reject) => {

@@ -1,6 +1,6 @@
 import type { NodeId } from '../gossip/types.ts';
 import { join, line, textOf, type Line, type Span } from '../terminal/line.ts';
-import type { Film } from './film/film.ts';
+import type { Recording } from '../recording/recording.ts';
 import { filled } from './messages.ts';
 import { inOrder, ORDER_WORDS, type Order, type Stop } from './order.ts';
 import { topicOf } from './topics/topics.ts';
@@ -19,7 +19,7 @@ export interface RasterPlan {
 /** The narrowest raster that shows a shape. */
 const LEAST = 8;
 
-export function planRaster(film: Film, order: Order, columns: number, rows: number): RasterPlan | undefined {
+export function planRaster(film: Recording, order: Order, columns: number, rows: number): RasterPlan | undefined {
   const { nodes } = film.scenario;
   const numbers = String(film.frames.at(-1)!.round).length + 2;
   // A column a node is worth more than the numbers of the rounds.
@@ -39,7 +39,7 @@ export interface Pointed {
 }
 
 /** Above the raster: what a column is, and where the marked node has its own. */
-export function rasterHeading(film: Film, plan: RasterPlan, { mark, about }: Pointed): Line {
+export function rasterHeading(film: Recording, plan: RasterPlan, { mark, about }: Pointed): Line {
   const many = plan.bucket === 1 ? '' : `, ${plan.bucket} per column`;
   if (mark === undefined) {
     const { orderWords } = topicOf(film);
@@ -53,13 +53,13 @@ export function rasterHeading(film: Film, plan: RasterPlan, { mark, about }: Poi
 }
 
 /** One line a round, the latest last: as many as there is room for, up to `position`. */
-export function drawRaster(film: Film, position: number, plan: RasterPlan, pointed: Pointed): Line[] {
+export function drawRaster(film: Recording, position: number, plan: RasterPlan, pointed: Pointed): Line[] {
   const first = firstRow(position, plan.rows);
   return drawRounds(film, Array.from({ length: plan.rows }, (_, i) => first + i), position, plan, pointed);
 }
 
 /** The whole run at once. If there are more rounds than rows, it shows some of those in which something changes. */
-export function drawOverview(film: Film, position: number, plan: RasterPlan, pointed: Pointed): Line[] {
+export function drawOverview(film: Recording, position: number, plan: RasterPlan, pointed: Pointed): Line[] {
   const all = [...film.frames.keys()];
   const rows = all.map((at) => textOf(keptRow(film, at, plan, pointed)));
   const changing = all.filter((at) => at > 0 && rows[at] !== rows[at - 1]);
@@ -75,7 +75,7 @@ function sample(items: readonly number[], count: number): readonly number[] {
   return Array.from({ length: count }, (_, i) => items[Math.round((i * (items.length - 1)) / (count - 1))]!);
 }
 
-function drawRounds(film: Film, rounds: readonly number[], position: number, plan: RasterPlan, pointed: Pointed): Line[] {
+function drawRounds(film: Recording, rounds: readonly number[], position: number, plan: RasterPlan, pointed: Pointed): Line[] {
   return rounds.map((at) => {
     const frame = film.frames[at];
     if (frame === undefined) return [];
@@ -94,7 +94,7 @@ function firstRow(position: number, rows: number): number {
 }
 
 /** One round. */
-export function drawRow(film: Film, at: number, { order, columns, bucket }: RasterPlan, { about }: Pointed): Line {
+export function drawRow(film: Recording, at: number, { order, columns, bucket }: RasterPlan, { about }: Pointed): Line {
   const topic = topicOf(film);
   const frame = film.frames[at]!;
   const signs = topic.glyphs(film, frame, about);
@@ -107,7 +107,7 @@ export function drawRow(film: Film, at: number, { order, columns, bucket }: Rast
 /** The news was here, in this round. */
 const STOP: Span = { text: '*', style: 'marked' };
 
-function withStops(film: Film, row: Line, stops: readonly Stop[], { order, bucket }: RasterPlan, { about }: Pointed): Line {
+function withStops(film: Recording, row: Line, stops: readonly Stop[], { order, bucket }: RasterPlan, { about }: Pointed): Line {
   const nodes = layoutOf(film, order, about);
   const at = new Set(stops.map(({ node }) => Math.floor(nodes.indexOf(node) / bucket)));
   const cells = row.flatMap(({ text, style }) => [...text].map((sign): Span => ({ text: sign, style })));
@@ -115,9 +115,9 @@ function withStops(film: Film, row: Line, stops: readonly Stop[], { order, bucke
 }
 
 /** A round that is over stays as it is, so its row is drawn once. */
-const KEPT = new WeakMap<Film, { key: string; rows: Map<number, Line> }>();
+const KEPT = new WeakMap<Recording, { key: string; rows: Map<number, Line> }>();
 
-function keptRow(film: Film, at: number, plan: RasterPlan, pointed: Pointed): Line {
+function keptRow(film: Recording, at: number, plan: RasterPlan, pointed: Pointed): Line {
   const key = `${plan.order} ${plan.columns} ${plan.bucket} ${pointed.about}`;
   let kept = KEPT.get(film);
   if (kept?.key !== key) KEPT.set(film, (kept = { key, rows: new Map() }));
@@ -125,9 +125,9 @@ function keptRow(film: Film, at: number, plan: RasterPlan, pointed: Pointed): Li
   return kept.rows.get(at)!;
 }
 
-const LAYOUTS = new WeakMap<Film, Map<string, NodeId[]>>();
+const LAYOUTS = new WeakMap<Recording, Map<string, NodeId[]>>();
 
-function layoutOf(film: Film, order: Order, about: NodeId | undefined): NodeId[] {
+function layoutOf(film: Recording, order: Order, about: NodeId | undefined): NodeId[] {
   let layouts = LAYOUTS.get(film);
   if (layouts === undefined) LAYOUTS.set(film, (layouts = new Map()));
   const key = `${order} ${about}`;

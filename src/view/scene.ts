@@ -1,7 +1,7 @@
 import type { NodeId } from '../gossip/types.ts';
 import { chart } from '../terminal/chart.ts';
 import { cut, cutMark, widthOf, type Line, type Size } from '../terminal/line.ts';
-import type { Film, Frame } from './film/film.ts';
+import type { Recording, Frame } from '../recording/recording.ts';
 import type { Glyphs } from './glyphs.ts';
 import { planGrid, type GridPlan, type Marks } from './grid.ts';
 import { wayTo, type Order, type Stop } from './order.ts';
@@ -41,7 +41,7 @@ export interface Scene {
   readonly marks: Marks;
   /** How the news came to the node that is pointed out. */
   readonly way: readonly Stop[];
-  readonly film: Film;
+  readonly film: Recording;
   readonly frame: Frame;
   readonly position: number;
   readonly size: Size;
@@ -61,7 +61,7 @@ export interface Parts {
   readonly keys: readonly Line[];
 }
 
-export function sceneOf(film: Film, position: number, size: Size, options: FrameOptions): Scene {
+export function sceneOf(film: Recording, position: number, size: Size, options: FrameOptions): Scene {
   const at = Math.min(film.frames.length - 1, Math.max(0, Math.trunc(position)));
   const frame = film.frames[at]!;
   const topic = topicOf(film);
@@ -89,9 +89,9 @@ export function rasterBlock({ film, position, order, about, way, options }: Scen
 }
 
 /** The chart below its title, in so many rows; nothing where there is no room. */
-export function chartBlock({ film, position, topic, about, options }: Scene, columns: number, rows: number): Line[] {
+export function chartBlock({ film, position, topic, options }: Scene, columns: number, rows: number): Line[] {
   if (topic.curves === undefined) return [];
-  const { title, series, axes } = topic.curves(film, position, about, options.unicode);
+  const { title, series, axes } = topic.curves(film, position, options.unicode);
   const drawn = chart(series, axes, columns, rows - 1, options.unicode);
   return drawn.length === 0 ? [] : [title, ...drawn];
 }

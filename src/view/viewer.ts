@@ -1,6 +1,6 @@
 import type { NodeId } from '../gossip/types.ts';
 import type { Scenario } from '../sim/scenario.ts';
-import type { Film } from './film/film.ts';
+import type { Recording } from '../recording/recording.ts';
 import { ORDERS, type Order } from './order.ts';
 import { topicOf } from './topics/topics.ts';
 import { isDownIn, isCutIn, stepLoss, toggleCut, toggleNode, type Change } from '../sim/changes.ts';
@@ -11,7 +11,7 @@ const SPEEDS = [0.5, 1, 2, 4, 8, 16];
 
 /** Everything the viewer shows depends on this. */
 export interface Viewer {
-  readonly film: Film;
+  readonly film: Recording;
   /** An index in `film.frames`. */
   readonly position: number;
   readonly playing: boolean;
@@ -53,7 +53,7 @@ export type Action =
   | { readonly type: 'key'; readonly key: string }
   | { readonly type: 'tick' }
   /** What was wanted has been recorded, or could not be. Something else may be wanted by now. */
-  | { readonly type: 'film'; readonly of: Wanted; readonly film: Film }
+  | { readonly type: 'film'; readonly of: Wanted; readonly film: Recording }
   | { readonly type: 'refused'; readonly of: Wanted; readonly sentence: string };
 
 export interface Opening {
@@ -66,7 +66,7 @@ export interface Opening {
   readonly within?: boolean;
 }
 
-export function openViewer(film: Film, { round, mark, canRerun, within: opened = false }: Opening): Viewer {
+export function openViewer(film: Recording, { round, mark, canRerun, within: opened = false }: Opening): Viewer {
   const position = within(film, round ?? 0);
   return {
     film,
@@ -110,7 +110,7 @@ function tick(viewer: Viewer): Viewer {
   return { ...viewer, position, playing: position < lastOf(viewer) };
 }
 
-function show(viewer: Viewer, wanted: Wanted, film: Film): Viewer {
+function show(viewer: Viewer, wanted: Wanted, film: Recording): Viewer {
   // Who has paused wants to compare this round; who has seen the run to its end, to see another.
   const anew = wanted.restart && (viewer.playing || viewer.position === lastOf(viewer));
   const position = anew ? 0 : within(film, viewer.position);
@@ -246,7 +246,7 @@ function lastOf({ film }: Viewer): number {
   return film.frames.length - 1;
 }
 
-function within(film: Film, position: number): number {
+function within(film: Recording, position: number): number {
   return Math.min(film.frames.length - 1, Math.max(0, position));
 }
 

@@ -1,7 +1,10 @@
-import type { Totals } from '../../src/canvas/model/frame.ts';
+import type { Counters, Frame } from '../../src/recording/recording.ts';
 
 /** A round at which a slide's simulation pauses, with its caption. */
-export interface Moment extends Omit<Totals, 'calls'> {
+export interface Moment extends Counters, Pick<Frame, 'knowing' | 'holders' | 'falsePositives'> {
+  readonly hot: number;
+  readonly believers: number;
+  readonly accused: number;
   readonly words: string;
   readonly nodes: number;
   readonly calls: readonly number[];
@@ -37,15 +40,15 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['probe: no false positives', ({ accused }) => accused === 0],
   ['36 live nodes have been declared dead', ({ accused }) => accused === 36],
   ['32 live nodes declared dead', ({ accused }) => accused === 32],
-  ['suspicion: no false positives', ({ wrongPairs }) => wrongPairs === 0],
-  ['no false positives remain', ({ wrongPairs }) => wrongPairs === 0],
-  ['Each half has declared the other dead', ({ wrongPairs }) => wrongPairs === 800],
-  ['nothing has changed', ({ wrongPairs }) => wrongPairs === 800],
-  ['800 false positives', ({ wrongPairs }) => wrongPairs === 800],
-  ['After the first sync: 1,370', ({ wrongPairs }) => wrongPairs === 1370],
-  ['the cluster stays split', ({ wrongPairs }) => wrongPairs > 800],
-  ['the cluster recovers', ({ wrongPairs }) => wrongPairs === 0],
-  ['the tombstones have expired', ({ holders }) => holders[0] === 1],
+  ['suspicion: no false positives', ({ falsePositives }) => falsePositives === 0],
+  ['no false positives remain', ({ falsePositives }) => falsePositives === 0],
+  ['Each half has declared the other dead', ({ falsePositives }) => falsePositives === 800],
+  ['nothing has changed', ({ falsePositives }) => falsePositives === 800],
+  ['800 false positives', ({ falsePositives }) => falsePositives === 800],
+  ['After the first sync: 1,370', ({ falsePositives }) => falsePositives === 1370],
+  ['the cluster stays split', ({ falsePositives }) => falsePositives > 800],
+  ['the cluster recovers', ({ falsePositives }) => falsePositives === 0],
+  ['the tombstones have expired', ({ holders }) => holders[0] === 1 && holders[1] === 0],
   ['back on all 40 nodes', ({ holders }) => holders[0] === 40],
   ['Seven seconds later, all peers', ({ believers, nodes }) => believers === nodes - 1],
   ['All servers hold the correct state', ({ holders, nodes }) => holders[0] === nodes],

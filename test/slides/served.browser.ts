@@ -225,7 +225,7 @@ async function play(page: Page, round: number): Promise<void> {
 }
 
 function knowing(page: Page): Promise<number> {
-  return page.locator('section.present gossip-sim').evaluate((sim) => (sim as GossipSim).film!.frames.at(-1)!.totals.knowing);
+  return page.locator('section.present gossip-sim').evaluate((sim) => (sim as GossipSim).film!.frames.at(-1)!.knowing);
 }
 
 async function fault(page: Page): Promise<string> {

@@ -151,9 +151,9 @@ describe.skipIf(SKIP)('a run that an address names', () => {
   });
 
   test('answers for the message that was clicked, on its way and where it went, and by keyboard', async () => {
-    const first = await ask((one) => (one.seek(1), one.film!.frames[0]!.flights.findIndex(({ message }) => message.type === 'push')));
+    const first = await ask((one) => (one.seek(1), one.film!.frames[1]!.motion!.flights.findIndex(({ message }) => message.type === 'push')));
     const { from, to } = await sim.evaluate((one, index) => {
-      const flight = (one as GossipSim).film!.frames[0]!.flights[index]!;
+      const flight = (one as GossipSim).film!.frames[1]!.motion!.flights[index]!;
       return { from: flight.from, to: flight.to };
     }, first);
     const [start, end] = [await placeOf(sim, from), await placeOf(sim, to)];
@@ -214,7 +214,7 @@ describe.skipIf(SKIP)('a run that an address names', () => {
     const reasons = await ask((one) => {
       const cut = one.scenario!.faults[0];
       const side = new Set(cut?.type === 'link' && cut.from !== 'all' ? cut.from : []);
-      return one.film!.frames.flatMap((frame) => frame.flights).filter(({ from, to, outcome }) => side.has(from) !== side.has(to) && outcome !== 'lost').length;
+      return one.film!.frames.flatMap((frame) => frame.motion!.flights).filter(({ from, to, outcome }) => side.has(from) !== side.has(to) && outcome !== 'lost').length;
     });
     expect(reasons, 'messages that crossed the cut').toBe(0);
     await sim.getByRole('button', { name: 'Heal partition' }).click();
@@ -269,7 +269,7 @@ describe.skipIf(SKIP)('a run that an address names', () => {
       observer.observe(one.shadowRoot!, { subtree: true, childList: true, attributes: true, characterData: true });
       for (let i = 0; i < 8; i++) next();
       await Promise.resolve();
-      return { ...drawn, moving: one.film!.frames[5]!.flights.filter(({ depart }) => depart === 0).length };
+      return { ...drawn, moving: one.film!.frames[6]!.motion!.flights.filter(({ depart }) => depart === 0).length };
     });
     expect(count).toEqual({ texts: 0, lines: expect.any(Number) as number, measured: 0, changed: 0, moving: expect.any(Number) as number });
     // The lines of the messages under way, and the chart where the playhead has come to another column.

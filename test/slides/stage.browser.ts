@@ -265,7 +265,7 @@ describe.skipIf(SKIP)('the deck on stage', () => {
     await openDeck(page, url);
     expect(await present(page)).toBe(0);
     await expect.poll(() => ask(page, (one) => [one.position, one.playing]), PATIENT).toEqual([7, false]);
-    expect(await ask(page, (one) => one.film!.frames[6]!.totals.knowing)).toBeGreaterThan(50);
+    expect(await ask(page, (one) => one.film!.frames[7]!.knowing)).toBeGreaterThan(50);
     await page.context().close();
   });
 

@@ -54,7 +54,7 @@ describe.skipIf(SKIP)('the same scenario on a slide and in the terminal', () => 
       await sim.ready;
       sim.seek(12);
       sim.seek(6);
-      const past = () => JSON.stringify(sim.film!.frames.slice(0, 6));
+      const past = () => JSON.stringify(sim.film!.frames.slice(1, 7).map(({ motion, total }) => [motion, total]));
       const first = past();
       [...sim.shadowRoot!.querySelectorAll('button')].find((one) => one.textContent === 'Kill or revive')!.click();
       const second = past();

@@ -9,8 +9,9 @@ import { mistakesOf } from '../../src/course/content/variants.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { holds, type StepOutcome } from '../../src/runner/tests/outcome.ts';
 import { buildRunner } from '../../web/build/build.ts';
-import type { Recording, Reply, RunnerApi, TestReport } from '../../web/protocol.ts';
+import type { PageRecording, Reply, RunnerApi, TestReport } from '../../web/protocol.ts';
 import { launch } from './support.ts';
+import { plainLines } from '../../src/view/plain.ts';
 
 const solutions = Object.fromEntries(STEPS.map((step) => [`steps/${fileOf(step)}`, solutionOf(ROOT, step)]));
 const browser = await launch();
@@ -36,10 +37,10 @@ function call<T>(method: keyof RunnerApi, ...args: unknown[]): Promise<T> {
   );
 }
 
-const lessonRuns = new Map<string, Promise<Recording>>();
+const lessonRuns = new Map<string, Promise<PageRecording>>();
 
 /** Several lessons and tests use the same runs, so each is recorded once. */
-function lessonRun(args: string): Promise<Recording> {
+function lessonRun(args: string): Promise<PageRecording> {
   if (!lessonRuns.has(args)) lessonRuns.set(args, call('play', solutions, args));
   return lessonRuns.get(args)!;
 }
@@ -63,7 +64,8 @@ describe.each(STEPS)('$folder', (step) => {
       expect.soft(failure?.title, where).toBe(reads!.lines[0]!.replace(/^bonus: /, ''));
       expect.soft(messageProblems(failure!), where).toEqual([]);
       const replay = /rumor play (.*--scenario.*)/.exec(failure!.message!)?.[1];
-      if (replay) expect((await call<Recording>('play', { ...solutions, ...replays }, replay)).fault).toBeUndefined();
+      if (replay)
+        expect((await call<PageRecording>('play', { ...solutions, ...replays }, replay)).fault).toBeUndefined();
     }
   });
 
@@ -81,14 +83,14 @@ test('the page reports the runs that the lessons quote', async () => {
   for (const { lines } of quotes.filter(({ mistake }) => mistake === undefined)) {
     const args = /rumor play (.*) --plain/.exec(lines[0]!)?.[1];
     if (args === undefined) continue;
-    const { transcript } = await lessonRun(args);
+    const transcript = plainLines(await lessonRun(args));
     expect.soft(compareQuote(lines.slice(1), transcript), args).toBeUndefined();
   }
 });
 
 test('a scenario file from a failure message can be played', async () => {
   const files = { ...solutions, '.workshop/replay.json': JSON.stringify({ nodes: 7 }) };
-  const { scenario, fault } = await call<Recording>('play', files, '2 --scenario .workshop/replay.json');
+  const { scenario, fault } = await call<PageRecording>('play', files, '2 --scenario .workshop/replay.json');
   expect(scenario.nodes).toBe(7);
   expect(fault).toBeUndefined();
 });

@@ -4,7 +4,7 @@ import type { ColourLevel } from '../../terminal/colour.ts';
 import type { Line, Size } from '../../terminal/line.ts';
 import { painter } from '../../terminal/paint.ts';
 import { framed } from '../../terminal/screen.ts';
-import type { Film } from '../../view/film/film.ts';
+import type { Recording } from '../../recording/recording.ts';
 import { drawFrame } from '../../view/frame.ts';
 import { median } from './measure.ts';
 
@@ -22,7 +22,7 @@ export interface FrameCost {
  * player does. `clock` answers in milliseconds. The film is played `passes` times, for the code to be
  * compiled; the last time counts.
  */
-export function measureFrames(film: Film, size: Size, level: ColourLevel, clock: () => number, passes = 20): FrameCost {
+export function measureFrames(film: Recording, size: Size, level: ColourLevel, clock: () => number, passes = 20): FrameCost {
   const paint = painter(level);
   const options = { unicode: true, status: 'PLAYING', speed: '4 rounds/s', keys: ['space pause', 'left/right step', 'q quit'] };
   let bytes: number[] = [];
@@ -74,7 +74,7 @@ export async function measureAllFrames(code: string): Promise<MeasuredFrames[]> 
   return measured;
 }
 
-async function filmOf(code: string, nodes: number): Promise<Film> {
+async function filmOf(code: string, nodes: number): Promise<Recording> {
   const step = STEPS[3]!;
   const { film, fault } = await record({ step: step.number, code, scenario: { ...standardScenario(step), nodes }, trace: false });
   if (film === undefined || fault !== undefined) throw new Error(fault?.sentence ?? 'the run produced no frames');

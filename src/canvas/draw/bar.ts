@@ -43,8 +43,8 @@ export class Bar {
     this.more = [el('label', {}, 'Speed', this.#speed), el('label', {}, 'Seed', this.#seed)];
   }
 
-  show({ head, end, film, settings }: Run, round: number): void {
-    setText(this.#play, head.playing ? 'Pause' : film?.over === true && round >= end ? 'Again' : 'Play');
+  show({ head, end, finalRound, settings }: Run, round: number): void {
+    setText(this.#play, head.playing ? 'Pause' : finalRound !== undefined && round >= end ? 'Again' : 'Play');
     this.#timeline.max = String(end);
     this.#timeline.value = String(round);
     setText(this.#round, `round ${round}`);

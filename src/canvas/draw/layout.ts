@@ -79,11 +79,10 @@ export class Layout {
   /** Shows everything beside the two drawings. */
   show(run: Run, picture: Picture, position: number, answer: Answer | undefined): void {
     const { round } = roundAt(position);
-    const frame = run.film?.frames[Math.max(0, round - 1)];
     this.#bar.show(run, round);
     this.tools.show(run, round);
     for (const knob of this.#knobs) knob.show(run.settings);
-    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), round === 0 ? undefined : frame, run.settings);
+    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), run.film, round);
     setText(this.#said, run.said || run.caption || (run.head.position === 0 && !run.head.playing ? this.tools.hint : ''));
     this.#panel.show(answer, run);
     this.#tellRun(run);
@@ -107,7 +106,7 @@ export class Layout {
     const { canvas: chart } = this.chart;
     const { nodes } = run.settings;
     network.setAttribute('aria-label', `Network of ${nodes} nodes. ${countWords(picture, position)}`);
-    const { calls = new Uint32Array(nodes) } = run.film?.frames[roundAt(position).round - 1]?.totals ?? {};
+    const calls = run.film?.frames[roundAt(position).round]?.called ?? [];
     chart.setAttribute('aria-label', run.settings.view === 'calls' ? `Times picked, per node: ${calls.join(', ')}` : picture.curveWords(position));
   }
 }

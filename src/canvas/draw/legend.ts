@@ -1,14 +1,8 @@
-import { ALL_STEPS } from '../../course/content/steps.ts';
-import type { Frame } from '../model/frame.ts';
-import type { Settings } from '../model/settings.ts';
+import type { Recording } from '../../recording/recording.ts';
 import { el, setText } from './controls.ts';
 import type { Look, Looks, Shape } from './looks.ts';
 import { INK, MUTED, ORANGE } from './palette.ts';
-
-/** From this step on a push is answered. */
-const FIRST_WITH_ANSWERS = 4;
-/** And from this one on there are pings, acks and the like, too. */
-const FIRST_WITH_PROBES = 5;
+import { VIEWS } from '../../recording/views/views.ts';
 
 const SHAPES: Readonly<Record<Shape, string>> = {
   ring: '<circle cx="9" cy="9" r="6.5" fill="none" stroke-width="2"/>',
@@ -32,23 +26,24 @@ export class Legend {
   #shown: readonly Look[] = [];
   #numbers: HTMLElement[] = [];
 
-  show({ all, rare }: Looks, looks: readonly Look[], frame: Frame | undefined, settings: Settings): void {
+  show({ all, rare }: Looks, looks: readonly Look[], recording?: Recording, round = 0): void {
     const listed = all.filter((look) => !rare.includes(look) || looks.includes(look));
     if (listed.length !== this.#shown.length || listed.some((look, i) => look.word !== this.#shown[i]!.word)) {
       const made = listed.map(legendLine);
       this.#numbers = made.map(({ count }) => count);
-      this.list.replaceChildren(...[...made, ...messagesOf(settings).map(legendLine)].map(({ item }) => item));
+      this.list.replaceChildren(...[...made, ...(recording ? messagesOf(recording) : []).map(legendLine)].map(({ item }) => item));
     }
     this.#shown = listed;
     countsOf(listed, looks).forEach((count, i) => setText(this.#numbers[i]!, String(count)));
-    setText(this.counts, sentWords(frame, settings));
+    if (recording) setText(this.counts, VIEWS[recording.view].counts(recording, recording.frames[round]!).join(', '));
   }
 }
 
-function messagesOf({ view, step }: Settings): Look[] {
-  if (view === 'calls') return [];
-  if (ALL_STEPS[step - 1]?.entry === 'replica') return [{ ...TALK, word: 'message' }];
-  return step < FIRST_WITH_PROBES ? [NEWS, OLD_NEWS] : [NEWS, OLD_NEWS, TALK];
+function messagesOf({ view, features }: Recording): Look[] {
+  const { detail } = VIEWS[view];
+  if (detail === 'picks') return [];
+  if (detail === 'versions') return [{ ...TALK, word: 'message' }];
+  return features.includes('probes') ? [NEWS, OLD_NEWS, TALK] : [NEWS, OLD_NEWS];
 }
 
 /** How many nodes have each of these looks. */
@@ -56,16 +51,6 @@ export function countsOf(listed: readonly Look[], looks: readonly Look[]): numbe
   const counts = new Map<Look, number>();
   for (const look of looks) counts.set(look, (counts.get(look) ?? 0) + 1);
   return listed.map((look) => counts.get(look) ?? 0);
-}
-
-/** Where updates spread, they are what counts, per node: the traffic m of the paper. Answers and pings carry none. */
-function sentWords(frame: Frame | undefined, { view, step, nodes }: Settings): string {
-  const { sent, duplicates } = frame?.totals ?? { sent: 0, duplicates: 0 };
-  const all = sent.toLocaleString('en');
-  if (view === 'calls') return `${all} messages`;
-  if (view === 'beliefs') return '';
-  if (step < FIRST_WITH_ANSWERS) return `${all} messages\n${duplicates.toLocaleString('en')} redundant`;
-  return `${all} messages\n${(sent / nodes).toFixed(2)} per node`;
 }
 
 /** One line of the legend: shape, word, and a place for the count. */

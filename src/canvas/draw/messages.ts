@@ -1,4 +1,4 @@
-import type { Flight } from '../model/frame.ts';
+import type { Flight } from '../../recording/recording.ts';
 import { RING, type Point } from '../model/place.ts';
 import { INK, MUTED, ORANGE, VERMILLION } from './palette.ts';
 import { paintShape } from './shapes.ts';

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Arrow } from '../../view/sequence/diagram.ts';
-import type { Flight } from '../model/frame.ts';
+import type { Flight } from '../../recording/recording.ts';
 import type { Point } from '../model/place.ts';
 import type { Across, Pending } from '../model/run-state.ts';
 import { fade, paintChain } from './causal-chain.ts';

@@ -1,7 +1,7 @@
 import type { LinkFault, Scenario } from '../../sim/scenario.ts';
 import { outlineOf, partitionIn, type Partition } from '../model/conditions.ts';
 import type { Chain } from '../model/causal-chain.ts';
-import { NOBODY, type Flight, type Frame, type NodeState } from '../model/frame.ts';
+import type { Flight, NodeState, Motion } from '../../recording/recording.ts';
 import type { Run } from '../model/run.ts';
 import type { Across } from '../model/run-state.ts';
 import { roundAt } from '../model/playhead.ts';
@@ -32,7 +32,7 @@ export class Picture {
   readonly #lines = new Layer();
   readonly #nodes = new Layer();
   readonly #axes = new Layer();
-  readonly #reels = new WeakMap<Frame, Reel>();
+  readonly #reels = new WeakMap<Motion, Reel>();
   #looks: { readonly shows: readonly unknown[]; readonly kinds: Looks; readonly looks: readonly Look[] } | undefined;
   #partition: (Partition & { readonly fault: LinkFault }) | undefined;
   #still: readonly unknown[] = [];
@@ -54,9 +54,9 @@ export class Picture {
   /** The messages of the round on screen, and how far they are. */
   flightsAt(position: number): MovingFlight[] {
     const { round, phase } = roundAt(position);
-    const frame = this.#run.film?.frames[round - 1];
-    if (frame === undefined) return [];
-    return this.#reel(frame).passages.map(({ flight, depart, takes }) => ({ flight, progress: (phase - depart) / takes }));
+    const motion = this.#run.film?.frames[round]?.motion;
+    if (motion === undefined) return [];
+    return this.#reel(motion).passages.map(({ flight, depart, takes }) => ({ flight, progress: (phase - depart) / takes }));
   }
 
   paintNetwork(ctx: CanvasRenderingContext2D, width: number, height: number, position: number, dragged: Across | undefined, chain?: Chain): void {
@@ -65,7 +65,7 @@ export class Picture {
     // A picture that stands still shows what a press on Play would meet.
     const partition = run.film && this.#partitionIn(run.film.scenario, run.head.playing || phase < 1 ? round : round + 1);
     const cut = dragged ?? (partition && (run.cutLine ?? partition.line));
-    const asked = run.film?.frames[round - 1]?.flights[run.asked?.message ?? -1];
+    const asked = run.film?.frames[round]?.motion?.flights[run.asked?.message ?? -1];
     const scene = {
       places: run.places, looks: this.looksAt(position), flights: this.flightsAt(position), cut, apart: cut === undefined ? partition?.side : undefined, asked, chain: asked === undefined ? chain?.arrows : undefined,
       chosen: run.asked?.node ?? run.chosen, pending: run.head.playing ? [] : run.pending,
@@ -79,11 +79,11 @@ export class Picture {
     if (film === undefined) return;
     const { round } = roundAt(position);
     const column = Math.round((position / film.scenario.rounds) * ctx.canvas.width);
-    const now = [film, earlier, width, height, ctx.canvas.width, column, round, film.frames.length >= round, settings.view, settings.theory];
+    const now = [film, earlier, width, height, ctx.canvas.width, column, round, settings.view, settings.theory];
     if (now.every((each, i) => each === this.#still[i])) return;
     this.#still = now;
     if (settings.view === 'calls') {
-      const calls = film.frames[round - 1]?.totals.calls ?? new Uint32Array(settings.nodes);
+      const calls = film.frames[round]!.called;
       paintBars(ctx, width, height, { calls, fanout: settings.fanout, rounds: round });
       return;
     }
@@ -112,40 +112,40 @@ export class Picture {
   #looksAt(position: number): { readonly kinds: Looks; readonly looks: readonly Look[] } {
     const { film, settings } = this.#run;
     const { round, phase } = roundAt(position);
-    const frame = film?.frames[round - 1];
-    const done = frame === undefined ? 0 : changesBy(frame, this.#reel(frame).warp.timeOf(phase));
-    const shows = [film, frame, done, settings.view, settings.step, settings.nodes];
+    const frame = film!.frames[round]!;
+    const motion = frame.motion!;
+    const done = changesBy(motion, this.#reel(motion).warp.timeOf(phase));
+    const shows = [film, frame, done];
     const known = this.#looks;
     if (known !== undefined && shows.every((each, i) => each === known.shows[i])) return known;
-    const kinds = looksOf(settings, film?.values.map(({ value }) => value) ?? []);
-    const looks = statesAfter(frame, done, settings.nodes).map((state) => kinds.of(state, frame));
+    const kinds = looksOf(film!, settings.plain);
+    const looks = statesAfter(motion, done).map((state) => kinds.of(state, frame));
     this.#looks = { shows, kinds, looks };
     return this.#looks;
   }
 
-  #reel(frame: Frame): Reel {
-    const known = this.#reels.get(frame);
+  #reel(motion: Motion): Reel {
+    const known = this.#reels.get(motion);
     if (known !== undefined) return known;
-    const warp = warpOf(frame);
-    const passages = frame.flights.map((flight) => {
+    const warp = warpOf(motion);
+    const passages = motion.flights.map((flight) => {
       const depart = warp.phaseOf(flight.depart);
       const least = flight.outcome === 'lost' ? 0.25 : 0.05;
       return { flight, depart, takes: Math.max(warp.phaseOf(flight.arrive) - depart, least) };
     });
     const reel = { warp, passages };
-    this.#reels.set(frame, reel);
+    this.#reels.set(motion, reel);
     return reel;
   }
 }
 
-function changesBy({ changes }: Frame, at: number): number {
+function changesBy({ changes }: Motion, at: number): number {
   const first = changes.findIndex((change) => change.at > at);
   return first === -1 ? changes.length : first;
 }
 
-function statesAfter(frame: Frame | undefined, done: number, nodes: number): NodeState[] {
-  if (frame === undefined) return Array.from({ length: nodes }, () => NOBODY);
-  const states = [...frame.start];
-  for (const { node, state } of frame.changes.slice(0, done)) states[node] = state;
+function statesAfter(motion: Motion, done: number): NodeState[] {
+  const states = [...motion.start];
+  for (const { node, state } of motion.changes.slice(0, done)) states[node] = state;
   return states;
 }

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Arrow, Row } from '../../view/sequence/diagram.ts';
 import { traceBelief } from '../../view/sequence/trace-belief.ts';
-import type { Film } from '../../view/film/film.ts';
-import { subjectOf } from '../../view/film/reading.ts';
+import type { Recording } from '../../recording/recording.ts';
+import { subjectOf } from '../../recording/reading.ts';
 
 /** The few messages that made a node believe what it does, back to the write or the lost ping. */
 export interface Chain {
@@ -11,7 +11,7 @@ export interface Chain {
   readonly origin?: string;
 }
 
-export function chainTo(film: Film, node: NodeId, round: number): Chain {
+export function chainTo(film: Recording, node: NodeId, round: number): Chain {
   const reason = traceBelief(film, node, round, subjectOf(film, film.frames[round]!, undefined));
   const arrows = (reason?.stories ?? []).flatMap(({ rows }) => rows).filter((row): row is Row & Arrow => 'from' in row);
   const [first] = arrows;

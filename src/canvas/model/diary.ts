@@ -1,10 +1,8 @@
 import type { NodeId, Update } from '../../gossip/types.ts';
 import type { TraceEvent } from '../../host/node/trace.ts';
-import type { Settings } from './settings.ts';
+import type { Recording } from '../../recording/recording.ts';
+import type { Session } from '../../recording/session.ts';
 
-/** Before these steps nobody loses interest, and nobody looks whether others live. */
-const FIRST_WITH_DECAY = 4;
-const FIRST_WITH_PROBES = 5;
 const MOST_KEYS = 3;
 /** What only the messages of the steps say about themselves. */
 interface Said {
@@ -74,12 +72,15 @@ export class Diary {
   };
 
   /** In words: what it knows and whether it still spreads it, and whom it is looking after. */
-  words(settings: Settings): string[] {
+  words(session: Session): string[] {
+    const { recording } = session;
+    // The trace does not show a key being dropped, as an expired tombstone is.
+    for (const key of this.#known.keys()) if (session.read(this.#node, key) === undefined) this.#known.delete(key);
     // What is hot is told first, and of that the latest.
     const all = [...this.#known.values()].reverse().sort((a, b) => Number(a.cooled !== undefined) - Number(b.cooled !== undefined));
-    const lines = all.slice(0, MOST_KEYS).map((known) => knownWords(known, settings, all.length > 1));
+    const lines = all.slice(0, MOST_KEYS).map((known) => knownWords(known, recording, all.length > 1));
     const shown = all.length > MOST_KEYS ? [...lines, `and ${all.length - MOST_KEYS} more`] : lines;
-    return [...(shown.length === 0 ? [] : [`knows ${shown.join('; ')}`]), ...(settings.step < FIRST_WITH_PROBES ? [] : [this.#probeWords()])];
+    return [...(shown.length === 0 ? [] : [`knows ${shown.join('; ')}`]), ...(recording.features.includes('probes') ? [this.#probeWords()] : [])];
   }
 
   #sends(round: number, to: NodeId, message: Said, updates: readonly Update[]): void {
@@ -115,16 +116,16 @@ export class Diary {
 }
 
 /** `briefly`: among others, where there is no room to explain the counter each time. */
-function knownWords(known: Known, settings: Settings, briefly: boolean): string {
+function knownWords(known: Known, { features, scenario: settings }: Recording, briefly: boolean): string {
   const { update, round, from, cooled } = known;
   const source = from === undefined ? 'written locally' : `from ${from}`;
   const what = `${update.key} “${update.value}”, version ${update.version} (${source}, round ${round})`;
   if (cooled !== undefined) return `${what}, cooled in round ${cooled}`;
-  if (settings.step < FIRST_WITH_DECAY) return `${what}, hot`;
+  if (!features.includes('decay')) return `${what}, hot`;
   return `${what}, hot: ${briefly && settings.decay === 'feedback-counter' ? `counter ${known.unnecessary} of ${settings.k}` : counterWords(known, settings)}`;
 }
 
-function counterWords({ unnecessary, told }: Known, { decay, k }: Settings): string {
+function counterWords({ unnecessary, told }: Known, { decay, k }: Recording['scenario']): string {
   switch (decay) {
     case 'feedback-counter':
       return `counter ${unnecessary} of ${k} redundant pushes in a row`;

@@ -1,48 +1,23 @@
 /** Plays back a run that was recorded elsewhere, such as in a worker. */
 import type { NodeId } from '../../gossip/types.ts';
-import { Film } from './film.ts';
-import type { Flight, Frame } from './frame.ts';
+import type { Flight, Frame, Recording } from '../../recording/recording.ts';
 import { places } from './place.ts';
 import { Run } from './run.ts';
-import { readSettings, type Settings, type View } from './settings.ts';
+import { readSettings } from './settings.ts';
 import { warpOf } from './warp.ts';
-
-/** A finished recording as plain data. */
-export interface FilmData extends Pick<Film, 'scenario' | 'frames' | 'values'> {
-  readonly step: number;
-  readonly view: View;
-}
-
-class RecordedFilm extends Film {
-  constructor({ scenario, view, frames, values }: FilmData) {
-    super({ ...scenario, rounds: Math.max(1, frames.length) }, view, () => {
-      throw new Error('a recording cannot run nodes');
-    });
-    for (const frame of frames) this.frames.push(frame);
-    this.values.splice(0, Infinity, ...values);
-  }
-
-  override get over(): boolean {
-    return true;
-  }
-
-  override get fault(): undefined {
-    return undefined;
-  }
-}
 
 const MAX_PLAYBACK_SECONDS = 25;
 
-export function settingsOf({ scenario, step, view }: Omit<FilmData, 'frames' | 'values'>): Settings {
-  return { ...readSettings({ getAttribute: () => null }), ...scenario, step, view };
-}
-
 /** The result can be played and searched, but not changed: it has no code to run. */
-export function replayOf(data: FilmData): Run {
-  const speed = Math.max(1, data.frames.length / MAX_PLAYBACK_SECONDS);
-  const run = new Run({ ...settingsOf(data), speed }, () => []);
-  run.film = new RecordedFilm(data);
-  run.places = places(data.scenario.nodes);
+export function replayOf(recording: Recording, step: number): Run {
+  const { scenario, view, frames } = recording;
+  const last = frames.length - 1;
+  const speed = Math.max(1, last / MAX_PLAYBACK_SECONDS);
+  const run = new Run({ ...readSettings({ getAttribute: () => null }), ...scenario, step, view, speed }, () => []);
+  // The chart spans the scenario's rounds, and should end where the run did.
+  const trimmed = { ...recording, scenario: { ...scenario, rounds: Math.max(1, last) } };
+  run.source = { recording: trimmed, isOver: true, record: () => last };
+  run.places = places(scenario.nodes);
   return run;
 }
 
@@ -55,10 +30,10 @@ export interface Arrival {
 
 /** The messages of a round in the order of their arrival: all of them, or those to and from `node`. */
 export function arrivalsIn(frames: readonly Frame[], round: number, node?: NodeId): Arrival[] {
-  const frame = frames[round - 1];
-  if (frame === undefined) return [];
-  const warp = warpOf(frame);
-  return frame.flights
+  const motion = frames[round]?.motion;
+  if (motion === undefined) return [];
+  const warp = warpOf(motion);
+  return motion.flights
     .filter(({ from, to }) => node === undefined || from === node || to === node)
     .sort((a, b) => a.arrive - b.arrive)
     .map((flight) => ({ flight, round, position: round - 1 + warp.phaseOf(flight.arrive) + 1e-6 }));
@@ -70,7 +45,7 @@ export function arrivalsIn(frames: readonly Frame[], round: number, node?: NodeI
  */
 export function nextArrival(run: Run, current: Flight | undefined, direction: 1 | -1): Arrival | undefined {
   const { frames } = run.film!;
-  for (let round = Math.max(1, run.now.round); round >= 1 && round <= frames.length; round += direction) {
+  for (let round = Math.max(1, run.now.round); round >= 1 && round < frames.length; round += direction) {
     const arrivals = arrivalsIn(frames, round, run.chosen);
     if (direction === -1) arrivals.reverse();
     const index = arrivals.findIndex(({ flight }) => flight === current);

@@ -3,15 +3,15 @@ import { sentenceOf } from '../../platform/text/brief.ts';
 import type { TraceListener } from '../../host/node/trace.ts';
 import { cutBetween, isCutIn, mend, toggleNode, writeAt, type Change } from '../../sim/changes.ts';
 import type { Scenario } from '../../sim/scenario.ts';
-import { Film } from './film.ts';
-import type { Frame } from './frame.ts';
+import type { Frame, Recording } from '../../recording/recording.ts';
 import { border, places, sides, type Point } from './place.ts';
 import { advance, roundAt, stepFrom, type Playhead } from './playhead.ts';
 import { isSame, pendingIn, type Across, type Asked, type Click, type Pending, type RunState } from './run-state.ts';
 import { scenarioOf, turnedOf, type Settings, type Stop, type Turnable } from './settings.ts';
+import { Session } from '../../recording/session.ts';
+import { ALL_STEPS, hasFeature } from '../../course/content/steps.ts';
+import { valueIn } from '../../recording/reading.ts';
 
-/** From this step on what is newer takes the place of what is known. */
-const FIRST_WITH_MERGE = 3;
 const DOWN_THE_MIDDLE: Across = [{ x: 0.07, y: -1.05 }, { x: -0.07, y: 1.05 }];
 const START: Playhead = { position: 0, playing: false };
 
@@ -21,7 +21,8 @@ const START: Playhead = { position: 0, playing: false };
  */
 export class Run {
   readonly settings: Settings;
-  film: Film | undefined;
+  /** Records as far as the playhead goes, or holds a finished recording. */
+  source: Pick<Session, 'recording' | 'isOver' | 'record'> | undefined;
   head: Playhead = START;
   /** The curve of the run before this one. */
   earlier: readonly number[] | undefined;
@@ -58,19 +59,27 @@ export class Run {
     return this.#createNode;
   }
 
+  get film(): Recording | undefined {
+    return this.source?.recording;
+  }
+
+  /** The last round, once the run has been recorded to its end. */
+  get finalRound(): number | undefined {
+    return this.source?.isOver ? this.source.recording.frames.length - 1 : undefined;
+  }
+
   /** The round on screen, and how far into it. */
   get now(): { round: number; phase: number } {
     return roundAt(this.head.position);
   }
 
   get frame(): Frame | undefined {
-    return this.film?.frames[this.now.round - 1];
+    return this.film?.frames[this.now.round];
   }
 
   /** The last round that can be shown. */
   get end(): number {
-    const { film } = this;
-    return film === undefined ? 0 : film.over && film.frames.length > 0 ? film.frames.length : film.scenario.rounds;
+    return this.finalRound || (this.film?.scenario.rounds ?? 0);
   }
 
   /** What there is to see now, where the slide says so. */
@@ -83,7 +92,7 @@ export class Run {
   get told(): boolean {
     const { film, head } = this;
     if (film === undefined || head.position === 0) return false;
-    return head.position >= (this.stops.at(-1)?.round ?? (film.over ? film.frames.length : Infinity));
+    return head.position >= (this.stops.at(-1)?.round ?? this.finalRound ?? Infinity);
   }
 
   /** Is the network cut in `round`? */
@@ -103,7 +112,7 @@ export class Run {
   }
 
   unload(): void {
-    this.film = undefined;
+    this.source = undefined;
     this.head = { ...this.head, playing: false };
   }
 
@@ -135,7 +144,7 @@ export class Run {
   /** As the slide was when it came. The code must be loaded again. */
   reset(): void {
     Object.assign(this.settings, this.#first);
-    this.film = this.earlier = this.asked = this.click = this.cutLine = undefined;
+    this.source = this.earlier = this.asked = this.click = this.cutLine = undefined;
     this.chosen = this.settings.node;
     this.head = START;
     this.said = '';
@@ -143,7 +152,7 @@ export class Run {
 
   play(): void {
     if (this.film === undefined) return;
-    if (this.#nothingToShow(this.film)) this.tell(this.chosen ?? 0);
+    if (this.#nothingToShow()) this.tell(this.chosen ?? 0);
     this.head = { position: this.head.position >= this.end ? 0 : this.head.position, playing: true };
     this.said = '';
   }
@@ -154,12 +163,11 @@ export class Run {
 
   /** Moves on by so much time on screen. */
   advance(seconds: number): void {
-    const { film } = this;
-    if (film === undefined) return;
+    if (this.source === undefined) return;
     const { speed } = this.settings;
-    film.record(Math.ceil(this.head.position + seconds * speed + 1e-9));
+    this.source.record(Math.ceil(this.head.position + seconds * speed + 1e-9));
     const stop = this.stops.find(({ round }) => round > this.head.position)?.round ?? Infinity;
-    this.head = advance(this.head, seconds, speed, Math.min(stop, film.over ? film.frames.length : Infinity));
+    this.head = advance(this.head, seconds, speed, Math.min(stop, this.finalRound ?? Infinity));
   }
 
   /** Shows the end of `round`, or of the last one there is. */
@@ -169,7 +177,7 @@ export class Run {
 
   /** Shows what somebody else's playhead shows. */
   moveTo({ position, playing }: Playhead): void {
-    const last = this.film?.record(Math.ceil(position)) ?? 0;
+    const last = this.source?.record(Math.ceil(position)) ?? 0;
     this.head = { position: Math.max(0, Math.min(position, last)), playing };
   }
 
@@ -179,7 +187,7 @@ export class Run {
 
   /** A moment that says something without moving. */
   seekPoster(round: number): void {
-    if (this.film !== undefined && this.#nothingToShow(this.film)) this.tell(this.chosen ?? 0);
+    if (this.#nothingToShow()) this.tell(this.chosen ?? 0);
     this.seek(round);
   }
 
@@ -197,11 +205,11 @@ export class Run {
 
   /** Tells `node` a rumor. Where nobody takes a newer one, it is the same rumor again. */
   tell(node: NodeId): void {
-    const again = this.settings.step < FIRST_WITH_MERGE;
+    const again = !hasFeature(this.settings.step, 'merge');
     const next = this.now.round + 1;
     if (this.film?.scenario.writes.some((write) => write.node === node && write.round === next)) {
       this.said = `Node ${node} already has a write scheduled for round ${next}.`;
-    } else if (again && this.#knows(node)) {
+    } else if (again && valueIn(this.frame?.cells[node] ?? 0) !== -1) {
       this.said = `Node ${node} already has a value, and step ${String(this.settings.step).padStart(2, '0')} never replaces one.`;
     } else {
       this.#change((scenario, round) => writeAt(scenario, node, round, again));
@@ -248,15 +256,17 @@ export class Run {
     const { round } = this.now;
     const { scenario, said } = change(this.film.scenario, round + 1);
     this.said = `${said[0]!.toUpperCase()}${said.slice(1)}.`;
-    this.#newFilm(scenario, round);
+    this.#newFilm(scenario, round, this.finalRound);
   }
 
-  #newFilm(scenario: Scenario, rounds: number): void {
+  #newFilm(scenario: Scenario, rounds: number, minRounds?: number): void {
     if (this.places.length !== scenario.nodes) this.places = places(scenario.nodes);
     if (this.chosen !== undefined && this.chosen >= scenario.nodes) this.chosen = undefined;
     if (this.asked !== undefined && this.asked.node >= scenario.nodes) this.asked = undefined;
-    this.film = new Film(scenario, this.settings.view, this.#createNode!, this.listener);
-    this.film.record(rounds);
+    const { view } = this.settings;
+    const features = ALL_STEPS[this.settings.step - 1]?.features;
+    this.source = new Session({ scenario, view, features, minRounds, animated: true, listener: this.listener }, this.#createNode!);
+    this.source.record(rounds);
     const { step, chooser, stops } = this.settings;
     const isAsWritten = this.usual && step === this.#first.step && chooser === this.#first.chooser && isSame(scenario, scenarioOf({ ...this.settings, ...this.#first }));
     this.stops = isAsWritten ? stops : [];
@@ -268,14 +278,8 @@ export class Run {
     return cut?.type === 'link' && cut.from !== 'all' ? border(this.places, new Set(cut.from)) : undefined;
   }
 
-  #knows(node: NodeId): boolean {
-    const { frame } = this;
-    const last = frame?.changes.findLast((change) => change.node === node)?.state ?? frame?.start[node];
-    return (last?.value ?? -1) >= 0;
-  }
-
   /** Nobody has a rumor yet, so that not a single round would be played. */
-  #nothingToShow(film: Film): boolean {
-    return film.over && film.frames.length === 0 && film.fault === undefined;
+  #nothingToShow(): boolean {
+    return this.finalRound === 0 && this.film?.fault === undefined;
   }
 }

@@ -1,12 +1,9 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { FAULT_FLAGS } from '../../course/scenario/fault-flags.ts';
 import { KNOB_NAMES, knobRow, type Knobs } from '../../sim/knobs.ts';
-import { DEFAULTS, defineScenario, withDefaultVersions, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
-import { RUMOR } from './film.ts';
-
-/** What a picture is about. */
-export type View = (typeof VIEWS)[number];
-const VIEWS = ['rumor', 'values', 'beliefs', 'calls'] as const;
+import { DEFAULTS, defineScenario, withDefaultVersions, DEFAULT_KEY, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
+import type { ViewName } from '../../recording/recording.ts';
+import { VIEWS } from '../../recording/views/views.ts';
 
 /** What may be turned: the knobs of a run, and some of the deck's own. */
 export type Turnable = { -readonly [K in keyof Knobs]: Knobs[K] } & {
@@ -18,7 +15,7 @@ export type Turnable = { -readonly [K in keyof Knobs]: Knobs[K] } & {
 
 /** What the attributes of a `<gossip-sim>` say. */
 export interface Settings extends Turnable {
-  readonly view: View;
+  readonly view: ViewName;
   readonly writes: readonly Write[];
   readonly faults: readonly Fault[];
   /** Does what theory expects stand beside the run? Not before somebody has guessed. */
@@ -81,10 +78,9 @@ export function scenarioOf(settings: Settings): Scenario {
   return defineScenario({ ...knobs, writes, faults });
 }
 
-function viewOf(name: string): View {
-  const view = VIEWS.find((each) => each === name);
-  if (view === undefined) throw new Error(`<gossip-sim view="${name}">: expected one of ${VIEWS.join(', ')}`);
-  return view;
+function viewOf(name: string): ViewName {
+  if (!Object.hasOwn(VIEWS, name)) throw new Error(`<gossip-sim view="${name}">: expected one of ${Object.keys(VIEWS).join(', ')}`);
+  return name as ViewName;
 }
 
 /** Each knob of a run is an attribute, under the name of its flag. */
@@ -109,7 +105,7 @@ function readWrites(text: string | null): readonly Write[] {
   return withDefaultVersions(text.split(' ').map((write) => {
     const [round, node, value] = write.split(':');
     const version = /^(?:[^:]*:){3}v(\d+)$/.exec(write)?.[1];
-    return { round: Number(round), node: Number(node), key: RUMOR, value: value ?? 'a', version: version === undefined ? undefined : Number(version) };
+    return { round: Number(round), node: Number(node), key: DEFAULT_KEY, value: value ?? 'a', version: version === undefined ? undefined : Number(version) };
   }));
 }
 

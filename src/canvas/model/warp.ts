@@ -1,5 +1,5 @@
 import { ROUND } from '../../host/node/round.ts';
-import type { Frame } from './frame.ts';
+import type { Motion } from '../../recording/recording.ts';
 
 /** This part of a round's time on screen shows what happens, the rest lets it sink in. */
 const BUSY = 0.85;
@@ -19,10 +19,10 @@ export interface Warp {
   timeOf(phase: number): number;
 }
 
-export function warpOf(frame: Frame): Warp {
+export function warpOf(motion: Motion): Warp {
   const times = new Set<number>([0]);
-  for (const { depart, arrive } of frame.flights) times.add(depart).add(Math.min(arrive, ROUND));
-  for (const { at } of frame.changes) times.add(at);
+  for (const { depart, arrive } of motion.flights) times.add(depart).add(Math.min(arrive, ROUND));
+  for (const { at } of motion.changes) times.add(at);
   let marks = [...times].sort((a, b) => a - b);
   if (marks.length === 1) marks.push(ROUND);
   if (marks.length > MOST_LEGS) marks = [0, marks.at(-1)!];

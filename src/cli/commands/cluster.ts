@@ -17,10 +17,10 @@ import { displayOf } from '../../terminal/display.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
-import { FilmMaker } from '../../view/film/film-maker.ts';
-import { topicNamed } from '../../view/topics/topics.ts';
+import { Recorder } from '../../recording/recorder.ts';
 import { addressesOf, isHere, tellLostHost } from '../../wire/own-addresses.ts';
 import { NODES, OPEN_PORT, ROUND, ROUNDS, settingsOf, type Settings } from '../arguments/cluster-settings.ts';
+import { CLUSTER_STEP } from '../../course/content/steps.ts';
 
 /** Who has not answered after so many milliseconds is in a loop. */
 const LONGEST_ANSWER = 60_000;
@@ -72,7 +72,7 @@ export const cluster: Command = {
     const { round, capacity } = settings;
     const live = !args.on('json') && args.text('script') === undefined && displayOf({ plain: args.on('plain') }).animated && displayOf({ plain: false }).keys;
     const scenario = defineScenario({ nodes: capacity, writes: [{ round: 1, node: 0, key: 'rumor', value: 'a', version: 1 }] });
-    const maker = new FilmMaker(scenario, topicNamed('beliefs'), 'Cluster');
+    const maker = new Recorder({ scenario, view: 'beliefs', features: CLUSTER_STEP.features, title: 'Cluster' });
     const told = new Told();
     if (isHeavy(settings)) process.stderr.write(`${HEAVY}\n`);
     const running = create(settings, maker.listen, told);

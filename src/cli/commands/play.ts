@@ -2,7 +2,7 @@ import { relative, resolve } from 'node:path';
 import { codeFlag } from '../../course/source/code-folder.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { record, type Recording } from '../../runner/playback/record.ts';
+import { record, type RecordedRun } from '../../runner/playback/record.ts';
 import { filmWorthShowing, showRun, tellAbout } from '../../runner/playback/show-run.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { tellBusy } from '../../terminal/progress.ts';
@@ -10,7 +10,7 @@ import { runLink } from '../../course/scenario/link.ts';
 import type { Spot } from '../../course/scenario/replay.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../course/scenario/wanted-run.ts';
 import { ALL_STEPS, STEPS } from '../../course/content/steps.ts';
-import type { Film } from '../../view/film/film.ts';
+import type { Recording } from '../../recording/recording.ts';
 import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/export.ts';
 import { strayCopyProblem } from '../../runner/tests/source-problems.ts';
 
@@ -64,7 +64,7 @@ function tellLink({ step, scenario }: RunRequest): void {
 /** A file that the run is to be written to, and what is in it. */
 interface File {
   readonly name: string;
-  readonly content: (film: Film, wanted: Wanted) => string;
+  readonly content: (film: Recording, wanted: Wanted) => string;
 }
 
 function filesOf(args: Arguments): File[] {
@@ -82,7 +82,7 @@ function named(file: string, ending: string): string {
   return file;
 }
 
-function takeHome(files: readonly File[], recording: Recording, { round, node }: Spot): void {
+function takeHome(files: readonly File[], recording: RecordedRun, { round, node }: Spot): void {
   const film = filmWorthShowing(recording);
   for (const { name, content } of film === undefined ? [] : files) {
     replaceFile(resolve(name), content(film!, { round, mark: node }));

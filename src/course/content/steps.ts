@@ -1,5 +1,5 @@
 import type { NodeId } from '../../gossip/types.ts';
-import type { TopicName } from '../../view/topics/topics.ts';
+import type { Feature, ViewName } from '../../recording/recording.ts';
 import type { NodeKnobs } from '../../sim/knobs.ts';
 import { DEFAULTS, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
 
@@ -14,8 +14,12 @@ export interface Step {
   /** The one file that the learner writes. */
   readonly file: string;
   readonly title: string;
-  /** What the picture is about. */
-  readonly topic: TopicName;
+  /** The view that a run opens in. */
+  readonly topic: ViewName;
+  /** The view for a scenario that writes several values, if `topic` cannot show them. */
+  readonly dataView?: ViewName;
+  /** The mechanisms that its nodes have. Views and the invariants of `hunt` depend on them. */
+  readonly features?: readonly Feature[];
   /** The run that is shown when nobody asks for another. */
   readonly scenario: Partial<Scenario>;
   /**
@@ -76,6 +80,7 @@ export const ALL_STEPS: readonly Step[] = [
     file: 'push.ts',
     title: 'Push',
     topic: 'rumor',
+    dataView: 'values',
     scenario: { rounds: 30 },
     entry: 'node',
     settings: PUSH,
@@ -86,6 +91,7 @@ export const ALL_STEPS: readonly Step[] = [
     file: 'merge.ts',
     title: 'Merge',
     topic: 'values',
+    features: ['merge'],
     scenario: { rounds: 30, writes: TWO_WRITERS },
     entry: 'node',
     settings: PUSH,
@@ -97,6 +103,8 @@ export const ALL_STEPS: readonly Step[] = [
     file: 'rumor-decay.ts',
     title: 'Rumor decay',
     topic: 'rumor',
+    dataView: 'values',
+    features: ['merge', 'decay'],
     scenario: { rounds: 100, k: 2 },
     entry: 'node',
     settings: DECAY,
@@ -109,6 +117,8 @@ export const ALL_STEPS: readonly Step[] = [
     file: 'failure-detection.ts',
     title: 'Failure detection',
     topic: 'beliefs',
+    dataView: 'values',
+    features: ['merge', 'decay', 'probes'],
     scenario: { rounds: 20, fanout: 2, k: 3, writes: [], faults: [{ type: 'crash', node: 17, at: 5 }] },
     entry: 'node',
     settings: PROBING,
@@ -121,6 +131,8 @@ export const ALL_STEPS: readonly Step[] = [
     file: 'suspicion.ts',
     title: 'Suspicion',
     topic: 'beliefs',
+    dataView: 'values',
+    features: ['merge', 'decay', 'probes', 'suspicion'],
     scenario: { rounds: 40, fanout: 2, k: 3, writes: [], faults: [{ type: 'link', from: [17], to: 'all', latency: 600, at: 5 }] },
     entry: 'node',
     settings: SUSPICION,
@@ -133,6 +145,8 @@ export const ALL_STEPS: readonly Step[] = [
     file: 'anti-entropy.ts',
     title: 'Anti-entropy',
     topic: 'beliefs',
+    dataView: 'values',
+    features: ['merge', 'decay', 'probes', 'suspicion', 'sync'],
     scenario: { rounds: 45, fanout: 2, k: 3, writes: [], faults: [TWO_HALVES] },
     entry: 'node',
     settings: REPAIR,
@@ -146,6 +160,8 @@ export const ALL_STEPS: readonly Step[] = [
     file: 'cluster.ts',
     title: 'Cluster',
     topic: 'beliefs',
+    dataView: 'values',
+    features: ['merge', 'decay', 'probes', 'suspicion', 'sync'],
     scenario: { rounds: 40, fanout: 2, k: 3, writes: [], faults: STARTED_AGAIN },
     entry: 'node',
     settings: REPAIR,
@@ -183,6 +199,18 @@ export const CHALLENGE: Step = ALL_STEPS.find(({ reward }) => reward === 'scorec
 /** The earlier steps whose code this step may import. */
 export function dependenciesOf(step: Step): readonly Step[] {
   return step.standalone === true ? [] : REQUIRED_STEPS.filter(({ number }) => number < step.number);
+}
+
+/** The views that have something to show for a run. The default comes first. */
+export function viewsOf({ topic, dataView, membership }: Step, { writes }: Scenario): ViewName[] {
+  if (dataView === undefined || writes.length === 0) return [topic];
+  const hasSeveralValues = writes.some(({ value }) => value !== writes[0]!.value);
+  const views = hasSeveralValues ? [dataView, topic] : [topic, dataView];
+  return membership === true ? views : views.slice(0, 1);
+}
+
+export function hasFeature(step: number, feature: Feature): boolean {
+  return ALL_STEPS[step - 1]?.features?.includes(feature) === true;
 }
 
 /** The required step that follows this one, if any. */

@@ -20,6 +20,7 @@ export interface RunRequest {
   readonly key?: string;
   /** Play all rounds of the scenario, also those in which there is nothing new to see. */
   readonly whole?: boolean;
+  readonly minRounds?: number;
   /** Print the trace as JSON Lines on standard output, instead of making a film. */
   readonly trace: boolean;
 }
@@ -28,6 +29,7 @@ export interface RunRequest {
 export const RUN_FLAGS: Flags = {
   ...SCENARIO_FLAGS,
   round: { type: 'string', value: 'N', help: 'start paused at this round; keeps simulating even when nothing changes' },
+  'min-rounds': { type: 'string', value: 'N', help: 'simulate at least this many rounds, even if the cluster converges or goes idle' },
   node: { type: 'string', value: 'N', help: 'highlight this node' },
 };
 
@@ -61,9 +63,10 @@ export function wantedRun(args: Arguments, code: string, { allowRecorded = false
   }
   const round = args.wholeNumber('round', 0, scenario.rounds);
   const node = args.wholeNumber('node', 0, scenario.nodes - 1);
+  const minRounds = args.wholeNumber('min-rounds', 0, Number.MAX_SAFE_INTEGER);
   return {
     // Who asks for a round wants to see that round, and what a test saw after it.
-    request: { step: step.number, code: folder, scenario, key, whole: round !== undefined || args.text('level') !== undefined, trace: false },
+    request: { step: step.number, code: folder, scenario, key, minRounds, whole: round !== undefined || args.text('level') !== undefined, trace: false },
     spot: { round, node },
   };
 }

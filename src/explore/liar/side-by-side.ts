@@ -1,7 +1,7 @@
 import { ascii, inline, line, type Line } from '../../terminal/line.ts';
 import { padTo } from '../../terminal/width.ts';
-import type { Film, Frame } from '../../view/film/film.ts';
-import { knownByAll, sharesOf } from '../../view/film/reading.ts';
+import type { Recording, Frame } from '../../recording/recording.ts';
+import { knownByAll, sharesOf } from '../../recording/reading.ts';
 
 type Metrics = Readonly<Record<string, number | string>>;
 
@@ -9,7 +9,7 @@ const LABEL_WIDTH = 36;
 const CELL_WIDTH = 13;
 
 /** A table that compares the metrics of the reference run and the liar's run. Equal rows are dimmed. */
-export function sideBySide(reference: Film, liar: Film, unicode: boolean): Line[] {
+export function sideBySide(reference: Recording, liar: Recording, unicode: boolean): Line[] {
   const [referenceMetrics, liarMetrics] = [metricsOf(reference), metricsOf(liar)];
   const rows = Object.keys({ ...referenceMetrics, ...liarMetrics }).map((name) => {
     const [one, other] = [String(referenceMetrics[name] ?? 0), String(liarMetrics[name] ?? 0)];
@@ -23,16 +23,16 @@ function row(name: string, one: string, other: string): string {
   return `  ${padTo(name, LABEL_WIDTH)}${one.padStart(CELL_WIDTH)}${other.padStart(CELL_WIDTH)}`;
 }
 
-function metricsOf(recording: Film): Metrics {
+function metricsOf(recording: Recording): Metrics {
   const last = recording.frames.at(-1)!;
   return {
     'rounds simulated': last.round,
-    ...BY_TOPIC[recording.topic]?.(recording, last),
+    ...BY_TOPIC[recording.view]?.(recording, last),
     'messages lost': last.total.lost,
   };
 }
 
-const BY_TOPIC: Readonly<Record<string, (recording: Film, last: Frame) => Metrics>> = {
+const BY_TOPIC: Readonly<Record<string, (recording: Recording, last: Frame) => Metrics>> = {
   calls: (_, last) => {
     const { never, least, most } = sharesOf(last);
     return {
@@ -44,7 +44,7 @@ const BY_TOPIC: Readonly<Record<string, (recording: Film, last: Frame) => Metric
   },
   rumor: (recording, last) => ({
     'rounds to reach all nodes': knownByAll(recording) ?? 'never',
-    'nodes never reached': recording.scenario.nodes - last.knowing,
+    'nodes never reached': last.susceptible,
     'messages sent in the last round': last.now.sent,
     'messages sent per node': (last.total.sent / recording.scenario.nodes).toFixed(2),
   }),
@@ -53,13 +53,13 @@ const BY_TOPIC: Readonly<Record<string, (recording: Film, last: Frame) => Metric
     'value changes': changes.rounds.length,
   }),
   beliefs: (recording, last) => ({
-    'live nodes ever declared dead': last.wronged,
-    'false positives at the end': last.wrongPairs,
-    refutations: recording.denials.length,
+    'live nodes ever declared dead': last.everFalselyDead,
+    'false positives at the end': last.falsePositives,
+    refutations: recording.refutations.length,
     ...Object.fromEntries(recording.kinds.map((kind, i) => [`${kind} messages sent`, sentOfKind(recording, i)])),
   }),
 };
 
-function sentOfKind({ frames }: Film, kind: number): number {
+function sentOfKind({ frames }: Recording, kind: number): number {
   return frames.reduce((sum, { kinds }) => sum + (kinds[kind] ?? 0), 0);
 }

@@ -35,7 +35,7 @@ export class Observer {
 
   /** What `node` knows under the keys of `updates`; compared by {@link news} afterwards. */
   remember(node: GossipNode, updates: readonly Pick<Update, 'key'>[]): readonly (Update | undefined)[] {
-    return updates.map(({ key }) => this.#read(node, key));
+    return updates.map(({ key }) => this.read(node, key));
   }
 
   /** What `node` knows now, under the keys of `updates`, that it did not know `before`: one for a key. */
@@ -44,8 +44,8 @@ export class Observer {
     return updates.flatMap(({ key }, i) => {
       if (seen.has(key)) return [];
       seen.add(key);
-      const now = this.#read(node, key);
-      return now === undefined || same(now, before[i]) ? [] : [now];
+      const now = this.read(node, key);
+      return now === undefined || isSameUpdate(now, before[i]) ? [] : [now];
     });
   }
 
@@ -111,7 +111,7 @@ export class Observer {
   }
 
   /** A copy, so that what a node changes later does not change what it knew before. */
-  #read(node: GossipNode, key: string): Update | undefined {
+  read(node: GossipNode, key: string): Update | undefined {
     let known: unknown;
     try {
       known = node.read(key);
@@ -152,6 +152,6 @@ export class Observer {
   }
 }
 
-function same(a: Update, b: Update | undefined): boolean {
+export function isSameUpdate(a: Update, b: Update | undefined): boolean {
   return b !== undefined && a.version === b.version && a.writer === b.writer && a.value === b.value;
 }

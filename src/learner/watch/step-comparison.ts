@@ -1,6 +1,6 @@
 import { dependenciesOf, standardScenario, type Step } from '../../course/content/steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
-import type { Film, Frame } from '../../view/film/film.ts';
+import type { Recording, Frame } from '../../recording/recording.ts';
 
 /** The metric that a step improves, measured with the previous step's code and with its own. */
 export interface StepComparison {
@@ -11,7 +11,7 @@ export interface StepComparison {
 
 interface Metric {
   readonly what: string;
-  of(last: Frame, film: Film): number;
+  of(last: Frame, film: Recording): number;
 }
 
 const METRICS: Readonly<Record<NonNullable<Step['improves']>, Metric>> = {
@@ -21,8 +21,8 @@ const METRICS: Readonly<Record<NonNullable<Step['improves']>, Metric>> = {
     what: 'nodes aware of the failure',
     of: ({ opinions }) => Math.max(0, ...opinions.map(({ dead }) => dead)),
   },
-  accused: { what: 'live nodes declared dead', of: ({ wronged }) => wronged },
-  falsePositives: { what: 'false positives at the end', of: ({ wrongPairs }) => wrongPairs },
+  accused: { what: 'live nodes declared dead', of: ({ everFalselyDead }) => everFalselyDead },
+  falsePositives: { what: 'false positives at the end', of: ({ falsePositives }) => falsePositives },
 };
 
 /** A request to run this step's scenario on the previous step's code, if the step has a metric to compare. */
@@ -33,7 +33,7 @@ export function runBefore(step: Step, code: string): RunRequest | undefined {
 }
 
 /** Undefined if the metric is unchanged. */
-export function compareRecordings(step: Step, before: Film, now: Film): StepComparison | undefined {
+export function compareRecordings(step: Step, before: Recording, now: Recording): StepComparison | undefined {
   const { what, of } = METRICS[step.improves!];
   const [was, is] = [before, now].map((film) => of(film.frames.at(-1)!, film));
   return was === is ? undefined : { what, before: was!, now: is! };

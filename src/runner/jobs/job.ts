@@ -1,4 +1,4 @@
-import type { FilmFault } from '../../view/film/film.ts';
+import type { CodeFault } from '../../recording/recording.ts';
 import type { Failure } from '../../host/failure/failure.ts';
 
 /** The contract between `runJob` in the parent and `serveJob` in the child: one request, any progress, one result. */
@@ -20,7 +20,7 @@ export interface RoundProgress {
 }
 
 /** Why a run ended early. Round 0 means before the first round. */
-export interface RunFault extends FilmFault {
+export interface RunFault extends CodeFault {
   /** `file:line` in the step code. */
   readonly place?: string;
   readonly failure?: Failure;

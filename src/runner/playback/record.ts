@@ -5,7 +5,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { printStatus } from '../../terminal/progress.ts';
-import type { Film } from '../../view/film/film.ts';
+import type { Recording } from '../../recording/recording.ts';
 import { fillOpenGaps } from './fill-open-gaps.ts';
 import { refuseIfTooLarge } from './too-large.ts';
 import { READER_GONE, type Outcome, type RunFault, type RoundProgress } from '../jobs/job.ts';
@@ -30,14 +30,14 @@ export function progressTeller({ rounds }: Scenario): (report: RoundProgress) =>
 }
 
 /** A run of somebody's code, recorded to its end or to the point where it failed. */
-export interface Recording extends Outcome {
-  readonly film?: Film;
+export interface RecordedRun extends Outcome {
+  readonly film?: Recording;
   /** What the code printed. */
   readonly printed: string;
 }
 
 /** Plays a scenario through the code of a folder, in a process of its own. `onBusy`: the machine is so busy that it takes longer. */
-export async function record(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<Recording> {
+export async function record(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<RecordedRun> {
   const step = ALL_STEPS[request.step - 1]!;
   if (needsDemo(request.code, step)) requireDemo(step, request.scenario);
   const stoodIn = fillOpenGaps(request.code, step);
@@ -56,7 +56,7 @@ function asWritten(fault: RunFault, from: string, to: string): RunFault {
   return { ...fault, sentence: told(fault.sentence), ...(fault.place === undefined ? {} : { place: told(fault.place) }) };
 }
 
-async function recordCode(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<Recording> {
+async function recordCode(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<RecordedRun> {
   const job = await runJob<RecordJob>(join(import.meta.dirname, 'child.ts'), request, {
     step: ALL_STEPS[request.step - 1]!,
     code: request.code,
@@ -71,3 +71,5 @@ async function recordCode(request: RunRequest, onBusy?: () => void, signal?: Abo
   if (job.ok) return { printed, ...job.result };
   return job.exitCode === READER_GONE ? { printed } : { printed, fault: job.fault };
 }
+
+export type { RecordedRun as Recording };

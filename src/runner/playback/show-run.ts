@@ -1,5 +1,5 @@
 import type { NodeId } from '../../gossip/types.ts';
-import type { Film } from '../../view/film/film.ts';
+import type { Recording } from '../../recording/recording.ts';
 import { processIo } from '../../terminal/io.ts';
 import { line, textOf, type Line } from '../../terminal/line.ts';
 import { playFilm, type Played, type Rerun } from '../../view/player.ts';
@@ -7,7 +7,7 @@ import { hangUpWithParents } from '../../terminal/signals.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { checkSize } from '../../course/scenario/size-limits.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
-import { record, type Recording } from './record.ts';
+import { record, type RecordedRun } from './record.ts';
 import { lostImport } from '../../course/source/lost-import.ts';
 import { tellPrinted } from '../../terminal/printable.ts';
 
@@ -25,7 +25,7 @@ export interface ShowOptions {
 }
 
 /** Shows what `request` recorded, as the terminal allows, and says why it ended early if it did. */
-export async function showRun(recording: Recording, request: RunRequest, options: ShowOptions): Promise<Played | undefined> {
+export async function showRun(recording: RecordedRun, request: RunRequest, options: ShowOptions): Promise<Played | undefined> {
   const film = filmWorthShowing(recording);
   const { plain, keys = false, within = false, round, node } = options;
   const viewing = new AbortController();
@@ -38,13 +38,13 @@ export async function showRun(recording: Recording, request: RunRequest, options
 }
 
 /** A run that fails in its first round has nothing in it but the failure. */
-export function filmWorthShowing({ film, fault }: Recording): Film | undefined {
+export function filmWorthShowing({ film, fault }: RecordedRun): Recording | undefined {
   const worthIt = film !== undefined && film.frames.length > 1 && (fault === undefined || fault.round > 1);
   return worthIt ? film : undefined;
 }
 
 /** What a picture does not say. On standard error: standard output may hold a trace. */
-export function tellAbout({ film, fault, note, printed }: Recording, shown: boolean): void {
+export function tellAbout({ film, fault, note, printed }: RecordedRun, shown: boolean): void {
   const lines: Line[] = tellPrinted(printed);
   if (note !== undefined) lines.push(line(note));
   if (fault !== undefined && !shown) lines.push(line(`Nothing to show: ${fault.sentence}`));
@@ -55,7 +55,7 @@ export function tellAbout({ film, fault, note, printed }: Recording, shown: bool
 }
 
 /** The run that a key of the viewer asks for. It has the same limits as one from the command line. */
-export async function rerun(request: RunRequest, signal: AbortSignal): Promise<Film> {
+export async function rerun(request: RunRequest, signal: AbortSignal): Promise<Recording> {
   checkSize(ALL_STEPS[request.step - 1]!, request.scenario);
   const { film, fault } = await record(request, undefined, signal);
   if (film === undefined) throw new Error(fault?.sentence ?? 'the run produced no output');

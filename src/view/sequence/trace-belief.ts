@@ -1,8 +1,9 @@
 import type { NodeId } from '../../gossip/types.ts';
-import type { Film } from '../film/film.ts';
-import type { ProbeMessage } from '../film/probes.ts';
+import type { Recording } from '../../recording/recording.ts';
+import type { ProbeMessage } from '../../recording/probes.ts';
 import type { Row, Sequence } from './diagram.ts';
 import { messageLabel } from './message-labels.ts';
+import { valueIn } from '../../recording/reading.ts';
 
 /** A node's belief, and the messages that caused it. */
 export interface Reason {
@@ -32,7 +33,7 @@ const BELIEFS = ['alive', 'suspect', 'dead'];
  * Traces what `node` believes at the end of `round` back to the failed probe or client write that started it. Undefined
  * if the node is still in its initial state.
  */
-export function traceBelief(film: Film, node: NodeId, round: number, subject?: NodeId): Reason | undefined {
+export function traceBelief(film: Recording, node: NodeId, round: number, subject?: NodeId): Reason | undefined {
   const believed = (about?: NodeId): Change | undefined =>
     lastChange(
       film,
@@ -41,6 +42,7 @@ export function traceBelief(film: Film, node: NodeId, round: number, subject?: N
     );
   const latest = (subject === undefined ? undefined : believed(subject)) ?? believed();
   if (latest === undefined) return undefined;
+  if (latest.about === -1 && valueIn(film.frames[round]!.cells[node]!) === -1) return undefined;
   const changes = [latest];
   for (let each = causeOf(film, latest); each !== undefined; each = causeOf(film, each)) changes.unshift(each);
   const first = changes.findIndex(({ from }) => from !== -1);
@@ -56,7 +58,7 @@ export function traceBelief(film: Film, node: NodeId, round: number, subject?: N
 }
 
 /** The diagram of a client write or failed probe. Proxies go between the prober and its target. */
-function originDiagram(film: Film, changes: readonly Change[]): Sequence {
+function originDiagram(film: Recording, changes: readonly Change[]): Sequence {
   const rows = changes.flatMap((change) => rowsOf(film, change));
   const nodes = new Set(rows.flatMap((row) => ('node' in row ? [row.node] : [row.from, row.to])));
   const [{ node, about }] = changes as [Change, ...Change[]];
@@ -68,7 +70,7 @@ function originDiagram(film: Film, changes: readonly Change[]): Sequence {
 const MAX_COLUMNS = 8;
 
 /** The gossip path from left to right, split into several diagrams if it is long. */
-function gossipDiagrams(film: Film, changes: readonly Change[]): Sequence[] {
+function gossipDiagrams(film: Recording, changes: readonly Change[]): Sequence[] {
   const stories: Sequence[] = [];
   for (let at = 0; at < changes.length; at += MAX_COLUMNS - 1) {
     const part = changes.slice(at, at + MAX_COLUMNS - 1);
@@ -79,16 +81,16 @@ function gossipDiagrams(film: Film, changes: readonly Change[]): Sequence[] {
 }
 
 /** The change that caused this one: the sender's matching change, or the node's own earlier suspicion. */
-function causeOf(film: Film, { at, node, from, value, about }: Change): Change | undefined {
+function causeOf(film: Recording, { at, node, from, value, about }: Change): Change | undefined {
   if (from !== -1)
     return lastChange(film, at, (each) => each.node === from && each.about === about && each.value === value);
-  const isTimeout = about !== -1 && film.probes?.has(at) !== true;
+  const isTimeout = about !== -1 && !film.probes.has(at);
   return isTimeout
     ? lastChange(film, at, (each) => each.node === node && each.about === about && each.value === SUSPECT)
     : undefined;
 }
 
-function lastChange(film: Film, before: number, matches: (change: Change) => boolean): Change | undefined {
+function lastChange(film: Recording, before: number, matches: (change: Change) => boolean): Change | undefined {
   const { rounds, nodes, froms, values, about } = film.changes;
   for (let at = Math.min(before, nodes.length) - 1; at >= 0; at--) {
     const change = {
@@ -104,13 +106,13 @@ function lastChange(film: Film, before: number, matches: (change: Change) => boo
   return undefined;
 }
 
-function rowsOf(film: Film, change: Change): Row[] {
+function rowsOf(film: Recording, change: Change): Row[] {
   const { at, round, node, from, about } = change;
   const belief = beliefIn(film, change);
   const note = (text: string): Row => ({ round, node, text: `* ${text}` });
   if (from !== -1) return [{ round, from, to: node, text: belief, fate: 'arrives' }];
   if (about === -1) return [note(`writes ${belief}`)];
-  const probe = film.probes?.get(at);
+  const probe = film.probes.get(at);
   if (probe === undefined) return [note('suspicion timed out'), note(belief)];
   return [...probe.map((message) => probeRow(round - 1, message)), note('no ack received'), note(belief)];
 }
@@ -120,6 +122,6 @@ function probeRow(round: number, { from, to, message, fate }: ProbeMessage): Row
   return { round, from, to, text: messageLabel(message, from, to), fate, probe };
 }
 
-function beliefIn(film: Film, { about, value }: Change): string {
+function beliefIn(film: Recording, { about, value }: Change): string {
   return about === -1 ? `${film.key}=${film.values[value - 1] ?? ''}` : `${about} is ${BELIEFS[value]}`;
 }

@@ -1,20 +1,19 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Series } from '../../terminal/chart.ts';
-import { inline, join, line, plural, type Span } from '../../terminal/line.ts';
-import { percent } from '../../platform/text/brief.ts';
-import { roundAxes } from '../figures.ts';
-import { CRASHED, FRESH, type Film, type Frame } from '../film/film.ts';
-import { beliefsAbout, isDown, subjectOf } from '../film/reading.ts';
+import { inline, join, line, type Span } from '../../terminal/line.ts';
+import { roundAxes, sharesUpTo } from '../figures.ts';
+import { CRASHED, FRESH, type Recording, type Frame } from '../../recording/recording.ts';
+import { beliefsAbout, isDown, subjectOf, opinionOf } from '../../recording/reading.ts';
 import { DOWN, STATES, tenths, type Glyphs } from '../glyphs.ts';
-import { named } from '../words.ts';
-import { believerWords, denialsOf, hasSuspects, upOrPaused } from './believer.ts';
+import { named, kindWords, MOST_NAMED } from '../words.ts';
+import { believerWords, denialsOf, hasSuspects } from './believer.ts';
 import type { Curves, Figure, Topic } from './topic.ts';
+import { BELIEFS_VIEW, conditionOf } from '../../recording/views/beliefs.ts';
+import { describeHolders } from '../../recording/views/values.ts';
+import { topOf, type Role } from '../../recording/views/view.ts';
 
 /** Who is believed dead, by whom, and whether it is true. */
 export const BELIEFS: Topic = {
-  name: 'beliefs',
-  messages: 'all',
-  keeps: 'beliefs',
   note: 'The grid shows each node\'s view of one member; "is up" and "is DOWN" give its actual state. Select another suspected or dead node to switch to it. False positives and suspicions are counted in pairs: 3 nodes that each consider 2 live nodes dead make 6 false positives.',
   signs: { screen: '(> delivered  ! lost)', plain: '3>7 delivered, 3!7 lost', duplicates: false, kinds: true },
   order: 'heard',
@@ -28,27 +27,15 @@ export const BELIEFS: Topic = {
   },
   nodeWords: believerWords,
   story: (film, frame) => [
-    ...film.subjects.map((subject) => beliefSentence(film, frame, subject)),
+    ...concernedIn(film, frame, subjectOf(film, frame, undefined)).map((subject) => beliefSentence(film, frame, subject)),
+    frame.falsePositives === 0 ? '' : BELIEFS_VIEW.counts(film, frame).join(', '),
     denialSentence(film, frame),
     ...writtenWords(film, frame),
     `sent ${kindWords(film, frame).join(', ') || 'nothing'}, ${frame.now.lost} lost`,
   ],
-  summary,
 };
 
-/** The share of those who are up that believe the one dead whom the end is about. */
-function believersOf(film: Film, frame: Frame): number {
-  const subject = subjectOf(film, film.frames.at(-1)!, undefined);
-  if (subject === undefined) return 0;
-  return (frame.opinions[film.subjects.indexOf(subject)]?.dead ?? 0) / Math.max(1, film.scenario.nodes - frame.crashed);
-}
-
-/** How many messages of each type were sent. */
-function kindWords(film: Film, frame: Frame): string[] {
-  return film.kinds.flatMap((kind, i) => ((frame.kinds[i] ?? 0) > 0 ? [`${frame.kinds[i]} ${inline(kind)}`] : []));
-}
-
-function beliefGlyphs(film: Film, frame: Frame, subject: NodeId | undefined): Glyphs {
+function beliefGlyphs(film: Recording, frame: Frame, subject: NodeId | undefined): Glyphs {
   const beliefs = subject === undefined ? new Uint8Array(film.scenario.nodes) : beliefsAbout(film, subject, frame.round);
   const before = subject === undefined ? beliefs : beliefsAbout(film, subject, frame.round - 1);
   const shapes: readonly Span[] = [
@@ -86,21 +73,20 @@ function beliefGlyphs(film: Film, frame: Frame, subject: NodeId | undefined): Gl
 
 const MOST_SUBJECT_ROWS = 2;
 
-function figures(film: Film, position: number, about: NodeId | undefined): Figure[] {
+function figures(film: Recording, position: number, about: NodeId | undefined): Figure[] {
   const frame = film.frames[position]!;
   const { subjects } = film;
   const written = writtenWords(film, frame).map((words): Figure => ({ words: [words] }));
   if (about === undefined) return [{ words: ['no nodes down or declared dead'] }, ...written];
   const peak = peakOf(film, position);
   const wrong =
-    frame.wrongPairs > 0
-      ? `${plural(frame.wrongPairs, 'false positive')} across the cluster`
+    frame.falsePositives > 0
+      ? BELIEFS_VIEW.counts(film, frame).join(', ')
       : peak > 0
         ? `false positives: none now, ${peak} at the peak`
         : 'no false positives';
   // Who will be accused later has no row yet, but the room for it is kept.
-  const concerned = subjects.filter((other) => other === about || isConcerned(film, position, other));
-  const shown = [about, ...concerned.filter((other) => other !== about)].slice(0, MOST_SUBJECT_ROWS);
+  const shown = concernedIn(film, frame, about).slice(0, MOST_SUBJECT_ROWS);
   const kept = Array.from<Figure>({ length: Math.min(subjects.length, MOST_SUBJECT_ROWS) - shown.length }).fill({ words: [], isDetail: true });
   return [
     ...shown.map((other) => ({ ...truthOf(film, frame, other), isDetail: other !== about })),
@@ -111,7 +97,7 @@ function figures(film: Film, position: number, about: NodeId | undefined): Figur
         `sent ${frame.total.sent}`,
         `lost ${frame.total.lost}`,
       ],
-      ...(frame.wrongPairs === 0 ? {} : { style: 'dead' }),
+      ...(frame.falsePositives === 0 ? {} : { style: 'dead' }),
     },
     ...written,
     ...kept,
@@ -119,86 +105,58 @@ function figures(film: Film, position: number, about: NodeId | undefined): Figur
 }
 
 /** The most false positives at the end of any round so far, counted in pairs like the chart. */
-function peakOf({ frames }: Film, position: number): number {
-  return frames.slice(0, position + 1).reduce((peak, { wrongPairs }) => Math.max(peak, wrongPairs), 0);
+function peakOf({ frames }: Recording, position: number): number {
+  return frames.slice(0, position + 1).reduce((peak, { falsePositives }) => Math.max(peak, falsePositives), 0);
 }
 
-/** Wrong beliefs and suspicions, where there are any in this film; else how the truth gets about. */
-function curves(film: Film, position: number, about: NodeId | undefined, unicode: boolean): Curves {
-  const shown = film.frames.slice(0, position + 1);
-  const suspicions = ({ opinions }: Frame): number => opinions.reduce((sum, { suspect }) => sum + suspect, 0);
-  const most = film.frames.reduce((top, frame) => Math.max(top, frame.wrongPairs, suspicions(frame)), 0);
-  if (most > 0) {
-    // A single mistake must not fill the picture.
-    const top = Math.max(most, film.scenario.nodes);
-    const wrong: Series = { values: shown.map((frame) => frame.wrongPairs / top), style: 'dead', shape: 'line', sign: '!' };
-    const suspected: Series = { values: shown.map((frame) => suspicions(frame) / top), style: 'suspect', shape: 'dots', sign: '?' };
-    const title = join(
-      line(unicode ? '⠤⠤ false positives' : '! false positives', 'dead'),
-      hasSuspects(film) ? line(unicode ? '  ⠂ suspicions' : '  ? suspicions', 'suspect') : [],
-    );
-    return { title, series: hasSuspects(film) ? [suspected, wrong] : [wrong], axes: { ...roundAxes(film), top: String(top) } };
-  }
-  const index = about === undefined ? -1 : film.subjects.indexOf(about);
-  const dead: Series = { values: shown.map((frame) => (frame.opinions[index]?.dead ?? 0) / film.scenario.nodes), style: 'removed', shape: 'line', sign: '*' };
-  return { title: line(about === undefined ? 'no nodes declared dead' : `nodes that consider ${about} dead`, 'dim'), series: [dead], axes: roundAxes(film) };
+const LINES: Partial<Record<Role, Omit<Series, 'values'>>> = {
+  dead: { style: 'dead', shape: 'line', sign: '!' },
+  suspect: { style: 'suspect', shape: 'dots', sign: '?' },
+  aware: { style: 'removed', shape: 'line', sign: '*' },
+};
+
+function curves(film: Recording, position: number, unicode: boolean): Curves {
+  const chart = BELIEFS_VIEW.chart(film);
+  const top = topOf(chart, film);
+  const series = chart.series.map(({ role, counts }): Series => ({ ...LINES[role]!, values: sharesUpTo(counts, position, top) }));
+  const names = series.map(({ shape, sign, style }, i) => {
+    const dots = shape === 'line' ? '⠤⠤' : '⠂';
+    return line(`${i === 0 ? '' : '  '}${unicode ? dots : sign} ${chart.series[i]!.label}`, style);
+  });
+  return { title: join(...names), series: series.reverse(), axes: { ...roundAxes(film), top: String(top) } };
 }
 
-/** Does a node go down in the script, or has anybody suspected it by now? */
-function isConcerned({ scenario, subjects, frames }: Film, position: number, subject: NodeId): boolean {
-  const index = subjects.indexOf(subject);
-  return (
-    scenario.faults.some((fault) => fault.type === 'crash' && fault.node === subject) ||
-    frames.slice(0, position + 1).some(({ opinions }) => (opinions[index]?.dead ?? 0) + (opinions[index]?.suspect ?? 0) > 0)
-  );
+/** The first few nodes to report on: `about`, the followed nodes, and those that a peer doubts now. */
+function concernedIn({ followed, subjects }: Recording, { opinions }: Frame, about: NodeId | undefined): NodeId[] {
+  if (about === undefined) return [];
+  const doubted = subjects.filter((_, i) => (opinions[i]?.dead ?? 0) + (opinions[i]?.suspect ?? 0) > 0);
+  return [...new Set([about, ...followed, ...doubted])].slice(0, MOST_NAMED);
 }
 
 /** What is so, and what is believed. */
-function truthOf(film: Film, frame: Frame, subject: NodeId): Figure {
+function truthOf(film: Recording, frame: Frame, subject: NodeId): Figure {
   const down = isDown(frame, subject);
-  const { suspect, dead } = frame.opinions[film.subjects.indexOf(subject)] ?? { suspect: 0, dead: 0 };
+  const { suspect, dead } = opinionOf(film, frame, subject);
   const alive = film.scenario.nodes - frame.crashed - suspect - dead;
   const wrong = !down && dead > 0;
   const others = [...(hasSuspects(film) ? [`${suspect} suspect it`] : []), `${alive} consider it alive`];
-  return { words: [`node ${subject} is ${down ? 'DOWN' : isSlow(film, frame, subject) ? 'up but slow' : wasDown(film, frame, subject) ? 'back after a crash' : upOrPaused(film, subject)}`, `${dead} ${wrong ? 'wrongly ' : ''}consider it dead`, ...others], ...(wrong ? { style: 'dead' } : {}) };
+  return { words: [`node ${subject} is ${down ? 'DOWN' : conditionOf(film, frame, subject)}`, `${dead} ${wrong ? 'wrongly ' : ''}consider it dead`, ...others], ...(wrong ? { style: 'dead' } : {}) };
 }
 
-function wasDown({ scenario }: Film, { round }: Frame, node: NodeId): boolean {
-  return scenario.faults.some((fault) => fault.type === 'crash' && fault.node === node && fault.at <= round);
-}
-
-/** Does the network hold back what this one sends, and not what all send? */
-function isSlow({ scenario }: Film, { round }: Frame, node: NodeId): boolean {
-  return scenario.faults.some((fault) => fault.type === 'link' && fault.latency !== undefined && fault.from !== 'all' && fault.from.includes(node) && fault.at <= round && round < (fault.until ?? Infinity));
-}
-
-function beliefSentence(film: Film, frame: Frame, subject: NodeId): string {
-  const { suspect, dead } = frame.opinions[film.subjects.indexOf(subject)] ?? { suspect: 0, dead: 0 };
+function beliefSentence(film: Recording, frame: Frame, subject: NodeId): string {
+  const { suspect, dead } = opinionOf(film, frame, subject);
   const down = isDown(frame, subject);
   if (!down && suspect + dead === 0) return '';
   const up = film.scenario.nodes - frame.crashed;
-  return `node ${subject} is ${down ? 'down' : isSlow(film, frame, subject) ? 'up but slow' : 'up'}, ${dead} of ${up} consider it dead${suspect > 0 ? `, ${suspect} suspect it` : ''}${!down && dead > 0 ? ' (false positive)' : ''}`;
+  return `node ${subject} is ${conditionOf(film, frame, subject)}, ${dead} of ${up} consider it dead${suspect > 0 ? `, ${suspect} suspect it` : ''}${!down && dead > 0 ? ' (false positive)' : ''}`;
 }
 
-function denialSentence({ denials }: Film, { round }: Frame): string {
-  const nodes = denials.filter((denial) => denial.round === round).map(({ node }) => node);
+function denialSentence({ refutations }: Recording, { round }: Frame): string {
+  const nodes = refutations.filter((denial) => denial.round === round).map(({ node }) => node);
   return nodes.length === 0 ? '' : `refuted by ${named(nodes)}`;
 }
 
-/** Where clients write as well: who has heard of which value last. An empty one is a delete. */
-function writtenWords({ scenario, key, values }: Film, { holders }: Frame): string[] {
-  if (scenario.writes.length === 0) return [];
-  const heard = values.flatMap((value, i) => ((holders[i] ?? 0) === 0 ? [] : [`${value === '' ? 'deleted' : `"${inline(value)}"`} on ${plural(holders[i]!, 'node')}`]));
-  return [heard.length === 0 ? 'no value has been written yet' : `"${inline(key)}" is ${heard.join(', ')}`];
-}
-
-function summary(film: Film, last: Frame): string {
-  const found =
-    film.subjects.length === 0
-      ? 'no node went down or was declared dead'
-      : `${percent(believersOf(film, last))} of live nodes consider node ${film.subjects[0]} dead`;
-  const wronged = last.wronged === 0 ? 'none' : last.wronged;
-  const written = writtenWords(film, last).map((words) => ` ${words}.`);
-  const remaining = last.wrongPairs === 0 ? '' : ` False positives at the end: ${last.wrongPairs}.`;
-  return `end: ${found}. Live nodes declared dead during the run: ${wronged}.${remaining} ${last.total.sent} sent, ${last.total.lost} lost.${written.join('')}`;
+function writtenWords(film: Recording, frame: Frame): string[] {
+  if (film.scenario.writes.length === 0) return [];
+  return [frame.knowing === 0 && frame.latest === -1 ? 'no value has been written yet' : inline(`for "${film.key}", ${describeHolders(film, frame)}`)];
 }

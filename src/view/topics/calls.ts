@@ -1,16 +1,13 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { plural, type Span } from '../../terminal/line.ts';
-import type { Film, Frame } from '../film/film.ts';
-import { isDown, messagesOf, shareOf, sharesOf, type Share } from '../film/reading.ts';
+import type { Recording, Frame } from '../../recording/recording.ts';
+import { isDown, messagesOf, shareOf, sharesOf, type Share } from '../../recording/reading.ts';
 import { DOWN, downEntry, type Glyphs } from '../glyphs.ts';
 import type { Order } from '../order.ts';
 import type { Figure, Topic } from './topic.ts';
 
 /** Who calls whom, and how evenly the calls fall. */
 export const CALLS: Topic = {
-  name: 'calls',
-  messages: 'all',
-  keeps: 'calls',
   note: 'Each bar shows how often a node was picked, and the line is the fair share. "Too rarely" and "too often" mark counts that uniform random selection would almost never produce.',
   signs: { screen: '(3>7: 3 picks 7)', plain: '3>7 delivered, 3!7 lost', duplicates: false, kinds: false },
   order: 'number',
@@ -26,10 +23,6 @@ export const CALLS: Topic = {
       `${plural(frame.now.sent, 'message')} from ${plural(frame.callers, 'node')}, ${never} not picked yet, mean ${mean.toFixed(1)}, min ${frame.called[least]} (node ${least}), max ${frame.called[most]} (node ${most})`,
     ];
   },
-  summary: (_, last) => {
-    const { mean, deviation, never, neglected, favoured } = sharesOf(last);
-    return `end: ${never} never picked, ${neglected} picked too rarely, ${favoured} too often. Uniform selection picks each node ${mean.toFixed(1)} times on average (standard deviation ${deviation.toFixed(1)}).`;
-  },
 };
 
 const SHARES: Record<Share, Span> = {
@@ -39,7 +32,7 @@ const SHARES: Record<Share, Span> = {
   favoured: { text: '>', style: 'dead' },
 };
 
-function callGlyphs(film: Film, frame: Frame): Glyphs {
+function callGlyphs(film: Recording, frame: Frame): Glyphs {
   const { called } = frame;
   const shares = sharesOf(frame);
   const worst = (nodes: readonly NodeId[]): Share => {
@@ -64,7 +57,7 @@ function callGlyphs(film: Film, frame: Frame): Glyphs {
   };
 }
 
-function figures(film: Film, position: number): Figure[] {
+function figures(film: Recording, position: number): Figure[] {
   const frame = film.frames[position]!;
   const { never, mean, least, most, deviation, spread } = sharesOf(frame);
   const { called } = frame;
@@ -82,13 +75,13 @@ function figures(film: Film, position: number): Figure[] {
 }
 
 /** In place of hearing: who is called most comes first. */
-function layout(film: Film, order: Order): NodeId[] | undefined {
+function layout(film: Recording, order: Order): NodeId[] | undefined {
   if (order !== 'heard') return undefined;
   const { called } = film.frames.at(-1)!;
   return Array.from(called.keys()).sort((a, b) => called[b]! - called[a]! || a - b);
 }
 
-function callerWords(film: Film, frame: Frame, node: NodeId): [string, string] {
+function callerWords(film: Recording, frame: Frame, node: NodeId): [string, string] {
   const messages = messagesOf(film, frame);
   const calls = messages.filter(({ from }) => from === node).map(({ to }) => to);
   const callers = messages.filter(({ to }) => to === node).map(({ from }) => from);

@@ -1,8 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Axes, Series } from '../../terminal/chart.ts';
 import type { Line, Style } from '../../terminal/line.ts';
-import type { Focus } from '../film/film-maker.ts';
-import type { Film, Frame } from '../film/film.ts';
+import type { Recording, Frame } from '../../recording/recording.ts';
 import type { Glyphs } from '../glyphs.ts';
 import type { Order } from '../order.ts';
 
@@ -41,8 +40,8 @@ export interface News {
   readonly rest: readonly string[];
 }
 
-/** What a film is about, and all that the picture says of it. */
-export interface Topic extends Focus {
+/** How the terminal presents a view of a recording. */
+export interface Topic {
   /** What the picture does not explain itself: for the page of help. */
   readonly note: string;
   readonly signs: MessageSigns;
@@ -50,24 +49,22 @@ export interface Topic extends Focus {
   readonly order: Order;
 
   /** Whom the picture is about, where it is about one node: the one that is said to be dead. */
-  about?(film: Film, frame: Frame, mark: NodeId | undefined): NodeId | undefined;
+  about?(film: Recording, frame: Frame, mark: NodeId | undefined): NodeId | undefined;
   /** How the nodes of a frame are drawn. */
-  glyphs(film: Film, frame: Frame, about?: NodeId): Glyphs;
+  glyphs(film: Recording, frame: Frame, about?: NodeId): Glyphs;
   /** The nodes in an order that only this topic knows, and what it is called. */
-  layout?(film: Film, order: Order): NodeId[] | undefined;
+  layout?(film: Recording, order: Order): NodeId[] | undefined;
   orderWords?(order: Order): string | undefined;
   /** The chart up to a position. */
-  curves?(film: Film, position: number, about: NodeId | undefined, unicode: boolean): Curves;
+  curves?(film: Recording, position: number, unicode: boolean): Curves;
   /** The figures, a row each, the most important first. Their number does not change from round to round. */
-  figures(film: Film, position: number, about: NodeId | undefined): Figure[];
-  news(film: Film, frame: Frame): News;
+  figures(film: Recording, position: number, about: NodeId | undefined): Figure[];
+  news(film: Recording, frame: Frame): News;
   /** One node: what it is, and what it did. */
-  nodeWords(film: Film, frame: Frame, node: NodeId): [string, string];
+  nodeWords(film: Recording, frame: Frame, node: NodeId): [string, string];
 
   /** For the title in plain text, where signs must be explained before they are used. */
-  key?(film: Film): string;
+  key?(film: Recording): string;
   /** One round, in sentences without a full stop. */
-  story(film: Film, frame: Frame): string[];
-  /** What came of it all, in one line. */
-  summary(film: Film, last: Frame): string;
+  story(film: Recording, frame: Frame): string[];
 }

@@ -1,20 +1,21 @@
 import { expect, test, vi } from 'vitest';
 import { nodeRows } from '../../../src/view/node-panel.ts';
-import { topicNamed } from '../../../src/view/topics/topics.ts';
 import { textOf } from '../../../src/terminal/line.ts';
 import { Answers } from '../../../src/canvas/model/answer.ts';
-import { FilmMaker } from '../../../src/view/film/film-maker.ts';
+import { Recorder } from '../../../src/recording/recorder.ts';
 import { simulate } from '../../../src/sim/simulate.ts';
 import { picture, type runOf } from '../slides/runs.ts';
+import { finish } from '../view/films.ts';
+import { FRESH, INFECTIVE, REMOVED, STATE_BITS } from '../../../src/recording/recording.ts';
 
 // A busy machine is slow, not wrong.
 vi.setConfig({ testTimeout: 60_000 });
 
 /** What the terminal's panel says of the same node at the end of the same round. */
 function panel(run: ReturnType<typeof runOf>, round: number, node: number): string[] {
-  const maker = new FilmMaker(run.film!.scenario, topicNamed(run.settings.view), '');
+  const maker = new Recorder({ scenario: run.film!.scenario, view: run.settings.view, title: '' });
   simulate(run.film!.scenario, run.createNode!, maker.listen);
-  const film = maker.finish();
+  const film = finish(maker);
   return nodeRows(film, film.frames[round]!, node, 500).map((row) => textOf(row).trim());
 }
 
@@ -59,12 +60,12 @@ test('the counter is that of the node itself, in every round', () => {
   const answers = new Answers();
   for (const node of [0, 3, 17]) {
     run.ask(node);
-    for (let round = 1; round <= run.film!.frames.length; round++) {
+    for (let round = 1; round < run.film!.frames.length; round++) {
       run.seek(round);
-      const state = run.film!.frames[round - 1]!.changes.findLast((change) => change.node === node)?.state ?? run.film!.frames[round - 1]!.start[node]!;
+      const state = run.frame!.cells[node]! & STATE_BITS;
       const line = answers.to(run)!.lines.at(-1)!;
-      if (state.value >= 0 && state.hot) expect(line).toMatch(/hot: counter [0-3] of 4/);
-      else if (state.value >= 0) expect(line).toContain('cooled in round');
+      if (state === FRESH || state === INFECTIVE) expect(line).toMatch(/hot: counter [0-3] of 4/);
+      else if (state === REMOVED) expect(line).toContain('cooled in round');
     }
   }
 });
@@ -73,8 +74,8 @@ test('it says whom it probes, whom it asked to help, and what came of it', () =>
   const run = picture('kill');
   const answers = new Answers();
   run.seek(3);
-  const finders = run.film!.frames[2]!.flights.filter(({ to, message, outcome }) => message.type === 'ping' && to === 17 && outcome === 'lost').map(({ from }) => from);
-  const [finder] = finders.filter((node) => run.film!.frames[2]!.flights.some(({ from, message }) => from === node && message.type === 'ping-req'));
+  const finders = run.film!.frames[3]!.motion!.flights.filter(({ to, message, outcome }) => message.type === 'ping' && to === 17 && outcome === 'lost').map(({ from }) => from);
+  const [finder] = finders.filter((node) => run.film!.frames[3]!.motion!.flights.some(({ from, message }) => from === node && message.type === 'ping-req'));
   run.ask(finder);
   expect(answers.to(run)!.lines.at(-1)).toMatch(/^Probe: pinged 17 in round 3, timed out, sent ping-req to \d+ \d+ \d+, no ack yet\.$/);
   run.seek(2);
@@ -116,7 +117,8 @@ test('a node whose code does not even begin is asked in vain, and nothing else f
     throw new Error('not yet');
   });
   run.ask(3);
-  expect(run.film!.fault).toContain('not yet');
+  expect(run.finalRound).toBe(0);
+  expect(run.film!.fault?.sentence).toContain('not yet');
   expect(new Answers().to(run)!.title).toBe('Node 3, at the end of round 0');
 });
 

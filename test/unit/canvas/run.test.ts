@@ -14,11 +14,11 @@ vi.setConfig({ testTimeout: 60_000 });
 describe('nothing in a picture depends on the engine', () => {
   test('the sort with a coin gives the same bars each time', () => {
     const run = picture('calls');
-    const calls = [...endOf(run).calls];
+    const calls = [...endOf(run).called];
     expect(calls).toEqual([388, 415, 270, 322, 289, 235, 287, 275, 303, 216]);
     for (let again = 0; again < 3; again++) {
       run.restart();
-      expect([...endOf(run).calls]).toEqual(calls);
+      expect([...endOf(run).called]).toEqual(calls);
     }
   });
 
@@ -39,12 +39,12 @@ describe('a node that is told something', () => {
     const run = told();
     run.tell(10);
     run.seek(3);
-    const susceptible = run.film!.frames[2]!.start.findIndex(({ value }) => value < 0);
+    const susceptible = run.film!.frames[3]!.motion!.start.findIndex(({ cell }) => cell === 0);
     run.tell(susceptible);
     run.seek(4);
-    expect(run.frame!.totals.knowing).toBeGreaterThan(4);
+    expect(run.frame!.knowing).toBeGreaterThan(4);
     run.seek(20);
-    expect(run.frame!.totals.knowing).toBe(40);
+    expect(run.frame!.knowing).toBe(40);
     expect(run.film!.values).toHaveLength(1);
   });
 
@@ -52,11 +52,11 @@ describe('a node that is told something', () => {
     const run = told();
     run.tell(10);
     run.seek(12);
-    const before = run.frame!.totals.knowing;
+    const before = run.frame!.knowing;
     run.tell(10);
     expect(run.said).toBe('Node 10 already has a value, and step 02 never replaces one.');
     run.step(1);
-    expect(run.frame!.totals.knowing).toBeGreaterThanOrEqual(before);
+    expect(run.frame!.knowing).toBeGreaterThanOrEqual(before);
   });
 
   test('takes something newer from step 03 on', () => {
@@ -132,14 +132,14 @@ describe('a curve', () => {
   test.each<[PictureName, Record<string, string>]>([
     ['push', { 'reached': 'infective' }],
     ['decay', { infective: 'infective' }],
-    ['values', { 'holds “a”': 'holds “a”', 'holds “b”': 'holds “b”' }],
-    ['kill', { 'aware of the crash': 'sees a failure' }],
+    ['values', { 'holds "a"': 'holds "a"', 'holds "b"': 'holds "b"' }],
+    ['kill', { 'consider 17 dead': 'sees a failure' }],
     ['lossy', { 'falsely declared dead': 'falsely dead' }],
     ['slow', { 'false positives': 'falsely dead', suspicions: 'suspected' }],
-    ['deleted', { 'holds “a”': 'holds “a”', 'saw the delete': 'saw the delete' }],
+    ['deleted', { 'holds "a"': 'holds "a"', 'holds the delete': 'holds the delete' }],
   ])('of “%s” has the colour of the nodes that it counts, and of no others', (picked, same) => {
     const run = picture(picked);
-    const { all } = looksOf(run.settings, run.film!.values.map(({ value }) => value));
+    const { all } = looksOf(run.film!, false);
     const grown = linesOf(run, 0).filter(({ grows }) => grows);
     for (const [line, word] of Object.entries(same)) expect(grown.find(({ name }) => name === line)?.color, line).toBe(all.find((look) => look.word === word)!.color);
     for (const { name, color } of grown) if (!(name in same)) expect(all.map((look) => look.color), name).not.toContain(color);
@@ -147,7 +147,7 @@ describe('a curve', () => {
 
   test('is explained in everyday words until somebody has explained the others', () => {
     const run = picture('tell');
-    expect(looksOf(run.settings, []).all.map(({ word }) => word)).not.toContain('susceptible');
+    expect(looksOf(run.film!, run.settings.plain).all.map(({ word }) => word)).not.toContain('susceptible');
   });
 });
 
@@ -200,7 +200,7 @@ describe('what comes of a run', () => {
     const ends = [1, 2, 3].map((k) => {
       run.turn('k', k);
       run.restart();
-      const { knowing, sent, others } = endOf(run);
+      const { knowing, total: { sent, others } } = endOf(run);
       expect(others).toBeGreaterThan(0);
       return { left: 100 - knowing, m: (sent / 100).toFixed(2) };
     });
@@ -211,7 +211,7 @@ describe('what comes of a run', () => {
     const run = picture('sandbox');
     run.cut();
     expect(endOf(run).knowing).toBeLessThanOrEqual(50);
-    const cut = run.frame!.totals.knowing;
+    const cut = run.frame!.knowing;
     run.cut();
     expect(run.said).toContain('The partition heals');
     expect(endOf(run).knowing).toBe(cut);
@@ -219,7 +219,7 @@ describe('what comes of a run', () => {
     const push = picture('sandbox', { step: '2' });
     push.cut();
     push.seek(30);
-    expect(push.frame!.totals.knowing).toBeLessThanOrEqual(50);
+    expect(push.frame!.knowing).toBeLessThanOrEqual(50);
     push.cut();
     expect(endOf(push).knowing).toBe(100);
 
@@ -232,8 +232,8 @@ describe('what comes of a run', () => {
   test('two find out that a node died, and three helpers save everybody', () => {
     const run = picture('kill');
     run.seek(4);
-    expect(run.film!.frames[3]!.changes.filter(({ at, state }) => at === 0 && state.doubts === 1)).toHaveLength(2);
-    expect(endOf(picture('lossy', { proxies: '3' })).accused).toBe(0);
+    expect(run.film!.frames[4]!.motion!.changes.filter(({ at, state }) => at === 0 && state.hasDoubts)).toHaveLength(2);
+    expect(endOf(picture('lossy', { proxies: '3' })).falselyDead).toBe(0);
   });
 });
 

@@ -15,6 +15,6 @@ test.each(['push', 'pull', 'push-pull'] as const)('the slide gives the simulated
 
 test('blue means only "removed", in every view', () => {
   const names = ['calls', 'values', 'decay', 'kill', 'slow'] as const;
-  const looks = names.flatMap((name) => looksOf(picture(name).settings, ['a', 'b', 'c', 'd']).all);
+  const looks = names.flatMap((name) => looksOf(picture(name, { writes: '1:0:a 2:0:b 3:0:c 4:0:d' }).film!, false).all);
   expect(looks.filter(({ color }) => color === BLUE).map(({ word }) => word)).toEqual(['removed']);
 });

@@ -12,13 +12,13 @@ describe('the curve of who is wrong about whom', () => {
   test('counts wrong pairs where nobody has to die for it, and suspicions as soon as there are any', () => {
     expect(lines(runOf({ ...SLOW, step: '5' })).map(({ name }) => name)).toEqual(['false positives']);
     expect(lines(runOf({ ...SLOW, step: '6' })).map(({ name }) => name)).toEqual(['false positives', 'suspicions']);
-    expect(lines(runOf({ ...SLOW, step: '5', slow: '', kill: '7@2' })).map(({ name }) => name)).toEqual(['aware of the crash']);
+    expect(lines(runOf({ ...SLOW, step: '5', slow: '', kill: '7@2' })).map(({ name }) => name)).toEqual(['consider 7 dead']);
   });
 
   test('keeps the height of the run before, when the next one reaches lower', () => {
     const run = runOf({ ...SLOW, step: '5' });
     run.seek(20);
-    const before = run.film!.frames.at(-1)!.totals.wrongPairs;
+    const before = run.film!.frames.at(-1)!.falsePositives;
     expect(before).toBeGreaterThan(10);
     run.turn('seed', 2);
     run.restart();

@@ -9,7 +9,7 @@ import { createNode as repairingNode } from '../../../solutions/07-anti-entropy/
 import { createNode as clusterNode } from '../../../solutions/08-cluster/cluster.ts';
 import { heightsSoFar } from '../../../src/canvas/draw/curves.ts';
 import { sortedByCoin } from '../../../slides/model/coin-sort.ts';
-import type { Totals } from '../../../src/canvas/model/frame.ts';
+import type { Frame } from '../../../src/recording/recording.ts';
 import { Run } from '../../../src/canvas/model/run.ts';
 import { readSettings } from '../../../src/canvas/model/settings.ts';
 
@@ -43,7 +43,7 @@ export function picture(name: PictureName, also: Readonly<Record<string, string>
 }
 
 /** Plays to the end; what has come of it. */
-export function endOf(run: Run): Totals {
+export function endOf(run: Run): Frame {
   run.seek(run.settings.rounds);
-  return run.film!.frames.at(-1)!.totals;
+  return run.film!.frames.at(-1)!;
 }

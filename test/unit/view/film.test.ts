@@ -3,11 +3,11 @@ import { defineScenario } from '../../../src/sim/scenario.ts';
 import { Meter } from '../../../src/sim/metrics.ts';
 import { simulate } from '../../../src/sim/simulate.ts';
 import { createNode } from '../../../solutions/04-rumor-decay/rumor-decay.ts';
-import { FilmMaker } from '../../../src/view/film/film-maker.ts';
-import { topicNamed } from '../../../src/view/topics/topics.ts';
-import { CRASHED, STATE_BITS, SUSCEPTIBLE } from '../../../src/view/film/film.ts';
-import { beliefsAbout, lastTold, messagesOf, sharesOf, shareOf, toldBy } from '../../../src/view/film/reading.ts';
-import { filmOf, RECIPES } from './films.ts';
+import { Recorder } from '../../../src/recording/recorder.ts';
+import { topicOf } from '../../../src/view/topics/topics.ts';
+import { CRASHED, STATE_BITS, SUSCEPTIBLE } from '../../../src/recording/recording.ts';
+import { beliefsAbout, lastTold, messagesOf, sharesOf, shareOf, toldBy } from '../../../src/recording/reading.ts';
+import { filmOf, RECIPES, finish } from './films.ts';
 
 // A busy machine is slow, not wrong.
 vi.setConfig({ testTimeout: 60_000 });
@@ -25,13 +25,13 @@ describe('a film', () => {
 
   it('counts what the metrics of the simulator count', () => {
     const scenario = defineScenario({ nodes: 200, rounds: 60, k: 2, loss: 0.1, seed: 3 });
-    const maker = new FilmMaker(scenario, topicNamed('rumor'), '04');
+    const maker = new Recorder({ scenario, view: 'rumor', title: '04' });
     const meter = new Meter(scenario.nodes);
     simulate(scenario, createNode, (event) => {
       maker.listen(event);
       meter.listen(event);
     });
-    const last = maker.finish().frames.at(-1)!;
+    const last = finish(maker).frames.at(-1)!;
     const metrics = meter.read();
     expect(last.knowing).toBe(metrics.knowing);
     expect(last.total.sent / 200).toBeCloseTo(metrics.traffic, 10);
@@ -63,9 +63,9 @@ describe('a film', () => {
   it('knows who told each node, and when', () => {
     const film = filmOf('push');
     const last = film.frames.at(-1)!.round;
-    expect(lastTold(film, 0, last)).toEqual({ round: 1, value: 1 });
+    expect(lastTold(film, 0, last).get(-1)).toEqual({ round: 1, value: 1 });
     for (let node = 1; node < 40; node++) {
-      const told = lastTold(film, node, last)!;
+      const told = lastTold(film, node, last).get(-1)!;
       expect(film.frames[told.round]!.cells[node]! & STATE_BITS).not.toBe(SUSCEPTIBLE);
       expect(film.frames[told.round - 1]!.cells[node]! & STATE_BITS).toBe(SUSCEPTIBLE);
       expect(toldBy(film, told.from!, last)).toContain(node);
@@ -86,42 +86,41 @@ describe('a film', () => {
     const last = film.frames.at(-1)!;
     expect(film.subjects).toEqual([17]);
     expect(last.opinions).toEqual([{ suspect: 0, dead: 19 }]);
-    expect(last.wronged).toBe(0);
+    expect(last.everFalselyDead).toBe(0);
     expect(beliefsAbout(film, 17, 3).every((belief) => belief === 0)).toBe(true);
-    const finders = Array.from({ length: 20 }, (_, node) => node).filter((node) => lastTold(film, node, last.round, 17)?.from === undefined);
+    const finders = Array.from({ length: 20 }, (_, node) => node).filter((node) => lastTold(film, node, last.round).get(17)?.from === undefined);
     expect(finders.length, 'the victim, and whoever found out without being told').toBeLessThan(10);
   });
 
   it('counts nodes that are wrongly believed dead', () => {
-    const maker = new FilmMaker(defineScenario({ nodes: 4, writes: [] }), topicNamed('beliefs'), '05');
+    const maker = new Recorder({ scenario: defineScenario({ nodes: 4, writes: [] }), view: 'beliefs', title: '05' });
     maker.listen({ type: 'round', round: 1, at: 1000 });
     maker.listen({ type: 'believes', round: 1, at: 1000, node: 0, peer: 2, belief: 'dead' });
     maker.listen({ type: 'believes', round: 1, at: 1000, node: 1, peer: 2, belief: 'suspect' });
-    const { frames, subjects } = maker.finish();
+    const { frames, subjects } = finish(maker);
     expect(subjects).toEqual([2]);
-    expect(frames[1]).toMatchObject({ wronged: 1, opinions: [{ suspect: 1, dead: 1 }] });
+    expect(frames[1]).toMatchObject({ everFalselyDead: 1, opinions: [{ suspect: 1, dead: 1 }] });
   });
 
   it('counts beliefs that are wrong now, of nodes that are up about nodes that are up', () => {
-    const maker = new FilmMaker(defineScenario({ nodes: 30, writes: [] }), topicNamed('beliefs'), '05');
+    const maker = new Recorder({ scenario: defineScenario({ nodes: 30, writes: [] }), view: 'beliefs', title: '05' });
     const round = (number: number, ...events: readonly { type: 'crashed' | 'recovered'; node: number }[]): void => {
       maker.listen({ type: 'round', round: number, at: number * 1000 });
       for (const event of events) maker.listen({ ...event, round: number, at: number * 1000 });
     };
     const believes = (node: number, peer: number, belief: 'dead' | 'alive'): void => maker.listen({ type: 'believes', round: 1, at: 1000, node, peer, belief });
     round(1);
-    // More are accused than a film keeps the beliefs about.
     for (let peer = 1; peer <= 20; peer++) believes(0, peer, 'dead');
     believes(21, 1, 'dead');
     round(2, { type: 'crashed', node: 1 });
     round(3, { type: 'recovered', node: 1 });
     believes(21, 1, 'alive');
     round(4, { type: 'crashed', node: 0 });
-    expect(maker.finish().frames.map(({ wrongPairs }) => wrongPairs)).toEqual([0, 21, 19, 20, 0]);
+    expect(finish(maker).frames.map(({ falsePositives }) => falsePositives)).toEqual([0, 21, 19, 20, 0]);
   });
 
   it('notes when a node denies, in which incarnation, and who accused it', () => {
-    const maker = new FilmMaker(defineScenario({ nodes: 5, writes: [] }), topicNamed('beliefs'), '06');
+    const maker = new Recorder({ scenario: defineScenario({ nodes: 5, writes: [] }), view: 'beliefs', title: '06', features: ['suspicion'] });
     const says = (node: number, member: number, value: string, version: number, round: number): void =>
       maker.listen({ type: 'learned', round, at: round * 1000, node, update: { key: `member/${member}`, value, version, writer: member } });
     maker.listen({ type: 'round', round: 1, at: 1000 });
@@ -133,35 +132,28 @@ describe('a film', () => {
     maker.listen({ type: 'round', round: 2, at: 2000 });
     says(2, 2, 'alive', 4, 2);
     says(1, 2, 'alive', 4, 2);
-    const film = maker.finish();
+    const film = finish(maker);
     // What everybody says of itself from the start is no denial, and neither is what others hear.
-    expect(film.denials).toEqual([{ round: 2, node: 2, incarnation: 1 }]);
-    expect(topicNamed('beliefs').nodeWords(film, film.frames[2]!, 2)).toEqual([
+    expect(film.refutations).toEqual([{ round: 2, node: 2, incarnation: 1 }]);
+    expect(topicOf(film).nodeWords(film, film.frames[2]!, 2)).toEqual([
       'node 2: up, incarnation 1, considers all peers alive',
       'suspected by 0',
     ]);
-    expect(topicNamed('beliefs').story(film, film.frames[2]!)).toContain('refuted by 2');
-    expect(topicNamed('beliefs').figures(film, 2, 2).at(1)!.words).toContain('refuted 1');
-    expect(topicNamed('beliefs').figures(film, 1, 2).at(1)!.words).toContain('refuted 0');
+    expect(topicOf(film).story(film, film.frames[2]!)).toContain('refuted by 2');
+    expect(topicOf(film).figures(film, 2, 2).at(1)!.words).toContain('refuted 1');
+    expect(topicOf(film).figures(film, 1, 2).at(1)!.words).toContain('refuted 0');
   });
 
-  it('counts a node that comes back, and is still believed dead', () => {
-    const maker = new FilmMaker(defineScenario({ nodes: 4, writes: [] }), topicNamed('beliefs'), '05');
+  it('counts a node that comes back as a false positive, but not as falsely declared dead', () => {
+    const maker = new Recorder({ scenario: defineScenario({ nodes: 4, writes: [] }), view: 'beliefs', title: '05' });
     maker.listen({ type: 'round', round: 1, at: 1000 });
     maker.listen({ type: 'crashed', round: 1, at: 1000, node: 2 });
     maker.listen({ type: 'believes', round: 1, at: 1500, node: 0, peer: 2, belief: 'dead' });
     maker.listen({ type: 'round', round: 2, at: 2000 });
     maker.listen({ type: 'recovered', round: 2, at: 2000, node: 2 });
-    const { frames } = maker.finish();
-    expect(frames.map(({ wronged }) => wronged)).toEqual([0, 0, 1]);
-  });
-
-  it('ends where the code failed', () => {
-    const maker = new FilmMaker(defineScenario(), topicNamed('rumor'), '02');
-    maker.listen({ type: 'round', round: 1, at: 1000 });
-    const film = maker.finish({ sentence: 'it threw', round: 1, node: 3 });
-    expect(film.frames).toHaveLength(2);
-    expect(film.fault).toEqual({ sentence: 'it threw', round: 1, node: 3 });
+    const { frames } = finish(maker);
+    expect(frames.map(({ everFalselyDead }) => everFalselyDead)).toEqual([0, 0, 0]);
+    expect(frames.map(({ falsePositives }) => falsePositives)).toEqual([0, 0, 1]);
   });
 });
 

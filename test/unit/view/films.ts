@@ -1,9 +1,8 @@
 import type { CreateNode, GossipNode, NodeSetup } from '../../../src/gossip/types.ts';
 import { defineScenario, type Scenario } from '../../../src/sim/scenario.ts';
 import { simulate } from '../../../src/sim/simulate.ts';
-import { FilmMaker } from '../../../src/view/film/film-maker.ts';
-import type { Film } from '../../../src/view/film/film.ts';
-import { topicNamed, type TopicName } from '../../../src/view/topics/topics.ts';
+import { Recorder } from '../../../src/recording/recorder.ts';
+import type { Recording, ViewName, CodeFault } from '../../../src/recording/recording.ts';
 import { selectPeers } from '../../../solutions/01-peer-selection/select-peers.ts';
 import { createNode as pushNode } from '../../../solutions/02-push/push.ts';
 import { createNode as mergeNode } from '../../../solutions/03-merge/merge.ts';
@@ -23,7 +22,7 @@ function callerNode({ id, members, fanout, random }: NodeSetup): GossipNode {
 }
 
 interface Recipe {
-  readonly topic: TopicName;
+  readonly topic: ViewName;
   readonly title: string;
   readonly createNode: CreateNode<any>;
   readonly scenario: Partial<Scenario>;
@@ -53,14 +52,19 @@ export const RECIPES = {
 } satisfies Record<string, Recipe>;
 
 /** Records the film of a recipe, in its own world or another. */
-export function filmOf(name: keyof typeof RECIPES, changes: Partial<Scenario> = {}): Film {
+export function filmOf(name: keyof typeof RECIPES, changes: Partial<Scenario> = {}): Recording {
   const { scenario } = RECIPES[name];
   return replay(name, defineScenario({ ...scenario, ...changes }));
 }
 
-export function replay(name: keyof typeof RECIPES, scenario: Scenario): Film {
+export function replay(name: keyof typeof RECIPES, scenario: Scenario): Recording {
   const { topic, title, createNode }: Recipe = RECIPES[name];
-  const maker = new FilmMaker(scenario, topicNamed(topic), title);
+  const maker = new Recorder({ scenario, view: topic, title });
   simulate(scenario, createNode, maker.listen);
-  return maker.finish();
+  return finish(maker);
+}
+
+export function finish(recorder: Recorder, fault?: CodeFault): Recording {
+  recorder.closeRound();
+  return { ...recorder.soFar(), fault };
 }

@@ -1,13 +1,12 @@
 import { describe, expect, it, vi } from 'vitest';
-import { FilmMaker } from '../../../src/view/film/film-maker.ts';
-import type { Film } from '../../../src/view/film/film.ts';
-import { topicNamed } from '../../../src/view/topics/topics.ts';
+import { Recorder } from '../../../src/recording/recorder.ts';
+import type { Recording } from '../../../src/recording/recording.ts';
 import { drawFrame } from '../../../src/view/frame.ts';
 import type { FrameOptions } from '../../../src/view/scene.ts';
 import { textOf, widthOf } from '../../../src/terminal/line.ts';
 import { defineScenario, type Fault } from '../../../src/sim/scenario.ts';
 import { keysOf, openViewer } from '../../../src/view/viewer.ts';
-import { filmOf, RECIPES, replay } from './films.ts';
+import { filmOf, RECIPES, replay, finish } from './films.ts';
 
 // A busy machine is slow, not wrong.
 vi.setConfig({ testTimeout: 60_000 });
@@ -31,7 +30,7 @@ describe('a frame', () => {
   const variants = [OPTIONS, { unicode: false }, { ...OPTIONS, mark: 3 }];
 
   /** At most rows - 1 lines, and none wider than the terminal? */
-  function fits(film: Film, columns: number, rows: number, options: FrameOptions): boolean {
+  function fits(film: Recording, columns: number, rows: number, options: FrameOptions): boolean {
     const lines = drawFrame(film, film.frames.length - 1, { columns, rows }, options);
     return lines.length <= rows - 1 && lines.every((line) => widthOf(line) <= columns);
   }
@@ -72,10 +71,10 @@ describe('a frame', () => {
   });
 
   it('speaks of suspicion only where somebody suspects', () => {
-    const maker = new FilmMaker(defineScenario({ nodes: 4, writes: [] }), topicNamed('beliefs'), '06 suspicion');
+    const maker = new Recorder({ scenario: defineScenario({ nodes: 4, writes: [] }), view: 'beliefs', title: '06 suspicion', features: ['suspicion'] });
     maker.listen({ type: 'round', round: 1, at: 1000 });
     maker.listen({ type: 'believes', round: 1, at: 1000, node: 2, peer: 3, belief: 'suspect' });
-    const suspicious = drawFrame(maker.finish(), 1, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n');
+    const suspicious = drawFrame(finish(maker), 1, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n');
     expect(suspicious).toMatch(/\? suspects it +1/);
     expect(suspicious).toContain('node 3 is up   0 consider it dead   1 suspect it   3 consider it alive');
     expect(text('detection', 5, 80, 24)).not.toContain('suspect');
@@ -83,7 +82,7 @@ describe('a frame', () => {
 
   it('says who is wrong about somebody who lives', () => {
     const film = replay('detection', { ...filmOf('detection').scenario, nodes: 20, rounds: 14, faults: [cutAt(4)] });
-    expect(drawFrame(film, 14, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toMatch(/^ \d+ false positives across the cluster/m);
+    expect(drawFrame(film, 14, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toMatch(/^ false positives: \d+/m);
     expect(drawFrame(film, 14, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toContain('⠤⠤ false positives');
     expect(text('detection', 5, 80, 24)).toContain('node 17 is DOWN   10 consider it dead');
   });
@@ -125,21 +124,21 @@ describe('a frame', () => {
   });
 
   it('draws 100,000 nodes as buckets', () => {
-    const maker = new FilmMaker(defineScenario({ nodes: 100_000 }), topicNamed('rumor'), '02 push');
+    const maker = new Recorder({ scenario: defineScenario({ nodes: 100_000 }), view: 'rumor', title: '02 push' });
     maker.listen({ type: 'round', round: 1, at: 1000 });
     for (let node = 0; node < 100_000; node += 1 + (node % 7)) {
       maker.listen({ type: 'learned', round: 1, at: 1000, node, update: { key: 'rumor', value: 'a', version: 1, writer: 0 } });
     }
-    const film = maker.finish();
+    const film = finish(maker);
     const lines = drawFrame(film, 1, { columns: 80, rows: 24 }, OPTIONS).map(textOf);
     expect(lines.join('\n')).toContain('. none reached   1-9 tenths');
     expect(lines.filter((row) => /^ [.1-9#o]{70,} *$/.test(row)).length).toBeGreaterThan(5);
   });
 
   it('says at the end why a run stopped early', () => {
-    const maker = new FilmMaker(defineScenario(), topicNamed('rumor'), '02 push');
+    const maker = new Recorder({ scenario: defineScenario(), view: 'rumor', title: '02 push' });
     maker.listen({ type: 'round', round: 1, at: 1000 });
-    const film = maker.finish({ sentence: 'step 02, node 3, round 1: handle(…) threw Error: oh no', round: 1, node: 3 });
+    const film = finish(maker, { sentence: 'step 02, node 3, round 1: handle(…) threw Error: oh no', round: 1, node: 3 });
     const drawn = drawFrame(film, 1, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n');
     expect(drawn).toContain('step 02, node 3, round 1: handle(...) threw Error: oh no');
     expect(drawFrame(film, 0, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toContain('stops in round 1');
@@ -150,7 +149,7 @@ describe('news', () => {
   it('comes first: who told whom something new; all else is counted', () => {
     const drawn = text('decay', 5, 80, 24);
     expect(drawn).toContain(' new   4>26 17>25 21>39');
-    expect(drawn).toContain(' also  63 redundant, 66 responses');
+    expect(drawn).toContain(' also  63 redundant, 66 other messages');
     expect(drawn).not.toContain('0=1');
   });
 

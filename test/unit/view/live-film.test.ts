@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { textOf } from '../../../src/terminal/line.ts';
-import { FilmMaker } from '../../../src/view/film/film-maker.ts';
+import { Recorder } from '../../../src/recording/recorder.ts';
 import { drawFrame } from '../../../src/view/frame.ts';
-import { topicNamed } from '../../../src/view/topics/topics.ts';
 
 /** What is seen of a run that goes on, in which there is room for twelve nodes, and eight have come. */
 function seen(columns = 80): string {
-  const maker = new FilmMaker(defineScenario({ nodes: 12, writes: [] }), topicNamed('beliefs'), 'Cluster');
+  const maker = new Recorder({ scenario: defineScenario({ nodes: 12, writes: [] }), view: 'beliefs', title: 'Cluster' });
   maker.listen({ round: 1, at: 0, type: 'round' });
   maker.listen({ round: 1, at: 10, type: 'crashed', node: 2 });
   maker.listen({ round: 2, at: 1_000, type: 'round' });

@@ -1,26 +1,25 @@
 import { expect, test } from 'vitest';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { textOf } from '../../../src/terminal/line.ts';
-import { FilmMaker } from '../../../src/view/film/film-maker.ts';
-import type { Film } from '../../../src/view/film/film.ts';
+import { Recorder } from '../../../src/recording/recorder.ts';
+import type { Recording } from '../../../src/recording/recording.ts';
 import { drawFrame } from '../../../src/view/frame.ts';
 import { plainLines } from '../../../src/view/plain.ts';
-import { topicNamed } from '../../../src/view/topics/topics.ts';
-import { filmOf } from './films.ts';
+import { filmOf, finish } from './films.ts';
 
-function screen(film: Film, mark?: number): string {
+function screen(film: Recording, mark?: number): string {
   return drawFrame(film, Infinity, { columns: 80, rows: 24 }, { unicode: false, mark }).map(textOf).join('\n');
 }
 
 test('step 01 draws bars against the fair share, and flags biased picks', () => {
-  const maker = new FilmMaker(defineScenario({ nodes: 4, writes: [] }), topicNamed('calls'), 'biased');
+  const maker = new Recorder({ scenario: defineScenario({ nodes: 4, writes: [] }), view: 'calls', title: 'biased' });
   for (let round = 1; round <= 50; round++) {
     maker.listen({ type: 'round', round, at: round * 1000 });
     for (const [from, to] of [1, 0, 0, 2].entries()) {
       maker.listen({ type: 'sent', round, at: round * 1000, from, to, message: { type: 'call' } });
     }
   }
-  const film = maker.finish();
+  const film = finish(maker);
   expect(screen(film)).toMatch(/^ +100 ## *$/m);
   expect(screen(film)).toContain('##-##-##------ fair share 50');
   expect(screen(film)).toMatch(/^ +> {8}< *$/m);
@@ -32,7 +31,7 @@ test('step 01 draws bars against the fair share, and flags biased picks', () => 
   ]);
 });
 
-function liveCluster(nodes: number): Film {
+function liveCluster(nodes: number): Recording {
   return { ...filmOf('detection', { nodes, loss: 0, faults: [{ type: 'crash', node: 0, at: 2 }] }), paused: [2] };
 }
 

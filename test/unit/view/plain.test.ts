@@ -1,9 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { defineScenario } from '../../../src/sim/scenario.ts';
-import { FilmMaker } from '../../../src/view/film/film-maker.ts';
-import { topicNamed } from '../../../src/view/topics/topics.ts';
+import { Recorder } from '../../../src/recording/recorder.ts';
 import { plainLines, plainSpot } from '../../../src/view/plain.ts';
-import { filmOf, RECIPES } from './films.ts';
+import { filmOf, RECIPES, finish } from './films.ts';
 
 // A busy machine is slow, not wrong.
 vi.setConfig({ testTimeout: 60_000 });
@@ -52,7 +51,7 @@ describe('plain text', () => {
   });
 
   it('says of beliefs who has heard last of what was written, and of its delete', () => {
-    const maker = new FilmMaker(defineScenario({ nodes: 3, writes: [{ round: 1, node: 0, key: 'list', value: 'a', version: 1 }] }), topicNamed('beliefs'), '07');
+    const maker = new Recorder({ scenario: defineScenario({ nodes: 3, writes: [{ round: 1, node: 0, key: 'list', value: 'a', version: 1 }] }), view: 'beliefs', title: '07' });
     const learned = (round: number, node: number, value: string, version: number): void => maker.listen({ type: 'learned', round, at: round * 1000, node, update: { key: 'list', value, version, writer: 0 } });
     maker.listen({ type: 'round', round: 1, at: 1000 });
     maker.listen({ type: 'round', round: 2, at: 2000 });
@@ -60,16 +59,16 @@ describe('plain text', () => {
     learned(2, 1, 'a', 1);
     maker.listen({ type: 'round', round: 3, at: 3000 });
     learned(3, 1, '', 2);
-    const text = plainLines(maker.finish());
+    const text = plainLines(finish(maker));
     expect(text[1]).toContain('no value has been written yet.');
-    expect(text[2]).toContain('"list" is "a" on 2 nodes.');
-    expect(text[3]).toContain('"list" is "a" on 1 node, deleted on 1 node.');
+    expect(text[2]).toContain('for "list", 2 hold "a", 1 holds nothing.');
+    expect(text[3]).toContain('1 holds "a", 1 holds the delete, 1 holds nothing.');
   });
 
   it('says why a run stopped', () => {
-    const maker = new FilmMaker(defineScenario(), topicNamed('rumor'), '02');
+    const maker = new Recorder({ scenario: defineScenario(), view: 'rumor', title: '02' });
     maker.listen({ type: 'round', round: 1, at: 1000 });
-    expect(plainLines(maker.finish({ sentence: 'node 3 threw', round: 1 }))).toContain('stopped in round 1: node 3 threw');
+    expect(plainLines(finish(maker, { sentence: 'node 3 threw', round: 1 }))).toContain('stopped in round 1: node 3 threw');
   });
 
   it('points to a round and a node', () => {

@@ -1,19 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { textOf, type Line } from '../../../src/terminal/line.ts';
-import { FilmMaker } from '../../../src/view/film/film-maker.ts';
-import type { Film } from '../../../src/view/film/film.ts';
+import { Recorder } from '../../../src/recording/recorder.ts';
+import type { Recording } from '../../../src/recording/recording.ts';
 import { inOrder, wayTo, wayWords } from '../../../src/view/order.ts';
 import { plainLines } from '../../../src/view/plain.ts';
 import { drawOverview, drawRaster, planRaster, rasterHeading, type Pointed, type RasterPlan } from '../../../src/view/raster.ts';
-import { topicNamed } from '../../../src/view/topics/topics.ts';
 import { defineScenario } from '../../../src/sim/scenario.ts';
-import { filmOf } from './films.ts';
+import { filmOf, finish } from './films.ts';
 
 const NOBODY: Pointed = { mark: undefined, way: [], about: undefined };
 
 /** Who hears when, and from whom, as it is written: node, round, teller. */
-function told(nodes: number, ...news: readonly (readonly [node: number, round: number, from: number | undefined])[]): Film {
-  const maker = new FilmMaker(defineScenario({ nodes }), topicNamed('rumor'), 'told');
+function told(nodes: number, ...news: readonly (readonly [node: number, round: number, from: number | undefined])[]): Recording {
+  const maker = new Recorder({ scenario: defineScenario({ nodes }), view: 'rumor', title: 'told' });
   for (let round = 1; round <= 3; round++) {
     maker.listen({ type: 'round', round, at: round * 1000 });
     for (const [node, when, from] of news) {
@@ -22,7 +21,7 @@ function told(nodes: number, ...news: readonly (readonly [node: number, round: n
       maker.listen({ type: 'learned', round, at: round * 1000, node, update, from });
     }
   }
-  return maker.finish();
+  return finish(maker);
 }
 
 const FILM = told(6, [3, 1, undefined], [0, 1, 3], [5, 2, 0], [1, 2, 3], [2, 3, 5]);
@@ -145,7 +144,7 @@ describe('the raster in plain text', () => {
 });
 
 describe('the overview', () => {
-  const rows = (film: Film, count: number): string[] => drawOverview(film, 3, planRaster(film, 'heard', 80, count)!, NOBODY).map(textOf);
+  const rows = (film: Recording, count: number): string[] => drawOverview(film, 3, planRaster(film, 'heard', 80, count)!, NOBODY).map(textOf);
 
   it('keeps the beginning and the end of a run that has more rounds than rows', () => {
     expect(rows(FILM, 2)).toEqual([' 1 @@....', ' 3 ####@.']);

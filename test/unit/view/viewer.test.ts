@@ -2,10 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { advance, keysOf, openViewer, speedOf, statusOf, type Viewer } from '../../../src/view/viewer.ts';
 import { keyOf } from '../../../src/terminal/keys.ts';
 import { drawHelp } from '../../../src/view/help.ts';
-import { topicNamed } from '../../../src/view/topics/topics.ts';
 import { textOf } from '../../../src/terminal/line.ts';
 import { isCutIn, lossIn } from '../../../src/sim/changes.ts';
 import { filmOf, replay } from './films.ts';
+import { RUMOR } from '../../../src/view/topics/rumor.ts';
+import { BELIEFS } from '../../../src/view/topics/beliefs.ts';
 
 const film = filmOf('push');
 const last = film.frames.length - 1;
@@ -120,7 +121,7 @@ describe('the help', () => {
   });
 
   const text = (columns: number, rows: number, page = 0, canRerun = true): string =>
-    drawHelp({ note: topicNamed('rumor').note, canRerun, page }, { columns, rows }).map(textOf).join('\n');
+    drawHelp({ note: RUMOR.note, canRerun, page }, { columns, rows }).map(textOf).join('\n');
 
   it('lists every key that does something, and explains the theory', () => {
     const page = text(80, 24).replaceAll(/\s+/g, ' ');
@@ -134,7 +135,7 @@ describe('the help', () => {
 
   it('fits every terminal, in as many pages as it takes', () => {
     for (const [columns, rows] of [[80, 24], [40, 12], [20, 6], [200, 60], [30, 3], [1, 1]] as const) {
-      const lines = drawHelp({ note: topicNamed('beliefs').note, canRerun: true, page: 1 }, { columns, rows });
+      const lines = drawHelp({ note: BELIEFS.note, canRerun: true, page: 1 }, { columns, rows });
       expect(lines.length).toBeLessThanOrEqual(rows - 1);
       for (const row of lines) expect(textOf(row).length).toBeLessThanOrEqual(columns);
     }

@@ -1,13 +1,13 @@
 /** A run that a lesson quotes, drawn in place. It is recorded when it scrolls into view, and again after an edit. */
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import { flagValue, withFlag, type PlayCommand } from '../../../src/canvas/model/play-command.ts';
-import type { View } from '../../../src/canvas/model/settings.ts';
 import { asSentence } from '../dom.ts';
 import { on } from '../events.ts';
 import { createRecorder, filesFor } from '../simulation/recorder.ts';
 import { play } from '../simulation/simulation.ts';
 import { Stage } from '../simulation/stage.ts';
 import { CancelledError } from '../worker-client.ts';
+import type { ViewName } from '../../../src/recording/recording.ts';
 
 const recorder = createRecorder();
 const figures = new Map<Element, Figure>();
@@ -41,7 +41,7 @@ class Figure {
   readonly element: HTMLElement;
   readonly #command: PlayCommand;
   readonly #stage: Stage;
-  #view: View | undefined;
+  #view: ViewName | undefined;
   #isVisible = false;
   /** The inputs of the run on screen. */
   #recorded = '';

@@ -5,7 +5,7 @@ import { arrivalsIn } from '../../../src/canvas/model/replay.ts';
 import type { NodeId } from '../../../src/gossip/types.ts';
 import { isDownIn, toggleNode, type Change } from '../../../src/sim/changes.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
-import type { CaptionedRow, NodeReport, Recording } from '../../protocol.ts';
+import type { CaptionedRow, NodeReport, PageRecording } from '../../protocol.ts';
 import { byId, showDialog } from '../dom.ts';
 import { renderSequence } from '../sequence.ts';
 import type { Stage } from './stage.ts';
@@ -22,7 +22,7 @@ export class Inspector {
   readonly #field = byId<HTMLInputElement>('node');
   readonly #write: HTMLButtonElement;
   readonly #crash: HTMLButtonElement;
-  #asked: { recording: Recording; node: NodeId; reports: Promise<NodeReport[]> } | undefined;
+  #asked: { recording: PageRecording; node: NodeId; reports: Promise<NodeReport[]> } | undefined;
 
   constructor(
     stage: Stage,
@@ -68,7 +68,7 @@ export class Inspector {
   }
 
   /** Undefined if the selection changed in the meantime. */
-  async #report(recording: Recording, node: NodeId): Promise<NodeReport | undefined> {
+  async #report(recording: PageRecording, node: NodeId): Promise<NodeReport | undefined> {
     if (this.#asked?.recording !== recording || this.#asked.node !== node) {
       this.#asked = { recording, node, reports: this.#inspect(node).catch(() => []) };
     }
@@ -78,7 +78,7 @@ export class Inspector {
     return asked === this.#asked ? reports[Math.min(round, reports.length - 1)] : undefined;
   }
 
-  async #showState(recording: Recording, node: NodeId): Promise<void> {
+  async #showState(recording: PageRecording, node: NodeId): Promise<void> {
     const report = await this.#report(recording, node);
     if (report === undefined) return;
     const title = el('h2', {}, `Node ${node} after round ${this.#stage.run?.now.round}`);
@@ -99,7 +99,7 @@ export class Inspector {
   }
 }
 
-function messagesOf({ frames }: Recording, node: NodeId, round: number): (HTMLElement | string)[] {
+function messagesOf({ frames }: PageRecording, node: NodeId, round: number): (HTMLElement | string)[] {
   const flights = arrivalsIn(frames, round, node).map(({ flight }) => flight);
   if (flights.length === 0) return ['It sent and received nothing.'];
   const peers = [...new Set(flights.map(({ from, to }) => (from === node ? to : from)))].slice(0, MAX_PEERS);

@@ -13,7 +13,6 @@ import {
 } from '../../../src/canvas/model/play-command.ts';
 import type { Playhead } from '../../../src/canvas/model/playhead.ts';
 import type { Across } from '../../../src/canvas/model/run-state.ts';
-import type { View } from '../../../src/canvas/model/settings.ts';
 import { isCutIn, cutBetween, toggleCut, type Change } from '../../../src/sim/changes.ts';
 import { knobRow, type Knobs } from '../../../src/sim/knobs.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
@@ -26,6 +25,8 @@ import { CancelledError } from '../worker-client.ts';
 import { Inspector } from './inspector.ts';
 import { createRecorder, filesFor } from './recorder.ts';
 import { Stage } from './stage.ts';
+import type { ViewName } from '../../../src/recording/recording.ts';
+import { plainLines } from '../../../src/view/plain.ts';
 
 const FROM_THE_START: Playhead = { position: 0, playing: true };
 
@@ -50,7 +51,7 @@ let openLesson: Lesson | undefined;
 let command: PlayCommand = { args: '' };
 /** The command of the run on screen. */
 let recorded = command;
-let view: View | undefined;
+let view: ViewName | undefined;
 let sliders: { step: number; controls: KnobControl[] } | undefined;
 /** The command or the code has changed since the picture was recorded. */
 let isStale = true;
@@ -68,7 +69,7 @@ export function setUpSimulation(): void {
   byId('share').onclick = share;
   byId('save-scenario').onclick = () => saveFile(SCENARIO_FILE, new Blob([command.file!]));
   byId('transcript').onclick = () => {
-    const lines = stage.recording?.transcript ?? [];
+    const lines = stage.recording ? plainLines(stage.recording) : [];
     showDialog('The run as text', el('pre', { class: 'line', tabindex: '0' }, lines.join('\n')));
   };
   onPress('code', (code) => {
@@ -95,7 +96,7 @@ export function resetSimulation(lesson: Lesson): void {
 /** Opens the panel with this run. */
 export function play({ view: wanted, ...wantedCommand }: LinkedRun): void {
   closeDialog();
-  view = wanted as View | undefined;
+  view = wanted as ViewName | undefined;
   stage.showNothing('Simulating…');
   void rerun(wantedCommand);
   revealPanel('simulation');
@@ -192,9 +193,12 @@ function changeScenario(change: (scenario: Scenario, round: number) => Change): 
   if (!recording || !run || isRecording) return;
   const { round } = run.now;
   const { scenario, said } = change(recording.scenario, round + 1);
-  const edited = withScenario(withoutSpot(), lessons[recording.step - 1]!, recording.scenario, scenario);
-  // After a write, the learner wants to see values.
-  if (scenario.writes.length > recording.scenario.writes.length) view = 'values';
+  let edited = withScenario(withoutSpot(), lessons[recording.step - 1]!, recording.scenario, scenario);
+  if (scenario.writes.length > recording.scenario.writes.length) {
+    // After a write, the learner wants to see values. They may converge early, which must not shorten the run.
+    view = 'values';
+    edited = withFlag(edited, 'min-rounds', run.end);
+  }
   void rerun(edited, { position: round, playing: true }, { said: asSentence(said) });
 }
 

@@ -8,16 +8,16 @@ import { Surface } from '../../../src/canvas/draw/surface.ts';
 import { Ticker } from '../../../src/canvas/draw/ticker.ts';
 import { describeFlight } from '../../../src/canvas/model/answer.ts';
 import { describeConditions } from '../../../src/canvas/model/conditions.ts';
-import type { Flight } from '../../../src/canvas/model/frame.ts';
+import type { Flight, ViewName } from '../../../src/recording/recording.ts';
 import type { Playhead } from '../../../src/canvas/model/playhead.ts';
 import { nextArrival, replayOf } from '../../../src/canvas/model/replay.ts';
 import type { Across } from '../../../src/canvas/model/run-state.ts';
 import type { Run } from '../../../src/canvas/model/run.ts';
-import type { View } from '../../../src/canvas/model/settings.ts';
-import type { Recording } from '../../protocol.ts';
+import type { PageRecording } from '../../protocol.ts';
 import { asSentence, prefersStillness } from '../dom.ts';
 import { describeFault, showAuthor } from './author.ts';
 import { NodeNumbers } from './node-numbers.ts';
+import { summaryOf } from '../../../src/recording/views/views.ts';
 
 /** The chart code sizes its labels for a projector. */
 const CHART_SCALE = 0.48;
@@ -25,7 +25,7 @@ const CHART_SCALE = 0.48;
 export interface StageOptions extends Pick<Pointed, 'node'> {
   /** Without this, dragging does nothing. */
   readonly cut?: Pointed['cut'];
-  readonly changeView: (view: View) => void;
+  readonly changeView: (view: ViewName) => void;
   /** Called when the round or the selected node changes. */
   readonly moved?: () => void;
 }
@@ -33,7 +33,7 @@ export interface StageOptions extends Pick<Pointed, 'node'> {
 export class Stage {
   readonly element: HTMLElement;
   readonly network = new Surface();
-  recording: Recording | undefined;
+  recording: PageRecording | undefined;
   run: Run | undefined;
   /** Explains the last action. It stays until the playhead is moved by hand. */
   said = '';
@@ -70,7 +70,7 @@ export class Stage {
       el('div', { class: 'transport' }, this.#toggle, this.#slider, this.#round),
     );
     this.#slider.oninput = () => this.#move((run) => run.seek(this.#slider.valueAsNumber));
-    this.#views.onchange = () => options.changeView(this.#views.value as View);
+    this.#views.onchange = () => options.changeView(this.#views.value as ViewName);
     const observer = new ResizeObserver(() => {
       this.network.measureAgain();
       this.#chart.measureAgain();
@@ -93,9 +93,9 @@ export class Stage {
   }
 
   /** With `compare`, the chart keeps the curve of the run that is being replaced. */
-  show(recording: Recording, head: Playhead, { compare = false } = {}): void {
+  show(recording: PageRecording, head: Playhead, { compare = false } = {}): void {
     const previous = this.run;
-    const run = replayOf(recording);
+    const run = replayOf(recording, recording.step);
     if (compare && previous !== undefined && this.recording?.view === recording.view) {
       previous.seek(previous.end);
       run.earlier = heightsSoFar(previous);
@@ -107,7 +107,7 @@ export class Stage {
     this.run = run;
     this.#picture = new Picture(run);
     this.#message = undefined;
-    this.#slider.max = String(recording.frames.length);
+    this.#slider.max = String(run.finalRound);
     this.#views.replaceChildren(...recording.views.map((view) => el('option', { value: view }, `Show ${view}`)));
     this.#views.value = recording.view;
     this.#views.hidden = recording.views.length < 2;
@@ -198,7 +198,7 @@ export class Stage {
       context.scale(CHART_SCALE, CHART_SCALE);
       picture.paintChart(context, width / CHART_SCALE, height / CHART_SCALE, position);
     });
-    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), run.frame, run.settings);
+    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), recording, round);
     setText(this.#conditions, describeConditions(recording.scenario, inEffect).join('\n'));
     setText(this.#toggle, playing ? 'Pause' : 'Play');
     setText(this.#caption, this.#captionOf(run, recording));
@@ -209,7 +209,7 @@ export class Stage {
     this.network.canvas.ariaLabel = `The network of ${recording.scenario.nodes} nodes in round ${round}`;
     this.#chart.canvas.ariaLabel = recording.view === 'calls' ? 'Picks per node' : picture.curveWords(position);
     this.#slider.value = String(round);
-    setText(this.#round, `Round ${round} of ${recording.frames.length}`);
+    setText(this.#round, `Round ${round} of ${run.finalRound}`);
     this.#options.moved?.();
   }
 
@@ -219,9 +219,9 @@ export class Stage {
     return { arrows: [{ from, to, text: '', fate: outcome === 'lost' ? 'lost' : 'arrives' }] };
   }
 
-  #captionOf({ head }: Run, { frames, summary }: Recording): string {
+  #captionOf({ head, end }: Run, recording: PageRecording): string {
     if (this.#message !== undefined) return describeFlight(this.#message);
-    if (head.position >= frames.length && summary !== '') return asSentence(summary.replace(/^end: /, ''));
+    if (head.position >= end && recording.fault === undefined) return asSentence(summaryOf(recording));
     return this.said;
   }
 }

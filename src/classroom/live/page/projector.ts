@@ -7,7 +7,6 @@ import { paintNetwork } from '../../../canvas/draw/network.ts';
 import { GREEN, ORANGE, PINK, VERMILLION } from '../../../canvas/draw/palette.ts';
 import { fromScreen, viewOf } from '../../../canvas/draw/viewport.ts';
 import { border, nearest, places, type Point } from '../../../canvas/model/place.ts';
-import type { Settings } from '../../../canvas/model/settings.ts';
 import type { ActName } from '../acts/acts.ts';
 import type { View } from '../projector-view.ts';
 import { paintRumorChart } from './rumor-chart.ts';
@@ -22,8 +21,6 @@ const LOOKS: Readonly<Record<View['dots'][number]['belief'], Look>> = {
 };
 const KNOWS: Look = { word: 'knows', shape: 'square', color: ORANGE };
 const KINDS = { all: Object.values(LOOKS), rare: [], of: () => LOOKS.alive };
-/** The legend needs settings only to describe messages, which this page does not show. */
-const NO_SETTINGS = { view: 'calls' } as Settings;
 const ACTS: Readonly<Record<ActName, readonly [key: string, label: string]>> = {
   rumor: ['r', 'Rumor'],
   lid: ['l', 'Close a laptop'],
@@ -73,7 +70,7 @@ function draw(): void {
     paintSpread(ctx, viewOf(width, height, positions.length), { x: width / 2, y: height / 2 }, positions, view!);
     placeNames(view!, width, height);
   });
-  legend.show(KINDS, looks, undefined, NO_SETTINGS);
+  legend.show(KINDS, looks);
   showPanel(view);
   showTotals(view);
 }

@@ -5,7 +5,7 @@ import { sameData, type Invariant } from './invariant.ts';
 
 export const antiEntropy: Invariant = {
   description: 'Every `repairEvery` rounds, a node sends one peer a digest of everything it knows.',
-  fromStep: 7,
+  needs: 'sync',
   isAboutMessages: true,
   check(now, { repairEvery }) {
     if (now.event.type !== 'round') return undefined;

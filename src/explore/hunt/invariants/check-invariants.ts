@@ -7,6 +7,7 @@ import { cooling, pushing } from './spreading.ts';
 import { refutation } from './refutation.ts';
 import { lastWriterWins } from './last-writer-wins.ts';
 import type { Mismatch, Invariant } from './invariant.ts';
+import { hasFeature } from '../../../course/content/steps.ts';
 
 /** Only the first violation is reported, so causes are listed before their consequences. */
 const INVARIANTS: readonly Invariant[] = [
@@ -25,8 +26,9 @@ export function checkInvariants(
   config: NodeConfig,
   step: number,
 ): (Mismatch & Pick<Invariant, 'description' | 'isAboutMessages'>) | undefined {
-  for (const { description, isAboutMessages, fromStep, check } of INVARIANTS) {
-    const mismatch = fromStep > step ? undefined : check(now, config, step);
+  for (const { description, isAboutMessages, needs, check } of INVARIANTS) {
+    if (needs !== undefined && !hasFeature(step, needs)) continue;
+    const mismatch = check(now, config, step);
     if (mismatch !== undefined) return { ...mismatch, description: mismatch.rule ?? description, isAboutMessages };
   }
   return undefined;

@@ -1,4 +1,5 @@
 import type { NodeConfig, Snapshot } from '../node-snapshot.ts';
+import type { Feature } from '../../../recording/recording.ts';
 
 /** Deep equality that ignores the order of array elements and fields. */
 export function sameData(one: unknown, other: unknown): boolean {
@@ -18,8 +19,8 @@ function canonicalize(value: unknown): string {
 /** A property that must hold after every event, worded as in the lessons. */
 export interface Invariant {
   readonly description: string;
-  /** The first step that it applies to. */
-  readonly fromStep: number;
+  /** It applies only to steps that declare this feature. */
+  readonly needs?: Feature;
   /** True if it constrains what a node sends, false if it constrains the node's state. */
   readonly isAboutMessages: boolean;
   /** Checks the node's latest event, using only information that the node had. */

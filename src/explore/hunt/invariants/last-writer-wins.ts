@@ -6,7 +6,6 @@ import { memberKey } from '../../../host/node/membership.ts';
 
 export const lastWriterWins: Invariant = {
   description: 'For each key, a node keeps the newest update that it has received.',
-  fromStep: 2,
   isAboutMessages: false,
   check: (now) => checkStoredUpdates(now) ?? (receivedUpdates(now).length > 0 ? checkBeliefs(now) : undefined),
 };

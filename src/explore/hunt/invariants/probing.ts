@@ -6,7 +6,7 @@ import { livePeers, formatNodes } from './node-lists.ts';
 
 export const probing: Invariant = {
   description: 'Each round, a node pings one live peer. If no ack arrives in time, it starts an indirect probe.',
-  fromStep: 5,
+  needs: 'probes',
   isAboutMessages: true,
   check(now, config) {
     if (now.event.type === 'round') return checkPing(now, config) ?? checkProbeOrder(now, config);

@@ -7,7 +7,7 @@ import { incarnationOf, memberKey, versionOf } from '../../../host/node/membersh
 
 export const refutation: Invariant = {
   description: 'A suspect is notified, and refutes the suspicion with a higher incarnation.',
-  fromStep: 6,
+  needs: 'suspicion',
   isAboutMessages: true,
   check: (now) => checkRefutation(now) ?? checkSuspectNotified(now) ?? checkPiggybacking(now),
 };

@@ -4,6 +4,7 @@ import { messageLabel, type StepMessage } from '../../../view/sequence/message-l
 import { receivedUpdates, isSameVersion, roundStart, sendsOf, wins, type Snapshot } from '../node-snapshot.ts';
 import { sameData, type Invariant } from './invariant.ts';
 import { formatList } from './node-lists.ts';
+import { hasFeature } from '../../../course/content/steps.ts';
 
 interface Sent {
   readonly to: NodeId;
@@ -12,7 +13,6 @@ interface Sent {
 
 export const replies: Invariant = {
   description: 'A node replies to exactly those messages that need a reply.',
-  fromStep: 2,
   isAboutMessages: true,
   check(now, _given, step) {
     const { event } = now;
@@ -35,7 +35,7 @@ export const replies: Invariant = {
       actual: sent.length === 0 ? `does not reply to ${received}` : `receives ${received} and sends ${describe(sent)}`,
       expected:
         expected.length === 0 ? 'no reply' : `${describe(expected)}${event.message.type === 'digest' ? DIFFERS : ''}`,
-      rule: step < 4 ? undefined : RULES[event.message.type],
+      rule: !hasFeature(step, 'decay') ? undefined : RULES[event.message.type],
     };
   },
 };
@@ -55,7 +55,7 @@ function expectedReplies(now: Snapshot, from: NodeId, message: StepMessage, step
   const { seq, origin } = message;
   switch (message.type) {
     case 'push':
-      return step < 4
+      return !hasFeature(step, 'decay')
         ? []
         : (message.updates ?? []).map((update) => ({ to: from, message: expectedFeedback(now, update) }));
     case 'ping':

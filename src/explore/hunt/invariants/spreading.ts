@@ -7,7 +7,7 @@ import { formatList, livePeers, formatNodes } from './node-lists.ts';
 
 export const cooling: Invariant = {
   description: 'A new rumor is hot. It cools after exactly `k` redundant pushes in a row, and stays cooled.',
-  fromStep: 4,
+  needs: 'decay',
   isAboutMessages: false,
   check(now, { k }) {
     const before = now.before!.view;
@@ -46,7 +46,6 @@ function countRedundantPushes(now: Snapshot, update: Update): number {
 
 export const pushing: Invariant = {
   description: 'In each round, a node sends one message to each of `fanout` peers, with every update that it spreads.',
-  fromStep: 2,
   isAboutMessages: true,
   check(now, config) {
     if (now.event.type !== 'round') return undefined;

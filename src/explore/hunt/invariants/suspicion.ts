@@ -6,13 +6,16 @@ import { pendingProbe } from './probe-history.ts';
 import type { Mismatch, Invariant } from './invariant.ts';
 import { formatNodes } from './node-lists.ts';
 import { incarnationOf, memberKey, stateOf, versionOf } from '../../../host/node/membership.ts';
+import { hasFeature } from '../../../course/content/steps.ts';
 
 export const suspicion: Invariant = {
   description: 'A peer is suspected or declared dead exactly when it fails a probe or does not refute in time.',
-  fromStep: 5,
+  needs: 'probes',
   isAboutMessages: false,
   check: (now, config, step) =>
-    (step === 5 ? checkDeclaredDead(now) : (checkMembershipUpdates(now) ?? checkSuspicionTimers(now, config))) ??
+    (!hasFeature(step, 'suspicion')
+      ? checkDeclaredDead(now)
+      : (checkMembershipUpdates(now) ?? checkSuspicionTimers(now, config))) ??
     (receivedUpdates(now).length === 0 ? checkBeliefs(now) : undefined),
 };
 

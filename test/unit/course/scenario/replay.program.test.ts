@@ -132,7 +132,7 @@ test('step 04, a residue that is off: the run in the middle, at its end', async 
 test('step 05, somebody living who is believed dead: that node, in that round', async () => {
   const { message, recording, spot } = await replayOf(DETECTION, mistakeSource(DETECTION, 'The ack goes straight to the origin'), /one broken link/);
   expect(message).toContain(`node ${spot.node} was wrongly declared dead, first by node`);
-  expect(recording.film!.frames[spot.round!]!.wronged).toBeGreaterThan(0);
-  expect(recording.film!.frames[spot.round! - 1]!.wronged).toBe(0);
+  expect(recording.film!.frames[spot.round!]!.everFalselyDead).toBeGreaterThan(0);
+  expect(recording.film!.frames[spot.round! - 1]!.everFalselyDead).toBe(0);
 });
 

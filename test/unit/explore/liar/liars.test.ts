@@ -30,7 +30,7 @@ test('a correct answer shows the diff, and a wrong one suggests flags to try', a
 });
 
 test('gives each non-ASCII value its own row, with its letters if the terminal can print them', () => {
-  const recording = { ...filmOf('decay'), topic: 'values' as const, values: ['ä', 'ö'] };
+  const recording = { ...filmOf('decay'), view: 'values' as const, values: ['ä', 'ö'] };
   const table = (unicode: boolean): string => sideBySide(recording, recording, unicode).map(textOf).join('\n');
   expect(table(true).match(/".*"/g)).toEqual(['"ä"', '"ö"']);
   expect(table(false).match(/".*"/g)).toEqual(['"?"', '"?"']);

@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
 import { Simulation } from '../../../../src/sim/simulate.ts';
-import { FilmMaker } from '../../../../src/view/film/film-maker.ts';
-import { topicNamed } from '../../../../src/view/topics/topics.ts';
+import { Recorder } from '../../../../src/recording/recorder.ts';
 import { firstState, reduce } from '../../../../src/learner/watch/reduce.ts';
 import { line, textOf, widthOf } from '../../../../src/terminal/line.ts';
 import { drawLoop, reachOf } from '../../../../src/learner/watch/draw.ts';
@@ -13,6 +12,7 @@ import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { callerNode } from '../../../../src/host/node/caller-node.ts';
 import type { StepOutcome } from '../../../../src/runner/tests/outcome.ts';
 import { classifyTodo } from '../../../../src/host/failure/failure.ts';
+import { finish } from '../../view/films.ts';
 
 const FAILED: StepOutcome = {
   step: 1,
@@ -38,9 +38,9 @@ const GREEN: StepOutcome = { ...FAILED, tests: FAILED.tests.map((each) => ({ ...
 
 function film() {
   const scenario = defineScenario({ nodes: 20, rounds: 3, writes: [] });
-  const maker = new FilmMaker(scenario, topicNamed('calls'), 'Peer selection');
+  const maker = new Recorder({ scenario, view: 'calls', title: 'Peer selection' });
   new Simulation(scenario, callerNode((self, members) => [members[(self + 1) % members.length]!]), maker.listen).run();
-  return maker.finish();
+  return finish(maker);
 }
 
 /** Step 2 is the learner's own, step 3 the reference; nobody has touched the others. */

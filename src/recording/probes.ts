@@ -1,23 +1,24 @@
-import type { NodeId } from '../../gossip/types.ts';
-import type { StepMessage } from '../sequence/message-labels.ts';
+import type { NodeId, Message } from '../gossip/types.ts';
+
+type ProbeFields = Message & { readonly seq?: number; readonly origin?: NodeId };
 
 /** A ping, ping-req or ack. */
 export interface ProbeMessage {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly message: StepMessage;
+  readonly message: ProbeFields;
   /** `leaves` means that it was still in flight at the end of the round. */
   readonly fate: 'arrives' | 'lost' | 'leaves';
 }
 
-/** Beyond this many failed probes, users are unlikely to inspect individual ones. */
+/** Beyond this many failed probes, only the failure is kept, without its messages. */
 const MAX_KEPT = 500;
 
 type Sent = Map<NodeId, { -readonly [K in keyof ProbeMessage]: ProbeMessage[K] }[]>;
 
 /** Tracks the probe messages of the current and previous rounds by prober, so that a suspicion can be explained. */
 export class Probes {
-  /** The messages of each failed probe, keyed by the index of the resulting entry in `film.changes`. */
+  /** The messages of each failed probe, keyed by the index of the resulting entry in `recording.changes`. */
   readonly kept = new Map<number, readonly ProbeMessage[]>();
   #current: Sent = new Map();
   #previous: Sent = new Map();
@@ -27,7 +28,7 @@ export class Probes {
     this.#current = new Map();
   }
 
-  sent(from: NodeId, to: NodeId, message: StepMessage): void {
+  sent(from: NodeId, to: NodeId, message: ProbeFields): void {
     const prober = proberOf(from, message);
     if (prober === undefined) return;
     const sent = this.#current.get(prober);
@@ -36,7 +37,7 @@ export class Probes {
   }
 
   /** Only this round's messages are updated. One that arrives in a later round is too late for its probe. */
-  ended(from: NodeId, to: NodeId, message: StepMessage, fate: 'arrives' | 'lost'): void {
+  ended(from: NodeId, to: NodeId, message: ProbeFields, fate: 'arrives' | 'lost'): void {
     const prober = proberOf(from, message);
     if (prober === undefined) return;
     // Compare by value, because a real network delivers a copy.
@@ -50,16 +51,14 @@ export class Probes {
   explain(change: number, node: NodeId, peer: NodeId): void {
     const all = this.#previous.get(node) ?? [];
     const ping = all.find(({ from, to, message }) => from === node && to === peer && message.type === 'ping');
-    if (ping === undefined || this.kept.size === MAX_KEPT) return;
-    this.kept.set(
-      change,
-      all.filter(({ message }) => message.seq === ping.message.seq),
-    );
+    if (ping === undefined) return;
+    const messages = all.filter(({ message }) => message.seq === ping.message.seq);
+    this.kept.set(change, this.kept.size < MAX_KEPT ? messages : []);
   }
 }
 
 /** The node that started the probe, or undefined for other messages. */
-function proberOf(from: NodeId, { type, origin }: StepMessage): NodeId | undefined {
+function proberOf(from: NodeId, { type, origin }: ProbeFields): NodeId | undefined {
   if (type === 'ping-req') return from;
   return type === 'ping' || type === 'ack' ? origin : undefined;
 }

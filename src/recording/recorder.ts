@@ -1,0 +1,184 @@
+import type { NodeId, Update } from '../gossip/types.ts';
+import { incarnationOf, memberKey } from '../host/node/membership.ts';
+import type { TraceEvent } from '../host/node/trace.ts';
+import { DEFAULT_KEY, type Scenario } from '../sim/scenario.ts';
+import { Beliefs } from './beliefs.ts';
+import { ChangeLog } from './change-log.ts';
+import { MotionLog } from './motion.ts';
+import { Probes } from './probes.ts';
+import { valueIn } from './reading.ts';
+import { BELIEF_CODES } from './recording.ts';
+import type { Feature, Frame, NodeState, Recording, Refutation, ViewName } from './recording.ts';
+import { Traffic } from './traffic.ts';
+import { Values } from './values.ts';
+import { VIEWS } from './views/views.ts';
+
+export interface RecorderOptions {
+  readonly scenario: Scenario;
+  readonly view: ViewName;
+  readonly features?: readonly Feature[];
+  readonly title?: string;
+  /** The key to watch, instead of the first one written. */
+  readonly key?: string;
+  /** Also record each frame's `motion`. */
+  readonly animated?: boolean;
+}
+
+/** Reduces a trace, from the simulator or from real processes, to a recording. */
+export class Recorder {
+  readonly key: string;
+  readonly #options: RecorderOptions;
+  readonly #frames: Frame[] = [];
+  readonly #values: Values;
+  readonly #beliefs: Beliefs;
+  readonly #traffic: Traffic;
+  readonly #changes = new ChangeLog();
+  readonly #refutations: Refutation[] = [];
+  /** Present only if the view explains beliefs. */
+  readonly #probes: Probes | undefined;
+  #motion: MotionLog | undefined;
+  #round = 0;
+  #isOpen = true;
+  /** The message being handled, which is the cause of any belief that follows. */
+  #delivery: { readonly from: NodeId; readonly to: NodeId } | undefined;
+
+  constructor(options: RecorderOptions) {
+    const { nodes, writes } = options.scenario;
+    const view = VIEWS[options.view];
+    this.#options = options;
+    this.key = options.key ?? writes[0]?.key ?? DEFAULT_KEY;
+    this.#values = new Values(nodes, view.detail === 'versions');
+    this.#beliefs = new Beliefs(options.scenario, (node) => this.#values.isDown(node));
+    this.#traffic = new Traffic(nodes, view, this.key);
+    if (view.detail === 'causes') this.#probes = new Probes();
+    if (options.animated) this.#motion = new MotionLog(nodes, this.#stateOf);
+    const watched = writes.filter(({ key }) => key === this.key).sort((a, b) => a.round - b.round);
+    for (const write of watched) this.#values.indexOf({ ...write, writer: write.node });
+  }
+
+  readonly listen = (event: TraceEvent): void => {
+    switch (event.type) {
+      case 'round':
+        this.#openRound(event.round);
+        break;
+      case 'sent':
+        this.#traffic.sent(event.from, event.to, event.message);
+        this.#probes?.sent(event.from, event.to, event.message);
+        break;
+      case 'doubled':
+        this.#traffic.doubled(event.message);
+        break;
+      case 'delivered':
+        this.#delivery = event;
+        this.#traffic.arrived(event.from, event.to, event.message, event.news);
+        this.#probes?.ended(event.from, event.to, event.message, 'arrives');
+        break;
+      case 'lost':
+        this.#traffic.lost(event.from, event.to, event.message, event.reason);
+        this.#probes?.ended(event.from, event.to, event.message, 'lost');
+        break;
+      case 'wrote':
+        if (event.update.key === this.key) this.#values.wrote(event.update);
+        break;
+      case 'learned':
+        if (event.update.key === this.key) this.#hold(event.node, this.#values.indexOf(event.update), event.from);
+        else this.#noteRefutation(event.node, event.update);
+        break;
+      case 'cooled':
+        if (event.key === this.key) this.#values.cooled(event.node);
+        break;
+      case 'timer':
+        this.#delivery = undefined;
+        break;
+      case 'believes':
+        this.#believes(event.node, event.peer, BELIEF_CODES[event.belief]);
+        break;
+      case 'crashed':
+      case 'recovered':
+      case 'restarted':
+        this.#setDown(event.node, event.type === 'crashed');
+        if (event.type === 'restarted') this.#hold(event.node, -1);
+        break;
+    }
+    this.#motion?.listen(event);
+  };
+
+  /** Takes what a node really holds. The trace misses changes that no message caused, such as an expired tombstone. */
+  sample(node: NodeId, update: Update | undefined): void {
+    const index = update === undefined ? -1 : this.#values.indexOf(update);
+    if (index !== valueIn(this.#values.cells[node]!)) this.#hold(node, index);
+  }
+
+  /** Ends the current round without waiting for the next one, and returns its frame. */
+  closeRound(): Frame {
+    if (this.#isOpen) {
+      const counts = { ...this.#values.close(), ...this.#beliefs.close(), ...this.#traffic.close() };
+      this.#frames.push({ round: this.#round, ...counts, motion: this.#motion?.close() });
+    }
+    this.#isOpen = false;
+    return this.#frames.at(-1)!;
+  }
+
+  /** The rounds that have ended. A growing cluster passes the number of nodes that have started. */
+  soFar(nodes?: number): Recording {
+    const { scenario, view, features = [], title = '' } = this.#options;
+    return {
+      scenario: nodes === undefined ? scenario : { ...scenario, nodes },
+      view,
+      features,
+      title,
+      key: this.key,
+      values: this.#values.labels,
+      subjects: [...this.#beliefs.subjects.keys()],
+      followed: [...this.#beliefs.followed],
+      faulty: [...this.#beliefs.faulty],
+      kinds: this.#traffic.kinds,
+      frames: this.#frames,
+      changes: this.#changes.changes,
+      refutations: this.#refutations,
+      probes: this.#probes?.kept ?? new Map(),
+    };
+  }
+
+  #openRound(round: number): void {
+    this.closeRound();
+    this.#round = round;
+    this.#isOpen = true;
+    this.#delivery = undefined;
+    this.#traffic.open();
+    this.#probes?.open();
+    this.#motion &&= new MotionLog(this.#options.scenario.nodes, this.#stateOf, this.#motion);
+  }
+
+  #hold(node: NodeId, index: number, from: NodeId = -1): void {
+    this.#values.hold(node, index);
+    if (index !== -1) this.#changes.add(this.#round, node, from, index + 1);
+  }
+
+  #setDown(node: NodeId, isDown: boolean): void {
+    if (this.#values.isDown(node) === isDown) return;
+    this.#values.toggleDown(node);
+    this.#beliefs.toggledDown(node);
+  }
+
+  #believes(node: NodeId, peer: NodeId, belief: number): void {
+    this.#beliefs.believes(node, peer, belief);
+    if (this.#probes === undefined) return;
+    const from = this.#delivery?.to === node ? this.#delivery.from : -1;
+    const change = this.#changes.add(this.#round, node, from, belief, peer);
+    if (from === -1 && belief !== BELIEF_CODES.alive) this.#probes.explain(change, node, peer);
+  }
+
+  #noteRefutation(node: NodeId, { key, writer, value, version }: Update): void {
+    if (writer !== node || value !== 'alive' || key !== memberKey(node)) return;
+    const incarnation = incarnationOf(version);
+    if (incarnation > 0) this.#refutations.push({ round: this.#round, node, incarnation });
+  }
+
+  readonly #stateOf = (node: NodeId): NodeState => ({
+    cell: this.#values.cells[node]!,
+    seenAs: this.#beliefs.seenAs(node),
+    hasDoubts: this.#beliefs.hasDoubts(node),
+    wasPicked: (this.#traffic.called[node] ?? 0) > 0,
+  });
+}

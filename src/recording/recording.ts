@@ -1,0 +1,175 @@
+/** What happened in a run, as plain data that can be sent between processes. Every front end presents this. */
+import type { Message, NodeId } from '../gossip/types.ts';
+import type { Scenario } from '../sim/scenario.ts';
+import type { ProbeMessage } from './probes.ts';
+
+export type ViewName = 'calls' | 'rumor' | 'values' | 'beliefs' | 'replicas';
+
+/** A mechanism that the recorded protocol has. Steps declare theirs. */
+export type Feature = 'merge' | 'decay' | 'probes' | 'suspicion' | 'sync';
+
+/** A cell describes one node. Its two lowest bits are the node's epidemic state. */
+export const STATE_BITS = 0b11;
+export const SUSCEPTIBLE = 0;
+export const FRESH = 1;
+export const INFECTIVE = 2;
+export const REMOVED = 3;
+export const CRASHED = 0b100;
+/** The remaining bits are 0 for no value, or 1 + an index in `recording.values`. */
+export const VALUE_SHIFT = 3;
+
+export const BELIEF_CODES = { alive: 0, suspect: 1, dead: 2 } as const;
+
+/** What became of a message. A `plain` one arrived and carried no update. */
+export const OUTCOMES = ['new', 'duplicate', 'plain', 'loss', 'cut', 'crash'] as const;
+export type Outcome = (typeof OUTCOMES)[number];
+
+/** The numbers per message in `frame.messages`: from, to, index in `recording.kinds`, index in `OUTCOMES`. */
+export const MESSAGE_SIZE = 4;
+
+/** Counts of the messages that the view selects: all of them, or those that carry the watched key. */
+export interface Counters {
+  readonly sent: number;
+  /** Delivered twice by the network. */
+  readonly doubled: number;
+  readonly news: number;
+  readonly duplicates: number;
+  readonly lost: number;
+  /** Sent, but not selected by the view. */
+  readonly others: number;
+}
+
+/** The watched key at the end of a round. Except for `crashed`, the counts cover live nodes only. */
+export interface ValueCounts {
+  readonly cells: Uint8Array | Uint32Array;
+  readonly susceptible: number;
+  readonly fresh: number;
+  readonly infective: number;
+  readonly removed: number;
+  readonly crashed: number;
+  /** The nodes that hold any value. */
+  readonly knowing: number;
+  /** The nodes that hold each of `recording.values`. */
+  readonly holders: readonly number[];
+  /** The index of the value that wins among the writes so far under last-writer-wins, or −1. */
+  readonly latest: number;
+  /** The nodes that are still spreading that value. */
+  readonly spreading: number;
+}
+
+export interface BeliefCounts {
+  /** For each of `recording.subjects`, the live nodes that suspect it and that consider it dead. */
+  readonly opinions: readonly { readonly suspect: number; readonly dead: number }[];
+  /** The pairs of live nodes in which the first considers the second dead. */
+  readonly falsePositives: number;
+  /** The part of them in which the first is one of `recording.faulty`. */
+  readonly falsePositivesAtFaulty: number;
+  /** The live nodes that a live node considers dead now. */
+  readonly falselyDead: number;
+  /** The nodes that have been declared dead while they were up, since the start. */
+  readonly everFalselyDead: number;
+}
+
+export interface TrafficCounts {
+  /** This round, and since the start. */
+  readonly now: Counters;
+  readonly total: Counters;
+  /** The messages of each of `recording.kinds` that were sent in this round. */
+  readonly kinds: readonly number[];
+  /** A sample of the messages that arrived or were lost, and the number left out of it. */
+  readonly messages: Int32Array;
+  readonly unlisted: number;
+  /** In the calls view: how often each node has been picked, and how many nodes sent in this round. */
+  readonly called: Uint32Array;
+  readonly callers: number;
+}
+
+/** The cluster at the end of one round. */
+export interface Frame extends ValueCounts, BeliefCounts, TrafficCounts {
+  readonly round: number;
+  /** Recorded only for front ends that animate. */
+  readonly motion?: Motion;
+}
+
+/** What happened within a round. Times are milliseconds since its start. */
+export interface Motion {
+  readonly start: readonly NodeState[];
+  readonly changes: { readonly at: number; readonly node: NodeId; readonly state: NodeState }[];
+  readonly flights: Flight[];
+}
+
+export interface NodeState {
+  readonly cell: number;
+  /** The strongest belief that a live peer has about this node. */
+  readonly seenAs: keyof typeof BELIEF_CODES;
+  /** Whether this node suspects a peer or considers one dead. */
+  readonly hasDoubts: boolean;
+  readonly wasPicked: boolean;
+}
+
+export interface Flight {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly message: Message;
+  readonly depart: number;
+  arrive: number;
+  outcome: 'under way' | 'news' | 'known' | 'taken' | 'lost';
+}
+
+/** Each new value or belief, as parallel arrays in time order. */
+export interface Changes {
+  readonly rounds: Int32Array;
+  readonly nodes: Int32Array;
+  /** The sender, or −1 for a local change. */
+  readonly froms: Int32Array;
+  /** One of `BELIEF_CODES`, or 1 + an index in `recording.values`. */
+  readonly values: Int32Array;
+  /** The subject of a belief, or −1 for the watched key. */
+  readonly about: Int32Array;
+}
+
+export interface Refutation {
+  readonly round: number;
+  readonly node: NodeId;
+  readonly incarnation: number;
+}
+
+/** A failure of the recorded code, which ends the run. */
+export interface CodeFault {
+  readonly sentence: string;
+  readonly round: number;
+  readonly node?: NodeId;
+}
+
+/** Why a run ended: the nodes converged, stopped sending, or went idle, or the rounds ran out. */
+export type Ending = 'agreed' | 'silent' | 'quiet' | 'rounds';
+
+export interface Recording {
+  readonly scenario: Scenario;
+  readonly view: ViewName;
+  readonly features: readonly Feature[];
+  readonly title: string;
+  /** The watched key, and its values in the order of writing. */
+  readonly key: string;
+  readonly values: readonly string[];
+  /** The nodes that have crashed, or that any peer has doubted. */
+  readonly subjects: readonly NodeId[];
+  /** The nodes that the run is about: those that crash, restart, or are slow or isolated. */
+  readonly followed: readonly NodeId[];
+  /** The nodes whose own network connection has a fault. */
+  readonly faulty: readonly NodeId[];
+  /** The message types. */
+  readonly kinds: readonly string[];
+  /** Indexed by round. Frame 0 is the initial state. */
+  readonly frames: readonly Frame[];
+  readonly changes: Changes;
+  readonly refutations: readonly Refutation[];
+  /** The failed probe behind each local entry in `changes`, by index. */
+  readonly probes: ReadonlyMap<number, readonly ProbeMessage[]>;
+  /** In a real cluster, the processes that are paused now. */
+  readonly paused?: readonly NodeId[];
+  /** Once the run has ended, the written keys on which live nodes differ. */
+  readonly divergedKeys?: readonly string[];
+  readonly ending?: Ending;
+  readonly fault?: CodeFault;
+}

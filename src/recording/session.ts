@@ -1,0 +1,143 @@
+import type { CreateNode, Message, NodeId, Update } from '../gossip/types.ts';
+import { isSameUpdate } from '../host/node/observer.ts';
+import type { TraceListener } from '../host/node/trace.ts';
+import { sentenceOf } from '../platform/text/brief.ts';
+import { lastScripted } from '../sim/scenario.ts';
+import { Simulation } from '../sim/simulate.ts';
+import { isDown } from './reading.ts';
+import { Recorder, type RecorderOptions } from './recorder.ts';
+import type { CodeFault, Ending, Frame, Recording } from './recording.ts';
+import { VIEWS } from './views/views.ts';
+
+/** A run is silent after this many rounds without a message or timer, or after a sync interval if that is longer. */
+const SILENT_ROUNDS = 5;
+
+export interface SessionOptions extends RecorderOptions {
+  /** End once the writes have converged or the nodes have stopped sending. An idle cluster always ends the run. */
+  readonly endsEarly?: boolean;
+  readonly minRounds?: number;
+  readonly listener?: TraceListener;
+  /** Wraps each stretch of work that calls the nodes, for example to limit its time. */
+  readonly guard?: <T>(body: () => T) => T;
+  readonly describeError?: (error: unknown, simulation: Simulation<Message> | undefined) => CodeFault;
+}
+
+/**
+ * Simulates a scenario and records it, as far as the caller asks. It creates the nodes on first use, because a deck has
+ * thousands of them on slides that may never be shown.
+ */
+export class Session {
+  readonly #options: SessionOptions;
+  readonly #createNode: CreateNode;
+  readonly #recorder: Recorder;
+  readonly #keys: readonly string[];
+  readonly #lastScripted: number;
+  #simulation: Simulation<Message> | undefined;
+  #frame: Frame;
+  #outcome: Pick<Recording, 'ending' | 'divergedKeys' | 'fault'> | undefined;
+  #recording: Recording | undefined;
+  #lastActive = 0;
+  #pushes = 0;
+
+  constructor(options: SessionOptions, createNode: CreateNode) {
+    const { scenario } = options;
+    this.#options = options;
+    this.#createNode = createNode;
+    this.#recorder = new Recorder(options);
+    this.#keys = [...new Set(scenario.writes.map(({ key }) => key))];
+    this.#lastScripted = lastScripted(scenario, (fault) => (fault.type === 'link' && fault.until) || fault.at);
+    this.#frame = this.#recorder.closeRound();
+  }
+
+  /** The same object until another round is recorded. */
+  get recording(): Recording {
+    this.#recording ??= { ...this.#recorder.soFar(), ...this.#outcome };
+    return this.#recording;
+  }
+
+  get isOver(): boolean {
+    if (this.#simulation === undefined && this.#outcome === undefined) this.#advance(() => this.#start());
+    return this.#outcome !== undefined;
+  }
+
+  /** Records up to `round`, or to the end of the run. Returns the last recorded round. */
+  record(round = Infinity): number {
+    while (this.#frame.round < round && !this.isOver) this.#advance(() => this.#playRound());
+    return this.#frame.round;
+  }
+
+  /** What a node holds after the last recorded round. Code that has failed is not called again. */
+  read(node: NodeId, key: string): Update | undefined {
+    return this.#outcome?.fault === undefined ? this.#simulation?.read(node, key) : undefined;
+  }
+
+  #advance(work: () => void): void {
+    const { guard = (body) => body(), describeError } = this.#options;
+    this.#recording = undefined;
+    try {
+      guard(() => {
+        work();
+        const ending = this.#ending();
+        if (ending === undefined) return;
+        this.#outcome = { ending, divergedKeys: this.#keys.filter((key) => this.#agreement(key) === 'diverged') };
+      });
+    } catch (error) {
+      this.#frame = this.#recorder.closeRound();
+      const fault = describeError?.(error, this.#simulation);
+      this.#outcome = { fault: fault ?? { sentence: sentenceOf(error), round: this.#frame.round } };
+    }
+  }
+
+  #start(): void {
+    const { scenario, view, listener } = this.#options;
+    const listen: TraceListener = (event) => {
+      listener?.(event);
+      this.#recorder.listen(event);
+      if (event.type === 'sent' || event.type === 'timer') this.#lastActive = event.round;
+      if (event.type === 'sent' && event.message.type === 'push') this.#pushes++;
+    };
+    const polledKey = VIEWS[view].detail === 'versions' ? this.#recorder.key : undefined;
+    this.#simulation = new Simulation(scenario, this.#createNode, listen, polledKey);
+  }
+
+  #playRound(): void {
+    this.#pushes = 0;
+    this.#simulation!.playRound();
+    if (this.#keys.length > 0) {
+      for (let node = 0; node < this.#options.scenario.nodes; node++) {
+        this.#recorder.sample(node, this.read(node, this.#recorder.key));
+      }
+    }
+    this.#frame = this.#recorder.closeRound();
+  }
+
+  #ending(): Ending | undefined {
+    const { scenario, endsEarly, minRounds = 0 } = this.#options;
+    const { round, falsePositives } = this.#frame;
+    if (round < Math.min(minRounds, scenario.rounds)) return undefined;
+    // A broadcast storm converges at once. Ending there would make it look like an improvement.
+    const isStorm = this.#pushes > scenario.nodes * scenario.fanout;
+    if (endsEarly && this.#keys.length > 0 && round >= this.#lastScripted && !isStorm) {
+      if (falsePositives === 0 && this.#keys.every((key) => this.#agreement(key) === 'identical')) return 'agreed';
+      if (round - this.#lastActive >= Math.max(SILENT_ROUNDS, scenario.repairEvery + 1)) return 'silent';
+    }
+    if (this.#simulation!.quiet) return 'quiet';
+    return round < scenario.rounds ? undefined : 'rounds';
+  }
+
+  /** Compares the live nodes. A key is `absent` if each holds a tombstone or nothing, which look alike to a client. */
+  #agreement(key: string): 'identical' | 'absent' | 'diverged' {
+    let first: Update | undefined;
+    let isIdentical = true;
+    let hasValue = false;
+    for (let node = 0; node < this.#options.scenario.nodes; node++) {
+      if (isDown(this.#frame, node)) continue;
+      const update = this.read(node, key);
+      first ??= update;
+      isIdentical &&= update !== undefined && isSameUpdate(update, first);
+      hasValue ||= update !== undefined && update.value !== '';
+      if (hasValue && !isIdentical) return 'diverged';
+    }
+    return isIdentical && first !== undefined ? 'identical' : 'absent';
+  }
+}

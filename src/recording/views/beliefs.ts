@@ -1,0 +1,110 @@
+import type { NodeId } from '../../gossip/types.ts';
+import { isPartition } from '../../sim/changes.ts';
+import { holdsSince, isDown, liveNodes, opinionOf } from '../reading.ts';
+import type { Frame, Recording } from '../recording.ts';
+import { describeHolders } from './values.ts';
+import { allTraffic, type Chart, type Series, type View } from './view.ts';
+
+/** A summary describes this many of the followed nodes. */
+const MAX_DESCRIBED = 3;
+
+/** Are failures detected, and are live nodes left alone? */
+export const BELIEFS_VIEW: View = {
+  messages: 'all',
+  detail: 'causes',
+  legend: ({ features }) => [
+    { label: 'sees all alive', role: 'unaware' },
+    { label: features.includes('suspicion') ? 'doubts a peer' : 'sees a failure', role: 'aware' },
+    { label: 'suspected', role: 'suspect', isRare: true },
+    { label: 'falsely dead', role: 'dead', isRare: true },
+  ],
+  roleOf({ seenAs, hasDoubts }) {
+    if (seenAs !== 'alive') return seenAs;
+    return hasDoubts ? 'aware' : 'unaware';
+  },
+  chart,
+  counts: (recording, frame) => [`false positives: ${describeFalsePositives(recording, frame)}`],
+  summary(recording, last) {
+    const { followed, scenario, key } = recording;
+    const findings = followed.slice(0, MAX_DESCRIBED).map((node) => describeNode(recording, last, node));
+    if (followed.length > MAX_DESCRIBED) findings.push(`${followed.length - MAX_DESCRIBED} more had a fault`);
+    return [
+      [...describePartition(recording, last), ...findings].join('; ') || 'no node went down',
+      `Live nodes declared dead during the run: ${last.everFalselyDead || 'none'}`,
+      ...(last.falsePositives === 0 ? [] : [`False positives at the end: ${describeFalsePositives(recording, last)}`]),
+      allTraffic(recording, last).join(', '),
+      ...(scenario.writes.length === 0 ? [] : [`For "${key}", ${describeHolders(recording, last)}`]),
+    ];
+  },
+};
+
+/** A run with only crashes or packet loss counts nodes. Any other run counts pairs of nodes. */
+function chart(recording: Recording): Chart {
+  const { scenario, frames, features, followed, paused } = recording;
+  const series: Series[] = [];
+  const add = (label: string, role: Series['role'], count: (frame: Frame) => number): void => {
+    series.push({ label, role, counts: frames.map(count) });
+  };
+  if (paused !== undefined || scenario.faults.some(({ type }) => type !== 'crash')) {
+    add('false positives', 'dead', (frame) => frame.falsePositives);
+    if (features.includes('suspicion')) {
+      add('suspicions', 'suspect', ({ opinions }) => opinions.reduce((sum, { suspect }) => sum + suspect, 0));
+    }
+    return { series };
+  }
+  const [crashed] = followed;
+  if (crashed !== undefined)
+    add(`consider ${crashed} dead`, 'aware', (frame) => opinionOf(recording, frame, crashed).dead);
+  if (crashed === undefined || frames.at(-1)!.everFalselyDead > 0) {
+    add('falsely declared dead', 'dead', (frame) => frame.falselyDead);
+  }
+  return { series, outOf: scenario.nodes - Math.min(1, followed.length) };
+}
+
+function describeFalsePositives({ faulty }: Recording, frame: Frame): string {
+  const { falsePositives: all, falsePositivesAtFaulty: atFaulty } = frame;
+  if (all === 0 || faulty.length === 0) return String(all);
+  const others = faulty.length === 1 ? 'the faulty one' : 'faulty ones';
+  return `${all} (${all - atFaulty} held by healthy nodes, ${atFaulty} by ${others})`;
+}
+
+/** A node's real state, whatever its peers believe. */
+export function conditionOf({ scenario, paused }: Recording, frame: Frame, node: NodeId): string {
+  if (isDown(frame, node)) return 'down';
+  if (paused?.includes(node)) return 'paused';
+  const begun = scenario.faults.filter(({ at }) => at <= frame.round);
+  const isSlow = begun.some((fault) => {
+    if (fault.type !== 'link' || fault.latency === undefined || fault.from === 'all') return false;
+    return fault.from.includes(node) && frame.round < (fault.until ?? Infinity);
+  });
+  if (isSlow) return 'up but slow';
+  return begun.some((fault) => fault.type === 'crash' && fault.node === node) ? 'back after a crash' : 'up';
+}
+
+function describeNode(recording: Recording, last: Frame, node: NodeId): string {
+  const dead = (frame: Frame): number => opinionOf(recording, frame, node).dead;
+  const live = liveNodes(recording, last);
+  if (isDown(last, node)) {
+    const since = holdsSince(recording, (frame) => dead(frame) > 0 && dead(frame) === liveNodes(recording, frame));
+    if (since === undefined) return `${dead(last)} of ${live} live nodes consider node ${node} dead`;
+    return `all ${live} live nodes consider node ${node} dead, since round ${since}`;
+  }
+  const state = `node ${node} is ${conditionOf(recording, last, node)}`;
+  const since = holdsSince(recording, (frame) => dead(frame) === 0);
+  if (since === undefined) return `${state}, and ${dead(last)} of ${live} live nodes consider it dead`;
+  return `${state}, and no live node considers it dead${since === 0 ? '' : `, since round ${since}`}`;
+}
+
+/** The cluster has healed once no live node considers another one dead. */
+function describePartition(recording: Recording, last: Frame): string[] {
+  const { faults, nodes } = recording.scenario;
+  const ends = faults.flatMap((fault) =>
+    fault.type === 'link' && fault.at <= last.round && isPartition(fault, nodes) ? [fault.until ?? Infinity] : [],
+  );
+  if (ends.length === 0) return [];
+  const end = Math.max(...ends);
+  if (end > last.round) return ['the network is still partitioned'];
+  const healed = holdsSince(recording, ({ round, falsePositives }) => round >= end && falsePositives === 0);
+  const outcome = healed === undefined ? 'but false positives remain' : `and the cluster healed in round ${healed}`;
+  return [`the partition ended in round ${end}, ${outcome}`];
+}

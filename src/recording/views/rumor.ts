@@ -1,0 +1,45 @@
+import type { Scenario } from '../../sim/scenario.ts';
+import { pushCurve, roundsToAll } from '../../sim/theory.ts';
+import { knownByAll, latestHolders, liveNodes, valueIn } from '../reading.ts';
+import { REMOVED, STATE_BITS, type Frame, type Recording } from '../recording.ts';
+import { watchedTraffic, type Series, type View } from './view.ts';
+
+/** How far and how fast does the latest rumor spread? */
+export const RUMOR_VIEW: View = {
+  messages: 'watched',
+  legend: ({ features }) => [
+    { label: 'susceptible', role: 'empty' },
+    { label: 'infective', role: 'infective' },
+    { label: 'removed', role: 'removed', isRare: !features.includes('decay') },
+  ],
+  roleOf({ cell }, { latest }) {
+    if (latest === -1 || valueIn(cell) !== latest) return 'empty';
+    return (cell & STATE_BITS) === REMOVED ? 'removed' : 'infective';
+  },
+  chart({ frames, features, scenario }) {
+    const decays = features.includes('decay');
+    const counts = frames.map(latestHolders);
+    const series: Series[] = [{ label: 'reached', role: decays ? 'reached' : 'infective', counts }];
+    if (decays) series.push({ label: 'infective', role: 'infective', counts: frames.map((frame) => frame.spreading) });
+    return { series, outOf: scenario.nodes, theory: theoryOf(scenario) };
+  },
+  counts: watchedTraffic,
+  summary: (recording, last) => [coverage(recording, last), watchedTraffic(recording, last).join(', ')],
+};
+
+/** The mean-field curve without decay, from the round in which the latest rumor was written. */
+export function theoryOf({ nodes, fanout, loss, rounds, writes }: Scenario): number[] {
+  if (writes.length === 0) return [];
+  const latest = writes.reduce((newest, write) => (write.version > newest.version ? write : newest));
+  const curve = pushCurve(nodes, fanout, loss, Math.max(0, rounds - latest.round + 1));
+  return [...Array<number>(latest.round - 1).fill(0), ...curve.map((reached) => reached / nodes)];
+}
+
+function coverage(recording: Recording, last: Frame): string {
+  const { nodes, fanout } = recording.scenario;
+  const round = knownByAll(recording);
+  const live = liveNodes(recording, last);
+  if (round === undefined) return `residue ${last.susceptible} of ${live}${live < nodes ? ' live nodes' : ''}`;
+  const theory = fanout === 1 ? ` (theory for push with fanout 1: about ${roundsToAll(nodes).toFixed(1)})` : '';
+  return `all ${live < nodes ? `${live} live ` : ''}nodes reached in round ${round}${theory}`;
+}

@@ -1,0 +1,106 @@
+import { latestHolders, liveNodes, valueIn } from '../reading.ts';
+import type { Frame, Recording } from '../recording.ts';
+import { allTraffic, watchedTraffic, type Series, type View } from './view.ts';
+
+/** Front ends have symbols for this many values, and one more for all other values together. */
+const VALUE_SYMBOLS = 7;
+/** With more values than this, a legend leaves out those that no node holds. */
+const FEW_VALUES = 4;
+
+/** Do the replicas converge, and on which value? */
+export const VALUES_VIEW: View = {
+  messages: 'watched',
+  legend: (recording) => [{ label: 'no value', role: 'empty' }, ...valueGroups(recording)],
+  roleOf: ({ cell }, _, recording) => groupOf(recording, cell) ?? 'empty',
+  chart: (recording) => ({ series: valueGroups(recording), outOf: recording.scenario.nodes }),
+  counts: watchedTraffic,
+  summary: (recording, last) => [convergence(recording, last), watchedTraffic(recording, last).join(', ')],
+};
+
+/** The same for a protocol whose messages are opaque, so that none of them can be called redundant. */
+export const REPLICAS_VIEW: View = {
+  ...VALUES_VIEW,
+  messages: 'all',
+  detail: 'versions',
+  counts: allTraffic,
+  summary: (recording, last) => [describeWinner(recording, last), allTraffic(recording, last).join(', ')],
+};
+
+/** The values that share a symbol. */
+export interface ValueGroup extends Series {
+  readonly role: number;
+  /** An index in `recording.values`. Undefined for the group of all other values. */
+  readonly value?: number;
+}
+
+const GROUPS = new WeakMap<Recording, ValueGroup[]>();
+
+/** When symbols run short, they go to the values that are held at the end, and then to the most recent ones. */
+export function valueGroups(recording: Recording): ValueGroup[] {
+  const known = GROUPS.get(recording);
+  if (known !== undefined) return known;
+  const { values, frames, view } = recording;
+  const { holders } = frames.at(-1)!;
+  const ranked = [...values.keys()].sort((a, b) => (holders[b] ?? 0) - (holders[a] ?? 0) || b - a);
+  const named = ranked.slice(0, VALUE_SYMBOLS).sort((a, b) => a - b);
+  const isRare = values.length > FEW_VALUES;
+  const groups = named.map((value, role): ValueGroup => {
+    const label = view === 'replicas' ? values[value]! : `holds ${valueName(values[value]!)}`;
+    return { label, role, value, isRare, counts: frames.map((frame) => frame.holders[value] ?? 0) };
+  });
+  if (values.length > VALUE_SYMBOLS) {
+    const counts = frames.map(({ knowing }, round) =>
+      groups.reduce((rest, each) => rest - each.counts[round]!, knowing),
+    );
+    groups.push({ label: 'other values', role: VALUE_SYMBOLS, isRare, counts });
+  }
+  GROUPS.set(recording, groups);
+  return groups;
+}
+
+/** The role of the value in a cell, if it has one. */
+export function groupOf(recording: Recording, cell: number): number | undefined {
+  const held = valueIn(cell);
+  return held === -1 ? undefined : (valueGroups(recording).find(({ value }) => value === held)?.role ?? VALUE_SYMBOLS);
+}
+
+/** An empty value is a tombstone. */
+export function valueName(value: string): string {
+  return value === '' ? 'the delete' : `"${value}"`;
+}
+
+/** For example, `5 hold "left", 4 hold "right", 1 holds nothing`. */
+export function describeHolders(recording: Recording, frame: Frame): string {
+  const held = recording.values.map((value, i) => ({ name: valueName(value), count: frame.holders[i] ?? 0 }));
+  const parts = held.filter(({ count }) => count > 0);
+  if (parts.length > VALUE_SYMBOLS + 1) {
+    const rest = parts.sort((a, b) => b.count - a.count).splice(VALUE_SYMBOLS);
+    parts.push({ name: `${rest.length} other values`, count: rest.reduce((sum, { count }) => sum + count, 0) });
+  }
+  const empty = liveNodes(recording, frame) - frame.knowing;
+  if (empty > 0) parts.push({ name: 'nothing', count: empty });
+  return parts.map(({ name, count }) => `${count} ${count === 1 ? 'holds' : 'hold'} ${name}`).join(', ');
+}
+
+export function describeWinner(recording: Recording, frame: Frame): string {
+  const { key, values } = recording;
+  if (frame.latest === -1) return `"${key}" has not been written yet`;
+  const share = `${latestHolders(frame)} of ${liveNodes(recording, frame)}`;
+  return `${share} hold the winner for "${key}", ${values[frame.latest]}`;
+}
+
+function convergence(recording: Recording, last: Frame): string {
+  const { key, values, divergedKeys = [] } = recording;
+  const live = liveNodes(recording, last);
+  const common = last.knowing === 0 ? undefined : values[last.holders.indexOf(last.knowing)];
+  const isDeleted = common === '' || (last.knowing === 0 && live > 0 && values[last.latest] === '');
+  const holders = describeHolders(recording, last);
+  if (!isDeleted) {
+    if (last.knowing === 0) return `no live replica holds a value for "${key}"`;
+    if (common === undefined || last.knowing < live) return `not converged: ${holders}`;
+    if (divergedKeys.includes(key)) return `not converged: ${holders}, but with different versions or writers`;
+  }
+  if (divergedKeys.length > 0) return `for "${key}", ${holders}`;
+  const tombstones = last.knowing < live ? ` (${last.knowing} of ${live} hold its tombstone)` : '';
+  return `all ${last.crashed > 0 ? `${live} live ` : ''}replicas converged on ${valueName(common ?? '')}${tombstones}`;
+}
