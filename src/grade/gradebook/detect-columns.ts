@@ -36,6 +36,13 @@ const YES = /^(yes|ja|oui|s[iíì]|sim|tak|kyllä)$/i;
 export const NO = /^(no|nein|non|não|nee|nie|nej|nei|ei)$/i;
 const FIRST_NAME = /^(first ?name|vorname|nombre|pr[eé]nom|nome|voornaam)$/i;
 const LAST_NAME = /^(last ?name|surname|nachname|apellido\(?s?\)?|nom|cognome|achternaam)$/i;
+const FULL_NAME = /^(((full|student|learner)[ _]?)?name|student|learner|vollständiger name|nom(bre|e)? completo?)$/i;
+const LEARNER_ID = /^((sis )?(user|student|login|org ?defined|moodle|canvas)[ _]?)?id( number)?$|^student number$/i;
+const ACCOUNT = /^(e-?mail([ _-]add?resse?)?|user[ _]?name|login|sid|net ?id|matrikelnummer)$/i;
+const PARTICIPANT = /^identifi(er|ant|cador|cativo)$/i;
+/** Unlike `Essay max`, these titles cannot belong to another assignment. */
+const OWN_MAXIMUM = /^(max(imum|\.)?( (grade|points|score))?|out of|points possible|bestwertung)$/i;
+const EDITABLE = /^grade can be changed$/i;
 
 /**
  * Detects the layout of a Moodle or Canvas gradebook. Other formats work if `prefix` names the points column.
@@ -47,7 +54,8 @@ export function detectColumns(rows: readonly (readonly Cell[])[], prefix?: strin
       'this is not a usable gradebook: its first line has no columns. Export it from your LMS as CSV',
     );
   const pointsPossibleRow = rows.findIndex(isPointsPossible);
-  const isCanvas = pointsPossibleRow !== -1 || header.includes('Section');
+  const isCanvas =
+    pointsPossibleRow !== -1 || (header.includes('Section') && header.some((title) => ASSIGNMENT.test(title)));
   const points = findPointsColumn(
     header,
     isCanvas ? (column) => !/read.?only/i.test(rows[pointsPossibleRow]?.[column]?.text ?? '') : () => true,
@@ -56,14 +64,16 @@ export function detectColumns(rows: readonly (readonly Cell[])[], prefix?: strin
   );
   const surname = header.findIndex((title) => LAST_NAME.test(title));
   const first = header.findIndex((title) => FIRST_NAME.test(title));
-  if ([0, first, surname].includes(points) && rows.slice(1).some((row) => /\p{L}{3}/u.test(row[points]?.text ?? '')))
+  const isIdentity = (title: string): boolean =>
+    [FIRST_NAME, LAST_NAME, FULL_NAME, LEARNER_ID, ACCOUNT, PARTICIPANT].some((pattern) => pattern.test(title));
+  const mayIdentify = isIdentity(header[points]!) || (points === 0 && !GRADE.test(header[0]!));
+  if (mayIdentify && rows.slice(1).some((row) => /\p{L}{3}/u.test(row[points]?.text ?? '')))
     throw new UsageError(`the column "${header[points]}" identifies learners; use --column to name the points column`);
   const section = header.indexOf('Section');
   const firstGradeColumn = header.findIndex((title) => GRADE.test(title) || ASSIGNMENT.test(title));
-  const identityEnd = section !== -1 ? section : Math.min(points, firstGradeColumn === -1 ? points : firstGradeColumn);
-  const next = rows[1]?.[points + 1]?.text.trim() ?? '';
+  const identityEnd = Math.min(...[section, points, firstGradeColumn].filter((column) => column !== -1));
   const outOf = rows[pointsPossibleRow]?.[points]?.text ?? OUT_OF.exec(header[points]!)?.[1];
-  if (isMoodle(rows) && (SCALE.test(header[points + 1] ?? '') || isScaleList(rows, points + 1))) {
+  if (isMoodle(rows) && (header.some((title) => SCALE.test(title)) || isScaleList(rows, points + 1))) {
     throw new UsageError(
       `"${header[points]}" uses a scale, so Moodle would ignore points on upload. ` +
         'Set the grade type to Point and export it again, or use --csv and enter the grades manually',
@@ -74,13 +84,23 @@ export function detectColumns(rows: readonly (readonly Cell[])[], prefix?: strin
       `"${header[points]}" is read-only, so Canvas would ignore it on upload; use --column to pick an assignment`,
     );
   }
-  const maximumColumn = !isCanvas && outOf === undefined && isMaximum(rows, points + 1) ? points + 1 : undefined;
+  const maximumColumn = !isCanvas && outOf === undefined ? findMaximumColumn(rows, points) : undefined;
+  const sample = isCanvas ? outOf : rows[1]?.[maximumColumn ?? points + 1]?.text.trim();
+  const firstRow = pointsPossibleRow === -1 ? 1 : pointsPossibleRow + 1;
+  const fullName = header.findIndex(
+    (title, column) => FULL_NAME.test(title) && /^[^\d@]+$/.test(rows[firstRow]?.[column]?.text ?? ''),
+  );
+  let name = fullName;
+  if (first !== -1 && surname !== -1) name = first;
+  else if (fullName === -1)
+    name = isCanvas ? Math.max(0, header.indexOf('Student')) : findNameColumn(rows, identityEnd);
   return {
-    firstRow: pointsPossibleRow === -1 ? 1 : pointsPossibleRow + 1,
-    // In Moodle's worksheet, the name follows the participant number.
-    name: first !== -1 && surname !== -1 ? first : isCanvas ? 0 : findNameColumn(rows, identityEnd),
+    firstRow,
+    name,
     surname: first !== -1 && surname !== -1 ? surname : undefined,
-    identityColumns: [...header.keys()].filter((column) => column < identityEnd),
+    identityColumns: [...header.keys()].filter(
+      (column) => column !== maximumColumn && (column < identityEnd || isIdentity(header[column]!)),
+    ),
     internal: findInternalIdColumn(rows, maximumColumn !== undefined),
     titles: header,
     points,
@@ -88,14 +108,34 @@ export function detectColumns(rows: readonly (readonly Cell[])[], prefix?: strin
     maximumColumn,
     outOf,
     editable: isMoodle(rows) ? findEditableColumn(rows, points) : undefined,
-    usesDecimalComma: /^[\d.\s]+,(\d\d?|\d{4,})$/.test((isCanvas ? outOf : next) ?? ''),
+    usesDecimalComma: /^[\d.\s]+,(\d\d?|\d{4,})$/.test(sample ?? ''),
   };
 }
 
 /** Canvas translates this label, but the row is always near the top, indented, and has no student ID. */
-function isPointsPossible([label, id]: readonly Cell[], index: number): boolean {
-  const text = label?.text ?? '';
-  return POINTS_POSSIBLE.test(text) || (index <= 2 && /^ {4}\S/.test(text) && id?.text === '');
+function isPointsPossible(row: readonly Cell[], index: number): boolean {
+  if (index === 0) return false;
+  const [label, id] = row.map(({ text }) => text);
+  if (POINTS_POSSIBLE.test(label ?? '') || row.some(({ text }) => text.trim() === 'Points Possible')) return true;
+  return index <= 2 && /^ {4}\S/.test(label ?? '') && id === '';
+}
+
+function columnsTitled(rows: readonly (readonly Cell[])[], title: RegExp): number[] {
+  return rows[0]!.flatMap(({ text }, column) => (title.test(text.trim()) ? [column] : []));
+}
+
+/** A title that names the assignment wins, then the next column, then the only general title. */
+function findMaximumColumn(rows: readonly (readonly Cell[])[], points: number): number | undefined {
+  const titles = rows[0]!.map(({ text }) => text.trim());
+  const assignment = titles[points]!;
+  const named = titles.findIndex(
+    (title) =>
+      title.startsWith(assignment) && OWN_MAXIMUM.test(title.slice(assignment.length).replace(/^\W+|\)$/g, '')),
+  );
+  if (named !== -1) return named;
+  const general = columnsTitled(rows, OWN_MAXIMUM);
+  if (general.length === 1 && !MAXIMUM.test(titles[points + 1] ?? '')) return general[0];
+  return isMaximum(rows, points + 1) ? points + 1 : undefined;
 }
 
 /** In place of a maximum, Moodle lists the options of a scale in every row, one per line. */
@@ -104,20 +144,25 @@ function isScaleList(rows: readonly (readonly Cell[])[], column: number): boolea
   return cells.length > 1 && cells.every((text) => text.includes('\n') && text === cells[0]);
 }
 
-/** It follows the maximum, or the marking workflow state if there is one. */
+/** In languages whose title is not known, it follows the maximum, or the marking workflow state if there is one. */
 function findEditableColumn(rows: readonly (readonly Cell[])[], points: number): number | undefined {
-  return [points + 2, points + 3].find((column) => [YES, NO].some((word) => word.test(rows[1]?.[column]?.text ?? '')));
+  const candidates = [...columnsTitled(rows, EDITABLE), points + 2, points + 3];
+  return candidates.find((column) => [YES, NO].some((word) => word.test(rows[1]?.[column]?.text ?? '')));
 }
 
 /** In any language, Moodle's rows begin like "Participant 11". */
 function isMoodle(rows: readonly (readonly Cell[])[]): boolean {
-  return /^\D{3,}\d+$/.test(rows[1]?.[0]?.text ?? '');
+  return /^\D{3,}\d+$/.test(rows[1]?.[participantColumn(rows)]?.text ?? '');
+}
+
+function participantColumn(rows: readonly (readonly Cell[])[]): number {
+  return columnsTitled(rows, PARTICIPANT)[0] ?? 0;
 }
 
 function findInternalIdColumn(rows: readonly (readonly Cell[])[], hasMaximum: boolean): Columns['internal'] {
   const header = rows[0]!.map(({ text }) => text.trim());
   if (header.includes('ID') && header.includes('Section')) return { system: 'canvas', column: header.indexOf('ID') };
-  return hasMaximum && isMoodle(rows) ? { system: 'moodle', column: 0 } : undefined;
+  return hasMaximum && isMoodle(rows) ? { system: 'moodle', column: participantColumn(rows) } : undefined;
 }
 
 /** Distinguishes a column of maximum points from another assignment's grades. */
@@ -131,10 +176,11 @@ function isMaximum(rows: readonly (readonly Cell[])[], column: number): boolean 
 /** Picks the first column whose value has no digits and is not an email address. */
 function findNameColumn(rows: readonly (readonly Cell[])[], identityEnd: number): number {
   // With anonymous marking, Moodle's worksheet has no names: the status follows the participant number.
-  if (isMoodle(rows) && STATUS.test(rows[0]![1]!.text)) return 0;
+  if (isMoodle(rows) && STATUS.test(rows[0]![1]!.text)) return participantColumn(rows);
+  const others = [STATUS, EDITABLE].flatMap((title) => columnsTitled(rows, title));
   for (let column = 0; column < identityEnd; column++)
-    if (/^[^\d@]+$/.test(rows[1]?.[column]?.text ?? '')) return column;
-  return 0;
+    if (!others.includes(column) && /^[^\d@]+$/.test(rows[1]?.[column]?.text ?? '')) return column;
+  return [FULL_NAME, PARTICIPANT, ACCOUNT, LEARNER_ID].flatMap((title) => columnsTitled(rows, title))[0] ?? 0;
 }
 
 function findPointsColumn(

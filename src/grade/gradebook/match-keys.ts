@@ -24,7 +24,6 @@ export function keysOfSubmission({ name }: SubmissionResult): NameKeys {
   };
 }
 
-/** Any column before the first grade column may identify the learner. */
 export function keysOfRow(row: readonly Cell[], { identityColumns: people, name, surname }: Columns): NameKeys {
   const texts = people.map((column) => row[column]?.text.trim() ?? '').filter((text) => text !== '');
   const first = row[name]?.text.trim() ?? '';
@@ -92,7 +91,7 @@ export function idsIn(
 export function hasUnrelatedName({ name, id }: SubmissionResult, row: readonly Cell[], columns: Columns): boolean {
   if (name === id || !/^[^\d@#]+$/.test(nameIn(row, columns))) return false;
   // With anonymous marking, both contain Moodle's word for "participant".
-  const text = `${nameIn(row, columns)} ${row[0]!.text.replaceAll(/\d/g, '')}`;
+  const text = `${nameIn(row, columns)} ${row[columns.internal?.column ?? 0]?.text.replaceAll(/\d/g, '') ?? ''}`;
   // Canvas runs the words together, and may drop letters with accents.
   const parts = [...spellings(text), text.replaceAll(/\P{ASCII}/gu, '')].flatMap((each) =>
     sortedWords(each).split(' '),

@@ -204,3 +204,30 @@ test('suggests UTF-8 when a name in a legacy encoding does not match', () => {
     'CSV UTF-8',
   );
 });
+
+test.each([
+  { system: undefined, rows: ['Name,Email,Comment,Grade,Maximum', 'Ann Ash,a@example.org,late,$,50'] },
+  { system: undefined, rows: ['First name,Last name,Section,Grade,Grade max', 'Ann,Ash,Monday,$,50'] },
+  { system: undefined, rows: ['Username,Grade,Out of', 'annash,$,50'] },
+  { system: 'canvas', rows: ['Student,ID,Section,Gossip (78)', '    Points Possible,,,50', 'Ann Ash,11,A,$'] },
+  { system: 'moodle', rows: ['Identifier,Status,Grade,Maximum grade', 'Participant 11,Submitted,$,50'] },
+  {
+    system: 'moodle',
+    rows: [
+      'Identifier,Full name,Grade,Maximum grade,Grade can be changed',
+      'Participant 11,Ann Ash,$,50,Yes',
+      'Participant 12,Bob Birch,,50,No',
+    ],
+  },
+] as const)('fills in $rows.0 with its columns in every order', ({ system, rows }) => {
+  const results = [person('Ann Ash', 5, '11'), person('Bob Birch', 5, '12')].map((each) => ({ ...each, system }));
+  for (const order of permutations([...rows[0].split(',').keys()])) {
+    const csv = rows.map((row) => order.map((column) => row.split(',')[column]).join(',')).join('\n');
+    expect(fill(Buffer.from(csv.replace('$', '')), results, 10).bytes.toString()).toBe(csv.replace('$', '25'));
+  }
+});
+
+function permutations(items: readonly number[]): number[][] {
+  if (items.length === 0) return [[]];
+  return items.flatMap((item, i) => permutations(items.toSpliced(i, 1)).map((rest) => [item, ...rest]));
+}
