@@ -52,6 +52,8 @@ export interface StepResult {
   readonly state: 'missing' | 'unread' | 'untouched' | 'caught-up' | 'graded' | 'refused';
   /** Its points are for the instructor to say; the note of the row says why. */
   readonly inDoubt?: true;
+  /** The learner's student edition contained this step's solution. It does not affect the points. */
+  readonly hadSolution?: true;
   /** On their own earlier steps. */
   readonly own: Marked;
   /** On the reference solutions of the earlier steps. */

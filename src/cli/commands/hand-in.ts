@@ -11,20 +11,27 @@ import { UsageError, type Command } from '../../terminal/usage.ts';
 import { userName } from '../arguments/user-name.ts';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
 import { catchUpHistory, syncHistory } from '../../learner/progress/catch-up-history.ts';
+import { parseStepRanges } from '../../grade/step-ranges.ts';
+import type { Step } from '../../course/content/steps.ts';
 
 export const handIn: Command = {
   name: 'hand-in',
   summary: 'Preview your grade and create a zip file to submit.',
   usage: '[<your name>] [flags]',
-  flags: { tests: { type: 'boolean', help: 'list every test, and whether it counts toward your points' } },
+  flags: {
+    steps: { type: 'string', value: 'LIST', help: 'preview only the steps that are due, such as 3-4; the zip still has all your work' },
+    tests: { type: 'boolean', help: 'list every test, and whether it counts toward your points' },
+  },
   examples: ['node rumor hand-in ann', 'node rumor hand-in "Ann Miller"     quote a name that contains spaces', 'node rumor hand-in                  uses your username'],
   async run(args) {
     const [name, ...more] = args.positionals;
     if (more.length > 0) throw new UsageError(`hand-in takes one name; put it in quotes: node rumor hand-in "${args.positionals.join(' ')}"`);
     const file = archiveFor(name ?? userName());
+    const ranges = args.text('steps');
+    const due = ranges === undefined ? undefined : parseStepRanges(ranges);
     syncHistory(ROOT);
     const packed = packSteps(ROOT, catchUpHistory(ROOT));
-    await tellHowFar(packed, args.on('tests'));
+    await tellHowFar(packed, args.on('tests'), due);
     const earlier = writeWithBackup(resolve(file), packed.bytes);
     const lines = [...told(packed), '', `Submit this file: ${resolve(file)}`, ...(earlier === undefined ? [] : [`The previous file was renamed to ${earlier}.`]), ...(name === undefined ? ['It is named after your username. To change that, run node rumor hand-in <your name>.'] : [])];
     process.stdout.write(`${lines.join('\n')}\n`);
@@ -33,14 +40,14 @@ export const handIn: Command = {
 };
 
 /** If the solutions were deleted by hand, the tests run as in the loop. */
-async function tellHowFar({ submission }: HandIn, showTests: boolean): Promise<void> {
-  if (canPreviewScore()) {
+async function tellHowFar({ submission }: HandIn, showTests: boolean, due?: readonly Step[]): Promise<void> {
+  if (canPreviewScore(due?.at(-1))) {
     const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: false });
-    for (const line of await previewScore(submission, store, showTests)) process.stdout.write(`${line}\n`);
+    for (const line of await previewScore(submission, store, showTests, due)) process.stdout.write(`${line}\n`);
     return;
   }
   for await (const { step, far } of lookThrough(ROOT, 'steps', lookAt(ROOT, 'steps'))) {
-    process.stdout.write(`${rowOf(step, far)}\n`);
+    if (due === undefined || due.includes(step)) process.stdout.write(`${rowOf(step, far)}\n`);
   }
 }
 
@@ -51,7 +58,7 @@ function told({ bytes, files, left, unread, submission }: HandIn): string[] {
     '',
     `Archive contents (${Math.ceil(bytes.length / 1024)} kB):`,
     ...files.map((name) => `  steps/${printableName(name)}`),
-    ...(submission.record?.size ? [`  steps/${RECORD_FILE} (any steps you caught up on, with your own attempts)`] : []),
+    ...(submission.record?.size || submission.solutions ? [`  steps/${RECORD_FILE} (any steps you caught up on, with your own attempts, and which solutions were released)`] : []),
     ...(submission.note === undefined ? [] : [`Warning: ${submission.note}.`]),
     ...unread.map((each) => `Not included: steps/${printableName(each)}`),
     ...left.slice(0, MOST_NAMES).map((name) => `Not included: steps/${printableName(name)} (not part of any step)`),

@@ -13,8 +13,14 @@ export interface StepRecord {
 /** Keyed by step file, such as `02-push/push.ts`. A step with no entry has no known history. */
 export type SubmissionRecord = ReadonlyMap<string, StepRecord>;
 
-/** A `tracked` record is updated by every command that replaces step files, so it already reflects all backups. */
-export function serializeRecord(record: SubmissionRecord, options: { readonly tracked?: true } = {}): string {
+interface RecordOptions {
+  /** A tracked record is updated by every command that replaces step files, so it already reflects all backups. */
+  readonly tracked?: true;
+  /** The step files whose solutions the student edition contained. A complete copy records none. */
+  readonly solutions?: readonly string[] | undefined;
+}
+
+export function serializeRecord(record: SubmissionRecord, options: RecordOptions = {}): string {
   return `${JSON.stringify({ version: VERSION, ...options, steps: Object.fromEntries(record) }, null, 2)}\n`;
 }
 
@@ -31,6 +37,12 @@ export function parseRecord(text: string): SubmissionRecord | undefined {
 
 export function isTracked(text: string): boolean {
   return parseRecord(text) !== undefined && (JSON.parse(text) as { tracked?: unknown }).tracked === true;
+}
+
+export function solutionsIn(text: string): string[] | undefined {
+  if (parseRecord(text) === undefined) return undefined;
+  const { solutions } = JSON.parse(text) as { solutions?: unknown };
+  return Array.isArray(solutions) ? solutions.filter((file) => typeof file === 'string') : undefined;
 }
 
 function isValid({ caughtUp, attempt }: StepRecord): boolean {

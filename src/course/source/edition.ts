@@ -8,7 +8,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { starterOf } from '../content/gaps.ts';
 import { earlierSolutionsOf, readText, solutionIfGiven, solutionOf } from '../content/material.ts';
-import { fileOf, labelOf, type Step } from '../content/steps.ts';
+import { fileOf, labelOf, ALL_STEPS, type Step } from '../content/steps.ts';
 
 export const EDITION_FOLDER = 'edition';
 export const MANIFEST_FILE = `${EDITION_FOLDER}/edition.json`;
@@ -81,6 +81,12 @@ export function currentStarter(root: string, step: Step): string {
   const published = readManifest(root)?.steps[step.folder]?.starters[0];
   if (published !== undefined && solutionIfGiven(root, step) === undefined) return published;
   return starterOf(solutionOf(root, step), step.number);
+}
+
+/** The step files whose solutions this student edition contains. Undefined in a complete copy. */
+export function releasedSolutions(root: string): string[] | undefined {
+  const manifest = readManifest(root);
+  return manifest && ALL_STEPS.slice(0, manifest.released).map(fileOf);
 }
 
 /** The sentence for anything that needs a solution that this copy lacks. */

@@ -10,7 +10,7 @@ import { Refusal } from '../../platform/refusal.ts';
 import { folderEntries } from '../archives/folder.ts';
 import { takeIn, type Submission } from '../submissions/take-in.ts';
 import { RECORD_FILE, serializeRecord, type SubmissionRecord } from '../../course/content/submission-record.ts';
-import { knownStarters } from '../../course/source/edition.ts';
+import { knownStarters, releasedSolutions } from '../../course/source/edition.ts';
 
 /** What somebody hands in, and what they might think that they do. */
 export interface HandIn {
@@ -46,14 +46,17 @@ export function packSteps(root: string, record: SubmissionRecord = new Map()): H
   const names = [...packed.keys()].sort();
   const bytesOf = (name: string): Buffer => inCodePage(join(root, 'steps', name)) ?? Buffer.from(files.get(name)!);
   const entries = names.map((name) => ({ name: `steps/${name}`, bytes: bytesOf(name) }));
-  if (record.size > 0) entries.push({ name: `steps/${RECORD_FILE}`, bytes: Buffer.from(serializeRecord(record)) });
+  const solutions = releasedSolutions(root);
+  if (record.size > 0 || solutions !== undefined) {
+    entries.push({ name: `steps/${RECORD_FILE}`, bytes: Buffer.from(serializeRecord(record, { solutions })) });
+  }
   const bytes = Buffer.concat([...zip(entries)]);
   return {
     bytes,
     files: names,
     left: leftIn(join(root, 'steps'), files),
     unread: expected.map(fileOf).flatMap((name) => (files.has(name) ? [] : [`${name} ${unread.get(name) ?? 'is missing'}`])),
-    submission: { ...submission!, files: packed, record },
+    submission: { ...submission!, files: packed, record, solutions },
   };
 }
 

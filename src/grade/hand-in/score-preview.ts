@@ -3,7 +3,7 @@ import { ALL_STEPS, dependenciesOf, fileOf, labelOf, type Step } from '../../cou
 import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { BASELINE_RULE, explainTests, listTests } from '../report/explain-score.ts';
-import { countedRun, isDoneHere, POINTS, pointsOf, sum, type StepResult } from '../result.ts';
+import { countedRun, isDoneHere, POINTS, pointsOf, sum, type StepResult, type SubmissionResult } from '../result.ts';
 import { addBaselines, judge, setUp } from '../scoring/judge.ts';
 import type { Store } from '../scoring/result-cache.ts';
 import type { Submission } from '../submissions/take-in.ts';
@@ -14,22 +14,28 @@ export function canPreviewScore(step?: Step): boolean {
 }
 
 /** What the grader will say: a line per step with its points, then the total. `showTests` lists every test. */
-export async function previewScore(submission: Submission, store: Store, showTests = false): Promise<string[]> {
+export async function previewScore(
+  submission: Submission,
+  store: Store,
+  showTests = false,
+  due?: readonly Step[],
+): Promise<string[]> {
   const isSubmitted = (step: Step): boolean => submission.files.has(fileOf(step)) && canPreviewScore(step);
-  const previewed = ALL_STEPS.filter((step) => step.optional !== true || isSubmitted(step));
-  const bench = await setUp(previewed, store);
-  const isBegun = (step: Step): boolean =>
-    !knownStarters(ROOT, step).includes(submission.files.get(fileOf(step)) ?? '');
-  await addBaselines(bench, previewed.filter(isBegun));
-  // Only what is in the archive counts.
-  const { steps, note } = await judge(bench, { ...submission, others: [], note: undefined });
+  const previewed = due ?? ALL_STEPS.filter((step) => step.optional !== true || isSubmitted(step));
+  const { steps, note } = await gradeSteps(submission, previewed, store);
+  // A step that is not due may still be the reason why one that is due fails.
+  const earlier = [...new Set(previewed.flatMap(dependenciesOf))].filter(
+    (step) => !previewed.includes(step) && !hasSolutions(ROOT, step.number),
+  );
+  const results = [...steps];
+  if (earlier.length > 0) results.push(...(await gradeSteps(submission, earlier, store)).steps);
 
   const lines: string[] = [];
   const points: number[] = [];
   let isPartial = false;
   for (const [i, result] of steps.entries()) {
     const step = previewed[i]!;
-    const blocker = blockerOf(step, steps);
+    const blocker = blockerOf(step, results);
     const score = blocker === undefined ? pointsOf(result) : null;
     const status =
       blocker === undefined ? statusOf(result) : `cannot be scored here until step ${labelOf(blocker.number)} passes`;
@@ -41,7 +47,7 @@ export async function previewScore(submission: Submission, store: Store, showTes
     isPartial ||= result.state === 'graded' && score !== null && score < POINTS;
   }
 
-  const isBlocked = previewed.some((step) => blockerOf(step, steps) !== undefined);
+  const isBlocked = previewed.some((step) => blockerOf(step, results) !== undefined);
   const total = `${isBlocked ? 'at least ' : ''}${sum(points)} of ${POINTS * steps.length} points`;
   lines.push('', `Total: ${total}. Your instructor decides which steps count.`);
   if (isBlocked)
@@ -50,6 +56,15 @@ export async function previewScore(submission: Submission, store: Store, showTes
   if (isPartial && !showTests) lines.push('To see which tests count, add --tests.');
   if (note !== undefined) lines.push('', `Your instructor will see this note: ${note}.`);
   return lines;
+}
+
+async function gradeSteps(submission: Submission, steps: readonly Step[], store: Store): Promise<SubmissionResult> {
+  const bench = await setUp(steps, store);
+  const isBegun = (step: Step): boolean =>
+    !knownStarters(ROOT, step).includes(submission.files.get(fileOf(step)) ?? '');
+  await addBaselines(bench, steps.filter(isBegun));
+  // Only what is in the archive counts.
+  return judge(bench, { ...submission, others: [], note: undefined });
 }
 
 /** An unfinished earlier step that no released solution can replace. Failures in `step` may come from it. */

@@ -11,7 +11,8 @@ export function explainTests({ required, tests, criteria }: Marked): string {
   let summary = `${required.passed} of ${required.of} tests pass`;
   if (of !== required.of) summary += `, which meets ${passed} of ${of} criteria`;
   if (baseline === 0 || passed === of) return summary;
-  return `${summary}; beyond the baseline of ${baseline}, that is ${Math.max(0, passed - baseline)} of ${of - baseline}`;
+  const earned = Math.max(0, passed - baseline);
+  return `${summary}; beyond the baseline of ${baseline}, that is ${earned} of ${of - baseline}`;
 }
 
 export function explainScore(step: StepResult): string {

@@ -1,7 +1,7 @@
 import { POINTS } from '../result.ts';
 import { firstFailure, mostPoints, type Report } from './report.ts';
 
-/** Raised when a reader of the old shape would misread the new one. docs/grading.md has the shape. */
+/** Raised when a reader of the old shape would misread the new one. docs/grading-reference.md has the shape. */
 const VERSION = 1;
 
 export function renderJson(report: Report): string {

@@ -1,7 +1,7 @@
 import { hasSolutions, solutionOf } from '../../course/content/material.ts';
 import { currentStarter, knownSolutions, knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { compileAll, compileModule, type Compiled } from '../sandbox/compile.ts';
 import { whyInconclusive } from './inconclusive.ts';
@@ -186,10 +186,12 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
     cell.close();
   }
   const doubts = judged.map((step) => whyInconclusive(step, attempts.files));
-  const steps = judged.map((step, i): StepResult => (doubts[i] !== undefined || mayBeMisplaced(step, judged, submission) ? { ...step, inDoubt: true } : step));
+  const hadSolution = bench.steps.map((step) => submission.solutions?.includes(fileOf(step)));
+  const flagged = judged.map((step, i): StepResult => (hadSolution[i] ? { ...step, hadSolution: true } : step));
+  const steps = flagged.map((step, i): StepResult => (doubts[i] !== undefined || mayBeMisplaced(step, flagged, submission) ? { ...step, inDoubt: true } : step));
   const worth = steps.map(pointsOf);
   const borrowed = bench.steps.map(fileOf).filter((file) => importsSolution(file, own)).map((file) => `${file} imports from solutions/, which counts as catching up`);
-  const notes = [submission.note ?? [], borrowed, doubts.flatMap((why) => why ?? []), authorshipNotes(authorship), ungradedFileNotes(steps, submission)].flat();
+  const notes = [submission.note ?? [], borrowed, doubts.flatMap((why) => why ?? []), authorshipNotes(authorship), releaseNotes(steps), ungradedFileNotes(steps, submission)].flat();
   return {
     name: submission.name,
     path: submission.path,
@@ -204,6 +206,11 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
     seconds: Math.round(performance.now() - started) / 1000,
     fingerprints: Object.fromEntries(fingerprintsOf(bench.steps, attempts, bench.starters)),
   };
+}
+
+function releaseNotes(steps: readonly StepResult[]): string[] {
+  const labels = steps.filter(({ state, hadSolution }) => state === 'graded' && hadSolution).map(({ step }) => labelOf(step));
+  return labels.length === 0 ? [] : [`${labels.join(', ')}: submitted from an edition that already had the solution (points unchanged)`];
 }
 
 async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: Modules, step: Step, earlier: readonly StepResult[]): Promise<StepResult> {

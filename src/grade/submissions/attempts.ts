@@ -74,7 +74,8 @@ export function readAttempts(attempts: readonly Attempt[]): Steps {
   const record = new Map(
     read.flatMap((each) => [...(each.record ?? [])].filter(([file]) => sources.get(file) === each)),
   );
-  return { files, record, unread: new Map(unread), others, notes: [...new Set(notes)] };
+  const solutions = [...files.keys()].filter((file) => sources.get(file)!.solutions?.includes(file));
+  return { files, record, solutions, unread: new Map(unread), others, notes: [...new Set(notes)] };
 }
 
 function tryReading(attempt: Attempt): ReadAttempt | FailedAttempt {

@@ -4,7 +4,7 @@ import { DamagedFile, IntakeError, megabytes, MOST_FILE, MOST_FILES, MOST_OF_A_P
 import { importCandidates } from '../../course/source/import-candidates.ts';
 import { pathOfImport } from '../sandbox/guest/imports.ts';
 import type { Part, StepFile } from './part.ts';
-import { parseRecord, RECORD_FILE, type SubmissionRecord } from '../../course/content/submission-record.ts';
+import { parseRecord, RECORD_FILE, solutionsIn, type SubmissionRecord } from '../../course/content/submission-record.ts';
 
 /** What one person wrote. */
 export interface Steps {
@@ -16,6 +16,8 @@ export interface Steps {
   readonly notes?: readonly string[];
   readonly others?: readonly OtherFile[];
   readonly record?: SubmissionRecord;
+  /** The step files whose solutions the learner's student edition contained. */
+  readonly solutions?: readonly string[];
 }
 
 /** A file in a hand-in that was not taken for a step, and could be their work. */
@@ -65,15 +67,16 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
   for (const [name, why] of unread) if (why === TWICE) files.delete(name);
   const notes = instead.flatMap(([name, { path }]) => (files.has(name) ? [`${name} was read from ${path}`] : []));
   const recordEntry = other?.([found[0]?.root, RECORD_FILE].filter(Boolean).join('/'));
-  const record = recordEntry && readRecord(recordEntry);
+  const recordText = (recordEntry && readRecord(recordEntry)) ?? '';
+  const record = parseRecord(recordText);
   if (recordEntry !== undefined && record === undefined) notes.push(`${RECORD_FILE} is invalid and was ignored`);
-  return { files, unread, notes, record };
+  return { files, unread, notes, record, solutions: solutionsIn(recordText) };
 }
 
-function readRecord(entry: Entry): SubmissionRecord | undefined {
+function readRecord(entry: Entry): string | undefined {
   try {
     const bytes = entry.bytes(MOST_OF_A_PERSON);
-    return bytes.length > MOST_OF_A_PERSON ? undefined : parseRecord(bytes.toString());
+    return bytes.length > MOST_OF_A_PERSON ? undefined : bytes.toString();
   } catch (error) {
     if (error instanceof IntakeError) return undefined;
     throw error;

@@ -16,6 +16,7 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { backUp, BACKUPS, backupsIn, bytesIn, type Backup, type Reason } from './backups.ts';
 import { activeSteps, lookAt, standingsOf } from './standing.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
+import { releasedSolutions } from '../../course/source/edition.ts';
 
 const OWN_WORK: StepRecord = { caughtUp: false };
 /** In a backup, the record as it was before the change, which undo restores. */
@@ -125,7 +126,7 @@ function saveHistory(root: string, record: SubmissionRecord): void {
   const entries = ALL_STEPS.map(fileOf).flatMap((name) =>
     record.has(name) ? [[name, record.get(name)!] as const] : [],
   );
-  const text = serializeRecord(new Map(entries), { tracked: true });
+  const text = serializeRecord(new Map(entries), { tracked: true, solutions: releasedSolutions(root) });
   if (entries.length > 0 && textOf(file) !== text) replaceFile(file, text);
 }
 
