@@ -1,12 +1,13 @@
-import { copyFileSync, existsSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { gapsIn, starterOf } from '../../src/course/content/gaps.ts';
+import { gapsIn, starterOf, fillGaps } from '../../src/course/content/gaps.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
 import { ROOT } from '../unit/support/cli.ts';
 import { temporaryFolder } from '../unit/support/code-folder.ts';
 import { Workshop } from './workshop.ts';
+import { styledSolution } from '../../src/course/content/variants.ts';
 
 const [, , merge, decay] = ALL_STEPS;
 
@@ -33,6 +34,7 @@ test('publish, get stuck, release a solution, update, submit and grade', async (
   student.save(merge!, firstGapOnly);
   const [stuck, preview] = await Promise.all([student.run('step', '3'), student.run('hand-in', 'ann')]);
   expect(stuck.stdout).toContain('No test fails for isNewer so far. Next: merge');
+  expect((await student.run('hint', '3')).stdout).toMatch(/^Hint 1 of \d+: merge/);
   expect(preview.stdout).toMatch(/04 .* cannot be scored here until step 03 passes/);
   expect(preview.stdout).toMatch(/02 .* done \(10 of 10 points\)/);
 
@@ -55,4 +57,64 @@ test('publish, get stuck, release a solution, update, submit and grade', async (
   expect(stdout).toContain(`Total: ${score} of`);
   expect(tests[3].score).toBe(10);
   expect(tests[2].output).toMatch(/\nFAIL {2}counts /);
+});
+
+function commitAll(workshop: Workshop, message: string): void {
+  workshop.git('init');
+  workshop.git('add', '--', '.', ':(exclude)node_modules');
+  workshop.git('commit', '-m', message);
+}
+
+test('a course is upgraded from 3aec7061 between two assignments', async () => {
+  const old = Workshop.at('3aec7061');
+  old.write('docs/exam.md', 'Questions\n');
+  old.write('slides/content/opening.md', 'Welcome\n');
+  const folder = temporaryFolder();
+  expect(await old.run('publish', folder)).toMatchObject({ code: 0 });
+  // Like a repository made from a template, the student's has the edition's files but not its history.
+  const copy = temporaryFolder();
+  cpSync(folder, copy, { recursive: true });
+  const edition = new Workshop(folder);
+  const student = new Workshop(copy);
+  commitAll(edition, 'Publish');
+  const first = ALL_STEPS[0]!;
+  const code = 'return members.filter((id) => id !== self).slice(0, fanout);';
+  student.save(
+    first,
+    fillGaps(student.read(`steps/${fileOf(first)}`), () => [code]),
+  );
+  expect((await student.run('hand-in', 'week1')).stdout).toMatch(/01 .*\(2.8 of 10 points/);
+  commitAll(student, 'Week 1');
+
+  const instructor = Workshop.fresh();
+  const upgrade = await instructor.run('update', '--from', old.root);
+  expect(upgrade.stdout).toContain('hand out no solutions');
+  expect(upgrade.stdout.match(/^ {2}\w+ +\S+$/gm)).toEqual([
+    '  added    docs/exam.md',
+    '  edited   slides/content/opening.md',
+  ]);
+  for (const name of ['docs/exam.md', 'docs/syllabus.md']) instructor.write(name, 'Text\n');
+  const published = await instructor.run('publish', folder, '--solutions', '1', '--exclude', 'docs/exam.md');
+  expect(published.stdout + published.stderr).toMatch(/Students get[^]*syllabus[^]*do not get[^]*exam/);
+  expect(existsSync(join(folder, 'docs', 'exam.md'))).toBe(false);
+  commitAll(edition, 'Upgrade');
+
+  const commands = /^git fetch .*\ngit checkout .*/m.exec(edition.read('README.md'))![0];
+  for (const command of commands.replaceAll('"', '').split('\n')) {
+    const words = command.split(' ').map((word) => (word === 'COURSE_URL' ? folder : word));
+    student.git(...words.slice(1));
+  }
+  rmSync(join(copy, 'steps', fileOf(decay!)));
+  expect((await student.run('update')).stdout).toContain(`Added steps/${fileOf(decay!)}`);
+  expect(student.read(`steps/${fileOf(first)}`)).toContain(code);
+  student.save(ALL_STEPS[1]!, styledSolution(ROOT, ALL_STEPS[1]!, 'unusual')!);
+  expect((await student.run('hand-in', 'week2', '--steps', '2')).stdout).toMatch(/^02 .*\n\nTotal: 10 of 10 points/);
+
+  const zips = ['week1.zip', 'week2.zip'].map((name) => join(copy, name));
+  const [week1, week2] = JSON.parse(
+    (await instructor.run('grade', ...zips, '--steps', '1-2', '--json')).stdout,
+  ).submissions;
+  expect([week1.total, week2.total]).toEqual([2.8, 12.8]);
+  expect([week1.steps[0], ...week2.steps].map(({ hadSolution }) => hadSolution)).toEqual([undefined, true, undefined]);
+  expect(week2.note).toContain('01: submitted from an edition that already had the solution');
 });

@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync
 import { dirname, join } from 'node:path';
 import { fileOf, type Step } from '../../src/course/content/steps.ts';
 import { ROOT, rumor, type Finished } from '../unit/support/cli.ts';
-import { putStarters } from '../unit/support/code-folder.ts';
+import { putStarters, temporaryFolder } from '../unit/support/code-folder.ts';
 import { drive, type Drive } from '../unit/support/terminal.ts';
 import { reusedFolder } from '../unit/support/reused-folder.ts';
 
@@ -29,6 +29,15 @@ export class Workshop {
       cpSync(join(ROOT, file), join(root, file));
     }
     putStarters(root);
+    return new Workshop(root);
+  }
+
+  /** A download of an earlier release. This needs the repository's full history. */
+  static at(commit: string): Workshop {
+    const root = reusedFolder();
+    const env = { ...process.env, GIT_INDEX_FILE: join(temporaryFolder(), 'index') };
+    execFileSync('git', ['read-tree', commit], { cwd: ROOT, env });
+    execFileSync('git', ['checkout-index', '--all', `--prefix=${root}/`], { cwd: ROOT, env });
     return new Workshop(root);
   }
 

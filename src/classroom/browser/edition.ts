@@ -19,13 +19,13 @@ const WEB = join(ROOT, 'web');
 class BuildError extends Refusal {}
 
 /** Returns the page's HTML. Rejects with a Refusal if it cannot be built, for example without a network. */
-export async function buildEdition(log: (message: string) => void): Promise<string> {
+export async function buildEdition(log: (message: string) => void, exclude?: readonly string[]): Promise<string> {
   if (!hasSolutions(ROOT) && readManifest(ROOT) === undefined)
     throw new BuildError('the browser edition needs the solutions: restore solutions/');
   await installTools(log);
   const builder = pathToFileURL(join(WEB, 'build', 'build.ts')).href;
   const { buildHtml } = (await import(builder)) as { buildHtml: (options: object) => Promise<string> };
-  const html = await buildHtml({ releasedThrough: releasedThrough(ROOT) });
+  const html = await buildHtml({ releasedThrough: releasedThrough(ROOT), exclude });
   if (hasUnreleased(html)) throw new BuildError('the browser edition would contain unreleased solutions');
   return html;
 }

@@ -16,6 +16,7 @@ import { Refusal } from '../../platform/refusal.ts';
 import { EDITION_NAME } from '../browser/edition.ts';
 import { ANY_REGISTRY, neededPackages, PROCESSORS, SYSTEMS, withAddresses, withoutCopy, type Lockfile } from './lock.ts';
 import { repositoryFiles } from './repository-files.ts';
+import { isExcluded } from '../publish/course.ts';
 
 /** What whoever unpacks the kit reads first. */
 const KIT_README = `Rumor Has It: the offline kit
@@ -47,6 +48,8 @@ export interface KitOptions {
   readonly buildPage?: () => Promise<string>;
   /** The student edition's files, to pack instead of the repository's. */
   readonly edition?: ReadonlyMap<string, Buffer>;
+  /** Files and folders of the repository to leave out. */
+  readonly exclude?: readonly string[];
   /** The folder of the repository. */
   readonly root: string;
   /** The archive to write. */
@@ -77,7 +80,7 @@ class KitError extends Refusal {
 }
 
 /** Makes one archive for a USB stick: the repository, and an npm cache with what it needs on every system. */
-export async function makeKit({ root, file, say, buildPage, edition }: KitOptions): Promise<KitReport> {
+export async function makeKit({ root, file, say, buildPage, edition, exclude }: KitOptions): Promise<KitReport> {
   for (const name of ['package-lock.json', '.npmrc']) {
     if (existsSync(join(root, name))) continue;
     throw new KitError(`the kit needs ${name}, which is missing: copy src/cli/left-out/${name}.txt to ${name}`);
@@ -104,7 +107,8 @@ export async function makeKit({ root, file, say, buildPage, edition }: KitOption
     say('packing');
     const { files, strangers } = repositoryFiles(root);
     if (strangers.length > 0) say(`skipped files that are not part of the repository: ${strangers.slice(0, MOST_NAMES).join(', ')}${strangers.length > MOST_NAMES ? ` and ${strangers.length - MOST_NAMES} more` : ''}`);
-    const entries = [...contentsOf(root, edition ? [...edition.keys()] : files, forNpm, edition), ...filesBelow(cache, `${TOP}/${CACHE}`), { name: `${TOP}/README.txt`, read: () => Buffer.from(KIT_README + (page ? BROWSER_README : '')) }];
+    const names = edition ? [...edition.keys()] : files.filter((name) => !isExcluded(name, exclude));
+    const entries = [...contentsOf(root, names, forNpm, edition), ...filesBelow(cache, `${TOP}/${CACHE}`), { name: `${TOP}/README.txt`, read: () => Buffer.from(KIT_README + (page ? BROWSER_README : '')) }];
     if (page) entries.push({ name: `${TOP}/rumor-has-it/dist/${EDITION_NAME}`, read: () => Buffer.from(page) });
     await writeArchive(file, entries);
     return { file, megabytes: Math.ceil(statSync(file).size / 2 ** 20), packages: needed.length, files: entries.length };

@@ -1,12 +1,12 @@
 /** The instructor's copy remembers what it published, so that `kit`, `web` and `room` withhold the same solutions. */
-import { join, relative, resolve } from 'node:path';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { existsSync, readFileSync } from 'node:fs';
+import { join, posix, relative, resolve } from 'node:path';
+import { ALL_STEPS, labelOf } from '../../course/content/steps.ts';
 import { readManifest } from '../../course/source/edition.ts';
-import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { UsageError } from '../../terminal/usage.ts';
-import { parseFields } from '../live/badge.ts';
+import { jsonIn } from '../../course/source/read-json.ts';
 
 export const COURSE_FILE = 'course.json';
 const VERSION = 1;
@@ -16,20 +16,73 @@ export interface Course {
   readonly released: number;
   /** Where the student edition was last written. */
   readonly folder: string;
+  /** The instructor's own files and folders that are never handed out. */
+  readonly exclude?: readonly string[];
 }
 
+/** Undefined only if there is no course file. Any other failure throws, because no course means no withholding. */
 export function readCourse(root: string): Course | undefined {
-  const text = readIfThere(join(root, COURSE_FILE));
-  if (text === undefined) return undefined;
-  const { version, released, folder } = parseFields(text);
-  if (version !== VERSION || !Number.isInteger(released) || typeof folder !== 'string') {
-    throw new UsageError(`${COURSE_FILE} is damaged or from a newer version: delete it, and run node rumor publish`);
+  const file = join(root, COURSE_FILE);
+  if (!existsSync(file)) return undefined;
+  function damaged(cause: string): UsageError {
+    return new UsageError(`${cause}. Fix it, or restore it from git: it says which solutions are withheld`);
   }
-  return { released: released as number, folder: resolve(root, folder) };
+  let fields: Record<string, unknown>;
+  try {
+    fields = Object(jsonIn(readFileSync(file), file)) as Record<string, unknown>;
+  } catch (error) {
+    throw damaged(error instanceof UsageError ? error.message : `${file} cannot be read: ${(error as Error).message}`);
+  }
+  const { version, released, folder, exclude = [] } = fields;
+  if (typeof version === 'number' && version > VERSION) {
+    throw new UsageError(`${file} was written by a newer version of the workshop: use that version`);
+  }
+  if (version !== VERSION) throw damaged(`${file}: "version" must be ${VERSION}`);
+  if (typeof released !== 'number' || !Number.isInteger(released) || released < 0 || released > ALL_STEPS.length) {
+    throw damaged(`${file}: "released" must be a whole number from 0 to ${ALL_STEPS.length}, without quotes`);
+  }
+  if (typeof folder !== 'string') throw damaged(`${file}: "folder" must be the path of the student edition`);
+  if (!Array.isArray(exclude) || !exclude.every((path) => typeof path === 'string')) {
+    throw damaged(`${file}: "exclude" must be an array of paths`);
+  }
+  return { released, folder: resolve(root, folder), exclude: exclude.map(normalizePath) };
 }
 
-export function saveCourse(root: string, { released, folder }: Course): void {
-  const saved = { version: VERSION, released, folder: slashed(relative(root, folder)) };
+/** Takes over the course of an older copy. If both copies have one, whatever either withholds stays withheld. */
+export function importCourse(root: string, from: string): Course | undefined {
+  if (!existsSync(join(from, COURSE_FILE)) || readManifest(root) !== undefined) return undefined;
+  const here = readCourse(root);
+  let old: Course;
+  try {
+    old = readCourse(from)!;
+  } catch (error) {
+    // The instructor may go on to build handouts here without repeating the import.
+    if (here === undefined) saveCourse(root, { released: 0, folder: resolve(root, '..', 'students') });
+    throw error;
+  }
+  const course = {
+    released: Math.min(old.released, here?.released ?? Infinity),
+    folder: here !== undefined && existsSync(here.folder) ? here.folder : old.folder,
+    exclude: [...new Set([...(here?.exclude ?? []), ...(old.exclude ?? [])])],
+  };
+  saveCourse(root, course);
+  return course;
+}
+
+export function normalizePath(path: string): string {
+  return posix.normalize(path.replaceAll('\\', '/')).replace(/\/$/, '');
+}
+
+export function isExcluded(name: string, exclude: readonly string[] = []): boolean {
+  return exclude.some((path) => name === path || name.startsWith(`${path}/`));
+}
+
+export function describeRelease(released: number): string {
+  return released === 0 ? 'no solutions' : `the solutions up to step ${labelOf(released)}`;
+}
+
+export function saveCourse(root: string, { released, folder, exclude = [] }: Course): void {
+  const saved = { version: VERSION, released, folder: slashed(relative(root, folder)), exclude };
   replaceFile(join(root, COURSE_FILE), `${JSON.stringify(saved, null, 2)}\n`);
 }
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readText } from '../../course/content/material.ts';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { currentStarter, EDITION_FOLDER, knownStarters } from '../../course/source/edition.ts';
 import { MANIFEST_FILE, MANIFEST_SCHEMA, MANIFEST_VERSION } from '../../course/source/edition.ts';
 import type { Manifest, PublishedStep } from '../../course/source/edition.ts';
@@ -13,19 +13,24 @@ import { UsageError } from '../../terminal/usage.ts';
 import { KNOWN, repositoryFiles } from '../kit/repository-files.ts';
 import { leakFinder, leaksIn, type LeakFinder } from './leaks.ts';
 import { recordDemos } from './record-demos.ts';
+import { isExcluded, type Course } from './course.ts';
+import { studentPages } from './student-pages.ts';
 
 const FOR_AUTHORS = /^(slides\/|\.ci\/|\.github\/|docs\/authoring\.md$|steps\/submission\.json$)/;
 /** The parts of the deck that building the browser edition needs. */
 const SHARED_WITH_PAGE = ['slides/model/walkthrough.ts', 'slides/element/style.css', 'slides/tsconfig.json'];
 const STEP_TESTS = /^test\/(\d\d-[^/]+\.test\.ts$|support\/|setup\/)/;
-const SOLUTION_CODE = /^(?:solutions|test\/(?:earlier|mistakes|alternatives))\/(\d\d)-/;
+const SOLUTION_CODE = /^(?:solutions|test\/(?:earlier|mistakes|alternatives))\/([^/]+)/;
 
 /** @param previous the manifest being replaced, whose starters students may still be working on */
-export async function editionFiles(released: number, previous?: Manifest): Promise<Map<string, Buffer>> {
+export async function editionFiles({ released, exclude }: Course, previous?: Manifest): Promise<Map<string, Buffer>> {
   const findLeak = leakFinder(ROOT, released);
-  const names = repositoryFiles(ROOT).files.filter((name) => isForStudents(name, released));
+  const all = repositoryFiles(ROOT).files;
+  const names = all.filter((name) => isForStudents(name, released) && !isExcluded(name, exclude));
   const files = new Map<string, Buffer>(names.map((name) => [name, readFileSync(join(ROOT, name))]));
   for (const step of ALL_STEPS) files.set(`steps/${fileOf(step)}`, Buffer.from(currentStarter(ROOT, step)));
+  const withheld = all.filter((name) => !files.has(name));
+  for (const [name, page] of studentPages(files, withheld)) files.set(name, page);
   files.set('package.json', withEditionFolder(readText(ROOT, 'package.json')));
   files.set(MANIFEST_FILE, json(await manifestFor(released, findLeak, previous)));
 
@@ -42,8 +47,12 @@ export function untrackedMaterial(root: string, released: number): string[] {
 /** Unknown top-level entries are left out, because an instructor may keep exams or grades in the repository. */
 export function isForStudents(name: string, released: number): boolean {
   if (SHARED_WITH_PAGE.includes(name)) return true;
-  const solved = SOLUTION_CODE.exec(name)?.[1];
-  if (solved !== undefined) return Number(solved) <= released;
+  if (name === 'solutions/tsconfig.json') return released > 0;
+  const entry = SOLUTION_CODE.exec(name)?.[1];
+  if (entry !== undefined) {
+    const folder = name.startsWith('test/') ? entry.replace(/\.md$/, '') : entry;
+    return ALL_STEPS.slice(0, released).some((step) => step.folder === folder);
+  }
   if (name.startsWith('test/')) return STEP_TESTS.test(name);
   return KNOWN.includes(name.split('/')[0]!) && !FOR_AUTHORS.test(name);
 }
@@ -55,12 +64,17 @@ async function manifestFor(released: number, findLeak: LeakFinder, previous?: Ma
   const { titles, baselines } = bench;
   const steps: Record<string, PublishedStep> = {};
   for (const step of ALL_STEPS) {
-    const versions = new Set([...knownStarters(ROOT, step), ...(previous?.steps[step.folder]?.starters ?? [])]);
-    // An old starter may provide code that has since become a gap.
-    const starters = [...versions].filter((starter) => findLeak(starter) === undefined);
+    const starters = startersToPublish(step, findLeak, previous);
     steps[step.folder] = { starters, tests: titles[step.folder]!, baseline: baselines[step.folder]! };
   }
   return { schema: MANIFEST_SCHEMA, version: MANIFEST_VERSION, released, steps };
+}
+
+/** Every starter that a student may have begun with, the current one first. */
+export function startersToPublish(step: Step, findLeak: LeakFinder, previous?: Manifest): string[] {
+  const versions = new Set([...knownStarters(ROOT, step), ...(previous?.steps[step.folder]?.starters ?? [])]);
+  // An old starter may provide code that has since become a gap.
+  return [...versions].filter((starter) => findLeak(starter) === undefined);
 }
 
 /** So that `npm pack` includes the manifest. */

@@ -2,8 +2,9 @@
 import { gunzipSync } from 'node:zlib';
 import { gapsIn } from '../../course/content/gaps.ts';
 import { solutionIfGiven } from '../../course/content/material.ts';
-import { ALL_STEPS, labelOf } from '../../course/content/steps.ts';
-import { currentStarter } from '../../course/source/edition.ts';
+import { ALL_STEPS, labelOf, type Step } from '../../course/content/steps.ts';
+import { knownStarters } from '../../course/source/edition.ts';
+import { SOLUTION_STYLES, styledSolution } from '../../course/content/variants.ts';
 
 /** Shorter lines, and single matches, occur in unrelated code by chance. */
 const MIN_LINE_LENGTH = 20;
@@ -14,15 +15,20 @@ const EMBEDDED_GZIP = /H4sI[A-Za-z0-9+/]{100,}={0,2}/g;
 export type LeakFinder = (text: string) => string | undefined;
 
 export function leakFinder(root: string, released: number): LeakFinder {
-  const handedOut = ALL_STEPS.map((step) =>
-    compact((step.number <= released ? solutionIfGiven(root, step) : undefined) ?? currentStarter(root, step)),
-  ).join('\n');
+  function solutionsOf(step: Step): string[] {
+    const styled = SOLUTION_STYLES.map((style) => styledSolution(root, step, style));
+    return [solutionIfGiven(root, step), ...styled].filter((source) => source !== undefined);
+  }
+  const starters = ALL_STEPS.map((step) => knownStarters(root, step)[0] ?? '');
+  const handedOut = [...starters, ...ALL_STEPS.slice(0, released).flatMap(solutionsOf)].map(compact).join('\n');
   const gaps = ALL_STEPS.slice(released).flatMap((step) =>
-    gapsIn(solutionIfGiven(root, step) ?? '').map((gap) => {
-      const code = gap.lines.filter((line) => !line.trim().startsWith('//')).map(compact);
-      const lines = code.filter((line) => line.length >= MIN_LINE_LENGTH && !handedOut.includes(line));
-      return { label: labelOf(step.number), lines: [...new Set(lines)] };
-    }),
+    solutionsOf(step)
+      .flatMap(gapsIn)
+      .map((gap) => {
+        const code = gap.lines.filter((line) => !line.trim().startsWith('//')).map(compact);
+        const lines = code.filter((line) => line.length >= MIN_LINE_LENGTH && !handedOut.includes(line));
+        return { label: labelOf(step.number), lines: [...new Set(lines)] };
+      }),
   );
   return (text) => {
     const embedded = (text.match(EMBEDDED_GZIP) ?? []).map(unpack);

@@ -1,8 +1,6 @@
 /** Writes a student edition to a folder, and updates it later. Files that were edited there are never replaced. */
-import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { EDITION_FOLDER, MANIFEST_FILE, readManifest, type Manifest } from '../../course/source/edition.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { removeFile } from '../../platform/fs/remove.js';
@@ -10,10 +8,10 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { parseFields } from '../live/badge.ts';
+import { checksum, checksumOf, STEP_FILES } from './release-files.ts';
 
 /** The checksum of each file as it was last published. */
 const CHECKSUMS_FILE = `${EDITION_FOLDER}/checksums.json`;
-const STEP_FILES = new Set(ALL_STEPS.map((step) => `steps/${fileOf(step)}`));
 
 export interface Written {
   readonly changed: readonly string[];
@@ -45,7 +43,7 @@ export function writeEdition(folder: string, files: ReadonlyMap<string, Buffer>)
     const file = join(folder, name);
     const bytes = files.get(name);
     const wanted = bytes && checksum(bytes);
-    const present = existsSync(file) ? checksum(readFileSync(file)) : undefined;
+    const present = checksumOf(folder, name);
     checksums[name] = wanted;
     if (present === wanted) continue;
     // A commit to a file that students edit would conflict when they pull. `update` takes the fix from the manifest.
@@ -64,9 +62,4 @@ export function writeEdition(folder: string, files: ReadonlyMap<string, Buffer>)
   }
   replaceFile(join(folder, CHECKSUMS_FILE), `${JSON.stringify(checksums, null, 2)}\n`);
   return { changed, kept };
-}
-
-/** Git may convert line endings, which is not an edit. */
-function checksum(bytes: Buffer): string {
-  return createHash('sha256').update(bytes.toString('latin1').replaceAll('\r\n', '\n')).digest('hex').slice(0, 16);
 }

@@ -6,7 +6,6 @@ import { hintsOf, whyOf } from '../../course/content/hints.ts';
 import { focusHints, loadProgress, saveProgress } from '../../learner/progress/store.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
 import { lookAt, standingsOf } from '../../learner/progress/standing.ts';
-import { solutionIfGiven } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { lastHint, orderHints, shuffledGaps } from '../../course/source/shuffled-hints.ts';
 import { readPartialStep } from '../../course/source/partial-step.ts';
@@ -14,6 +13,7 @@ import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { wrap } from '../../terminal/wrap.ts';
+import { styledSolution } from '../../course/content/variants.ts';
 
 /** Broken at blanks on a terminal, which would break it in the middle of a word. */
 const wrapped = (text: string): string => text.split('\n').flatMap((each) => wrap(each, process.stdout.columns ?? Infinity)).join('\n');
@@ -34,7 +34,7 @@ export const hint: Command = {
       process.stdout.write(`This step is done. Notes on the reference solution:\n\n${wrapped(why)}\n\nTo see the hints: node rumor hint ${step.number} --again\n`);
       return 0;
     }
-    const shuffled = shuffledGaps(solutionIfGiven(ROOT, step) ?? '');
+    const shuffled = shuffledGaps(styledSolution(ROOT, step, 'plain') ?? '');
     const tested = await testedGap(step);
     const gap = tested ?? readPartialStep(ROOT, 'steps', step)?.open[0]?.name ?? Object.keys(shuffled).at(-1);
     const all = hintsOf(ROOT, step);

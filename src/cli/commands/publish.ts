@@ -1,12 +1,13 @@
 import { resolve } from 'node:path';
 import { leaksInBuilds } from '../../classroom/publish/check-handout-leaks.ts';
-import { COURSE_FILE, readCourse, saveCourse } from '../../classroom/publish/course.ts';
+import { COURSE_FILE, readCourse, saveCourse, describeRelease, isExcluded } from '../../classroom/publish/course.ts';
 import { editionFiles, untrackedMaterial } from '../../classroom/publish/edition-files.ts';
 import { inspectTarget, writeEdition } from '../../classroom/publish/write-edition.ts';
 import { hasSolutions } from '../../course/content/material.ts';
-import { ALL_STEPS, labelOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
+import { EXCLUDE_FLAG, exclusions, handoutNotes } from '../../classroom/publish/handout-notes.ts';
 
 export const publish: Command = {
   name: 'publish',
@@ -14,6 +15,7 @@ export const publish: Command = {
   usage: '<folder> [flags]',
   flags: {
     solutions: { type: 'string', value: 'N', help: 'release the solutions up to step N (default: as before, or none)' },
+    exclude: EXCLUDE_FLAG,
   },
   examples: ['node rumor publish ../students', 'node rumor publish ../students --solutions 3'],
   async run(args) {
@@ -26,23 +28,21 @@ export const publish: Command = {
     const previous = inspectTarget(ROOT, folder);
     const released = args.wholeNumber('solutions', 0, ALL_STEPS.length) ?? previous?.released ?? 0;
     const isFirst = readCourse(ROOT) === undefined;
+    const course = { released, folder, exclude: exclusions(ROOT, args.texts('exclude')) };
 
     process.stderr.write("Finding the baseline tests and recording the lessons' runs.\n");
-    const { changed, kept } = writeEdition(folder, await editionFiles(released, previous));
-    saveCourse(ROOT, { released, folder });
+    const { changed, kept } = writeEdition(folder, await editionFiles(course, previous));
+    saveCourse(ROOT, course);
 
-    const solutions = released === 0 ? 'no solutions' : `the solutions up to step ${labelOf(released)}`;
-    const lines = [`${named} has ${solutions}. Files changed: ${changed.length}.`];
+    const lines = [`${named} has ${describeRelease(released)}. Files changed: ${changed.length}.`];
     if (previous === undefined) lines.push('To hand it out, run git init there and push it to a new repository.');
-    else if (changed.length > 0)
-      lines.push(
-        'Commit and push it. Students run git pull --no-rebase --no-edit --autostash, then node rumor update.',
-      );
+    else if (changed.length > 0) lines.push('Commit and push it. Students then follow "Get updates" in its README.');
     if (isFirst) lines.push(`kit, web and room now withhold the same solutions. Commit ${COURSE_FILE}, which says so.`);
     if (released < (previous?.released ?? 0)) lines.push('Warning: withdrawn solutions remain in any git history.');
+    lines.push(...handoutNotes(ROOT, released, course.exclude));
     for (const name of kept)
       lines.push(`Kept ${name}, which was edited there. To replace it, delete it and publish again.`);
-    for (const name of untrackedMaterial(ROOT, released))
+    for (const name of untrackedMaterial(ROOT, released).filter((each) => !isExcluded(each, course.exclude)))
       lines.push(`Left out ${name}, which git does not track. To include it, run git add and publish again.`);
     for (const leak of leaksInBuilds(ROOT, released)) lines.push(`Warning: ${leak}.`);
     process.stdout.write(`${lines.join('\n')}\n`);

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { hasTodo } from '../../course/content/gaps.ts';
-import { knownStarters } from '../../course/source/edition.ts';
+import { knownStarters, readManifest, MANIFEST_FILE } from '../../course/source/edition.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { unpackSteps } from '../../learner/progress/unpack-steps.ts';
@@ -18,6 +18,11 @@ import { BEFORE_UTF8, tellLeft, tellSpared, update as putGivenCode } from '../..
 import { tellChange } from '../../learner/progress/change-summary.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
+import { COURSE_FILE, describeRelease, importCourse } from '../../classroom/publish/course.ts';
+import { changesLeftIn } from '../../classroom/publish/release-files.ts';
+import { printableName } from '../../terminal/printable.ts';
+import { syncHistory } from '../../learner/progress/catch-up-history.ts';
+import { addMissingStarters } from '../../learner/progress/refresh-starters.ts';
 
 export const update: Command = {
   name: 'update',
@@ -31,6 +36,8 @@ export const update: Command = {
     const from = args.text('from') ?? args.positionals.find(isFolder);
     const kept = from === undefined ? 0 : await importFrom(from);
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, ALL_STEPS, new Date());
+    for (const file of addMissingStarters(ROOT)) process.stdout.write(`Added ${file}.\n`);
+    if (readManifest(ROOT) !== undefined) syncHistory(ROOT);
     for (const file of converted) process.stdout.write(`Converted ${file} to UTF-8; the original is in ${BEFORE_UTF8}.\n`);
     const hasStarters = ALL_STEPS.every((step) => step.optional === true || knownStarters(ROOT, step).length > 0);
     const wasUpToDate = from === undefined && spared.length + converted.length === 0 && hasStarters;
@@ -60,15 +67,32 @@ function workshopIn(folder: string): string {
 
 /** Returns how many steps stay as they are here. */
 async function copyFrom(folder: string, from = folder): Promise<number> {
+  // This comes first, so that solutions stay withheld even if importing the steps fails.
+  const course = importCourse(ROOT, folder);
+  if (course !== undefined) {
+    const handouts = `kit, web and room hand out ${describeRelease(course.released)}`;
+    process.stdout.write(`Carried over ${COURSE_FILE}: ${handouts}. Run node rumor publish to upgrade your students.\n`);
+  }
   const kept = await stepsToKeep(ROOT, folder);
   const backup = importWork(ROOT, folder, new Date(), kept);
   const what = kept === 0 ? 'Copied your steps and progress' : `Kept your work here up to step ${kept}, and copied any other steps`;
-  process.stdout.write(`${what} from ${from}. If you have slides or notes there, copy them manually.\n`);
+  process.stdout.write(`${what} from ${from}.\n`);
+  tellChangesLeft(folder);
   if (kept > 0) process.stdout.write('To import every step instead, run node rumor reset all first.\n');
   if (backup !== undefined) {
     process.stdout.write(`The replaced steps are backed up in ${backup}; older backups remain in ${from}.\n`);
   }
   return kept;
+}
+
+function tellChangesLeft(folder: string): void {
+  const changes = existsSync(join(folder, MANIFEST_FILE)) ? undefined : changesLeftIn(folder, ROOT);
+  if (changes === undefined) {
+    process.stdout.write('If you have slides or notes there, copy them manually.\n');
+  } else if (changes.length > 0) {
+    process.stdout.write('These changes there were not carried over. Repeat the ones that you still need:\n');
+    for (const change of changes) process.stdout.write(`  ${printableName(change)}\n`);
+  }
 }
 
 /** Names the first step that is fully written and does not pass. */

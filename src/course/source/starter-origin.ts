@@ -16,6 +16,7 @@ export function originOf(source: string, versions: readonly string[]): string {
   const present = commentsOf(source);
   const isPresent = (line: string): boolean => present.some((own) => own.startsWith(line));
   const current = commentsOf(versions[0]!);
+  const compacted = compact(source);
   const fits = versions.map((version) => {
     const comments = commentsOf(version);
     const found = comments.filter(isPresent).length;
@@ -26,9 +27,18 @@ export function originOf(source: string, versions: readonly string[]): string {
     // Learners are more likely to delete provided code than to reproduce another version's by accident.
     const codeDistance = missingIn(source, version, NGRAM_SIZE) + 2 * missingIn(version, source, NGRAM_SIZE);
     const distance = codeDistance + COMMENT_WEIGHT * (later - dated);
-    return { version, distance, found, lacks: Number(found < comments.length) };
+    // A correction may change only an operator, which the n-grams do not contain.
+    const lines = withoutComments(fillGaps(version, () => [])).split('\n');
+    const changed = lines.filter((line) => !line.startsWith('import ') && !compacted.includes(compact(line))).length;
+    return { version, distance, found, changed, lacks: Number(found < comments.length) };
   });
-  return fits.toSorted((a, b) => a.distance - b.distance || b.found - a.found || a.lacks - b.lacks)[0]!.version;
+  fits.sort((a, b) => a.distance - b.distance || b.found - a.found || a.lacks - b.lacks || a.changed - b.changed);
+  return fits[0]!.version;
+}
+
+/** Drops the characters that a formatter may change. */
+function compact(code: string): string {
+  return code.replace(/[\s'";,()|]/g, '');
 }
 
 /** The lines of the comments around the gaps. */
@@ -64,6 +74,5 @@ export function withPlainImports(code: string): string {
 
 /** Is this one of the solutions, word for word with its comments, even if an editor has formatted it on saving? */
 export function isCopyOf(text: string, solutions: readonly string[]): boolean {
-  const bare = (code: string): string => code.replace(/[\s'";,()|]/g, '');
-  return solutions.map(bare).includes(bare(text));
+  return solutions.map(compact).includes(compact(text));
 }

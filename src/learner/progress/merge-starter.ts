@@ -1,6 +1,7 @@
 import { diff3Merge, diffIndices } from 'node-diff3';
-import { fillGaps, gapsIn, withCurrentTasks, withoutMarks, type Gap } from '../../course/content/gaps.ts';
-import { withPlainImports } from '../../course/source/starter-origin.ts';
+import { fillGaps, gapsIn, withCurrentTasks, withoutMarks, hasTodo, type Gap } from '../../course/content/gaps.ts';
+import { withPlainImports, missingIn } from '../../course/source/starter-origin.ts';
+import type { Step } from '../../course/content/steps.ts';
 
 type Lines = readonly string[];
 
@@ -98,6 +99,28 @@ export interface DisplacedLines {
 export function mergeStarter(mine: string, before: string, now: string): Merged {
   // A reworded marker is adjacent to the learner's code, so a line-based merge would see a conflict in every gap.
   return mergeLines(withCurrentTasks(mine), withCurrentTasks(before), withCurrentTasks(now));
+}
+
+/**
+ * Like `mergeStarter`, but also accepts a finished file whose markers were deleted. Undefined if the learner rewrote
+ * the file. `restore` undoes an editor's formatting of the provided code.
+ */
+export function mergeStepFile(
+  mine: string,
+  before: string,
+  now: string,
+  restore: (given: string, text: string) => string = (_, text) => text,
+): Merged | undefined {
+  if (gapsIn(mine).length > 0) return mergeStarter(restore(before, mine), before, now);
+  if (missingIn(mine, before) > 0 || hasTodo(mine)) return undefined;
+  const bare = withoutMarks(before);
+  return mergeStarter(restore(bare, mine), bare, withoutMarks(now));
+}
+
+/** Tells the learner where their displaced lines are. */
+export function tellLeft({ step, task }: DisplacedLines & { readonly step: Step }): string {
+  const why = task === undefined ? 'has changed where you edited the provided code' : `no longer has the gap “${task}”`;
+  return `Step ${step.number} ${why}: your lines are now in a comment at the end of the file.`;
 }
 
 function mergeLines(mine: string, before: string, now: string): Merged {

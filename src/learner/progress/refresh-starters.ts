@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readText } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
@@ -17,4 +18,17 @@ export function refreshStarters(root: string): void {
     if (current === undefined || !isFile(join(root, name))) continue;
     if (earlier.includes(readText(root, name))) replaceFile(join(root, name), current);
   }
+}
+
+/** A repository made from a template is updated without its step files, so a new step has none. Returns their names. */
+export function addMissingStarters(root: string): string[] {
+  const added: string[] = [];
+  for (const step of ALL_STEPS) {
+    const starter = readManifest(root)?.steps[step.folder]?.starters[0];
+    const name = `steps/${fileOf(step)}`;
+    if (starter === undefined || existsSync(join(root, name))) continue;
+    replaceFile(join(root, name), starter);
+    added.push(name);
+  }
+  return added;
 }

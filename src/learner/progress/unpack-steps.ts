@@ -5,11 +5,11 @@ import { zipEntries } from '../../grade/archives/zip.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { UsageError } from '../../terminal/usage.ts';
 
-/** Unpacks `steps/` from a zip made by `hand-in` or the browser edition. The zip reader rejects unsafe paths. */
+/** Unpacks `steps/` and any course settings from a zip. The zip reader rejects unsafe paths. */
 export function unpackSteps(zip: string, folder: string): void {
   try {
     const files = zipEntries(readFileSync(zip)).filter(
-      ({ kind, name }) => kind === 'file' && name.startsWith('steps/'),
+      ({ kind, name }) => kind === 'file' && (name.startsWith('steps/') || name === 'course.json'),
     );
     if (files.length === 0) throw new IntakeError('no steps/ at the top of this zip; unpack it and pass the folder');
     for (const { name, bytes } of files) replaceFile(join(folder, name), bytes(MOST_FILE));

@@ -5,7 +5,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Message } from 'esbuild';
-import { gapsIn, hasTodo, withoutMarks } from '../../course/content/gaps.ts';
 import { earlierSolutionsOf, readText, solutionIfGiven } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { knownStarters } from '../../course/source/edition.ts';
@@ -18,7 +17,7 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { restoreFormatting } from './restore-formatting.ts';
-import { mergeStarter, type DisplacedLines, type Merged } from './merge-starter.ts';
+import { mergeStepFile, type DisplacedLines, type Merged } from './merge-starter.ts';
 import { replace, type Change } from './replace-files.ts';
 import { passingIn } from './test-steps.ts';
 import { wouldBreak, type Score, type SkippedStep } from './update-dry-run.ts';
@@ -26,6 +25,8 @@ import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
 import { conflictIn, hasConflictInCode } from '../../course/source/conflict-markers.ts';
 import { DAMAGED } from '../../course/source/diagnosis.ts';
 import { isDamaged, isUtf16, misnamedIn } from '../../course/source/diagnose.ts';
+
+export { tellLeft } from './merge-starter.ts';
 
 const DECLARED = /(?<=^(?:export )?(?:function|const|let|class|interface|type) )[\w$]+/gm;
 const TWICE = /^(?:The symbol "(.+)" has already been declared|Duplicate member "(.+)" in class body)/;
@@ -77,12 +78,6 @@ export function tellSpared({ number, clash, unknown }: Updated['spared'][number]
     return `Your step ${number} was not changed, because the new code needs "${unknown}" in your file. ${advice}`;
   }
   return `Your step ${number} was not changed, because with the new code it or a later step might pass fewer tests.`;
-}
-
-/** What to say of lines that have lost their place. */
-export function tellLeft({ step, task }: Updated['left'][number]): string {
-  const why = task === undefined ? 'has changed where you edited the provided code' : `no longer has the gap “${task}”`;
-  return `Step ${step.number} ${why}: your lines are now in a comment at the end of the file.`;
 }
 
 /** The steps for which an update is worth asking for. Those before `step`, if one is named. */
@@ -157,10 +152,8 @@ function mergedFor(root: string, step: Step, { comments }: { comments: boolean }
   const isOld = comments ? before !== now : missingIn(mine, before) < missingIn(mine, now);
   // Merged, a step that was caught up would be the solution of no version, and pass for their own.
   if (isOld && today !== undefined && isCopyOf(mine, earlier)) return { text: today, left: [] };
-  if (isOld && gapsIn(mine).length > 0) return mergeStarter(restoreFormatting(before, mine), before, now);
-  const bare = withoutMarks(before);
-  if (isOld && withoutItsMarks(mine, before)) return mergeStarter(restoreFormatting(bare, mine), bare, withoutMarks(now));
-  return inUtf8;
+  if (!isOld) return inUtf8;
+  return mergeStepFile(mine, before, now, restoreFormatting) ?? inUtf8;
 }
 
 function encodedFor(root: string, step: Step, text: string): string | Buffer {
@@ -170,9 +163,4 @@ function encodedFor(root: string, step: Step, text: string): string | Buffer {
 function textOf(root: string, step: Step): string {
   const file = join(root, 'steps', fileOf(step));
   return existsSync(file) ? decode(readFileSync(file)) : '';
-}
-
-/** Has somebody finished the step, and deleted nothing but the marks? */
-function withoutItsMarks(mine: string, given: string): boolean {
-  return missingIn(mine, given) === 0 && !hasTodo(mine);
 }

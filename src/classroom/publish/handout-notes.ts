@@ -1,0 +1,64 @@
+/** Tells the instructor which of their own changes `publish` and `kit` hand out, and which they leave out. */
+import { join } from 'node:path';
+import { readText } from '../../course/content/material.ts';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { knownStarters, readManifest } from '../../course/source/edition.ts';
+import { isFile } from '../../course/source/imported-files.ts';
+import { printableName } from '../../terminal/printable.ts';
+import { UsageError, type Flag } from '../../terminal/usage.ts';
+import { repositoryFiles } from '../kit/repository-files.ts';
+import { isExcluded, normalizePath, readCourse } from './course.ts';
+import { isForStudents } from './edition-files.ts';
+import { addedFiles, checksumOf, releaseFiles } from './release-files.ts';
+import { STUDENT_README } from './student-pages.ts';
+
+export const EXCLUDE_FLAG: Flag = {
+  type: 'string',
+  multiple: true,
+  value: 'PATH',
+  help: 'leave out a file or folder that you added; a course remembers this',
+};
+
+/** The course's exclusions and the requested ones. A misspelled path is rejected, because the file would go out. */
+export function exclusions(root: string, requested: readonly string[]): string[] {
+  const paths = requested.map(normalizePath);
+  const own = [...addedFiles(root), ...repositoryFiles(root).strangers];
+  const shipped = [...releaseFiles(root).keys()];
+  for (const path of paths) {
+    const matches = (name: string): boolean => isExcluded(name, [path]);
+    if (!own.some(matches) || shipped.some(matches)) {
+      throw new UsageError(`--exclude ${path}: expected a file or folder that you added, such as docs/exam.md`);
+    }
+  }
+  return [...new Set([...(readCourse(root)?.exclude ?? []), ...paths])];
+}
+
+/** @param released undefined if the complete workshop is handed out instead of a student edition */
+export function handoutNotes(root: string, released: number | undefined, exclude: readonly string[]): string[] {
+  if (readManifest(root) !== undefined) return ignoredStepEdits(root);
+  const goesOut = (name: string): boolean =>
+    !isExcluded(name, exclude) && (released === undefined || isForStudents(name, released));
+  const added = addedFiles(root);
+  const withheld = added.filter((name) => !goesOut(name));
+  const notes = [
+    ...listing('Students get these files that you added. To leave one out, use --exclude:', added.filter(goesOut)),
+    ...listing('Students do not get these files that you added:', withheld),
+    ...ignoredStepEdits(root),
+  ];
+  if (released !== undefined && checksumOf(root, 'README.md') !== releaseFiles(root).get('README.md')) {
+    notes.push(`Ignored your edits to README.md. The students' README comes from ${STUDENT_README}.`);
+  }
+  return notes;
+}
+
+function ignoredStepEdits(root: string): string[] {
+  return ALL_STEPS.flatMap((step) => {
+    const name = `steps/${fileOf(step)}`;
+    if (!isFile(join(root, name)) || knownStarters(root, step).includes(readText(root, name))) return [];
+    return [`Ignored ${name}, which differs from its starter. Starters come from solutions/${fileOf(step)}.`];
+  });
+}
+
+function listing(heading: string, names: readonly string[]): string[] {
+  return names.length === 0 ? [] : [heading, ...names.map((name) => `  ${printableName(name)}`)];
+}

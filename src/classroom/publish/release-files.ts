@@ -1,0 +1,60 @@
+/**
+ * Tells an instructor's changes from the workshop's own files. A download has no Git history to compare with, so each
+ * release lists its files with their checksums. `test/release/record-files.ts` writes that list.
+ */
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { RECORD_FILE } from '../../course/content/submission-record.ts';
+import { isFile } from '../../course/source/imported-files.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { repositoryFiles } from '../kit/repository-files.ts';
+import { COURSE_FILE } from './course.ts';
+
+export const RELEASE_LIST = 'src/classroom/publish/release-files.txt';
+/** For the one release that could publish a course and had no list of its own. */
+const FIRST_LIST = 'src/classroom/publish/release-files-3aec7061.txt';
+const GENERATED = [COURSE_FILE, RELEASE_LIST, `steps/${RECORD_FILE}`];
+export const STEP_FILES: ReadonlySet<string> = new Set(ALL_STEPS.map((step) => `steps/${fileOf(step)}`));
+
+/** Git may convert line endings, which is not an edit. */
+export function checksum(bytes: Buffer): string {
+  return createHash('sha256').update(bytes.toString('latin1').replaceAll('\r\n', '\n')).digest('hex').slice(0, 16);
+}
+
+export function checksumOf(root: string, name: string): string | undefined {
+  const file = join(root, name);
+  return isFile(file) ? checksum(readFileSync(file)) : undefined;
+}
+
+/** The checksums of the release that `root` began as, by file name. */
+export function releaseFiles(root: string): Map<string, string> {
+  const text = readIfThere(join(root, RELEASE_LIST)) ?? readFileSync(join(ROOT, FIRST_LIST), 'utf8');
+  return new Map([...text.matchAll(/^(\w+) (.+)$/gm)].map(([, sum, name]) => [name!, sum!]));
+}
+
+/** The repository's files that did not come with the workshop. */
+export function addedFiles(root: string): string[] {
+  const shipped = releaseFiles(root);
+  return repositoryFiles(root).files.filter((name) => !shipped.has(name) && !GENERATED.includes(name));
+}
+
+/** What was changed in the copy `from` and is different in `root`. Undefined if its release cannot be identified. */
+export function changesLeftIn(from: string, root: string): string[] | undefined {
+  if (!existsSync(join(from, 'src', 'classroom', 'publish'))) return undefined;
+  const shipped = releaseFiles(from);
+  const { files, strangers } = repositoryFiles(from);
+  const changes: string[] = [];
+  for (const name of new Set([...shipped.keys(), ...files, ...strangers])) {
+    if (GENERATED.includes(name) || STEP_FILES.has(name) || name === 'node_modules') continue;
+    const old = checksumOf(from, name);
+    const isFolder = old === undefined && strangers.includes(name);
+    if (!isFolder && (old === shipped.get(name) || old === checksumOf(root, name))) continue;
+    if (!shipped.has(name)) changes.push(`added    ${name}`);
+    else if (old === undefined) changes.push(`deleted  ${name}`);
+    else changes.push(`edited   ${name}`);
+  }
+  return changes.sort();
+}

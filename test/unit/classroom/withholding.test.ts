@@ -1,0 +1,103 @@
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { expect, test } from 'vitest';
+import { repositoryFiles } from '../../../src/classroom/kit/repository-files.ts';
+import { importCourse, readCourse, releasedThrough, saveCourse } from '../../../src/classroom/publish/course.ts';
+import { isForStudents } from '../../../src/classroom/publish/edition-files.ts';
+import { exclusions, handoutNotes } from '../../../src/classroom/publish/handout-notes.ts';
+import { leakFinder } from '../../../src/classroom/publish/leaks.ts';
+import { addedFiles, changesLeftIn, checksum, checksumOf } from '../../../src/classroom/publish/release-files.ts';
+import { RELEASE_LIST, releaseFiles } from '../../../src/classroom/publish/release-files.ts';
+import { studentPages } from '../../../src/classroom/publish/student-pages.ts';
+import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { SOLUTION_STYLES, styledSolution } from '../../../src/course/content/variants.ts';
+import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
+import { ROOT } from '../support/cli.ts';
+import { temporaryFolder } from '../support/code-folder.ts';
+
+function folderWith(files: Record<string, string>): string {
+  const root = temporaryFolder();
+  for (const [name, text] of Object.entries(files)) replaceFile(join(root, name), text);
+  return root;
+}
+
+function listOf(...names: string[]): Record<string, string> {
+  return { [RELEASE_LIST]: names.map((name) => `${checksum(Buffer.from('shipped\n'))} ${name}\n`).join('') };
+}
+
+test.each([
+  ['', 'the file is empty'],
+  ['{\n"version": 1,\n}', 'line 2'],
+  ['{ "version": 2 }', 'newer version'],
+  ['{ "version": 1, "released": "3" }', '"released" must be'],
+  ['{ "version": 1, "released": -1 }', '"released" must be'],
+  ['{ "version": 1, "released": 0, "folder": "x", "exclude": "y" }', '"exclude" must be'],
+])('the course file %j gets its cause, and an upgrade from it withholds everything', (text, cause) => {
+  const root = temporaryFolder();
+  expect(() => importCourse(root, folderWith({ 'course.json': text }))).toThrow(cause);
+  expect(releasedThrough(root)).toBe(0);
+});
+
+test('an unreadable course file does not end withholding', () => {
+  expect(() => releasedThrough(folderWith({ 'course.json/file': '' }))).toThrow('cannot be read');
+});
+
+test('an upgrade keeps whatever either copy withholds', () => {
+  const [old, root, folder] = [temporaryFolder(), temporaryFolder(), temporaryFolder()];
+  saveCourse(old, { released: 2, folder, exclude: ['a'] });
+  importCourse(root, old);
+  saveCourse(old, { released: 5, folder, exclude: ['b'] });
+  importCourse(root, old);
+  expect(readCourse(root)).toEqual({ released: 2, folder, exclude: ['a', 'b'] });
+});
+
+test("an upgrade names the instructor's changes, and not the new release's", () => {
+  const list = listOf('docs/a', 'docs/b', 'docs/c');
+  const old = folderWith({ ...list, 'docs/a': 'shipped\r\n', 'docs/b': 'mine', 'exams/final.md': '' });
+  const root = folderWith({ 'docs/a': 'new', 'docs/b': 'new', 'docs/c': 'new' });
+  expect(changesLeftIn(old, root)).toEqual(['added    exams', 'deleted  docs/c', 'edited   docs/b']);
+});
+
+test('only the folders of released steps leave solutions/', () => {
+  const names = ['answers.md', '01-exam.md', '00-quiz/a.md', '02-push.md', '02-push/notes.md', '03-merge/merge.ts'];
+  expect(names.filter((name) => isForStudents(`solutions/${name}`, 2))).toEqual(['02-push/notes.md']);
+});
+
+test.each(SOLUTION_STYLES)('the %s solution is withheld until its step is released', (style) => {
+  const source = styledSolution(ROOT, ALL_STEPS[0]!, style)!;
+  expect([0, 1].map((released) => leakFinder(ROOT, released)(source))).toEqual(['01', undefined]);
+  expect([0, 1].map((released) => isForStudents('test/alternatives/01-peer-selection.md', released))).toEqual([
+    false,
+    true,
+  ]);
+});
+
+test('added files can be excluded, and ignored edits are named', () => {
+  const step = 'steps/02-push/push.ts';
+  const root = folderWith({ ...listOf('README.md', step), 'README.md': '', [step]: '', 'docs/a': '', 'docs/b/c': '' });
+  expect(handoutNotes(root, 0, exclusions(root, ['.\\docs\\b\\'])).join('\n')).toMatch(
+    /^Students get.*\n {2}docs\/a\n.*do not get.*\n {2}docs\/b\/c\nIgnored steps\/02.*\nIgnored .* README.md/,
+  );
+  for (const path of ['docs/typo', 'README.md']) expect(() => exclusions(root, [path])).toThrow('that you added');
+});
+
+test("the student edition's pages link only to files that it has", () => {
+  const all = repositoryFiles(ROOT).files;
+  const names = all.filter((name) => isForStudents(name, 0));
+  const files = new Map(names.map((name) => [name, readFileSync(join(ROOT, name))]));
+  const withheld = all.filter((name) => !files.has(name));
+  const pages = studentPages(files, withheld);
+  expect(String(pages.get('README.md'))).toContain('](docs/grading.md#which-tests-count)');
+  // This page is a template for the exported library, and the export draws its image.
+  pages.delete('take-home/README.md');
+  const targets = [...pages].flatMap(([name, page]) =>
+    [...String(page).matchAll(/(?:\]\(|src=")([\w./-]+)[#)"]/g)].map(([, path]) => posix.join(name, '..', path!)),
+  );
+  expect(targets.filter((target) => !names.some((name) => name.startsWith(target)))).toEqual([]);
+});
+
+test.skipIf(readCourse(ROOT) !== undefined)("publish does not take the workshop's files for an instructor's", () => {
+  const advice = 'run node --import tsx test/release/record-files.ts';
+  expect(addedFiles(ROOT), advice).toEqual([]);
+  expect(checksumOf(ROOT, 'README.md'), advice).toBe(releaseFiles(ROOT).get('README.md'));
+});
