@@ -24,8 +24,14 @@ export interface Lesson extends Step {
   readonly questions: Questions;
   readonly walkthrough: Walkthrough | undefined;
   readonly starter: string;
+  /** Every version of the starter that saved work may have begun as. */
+  readonly starters: readonly string[];
+  /** An instructor decides when this step's solution is released. */
+  readonly isInCourse: boolean;
   /** Undefined if the solution is not released. */
   readonly solution: string | undefined;
+  /** What Compare shows first. Released with `solution`. */
+  readonly plainSolution?: string | undefined;
   readonly why: string;
 }
 

@@ -14,6 +14,8 @@ export interface BuildOptions {
   readonly releasedThrough?: number;
   /** The folder to read articles, such as incidents, from. */
   readonly articleRoot?: string;
+  /** Articles and scenario files to leave out. By default, those that the course excludes. */
+  readonly exclude?: readonly string[] | undefined;
 }
 
 const STYLES = ['base', 'layout', 'prose', 'editor', 'simulation', 'diagrams', 'welcome'];
@@ -29,7 +31,7 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
   const script = await bundle('page/main.ts', {
     'generated:page': dataModule({
       lessons: await Promise.all(ALL_STEPS.map((step) => lessonOf(step, reference))),
-      articles: articlesIn(options.articleRoot ?? ROOT),
+      articles: articlesIn(options.articleRoot ?? ROOT, options.exclude),
       documents: readAll(['docs/node-api.md', 'docs/glossary.md', 'docs/real-systems.md', 'incidents/README.md']),
       workers: { runner, language, intake },
     }),
@@ -42,13 +44,17 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
     .replace('<!-- script -->', () => `<script>${inline}</script>`);
 }
 
-export async function buildRunner({ releasedThrough, articleRoot = ROOT }: BuildOptions = {}): Promise<string> {
+export async function buildRunner({
+  releasedThrough,
+  articleRoot = ROOT,
+  exclude,
+}: BuildOptions = {}): Promise<string> {
   const reference = new Reference(releasedThrough);
   const files = {
     ...readAll([...ALL_STEPS.map(({ folder }) => `steps/${folder}/hints.md`), 'src/gossip/types.ts']),
     ...reference.files(),
     ...(await reference.demos()),
-    ...scenarioFilesIn(articleRoot),
+    ...scenarioFilesIn(articleRoot, exclude),
   };
   return bundle('worker/runner.ts', { 'generated:files': dataModule({ files }), 'generated:tests': testsModule() });
 }

@@ -5,16 +5,22 @@ import { parseScript, traceWalkthrough, type Row } from '../../slides/model/walk
 import { readSettings, scenarioOf } from '../../src/canvas/model/settings.ts';
 import { filesIn, readText } from '../../src/course/content/material.ts';
 import { questionsOf } from '../../src/course/content/questions.ts';
-import { fileOf, type Step } from '../../src/course/content/steps.ts';
+import { fileOf, ALL_STEPS, type Step } from '../../src/course/content/steps.ts';
 import { readIfThere } from '../../src/platform/fs/files.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Article, CaptionedRow, Files, Lesson, Walkthrough } from '../protocol.ts';
 import type { Reference } from './reference.ts';
+import { isExcluded, readCourse } from '../../src/classroom/publish/course.ts';
+import { startersToPublish } from '../../src/classroom/publish/edition-files.ts';
+import { leakFinder } from '../../src/classroom/publish/leaks.ts';
+import { readManifest } from '../../src/course/source/edition.ts';
 
 /** Each subfolder with a README.md is an article, and its JSON files are scenarios that the article can quote. */
 const ARTICLE_FOLDER = 'incidents';
 
 export async function lessonOf(step: Step, reference: Reference): Promise<Lesson> {
+  const course = readCourse(ROOT);
+  const released = ALL_STEPS.filter((each) => reference.solution(each) !== undefined).length;
   return {
     ...step,
     path: `steps/${fileOf(step)}`,
@@ -22,24 +28,27 @@ export async function lessonOf(step: Step, reference: Reference): Promise<Lesson
     questions: questionsOf(ROOT, step),
     walkthrough: await walkthroughOf(step, reference),
     starter: reference.starter(step),
+    starters: startersToPublish(step, leakFinder(ROOT, released), course && readManifest(course.folder)),
+    isInCourse: (course ?? readManifest(ROOT)) !== undefined,
     solution: reference.solution(step),
     why: reference.why(step),
   };
 }
 
-export function articlesIn(root: string): Article[] {
+export function articlesIn(root: string, exclude = readCourse(root)?.exclude): Article[] {
   return filesIn(root, ARTICLE_FOLDER)
     .map((name) => `${ARTICLE_FOLDER}/${name}`)
-    .filter((id) => existsSync(join(root, id, 'README.md')))
+    .filter((id) => existsSync(join(root, id, 'README.md')) && !isExcluded(`${id}/README.md`, exclude))
     .map((id) => {
       const markdown = readText(root, `${id}/README.md`);
       return { id, markdown, title: /^# (.+)/m.exec(markdown)?.[1] ?? id };
     });
 }
 
-export function scenarioFilesIn(root: string): Files {
-  const paths = articlesIn(root).flatMap(({ id }) => filesIn(root, id).map((name) => `${id}/${name}`));
-  return Object.fromEntries(paths.filter((path) => path.endsWith('.json')).map((path) => [path, readText(root, path)]));
+export function scenarioFilesIn(root: string, exclude = readCourse(root)?.exclude): Files {
+  const paths = articlesIn(root, exclude).flatMap(({ id }) => filesIn(root, id).map((name) => `${id}/${name}`));
+  const scenarios = paths.filter((path) => path.endsWith('.json') && !isExcluded(path, exclude));
+  return Object.fromEntries(scenarios.map((path) => [path, readText(root, path)]));
 }
 
 /** The walkthrough in the deck's section for this step: slides/content/push.md for 02-push. */

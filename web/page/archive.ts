@@ -1,7 +1,9 @@
 /** Writes the zip format of `hand-in`. */
 import { strToU8, zipSync } from 'fflate';
+import { lessons } from 'generated:page';
 import { RECORD_FILE, serializeRecord, type StepRecord } from '../../src/course/content/submission-record.ts';
 import { allWork, isSubmitted, lessonAt } from './store.ts';
+import { fileOf } from '../../src/course/content/steps.ts';
 
 export function exportZip(): Blob {
   const files: Record<string, Uint8Array> = {};
@@ -12,6 +14,8 @@ export function exportZip(): Blob {
     files[path] = strToU8(source);
     if (lesson || history.caughtUp) record.set(path.slice('steps/'.length), history);
   }
-  files[`steps/${RECORD_FILE}`] = strToU8(serializeRecord(record));
+  const released = lessons.filter(({ solution }) => solution !== undefined).map(fileOf);
+  const solutions = lessons.some(({ isInCourse }) => isInCourse) ? released : undefined;
+  files[`steps/${RECORD_FILE}`] = strToU8(serializeRecord(record, { solutions }));
   return new Blob([new Uint8Array(zipSync(files))], { type: 'application/zip' });
 }

@@ -21,6 +21,7 @@ import { forgetOtherResults, runTests, scheduleTests } from './test-loop.ts';
 import { standingOf } from './testing.ts';
 import { download, importFiles } from './transfer.ts';
 import { setUpWelcome, showWelcome } from './welcome.ts';
+import { setUpUpdates } from './update.ts';
 
 const links = lessons.map(({ number, title }) =>
   el('a', { href: `#${number}` }, labelOf(number), el('span', {}, ` ${title}`)),
@@ -141,6 +142,7 @@ adoptImportedSteps();
 setUpTheme();
 setUpLayout();
 setUpToolbar();
+setUpUpdates();
 setUpWelcome();
 setUpSimulation();
 setUpLab();

@@ -79,6 +79,25 @@ export function workOn({ path, starter }: Lesson): Work {
   return load<Work>(path, { source: starter, caughtUp: false }, isWork);
 }
 
+function seenStarters({ number }: Lesson): string[] {
+  return load<string[]>(`starters:${number}`, [], (all) => all.every((each) => typeof each === 'string'));
+}
+
+/** The next build may not know this starter, and merging a correction needs it as the base. */
+export function rememberStarter(lesson: Lesson): void {
+  const seen = seenStarters(lesson);
+  if (!seen.includes(lesson.starter)) save(`starters:${lesson.number}`, [lesson.starter, ...seen]);
+}
+
+/** Every known version of a step's starter, the current one first. */
+export function startersOf(lesson: Lesson): string[] {
+  return [...new Set([lesson.starter, ...seenStarters(lesson), ...lesson.starters])];
+}
+
+export function isStarter(lesson: Lesson, source: string): boolean {
+  return startersOf(lesson).includes(source);
+}
+
 export function lessonOf({ number }: Step): Lesson {
   return lessons[number - 1]!;
 }

@@ -2,7 +2,7 @@
 import { lessons, workers } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
-import { isDone, required } from '../../src/runner/tests/outcome.ts';
+import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { IntakeApi, Lesson } from '../protocol.ts';
 import { applyChanges } from './actions.ts';
 import { exportZip } from './archive.ts';
@@ -10,6 +10,9 @@ import { asSentence, closeDialog, saveFile, showDialog, table } from './dom.ts';
 import { isSubmitted, lessonAt, otherFiles, unreadableSteps, workOn, type Work } from './store.ts';
 import { lastPassing, testStep } from './testing.ts';
 import { WorkerClient } from './worker-client.ts';
+import { scoreOf, type Score } from './score-preview.ts';
+import { explainTests } from '../../src/grade/report/explain-score.ts';
+import { POINTS, sum } from '../../src/grade/result.ts';
 
 const MAX_UPLOAD_BYTES = 200 * 2 ** 20;
 const intake = new WorkerClient<IntakeApi>(workers.intake, 60_000);
@@ -32,30 +35,54 @@ export function download(): void {
   const rows = results.map(({ lesson, cell }) => [`${labelOf(lesson.number)} ${lesson.title}`, cell]);
   const uses = 'Hand in the zip, import it in another browser, or continue in the terminal:';
   const command = el('pre', {}, 'node rumor update --from NAME.zip');
-  showDialog('Download your work', ...unreadable, warnings, table(['Step', 'Result'], rows), uses, command, form);
-  void preview(results, warnings);
+  const total = el('p', { role: 'status' });
+  showDialog(
+    'Download your work',
+    ...unreadable,
+    warnings,
+    table(['Step', 'Result'], rows),
+    total,
+    uses,
+    command,
+    form,
+  );
+  void preview(results, warnings, total);
 }
 
-async function preview(results: { lesson: Lesson; cell: HTMLElement }[], warnings: HTMLElement): Promise<void> {
+async function preview(
+  results: { lesson: Lesson; cell: HTMLElement }[],
+  warnings: HTMLElement,
+  total: HTMLElement,
+): Promise<void> {
+  const scores = new Map<number, Score>();
   for (const { lesson, cell } of results) {
     if (!cell.checkVisibility()) return;
-    const { source, caughtUp } = workOn(lesson);
-    const outcome = source === lesson.starter ? undefined : (await testStep(lesson)).outcome;
-    if (outcome === undefined) {
-      cell.textContent = 'not started';
-    } else if (isDone(outcome)) {
-      cell.textContent = caughtUp ? '» caught up' : '✓ passes';
-      cell.className = 'good';
-      continue;
-    } else {
-      const tests = required(outcome);
-      const count = `${tests.filter(({ passed }) => passed).length} of ${tests.length} tests pass`;
-      const open = outcome.gaps?.open.length ? 'has open gaps' : count;
-      cell.textContent = `✗ ${outcome.trouble ? 'the tests cannot run' : open}`;
-      cell.className = 'bad';
+    const score = await scoreOf(lesson, scores);
+    scores.set(lesson.number, score);
+    cell.textContent = statusOf(lesson, score);
+    if (score.run !== undefined && score.waitsFor === undefined) {
+      cell.append(` (${score.points ?? '?'} of ${POINTS} points)`);
+      cell.className = isDone(score.run) ? 'good' : 'bad';
     }
-    if (lastPassing(lesson).source !== source) warnings.append(regression(lesson));
+    const isChanged = lastPassing(lesson).source !== workOn(lesson).source;
+    if (isChanged && !isDone((await testStep(lesson)).outcome)) warnings.append(regression(lesson));
   }
+  const points = [...scores.values()].flatMap((score) => score.points ?? []);
+  const bound = points.length < scores.size ? 'at least ' : '';
+  total.append(`Total: ${bound}${sum(points)} of ${POINTS * scores.size} points. `);
+  total.append('Your instructor decides which steps count.');
+  if ([...scores.values()].some(({ waitsFor }) => waitsFor !== undefined)) {
+    total.append(' A waiting step is graded on the reference solutions, and earns full points if it is correct.');
+  }
+}
+
+function statusOf(lesson: Lesson, { run, waitsFor }: Score): string {
+  if (waitsFor !== undefined) return `waiting: cannot be scored here until step ${labelOf(waitsFor.number)} passes`;
+  if (workOn(lesson).caughtUp) return `» caught up: ${run === undefined ? 'no points' : 'your attempt counts'}`;
+  if (run === undefined) return 'not started';
+  if (isDone(run)) return '✓ passes';
+  if (run.trouble !== undefined) return '✗ the tests cannot run';
+  return `✗ ${explainTests(run)}`;
 }
 
 /** Lessons ask learners to break working code, and it is easy to forget to undo that. */

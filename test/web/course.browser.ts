@@ -1,0 +1,80 @@
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { fillGaps, starterOf } from '../../src/course/content/gaps.ts';
+import { solutionOf } from '../../src/course/content/material.ts';
+import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
+import { removeFolder } from '../../src/platform/fs/remove.js';
+import { ROOT } from '../../src/platform/fs/root.ts';
+import type { Page } from '../slides/driver.ts';
+import { expectText } from './expect-text.ts';
+import { buildInto, launch } from './support.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'rumor-web-'));
+const url = await buildInto(folder, { releasedThrough: 2 });
+const browser = await launch();
+afterAll(async () => {
+  await browser.close();
+  removeFolder(folder);
+});
+
+const path = (step: number): string => `steps/${fileOf(ALL_STEPS[step - 1]!)}`;
+const solution = (step: number): string => solutionOf(ROOT, ALL_STEPS[step - 1]!);
+const ATTEMPT = fillGaps(solution(1), () => ['  return members.filter((id) => id !== self).slice(0, fanout);']);
+
+async function openWith(stored: Record<string, unknown>): Promise<Page> {
+  const context = await browser.newContext({ reducedMotion: 'reduce' });
+  onTestFinished(() => context.close());
+  const page = await context.newPage();
+  await page.addInitScript((items) => {
+    for (const [key, value] of Object.entries(items)) {
+      localStorage[`rumor-has-it:${key}`] ??= JSON.stringify({ version: 1, value });
+    }
+  }, stored);
+  await page.goto(`${url}#1`);
+  return page;
+}
+
+function savedSource(page: Page, step: number): Promise<string> {
+  return page.evaluate((key) => JSON.parse(localStorage[`rumor-has-it:${key}`]).value.source, path(step));
+}
+
+test('a correction of one operator reaches a begun step, and can be undone', async () => {
+  const withBug = (code: string): string => code.replace(/^( +if \(.*)===/m, '$1!==');
+  const starter = starterOf(solution(5), 5);
+  const begin = (code: string): string => fillGaps(code, () => ['    return [];']);
+  const source = begin(withBug(starter));
+  const page = await openWith({ 'starters:5': [withBug(starter)], [path(5)]: { source, caughtUp: false } });
+  await page.click('#update button');
+  await expectText(page, 'dialog', 'Updated failure-detection.ts');
+  expect(await savedSource(page, 5)).toBe(begin(starter));
+  await page.reload();
+  expect(await page.textContent('#update')).toBe('');
+  await page.click('#undo');
+  await page.click('dialog p:has-text("Before update") button');
+  expect(await savedSource(page, 5)).toBe(source);
+});
+
+test('a correction that would break the step is not applied', async () => {
+  const withHelper = (code: string): string => `${code}\nexport const removedHelper = [1, 2, 3];\n`;
+  const source = withHelper(fillGaps(solution(1), () => ['  return removedHelper;']));
+  const page = await openWith({
+    'starters:1': [withHelper(starterOf(solution(1), 1))],
+    [path(1)]: { source, caughtUp: false },
+  });
+  await page.click('#update button');
+  await expectText(page, 'dialog', 'select-peers.ts was not changed');
+  expect(await savedSource(page, 1)).toBe(source);
+});
+
+test("Download previews the grader's points, and says which step is waiting", async () => {
+  const page = await openWith({
+    [path(1)]: { source: solution(1), caughtUp: true, attempt: ATTEMPT },
+    [path(2)]: { source: starterOf(solution(2), 2, 1), caughtUp: false },
+    [path(4)]: { source: solution(4), caughtUp: false },
+  });
+  await page.click('#download');
+  await expectText(page, 'dialog', 'Total: at least 2.8 of 80 points');
+  expect(await page.innerText('dialog')).toMatch(/01 .*attempt counts \(2.8 of[^]*04 .*waiting.* step 03 passes/);
+});

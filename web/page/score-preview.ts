@@ -1,0 +1,68 @@
+/** Scores saved work by the grader's rules. Unlike the Tests panel, it never fills open gaps with the reference. */
+import { workers } from 'generated:page';
+import { withoutMarks } from '../../src/course/content/gaps.ts';
+import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
+import { mark, type Marked } from '../../src/grade/result.ts';
+import { RUBRICS } from '../../src/grade/scoring/rubrics.ts';
+import { isDone } from '../../src/runner/tests/outcome.ts';
+import type { Files, Lesson, RunnerApi } from '../protocol.ts';
+import { allWork, currentFiles, isStarter, lessonAt, lessonOf, workOn } from './store.ts';
+import { TEST_TIMEOUT_MS } from './testing.ts';
+import { WorkerClient } from './worker-client.ts';
+
+const runner = new WorkerClient<RunnerApi>(workers.runner, TEST_TIMEOUT_MS);
+
+export interface Score {
+  /** Undefined if only the grader can tell. */
+  readonly points: number | undefined;
+  readonly run?: Marked;
+  /** An unfinished earlier step that no released solution can replace. */
+  readonly waitsFor?: Step;
+}
+
+/** @param earlier the scores of the steps before `lesson`, by number */
+export async function scoreOf(lesson: Lesson, earlier: ReadonlyMap<number, Score>): Promise<Score> {
+  const { source, caughtUp, attempt } = workOn(lesson);
+  const graded = caughtUp ? attempt : source;
+  if (graded === undefined || isStarter(lesson, graded)) return { points: 0 };
+  const run = await bestRun(lesson, caughtUp ? filesBeforeCatchUp() : currentFiles());
+  const waitsFor = dependenciesOf(lesson).find((step) => {
+    const other = earlier.get(step.number)?.run;
+    return lessonOf(step).solution === undefined && (other === undefined || !isDone(other));
+  });
+  if (waitsFor !== undefined && !isDone(run)) return { points: undefined, run, waitsFor };
+  const isKnown = lesson.folder in RUBRICS && run.trouble === undefined;
+  return { points: isKnown ? run.points : undefined, run };
+}
+
+/** The better of two runs: on the learner's earlier steps, and on their released solutions. */
+export async function bestRun(lesson: Lesson, files: Files): Promise<Marked> {
+  const own = await runAsWritten(lesson, files);
+  const solutions = dependenciesOf(lesson)
+    .map(lessonOf)
+    .flatMap(({ path, solution }) => (solution === undefined ? [] : [[path, solution] as const]));
+  if (isDone(own) || solutions.length === 0) return own;
+  const reference = await runAsWritten(lesson, { ...files, ...Object.fromEntries(solutions) });
+  return reference.points >= own.points ? reference : own;
+}
+
+async function runAsWritten({ number, folder, path }: Lesson, files: Files): Promise<Marked> {
+  const rubric = RUBRICS[folder] ?? { scored: [] };
+  try {
+    // The runner fills only the gaps that have markers.
+    const { outcome } = await runner.call('test', { ...files, [path]: withoutMarks(files[path]!) }, number);
+    const tests = outcome.tests.map(({ title, passed, further }) => ({ title, passed, further }));
+    return mark({ tests, trouble: outcome.trouble && { message: outcome.trouble.message } }, rubric);
+  } catch (error) {
+    return mark({ tests: [], trouble: { message: (error as Error).message } }, rubric);
+  }
+}
+
+function filesBeforeCatchUp(): Files {
+  const files = { ...currentFiles() };
+  for (const [path, { caughtUp, attempt }] of Object.entries(allWork())) {
+    const lesson = lessonAt(path);
+    if (lesson && caughtUp && attempt !== undefined && !isStarter(lesson, attempt)) files[path] = attempt;
+  }
+  return files;
+}
