@@ -8,7 +8,7 @@ import { Refusal } from '../../platform/refusal.ts';
 import { machineClock, type Address, type Transport } from '../transport.ts';
 import { openUdp, whyNotListening } from '../udp.ts';
 import { SerfBridge } from './bridge.ts';
-import { decodeState, encodeState, type ClusterState, type MemberRecord } from './codec.ts';
+import { decodeState, encodeState, ZERO_CLOCKS, type ClusterState, type MemberRecord } from './codec.ts';
 import { addressOf } from './directory.ts';
 
 const SYNC_INTERVAL = 30_000;
@@ -120,7 +120,7 @@ class SerfAgent {
   async #join(): Promise<void> {
     const { seed, onView } = this.#options;
     // Send an empty list first, so that a name conflict is found before it can disturb the name's owner.
-    const state = await exchange(this.#connect(seed), encodeState([], true));
+    const state = await exchange(this.#connect(seed), encodeState({ members: [], clocks: ZERO_CLOCKS }, true));
     if (typeof state === 'string') throw new JoinError(`cannot join ${seed}: ${JOIN_FAILURES[state]}`);
 
     const [self] = this.#bridge.members();
@@ -144,7 +144,7 @@ class SerfAgent {
   }
 
   async #sync(socket: Socket): Promise<void> {
-    const state = await exchange(socket, encodeState(this.#bridge.sharedMembers(), false));
+    const state = await exchange(socket, encodeState(this.#bridge.sharedState(), false));
     if (typeof state !== 'string') this.#attempt(() => this.#bridge.merge(state));
   }
 

@@ -2,8 +2,8 @@ import type { CreateNode, GossipEvent, GossipNode, Message, NodeId, NodeSetup } 
 import type { Random, StoringNode, Update } from '../../gossip/types.ts';
 import { NodeCaller } from '../../host/node/validate-effects.ts';
 import type { Address } from '../transport.ts';
-import { decodePacket, encodeIntent, encodePackets } from './codec.ts';
-import type { ClusterState, Identity, MemberRecord, WireMessage } from './codec.ts';
+import { decodeClocks, decodePacket, encodeIntent, encodePackets, ZERO_CLOCKS } from './codec.ts';
+import type { Clocks, ClusterState, Identity, MemberRecord, WireMessage } from './codec.ts';
 import { addressOf, Directory, SELF, toUpdate } from './directory.ts';
 import { memberKey } from '../../host/node/membership.ts';
 
@@ -59,7 +59,7 @@ export class SerfBridge {
   /** For how many rounds each member has been dead or left. */
   readonly #departedRounds = new Map<NodeId, number>();
   #sequence = 0;
-  #lamportTime = 0;
+  #clocks = ZERO_CLOCKS;
 
   constructor(options: BridgeOptions) {
     this.#options = options;
@@ -93,18 +93,24 @@ export class SerfBridge {
       .map((member) => ({ ...member, status: 'alive' }));
   }
 
+  /** An agent that joins through this node starts from these clocks. If they lag, its leave is ignored as stale. */
+  sharedState(): ClusterState {
+    return { members: this.sharedMembers(), clocks: this.#clocks };
+  }
+
   startRound(): void {
     this.#ageDepartedMembers();
     this.#dispatch({ type: 'round' });
   }
 
   receive(from: Address, packet: Uint8Array): void {
+    for (const clocks of decodeClocks(packet)) this.#witness(clocks);
     for (const message of decodePacket(packet)) this.#receiveMessage(from, message);
   }
 
   /** Merges a push-pull. As in memberlist, a reported death counts only as a suspicion, which can be refuted. */
-  merge({ members, lamportTime }: ClusterState): void {
-    this.#lamportTime = Math.max(this.#lamportTime, lamportTime);
+  merge({ members, clocks }: ClusterState): void {
+    this.#witness(clocks);
     for (const member of members) this.#learn(member.status === 'dead' ? { ...member, status: 'suspect' } : member);
     for (const member of members.filter(({ status }) => status === 'alive')) this.#promptRefutation(member);
   }
@@ -115,12 +121,22 @@ export class SerfBridge {
   }
 
   announceIntent(intent: 'join' | 'leave'): void {
-    this.#broadcast([encodeIntent(intent, this.#options.self.Node, ++this.#lamportTime)]);
+    const time = this.#clocks.LTime + 1;
+    this.#witness({ ...ZERO_CLOCKS, LTime: time + 1 });
+    this.#broadcast([encodeIntent(intent, this.#options.self.Node, time)]);
   }
 
   /** Serf logs this as a failure unless it has already processed the leave intent. */
   announceLeft(): void {
     this.#broadcast(this.#aboutSelf('left'));
+  }
+
+  #witness({ LTime, EventLTime, QueryLTime }: Clocks): void {
+    this.#clocks = {
+      LTime: Math.max(this.#clocks.LTime, LTime),
+      EventLTime: Math.max(this.#clocks.EventLTime, EventLTime),
+      QueryLTime: Math.max(this.#clocks.QueryLTime, QueryLTime),
+    };
   }
 
   #aboutSelf(status: 'alive' | 'left'): Uint8Array[] {

@@ -22,6 +22,9 @@ const TYPE = {
   checksum: 12,
 } as const;
 const INTENT_TYPE = { leave: 0, join: 1 } as const;
+const SERF_STATE_TYPE = 2;
+/** The clock that stamps each type of Serf message: leave, join, user event and query. */
+const CLOCK_OF: Readonly<Record<number, keyof Clocks>> = { 0: 'LTime', 1: 'LTime', 3: 'EventLTime', 4: 'QueryLTime' };
 const STATUSES = ['alive', 'suspect', 'dead', 'left'] as const;
 
 /** Serf sends up to 1,400 bytes plus a checksum; the rest is headroom. */
@@ -30,6 +33,8 @@ export const MAX_STATE_BYTES = 1 << 20;
 const MAX_FIELD_BYTES = 512;
 /** One below the largest uint32, so that there is always a higher incarnation to refute with. */
 const MAX_INCARNATION = 2 ** 32 - 2;
+/** Leaves room to keep counting exactly. */
+const MAX_LAMPORT_TIME = 2 ** 52;
 const DECODING = { rawStrings: true, maxArrayLength: 1024 };
 
 export type Status = (typeof STATUSES)[number];
@@ -56,10 +61,13 @@ export type WireMessage =
   | { type: 'suspect' | 'dead'; Incarnation: number; Node: string; From: string }
   | ({ type: 'alive'; Incarnation: number } & Identity);
 
+/** Serf's Lamport clocks for intents, user events and queries. Each holds the next unused time. */
+export type Clocks = Readonly<Record<'LTime' | 'EventLTime' | 'QueryLTime', number>>;
+export const ZERO_CLOCKS: Clocks = { LTime: 0, EventLTime: 0, QueryLTime: 0 };
+
 export interface ClusterState {
   readonly members: readonly MemberRecord[];
-  /** Serf's Lamport clock, which orders join and leave intents. */
-  readonly lamportTime: number;
+  readonly clocks: Clocks;
 }
 
 export type DecodedState = ClusterState | 'incomplete' | 'encrypted' | 'invalid';
@@ -90,22 +98,38 @@ export function encodeIntent(intent: keyof typeof INTENT_TYPE, name: string, lam
   return Buffer.concat([Uint8Array.of(TYPE.user), frame(INTENT_TYPE[intent], [{ LTime: lamportTime, Node: name }])]);
 }
 
-export function encodeState(members: readonly MemberRecord[], isJoin: boolean): Uint8Array {
+export function encodeState({ members, clocks }: ClusterState, isJoin: boolean): Uint8Array {
   const records = members.map(({ Node, status, ...rest }) => ({
     ...rest,
     Name: Node,
     State: STATUSES.indexOf(status),
   }));
-  return frame(TYPE.pushPull, [{ Nodes: records.length, UserStateLen: 0, Join: isJoin }, ...records]);
+  const serfState = frame(SERF_STATE_TYPE, [clocks]);
+  const header = { Nodes: records.length, UserStateLen: serfState.length, Join: isJoin };
+  return Buffer.concat([frame(TYPE.pushPull, [header, ...records]), serfState]);
 }
 
 /** Returns the membership messages in a UDP packet, or none if the packet is malformed or oversized. */
 export function decodePacket(packet: Uint8Array): WireMessage[] {
+  return decodeParts(packet, decodeMessage);
+}
+
+/** Returns, for each of Serf's own messages in a UDP packet, how far the clocks must have advanced. */
+export function decodeClocks(packet: Uint8Array): Clocks[] {
+  return decodeParts(packet, (message) => {
+    const clock = CLOCK_OF[message[1]!];
+    if (message[0] !== TYPE.user || clock === undefined) return undefined;
+    const { LTime } = decode(message.subarray(2), DECODING) as Fields;
+    return { ...ZERO_CLOCKS, [clock]: integer(LTime, MAX_LAMPORT_TIME) + 1 };
+  });
+}
+
+function decodeParts<T>(packet: Uint8Array, decodePart: (part: Uint8Array) => T | undefined): T[] {
   if (packet.length > MAX_PACKET_BYTES) return [];
   try {
     // memberlist applies each wrapper at most once and in this order, so nesting cannot multiply the work.
     const parts = splitCompound(decompress(verifyChecksum(packet), MAX_PACKET_BYTES));
-    return parts.flatMap((part) => decodeMessage(part) ?? []);
+    return parts.flatMap((part) => decodePart(part) ?? []);
   } catch {
     return [];
   }
@@ -124,8 +148,8 @@ export function decodeState(received: Uint8Array): DecodedState {
     // Serf appends a type byte and a map, which parse as two more values.
     const hasSerfState = integer(header.UserStateLen) > 0;
     if (values.length < count + (hasSerfState ? 2 : 0)) return 'incomplete';
-    const lamportTime = hasSerfState ? integer(values[count + 1]!.LTime, Number.MAX_SAFE_INTEGER) : 0;
-    return { members: values.slice(0, count).map(memberRecord), lamportTime };
+    const clocks = hasSerfState ? clocksIn(values[count + 1]!) : ZERO_CLOCKS;
+    return { members: values.slice(0, count).map(memberRecord), clocks };
   } catch (error) {
     // The MessagePack decoder throws a RangeError when it runs out of input.
     return error instanceof RangeError ? 'incomplete' : 'invalid';
@@ -181,6 +205,14 @@ function decodeMessage(message: Uint8Array): WireMessage | undefined {
   const Incarnation = integer(fields.Incarnation, MAX_INCARNATION);
   if (type === TYPE.alive) return { type: 'alive', Incarnation, ...identity(Node, fields) };
   return { type: type === TYPE.dead ? 'dead' : 'suspect', Incarnation, Node, From: text(fields.From) };
+}
+
+function clocksIn({ LTime, EventLTime = 0, QueryLTime = 0 }: Fields): Clocks {
+  return {
+    LTime: integer(LTime, MAX_LAMPORT_TIME),
+    EventLTime: integer(EventLTime, MAX_LAMPORT_TIME),
+    QueryLTime: integer(QueryLTime, MAX_LAMPORT_TIME),
+  };
 }
 
 function memberRecord(fields: Fields): MemberRecord {

@@ -127,6 +127,20 @@ describe.runIf(HAS_SERF)('with a real agent', () => {
     expect(c.log()).not.toMatch(/EventMember(Failed|Leave): b/);
   });
 
+  test('an agent that rejoins through the node and then leaves is listed as left', async () => {
+    const a = await startAgent('a');
+    const node = await startMember('ann', a.address);
+    const bind = `-bind=127.0.0.1:${await freePort()}`;
+    for (const seed of [a.address, `127.0.0.1:${node.port}`]) {
+      const b = await startAgent('b', bind, `-join=${seed}`);
+      await a.lists(/^b .* alive/m);
+      await node.sees('b', 'alive');
+      await Promise.all([b.run('leave'), once(b.child, 'exit')]);
+      await a.lists(/^b .* (left|failed)/m);
+      expect(await a.run('members')).toMatch(/^b .* left/m);
+    }
+  });
+
   test('a relayed suspicion names the original accuser', async () => {
     const agent = await startAgent('a');
     const node = await startMember('ann', agent.address);

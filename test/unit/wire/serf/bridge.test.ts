@@ -29,6 +29,7 @@ const record = (name: string, port: number): MemberRecord => ({
   Incarnation: 1,
   status: 'alive',
 });
+const CLOCKS = { LTime: 5, EventLTime: 6, QueryLTime: 7 };
 const PING: WireMessage = { type: 'ping', SeqNo: 77, Node: 'me' };
 const PING_REQ: WireMessage = { type: 'ping-req', SeqNo: 900, Node: 'b', Target: Uint8Array.of(127, 0, 0, 1), Port: 3 };
 
@@ -43,7 +44,7 @@ function joined() {
     after: (milliseconds, callback) => clock.after(milliseconds, callback),
     send: (to, packet) => sent.push(...decodePacket(packet).map((each) => ({ ...each, to: Number(to.split(':')[1]) }))),
   });
-  bridge.merge({ members: [record('a', 2), record('b', 3)], lamportTime: 1 });
+  bridge.merge({ members: [record('a', 2), record('b', 3)], clocks: CLOCKS });
   const receive = (port: number, ...messages: WireMessage[]) => {
     bridge.receive(`127.0.0.1:${port}`, encodePackets(messages)[0]!);
     return sent.splice(0);
@@ -89,7 +90,7 @@ test('a ping from an unknown member is acked, but a ping for another name is not
 
 test('a death in a push-pull is a suspicion, and a self-reported death is a leave', () => {
   const { bridge, receive, statuses } = joined();
-  bridge.merge({ members: [{ ...record('a', 2), status: 'dead' }], lamportTime: 1 });
+  bridge.merge({ members: [{ ...record('a', 2), status: 'dead' }], clocks: CLOCKS });
   receive(3, { type: 'dead', Node: 'b', Incarnation: 1, From: 'b' });
   expect(statuses()).toEqual(['alive', 'suspect', 'left']);
 });
@@ -114,7 +115,7 @@ test('a relayed suspicion keeps its accuser, and one from a push-pull goes only 
   expect(new Set(accusationsIn(gossiped, 2).map(({ From }) => From))).toEqual(new Set(['witness']));
 
   const synced = joined();
-  synced.bridge.merge({ members: [{ ...record('b', 3), status: 'suspect' }], lamportTime: 1 });
+  synced.bridge.merge({ members: [{ ...record('b', 3), status: 'suspect' }], clocks: CLOCKS });
   expect(new Set(accusationsIn(synced, 2).map(({ to }) => to))).toEqual(new Set([3]));
   expect(synced.bridge.sharedMembers().map(({ status }) => status)).toEqual(['alive', 'alive', 'alive']);
 });
@@ -149,6 +150,18 @@ test('deaths declared during a partition are not spread after it heals', () => {
   expect(accusationsIn(cluster, 3)).toEqual([]);
 });
 
+test.each([
+  ['leave', 0, 'LTime'],
+  ['join', 1, 'LTime'],
+  ['user event', 3, 'EventLTime'],
+  ['query', 4, 'QueryLTime'],
+])('a push-pull carries a clock that is past the latest %s', (_name, type, clock) => {
+  const { bridge } = joined();
+  for (const LTime of [40, 20, 'invalid']) bridge.receive('127.0.0.1:2', Uint8Array.of(8, type, ...encode({ LTime })));
+  bridge.merge({ members: [], clocks: CLOCKS });
+  expect(decodeState(encodeState(bridge.sharedState(), false))).toMatchObject({ clocks: { ...CLOCKS, [clock]: 41 } });
+});
+
 test('many updates are split into packets of at most 1,400 bytes', () => {
   const messages = Array.from({ length: 100 }, (_, i) => ({
     type: 'alive' as const,
@@ -162,9 +175,9 @@ test('many updates are split into packets of at most 1,400 bytes', () => {
 
 test('a push-pull is incomplete until its last byte', () => {
   const members = [record('a', 2), record('b', 3)];
-  const bytes = encodeState(members, true);
+  const bytes = encodeState({ members, clocks: CLOCKS }, true);
   for (let end = 1; end < bytes.length; end++) expect(decodeState(bytes.subarray(0, end))).toBe('incomplete');
-  expect(decodeState(bytes)).toEqual({ members, lamportTime: 0 });
+  expect(decodeState(bytes)).toEqual({ members, clocks: CLOCKS });
   expect(decodeState(Buffer.concat([bytes], MAX_STATE_BYTES + 1))).toBe('invalid');
 });
 
