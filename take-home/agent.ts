@@ -1,11 +1,9 @@
-/** A running member. It runs step 08, and routes what the node sends and receives through the other modules. */
+/** A running member. It routes what the steps send and receive through the other modules. */
 import { createHash } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import type { NodeId, Update } from '../src/gossip/types.ts';
 import { isNewer } from '../steps/03-merge/merge.ts';
 import type { RepairMessage } from '../steps/07-anti-entropy/anti-entropy.ts';
-import { createNode, encode, run, type Member } from '../steps/08-cluster/cluster.ts';
-import { advertisedHost, formatAddress, type Endpoint } from './address.ts';
 import { Arrival, type JoinResult } from './arrival.ts';
 import type { Context } from './context.ts';
 import { Departure } from './departure.ts';
@@ -14,13 +12,15 @@ import { EagerPush } from './eager-push.ts';
 import { Identity } from './identity.ts';
 import { Membership, type Peer } from './membership.ts';
 import { Notifier, type Events } from './notifier.ts';
-import { nodeSetup, random, REDUNDANT_PUSHES, STEP_ROUND, type Config } from './options.ts';
+import { STEP_ROUND, type Config } from './options.ts';
 import { Outbox } from './outbox.ts';
 import { senderFormat, unpack } from './packets.ts';
 import { Reaper } from './reaper.ts';
-import { countRedundant, isEagerPush, recordKeys, redundant, statusKey, subjectOf } from './records.ts';
+import { isEagerPush, recordKeys, redundant, statusKey, subjectOf } from './records.ts';
 import { RumorBudget } from './rumor-budget.ts';
+import type { Seeds } from './seeds.ts';
 import type { UdpSocket } from './socket.ts';
+import { StepRunner, type StepHost } from './step-runner.ts';
 import { Store } from './store.ts';
 import { announceSuspicion, doubtDeath, pingSuspects, suspects } from './suspects.ts';
 import { Sync } from './sync.ts';
@@ -46,14 +46,15 @@ export class Agent {
   readonly #sync: Sync;
   readonly #eager: EagerPush;
   readonly #notifier: Notifier;
-  readonly #member: Member;
-  #deliverToNode: (from: NodeId, bytes: Uint8Array) => void = () => {};
   #arrival: Arrival | undefined;
   #departure: Departure | undefined;
 
-  constructor(config: Config, socket: UdpSocket, seeds: readonly Endpoint[]) {
-    const context = createContext(config, socket);
-    this.address = formatAddress({ host: advertisedHost(socket.host, seeds), port: socket.port });
+  constructor(config: Config, socket: UdpSocket, seeds: Seeds) {
+    const context = createContext(config, socket, {
+      send: (to, message) => this.#send(to, message),
+      after: (delay, then) => this.#timers.after((delay * config.round) / STEP_ROUND, () => this.#runTimer(then)),
+    });
+    this.address = socket.advertisedAddress(seeds.endpoints());
     this.#socket = socket;
     this.#context = context;
     this.#identity = new Identity(context, this.address);
@@ -64,19 +65,10 @@ export class Agent {
     this.#sync = new Sync(context);
     this.#eager = new EagerPush(context, this.#timers);
     this.#notifier = new Notifier(this.events, context.membership, this.#store);
-    this.#member = run(context.node, {
-      random,
-      send: (to, bytes) => this.#send(to, JSON.parse(Buffer.from(bytes).toString())),
-      after: (delay, then) => this.#timers.after((delay * config.round) / STEP_ROUND, () => this.#runTimer(then)),
-      listen: (listener) => {
-        this.#deliverToNode = listener;
-      },
-    });
   }
 
   async join(): Promise<JoinResult> {
     const { config, node, transport } = this.#context;
-    const seeds = this.#discovery.seeds();
     const arrival = new Arrival(this.#context, this.#sync, this.#timers);
     this.#arrival = arrival;
     transport.onMessage = (from, payload) => this.#receive(from, payload);
@@ -85,8 +77,8 @@ export class Agent {
       pingSuspects(this.#context);
       this.#discovery.watchSeeds();
     });
-    this.#member.join(seeds);
-    const result = await arrival.run(seeds);
+    node.join(this.#discovery.seeds());
+    const result = await arrival.run(() => this.#discovery.seeds());
     this.#arrival = undefined;
 
     this.#discovery.checkSeeds();
@@ -117,14 +109,15 @@ export class Agent {
   }
 
   async leave(): Promise<void> {
-    const { membership, transport } = this.#context;
+    const { node, membership, transport } = this.#context;
     const seeds = this.#discovery.seeds();
     const lost = this.#reaper.lostAddresses().slice(0, MAX_LOST_FALLBACKS);
     const newcomers = membership.newcomers().flatMap((peer) => transport.addressesOf(peer));
-    const fallbacks = [...seeds, ...lost, ...newcomers];
-    this.#departure = new Departure(this.#context, this.#sync, this.#store.updates(), fallbacks);
-    this.#member.leave();
+    const fallbacks = [...lost, ...newcomers];
+    this.#departure = new Departure(this.#context, this.#sync, this.#discovery, this.#store.updates(), fallbacks);
+    node.leave();
     this.#timers.stop();
+    this.#discovery.stop();
     const unsent = await this.#departure.run();
     // The last member of a cluster is expected to take the data with it, unlike one that never reached its seeds.
     const isExpected =
@@ -138,6 +131,7 @@ export class Agent {
     for (const key of this.#store.tick()) this.#sync.valueChanged(key);
     for (const member of this.#reaper.tick()) this.#memberChanged(member);
     this.#identity.tick();
+    this.#context.node.tick();
     this.#budget.tick();
     this.#discovery.tick();
     this.#sync.tick();
@@ -175,11 +169,11 @@ export class Agent {
   }
 
   #receiveMessage(from: NodeId, message: RepairMessage): void {
+    const { node, outbox } = this.#context;
     if (message.type === 'digest' || message.updates === undefined) {
-      this.#deliverToNode(from, encode(message));
+      node.deliver(from, message);
       return;
     }
-    const { node, outbox } = this.#context;
     this.#reaper.noticeReturns(from, message.updates);
     const news: Update[] = [];
     for (const update of message.updates) {
@@ -190,7 +184,7 @@ export class Agent {
       // Without feedback on the original update, the sender would push it forever.
       if (message.type === 'push' && (!isNews || admitted !== update)) outbox.send(from, redundant(update));
     }
-    this.#deliverToNode(from, encode({ ...message, updates: news }));
+    node.deliver(from, { ...message, updates: news });
     for (const update of news) {
       this.#refresh(update.key);
       this.#forward(from, message, update);
@@ -207,7 +201,7 @@ export class Agent {
       this.#eager.add(update.key);
     } else if (message.type === 'delta' && this.#arrival !== undefined) {
       // The cluster already has what a newcomer downloads.
-      countRedundant(node, update, REDUNDANT_PUSHES);
+      node.mute(update);
     } else if (message.type === 'push' || isEagerPush(message) || member === from) {
       // Suspicions travel at the normal pace, so that most are refuted before every member pings the suspect.
       const isAccusation = member !== undefined && update.key === statusKey(member) && update.value !== 'alive';
@@ -247,10 +241,10 @@ export class Agent {
   }
 }
 
-function createContext(config: Config, socket: UdpSocket): Context {
+function createContext(config: Config, socket: UdpSocket, host: StepHost): Context {
   // The steps identify members by number.
   const id = createHash('sha256').update(config.name).digest().readUIntBE(0, 6);
-  const node = createNode(nodeSetup(id));
+  const node = new StepRunner(id, host);
   const transport = new Transport(socket, id, config.secret, Math.max(1, Date.now()));
   const membership = new Membership(node, transport);
   const outbox = new Outbox(transport, (to) => membership.formatFor(to));

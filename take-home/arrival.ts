@@ -50,7 +50,7 @@ export class Arrival {
     });
   }
 
-  async run(seeds: readonly string[]): Promise<JoinResult> {
+  async run(seeds: () => readonly string[]): Promise<JoinResult> {
     await this.#search(seeds);
     let [peer] = this.#responders;
     if (peer === undefined) return 'alone';
@@ -80,12 +80,12 @@ export class Arrival {
   }
 
   /** A member that is its own only seed waits too: if it has restarted, its peers are looking for it. */
-  async #search(seeds: readonly string[]): Promise<void> {
+  async #search(seeds: () => readonly string[]): Promise<void> {
     const { config, node, outbox } = this.#context;
     if (config.seeds.length === 0) return;
     const hasReply = (): boolean => this.#responders.size > 0;
     for (let attempt = 0; attempt < SEARCH_ROUNDS * ATTEMPTS_PER_ROUND && !hasReply(); attempt++) {
-      for (const seed of seeds) outbox.send(seed, statusPing(node.id));
+      for (const seed of seeds()) outbox.send(seed, statusPing(node.id));
       await waitUntil(hasReply, retryInterval(this.#context));
     }
   }

@@ -75,12 +75,14 @@ export class Comparison {
   #compare(range: string, versions: readonly Version[]): void {
     if (!this.#unanswered.delete(range)) return;
     this.#retry.noteProgress();
+    // A digest has no values, so they are left out on both sides, in case step 03 breaks ties by value.
     const theirs = new Map(versions.map((entry) => [entry.key, { ...entry, value: '' }]));
     for (const entry of theirs.values()) {
-      if (isNewer(entry, this.#context.node.read(entry.key))) this.missingHere.push(entry);
+      const own = this.#context.node.read(entry.key);
+      if (isNewer(entry, own && { ...own, value: '' })) this.missingHere.push(entry);
     }
     for (const update of this.#sync.updatesIn(range)) {
-      if (isNewer(update, theirs.get(update.key))) this.missingThere.push(update);
+      if (isNewer({ ...update, value: '' }, theirs.get(update.key))) this.missingThere.push(update);
     }
   }
 }

@@ -7,6 +7,7 @@ import { selectPeers } from '../steps/01-peer-selection/select-peers.ts';
 import { statement } from '../steps/06-suspicion/suspicion.ts';
 import { Comparison } from './comparison.ts';
 import type { Context } from './context.ts';
+import type { Discovery } from './discovery.ts';
 import { random } from './options.ts';
 import { firstChunk } from './outbox.ts';
 import type { Packet } from './packets.ts';
@@ -25,6 +26,7 @@ const HANDOFF_ROUNDS_ALONE = 2;
 export class Departure {
   readonly #context: Context;
   readonly #sync: Sync;
+  readonly #discovery: Discovery;
   /** The updates that no peer is known to hold. */
   readonly #pending: Map<string, Update>;
   readonly #uninformed: Set<NodeId>;
@@ -35,10 +37,17 @@ export class Departure {
   readonly #fallbacks: readonly string[];
   #comparison: Comparison | undefined;
 
-  /** `fallbacks` are addresses at which there may be a member that this one does not consider live. */
-  constructor(context: Context, sync: Sync, updates: readonly Update[], fallbacks: readonly string[]) {
+  /** `fallbacks` are addresses, besides the seeds, that may have a member that this one does not consider live. */
+  constructor(
+    context: Context,
+    sync: Sync,
+    discovery: Discovery,
+    updates: readonly Update[],
+    fallbacks: readonly string[],
+  ) {
     this.#context = context;
     this.#sync = sync;
+    this.#discovery = discovery;
     this.#pending = new Map(updates.map((update) => [update.key, update]));
     this.#uninformed = new Set(context.membership.livePeers());
     this.#fallbacks = fallbacks;
@@ -98,8 +107,10 @@ export class Departure {
     let failures = 0;
     while (this.#pending.size > 0) {
       const hasPeers = this.#stayingPeers().length > 0;
-      if (!hasPeers && this.#fallbacks.length === 0 && this.#recipients.size === 0) return;
       if (failures >= (hasPeers ? HANDOFF_ROUNDS : HANDOFF_ROUNDS_ALONE)) return;
+      // The other members may all have restarted on new addresses.
+      if (!hasPeers || failures > 0) await this.#discovery.resolveSeeds();
+      if (!hasPeers && this.#addresses().length === 0 && this.#recipients.size === 0) return;
       const before = this.#pending.size;
       const recipient = await this.#findRecipient();
       if (recipient !== undefined) {
@@ -108,6 +119,10 @@ export class Departure {
       }
       failures = this.#pending.size < before ? 0 : failures + 1;
     }
+  }
+
+  #addresses(): string[] {
+    return [...this.#discovery.seeds(), ...this.#fallbacks];
   }
 
   #stayingPeers(): NodeId[] {
@@ -125,7 +140,7 @@ export class Departure {
     const hasReply = (): boolean => this.#recipients.size > 0;
     for (let attempt = 0; attempt < ATTEMPTS_PER_ROUND && !hasReply(); attempt++) {
       const peers = selectPeers(node.id, [node.id, ...this.#stayingPeers()], CANDIDATES_PER_ATTEMPT, random);
-      const candidates = [...peers, ...this.#fallbacks];
+      const candidates = [...peers, ...this.#addresses()];
       if (candidates.length === 0) break;
       for (const candidate of candidates) outbox.send(candidate, statusPing(node.id));
       await waitUntil(hasReply, retryInterval(this.#context));

@@ -3,11 +3,12 @@
  * never meet. A ping is enough to connect them: its receiver syncs with any sender that it doesn't know.
  */
 import type { NodeId } from '../src/gossip/types.ts';
-import { canReach, formatAddress, isLoopback, parseSeed, resolveSeeds, type Endpoint } from './address.ts';
+import { canReach, formatAddress, isLoopback, type Endpoint } from './address.ts';
 import type { Context } from './context.ts';
 import { random } from './options.ts';
 import type { Reaper } from './reaper.ts';
 import { eagerPush, statusPing } from './records.ts';
+import type { Seeds } from './seeds.ts';
 import type { UdpSocket } from './socket.ts';
 
 const RETRY_ROUNDS = 5;
@@ -15,60 +16,93 @@ const RETRY_ROUNDS = 5;
 const SEED_WATCHERS = 2;
 /** In half rounds. It is shorter than the search of a joining member. */
 const HEARTBEAT_INTERVAL = 3;
+/** A member on a fixed port may simply be the first to start, so it waits this long before it warns. */
+const SILENT_ROUNDS = 30;
 
 export class Discovery {
   readonly #context: Context;
   readonly #socket: UdpSocket;
   readonly #reaper: Reaper;
-  #resolved: readonly Endpoint[];
-  #isResolving = false;
+  readonly #seeds: Seeds;
+  #hasMetPeer = false;
   #round = 0;
   #halfRounds = 0;
 
-  constructor(context: Context, socket: UdpSocket, reaper: Reaper, resolvedSeeds: readonly Endpoint[]) {
+  constructor(context: Context, socket: UdpSocket, reaper: Reaper, seeds: Seeds) {
     this.#context = context;
     this.#socket = socket;
     this.#reaper = reaper;
-    this.#resolved = resolvedSeeds;
+    this.#seeds = seeds;
+    seeds.onNewAddress = (endpoint) => this.#greet(endpoint);
+  }
+
+  stop(): void {
+    this.#seeds.onNewAddress = () => {};
+  }
+
+  resolveSeeds(): Promise<void> {
+    return this.#seeds.resolve();
   }
 
   /** The addresses of the seeds, apart from this member's own. */
   seeds(): string[] {
-    const reachable = this.#resolved.filter(({ host }) => canReach(this.#socket.host, host)).map(formatAddress);
+    const reachable = this.#seeds
+      .endpoints()
+      .filter(({ host }) => canReach(this.#socket.host, host))
+      .map(formatAddress);
     return [...new Set(reachable)].filter((address) => !this.#socket.isOwnAddress(address));
   }
 
-  /** Warns about seeds that this member can never reach. Call this once it has tried them. */
+  /** Warns if this member and its seeds cannot find each other. Call this once it has tried them. */
   checkSeeds(): void {
     const { config, transport } = this.#context;
+    if (config.seeds.length === 0) return;
+    const problem = this.#whyUnreachable() ?? this.#whyAlone();
+    if (problem !== undefined) transport.warnOnce(problem);
+  }
+
+  #whyUnreachable(): string | undefined {
     const { host } = this.#socket;
-    const [first] = this.#resolved;
-    if (first === undefined) {
-      if (config.seeds.length > 0) transport.warnOnce(`cannot resolve ${config.seeds.join(', ')}; still trying`);
-    } else if (!this.#resolved.some((seed) => canReach(host, seed.host))) {
+    const endpoints = this.#seeds.endpoints();
+    const [first] = endpoints;
+    if (first === undefined) return `cannot resolve ${this.#context.config.seeds.join(', ')}; still trying`;
+    const reachable = endpoints.filter((seed) => canReach(host, seed.host));
+    if (reachable.length === 0) {
       const seed = formatAddress(first);
-      transport.warnOnce(`cannot reach the seed ${seed} from ${host}: set host to an address of the same IP version`);
-    } else if (isLoopback(host)) {
-      const remote = this.#resolved.filter((seed) => canReach(host, seed.host) && !isLoopback(seed.host));
-      const [seed] = this.#unconnected(remote.map(formatAddress));
-      if (seed === undefined) return;
-      transport.warnOnce(`the seed ${seed} is not on loopback, but this member is: set host, for example to 0.0.0.0`);
+      return `cannot reach the seed ${seed} from ${host}: set host to an address of the same IP version`;
     }
+    const [remote] = this.#unconnected(reachable.filter((seed) => !isLoopback(seed.host)).map(formatAddress));
+    if (!isLoopback(host) || remote === undefined) return undefined;
+    return `the seed ${remote} is not on loopback, but this member is: set host, for example to 0.0.0.0`;
+  }
+
+  #whyAlone(): string | undefined {
+    const { config, membership } = this.#context;
+    const { port } = this.#socket;
+    if (membership.peers().length > 0 || this.#isSeed()) return undefined;
+    const silence = `no reply from ${config.seeds.join(', ')}`;
+    if (!config.port) return `${silence}, and no peer can find this member on the random port ${port}: set port`;
+    if (this.#round < SILENT_ROUNDS) return undefined;
+    return `${silence}, and no peer has tried this member's port ${port}: check the seeds' ports, and that UDP is open`;
+  }
+
+  #isSeed(): boolean {
+    return this.#seeds.endpoints().some((seed) => this.#socket.isOwnAddress(formatAddress(seed)));
   }
 
   /**
    * Call twice per round. A seed that restarts while no other seed is running has nobody to ask, so the members with
-   * the lowest IDs ping it often enough to find it before its `join` gives up.
+   * the lowest IDs look it up and ping it often enough to find it before its `join` gives up.
    */
   watchSeeds(): void {
     const { node, membership, transport } = this.#context;
     const peers = membership.livePeers();
     if (peers.filter((peer) => peer < node.id).length >= SEED_WATCHERS) return;
     const seeds = this.seeds();
-    const isSeed = this.#resolved.some((seed) => this.#socket.isOwnAddress(formatAddress(seed)));
-    if (isSeed) return;
+    if (this.#isSeed()) return;
     const running = peers.filter((peer) => transport.addressesOf(peer).some((address) => seeds.includes(address)));
     if (running.length === 0) {
+      this.#seeds.refresh();
       for (const seed of seeds) this.#ping(seed);
     } else if (running.length === 1) {
       this.#sendHeartbeat(running[0]!, peers);
@@ -79,9 +113,10 @@ export class Discovery {
   #sendHeartbeat(seed: NodeId, peers: readonly NodeId[]): void {
     const { node, outbox } = this.#context;
     const others = peers.filter((peer) => peer !== seed);
+    if (others.some((peer) => peer < node.id) || ++this.#halfRounds % HEARTBEAT_INTERVAL !== 0) return;
+    this.#seeds.refresh();
     // Without other peers, every probe goes to the seed anyway.
-    if (others.length === 0 || others.some((peer) => peer < node.id)) return;
-    if (++this.#halfRounds % HEARTBEAT_INTERVAL === 0) outbox.send(seed, eagerPush(seed, []));
+    if (others.length > 0) outbox.send(seed, eagerPush(seed, []));
   }
 
   /** Call once per round. Tries every seed at first, and later one seed and one lost member at a time. */
@@ -96,7 +131,9 @@ export class Discovery {
     const lost = this.#unconnected(this.#reaper.lostAddresses());
     // Skew the choice toward recent losses, which are the most likely to return.
     if (lost.length > 0) this.#ping(lost[Math.floor(random.next() ** 4 * lost.length)]!);
-    void this.#resolveAgain();
+    if (this.#context.membership.peers().length > 0) this.#hasMetPeer = true;
+    if (!this.#hasMetPeer) this.checkSeeds();
+    this.#seeds.refresh();
   }
 
   #unconnected(addresses: readonly string[]): string[] {
@@ -110,13 +147,8 @@ export class Discovery {
   }
 
   /** A replaced seed often keeps its host name but gets a new IP address. */
-  async #resolveAgain(): Promise<void> {
-    if (this.#isResolving) return;
-    this.#isResolving = true;
-    const resolved = await resolveSeeds(this.#context.config.seeds.map(parseSeed));
-    const isFirstResult = this.#resolved.length === 0 && resolved.length > 0;
-    if (resolved.length > 0) this.#resolved = resolved;
-    this.#isResolving = false;
-    if (isFirstResult) this.checkSeeds();
+  #greet(endpoint: Endpoint): void {
+    const address = formatAddress(endpoint);
+    if (this.#unconnected(this.seeds()).includes(address)) this.#ping(address);
   }
 }

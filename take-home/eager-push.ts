@@ -6,16 +6,16 @@
  */
 import type { NodeId } from '../src/gossip/types.ts';
 import type { Context } from './context.ts';
-import { REDUNDANT_PUSHES } from './options.ts';
-import { countRedundant, eagerPush } from './records.ts';
+import { eagerPush } from './records.ts';
 import type { Timers } from './timers.ts';
 
 const RANDOM_PEERS = 2;
-/** A token bucket: under sustained writes, rumors wait, share datagrams, and go to one random peer less. */
+/** A token bucket. Once sustained writes have emptied it, batches are further apart and go to one random peer less. */
 const BURST_BATCHES = 16;
-const BATCHES_PER_ROUND = 4;
-/** The shortest time between two batches, in rounds. */
-const MIN_GAP = 0.01;
+const TOKENS_PER_ROUND = 3;
+/** The shortest time between two batches, in rounds. Rumors that arrive in between share a datagram. */
+const BURST_GAP = 0.01;
+const SUSTAINED_GAP = 0.05;
 
 export class EagerPush {
   readonly #context: Context;
@@ -44,7 +44,6 @@ export class EagerPush {
   }
 
   #flush(): void {
-    if (this.#tokens === 0) return;
     const { config, node, outbox } = this.#context;
     // Updates over the rumor budget are not hot.
     const updates = [...this.#keys].filter((key) => node.isHot(key)).map((key) => node.read(key)!);
@@ -53,16 +52,15 @@ export class EagerPush {
     const targets = this.#targets();
     if (targets.length === 0) return;
     for (const peer of targets) outbox.send(peer, eagerPush(peer, updates));
-    // Step 04 now stops after one redundant push, but starts over if it finds a peer that was missed.
-    for (const update of updates) countRedundant(node, update, REDUNDANT_PUSHES - 1);
-    if (this.#tokens-- === BURST_BATCHES) this.#refillLater();
-    this.#schedule(config.round * MIN_GAP);
+    for (const update of updates) node.muteIfRedundant(update);
+    if (this.#tokens === BURST_BATCHES) this.#refillLater();
+    if (this.#tokens > 0) this.#tokens--;
+    this.#schedule(config.round * (this.#tokens > 0 ? BURST_GAP : SUSTAINED_GAP));
   }
 
   #refillLater(): void {
-    this.#timers.after(this.#context.config.round / BATCHES_PER_ROUND, () => {
+    this.#timers.after(this.#context.config.round / TOKENS_PER_ROUND, () => {
       if (++this.#tokens < BURST_BATCHES) this.#refillLater();
-      if (this.#keys.size > 0) this.#schedule(0);
     });
   }
 

@@ -1,12 +1,13 @@
 /** Cluster membership, failure detection and an eventually consistent key-value store. This is the public API. */
 import type { EventEmitter } from 'node:events';
-import { chooseBindHost, listensOn, parseSeed, resolveSeeds } from './address.ts';
+import { chooseBindHost } from './address.ts';
 import { Agent } from './agent.ts';
 import type { JoinResult } from './arrival.ts';
 import type { Peer } from './membership.ts';
 import type { Events } from './notifier.ts';
 import { configure, type Options } from './options.ts';
 import { TOMBSTONE } from './records.ts';
+import { Seeds } from './seeds.ts';
 import { UdpSocket } from './socket.ts';
 
 export type { JoinResult, Options, Peer };
@@ -30,10 +31,10 @@ export interface Gossip extends EventEmitter<Events> {
 /** Resolves with a peer's state, or alone if none replies within two rounds. A member that is alone keeps looking. */
 export async function join(options: Options): Promise<Gossip> {
   const config = configure(options);
-  const seeds = await resolveSeeds(config.seeds.map(parseSeed));
-  const host = await chooseBindHost(config.host, seeds);
-  const ports = seeds.filter((seed) => listensOn(host, seed.host)).map((seed) => seed.port);
-  const agent = new Agent(config, await UdpSocket.open(host, ports), seeds);
+  const seeds = new Seeds(config.seeds);
+  await seeds.resolve();
+  const host = await chooseBindHost(config.host, seeds.endpoints());
+  const agent = new Agent(config, await UdpSocket.open(host, seeds.endpoints(), config.port), seeds);
   const joinResult = await agent.join();
 
   let leaving: Promise<void> | undefined;

@@ -4,7 +4,8 @@ import { selectPeers } from '../steps/01-peer-selection/select-peers.ts';
 import type { State } from '../steps/06-suspicion/suspicion.ts';
 import { random } from './options.ts';
 import type { Format } from './packets.ts';
-import { addressKey, EXTENDED_FORMAT_OFFSET, LEFT, nameKey, recordKeys, statusKey, type StepNode } from './records.ts';
+import { addressKey, EXTENDED_FORMAT_OFFSET, LEFT, nameKey, recordKeys, statusKey } from './records.ts';
+import type { StepRunner } from './step-runner.ts';
 import type { Destination, Transport } from './transport.ts';
 
 export interface Peer {
@@ -29,11 +30,11 @@ const MAX_USUAL_CLUSTER_ID = 2 ** 32;
 const MAX_CLUSTER_ID = 2 ** 41;
 
 export class Membership {
-  readonly #node: StepNode;
+  readonly #node: StepRunner;
   readonly #transport: Transport;
   readonly #entries = new Map<NodeId, Entry>();
 
-  constructor(node: StepNode, transport: Transport) {
+  constructor(node: StepRunner, transport: Transport) {
     this.#node = node;
     this.#transport = transport;
   }

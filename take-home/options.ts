@@ -6,10 +6,12 @@ export interface Options {
   readonly name: string;
   /** A random string that all members share. It encrypts and authenticates every datagram. */
   readonly secret: string;
-  /** Where to look for members, as `host:port`. A member listens on the first one that is free on its own host. */
+  /** Where to look for members, as `host:port`. A host name may have several addresses, and they may change. */
   readonly seeds?: readonly string[];
   /** The IP address or host name to listen on; `0.0.0.0` or `::` for all interfaces. Default: loopback. */
   readonly host?: string;
+  /** The UDP port to listen on; 0 for any. Default: that of the first seed that is free on this host, or else any. */
+  readonly port?: number;
   /** The probe and gossip interval in milliseconds, the same for all members. Default: 1000. */
   readonly round?: number;
   /**
@@ -19,7 +21,7 @@ export interface Options {
   readonly tombstoneLifetime?: number;
 }
 
-export type Config = Options & Required<Omit<Options, 'host'>>;
+export type Config = Options & Required<Omit<Options, 'host' | 'port'>>;
 
 /** The steps assume that a round lasts this many milliseconds. Their timers are scaled to the `round` option. */
 export const STEP_ROUND = 1_000;
@@ -34,11 +36,14 @@ export const random: Random = {
 
 /** Validates the options and fills in defaults. */
 export function configure(options: Options): Config {
-  const { name, secret, seeds = [], round = STEP_ROUND, tombstoneLifetime = DAY } = options;
+  const { name, secret, port, seeds = [], round = STEP_ROUND, tombstoneLifetime = DAY } = options;
   if (!name || !secret) throw new TypeError('join needs a unique name and a shared secret');
   if (typeof name !== 'string') throw new TypeError('the name must be a string');
   if (round === Infinity) throw new RangeError('round must be a finite number of milliseconds');
   if (!Array.isArray(seeds)) throw new TypeError("seeds must be an array, such as ['127.0.0.1:7001']");
+  if (port !== undefined && !(Number.isInteger(port) && port >= 0 && port <= 65_535)) {
+    throw new RangeError(`port must be an integer from 0 to 65535, but is the ${typeof port} ${port}`);
+  }
   for (const [option, value] of Object.entries({ round, tombstoneLifetime })) {
     if (!(value > 0)) throw new RangeError(`${option} must be a positive number of milliseconds, but is ${value}`);
   }

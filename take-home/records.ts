@@ -5,11 +5,8 @@
  *     address/ID   where it listens, or `left`; the version is its life
  *     name/ID      its name
  */
-import type { NodeId, StoringNode, Update } from '../src/gossip/types.ts';
-import type { RepairMessage } from '../steps/07-anti-entropy/anti-entropy.ts';
-
-/** The node that the eight steps build. */
-export type StepNode = StoringNode<RepairMessage>;
+import type { NodeId, Update } from '../src/gossip/types.ts';
+import type { RepairMessage, Version } from '../steps/07-anti-entropy/anti-entropy.ts';
 
 /** The address of a member that has left gracefully. */
 export const LEFT = 'left';
@@ -34,13 +31,8 @@ export function subjectOf(key: string): NodeId | undefined {
 }
 
 /** The feedback that tells a node that its push of this update was redundant. */
-export function redundant({ key, version, writer }: Update): RepairMessage {
+export function redundant({ key, version, writer }: Version): RepairMessage {
   return { type: 'feedback', key, version, writer, news: false };
-}
-
-/** Counts redundant pushes against a rumor. Step 04 counts feedback the same from any peer. */
-export function countRedundant(node: StepNode, update: Update, pushes: number): void {
-  for (let count = 0; count < pushes; count++) node.handle({ type: 'message', from: 0, message: redundant(update) });
 }
 
 /** Updates piggybacked on an ack that belongs to no probe. Every version stores them, and sends no feedback. */

@@ -3,27 +3,26 @@
  * writes would crowd out the probes. Updates over the budget are left to anti-entropy, which sends only differences.
  */
 import type { Update } from '../src/gossip/types.ts';
-import { REDUNDANT_PUSHES } from './options.ts';
-import { countRedundant, type StepNode } from './records.ts';
+import type { StepRunner } from './step-runner.ts';
 
 /** In characters of JSON. */
 const BUDGET = 12_000;
 
 export class RumorBudget {
-  readonly #node: StepNode;
+  readonly #node: StepRunner;
   readonly #costs = new Map<string, number>();
   #spent = 0;
 
-  constructor(node: StepNode) {
+  constructor(node: StepRunner) {
     this.#node = node;
   }
 
-  /** Charges a newly stored update to the budget. If it doesn't fit, cools its rumor and returns false. */
+  /** Charges a newly stored update to the budget. If it doesn't fit, mutes its rumor and returns false. */
   admit(update: Update): boolean {
     this.#release(update.key);
     const cost = JSON.stringify(update).length;
     if (this.#spent + cost > BUDGET) {
-      countRedundant(this.#node, update, REDUNDANT_PUSHES);
+      this.#node.mute(update);
       return false;
     }
     this.#costs.set(update.key, cost);

@@ -1,12 +1,15 @@
-/** A UDP socket that takes the first free port from a list, and reopens itself after an error. */
+/** A UDP socket that reopens itself after an error. */
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { isIPv4, isIPv6 } from 'node:net';
-import { formatAddress, listensOn, parseAddress } from './address.ts';
+import { advertisedHost, formatAddress, listensOn, listInterfaces, parseAddress } from './address.ts';
+import type { Endpoint, Interfaces } from './address.ts';
 import { Timers } from './timers.ts';
 
 const RECEIVE_BUFFER_BYTES = 2 * 1024 * 1024;
 const REOPEN_DELAY = 250;
+/** Windows reports a port that is reserved, or held exclusively, as EACCES. */
+const PORT_TAKEN = ['EADDRINUSE', 'EACCES'];
 
 export class UdpSocket {
   onDatagram: (datagram: Buffer, source: string) => void = () => {};
@@ -15,18 +18,36 @@ export class UdpSocket {
   readonly #closing = new AbortController();
   #socket: Socket | undefined;
   #port = 0;
+  #interfaces: Interfaces;
 
   private constructor(host: string) {
+    const interfaces = listInterfaces(host);
+    if (interfaces === undefined) process.emitWarning('cannot list the network interfaces: set host to an IP address');
     this.host = host;
+    this.#interfaces = interfaces ?? [];
   }
 
-  /** If none of the preferred ports is free, the operating system picks one. */
-  static async open(host: string, preferredPorts: readonly number[]): Promise<UdpSocket> {
-    for (const port of preferredPorts) {
-      const socket = await new UdpSocket(host).#bind(port).catch(() => undefined);
-      if (socket !== undefined) return socket;
+  /** Without `port`, takes the first free port of the seeds on this host, or else lets the system pick one. */
+  static async open(host: string, seeds: readonly Endpoint[], port?: number): Promise<UdpSocket> {
+    const socket = new UdpSocket(host);
+    if (port !== undefined) return socket.#bind(port);
+    for (const seed of seeds) {
+      if (!listensOn(host, seed.host, socket.#interfaces)) continue;
+      try {
+        return await socket.#bind(seed.port);
+      } catch (error) {
+        if (!PORT_TAKEN.includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+      }
     }
-    return new UdpSocket(host).#bind(0);
+    return socket.#bind(0);
+  }
+
+  advertisedAddress(seeds: readonly Endpoint[]): string {
+    return formatAddress({ host: advertisedHost(this.host, seeds, this.#interfaces), port: this.#port });
+  }
+
+  refreshInterfaces(): void {
+    this.#interfaces = listInterfaces(this.host) ?? this.#interfaces;
   }
 
   get port(): number {
@@ -35,7 +56,7 @@ export class UdpSocket {
 
   isOwnAddress(address: string): boolean {
     const endpoint = parseAddress(address);
-    return endpoint?.port === this.#port && listensOn(this.host, endpoint.host);
+    return endpoint?.port === this.#port && listensOn(this.host, endpoint.host, this.#interfaces);
   }
 
   /** Errors are ignored: to the protocol, they are the same as packet loss. */
@@ -43,7 +64,8 @@ export class UdpSocket {
     const endpoint = parseAddress(address);
     if (endpoint === undefined) return;
     const needsMapping = isIPv6(this.host) && isIPv4(endpoint.host);
-    this.#socket?.send(datagram, endpoint.port, needsMapping ? `::ffff:${endpoint.host}` : endpoint.host, () => {});
+    const host = needsMapping ? `::ffff:${endpoint.host}` : endpoint.host;
+    ignoreErrors(() => this.#socket?.send(datagram, endpoint.port, host, () => {}));
   }
 
   close(): void {
@@ -57,11 +79,13 @@ export class UdpSocket {
     try {
       // Without `exclusive`, the workers of node:cluster would share one port.
       await once(socket.bind({ port, address: this.host, exclusive: true }), 'listening');
+      this.#port = socket.address().port;
     } catch (error) {
-      socket.close();
+      ignoreErrors(() => socket.close());
       throw error;
     }
-    growReceiveBuffer(socket);
+    // Some systems refuse. Senders pace bulk transfers, so the default size works too.
+    ignoreErrors(() => socket.setRecvBufferSize(RECEIVE_BUFFER_BYTES));
     socket.on('message', (datagram, source) => {
       this.onDatagram(datagram, formatAddress({ host: source.address, port: source.port }));
     });
@@ -69,11 +93,10 @@ export class UdpSocket {
     // On Windows, a socket stops receiving after an error.
     socket.once('error', () => {
       this.#socket = undefined;
-      socket.close();
+      ignoreErrors(() => socket.close());
       this.#reopen();
     });
     this.#socket = socket;
-    this.#port = socket.address().port;
     return this;
   }
 
@@ -84,10 +107,10 @@ export class UdpSocket {
   }
 }
 
-function growReceiveBuffer(socket: Socket): void {
+function ignoreErrors(call: () => void): void {
   try {
-    socket.setRecvBufferSize(RECEIVE_BUFFER_BYTES);
+    call();
   } catch {
-    // Some systems refuse. Senders pace bulk transfers, so the default size works too.
+    // Thrown from a timer or an event handler, the error would end the application.
   }
 }

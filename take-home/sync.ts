@@ -5,12 +5,11 @@
  * range, until it is small enough for step 07's exchange of a digest and deltas.
  */
 import type { NodeId, Update } from '../src/gossip/types.ts';
-import { createNode, type Delta, type Digest, type Version } from '../steps/07-anti-entropy/anti-entropy.ts';
+import type { Delta, Digest, Version } from '../steps/07-anti-entropy/anti-entropy.ts';
 import { encode } from '../steps/08-cluster/cluster.ts';
 import type { Context } from './context.ts';
 import { MAX_MESSAGE_BYTES } from './fragments.ts';
 import { MerkleTree, ROOT, subranges } from './merkle-tree.ts';
-import { nodeSetup } from './options.ts';
 import type { Hashes, RangeDigest } from './packets.ts';
 import { recordKeys, statusPing, subjectOf, TOMBSTONE } from './records.ts';
 import { isExpired } from './store.ts';
@@ -97,12 +96,8 @@ export class Sync {
       this.#sendHashes(from, subranges(range));
       return;
     }
-    // Step 07 compares whole replicas, so give it a temporary one that holds only this range.
-    const replica = createNode(nodeSetup(this.#context.node.id));
-    for (const update of this.updatesIn(range)) replica.write(update);
-    for (const effect of replica.handle({ type: 'message', from, message: { type: 'digest', versions } })) {
-      if (effect.type === 'send' && effect.message.type === 'delta') this.sendDelta(from, effect.message);
-    }
+    const deltas = this.#context.node.answerDigest(from, { type: 'digest', versions }, this.updatesIn(range));
+    for (const delta of deltas) this.sendDelta(from, delta);
   }
 
   /** Sends membership first, and omits the leftover records of unlisted members so that they die out. */

@@ -41,3 +41,11 @@ function sleep(delay: number): Promise<void> {
 export async function waitUntil(condition: () => boolean, timeout: number): Promise<void> {
   for (let waited = 0; waited < timeout && !condition(); waited += POLL_INTERVAL) await sleep(POLL_INTERVAL);
 }
+
+/** Resolves to undefined if the promise has not settled in time. */
+export function withTimeout<T>(promise: Promise<T>, timeout: number): Promise<T | undefined> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => resolve(undefined), timeout);
+    promise.finally(() => clearTimeout(timer)).then(resolve, reject);
+  });
+}

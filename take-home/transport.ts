@@ -125,6 +125,8 @@ export class Transport {
   }
 
   #receiveOwnId({ life }: Datagram, source: string): void {
+    // The host may have gained an address since the socket was opened.
+    if (!this.#socket.isOwnAddress(source)) this.#socket.refreshInterfaces();
     if (this.#socket.isOwnAddress(source)) return;
     if (!this.#lives.includes(life)) this.#warnBothSides(NAME_CONFLICT, source);
     else if (life === this.life && !this.onRejected(source)) this.warnOnce(NAME_CONFLICT);

@@ -207,7 +207,8 @@ describe('restarts', () => {
     await net.rounds(20);
     expectConnected(all);
     expect(all.map((member) => member.get('color'))).toEqual(['new', 'new', 'new']);
-    expect(net.warnings).toEqual([]);
+    // Member 2 is not a seed, and was cut off while it joined.
+    expect(net.warnings).toEqual(index === 2 ? [expect.stringContaining('no peer can find this member')] : []);
   });
 
   test('a late datagram from before a restart is not reported as a name conflict', async () => {
