@@ -61,7 +61,7 @@ const SECTIONS: Readonly<Record<string, Section>> = {
     const comparison = await compareWithSerf(code, sizes.length === 0 ? SERF_SIZES.usual : sizes, () => {
       // The agents are stopped on exit, which a signal alone would skip.
       for (const signal of ENDINGS) process.once(signal, () => process.exit(exitCodeOf(signal)));
-      write('Measuring the take-home library and Serf. This takes about three and a half minutes.\n\n');
+      write('Measuring the take-home library and Serf. This takes about four and a half minutes.\n\n');
     });
     write(renderComparison(comparison));
     return comparison;

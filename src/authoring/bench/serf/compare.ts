@@ -7,6 +7,7 @@ import { LibraryCluster } from './library-cluster.ts';
 import { bundleLibrary } from './load-library.ts';
 import { SerfCluster } from './serf-cluster.ts';
 import type { Subject } from './subject.ts';
+import { measureSustained, median, spreadTime, SUSTAINED, SUSTAINED_ROWS, type SustainedFigures } from './writes.ts';
 
 export const SERF_SIZES = { usual: [8, 32], min: 4, max: 64 } as const;
 
@@ -15,10 +16,11 @@ const PHASES = { join: 20, settle: 10, idle: 30, write: 3, partition: 20, heal: 
 const CRASHES = 3;
 /** Together they last as long as the idle phase, whose traffic is subtracted from theirs. */
 const WRITES = PHASES.idle / PHASES.write;
+const SUSTAINED_WRITES = SUSTAINED.measured * SUSTAINED.writesPerSecond;
 const KEYS = 500;
 
 /** Null means that the cluster did not reach the expected state in time. */
-interface Figures {
+interface Figures extends SustainedFigures {
   readonly joinSeconds: number | null;
   readonly joinDatagrams: number;
   readonly joinBytes: number;
@@ -46,12 +48,20 @@ export async function compareWithSerf(
   }
   const bundle = await bundleLibrary(code);
   onStart();
+  // The relays share this process, so one cluster's sustained writes would delay another's.
+  let previous: Promise<unknown> = Promise.resolve();
+  const sustainInTurn = (subject: Subject): Promise<SustainedFigures> => {
+    const figures = previous.then(() => sustainWrites(subject));
+    previous = figures;
+    return figures;
+  };
+  const scenario = (subject: Subject): Promise<Figures> => measure(subject, sustainInTurn);
   const clusters = sizes.map(async (members, index) => {
     // Joins and bulk writes need much CPU, so they take turns, and finish before the main idle measurements.
     const offset = index / sizes.length;
     const [library, serf, idleBytesPerSecondWithKeys] = await Promise.all([
-      run(new LibraryCluster(members, bundle), 15 + 8 * offset, measure),
-      run(new SerfCluster(members), 25 + 8 * offset, measure),
+      run(new LibraryCluster(members, bundle), 15 + 8 * offset, scenario),
+      run(new SerfCluster(members), 25 + 8 * offset, scenario),
       run(new LibraryCluster(members, bundle), 2 * offset, measureWithKeys),
     ]);
     return { members, library: { ...library, idleBytesPerSecondWithKeys }, serf };
@@ -62,15 +72,16 @@ export async function compareWithSerf(
 async function run<S extends Subject, T>(subject: S, delay: number, scenario: (subject: S) => Promise<T>): Promise<T> {
   await wait(delay);
   try {
+    await subject.prepare();
     return await scenario(subject);
   } finally {
     await subject.stop();
   }
 }
 
-async function measure(subject: Subject): Promise<Figures> {
+async function measure(subject: Subject, sustain: typeof sustainWrites): Promise<Figures> {
   const joined = secondsUntil(() => isComplete(subject), PHASES.join);
-  await Promise.all([subject.start(), wait(PHASES.join)]);
+  await Promise.all([subject.join(), wait(PHASES.join)]);
   const joinSeconds = await joined;
   const joinDatagrams = subject.datagrams / subject.size;
   const joinBytes = subject.bytes / subject.size;
@@ -85,6 +96,7 @@ async function measure(subject: Subject): Promise<Figures> {
     idleBytesPerSecond,
     writeMilliseconds,
     bytesPerWrite: writeBytes / WRITES,
+    ...(await sustain(subject)),
     falseDeaths: await countFalseDeaths(subject),
     crashSeconds: await measureCrashes(subject),
   };
@@ -94,21 +106,30 @@ async function measure(subject: Subject): Promise<Figures> {
 async function measureWrites(subject: Subject): Promise<number | null> {
   const times: number[] = [];
   for (let count = 0; count < WRITES; count++) {
-    subject.arrivals.clear();
-    await Promise.all([subject.write(count % subject.size, `shade-${count}`), wait(PHASES.write)]);
-    const arrivals = [...subject.arrivals.values()];
-    times.push(arrivals.length === subject.size ? Math.max(...arrivals) - Math.min(...arrivals) : Infinity);
+    const write = { writer: count % subject.size, at: performance.now() };
+    await Promise.all([subject.write(write.writer, `shade-${count}`), wait(PHASES.write)]);
+    times.push(spreadTime(write, subject.arrivals, subject.size));
   }
   return median(times);
 }
 
-export function median(times: readonly number[]): number | null {
-  const middle = times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)]!;
-  return Number.isFinite(middle) ? middle : null;
+async function sustainWrites(subject: Subject): Promise<SustainedFigures> {
+  const failures: Error[] = [];
+  const figures = await measureSustained({
+    size: subject.size,
+    arrivals: subject.arrivals,
+    bytesSent: () => subject.bytes,
+    now: () => performance.now(),
+    sleep,
+    // Serf replies only after it has gossiped a write, and the next one must not wait for that.
+    write: (member, value) => void subject.write(member, value).catch((error: Error) => failures.push(error)),
+  });
+  if (failures[0] !== undefined) throw failures[0];
+  return figures;
 }
 
 async function measureWithKeys(cluster: LibraryCluster): Promise<number | null> {
-  await cluster.start();
+  await cluster.join();
   const keys = Array.from({ length: KEYS }, () => randomUUID());
   for (const key of keys) cluster.members[0]!.set(key, randomUUID());
   const hasConverged = (): boolean => cluster.members.every((member) => keys.every((key) => member.get(key)));
@@ -173,6 +194,7 @@ const ROWS: readonly (readonly [label: string, figure: keyof Figures, decimals: 
   [`Idle bytes/s with ${KEYS} keys`, 'idleBytesPerSecondWithKeys', 0],
   ['Milliseconds until all have a write', 'writeMilliseconds', 0],
   ['Bytes per write', 'bytesPerWrite', 0],
+  ...SUSTAINED_ROWS.map(([label, figure]) => [label, figure, 0] as const),
   ['False deaths after one returns', 'falseDeaths', 0],
   ['Seconds until all detect a crash', 'crashSeconds', 1],
 ];
@@ -190,9 +212,11 @@ export function renderComparison({ serfVersion, clusters }: Comparison): string 
   });
   return `${[line('Members', headings), ...rows].join('\n')}
 
-${serfVersion}, LAN profile. Both encrypt, and probe once per second.
+${serfVersion}, LAN profile. Both encrypt, probe once per second, and send through the same kind of relay.
+Join time excludes process startup.
 Traffic is per member. Bytes include IP and UDP headers, and Serf's TCP payload.
 The library's members share one process. Crash detection is a median of ${CRASHES}.
-A write is a tag update in Serf. Its time is a median of ${WRITES}, and its bytes exclude idle traffic.
+A write is a tag update in Serf. An isolated write's time is a median of ${WRITES}, and its bytes exclude idle traffic.
+Under sustained writes, the time is a median of ${SUSTAINED_WRITES}, and the bytes include idle traffic.
 `;
 }

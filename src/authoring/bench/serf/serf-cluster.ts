@@ -1,89 +1,72 @@
-import { execFile, spawn, type ChildProcess } from 'node:child_process';
-import { randomBytes, randomInt } from 'node:crypto';
-import { createSocket, type Socket } from 'node:dgram';
+import { spawn, type ChildProcess } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { connect, createServer, type Server, type Socket as Connection } from 'node:net';
+import { connect, type Socket as Connection } from 'node:net';
 import { createInterface } from 'node:readline';
-import { promisify } from 'node:util';
-import { LOOPBACK, Subject } from './subject.ts';
+import { decodeMultiStream, encode } from '@msgpack/msgpack';
+import { freePort, LOOPBACK } from './ports.ts';
+import { Subject } from './subject.ts';
 
-interface Port {
-  readonly number: number;
-  readonly udp: Socket;
-  readonly tcp: Server;
-}
-
-const BIND_ATTEMPTS = 100;
 const START_TIMEOUT = 15_000;
-/** Below the ephemeral range, so that no outgoing connection takes a port before its agent binds it. */
-let nextPort = randomInt(20_000, 30_000);
 
-/** Serf agents with default timing. Each advertises a relay, which counts its traffic and can cut it off. */
+/** Serf agents with default timing. Each advertises its relay. */
 export class SerfCluster extends Subject {
   readonly #key = randomBytes(32).toString('base64');
-  readonly #relays: Port[] = [];
-  readonly #ports: number[] = [];
-  readonly #rpcFlags: string[] = [];
+  readonly #rpcPorts: number[] = [];
   readonly #agents: ChildProcess[] = [];
   readonly #killAll = (): void => this.#agents.forEach((agent) => agent.kill('SIGKILL'));
 
-  async start(): Promise<void> {
+  override async prepare(): Promise<void> {
+    await super.prepare();
     process.once('exit', this.#killAll);
-    for (let member = 0; member < this.size; member++) {
-      const relay = await openPort();
-      this.#relays.push(relay);
-      this.#ports.push(await freePort());
-      relay.udp.on('message', (datagram, source) => this.#relayDatagram(datagram, source.port, member));
+    for (const [member, relay] of this.relays.entries()) {
       relay.tcp.on('connection', (connection) => this.#relayConnection(connection, member));
+      await this.#spawn(member);
     }
-    await this.#spawn(0, []);
-    const join = [`-retry-join=${LOOPBACK}:${this.#relays[0]!.number}`, '-retry-interval=1s'];
-    await Promise.all(Array.from({ length: this.size - 1 }, (_, index) => this.#spawn(index + 1, join)));
   }
 
-  /** The clock starts when the writer logs its own update, so starting the command is not counted. */
-  async write(member: number, value: string): Promise<void> {
-    await promisify(execFile)('serf', ['tags', this.#rpcFlags[member]!, `-set=color=${value}`]);
+  async join(): Promise<void> {
+    const request = { Existing: [this.relayAddress(0)], Replay: false };
+    const attempt = (port: number): Promise<void> => call(port, 'join', request);
+    // On a busy machine, a join can time out in the relay.
+    await Promise.all(this.#rpcPorts.slice(1).map((port) => attempt(port).catch(() => attempt(port))));
+  }
+
+  write(member: number, value: string): Promise<void> {
+    return call(this.#rpcPorts[member]!, 'tags', { Tags: { color: value } });
   }
 
   crash(member: number): void {
     this.#agents[member]!.kill('SIGKILL');
   }
 
-  async stop(): Promise<void> {
+  override async stop(): Promise<void> {
     process.off('exit', this.#killAll);
     this.#killAll();
-    await Promise.all(this.#relays.map(closePort));
+    await super.stop();
   }
 
-  async #spawn(member: number, extraFlags: readonly string[]): Promise<void> {
-    this.#rpcFlags[member] = `-rpc-addr=${LOOPBACK}:${await freePort()}`;
+  async #spawn(member: number): Promise<void> {
+    this.#rpcPorts[member] = await freePort();
     const flags = [
       `-node=${member}`,
-      `-bind=${LOOPBACK}:${this.#ports[member]}`,
-      `-advertise=${LOOPBACK}:${this.#relays[member]!.number}`,
-      this.#rpcFlags[member],
+      `-bind=${LOOPBACK}:${this.ports[member]}`,
+      `-advertise=${this.relayAddress(member)}`,
+      `-rpc-addr=${LOOPBACK}:${this.#rpcPorts[member]}`,
       `-encrypt=${this.#key}`,
     ];
-    const agent = spawn('serf', ['agent', ...flags, ...extraFlags], { stdio: ['ignore', 'pipe', 'ignore'] });
+    const agent = spawn('serf', ['agent', ...flags], { stdio: ['ignore', 'pipe', 'ignore'] });
     this.#agents[member] = agent;
     const log = createInterface(agent.stdout).on('line', (line) => {
-      if (line.includes('EventMemberUpdate')) this.arrivals.set(member, performance.now());
-      const [, event, name] = /EventMember(Join|Failed): (\d+)/.exec(line) ?? [];
+      const [, event, name] = /EventMember(Join|Failed|Update): (\d+)/.exec(line) ?? [];
       if (event === undefined) return;
-      this.observe(member, Number(name), event === 'Failed');
+      if (event === 'Update') this.observeWrite(member, Number(name));
+      else this.observe(member, Number(name), event === 'Failed');
       log.emit('started');
     });
     await once(log, 'started', { signal: AbortSignal.timeout(START_TIMEOUT) }).catch(() => {
       throw new Error(`Serf agent ${member} did not start`);
     });
-  }
-
-  /** Forwards from the sender's relay, so that replies are relayed too. */
-  #relayDatagram(datagram: Buffer, sourcePort: number, to: number): void {
-    const from = this.#ports.indexOf(sourcePort);
-    if (from === -1 || !this.transmit(from, to, datagram.length)) return;
-    this.#relays[from]!.udp.send(datagram, this.#ports[to], LOOPBACK, () => {});
   }
 
   /** A connection doesn't reveal which agent opened it, so all are refused while a member is isolated. */
@@ -92,7 +75,7 @@ export class SerfCluster extends Subject {
       incoming.destroy();
       return;
     }
-    const outgoing = connect(this.#ports[to]!, LOOPBACK);
+    const outgoing = connect(this.ports[to]!, LOOPBACK);
     this.#pipe(incoming, outgoing);
     this.#pipe(outgoing, incoming);
   }
@@ -104,28 +87,19 @@ export class SerfCluster extends Subject {
   }
 }
 
-/** Serf needs the same port for UDP and TCP. */
-async function openPort(): Promise<Port> {
-  for (let attempt = 0; attempt < BIND_ATTEMPTS; attempt++) {
-    const port = { number: nextPort++, udp: createSocket('udp4'), tcp: createServer() };
-    try {
-      await once(port.udp.bind(port.number, LOOPBACK), 'listening');
-      await once(port.tcp.listen(port.number, LOOPBACK), 'listening');
-      return port;
-    } catch {
-      await closePort(port);
+/** Uses the agent's RPC protocol, because starting a `serf` process for each command would distort the timing. */
+async function call(port: number, command: string, body: object): Promise<void> {
+  const requests = [{ Command: 'handshake', Seq: 0 }, { Version: 1 }, { Command: command, Seq: 1 }, body];
+  const connection = connect(port, LOOPBACK);
+  connection.write(Buffer.concat(requests.map((request) => encode(request))));
+  try {
+    for await (const reply of decodeMultiStream(connection)) {
+      const { Seq, Error: problem } = reply as { Seq: number; Error: string };
+      if (problem) throw new Error(`serf ${command}: ${problem}`);
+      if (Seq === 1) return;
     }
+    throw new Error(`serf ${command}: the agent closed the connection`);
+  } finally {
+    connection.destroy();
   }
-  throw new Error('found no free port for Serf');
-}
-
-async function closePort({ udp, tcp }: Port): Promise<void> {
-  tcp.close();
-  await once(udp.close(), 'close');
-}
-
-async function freePort(): Promise<number> {
-  const port = await openPort();
-  await closePort(port);
-  return port.number;
 }

@@ -7,7 +7,8 @@ import { SeededRandom } from '../../../host/node/random.ts';
 import { VirtualClock } from '../../../wire/memory.ts';
 import type { Transport } from '../../../wire/transport.ts';
 import { loadLibrary, type Library } from './load-library.ts';
-import { IP_AND_UDP_HEADER_BYTES, LOOPBACK } from './subject.ts';
+import { LOOPBACK } from './ports.ts';
+import { IP_AND_UDP_HEADER_BYTES } from './subject.ts';
 
 export const SECRET = 'for tests';
 export const SEEDS = ['127.0.0.1:7001', '127.0.0.1:7002'];
@@ -46,7 +47,10 @@ export interface JoinOptions extends Partial<Options> {
 export class VirtualNetwork {
   readonly clock = new VirtualClock();
   readonly random: SeededRandom;
-  readonly dns = new Map<string, string>();
+  /** A pending promise stands for a slow lookup. */
+  readonly dns = new Map<string, string | string[] | Promise<string>>();
+  /** Runs before each system call of the library, and may throw to make it fail. */
+  onSystemCall: (name: 'lookup' | 'networkInterfaces' | 'bind' | 'send') => void = () => {};
   readonly warnings: string[] = [];
   drop: (from: string, to: string) => boolean = () => false;
   /** In milliseconds, for the datagrams that are sent from now on. */
@@ -135,14 +139,20 @@ export class VirtualNetwork {
 
   #load(bundle: string, owner: VirtualProcess): Library {
     const lookup = async (name: string): Promise<object[]> => {
-      if (!this.dns.has(name)) throw new Error(`ENOTFOUND ${name}`);
-      return [{ address: this.dns.get(name), family: 4 }];
+      this.onSystemCall('lookup');
+      const addresses = [(await this.dns.get(name)) ?? []].flat();
+      if (addresses.length === 0) throw new Error(`ENOTFOUND ${name}`);
+      return addresses.map((address) => ({ address, family: 4 }));
+    };
+    const networkInterfaces = (): object => {
+      this.onSystemCall('networkInterfaces');
+      return INTERFACES;
     };
     const sleep = (delay: number): Promise<void> => new Promise((resolve) => this.#after(owner, delay, resolve));
     const modules = {
       'node:dgram': { createSocket: ({ signal }: { signal: AbortSignal }) => this.#createSocket(owner, signal) },
       'node:dns/promises': { lookup },
-      'node:os': { networkInterfaces: () => INTERFACES },
+      'node:os': { networkInterfaces },
       'node:timers/promises': { setTimeout: sleep },
     };
     return loadLibrary(bundle, modules, {
@@ -176,6 +186,7 @@ export class VirtualNetwork {
       if (isOpen()) this.#sockets.delete(key);
     };
     const bind = (binding: Binding | number, host = LOOPBACK): EventEmitter => {
+      this.onSystemCall('bind');
       const { address, port } = typeof binding === 'number' ? { address: host, port: binding } : binding;
       own = { address: address === '0.0.0.0' ? LOOPBACK : address, port: port || this.#nextPort++ };
       key = formatAddress({ host: own.address, port: own.port });
@@ -185,6 +196,7 @@ export class VirtualNetwork {
       return events;
     };
     const send = (datagram: Uint8Array, port: number, host: string): void => {
+      this.onSystemCall('send');
       if (!isOpen()) return;
       const to = formatAddress({ host, port });
       this.datagrams++;

@@ -1,8 +1,8 @@
 /** Measures the take-home library on the virtual network, where the figures are the same on any hardware. */
 import type { Gossip } from '../../../../take-home/index.ts';
-import { median } from './compare.ts';
 import { bundleLibrary } from './load-library.ts';
 import { SEEDS, VirtualNetwork } from './virtual-network.ts';
+import { measureSustained, median, SUSTAINED_ROWS, type Arrival, type SustainedFigures } from './writes.ts';
 
 export const VIRTUAL_SIZES = { usual: [32, 320], min: 4, max: 500 } as const;
 
@@ -12,7 +12,7 @@ const SETTLE_ROUNDS = 10;
 const JOIN_LIMIT_ROUNDS = 30;
 
 /** Null means that the cluster did not reach the expected state in time. */
-export interface VirtualFigures {
+export interface VirtualFigures extends SustainedFigures {
   readonly members: number;
   readonly joinMilliseconds: number | null;
   readonly idleBytesPerSecond: number;
@@ -51,7 +51,26 @@ async function measure(net: VirtualNetwork, size: number): Promise<VirtualFigure
     idleBytesPerSecond: idleBytes / phaseRounds / size,
     writeMilliseconds: median(times),
     bytesPerWrite: (net.bytes - beforeWrites - idleBytes) / WRITES / size,
+    ...(await sustainWrites(net, all)),
   };
+}
+
+export function sustainWrites(net: VirtualNetwork, all: readonly Gossip[]): Promise<SustainedFigures> {
+  const arrivals: Arrival[] = [];
+  for (const [observer, member] of all.entries()) {
+    member.on('change', (key) => arrivals.push({ observer, writer: Number(key.split('/')[1]), at: net.clock.now() }));
+  }
+  return measureSustained({
+    size: all.length,
+    arrivals,
+    bytesSent: () => net.bytes,
+    now: () => net.clock.now(),
+    sleep: (milliseconds) => net.rounds(milliseconds / 1_000),
+    write: (writer, value) => {
+      arrivals.push({ observer: writer, writer, at: net.clock.now() });
+      all[writer]!.set(`color/${writer}`, value);
+    },
+  });
 }
 
 async function timeWrite(net: VirtualNetwork, all: readonly Gossip[], count: number): Promise<number> {
@@ -70,6 +89,7 @@ const ROWS: readonly (readonly [label: string, figure: keyof VirtualFigures])[] 
   ['Idle bytes/s', 'idleBytesPerSecond'],
   ['Milliseconds until all have a write', 'writeMilliseconds'],
   ['Bytes per write', 'bytesPerWrite'],
+  ...SUSTAINED_ROWS,
 ];
 
 export function renderVirtual(clusters: readonly VirtualFigures[]): string {
@@ -79,6 +99,7 @@ export function renderVirtual(clusters: readonly VirtualFigures[]): string {
   });
   return `${rows.join('\n')}
 
-A datagram takes 1 ms, and computing takes no time. Traffic is per member. Write time is a median of ${WRITES}.
+A datagram takes 1 ms, and computing takes no time. Traffic is per member.
+An isolated write's time is a median of ${WRITES}. Bytes under sustained writes include idle traffic.
 `;
 }
