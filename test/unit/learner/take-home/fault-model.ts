@@ -10,7 +10,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
-import type { Gossip } from '../../../../take-home/index.ts';
+import type { Gossip, Options } from '../../../../take-home/index.ts';
 
 const MAX_MEMBERS = 5;
 /** Too many keys for one digest, so a sync skips matching ranges. A write or a delete covers one group of them. */
@@ -46,6 +46,8 @@ export const scenarios = fc.record({
   seed: fc.noShrink(fc.nat()),
   size: fc.integer({ min: 2, max: MAX_MEMBERS }),
   seeds: fc.integer({ min: 1, max: 3 }),
+  // With host names, every restart is on a new IP address.
+  deployment: fc.constantFrom('fixed seeds', 'named seeds', 'the others', 'one name'),
   actions: fc.array(action, { maxLength: 14, size: 'max' }),
 });
 
@@ -78,7 +80,7 @@ class Expectation {
   }
 }
 
-const hostOf = (index: number) => `127.0.0.${index + 1}`;
+const hostOf = (index: number, move = 0) => `127.0.${move}.${index + 1}`;
 const indexAt = (address: string) => Number(/(\d+):/.exec(address)![1]) - 1;
 
 class Run {
@@ -93,6 +95,8 @@ class Run {
   readonly #blocked = new Set<string>();
   /** Members that restarted during a fault, and so may lack the settled state. */
   readonly #behind = new Set<number>();
+  readonly #readyHosts: string[] = [];
+  #moves = 0;
   #loss = 0;
   #isHealthy = true;
   #writes = 0;
@@ -185,13 +189,23 @@ class Run {
     return this.#net.finish(this.#launch(index));
   }
 
+  #deploy(index: number): Partial<Options> & { host: string } {
+    const { deployment, seeds: count } = this.#scenario;
+    if (deployment === 'fixed seeds') {
+      return { host: hostOf(index), seeds: this.#names.slice(0, count).map((_, seed) => `${hostOf(seed)}:7001`) };
+    }
+    const host = hostOf(index, ++this.#moves);
+    this.#net.dns.set(`n${index}.test`, host);
+    const all = this.#names.map((name) => `${name}.test:7001`);
+    if (deployment === 'named seeds') return { host, seeds: all.slice(0, count) };
+    return { host, port: 7001, seeds: deployment === 'the others' ? all.toSpliced(index, 1) : ['ready.test:7001'] };
+  }
+
   async #launch(index: number) {
-    const seeds = this.#names.slice(0, this.#scenario.seeds).map((_, seed) => `${hostOf(seed)}:7001`);
-    const started = await this.#net.launch(this.#names[index]!, {
-      host: hostOf(index),
-      seeds,
-      skew: this.#skews[index],
-    });
+    const options = this.#deploy(index);
+    const started = await this.#net.launch(this.#names[index]!, { ...options, skew: this.#skews[index] });
+    this.#readyHosts[index] = options.host;
+    this.#net.dns.set('ready.test', this.#readyHosts);
     const replay = new Map<string, Value>();
     started.on('change', (key, value) => replay.set(key, value));
     started.on('member', ({ name }) => this.#announced.add(name));

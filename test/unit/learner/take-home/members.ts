@@ -1,8 +1,18 @@
 /** Helpers for tests of the take-home library on the virtual network. */
 import { createHash } from 'node:crypto';
+import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
+import { SOLUTION_STYLES } from '../../../../src/course/content/variants.ts';
+import { styledFolder } from '../../../../src/course/source/code-folder.ts';
+import { ROOT } from '../../../../src/platform/fs/root.ts';
 import type { Gossip } from '../../../../take-home/index.ts';
+
+export const SOLUTIONS = ['reference', ...SOLUTION_STYLES] as const;
+
+export function solutionFolder(solution: (typeof SOLUTIONS)[number]): string {
+  return solution === 'reference' ? join(ROOT, 'solutions') : styledFolder(ROOT, solution);
+}
 
 export const stateOf = (member: Gossip, name: string) => member.members().find((peer) => peer.name === name)?.state;
 const noise = (text: string) => createHash('sha256').update(text).digest('base64');

@@ -1,10 +1,12 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { SOLUTION_STYLES, styledSolution } from '../../../../src/course/content/variants.ts';
 import { npm } from '../../../../src/platform/process/run-npm.ts';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { installOffline } from '../../../../src/learner/take-home/offline-install.ts';
@@ -140,4 +142,12 @@ test('the exported library joins node rumor cluster', async () => {
   await until(() => anna.members().length === 3 && anna.get('rumor') === 'a');
   await until(() => printed.includes('"others":{"known":1,"alive":1}'));
   await until(() => anna.members().some(({ name, state }) => name === '1' && state === 'left'));
+});
+
+test.each(SOLUTION_STYLES)('the export compiles and passes its own tests on the %s solution', async (style) => {
+  const built = 'dist/steps/06-suspicion/suspicion.js';
+  const before = read(built);
+  for (const step of STEPS) writeFileSync(join(folder, 'steps', fileOf(step)), styledSolution(ROOT, step, style)!);
+  await npm(['test'], folder);
+  expect(read(built)).not.toBe(before);
 });

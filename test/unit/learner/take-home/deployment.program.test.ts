@@ -1,0 +1,141 @@
+/** The library in its surroundings: seed lists, DNS, and system calls that fail or hang. */
+import { beforeEach, describe, expect, test } from 'vitest';
+import { bundleLibrary } from '../../../../src/authoring/bench/serf/load-library.ts';
+import { VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
+import { expectConnected, fill, missing, solutionFolder } from './members.ts';
+
+const HOSTS = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
+const NAMED = ['seed.test:7001'];
+const NEVER = new Promise<string>(() => {});
+const bundle = await bundleLibrary(solutionFolder('plain'));
+let net: VirtualNetwork;
+beforeEach(() => {
+  net = new VirtualNetwork(bundle);
+});
+
+const others = (host: string) => HOSTS.filter((other) => other !== host).map((other) => `${other}:7001`);
+const startAll = (seedsOf: (host: string) => string[], port?: number) =>
+  net.finish(Promise.all(HOSTS.map((host, index) => net.launch(`n${index}`, { host, port, seeds: seedsOf(host) }))));
+
+describe('seed lists', () => {
+  test('members that each list the others form a cluster', async () => {
+    const all = await startAll(others, 7001);
+    await net.rounds(35);
+    expectConnected(all);
+    expect(net.warnings).toEqual([]);
+  });
+
+  test('members form a cluster through a name that lists them only once they are ready', async () => {
+    const all = await startAll(() => NAMED, 7001);
+    net.dns.set('seed.test', HOSTS);
+    await net.rounds(10);
+    expectConnected(all);
+  });
+
+  test.each([
+    [undefined, 0, /no peer can find this member on the random port \d+: set port/],
+    [7002, 35, /port 7002: check the seeds' ports/],
+  ])('with port %s, each member that cannot be found says why', async (port, rounds, cause) => {
+    await startAll(others, port);
+    await net.rounds(rounds);
+    expect(net.warnings).toEqual(HOSTS.map(() => expect.stringMatching(cause)));
+  });
+
+  test('a port that is taken or invalid is rejected', async () => {
+    await net.join('anna', { port: 7001 });
+    await expect(net.join('ben', { port: 7001 })).rejects.toThrow('EADDRINUSE');
+    for (const port of [-1, 1.5, 65_536, NaN, '7002' as unknown as number]) {
+      await expect(net.join('ben', { port })).rejects.toThrow('port must be an integer from 0 to 65535');
+    }
+  });
+});
+
+describe('changing addresses', () => {
+  const cases = ['leave', 'crash'].flatMap((how) => [0, 1, 2, 3, 4].map((phase) => [how, phase] as const));
+  test.each(cases)('a rolling restart keeps the data after a %s of the only seed in round %i', async (how, phase) => {
+    net.dns.set('seed.test', HOSTS[0]!);
+    const all = await startAll(() => NAMED);
+    const keys = fill(all[0]!, 10);
+    await net.rounds(5 + phase);
+    for (const [index, member] of all.entries()) {
+      if (how === 'crash' && index === 0) net.crash(member);
+      else await net.finish(member.leave());
+      net.dns.set('seed.test', '10.0.1.1');
+      const restarted = await net.join(`n${index}`, { host: `10.0.1.${index + 1}`, seeds: NAMED });
+      expect([restarted.joinResult, missing(restarted, keys)]).toEqual(['synced', 0]);
+    }
+  });
+
+  test('the last member hands its data to a replacement that it has never met', async () => {
+    net.dns.set('seed.test', HOSTS[0]!);
+    const old = await net.join('old', { host: HOSTS[0], seeds: NAMED });
+    const keys = fill(old, 10);
+    const replacement = await net.join('new', { host: HOSTS[1], port: 7001, seeds: [] });
+    net.dns.set('seed.test', HOSTS[1]!);
+    await net.finish(old.leave());
+    expect(missing(replacement, keys)).toBe(0);
+  });
+});
+
+describe('system calls', () => {
+  test('a cluster recovers after every call has failed for a while', async () => {
+    net.dns.set('seed.test', '127.0.0.1');
+    const all = await net.group(3, { host: '0.0.0.0', seeds: [...NAMED, '10.0.0.9:7001'] });
+    net.onSystemCall = () => {
+      throw new Error('EMFILE');
+    };
+    const keys = fill(all[0], 3);
+    await net.rounds(12);
+    net.onSystemCall = () => {};
+    await net.rounds(20);
+    expectConnected(all);
+    expect(missing(all[2], keys)).toBe(0);
+  });
+
+  test('a member that cannot list its interfaces warns, and joins', async () => {
+    await net.join('anna');
+    net.onSystemCall = (name) => {
+      if (name === 'networkInterfaces') throw new Error('EMFILE');
+    };
+    expect((await net.join('ben', { host: '0.0.0.0' })).joinResult).toBe('synced');
+    expect(net.warnings).toEqual([expect.stringContaining('cannot list the network interfaces')]);
+  });
+
+  test('a seed that fails to bind does not move to a random port', async () => {
+    let binds = 0;
+    net.onSystemCall = (name) => {
+      if (name === 'bind' && ++binds === 1) throw new Error('EMFILE');
+    };
+    await expect(net.join('anna')).rejects.toThrow('EMFILE');
+  });
+
+  test('a lookup that hangs holds up neither the other seeds nor a leave, and is not repeated', async () => {
+    const anna = await net.join('anna');
+    const calls: string[] = [];
+    net.onSystemCall = (name) => calls.push(name);
+    net.dns.set('seed.test', NEVER);
+    const start = net.clock.now();
+    const ben = await net.join('ben', { seeds: [...NAMED, anna.address] });
+    expect(ben.joinResult).toBe('synced');
+    expect(net.clock.now() - start).toBeLessThan(1_200);
+    ben.set('color', 'red');
+    await net.finish(anna.leave());
+    await net.rounds(12);
+    await net.finish(ben.leave());
+    expect(calls.filter((name) => name === 'lookup')).toHaveLength(1);
+  });
+
+  test('join gives up on a slow lookup, and uses its late answer', async () => {
+    const anna = await net.join('anna');
+    net.dns.set('seed.test', new Promise((resolve) => net.clock.after(20_000, () => resolve('127.0.0.1'))));
+    const ben = await net.join('ben', { seeds: NAMED });
+    expect(ben.joinResult).toBe('alone');
+    await net.rounds(18);
+    expectConnected([anna, ben]);
+  });
+
+  test('join rejects if the lookup of its own host hangs', async () => {
+    net.dns.set('own.test', NEVER);
+    await expect(net.join('anna', { host: 'own.test' })).rejects.toThrow('own.test: the DNS lookup timed out');
+  });
+});
