@@ -288,7 +288,7 @@ test('lesson 07 leads to an incident, whose remedies run when they are opened', 
   await page.click('dialog >> text=Bad routes');
   await expectText(page, '#page-title', 'Bad routes');
   for (const [index, value] of ['junk', 'junk', 'fixed'].entries()) {
-    const remedy = page.locator('#lesson details').nth(index);
+    const remedy = page.locator('#lesson details', { hasText: 'Try it' }).nth(index);
     await remedy.getByText('Try it').click();
     await remedy.locator('figure').scrollIntoViewIfNeeded();
     await expect.poll(() => remedy.locator('.legend').textContent()).toMatch(new RegExp(`${value}”\\s*12`));
