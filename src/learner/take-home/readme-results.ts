@@ -2,7 +2,7 @@ import { standardScenario, STEPS } from '../../course/content/steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { runLab } from '../../explore/lab/measure.ts';
 import { record } from '../../runner/playback/record.ts';
-import type { Film } from '../../view/film/film.ts';
+import type { Recording } from '../../recording/recording.ts';
 import { movingSvg } from '../../view/export.ts';
 
 /** The results of running the exported code, for its README. */
@@ -37,7 +37,7 @@ export async function measureResults(
 }
 
 /** The round with the most state changes. */
-function eventfulRound({ changes, frames }: Film): number {
+function eventfulRound({ changes, frames }: Recording): number {
   const counts = frames.map(() => 0);
   for (const round of changes.rounds) counts[round]!++;
   return counts.indexOf(Math.max(...counts));

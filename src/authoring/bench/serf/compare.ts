@@ -1,23 +1,24 @@
 /** Puts the take-home library and Serf through the same scenario, at the same time, on loopback sockets. */
 import { spawnSync } from 'node:child_process';
-import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UsageError } from '../../../terminal/usage.ts';
 import { LibraryCluster } from './library-cluster.ts';
 import { bundleLibrary } from './load-library.ts';
 import { SerfCluster } from './serf-cluster.ts';
 import type { Subject } from './subject.ts';
+import { idleBytesWithKeys, KEYS } from './virtual.ts';
 import { measureSustained, median, spreadTime, SUSTAINED, SUSTAINED_ROWS, type SustainedFigures } from './writes.ts';
 
 export const SERF_SIZES = { usual: [8, 32], min: 4, max: 64 } as const;
 
 /** The length of each phase, in seconds. The idle phase spans one of Serf's push/pull intervals. */
 const PHASES = { join: 20, settle: 10, idle: 30, write: 3, partition: 20, heal: 40, crash: 20 };
+/** In seconds. */
+const JOIN_STAGGER = 10;
 const CRASHES = 3;
 /** Together they last as long as the idle phase, whose traffic is subtracted from theirs. */
 const WRITES = PHASES.idle / PHASES.write;
 const SUSTAINED_WRITES = SUSTAINED.measured * SUSTAINED.writesPerSecond;
-const KEYS = 500;
 
 /** Null means that the cluster did not reach the expected state in time. */
 interface Figures extends SustainedFigures {
@@ -48,6 +49,8 @@ export async function compareWithSerf(
   }
   const bundle = await bundleLibrary(code);
   onStart();
+  // Loading the keys would stall the relays, and a byte count needs no real time.
+  const withKeys = await Promise.all(sizes.map((size) => idleBytesWithKeys(bundle, size)));
   // The relays share this process, so one cluster's sustained writes would delay another's.
   let previous: Promise<unknown> = Promise.resolve();
   const sustainInTurn = (subject: Subject): Promise<SustainedFigures> => {
@@ -55,25 +58,23 @@ export async function compareWithSerf(
     previous = figures;
     return figures;
   };
-  const scenario = (subject: Subject): Promise<Figures> => measure(subject, sustainInTurn);
   const clusters = sizes.map(async (members, index) => {
-    // Joins and bulk writes need much CPU, so they take turns, and finish before the main idle measurements.
-    const offset = index / sizes.length;
-    const [library, serf, idleBytesPerSecondWithKeys] = await Promise.all([
-      run(new LibraryCluster(members, bundle), 15 + 8 * offset, scenario),
-      run(new SerfCluster(members), 25 + 8 * offset, scenario),
-      run(new LibraryCluster(members, bundle), 2 * offset, measureWithKeys),
+    // Joins need much CPU, so they take turns.
+    const delay = (JOIN_STAGGER * index) / sizes.length;
+    const [library, serf] = await Promise.all([
+      run(new LibraryCluster(members, bundle), delay, sustainInTurn),
+      run(new SerfCluster(members), JOIN_STAGGER + delay, sustainInTurn),
     ]);
-    return { members, library: { ...library, idleBytesPerSecondWithKeys }, serf };
+    return { members, library: { ...library, idleBytesPerSecondWithKeys: withKeys[index] }, serf };
   });
   return { serfVersion: stdout.split('\n')[0]!.trim(), clusters: await Promise.all(clusters) };
 }
 
-async function run<S extends Subject, T>(subject: S, delay: number, scenario: (subject: S) => Promise<T>): Promise<T> {
+async function run(subject: Subject, delay: number, sustain: typeof sustainWrites): Promise<Figures> {
   await wait(delay);
   try {
     await subject.prepare();
-    return await scenario(subject);
+    return await measure(subject, sustain);
   } finally {
     await subject.stop();
   }
@@ -126,16 +127,6 @@ async function sustainWrites(subject: Subject): Promise<SustainedFigures> {
   });
   if (failures[0] !== undefined) throw failures[0];
   return figures;
-}
-
-async function measureWithKeys(cluster: LibraryCluster): Promise<number | null> {
-  await cluster.join();
-  const keys = Array.from({ length: KEYS }, () => randomUUID());
-  for (const key of keys) cluster.members[0]!.set(key, randomUUID());
-  const hasConverged = (): boolean => cluster.members.every((member) => keys.every((key) => member.get(key)));
-  if ((await secondsUntil(hasConverged, PHASES.heal)) === null) return null;
-  await wait(PHASES.settle);
-  return measureIdle(cluster);
 }
 
 async function measureIdle(subject: Subject): Promise<number> {
@@ -213,7 +204,7 @@ export function renderComparison({ serfVersion, clusters }: Comparison): string 
   return `${[line('Members', headings), ...rows].join('\n')}
 
 ${serfVersion}, LAN profile. Both encrypt, probe once per second, and send through the same kind of relay.
-Join time excludes process startup.
+Join time excludes process startup. The row with ${KEYS} keys is counted on the virtual network.
 Traffic is per member. Bytes include IP and UDP headers, and Serf's TCP payload.
 The library's members share one process. Crash detection is a median of ${CRASHES}.
 A write is a tag update in Serf. An isolated write's time is a median of ${WRITES}, and its bytes exclude idle traffic.

@@ -5,7 +5,7 @@ import { Subject } from './subject.ts';
 
 /** Members of the take-home library in this process, each on its own loopback socket. */
 export class LibraryCluster extends Subject {
-  readonly members: Awaited<ReturnType<Library['join']>>[] = [];
+  readonly #members: Awaited<ReturnType<Library['join']>>[] = [];
   readonly #library: Library;
   readonly #secret = randomUUID();
   readonly #crashed = new Set<number>();
@@ -34,7 +34,7 @@ export class LibraryCluster extends Subject {
 
   async write(member: number, value: string): Promise<void> {
     this.observeWrite(member, member);
-    this.members[member]!.set(`color/${member}`, value);
+    this.#members[member]!.set(`color/${member}`, value);
   }
 
   crash(member: number): void {
@@ -43,7 +43,7 @@ export class LibraryCluster extends Subject {
 
   override async stop(): Promise<void> {
     this.#isStopping = true;
-    await Promise.all(this.members.map((member) => member.leave()));
+    await Promise.all(this.#members.map((member) => member.leave()));
     await super.stop();
   }
 
@@ -54,7 +54,7 @@ export class LibraryCluster extends Subject {
       seeds,
       port: this.ports[index],
     });
-    this.members[index] = member;
+    this.#members[index] = member;
     member.on('member', ({ name, state }) => this.observe(index, Number(name), state === 'dead'));
     member.on('change', (key) => this.observeWrite(index, Number(key.split('/')[1])));
   }

@@ -27,9 +27,7 @@ export class SerfCluster extends Subject {
 
   async join(): Promise<void> {
     const request = { Existing: [this.relayAddress(0)], Replay: false };
-    const attempt = (port: number): Promise<void> => call(port, 'join', request);
-    // On a busy machine, a join can time out in the relay.
-    await Promise.all(this.#rpcPorts.slice(1).map((port) => attempt(port).catch(() => attempt(port))));
+    await Promise.all(this.#rpcPorts.slice(1).map((port) => call(port, 'join', request)));
   }
 
   write(member: number, value: string): Promise<void> {

@@ -6,6 +6,8 @@ import { measureSustained, median, SUSTAINED_ROWS, type Arrival, type SustainedF
 
 export const VIRTUAL_SIZES = { usual: [32, 320], min: 4, max: 500 } as const;
 
+export const KEYS = 500;
+
 const WRITES = 5;
 const ROUNDS_PER_WRITE = 3;
 const SETTLE_ROUNDS = 10;
@@ -53,6 +55,20 @@ async function measure(net: VirtualNetwork, size: number): Promise<VirtualFigure
     bytesPerWrite: (net.bytes - beforeWrites - idleBytes) / WRITES / size,
     ...(await sustainWrites(net, all)),
   };
+}
+
+/** Bytes per member and second, once every member holds the keys. Null if they have not spread in time. */
+export async function idleBytesWithKeys(bundle: string, size: number): Promise<number | null> {
+  const net = new VirtualNetwork(bundle);
+  const all = await net.group(size, { seeds: SEEDS.slice(0, 1) });
+  const keys = Array.from({ length: KEYS }, (_, index) => `key/${index}`);
+  for (const key of keys) all[0].set(key, String(net.random.next()));
+  await net.rounds(2 * SETTLE_ROUNDS);
+  if (!all.every((member) => keys.every((key) => member.get(key)))) return null;
+  await net.rounds(SETTLE_ROUNDS);
+  const before = net.bytes;
+  await net.rounds(SETTLE_ROUNDS);
+  return (net.bytes - before) / SETTLE_ROUNDS / size;
 }
 
 export function sustainWrites(net: VirtualNetwork, all: readonly Gossip[]): Promise<SustainedFigures> {
