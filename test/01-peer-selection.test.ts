@@ -1,13 +1,19 @@
-import type { NodeId, Random } from '../src/gossip/types.ts';
-import { selectPeers } from '../steps/01-peer-selection/select-peers.ts';
+import type { NodeId, Random, SelectPeers } from '../src/gossip/types.ts';
+import { selectPeers as unguarded } from '../steps/01-peer-selection/select-peers.ts';
 import { countingReads } from './support/counting-reads.ts';
-import { LARGE_ID, WHY_LARGE_ID } from './support/large-values.ts';
+import { LARGE_ID, WHY_LARGE_ID, ensureEveryQuarter } from './support/large-values.ts';
 import { further } from './support/further.ts';
 import { EXTREMES, stuckAt } from './support/scripted-random.ts';
 import { seeded } from './support/seed.ts';
 import { call, listed, numbered } from './support/show.ts';
+import { deferInputChanges, guardInput, reportInputChanges } from './support/guard-inputs.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
 import { chiSquareBound } from './support/statistics.ts';
+
+deferInputChanges();
+
+const selectPeers: SelectPeers = (self, members, fanout, random) =>
+  guardInput('members', members, () => unguarded(self, members, fanout, random));
 
 /** Randomness of every kind: stuck at the ends of its range and between, and free. */
 const KINDS: readonly (() => Random)[] = [
@@ -27,11 +33,20 @@ function select(self: NodeId, members: readonly NodeId[], fanout: number, random
   return { peers, did };
 }
 
+/** Calls at the sizes that the lessons run, with random numbers that keep pointing at the caller or at one peer. */
+function* inLargeClusters(): Generator<{ self: NodeId } & ReturnType<typeof select>> {
+  for (const size of [40, 1000]) {
+    for (const self of [0, size / 2]) yield { self, ...select(self, numbered(size), 3, stuckAt(0.5)) };
+  }
+}
+
+const ANY_SIZE = 'a wasted pick is rarer in a large cluster, but it still happens';
+
 exercises('selectPeers');
 
 test('returns as many peers as the fanout asks for', () => {
   // The last one takes some 1,600 draws, if each is repeated until it is somebody new.
-  const cases = [...[1, 2, 3, 6, 7, 8].map((fanout) => ({ self: 4, size: 10, fanout, kinds: KINDS })), { self: 5, size: 300, fanout: 298, kinds: KINDS.slice(-1) }];
+  const cases = [...[1, 2, 3, 6, 7, 8].map((fanout) => ({ self: 4, size: 10, fanout, kinds: KINDS })), { self: 501, size: 1000, fanout: 3, kinds: [() => stuckAt(0.5)] }, { self: 5, size: 300, fanout: 298, kinds: KINDS.slice(-1) }];
   for (const { self, size, fanout, kinds } of cases) {
     // Without 0: who takes that for nobody is told so below.
     const members = numbered(size + 1).slice(1);
@@ -87,6 +102,9 @@ test('never returns self', () => {
       }));
     }
   }
+  for (const { self, peers, did } of inLargeClusters()) {
+    ensure(!peers.includes(self), () => ({ did: did(), expected: `other nodes only, not ${self}`, because: ANY_SIZE }));
+  }
 });
 
 test('never returns a peer twice, even when random numbers repeat', () => {
@@ -103,6 +121,9 @@ test('never returns a peer twice, even when random numbers repeat', () => {
         }));
       }
     }
+  }
+  for (const { peers, did } of inLargeClusters()) {
+    ensure(new Set(peers).size === peers.length, () => ({ did: did(), expected: 'different peers', because: ANY_SIZE }));
   }
 });
 
@@ -144,28 +165,14 @@ test('can pick every peer', () => {
 test('picks from every part of a large cluster', () => {
   const [random, size] = [seeded(6), 1000];
   const called = numbered(50).flatMap(() => selectPeers(0, numbered(size), 4, random));
-  for (const quarter of numbered(4)) {
-    const from = (quarter * size) / 4;
-    // A quarter is missed by 200 fair choices with probability (3/4)^200, below 2e-25.
-    ensure(called.some((peer) => peer >= from && peer < from + size / 4), () => ({
-      did: `never picked a node from ${from} to ${from + size / 4 - 1} in 50 calls with fanout 4, as node 0 of ${size}`,
-      expected: 'about 50 picks from each quarter of the cluster',
-      because: 'a node you never pick never hears from you',
-    }));
-  }
+  ensureEveryQuarter('peers', called, size);
 });
 
 test('does not modify the member list', () => {
-  const before = [6, 2, 9, 0, 3, 8, 1, 4];
-  for (const fanout of [1, 4]) {
-    const members = [...before];
-    selectPeers(3, members, fanout, seeded(5));
-    ensure(listed(members) === listed(before), () => ({
-      did: `selectPeers(3, members, ${fanout}, …) changed members from [${listed(before)}] to [${listed(members)}]`,
-      expected: 'no change: copy the array if you need to modify it',
-      because: 'the rest of the node uses the same array',
-    }));
+  for (const random of KINDS) {
+    for (const fanout of [1, 4]) selectPeers(3, [6, 2, 9, 0, 3, 8, 1, 4], fanout, random());
   }
+  reportInputChanges();
 });
 
 test('keeps no state between calls', () => {
@@ -269,7 +276,7 @@ function ensureEven(what: string, chosen: readonly { readonly who: string; reado
 further('costs the same in a small cluster and in a large one', () => {
   const reads = [100, 10_000].map((size) => {
     const members = countingReads(numbered(size));
-    const peers = selectPeers(5, members.list, 3, seeded(3));
+    const peers = unguarded(5, members.list, 3, seeded(3));
     ensure(new Set(peers).size === 3 && peers.every((id) => id !== 5 && id >= 0 && id < size), () => ({
       did: `selectPeers(5, members, 3, …) returned [${listed(peers)}] in a cluster of ${size}`,
       expected: 'three distinct peers from the given member list',

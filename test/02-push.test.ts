@@ -5,13 +5,16 @@ import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, push, type Push } from '../steps/02-push/push.ts';
 import { batchesOf, describeVersions } from './support/batches.ts';
 import { limited } from './support/limited.ts';
-import { LARGE_ID } from './support/large-values.ts';
+import { LARGE_ID, ENOUGH_PICKS, ensureEveryQuarter } from './support/large-values.ts';
 import { oneNode, told, type OneNode, type Sent } from './support/one-node.ts';
 import { replayOf } from './support/run.ts';
 import { seed, seeded } from './support/seed.ts';
 import { KEEP_SELF, listed, numbered } from './support/show.ts';
+import { deferInputChanges, guardInput, reportInputChanges } from './support/guard-inputs.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
+
+deferInputChanges();
 
 const RUMOR: Update = { key: 'rumor', value: 'a', version: 1, writer: 4 };
 const OTHER: Update = { key: 'other', value: 'b', version: 3, writer: 5 };
@@ -21,7 +24,7 @@ const pushOf = (...updates: Update[]): Push => ({ type: 'push', updates: updates
 /** Calls `push` with this very list, for node 0 of ten, unless `changes` says otherwise. */
 function pushed(updates: readonly Update[], changes: Partial<NodeSetup> = {}): Sent<Push>[] {
   const setup = { ...DEFAULTS, id: 0, members: numbered(10), random: seeded(1), ...changes };
-  const effects = push(setup, updates);
+  const effects = guardInput('setup.members', setup.members, () => guardInput('updates', updates, () => push(setup, updates)));
   ensure(Array.isArray(effects) && effects.every((effect) => effect?.type === 'send'), () => ({
     did: `push(setup, ${brief(updates, 40)}) returned ${brief(effects)}`,
     expected: "an array of effects like { type: 'send', to: 7, message: … }, possibly empty",
@@ -204,6 +207,8 @@ test('picks peers and pushes again in every round', () => {
     expected: 'different seeds to give different peers: pick them with your selectPeers',
     because: 'if every node uses a fixed order, the same nodes are always the last to hear',
   }));
+  const large = knowing([RUMOR], { members: numbered(1000), fanout: ENOUGH_PICKS / 2 });
+  ensureEveryQuarter('peers', [...large.round(), ...large.round()].map(({ to }) => to), 1000);
 });
 
 test('stores incoming updates right away', () => {
@@ -414,6 +419,7 @@ test('does not change its inputs', () => {
       because: 'the caller still uses that array: change a copy instead',
     }));
   }
+  reportInputChanges();
 });
 
 exercises('handle', 'push');

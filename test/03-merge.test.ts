@@ -8,7 +8,10 @@ import { replayOf } from './support/run.ts';
 import { LARGE_ID, manyUpdates } from './support/large-values.ts';
 import { seed } from './support/seed.ts';
 import { lostInAnObject, snapshot } from './support/show.ts';
+import { deferInputChanges, guardInput, reportInputChanges } from './support/guard-inputs.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
+
+deferInputChanges();
 
 /** Key, version and writer identify an update. Values are unique, and unrelated to the updates' order. */
 function update(version: number, writer = 4, key = 'rumor'): Update {
@@ -150,7 +153,9 @@ test('compares version and writer, never the value', () => {
 
 /** Calls `merge`, and fails unless it returns an array of updates. */
 function merged(known: Map<string, Update>, incoming: readonly Update[]): Update[] {
-  const news: unknown = merge(known, incoming);
+  const news: unknown = guardInput('the stored updates', [...known.values()], () =>
+    guardInput('incoming', incoming, () => merge(known, incoming)),
+  );
   ensure(Array.isArray(news) && news.every((one) => typeof one?.key === 'string'), () => ({
     did: `merge(known, …) returned ${brief(news)}`,
     expected: 'an array of the updates it stored, empty if there were none',
@@ -180,6 +185,7 @@ test('does not modify any update or the incoming array', () => {
     expected: `${before[changed]}, unchanged: replace the entry in the map instead`,
     because: 'other code may still hold that update: a message in flight, or a rumor in step 04',
   }));
+  reportInputChanges();
 });
 
 test('stores a newer update and returns it', () => {

@@ -11,13 +11,16 @@ import {
   type PingReq,
 } from '../steps/05-failure-detection/failure-detection.ts';
 import { oneNode, only, told, type OneNode, type Sent } from './support/one-node.ts';
-import { LARGE_ID, WHY_LARGE_ID } from './support/large-values.ts';
+import { LARGE_ID, WHY_LARGE_ID, ENOUGH_PICKS, ensureEveryQuarter } from './support/large-values.ts';
 import { run } from './support/run.ts';
 import { seeded } from './support/seed.ts';
 import { KEEP_SELF, numbered, snapshot } from './support/show.ts';
+import { deferInputChanges, reportInputChanges } from './support/guard-inputs.ts';
 import { ensure, exercises, inSituation, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 import { RoundRobinCheck } from './support/round-robin.ts';
+
+deferInputChanges();
 
 type AnyMessage = Ping | PingReq | Ack | Push | Feedback;
 type Detector = OneNode<AnyMessage>;
@@ -145,6 +148,14 @@ test('probes every peer once before probing any twice', () => {
       because: 'the longer a peer goes unprobed, the longer its failure goes unnoticed',
     });
   }
+  for (const size of [3, 40]) {
+    const count = new Set(targets(start({ id: 1, members: numbered(size), random: seeded(size) }), size - 1)).size;
+    ensure(count === size - 1, {
+      did: `pinged only ${count} of its ${size - 1} peers in the first ${size - 1} rounds`,
+      expected: 'each peer once',
+      because: 'a pass covers the whole cluster, whatever its size',
+    });
+  }
 });
 
 test('reshuffles after each pass', () => {
@@ -159,6 +170,7 @@ test('reshuffles after each pass', () => {
     expected: 'a new order for each pass: use `shuffled`',
     because: 'in a fixed order, all nodes may end up pinging the same peers at the same time, and missing the rest',
   });
+  ensureEveryQuarter('targets', targets(start({ members: numbered(400) }), ENOUGH_PICKS), 400);
 });
 
 const OLDER = 'that node died after you shuffled. Pinging a dead node wastes a round';
@@ -338,6 +350,7 @@ test('never modifies a message it received or sent', () => {
       because: 'a message may still be in flight, or in use by other code',
     }));
   }
+  reportInputChanges();
 });
 
 // ---- askOthers
@@ -514,6 +527,11 @@ test('picks proxies at random', () => {
     expected: 'any three other peers: pick them with selectPeers each time',
     because: 'if these proxies cannot reach the target either, others might',
   });
+  const large = start({ members: numbered(1000), proxies: ENOUGH_PICKS });
+  probe(large);
+  const proxies = only('ping-req', large.wait(TIMEOUT)).map(({ to }) => to);
+  // An earlier test checks their number.
+  if (proxies.length === ENOUGH_PICKS) ensureEveryQuarter('proxies', proxies, 1000);
 });
 
 // ---- declareDead

@@ -6,7 +6,7 @@ import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, type Delta, type Digest, type RepairMessage, type Version } from '../steps/07-anti-entropy/anti-entropy.ts';
 import { batchesOf, describeVersions } from './support/batches.ts';
 import { further } from './support/further.ts';
-import { manyUpdates } from './support/large-values.ts';
+import { manyUpdates, ENOUGH_PICKS, ensureEveryQuarter } from './support/large-values.ts';
 import { oneNode, only, told, type OneNode, type Sent } from './support/one-node.ts';
 import { replayOf, scenarioOf } from './support/run.ts';
 import { seeded } from './support/seed.ts';
@@ -206,6 +206,8 @@ test('eventually syncs with every peer, and never with itself', () => {
     expected: 'a random peer for each sync',
     because: 'in a fixed order, all nodes send their digests to the same peer at once',
   });
+  const large = start({ members: numbered(200), repairEvery: 1 });
+  ensureEveryQuarter('peers', numbered(ENOUGH_PICKS).map(() => comparison(large).to), 200);
 });
 
 test('also syncs with peers it considers dead', () => {

@@ -2,6 +2,7 @@ import type { CreateNode, GossipEvent, GossipNode, Message, NodeId, NodeSetup } 
 import { brief } from '../../src/platform/text/brief.ts';
 import { ROUND } from '../../src/host/node/round.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../../src/sim/knobs.ts';
+import { guardInput } from './guard-inputs.ts';
 import { seeded } from './seed.ts';
 import { numbered } from './show.ts';
 import { effectsOf } from './sound.ts';
@@ -28,13 +29,14 @@ export interface OneNode<M extends Message> {
 /** Node 0 of ten, unless `changes` says otherwise. */
 export function oneNode<M extends Message>(createNode: CreateNode<M>, changes: Partial<NodeSetup> = {}): OneNode<M> {
   const standard = { id: 0, members: numbered(10), random: seeded(1), ...nodeKnobs(KNOB_DEFAULTS) };
-  const node = createNode({ ...standard, ...changes });
+  const setup = { ...standard, ...changes };
+  const node = createNode(setup);
   let timers: { readonly id: string; readonly due: number }[] = [];
   const ids: { set: string[]; gone: string[] } = { set: [], gone: [] };
   let now = 0;
 
   const handle = (event: GossipEvent<M>): Sent<M>[] => {
-    const effects = effectsOf(node, event);
+    const effects = guardInput('setup.members', setup.members, () => effectsOf(node, event));
     for (const effect of effects) {
       if (effect.type !== 'timer') continue;
       timers.push({ id: effect.id, due: now + effect.after });
@@ -62,7 +64,9 @@ export function oneNode<M extends Message>(createNode: CreateNode<M>, changes: P
     now++;
     return [...sent, ...handle({ type: 'round' })];
   };
-  return { node, round, wait, tell: (from, message) => handle({ type: 'message', from, message }), timers: ids };
+  const tell = (from: NodeId, message: M): Sent<M>[] =>
+    guardInput('an incoming message', message, () => handle({ type: 'message', from, message }));
+  return { node, round, wait, tell, timers: ids };
 }
 
 /** What was sent, a message a line, as it is said in a failure. */

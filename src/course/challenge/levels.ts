@@ -153,11 +153,39 @@ function idleTraffic(random: Random, seed: number): Plan {
     because: `a node cannot tell that it missed a write, so an idle cluster must keep checking. ${missed.detail}`,
   };
   const outage: Fault = { type: 'link', from: [isolated], to: others, loss: 1, at: first.to + 1, until: second.to + 1 };
-  return {
+  const plan: Plan = {
     deadline,
     scenario: { ...LOSSY, writes: reconnected.writes, faults: [outage] },
     checkpoints: [loaded, reconnected],
     idle: { periods: [first, second], maxBytes: 450 },
+  };
+  return seed % 3 === 2 ? withOffsettingWrites(random, plan) : plan;
+}
+
+/**
+ * Appends a partition whose sides end up with the same keys, values, versions and writers, paired differently. That
+ * takes one writer on both sides, so it restarts on the second side once the first has converged.
+ */
+function withOffsettingWrites(random: Random, plan: Plan): Plan {
+  const { deadline, scenario, checkpoints } = plan;
+  const splitAt = checkpoints.at(-1)!.from + deadline;
+  const moveAt = splitAt + deadline;
+  const healAt = moveAt + deadline;
+  const [first, second] = halves(random);
+  const node = first[0]!;
+  const writeBoth = (round: number, keys: readonly string[]): Write[] =>
+    keys.map((key, index) => ({ round, node, key, value: 'on', version: index + 1 }));
+  const writes = [...writeBoth(splitAt, ['flag:a', 'flag:b']), ...writeBoth(moveAt, ['flag:b', 'flag:a'])];
+  const faults: Fault[] = [
+    { type: 'link', from: first, to: second, loss: 1, at: splitAt, until: moveAt },
+    { type: 'restart', node, at: moveAt },
+    { type: 'link', from: first.slice(1), to: [node, ...second], loss: 1, at: moveAt, until: healAt },
+  ];
+  const because = 'each side was ahead on a different key. A summary must tie each version to its key, or they cancel out';
+  return {
+    ...plan,
+    scenario: { ...scenario, writes: [...scenario.writes!, ...writes], faults: [...scenario.faults!, ...faults] },
+    checkpoints: [...checkpoints, { from: healAt, after: 'the partition healed', nodes: NODES, writes, because }],
   };
 }
 

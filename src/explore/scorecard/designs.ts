@@ -31,7 +31,10 @@ type ProgressListener = (share: number, round: number) => void;
 export async function measureDesigns(code: string, seed: number, onProgress: ProgressListener): Promise<Scorecard> {
   const baselines = new Map<string, CreateReplica>([['flooding', createFloodingNode]]);
   for (const [name, step] of Object.entries({ 'step 07': STEPS[6]!, reference: CHALLENGE })) {
-    if (hasSolutions(ROOT, step.number)) baselines.set(name, loadIsolated(join(ROOT, 'solutions', fileOf(step))));
+    if (!hasSolutions(ROOT, step.number)) continue;
+    const createReplica = loadIsolated(join(ROOT, 'solutions', fileOf(step)));
+    // The levels have no deletes. Step 07 takes an empty value for a tombstone, so it must never expire one.
+    baselines.set(name, (setup) => createReplica({ ...setup, graceRounds: Infinity }));
   }
   let measured = 0;
   const measureNext = (createReplica: CreateReplica): Score[] => {

@@ -1,0 +1,31 @@
+/** Checks in every call that the code under test leaves its inputs unchanged. */
+import { brief } from '../../src/platform/text/brief.ts';
+import { explained, type Explanation } from './step-test.ts';
+
+/** While this is set, a change is remembered instead of failing the test in which it happened. */
+let deferred: { first?: Explanation } | undefined;
+
+/** For a step with a test about mutation, which calls `reportInputChanges`. One mistake then fails only that test. */
+export function deferInputChanges(): void {
+  deferred = {};
+}
+
+/** Fails if any call so far has changed its input. Otherwise, later changes fail at once. */
+export function reportInputChanges(): void {
+  if (deferred?.first !== undefined) throw explained(deferred.first);
+  deferred = undefined;
+}
+
+export function guardInput<T>(name: string, input: object, call: () => T): T {
+  const before = JSON.stringify(input);
+  const result = call();
+  if (deferred?.first !== undefined || JSON.stringify(input) === before) return result;
+  const explanation = {
+    did: `changed ${name} from ${brief(JSON.parse(before), 100)}\nto ${brief(input, 100)}`,
+    expected: 'no change: make a copy if you need to modify it',
+    because: 'other code still uses it. Note that sort, reverse and splice change an array in place',
+  };
+  if (deferred === undefined) throw explained(explanation);
+  deferred.first = explanation;
+  return result;
+}
