@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { readableSteps } from './src/course/source/readable-steps.ts';
 import { learnerTestFiles } from './src/learner/progress/vitest-selection.ts';
+import { bonusReporter } from './src/runner/tests/bonus-reporter.ts';
 import { codeFrom } from './src/runner/tests/code-plugin.ts';
 import { guardedEnv, guardedPool } from './src/runner/tests/guarded-pool.ts';
 import { noWebFonts } from './src/runner/tests/no-web-fonts.ts';
@@ -47,6 +48,7 @@ export default defineConfig({
   plugins: [noWebFonts()],
   test: {
     maxWorkers: '100%',
+    ...(learnerFiles && { reporters: ['default', bonusReporter] }),
     projects: learnerFiles ? [steps] : [
       { test: { name: 'rooms', include: ROOMS, exclude: [...INSTRUCTOR, ...PROGRAMS], ...SHARED, ...PATIENT } },
       { test: { name: 'programs', include: PROGRAMS, exclude: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },

@@ -23,6 +23,19 @@ const VITEST = {
   ui: ['--ui'],
 };
 
+const UI_HELP = `See the tests of your steps in a browser, with the Vitest UI.
+
+Usage: node rumor ui [step] [Vitest flags]
+
+The tests rerun when you save. Open bonus tasks appear as skipped. Press q to quit.
+
+Examples:
+  node rumor ui                    every step up to your current one
+  node rumor ui 04                 only step 04
+  node rumor ui --no-open          print the address without opening a browser
+  node rumor ui --api.port 51300   use another port
+`;
+
 /** tsx reads all that is loaded after it, and Vitest is so large that this would take a second. */
 const RUN_TESTS = ['start', 'step', 'list', 'hand-in', 'check', 'verify'];
 
@@ -36,6 +49,10 @@ const EVERYDAY = ['start', 'step', 'list', 'play', 'hint', 'undo', 'help'];
 export async function launch(argv) {
   const [command = 'start', ...rest] = argv;
   if (command === 'doctor') return (await import('./bootstrap/doctor.js')).main(rest);
+  if (argv.slice(0, 2).includes('ui') && argv.some((word) => ['help', '--help', '-h'].includes(word))) {
+    process.stdout.write(UI_HELP);
+    return;
+  }
   const refusal = refusePath(ROOT) ?? refuseTempFolder();
   if (refusal !== undefined) return tell(refusal);
   const spoiled = findConfigProblem(ROOT);

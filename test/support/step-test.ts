@@ -4,7 +4,7 @@
  */
 import { test as vitestTest } from 'vitest';
 import { EndlessError, stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
-import { FURTHER } from '../../src/runner/tests/outcome.ts';
+import { FURTHER, SKIP_OPEN_BONUS_VARIABLE } from '../../src/runner/tests/outcome.ts';
 import { explanationText, type Explanation as Told } from '../../src/runner/tests/explanation.ts';
 import { beat, patienceSeconds, tellFailure } from '../../src/runner/tests/heartbeat.ts';
 import { withoutWorld } from '../../src/host/node/forbid-globals.ts';
@@ -51,13 +51,16 @@ export function exercises(...gaps: string[]): void {
  */
 export function test(title: string, body: () => void): void {
   const gaps = exercised;
-  vitestTest(title, () => {
+  vitestTest(title, (context) => {
     try {
       underEachOuterSeed(() => {
         beat(title);
         stopAndExplain(patienceSeconds(), () => withoutWorld(body));
       });
     } catch (error) {
+      if (title.startsWith(FURTHER) && process.env[SKIP_OPEN_BONUS_VARIABLE] !== undefined) {
+        context.skip(`open bonus task: ${error instanceof Error ? error.message : String(error)}`);
+      }
       // Every runner reports the error, so the declaration travels on it.
       if (error instanceof Error) Reflect.set(error, 'exercises', gaps);
       // Who waits for the verdict need not wait for the other tests.

@@ -8,7 +8,7 @@ import { EndlessError, stopIfEndless } from '../../host/watchdog/cpu-limit.ts';
 import { turns } from '../../host/watchdog/turns.ts';
 import { countCall, theyRun, weRun } from '../../host/watchdog/watch.ts';
 import { loadCode } from '../../course/source/load-code.ts';
-import { placeIn } from '../../course/source/stack-location.ts';
+import { isGivenCode, placeIn } from '../../course/source/stack-location.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { forbidWorld } from '../../host/node/forbid-globals.ts';
@@ -162,7 +162,9 @@ export function faultOutside(error: unknown, code: string): RunFault {
 function placeOf(error: unknown, code: string): { place?: string } {
   for (let each = error; each instanceof Error; each = each.cause) {
     const place = placeIn(each.stack ?? '', code, ROOT);
-    if (place !== undefined) return { place: `${place.file}:${place.line}` };
+    if (place === undefined) continue;
+    const { file, line } = isGivenCode(place, ROOT) ? (place.caller ?? place) : place;
+    return { place: `${file}:${line}` };
   }
   return {};
 }

@@ -4,10 +4,11 @@ import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { ended } from './explain.ts';
 import { GuardedWorker } from './guarded-worker.ts';
 import { HEARTBEAT_VARIABLE } from './heartbeat.ts';
+import { SKIP_OPEN_BONUS_VARIABLE } from './outcome.ts';
 import { Nursery } from './spare-workers.ts';
 
 /** What the children of the pool must find in their environment. */
-export const guardedEnv = { [HEARTBEAT_VARIABLE]: '1' };
+export const guardedEnv = { [HEARTBEAT_VARIABLE]: '1', [SKIP_OPEN_BONUS_VARIABLE]: '1' };
 
 /**
  * For who starts Vitest by hand, or its pages, instead of our commands: each file of tests runs in a

@@ -14,14 +14,17 @@ export function gapToHint(outcome: StepOutcome, source: string): string | undefi
   const failure = failureToHint(outcome);
   const open = outcome.gaps?.open.map(({ name }) => name) ?? [];
   const written = writtenGaps(outcome, source);
-  if (open.length > 0 && (written.length === 0 || holds(outcome))) return open[0];
+  // Without the solution, tests that need an open gap fail, although nothing written is wrong.
+  const isOnlyWaiting = failure === undefined && outcome.trouble === undefined && outcome.tests.length > 0;
+  if (open.length > 0 && (written.length === 0 || holds(outcome) || isOnlyWaiting)) return open[0];
 
   const declared = (failure?.exercises ?? []).filter((name) => !open.includes(name));
   const place = outcome.trouble?.place ?? failure?.place;
   // With a single gap, the line that threw says less than the test does.
   const suspects = written.length === 1 ? [] : [...written, ...declared];
   const thrower = suspects.find((name) => contains(outcome.step, source, name, place));
-  return thrower ?? declared[0] ?? (open.length > 0 ? written.at(-1) : undefined);
+  const caller = suspects.find((name) => contains(outcome.step, source, name, place?.caller));
+  return thrower ?? caller ?? declared[0] ?? (open.length > 0 ? written.at(-1) : undefined);
 }
 
 /**

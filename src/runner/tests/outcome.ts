@@ -6,6 +6,9 @@ import type { Failure } from '../../host/failure/failure.ts';
 /** How the title of a further task begins: shown, and not needed to go on. */
 export const FURTHER = 'bonus: ';
 
+/** Set when a learner runs Vitest directly. A failing bonus test is then skipped, so that finished work is green. */
+export const SKIP_OPEN_BONUS_VARIABLE = 'RUMOR_SKIP_OPEN_BONUS';
+
 /** What became of one test. */
 export interface TestOutcome {
   readonly title: string;

@@ -93,9 +93,12 @@ export function firstFailure(outcome: StepOutcome): TestOutcome | undefined {
 /** A failure message, and the line of the learner's code that threw. */
 export function explanation(message: string, place: Place | undefined, { width = Infinity, keys = false, step }: Telling = {}, failure?: Failure): Line[] {
   const lines = fitted(message, width, keys).split('\n').flatMap((each) => wrap(each, width - 4, besideLabel(each)).map((part) => line(`    ${part}`)));
-  if (place !== undefined) lines.push(join(line('    at '), line(placeWithin(place, width - 7), 'place')));
+  const caller = failure?.kind === 'todo' ? undefined : place?.caller;
+  const placeLine = (label: string, shown: Place): Line => join(line(label), line(placeWithin(shown, width - label.length), 'place'));
+  if (place !== undefined) lines.push(placeLine('    at ', caller ?? place));
+  if (caller !== undefined) lines.push(placeLine('    that call fails at ', place!));
   if (step !== undefined) {
-    const besides = [...lostImport(message, place?.file), ...fromEarlier(failure, place, step)];
+    const besides = [...lostImport(message, place?.file), ...fromEarlier(failure, caller ?? place, step)];
     lines.push(...besides.flatMap((each) => wrap(`    ${each}`, width)).map((each) => line(each)));
   }
   return [...lines, BLANK];

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
@@ -30,4 +31,21 @@ test('calls that call each other without end are placed where they do: which of 
   const frames = [91, 7, 8, 7, 8, 7, 8, 7, 8].map((line) => `    at f (${FILE}:${line}:1)`).join('\n');
   expect(placeIn(`RangeError: Maximum call stack size exceeded\n${frames}`, STEPS, ROOT)).toEqual(IN_PUSH);
   expect(placeIn(`TypeError: no\n${frames}`, STEPS, ROOT)).toMatchObject({ line: 91 });
+});
+
+const SUSPICION = '06-suspicion/suspicion.ts';
+const REPAIR = '07-anti-entropy/anti-entropy.ts';
+
+test.each([
+  ['given code of an earlier step', SUSPICION, 'this.hearing([update]'],
+  ['a gap of an earlier step', SUSPICION, 'const version = 3'],
+  ['given code of the same step', REPAIR, 'return isNewer('],
+])("an error in %s also names the learner's call", (_, file, text) => {
+  const find = (name: string, code: string) => {
+    const lines = readFileSync(join(ROOT, 'solutions', name), 'utf8').split('\n');
+    return { file: `solutions/${name}`, line: lines.findIndex((line) => line.includes(code)) + 1 };
+  };
+  const frames = [find(file, text), find(REPAIR, 'of message.updates'), find(REPAIR, 'return this.answer(')];
+  const stack = frames.map((frame) => `    at f (${join(ROOT, frame.file)}:${frame.line}:1)`).join('\n');
+  expect(placeIn(stack, join(ROOT, 'solutions'), ROOT)).toEqual({ ...frames[0], caller: frames[1] });
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { createVitest } from 'vitest/node';
+import { styledFolder } from '../../../../src/course/source/code-folder.ts';
 import { codeFrom } from '../../../../src/runner/tests/code-plugin.ts';
 import { guardedEnv, guardedPool } from '../../../../src/runner/tests/guarded-pool.ts';
 import { PATIENCE_VARIABLE } from '../../../../src/runner/tests/heartbeat.ts';
@@ -25,8 +26,8 @@ async function plainVitest(code: string): Promise<{ passed: number; failed: numb
   }
 }
 
-test('Vitest by itself runs the tests of a step', async () => {
-  const { passed, failed, errors } = await plainVitest('solutions');
+test('Vitest by itself passes a finished step whose bonus task is open', async () => {
+  const { passed, failed, errors } = await plainVitest(styledFolder(ROOT, 'plain'));
   expect([failed, errors]).toEqual([0, []]);
   expect(passed).toBeGreaterThan(10);
 });
