@@ -4,6 +4,7 @@ import { recordDemos } from '../../src/classroom/publish/record-demos.ts';
 import { whyOf } from '../../src/course/content/hints.ts';
 import { filesIn, hasSolutions, readText, solutionIfGiven } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../src/course/content/steps.ts';
+import { styledSolution } from '../../src/course/content/variants.ts';
 import { loadCode } from '../../src/course/source/load-code.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
@@ -23,6 +24,10 @@ export class Reference {
     return step.number <= this.#releasedThrough ? solutionIfGiven(ROOT, step) : undefined;
   }
 
+  plainSolution(step: Step): string | undefined {
+    return this.solution(step) === undefined ? undefined : styledSolution(ROOT, step, 'plain');
+  }
+
   /** The notes on a solution describe it, so they are released with it. */
   why(step: Step): string {
     return this.solution(step) === undefined ? '' : (whyOf(ROOT, step) ?? '');
@@ -32,14 +37,15 @@ export class Reference {
     return knownStarters(ROOT, step)[0] ?? readText(ROOT, `steps/${fileOf(step)}`);
   }
 
-  /** What the runner's file system contains: the released solutions and their earlier versions. */
+  /** What the runner's file system contains: the released solutions, with their plain and earlier versions. */
   files(): Files {
     const released = ALL_STEPS.filter((step) => this.solution(step) !== undefined);
     const paths = released.flatMap((step) => {
       const earlier = `test/earlier/${step.folder}`;
       return [`solutions/${fileOf(step)}`, ...filesIn(ROOT, earlier).map((name) => `${earlier}/${name}`)];
     });
-    return Object.fromEntries(paths.map((path) => [path, readText(ROOT, path)]));
+    const plain = released.map((step) => [`plain/${fileOf(step)}`, this.plainSolution(step)]);
+    return Object.fromEntries([...paths.map((path) => [path, readText(ROOT, path)]), ...plain]);
   }
 
   /** Recordings of the lessons' runs for the steps that are not released, in base64. */

@@ -1,10 +1,10 @@
 /** The only place where learner code runs. */
 import { hintsOf } from '../../src/course/content/hints.ts';
-import { solutionIfGiven } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
 import { orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints.ts';
 import { placeIn } from '../../src/course/source/stack-location.ts';
 import { turns } from '../../src/host/watchdog/turns.ts';
+import { readIfThere } from '../../src/platform/fs/files.ts';
 import { runTests } from '../../src/runner/quick/run-tests.ts';
 import { findFaultyGap } from '../../src/runner/tests/find-faulty-gap.ts';
 import { gapToHint } from '../../src/runner/tests/hint-choice.ts';
@@ -84,7 +84,7 @@ async function locate(files: Files, outcome: StepOutcome): Promise<GapHints> {
 
 function hintsFor(outcome: StepOutcome, gap: string | undefined): GapHints {
   const step = ALL_STEPS[outcome.step - 1]!;
-  const shuffled = shuffledGaps(solutionIfGiven(ROOT, step) ?? '');
+  const shuffled = shuffledGaps(readIfThere(`/plain/${fileOf(step)}`) ?? '');
   const isWritten = outcome.gaps === undefined;
   return { gap, hints: orderHints(hintsOf(ROOT, step), shuffled, gap, isWritten, step.entry === 'replica') };
 }

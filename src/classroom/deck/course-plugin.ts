@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { decode, encodingOf } from '../../platform/fs/text-encoding.ts';
 import { isFile } from '../../course/source/imported-files.ts';
-import { filesIn, hasSolutions, readText, solutionIfGiven } from '../../course/content/material.ts';
+import { filesIn, hasSolutions, readText } from '../../course/content/material.ts';
+import { styledSolution } from '../../course/content/variants.ts';
 import { questionsOf } from '../../course/content/questions.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
 import { mistakesOf } from '../../course/content/variants.ts';
@@ -39,7 +40,7 @@ export function coursePlugin(): Plugin {
       if (section !== undefined) {
         const warn = (message: string): void => void process.stderr.write(`${section}: ${message}\n`);
         const markdown = inlineImages(ROOT, readText(ROOT, section), warn);
-        const expanded = withSolutionExcerpts(markdown, (step) => solutionIfGiven(ROOT, step), warn);
+        const expanded = withSolutionExcerpts(markdown, (step) => styledSolution(ROOT, step, 'plain'), warn);
         return `export default ${JSON.stringify(expanded)};`;
       }
       const [, file, index] = MISTAKE.exec(id) ?? [];

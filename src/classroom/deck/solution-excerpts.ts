@@ -14,7 +14,7 @@ const BREAKS = [/(?<=\bif \(.*\)) (?=\w)/, / (?=\? )/, /(?<=,) (?=\w+: \{)/, /(?
 const FALLBACK = '<blockquote>Who would like to walk us through their solution?</blockquote>';
 
 /**
- * Replaces each line like `{solution 3 isNewer merge}` with those functions from the reference solution. A trailing
+ * Replaces each line like `{solution 3 isNewer merge}` with those functions from the step's solution. A trailing
  * `without TEXT` drops the lines that contain TEXT. If the solution is withheld, the slide asks for a volunteer.
  */
 export function withSolutionExcerpts(

@@ -7,13 +7,27 @@ import { parsePartialStep } from '../../course/source/partial-step.ts';
 /** What is compared. */
 export interface Comparison {
   readonly mine: string;
+  /** The plain solution. */
   readonly solution: string;
+  /** The reference solution, if it differs. It gives the bonus tasks away, so it is shown only on request. */
+  readonly reference?: string;
+  readonly showsReference?: boolean;
   /** Only the gap in this function: the others are still to be written. */
   readonly only?: string;
 }
 
-/** The learner's code below the reference, gap by gap. Lines that are too long are wrapped, never cut. */
-export function compareLines({ mine, solution, only }: Comparison, columns: number): Line[] {
+/** The learner's code below a solution, gap by gap. Lines that are too long are wrapped, never cut. */
+export function compareLines(comparison: Comparison, columns: number): Line[] {
+  const { reference, showsReference = false } = comparison;
+  if (reference === undefined) return gapLines(comparison, columns);
+  const offer = showsReference
+    ? 'This is the reference solution. Press b for the plain one.'
+    : 'Press b for the reference solution, which also solves any bonus tasks.';
+  const shown = showsReference ? { ...comparison, solution: reference } : comparison;
+  return [...wrap(`  ${offer}`, columns).map((text) => line(text, 'dim')), ...gapLines(shown, columns)];
+}
+
+function gapLines({ mine, solution, only }: Comparison, columns: number): Line[] {
   const theirs = gapsIn(solution);
   const yours = gapsIn(mine);
   if (yours.length === 0 || theirs.length === 0) {
@@ -37,8 +51,8 @@ function linesOf(code: string): string[] {
 }
 
 function pair(mine: readonly string[], theirs: readonly string[], columns: number): Line[] {
-  if (mine.join('\n').trimEnd() === theirs.join('\n').trimEnd()) return [line('  your code is identical to the reference solution', 'dim')];
-  return [line('  reference solution:', 'dim'), ...block(theirs, columns), line('  your code:', 'dim'), ...block(mine, columns)];
+  if (mine.join('\n').trimEnd() === theirs.join('\n').trimEnd()) return [line('  your code is identical to the solution', 'dim')];
+  return [line('  solution:', 'dim'), ...block(theirs, columns), line('  your code:', 'dim'), ...block(mine, columns)];
 }
 
 function block(code: readonly string[], columns: number): Line[] {

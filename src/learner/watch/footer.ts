@@ -1,7 +1,6 @@
 import { join, line, type Line } from '../../terminal/line.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { isHuntable } from '../../explore/hunt/scenarios.ts';
-import { openFurther } from '../../runner/tests/outcome.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { questionAsked } from './guess.ts';
 import { rewardOf } from './reward.ts';
@@ -26,17 +25,11 @@ export function questionOf(state: LoopState): string {
 const QUESTIONS = {
   reset: (state: LoopState) => `Reset ${fileOf(stepOf(state))} to the starter? Your file will be backed up. [y/N]`,
   compare: (state: LoopState) =>
-    `${isGreen(state) ? furtherShown(state) : 'The tests do not pass yet.'} Show the solution${gapAtHand(state) === undefined ? '' : ` for ${gapAtHand(state)}`} anyway? [y/N]`,
+    `The tests do not pass yet. Show the solution${gapAtHand(state) === undefined ? '' : ` for ${gapAtHand(state)}`} anyway? [y/N]`,
   'catch up': () => `Catch up to which step (2 to ${ALL_STEPS.length})? Earlier steps that fail will be backed up and replaced with the solutions. Any other key cancels.`,
   update: () =>
     'This step needs newer starter code in the earlier steps. Update them now? Your code in the gaps is kept, and your files will be backed up. [y/N]',
 } as const;
-
-/** What the solution would give away that is not the step itself. */
-function furtherShown({ outcome }: LoopState): string {
-  return `The solution also reveals bonus tasks that you have not finished: ${openFurther(outcome!).join(', ')}.`;
-}
-
 
 /** The keys, the most needed first: every save runs the tests again, so r is the least. What does not fit is behind `?`. */
 function menu(state: LoopState, columns: number): Line {

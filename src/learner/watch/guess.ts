@@ -60,7 +60,7 @@ export function guessLines(state: LoopState, columns = Infinity): Line[] {
   if (question === undefined || question.answers.length === 0 || !isGreen(state)) return [];
   const words = (letter: string): string => `${letter}) ${question.answers[LETTERS.indexOf(letter)]}`;
   const told = (texts: readonly string[]): Line[] => texts.flatMap((text) => wrap(text, columns)).map((text) => line(text));
-  if (guess === undefined) return told([`  The lesson asked: ${question.text}`, `  Answer: ${words(question.right)}. ${question.because}`]);
+  if (guess === undefined) return told([`  The lesson asked: ${question.text}`, `  The answer is ${question.right}. ${question.because}`]);
   // In earlier versions, a guess was a sentence.
   const guessed = LETTERS.includes(guess) ? words(guess) : guess;
   const right = guess === question.right ? 'Correct' : `The answer is ${question.right}`;

@@ -1,16 +1,12 @@
 import { ALL_STEPS, nextStep, type Step } from '../../course/content/steps.ts';
 import { answering } from './guess.ts';
 import { currentHints } from './current-hints.ts';
-import { openFurther } from '../../runner/tests/outcome.ts';
 import { rewardOf } from './reward.ts';
 import { hintedTest, isGreen, stepOf, type LoopState, type Next, type Panel, type Question, type Reach } from './state.ts';
 import { incidentKey } from './incident-panel.ts';
 
 /** Gone when the step is done. */
 export const NOT_YET = 'This step is not passing yet. Press c to catch up or l to jump to a step.';
-
-/** Gone when the verdict is whole. */
-export const WAIT = 'The tests are still running. Press d again when they finish.';
 
 /** A key, while nothing is asked. It takes the notice away: whoever presses a key has read it. */
 export function pressed(before: LoopState, key: string, reach?: Reach): Next {
@@ -54,6 +50,8 @@ export function pressed(before: LoopState, key: string, reach?: Reach): Next {
       return { state, todo: [{ do: 'look in small worlds' }] };
     case 'd':
       return withSolution(state);
+    case 'b':
+      return toggleReference(state);
     case 'x':
       return stay({ ...state, question: { ask: 'reset' } });
     case 'c':
@@ -150,12 +148,14 @@ function jump(state: LoopState, step: number): Next {
   return { state: { ...state, panel: 'verdict' }, todo: [{ do: 'go to', step }] };
 }
 
-/** The reference does the further tasks too, so it is nothing to show unasked before they are done. */
 function withSolution(state: LoopState): Next {
-  if (state.panel === 'compare') return compare(state);
-  if (!isGreen(state)) return stay({ ...state, question: { ask: 'compare' } });
-  if (state.testing || state.more === true) return stay({ ...state, notice: WAIT });
-  return openFurther(state.outcome!).length === 0 ? compare(state) : stay({ ...state, question: { ask: 'compare' } });
+  if (state.panel === 'compare' || isGreen(state)) return compare(state);
+  return stay({ ...state, question: { ask: 'compare' } });
+}
+
+function toggleReference(state: LoopState): Next {
+  if (state.panel !== 'compare' || state.compare?.reference === undefined) return stay(state);
+  return stay({ ...state, scroll: 0, compare: { ...state.compare, showsReference: !state.compare.showsReference } });
 }
 
 function compare(state: LoopState): Next {

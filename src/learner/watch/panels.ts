@@ -39,7 +39,7 @@ const TWO_COLUMNS = 80;
 
 const KEYS = [
   ['h', 'show a hint or solution notes', 'v', 'view the run: rewind, kill a node'],
-  ['t', 'list all tests and bonus tasks', 'd', 'compare with the reference solution'],
+  ['t', 'list all tests and bonus tasks', 'd', 'compare with the solution'],
   ['n', 'open the next step in your editor', 'l', 'list the steps and jump to one'],
   ['r', 'rerun the tests', 'c', 'catch up using the solutions'],
   ['x', 'reset this step to the starter', 'p', 'show the "Guess first" question'],
@@ -179,7 +179,7 @@ function hintLines(state: LoopState, columns: number): Line[] {
 
 function whyLines({ why = '' }: LoopState, columns: number): Line[] {
   return [
-    line('  Notes on the reference solution', 'bold'),
+    line('  Notes on the solution', 'bold'),
     [],
     ...paragraphs(why)
       .flatMap((text) => wrap(`  ${text}`, columns))

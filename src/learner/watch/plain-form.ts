@@ -71,6 +71,6 @@ function earlierSaid(before: LoopState | undefined, now: LoopState, columns: num
 function page(before: LoopState | undefined, now: LoopState, columns: number): Line[] {
   if (now.panel === 'verdict') return [];
   const step = now.progress.current;
-  const same = before?.panel === now.panel && before.incidents === now.incidents && before.progress.hints[step] === now.progress.hints[step];
+  const same = before?.panel === now.panel && before.incidents === now.incidents && before.compare === now.compare && before.progress.hints[step] === now.progress.hints[step];
   return same ? [] : [[], ...panelLines(now, columns, true)];
 }

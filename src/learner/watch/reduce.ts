@@ -1,7 +1,7 @@
 import { focusHints, type Progress } from '../progress/store.ts';
 import { holds, isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { firstAsked } from './guess.ts';
-import { answered, hint, NOT_YET, pressed, WAIT, waited } from './keys.ts';
+import { answered, hint, NOT_YET, pressed, waited } from './keys.ts';
 import { gapAtHand, hintedTest, hintGap, stepOf, type LoopEvent, type LoopState, type Look, type Next } from './state.ts';
 
 /** Before anything has happened. The learner enters a step next. */
@@ -57,7 +57,7 @@ export function reduce(state: LoopState, event: LoopEvent): Next {
     case 'measured':
       return stay(withNotice({ ...state, panel: 'figures', scroll: 0, figures: event.figures }, ''));
     case 'compare':
-      return stay({ ...state, panel: 'compare', scroll: 0, compare: { mine: event.mine, solution: event.solution, only: gapAtHand(state) } });
+      return stay({ ...state, panel: 'compare', scroll: 0, compare: { mine: event.mine, solution: event.solution, reference: event.reference, only: gapAtHand(state) } });
   }
 }
 
@@ -98,7 +98,7 @@ function entered(state: LoopState, { step, hints, shuffled, why, questions, look
 
 function tested(state: LoopState, outcome: StepOutcome, more: true | undefined): Next {
   const { current } = state.progress;
-  const isOver = (state.notice === WAIT && more === undefined) || (state.notice === NOT_YET && isDone(outcome));
+  const isOver = state.notice === NOT_YET && isDone(outcome);
   const notice = isOver ? undefined : state.notice;
   // The list of tests was open to read a failure. Once that is mended, it would hide what comes next.
   const isMended = state.panel === 'tests' && state.outcome !== undefined && !holds(state.outcome) && holds(outcome);

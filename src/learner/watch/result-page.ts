@@ -12,11 +12,7 @@ import { isGreen, replayOf, shownFailure, stepOf, type LoopState } from './state
 
 /** A picture of less than this is not worth its place. */
 export const LEAST_PICTURE = 3;
-/** For a picture of this height, a long explanation is shortened. */
-const GOOD_PICTURE = 8;
-/** An explanation is never made shorter than this for the sake of a picture. */
-const LEAST_EXPLAINED = 5;
-/** Nor for the sake of advice than this. */
+/** Advice never shortens an explanation to fewer lines than this. */
 const LEAST_FAILURE = 3;
 /** If less than this would be left of an explanation, what is told besides it goes first. */
 const LEAST_WITH_REST = 8;
@@ -24,6 +20,7 @@ const LEAST_WITH_REST = 8;
 const LEAST_OF_A_WORLD = 2 / 3;
 /** What a program prints gets so many lines while there is a picture. */
 const MOST_PRINTED = 3;
+const COUNTEREXAMPLE = 'Found a counterexample. Press w to see it in full.';
 
 /** The verdict, and below it the rumor spreading, or the question that comes before it. */
 export function verdictBody(state: LoopState, size: Size, room: number, unicode: boolean): Line[] {
@@ -41,22 +38,16 @@ export function verdictBody(state: LoopState, size: Size, room: number, unicode:
     return [...(words.length + question.length <= room ? words : []), ...question].slice(0, room);
   }
   const pictured = state.film !== undefined || state.recording || state.failingWorld !== undefined;
-  const free = room - 1 - explained.length - advice.length - rest.length;
-  const needed = Math.min(untilExpected(explained), explained.length + free - LEAST_PICTURE);
-  const most = Math.max(LEAST_EXPLAINED, needed, explained.length - Math.max(0, GOOD_PICTURE - free));
-  const words = [...shortened(explained, most, state), ...advice, ...rest];
+  // The explanation is what the learner needs, so the visualization gets only the rows that are left.
+  const words = [...explained.slice(0, explained.findLastIndex((each) => each.length > 0) + 1), ...advice, ...rest];
   const picture = room - 1 - words.length;
   if (!pictured) return withoutPicture({ explained, advice, rest }, room, state);
   if (picture < LEAST_PICTURE) {
     const told = withoutPicture({ explained, advice, rest }, room, state);
-    return told.length < room ? [...told, line('  Enlarge the window to see the run.', 'dim')] : told;
+    const offer = state.failingWorld === undefined ? 'Enlarge the window to see the run.' : COUNTEREXAMPLE;
+    return told.length < room ? [...told, line(`  ${offer}`, 'dim')] : told;
   }
   return [...words, line('-'.repeat(size.columns), 'dim'), ...pictureOf(state, { columns: size.columns, rows: picture + 1 }, unicode)];
-}
-
-/** So many lines show what was expected, and the key to the rest. The picture shrinks for them. */
-function untilExpected(explained: readonly Line[]): number {
-  return explained.findIndex((each) => partStartedBy(each) === 'expected') + 2;
 }
 
 /** Where there is little room even so, the failure and where to look matter most: the first lines count the others anyway. */
@@ -85,7 +76,7 @@ function pictureOf({ film, position, early, busy, failingWorld, outcome }: LoopS
 /** Where there is little room, the reason goes first, and then the first arrows: the last ones are where it breaks. */
 function smallWorldLines(lines: readonly Line[], room: number): Line[] {
   if (lines.length < room) return [line('  Your code also fails on this counterexample:', 'dim'), ...lines];
-  const title = line('  Found a counterexample. Press w to see it in full.', 'dim');
+  const title = line(`  ${COUNTEREXAMPLE}`, 'dim');
   const blank = lines.findIndex((each) => each.length === 0);
   const [heading, ...arrows] = lines.slice(0, blank);
   const below = lines.slice(blank + 1);

@@ -74,7 +74,7 @@ export interface LoopState {
   /** A sentence about what was just done. It is gone with the next key, and with the next save. */
   readonly notice?: string;
   readonly hints: readonly Hint[];
-  /** The lines of the reference in each gap, by the name of its function, out of order. */
+  /** The lines of the plain solution in each gap, by the name of its function, out of order. */
   readonly shuffled?: Readonly<Record<string, readonly string[]>>;
   /** The gap that made `test` fail, found by swapping reference functions into `source`. */
   readonly located?: { readonly test: string; readonly source?: string; readonly gap?: string };
@@ -150,7 +150,7 @@ export type LoopEvent =
   | { readonly type: 'scored'; readonly scorecard: Scorecard }
   | { readonly type: 'incidents'; readonly incidents: IncidentPanel }
   | { readonly type: 'ended'; readonly written: number }
-  | { readonly type: 'compare'; readonly mine: string; readonly solution: string };
+  | { readonly type: 'compare'; readonly mine: string; readonly solution: string; readonly reference?: string };
 
 /** What the world has to do after an event. */
 export type Todo =

@@ -9,6 +9,7 @@ import { hintsOf, whyOf } from '../../course/content/hints.ts';
 import { questionsOf } from '../../course/content/questions.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { solutionIfGiven } from '../../course/content/material.ts';
+import { styledSolution } from '../../course/content/variants.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { shuffledGaps } from '../../course/source/shuffled-hints.ts';
 import { ALL_STEPS, fileOf, nextStep, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
@@ -208,7 +209,7 @@ class Loop {
       type: 'entered',
       step: step.number,
       hints: hintsOf(ROOT, step),
-      shuffled: shuffledGaps(solutionIfGiven(ROOT, step) ?? ''),
+      shuffled: shuffledGaps(styledSolution(ROOT, step, 'plain') ?? ''),
       why: whyOf(ROOT, step),
       questions: questionsOf(ROOT, step),
       look: this.#look(step),
@@ -256,7 +257,10 @@ class Loop {
   }
 
   #compare(step: Step): void {
-    this.#dispatch({ type: 'compare', mine: readIfThere(this.#path(step)) ?? '', solution: solutionIfGiven(ROOT, step) ?? '// This copy of the workshop has no solution for this step.' });
+    const mine = readIfThere(this.#path(step)) ?? '';
+    const solution = styledSolution(ROOT, step, 'plain') ?? '// This copy of the workshop has no solution for this step.';
+    const reference = solutionIfGiven(ROOT, step);
+    this.#dispatch({ type: 'compare', mine, solution, reference: reference === solution ? undefined : reference });
   }
 
   async #catchUp(step: Step): Promise<Change & { kept: readonly Step[] }> {

@@ -15,14 +15,14 @@ describe('my code and the reference', () => {
     expect(text(MINE, 80)).toBe(
       [
         '  first: first task',
-        '  reference solution:',
+        '  solution:',
         '    const a = 1;',
         '    return a;',
         '  your code:',
         '    return 1;',
         '',
         '  second: second task',
-        '  your code is identical to the reference solution',
+        '  your code is identical to the solution',
       ].join('\n'),
     );
   });
@@ -34,7 +34,7 @@ describe('my code and the reference', () => {
   });
 
   test('are whole files when the marks are gone', () => {
-    expect(text('export const mine = 1;\n', 80)).toMatch(/markers around your code are missing[^]*reference solution:[^]*two\(\);[^]*export const mine = 1;/);
+    expect(text('export const mine = 1;\n', 80)).toMatch(/markers around your code are missing[^]*solution:[^]*two\(\);[^]*export const mine = 1;/);
   });
 
   test('an empty gap is shown as that', () => {

@@ -134,12 +134,9 @@ describe('the screen', () => {
     expect(text({ ...STATE, question: { ask: 'reset' } }, 80, 24)).toMatch(/ Reset 01-peer-selection\/select-peers\.ts to the starter[^]* \[y\/N\]$/);
   });
 
-  test('asks before it shows a solution, and names the further tasks that it would give away', () => {
+  test('asks before it shows a solution', () => {
     const asked = (outcome: StepOutcome): string => text({ ...STATE, outcome, question: { ask: 'compare' } }, 80, 24).replaceAll(/\s+/g, ' ');
     expect(asked(FAILED)).toMatch(/The tests do not pass yet\. Show the solution anyway\? \[y\/N\]$/);
-    const titles = ['blind: counts contacts', 'blind: sends no answers', 'coin: tosses', 'coin: is fair'];
-    const open = { ...GREEN, tests: [...GREEN.tests, ...titles.map((title) => ({ title, further: true, passed: title === 'coin: tosses' }))] };
-    expect(asked(open)).toMatch(/The solution also reveals bonus tasks that you have not finished: blind, coin\. Show the solution anyway\?/);
   });
 
   test.each([40, 80])('cuts nothing off a question, a sentence, or why a run broke off (%i columns)', (columns) => {
@@ -199,12 +196,14 @@ describe('the screen', () => {
     expect(text({ ...with14(GREEN), panel: 'tests' }, 80, 60)).toMatch(/ok task 0: more 1\n {2}\. {2}task 1: more 2\n {4}a failure/);
   });
 
-  test('keeps room for the picture: a long explanation is shortened before', () => {
+  test('gives the reason for a failure priority over the visualization', () => {
     const message = `your code  did ${'this and that '.repeat(40)}\nexpected   less\nbecause    of that\nreplay     node rumor play 1 --seed 3`;
     const outcome = { ...FAILED, printed: '', tests: [{ title: 'long', further: false, passed: false, message }] };
     const { types: _types, ...state } = { ...STATE, outcome };
-    for (const rows of [20, 24, 32]) expect(text(state, 80, rows)).toContain('round 3/3');
-    expect(text(state, 80, 24)).toContain('… press t for more, v to replay');
+    expect(text(state, 80, 32)).toMatch(/because {4}of that[^]*round 3\/3/);
+    expect(text(state, 80, 24)).toContain('because    of that');
+    expect(text({ ...state, film: undefined, recording: true }, 80, 24)).toContain('because    of that');
+    expect(text(state, 80, 20)).toContain('… press t for more, v to replay');
   });
 
   test('says that v opens the run that a failure names', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { panelLines } from '../../../../src/learner/watch/panels.ts';
 import { AT_THE_START } from '../../../../src/learner/progress/store.ts';
 import { endLines } from '../../../../src/learner/watch/panels.ts';
 import { guessLines, questionLines } from '../../../../src/learner/watch/guess.ts';
@@ -203,16 +204,14 @@ describe('what cannot be taken back is asked first', () => {
     expect(after(START, tested(RED), 'd', 'q')).toMatchObject({ todo: [], state: { notice: 'The solution stays hidden.' } });
   });
 
-  test('the solution of further tasks that are open is shown after a yes', () => {
-    const further = (passed: boolean): StepOutcome => ({ ...GREEN, tests: [...GREEN.tests, { title: 'coin: tosses', further: true, passed }] });
-    expect(after(START, tested(further(true)), 'd').todo).toEqual([{ do: 'read both' }]);
-    expect(after(START, tested(further(false)), 'd')).toMatchObject({ todo: [], state: { question: { ask: 'compare' } } });
-    expect(after(START, tested(further(false)), 'd', 'y').todo).toEqual([{ do: 'read both' }]);
-    // Before they have been tested, nobody knows.
-    expect(after(START, { type: 'tested', outcome: GREEN, more: true }, 'd')).toMatchObject({ todo: [], state: { notice: expect.stringContaining('still running') } });
-    expect(after(START, tested(further(false)), SAVED, 'd')).toMatchObject({ todo: [], state: { notice: expect.stringContaining('still running') } });
-    expect(after(START, { type: 'tested', outcome: GREEN, more: true }, tested(GREEN), 'd').todo).toEqual([{ do: 'read both' }]);
-    expect(after(START, { type: 'tested', outcome: GREEN, more: true }, 'd', tested(GREEN)).state.notice).toBe(undefined);
+  test('the plain solution is shown at once, and the one with the bonus tasks only after b', () => {
+    const open = tested({ ...GREEN, tests: [...GREEN.tests, { title: 'coin: tosses', further: true, passed: false }] });
+    expect(after(START, open, 'd').todo).toEqual([{ do: 'read both' }]);
+    const read = { type: 'compare', mine: 'mine()', solution: 'hat()', reference: 'floyd()' } as const;
+    const shown = (...keys: string[]) => JSON.stringify(panelLines(after(START, open, read, ...keys).state, 80)).match(/\w+\(\)/g);
+    expect(shown()).toEqual(['hat()', 'mine()']);
+    expect(shown('b')).toEqual(['floyd()', 'mine()']);
+    expect(shown('b', 'b')).toEqual(['hat()', 'mine()']);
   });
 
   test('a save closes every page but that of the tests, for it is the verdict that is wanted', () => {
@@ -329,7 +328,7 @@ describe('what a step asks before the first line is written', () => {
     expect(told(after(guessed, tested(GREEN)).state)).toEqual(['  you guessed: a) at once', '  The answer is b. So it is.']);
     const right = after(START, entered(), 'escape', 'b', tested(GREEN)).state;
     expect(told(right)[1]).toBe('  Correct. So it is.');
-    expect(told(after(START, entered(), 'escape', tested(GREEN)).state)).toEqual(['  The lesson asked: And now?', '  Answer: b) after 10 rounds. So it is.']);
+    expect(told(after(START, entered(), 'escape', tested(GREEN)).state)).toEqual(['  The lesson asked: And now?', '  The answer is b. So it is.']);
     const before = { ...right, progress: { ...right.progress, guesses: { 1: 'About 12' } } };
     expect(told(before)[0]).toBe('  you guessed: About 12');
   });
