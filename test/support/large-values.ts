@@ -19,8 +19,9 @@ export const ENOUGH_PICKS = 80;
 export function ensureEveryQuarter(role: string, picks: readonly NodeId[], size: number): void {
   const width = size / 4;
   const missed = numbered(4).findIndex((quarter) => picks.every((peer) => Math.floor(peer / width) !== quarter));
+  const from = missed * width;
   ensure(missed === -1, () => ({
-    did: `picked ${picks.length} ${role} among ${size} nodes, none from ${missed * width} to ${(missed + 1) * width - 1}`,
+    did: `picked ${picks.length} ${role} among ${size} nodes, none from ${from} to ${from + width - 1}`,
     expected: 'picks from every part of the cluster',
     because: 'the choice has to be uniform in a cluster of any size',
   }));

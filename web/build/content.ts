@@ -31,6 +31,7 @@ export async function lessonOf(step: Step, reference: Reference): Promise<Lesson
     starters: startersToPublish(step, leakFinder(ROOT, released), course && readManifest(course.folder)),
     isInCourse: (course ?? readManifest(ROOT)) !== undefined,
     solution: reference.solution(step),
+    plainSolution: reference.plainSolution(step),
     why: reference.why(step),
   };
 }

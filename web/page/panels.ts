@@ -80,22 +80,31 @@ function renderSuccess(lesson: Lesson): HTMLElement {
   );
 }
 
-function showComparison(lesson: Lesson, isUnlocked: boolean): void {
+function showComparison(lesson: Lesson, isUnlocked: boolean, showsReference = false): void {
   const panel = byId('compare');
-  if (lesson.solution === undefined) {
+  const solution = showsReference ? lesson.solution : lesson.plainSolution;
+  if (solution === undefined) {
     panel.replaceChildren(el('p', {}, 'The solution to this step is not released.'));
     return;
   }
   if (!isUnlocked) {
-    panel.replaceChildren(el('p', {}, 'Once your tests pass, you can compare your code with the reference solution.'));
+    panel.replaceChildren(el('p', {}, 'Once your tests pass, you can compare your code with the solution.'));
     return;
   }
   const written = gapsIn(workOn(lesson).source);
   const column = (title: string, lines: readonly string[] = ['(The markers for this gap were removed.)']): Node =>
     el('div', {}, el('span', { class: 'dim' }, title), el('pre', {}, lines.join('\n')));
-  const sections = gapsIn(lesson.solution).flatMap(({ task, lines }) => {
+  const sections = gapsIn(solution).flatMap(({ task, lines }) => {
     const own = written.find((gap) => gap.task === task);
-    return [el('h2', {}, task), el('div', { class: 'pair' }, column('Yours', own?.lines), column('Reference', lines))];
+    return [el('h2', {}, task), el('div', { class: 'pair' }, column('Yours', own?.lines), column('Solution', lines))];
   });
+  if (lesson.solution !== lesson.plainSolution) {
+    const label = showsReference ? 'Show the plain solution' : 'Show the reference solution, with any bonus tasks';
+    const toggle = button(label, () => {
+      showComparison(lesson, isUnlocked, !showsReference);
+      panel.querySelector('button')?.focus();
+    });
+    sections.unshift(el('div', {}, toggle));
+  }
   panel.replaceChildren(...sections, renderMarkdown(lesson.why));
 }

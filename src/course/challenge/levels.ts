@@ -181,7 +181,8 @@ function withOffsettingWrites(random: Random, plan: Plan): Plan {
     { type: 'restart', node, at: moveAt },
     { type: 'link', from: first.slice(1), to: [node, ...second], loss: 1, at: moveAt, until: healAt },
   ];
-  const because = 'each side was ahead on a different key. A summary must tie each version to its key, or they cancel out';
+  const because =
+    'each side was ahead on a different key. A summary must tie each version to its key, or they cancel out';
   return {
     ...plan,
     scenario: { ...scenario, writes: [...scenario.writes!, ...writes], faults: [...scenario.faults!, ...faults] },

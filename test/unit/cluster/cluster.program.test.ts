@@ -75,8 +75,8 @@ async function gone(pids: readonly number[]): Promise<void> {
 
 const pidsIn = ({ members }: RoundReport): number[] => members.flatMap(({ pid }) => pid ?? []);
 
-test('processes find each other, find out who was killed, and hear what is written', async () => {
-  const cluster = start('--nodes', '4', '--script', 'write 1=a@2; kill 3@12');
+test.each(['plain', 'unusual'])('processes of the %s solution find each other, detect a kill and spread a write', async (code) => {
+  const cluster = start('--code', code, '--nodes', '4', '--script', 'write 1=a@2; kill 3@12');
   const together = await cluster.until(({ round, up, errors }) => round >= 12 && up === 3 && errors.length === 0);
   expect(together.gone).toBe(1);
   expect(together.members.map(({ state }) => state)).toEqual(['up', 'up', 'up', 'gone']);

@@ -1,12 +1,9 @@
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import type { Step } from '../../../src/course/content/steps.ts';
-import { alternativesOf, mistakesOf, type Variant } from '../../../src/course/content/variants.ts';
+import { mistakesOf, type Variant } from '../../../src/course/content/variants.ts';
 
 /** The source of the single known mistake whose title starts with `title`. */
 export const mistakeSource = (step: Step, title: string): string => sourceOf(mistakesOf(ROOT, step), title);
-
-/** The source of the single alternative solution whose title starts with `title`. */
-export const alternativeSource = (step: Step, title: string): string => sourceOf(alternativesOf(ROOT, step), title);
 
 function sourceOf(variants: readonly (Variant & { names?: readonly string[] })[], title: string): string {
   const found = variants.filter((each) => (each.names ?? [each.title]).some((name) => name.startsWith(title)));

@@ -2,19 +2,17 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { LabTable } from '../../../../src/explore/lab/measure.ts';
-import { STEPS } from '../../../../src/course/content/steps.ts';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { ROOT, rumorHere } from '../../support/cli.ts';
 import { solutionsWith } from '../../support/code-folder.ts';
-import { alternativeSource } from '../../support/variants.ts';
 
 /** On a busy machine the lab says how long it takes. */
 const SLOW = /^This takes about .*\n/;
 
 const FILE = '04-rumor-decay/rumor-decay.ts';
 
-test('the solutions agree with both tables', async () => {
-  const { code, stdout, stderr } = await rumorHere(['lab', '--code', 'solutions', '--trials', '3', '--json']);
+test.each(['solutions', 'unusual'])('--code %s agrees with both tables', async (folder) => {
+  const { code, stdout, stderr } = await rumorHere(['lab', '--code', folder, '--trials', '3', '--json']);
   expect([code, stderr.replace(SLOW, '')]).toEqual([0, '']);
   const { tables, trials } = JSON.parse(stdout) as { tables: LabTable[]; trials: number };
   expect(trials).toBe(3);
@@ -36,11 +34,11 @@ test('an untouched step answers with its own TODO sentence', async () => {
 });
 
 test('a variant that the code does not do is told, and not measured', async () => {
-  const noVariants = alternativeSource(STEPS[3]!, 'Plain');
-  const folder = solutionsWith(FILE, () => noVariants);
-  const { code, stdout, stderr } = await rumorHere(['lab', '--code', folder, '--trials', '1', '--json']);
+  const { code, stdout, stderr } = await rumorHere(['lab', '--code', 'plain', '--trials', '1', '--json']);
   expect([code, stderr.replace(SLOW, '')]).toEqual([0, '']);
-  expect((JSON.parse(stdout) as { tables: LabTable[] }).tables.map(({ written, rows }) => [written, rows.length])).toEqual([[true, 5], [false, 0]]);
+  const { tables } = JSON.parse(stdout) as { tables: LabTable[] };
+  for (const { figures } of tables[0]!.rows) expect(Math.abs(figures.m!.deviation!)).toBeLessThan(0.1);
+  expect(tables.map(({ written, rows }) => [written, rows.length])).toEqual([[true, 5], [false, 0]]);
 });
 
 test('a variant without a table is measured when it is asked for', async () => {
