@@ -22,7 +22,7 @@ const ROOMS: Readonly<Record<string, readonly string[]>> = {
   grade: ['gossip', 'platform', 'host', 'terminal', 'course', 'runner'],
   learner: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course', 'runner', 'explore', 'grade'],
   classroom: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'recording', 'cluster', 'course', 'canvas', 'runner', 'grade'],
-  authoring: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'recording', 'view', 'cluster', 'course', 'runner', 'explore', 'grade', 'learner'],
+  authoring: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'recording', 'view', 'cluster', 'course', 'canvas', 'runner', 'explore', 'grade', 'learner'],
   cli: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'recording', 'view', 'cluster', 'course', 'runner', 'explore', 'grade', 'learner', 'classroom', 'authoring'],
 };
 

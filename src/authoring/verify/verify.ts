@@ -4,6 +4,7 @@ import { readDocument, type Document } from '../../course/content/markdown.ts';
 import { filesIn } from '../../course/content/material.ts';
 import type { Step } from '../../course/content/steps.ts';
 import type { Commands } from '../../terminal/usage.ts';
+import { checkClaims } from './claims/check-claims.ts';
 import { checkCommandReference } from './command-reference.ts';
 import { checkArchive, archiveSolution } from './solution-archive.ts';
 import type { Finding } from './finding.ts';
@@ -36,7 +37,7 @@ export interface VerifyOptions {
   readonly update: boolean;
   /** Compare `steps/` with the starters; `undefined` leaves it to git. */
   readonly compareSteps?: boolean;
-  /** Play what the lessons quote and the picture shows. */
+  /** Play what the lessons quote or claim, and what the picture shows. */
   readonly quotes: boolean;
   readonly wanted?: RunsOptions['wanted'];
   /** How many processes run tests at most; as many as the machine has use for unless told. With 0, no test is run. */
@@ -116,11 +117,12 @@ async function verifyStep(step: Step, staff: Staff, options: VerifyOptions): Pro
   if (update && inSteps) updateStarter(root, step);
   const still = [...checkDerivation(root, step), ...(inSteps ? compareStarter(root, step) : []), ...findStray(root, step, { inSteps })];
   const [lesson, tests] = await Promise.all([verifyLesson(step, staff, options), verifyTests(step, staff, options)]);
+  const claims = options.quotes ? await checkClaims(root, step) : { findings: [], checked: [] };
   return {
     ...tests,
     step,
-    findings: [...still, ...checkVsCodeTask(root, step, update), ...lesson.findings, ...tests.findings],
-    checked: [...tests.checked, ...lesson.checked, ...(inSteps ? [] : ['steps/ has edits and was not compared'])],
+    findings: [...still, ...checkVsCodeTask(root, step, update), ...lesson.findings, ...claims.findings, ...tests.findings],
+    checked: [...tests.checked, ...lesson.checked, ...claims.checked, ...(inSteps ? [] : ['steps/ has edits and was not compared'])],
   };
 }
 

@@ -1,14 +1,17 @@
+import { checkClaims } from '../../authoring/verify/claims/check-claims.ts';
 import { soak } from '../../authoring/verify/soak.ts';
 import { verify as verifyAll, type Report } from '../../authoring/verify/verify.ts';
 import { asJson, tellReport } from '../../authoring/verify/report.ts';
+import { codeFolder } from '../../course/source/code-folder.ts';
 import { workingCompiler } from '../../course/source/compiler.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { UsageError, type Arguments, type Command, type Commands } from '../../terminal/usage.ts';
 
 const MOST_SEEDS = 99_999;
+const MOST_CLAIM_SEEDS = 1000;
 
 export const verify: Command = {
   name: 'verify',
@@ -18,11 +21,13 @@ export const verify: Command = {
     step: { type: 'string', value: 'N', help: 'check only this step' },
     seeds: { type: 'string', value: 'N', help: 'run all tests with N additional seeds' },
     soak: { type: 'string', value: 'N', help: 'test only the solutions, with N seeds' },
+    claims: { type: 'string', value: 'N', help: 'check only the outcomes that lessons, slides and incidents state, with N seeds' },
+    code: { type: 'string', value: 'FOLDER', help: 'with --claims: check this code instead of the three kept solutions' },
     update: { type: 'boolean', help: 'regenerate starters, quoted output, failure messages and images' },
     details: { type: 'boolean', help: 'also show which test catches each mistake' },
     json: { type: 'boolean', help: 'print only the results, as one JSON object' },
   },
-  examples: ['node rumor verify --step 4 --update', 'node rumor verify --soak 200'],
+  examples: ['node rumor verify --step 4 --update', 'node rumor verify --soak 200', 'node rumor verify --claims 20 --code steps'],
   async run(args, commands) {
     const started = performance.now();
     // What is missing is said once, before many processes stumble over it.
@@ -44,6 +49,12 @@ export const verify: Command = {
 function reportsFor(args: Arguments, commands: Commands): AsyncGenerator<Report> {
   const one = args.text('step');
   const steps = one === undefined ? ALL_STEPS : [pickStep(one, ALL_STEPS)];
+  const seeds = args.wholeNumber('claims', 1, MOST_CLAIM_SEEDS);
+  if (seeds !== undefined) {
+    if (args.on('update') || (args.text('seeds') ?? args.text('soak')) !== undefined) throw new UsageError('--claims cannot be combined with --update, --seeds or --soak');
+    return claimReports(steps, seeds, args.text('code'));
+  }
+  if (args.text('code') !== undefined) throw new UsageError('--code needs --claims N');
   const times = args.wholeNumber('soak', 1, MOST_SEEDS);
   if (times !== undefined) {
     if (args.on('update') || args.text('seeds') !== undefined) throw new UsageError('--soak cannot be combined with --update or --seeds');
@@ -58,4 +69,13 @@ function reportsFor(args: Arguments, commands: Commands): AsyncGenerator<Report>
     quotes: true,
     commands,
   });
+}
+
+async function* claimReports(steps: readonly Step[], seeds: number, named: string | undefined): AsyncGenerator<Report> {
+  for (const step of steps) {
+    // A learner may not have written an optional step, so it is checked only with --step.
+    if (named !== undefined && step.optional === true && steps.length > 1) continue;
+    const code = named === undefined ? undefined : { [named]: codeFolder(named, step) };
+    yield { step, ...(await checkClaims(ROOT, step, { seeds, code })) };
+  }
 }

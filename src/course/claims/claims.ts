@@ -1,0 +1,77 @@
+/**
+ * A claim is what a lesson, slide or incident says about a run, in a form that can be checked on any solution:
+ * `<!-- claim: values = b; lastChange = 5..25 -->`. See docs/authoring.md.
+ */
+import type { CreateNode } from '../../gossip/types.ts';
+import type { Scenario } from '../../sim/scenario.ts';
+import { UsageError } from '../../terminal/usage.ts';
+import type { Step } from '../content/steps.ts';
+import { MeasuredRun, MEASURES, type Figure, type Measure } from './measures.ts';
+
+export interface Condition {
+  readonly text: string;
+  readonly measure: Measure;
+  /** Undefined for the end of the run. */
+  readonly round: number | undefined;
+  /** It applies to the median over all seeds, instead of to each seed. */
+  readonly isMedian: boolean;
+  /** A value, or an inclusive range that may be open at one end. */
+  readonly expected: string;
+}
+
+export interface Claim {
+  /** The arguments of `play`, if the claim names its own run. */
+  readonly play: string | undefined;
+  readonly conditions: readonly Condition[];
+}
+
+const CLAIM = /^<!-- claim(?: play (.+?))?: (.+) -->\s*$/;
+const CONDITION = /^(median )?(\w+)(?:@([1-9]\d*))? = (.+)$/;
+const RANGE = /^(?=.*\d)(\d*)\.\.(\d*)$/;
+
+/** Returns undefined for a line that is not a claim, and throws for a malformed one. */
+export function parseClaim(line: string): Claim | undefined {
+  if (!/^\s*<!--\s*claim/.test(line)) return undefined;
+  const [, play, conditions] = CLAIM.exec(line) ?? [];
+  if (conditions === undefined) throw new UsageError(`${line}: expected <!-- claim: MEASURE = VALUE -->`);
+  return { play, conditions: conditions.split(';').map((text) => parseCondition(text.trim())) };
+}
+
+function parseCondition(text: string): Condition {
+  const [, median, measure = '', round, expected = ''] = CONDITION.exec(text) ?? [];
+  if (!Object.hasOwn(MEASURES, measure)) {
+    const known = Object.keys(MEASURES).join(', ');
+    throw new UsageError(`claim "${text}": expected MEASURE = VALUE, with one of ${known}`);
+  }
+  const isMedian = median !== undefined;
+  return { text, measure: measure as Measure, round: round ? Number(round) : undefined, isMedian, expected };
+}
+
+export function isMet({ expected }: Condition, figure: Figure): boolean {
+  const range = RANGE.exec(expected);
+  if (range === null) return String(figure) === expected;
+  return typeof figure === 'number' && Number(range[1]) <= figure && figure <= Number(range[2] || Infinity);
+}
+
+/**
+ * Returns each condition's figure in one run. A condition may name a round after the scenario's last, to check that
+ * an outcome lasts. `guard` wraps every call into the step's code.
+ */
+export function measureRun(
+  { step, scenario, conditions }: { step: Step; scenario: Scenario; conditions: readonly Condition[] },
+  createNode: CreateNode,
+  guard: <T>(work: () => T) => T = (work) => work(),
+): Figure[] {
+  const rounds = conditions.map(({ round }) => round ?? scenario.rounds);
+  const run = guard(() => new MeasuredRun(scenario, createNode, step.entry === 'replica'));
+  const figures: Figure[] = [];
+  for (let round = 1; round <= Math.max(...rounds); round++) {
+    guard(() => {
+      run.playRound();
+      for (const [index, { measure }] of conditions.entries()) {
+        if (rounds[index] === round) figures[index] = MEASURES[measure](run);
+      }
+    });
+  }
+  return figures;
+}

@@ -1,0 +1,110 @@
+/** The figures that a claim can state about a run. They come from the simulator's nodes and trace. */
+import type { CreateNode, GossipNode, Message, NodeId } from '../../gossip/types.ts';
+import type { TraceEvent } from '../../host/node/trace.ts';
+import type { Scenario } from '../../sim/scenario.ts';
+import { Simulation } from '../../sim/simulate.ts';
+import { WrongPairs } from '../../sim/wrong-pairs.ts';
+
+export type Figure = number | string;
+export type Measure = keyof typeof MEASURES;
+
+/** Measures of values refer to the first key that the scenario writes, on the live nodes. */
+export const MEASURES = {
+  /** The distinct values, sorted, such as `a and b`. A missing or deleted key is `none`. */
+  values: (run) => [...new Set(run.values)].sort().join(' and '),
+  distinctValues: (run) => new Set(run.values).size,
+  /** Nodes without a value. */
+  missed: (run) => run.values.filter((value) => value === NONE).length,
+  /** Nodes that do not hold the value of the scenario's last write. */
+  staleReads: (run) => run.values.filter((value) => value !== run.lastWritten).length,
+  /** Nodes that are still spreading the value. */
+  hot: (run) => run.live.filter((node) => node.isHot(run.key)).length,
+  /** The last round in which a node's value changed. */
+  lastChange: (run) => run.lastChange,
+  sent: (run) => run.simulation.sent,
+  lost: (run) => run.simulation.lost,
+  /** Nodes to which nothing was sent. */
+  unpicked: (run) => run.picks.filter((count) => count === 0).length,
+  fewestPicks: (run) => Math.min(...run.picks),
+  mostPicks: (run) => Math.max(...run.picks),
+  /** The first round in which a crashed node was declared dead, and the last. */
+  firstDetection: (run) => run.detections[0] ?? 'never',
+  lastDetection: (run) => run.detections.at(-1) ?? 'never',
+  /** Live nodes that have not declared every crashed node dead. */
+  unaware: (run) => run.live.filter((node) => [...run.down].some((id) => node.beliefs?.get(id) !== 'dead')).length,
+  /** Nodes that were declared dead at some point while they were running. */
+  falseDeaths: (run) => run.falseDeaths.size,
+  /** Pairs of live nodes in which one now considers the other dead. */
+  falsePositives: (run) => run.wrongPairs.now,
+  peakFalsePositives: (run) => run.peakFalsePositives,
+  /** The last round in which one healthy node declared another dead, or 0. */
+  lastFlap: (run) => run.lastFlap,
+  /** The nodes whose own probes made them suspect a healthy node. */
+  accusers: (run) => [...run.accusers].sort((a, b) => a - b).join(' and ') || NONE,
+} satisfies Record<string, (run: MeasuredRun) => Figure>;
+
+const NONE = 'none';
+
+export class MeasuredRun {
+  readonly simulation: Simulation<Message>;
+  readonly key: string;
+  readonly lastWritten: string;
+  readonly picks: number[];
+  readonly down = new Set<NodeId>();
+  readonly detections: number[] = [];
+  readonly falseDeaths = new Set<NodeId>();
+  readonly accusers = new Set<NodeId>();
+  readonly wrongPairs = new WrongPairs();
+  peakFalsePositives = 0;
+  lastChange = 0;
+  lastFlap = 0;
+  /** A node is healthy unless a link fault singles it out. */
+  readonly #unhealthy: Set<NodeId>;
+  /** True until the round's first delivery. Until then, a new belief is the node's own conclusion. */
+  #isRoundStart = true;
+
+  constructor(scenario: Scenario, createNode: CreateNode, isReplica: boolean) {
+    this.key = scenario.writes[0]?.key ?? '';
+    this.lastWritten = scenario.writes.findLast(({ key }) => key === this.key)?.value || NONE;
+    this.picks = Array.from({ length: scenario.nodes }, () => 0);
+    const groups = scenario.faults.flatMap((fault) => (fault.type === 'link' ? [fault.from, fault.to] : []));
+    this.#unhealthy = new Set(groups.flatMap((group) => (group !== 'all' && group.length === 1 ? group : [])));
+    const polledKey = isReplica ? this.key : undefined;
+    this.simulation = new Simulation(scenario, createNode, (event) => this.#listen(event), polledKey);
+  }
+
+  get live(): GossipNode[] {
+    return this.simulation.nodes.filter(({ id }) => !this.down.has(id));
+  }
+
+  get values(): string[] {
+    return this.live.map((node) => node.read(this.key)?.value || NONE);
+  }
+
+  playRound(): void {
+    this.#isRoundStart = true;
+    this.simulation.playRound();
+    this.peakFalsePositives = Math.max(this.peakFalsePositives, this.wrongPairs.now);
+  }
+
+  #listen(event: TraceEvent): void {
+    this.wrongPairs.listen(event);
+    if (event.type === 'sent') this.picks[event.to]!++;
+    else if (event.type === 'delivered') this.#isRoundStart = false;
+    else if (event.type === 'believes') this.#noteBelief(event);
+    else if (event.type === 'crashed') this.down.add(event.node);
+    else if (event.type === 'recovered' || event.type === 'restarted') this.down.delete(event.node);
+    else if (event.type === 'learned' && event.update.key === this.key) this.lastChange = event.round;
+  }
+
+  #noteBelief({ node, peer, belief, round }: Extract<TraceEvent, { type: 'believes' }>): void {
+    if (this.down.has(peer)) {
+      if (belief === 'dead') this.detections.push(round);
+      return;
+    }
+    if (belief === 'dead') this.falseDeaths.add(peer);
+    if (this.#unhealthy.has(peer)) return;
+    if (belief === 'suspect' && this.#isRoundStart) this.accusers.add(node);
+    if (belief === 'dead' && !this.#unhealthy.has(node)) this.lastFlap = round;
+  }
+}

@@ -1,0 +1,50 @@
+/** Measures runs in a child process, where an infinite loop can be stopped. */
+import { measureRun, type Condition } from '../../course/claims/claims.ts';
+import type { Figure } from '../../course/claims/measures.ts';
+import type { Step } from '../../course/content/steps.ts';
+import type { Scenario } from '../../sim/scenario.ts';
+import { faultOutside, guarded, loadGuarded } from '../jobs/guard.ts';
+import type { RoundProgress } from '../jobs/job.ts';
+import { reportProgress, serveJob } from '../jobs/serve-job.ts';
+
+export interface ClaimedRun {
+  readonly step: Step;
+  readonly scenario: Scenario;
+  readonly conditions: readonly Condition[];
+}
+
+/** One figure for each condition, or why the code failed. */
+export type Measurement = { readonly figures: readonly Figure[] } | { readonly fault: string };
+
+export interface ClaimJob {
+  readonly request: { readonly code: string; readonly runs: readonly ClaimedRun[] };
+  readonly progress: RoundProgress;
+  readonly result: readonly Measurement[];
+}
+
+serveJob<ClaimJob>(async ({ code, runs }) => {
+  const measurements: Measurement[] = [];
+  // A slide often repeats a lesson's claim.
+  const known = new Map<string, Measurement>();
+  for (const run of runs) {
+    const key = JSON.stringify(run);
+    if (!known.has(key)) known.set(key, await measure(code, run));
+    measurements.push(known.get(key)!);
+  }
+  return measurements;
+});
+
+async function measure(code: string, run: ClaimedRun): Promise<Measurement> {
+  const { nodes, fanout } = run.scenario;
+  let round = 0;
+  try {
+    const createNode = await loadGuarded(code, run.step, nodes);
+    const figures = measureRun(run, createNode, (work) => {
+      reportProgress<ClaimJob>({ type: 'playing', round: round++ });
+      return guarded({ nodes, fanout, step: run.step.number }, work);
+    });
+    return { figures };
+  } catch (error) {
+    return { fault: faultOutside(error, code).sentence };
+  }
+}
