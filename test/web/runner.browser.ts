@@ -12,6 +12,9 @@ import { buildRunner } from '../../web/build/build.ts';
 import type { PageRecording, Reply, RunnerApi, TestReport } from '../../web/protocol.ts';
 import { launch } from './support.ts';
 import { plainLines } from '../../src/view/plain.ts';
+import { record } from '../../src/runner/playback/record.ts';
+import { runForArguments } from '../../src/course/scenario/wanted-run.ts';
+import { runOf } from '../unit/slides/runs.ts';
 
 const solutions = Object.fromEntries(STEPS.map((step) => [`steps/${fileOf(step)}`, solutionOf(ROOT, step)]));
 const browser = await launch();
@@ -22,13 +25,19 @@ const worker = await page.evaluateHandle(
 );
 afterAll(() => browser.close());
 
-/** Leaves out a recording's frames, which are slow to copy out of the browser. */
+/** Leaves out a recording's animation, which is slow to copy out of the browser. */
 function call<T>(method: keyof RunnerApi, ...args: unknown[]): Promise<T> {
   return worker.evaluate(
     (target, request) =>
       new Promise<T>((resolve, reject) => {
         target.onmessage = ({ data }: MessageEvent<Reply>) => {
-          if (data.kind === 'result') resolve({ ...(data.value as T), frames: [] });
+          if (data.kind === 'result') {
+            const frames = (data.value as Partial<PageRecording>).frames?.map((frame) => ({
+              ...frame,
+              motion: undefined,
+            }));
+            resolve({ ...(data.value as T), frames });
+          }
           if (data.kind === 'error') reject(new Error(data.message));
         };
         target.postMessage(request);
@@ -93,4 +102,32 @@ test('a scenario file from a failure message can be played', async () => {
   const { scenario, fault } = await call<PageRecording>('play', files, '2 --scenario .workshop/replay.json');
   expect(scenario.nodes).toBe(7);
   expect(fault).toBeUndefined();
+});
+
+test('an incident falls back to the reference only for code that avoids its symptom', async () => {
+  const args = '7 --scenario incidents/3-deleted-account/scenario.json';
+  expect((await lessonRun(args)).author).toBe('learner');
+  const file = 'steps/07-anti-entropy/anti-entropy.ts';
+  const files = { ...solutions, [file]: solutions[file]!.replace('this.forgetTheOld();', '') };
+  const { author, note } = await call<PageRecording>('play', files, args);
+  expect(author).toBe('reference');
+  expect(note).toContain('Your code avoids this symptom');
+});
+
+test('the shuffled hint comes from the plain solution', async () => {
+  const { hints } = await call<TestReport>('test', solutions, 1);
+  expect(hints.at(-1)!.text).toContain('hat.splice(');
+});
+
+test('one scenario gives the same figures in the terminal, the deck and the page', async () => {
+  const settings = { nodes: '12', rounds: '25', fanout: '2', k: '3', seed: '4', loss: '0.1', kill: '3@4', cut: '6@5' };
+  const flags = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]);
+  const args = ['7', ...flags, '--write', '0=a@1', '--write', '9=b@8'];
+  const { film: inTerminal } = await record(runForArguments(args, 'solutions').request);
+  const inDeck = runOf({ ...settings, step: '7', view: 'values', writes: '1:0:a 8:9:b' });
+  inDeck.seek(25);
+  const expected = plainLines(inTerminal!);
+  expect(expected).toContainEqual(expect.stringContaining('not converged: 5 hold "a", 6 hold "b"'));
+  expect(plainLines(await lessonRun(args.join(' ')))).toEqual(expected);
+  expect(plainLines({ ...inDeck.film!, title: inTerminal!.title })).toEqual(expected);
 });

@@ -55,6 +55,7 @@ export async function buildRunner({
     ...reference.files(),
     ...(await reference.demos()),
     ...scenarioFilesIn(articleRoot, exclude),
+    ...Object.fromEntries(articlesIn(articleRoot, exclude).map(({ id, markdown }) => [`${id}/README.md`, markdown])),
   };
   return bundle('worker/runner.ts', { 'generated:files': dataModule({ files }), 'generated:tests': testsModule() });
 }

@@ -16,15 +16,21 @@ import { EndlessError, resetLoopLimit } from '../platform/loop-limit.ts';
 import type { Files, GapHints, RunnerApi, TestReport } from '../protocol.ts';
 import { fillOpenGaps } from './choose-code.ts';
 import { explore } from './explore.ts';
+import { inspectWithFallback, recordWithFallback } from './incident-fallback.ts';
 import { captureConsole, CompileError } from './learner-code.ts';
-import { inspect, record } from './record.ts';
 import { serve } from './serve.ts';
 import { createTestLoader, skipRemainingTests } from './test-loader.ts';
 
 let isCancelled = false;
 
 serve<RunnerApi>(
-  { test, locate, play: withFiles(record), inspect: withFiles(inspect), explore: withFiles(explore) },
+  {
+    test,
+    locate,
+    play: withFiles(recordWithFallback),
+    inspect: withFiles(inspectWithFallback),
+    explore: withFiles(explore),
+  },
   cancel,
 );
 

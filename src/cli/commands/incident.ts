@@ -1,10 +1,11 @@
 import { join } from 'node:path';
 import { openGap } from '../../course/content/gaps.ts';
-import { readIncidents, type Incident } from '../../course/content/incidents.ts';
+import { readIncidents, type Incident, type Remedy } from '../../course/content/incidents.ts';
 import { ALL_STEPS, dependenciesOf, fileOf } from '../../course/content/steps.ts';
 import { runForArguments } from '../../course/scenario/wanted-run.ts';
 import { codeFlag } from '../../course/source/code-folder.ts';
-import { briefingPage, explanationPage, listPage, remedyPage } from '../../learner/incidents/pages.ts';
+import { chooseIncidentCode } from '../../learner/incidents/choose-code.ts';
+import { briefingPage, explanationPage, hintPage, listPage, remedyPage } from '../../learner/incidents/pages.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { record } from '../../runner/playback/record.ts';
@@ -13,7 +14,7 @@ import { displayOf } from '../../terminal/display.ts';
 import { line, type Line } from '../../terminal/line.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
-import type { Film } from '../../view/film/film.ts';
+import type { Recording } from '../../recording/recording.ts';
 
 export const incident: Command = {
   name: 'incident',
@@ -21,6 +22,7 @@ export const incident: Command = {
   usage: '[number] [flags]',
   flags: {
     play: { type: 'boolean', help: 'watch the incident happen' },
+    hint: { type: 'string', value: 'N', help: 'show the first N hints' },
     remedy: { type: 'string', value: 'LETTER', help: 'watch what this remedy does' },
     explain: { type: 'boolean', help: 'read what happened in the real system' },
     code: { ...codeFlag, help: 'code to run: steps (the default once step 07 is written), solutions, or a folder' },
@@ -30,10 +32,12 @@ export const incident: Command = {
   async run(args) {
     const actions = [args.on('play'), args.text('remedy') !== undefined, args.on('explain')].filter(Boolean);
     if (actions.length > 1) throw new UsageError('use only one of --play, --remedy and --explain');
+    const wantsHint = args.text('hint') !== undefined;
+    if (wantsHint && actions.length > 0) throw new UsageError('use --hint without --play, --remedy and --explain');
     const incidents = readIncidents(ROOT);
     const display = displayOf({ plain: args.on('plain') });
     const columns = process.stdout.columns || Infinity;
-    if (args.positionals.length === 0 && actions.length === 0) {
+    if (args.positionals.length === 0 && actions.length === 0 && !wantsHint) {
       display.print([...listPage(incidents, columns), [], line('  Start with: node rumor incident 1')]);
       return 0;
     }
@@ -50,9 +54,11 @@ export const incident: Command = {
 /** Plays the run that the flags ask for, if any, and returns the page to print. Undefined if the step's code failed. */
 async function investigate(chosen: Incident, args: Arguments, columns: number): Promise<Line[] | undefined> {
   if (args.on('explain')) return explanationPage(chosen, columns);
+  const hints = args.wholeNumber('hint', 1, Math.max(1, chosen.hints.length));
+  if (hints !== undefined) return hintPage(chosen, hints, columns);
   const letter = args.text('remedy');
   if (letter === undefined) {
-    if (args.on('play') && (await play(chosen.run, args)) === undefined) return undefined;
+    if (args.on('play') && (await play(chosen, undefined, args)) === undefined) return undefined;
     return briefingPage(chosen, columns);
   }
   const remedy = chosen.remedies.find((each) => each.letter === letter.toLowerCase());
@@ -60,17 +66,19 @@ async function investigate(chosen: Incident, args: Arguments, columns: number): 
     const letters = chosen.remedies.map((each) => each.letter).join(', ');
     throw new UsageError(`--remedy ${letter}: expected one of ${letters}`);
   }
-  const film = await play(remedy.run, args);
+  const film = await play(chosen, remedy, args);
   return film && remedyPage(chosen, remedy, film, columns);
 }
 
-async function play(words: readonly string[], args: Arguments): Promise<Film | undefined> {
-  const code = args.text('code') ?? (isStepWritten() ? 'steps' : 'solutions');
-  const { request, spot } = runForArguments(words, code);
+async function play(chosen: Incident, remedy: Remedy | undefined, args: Arguments): Promise<Recording | undefined> {
+  const wanted = args.text('code') ?? (isStepWritten() ? 'steps' : 'solutions');
+  const { code, note } = await chooseIncidentCode(chosen, remedy, wanted);
+  const { request, spot } = runForArguments((remedy ?? chosen).run, code);
   const recording = await record(request, tellBusy);
   const title = code === 'solutions' ? 'Reference solution' : 'Your code';
   const film = recording.film && { ...recording.film, title };
   await showRun({ ...recording, film }, request, { plain: args.on('plain'), keys: true, ...spot });
+  if (note !== undefined) process.stdout.write(`${note}\n`);
   return recording.fault === undefined ? film : undefined;
 }
 
@@ -84,6 +92,7 @@ function nextCommands({ number }: Incident, code: string | undefined): Line[] {
   const command = `node rumor incident ${number}${code === 'solutions' ? ' --code solutions' : ''}`;
   return [
     line(`  Watch the incident:    ${command} --play`),
+    line(`  Get a hint:            ${command} --hint 1`),
     line(`  Try a remedy:          ${command} --remedy a`),
     line(`  What really happened:  ${command} --explain`),
   ];

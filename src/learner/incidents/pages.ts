@@ -2,8 +2,9 @@
 import type { Incident, Remedy } from '../../course/content/incidents.ts';
 import { line, type Line } from '../../terminal/line.ts';
 import { wrap } from '../../terminal/wrap.ts';
-import type { Film } from '../../view/film/film.ts';
-import { topicOf } from '../../view/topics/topics.ts';
+import type { Recording } from '../../recording/recording.ts';
+import { inline } from '../../terminal/line.ts';
+import { summaryOf } from '../../recording/views/views.ts';
 
 const VIEWER_KEYS =
   'In a run, the arrow keys step through the rounds, a number selects a node, ' +
@@ -18,9 +19,14 @@ export function briefingPage(incident: Incident, columns: number): Line[] {
   return page(`Incident ${incident.number}: ${incident.title}`, [...incident.briefing, choices(incident)], columns);
 }
 
-/** The stated outcome is the reference solution's, so the page also says how `film` really ended. */
-export function remedyPage(incident: Incident, remedy: Remedy, film: Film, columns: number): Line[] {
-  const result = topicOf(film).summary(film, film.frames.at(-1)!).replace(/^end/, 'This run');
+/** The first `count` hints. */
+export function hintPage({ hints }: Incident, count: number, columns: number): Line[] {
+  const shown = hints.slice(0, count).map((text, index) => `Hint ${index + 1} of ${hints.length}: ${text}`);
+  return page('Hints', shown.length === 0 ? ['This incident has no hints.'] : shown, columns);
+}
+
+export function remedyPage(incident: Incident, remedy: Remedy, film: Recording, columns: number): Line[] {
+  const result = `This run: ${inline(summaryOf(film))}`;
   return page(`Remedy ${remedy.letter}: ${remedy.title}`, [result, ...remedy.outcome, choices(incident)], columns);
 }
 

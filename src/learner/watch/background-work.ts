@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, standardScenario, type Step } from '../../course/content/steps.ts';
-import type { Film } from '../../view/film/film.ts';
+import type { Recording } from '../../recording/recording.ts';
 import { openQuickSearcher, runFullSearch } from '../../explore/hunt/watch-mode-search.ts';
 import { filmWorthShowing } from '../../runner/playback/show-run.ts';
 import { fillOpenGaps } from '../../runner/playback/fill-open-gaps.ts';
@@ -83,8 +83,8 @@ export class Answers {
     const outcome = await runner.run(step, {
       onFailure: (test: TestOutcome) => this.#tell(save, { type: 'failing', test }),
       // What is said stays said: the plain form waits until all is known.
-      onPass: (passed: StepOutcome) => plain || this.#tell(save, { type: 'tested', outcome: passed, more: true }),
-      onTodo: plain ? undefined : (waiting) => this.#tell(save, { type: 'tested', outcome: waiting, more: true }),
+      onPass: (passed: StepOutcome) => plain || this.#tell(save, { type: 'tested', outcome: passed }),
+      onTodo: plain ? undefined : (waiting) => this.#tell(save, { type: 'tested', outcome: waiting }),
       onBusy: () => this.#tell(save, { type: 'busy' }),
     });
     if (!this.#tell(save, { type: 'tested', outcome })) return;
@@ -144,7 +144,7 @@ export class Answers {
   }
 
   /** The same run through the step before shows what this one is good for. */
-  async #playBefore(step: Step, save: number, now: Film): Promise<void> {
+  async #playBefore(step: Step, save: number, now: Recording): Promise<void> {
     const request = runBefore(step, resolve(ROOT, this.#options.code));
     const before = request && (await this.#options.recordings.of(request)).film;
     const compared = before && compareRecordings(step, before, now);

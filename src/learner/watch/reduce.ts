@@ -22,7 +22,7 @@ export function reduce(state: LoopState, event: LoopEvent): Next {
     case 'failing':
       return stay(state.testing ? withFocusedHints({ ...ofOtherCode(state), early: event.test }) : state);
     case 'tested':
-      return tested(state, event.outcome, event.more);
+      return tested(state, event.outcome);
     case 'recorded': {
       const { film, fault } = event;
       const progress = { ...state.progress, rounds: state.progress.rounds + Math.max(0, (film?.frames.length ?? 1) - 1) };
@@ -96,13 +96,13 @@ function entered(state: LoopState, { step, hints, shuffled, why, questions, look
   return { state: { ...next, asked: firstAsked(next) }, todo: [{ do: 'remember' }, { do: 'test' }] };
 }
 
-function tested(state: LoopState, outcome: StepOutcome, more: true | undefined): Next {
+function tested(state: LoopState, outcome: StepOutcome): Next {
   const { current } = state.progress;
   const isOver = state.notice === NOT_YET && isDone(outcome);
   const notice = isOver ? undefined : state.notice;
   // The list of tests was open to read a failure. Once that is mended, it would hide what comes next.
   const isMended = state.panel === 'tests' && state.outcome !== undefined && !holds(state.outcome) && holds(outcome);
-  const next = { ...ofOtherCode(isMended ? { ...state, panel: 'verdict', scroll: 0 } : state), early: undefined, busy: undefined, notice, testing: false, outcome, more };
+  const next = { ...ofOtherCode(isMended ? { ...state, panel: 'verdict', scroll: 0 } : state), early: undefined, busy: undefined, notice, testing: false, outcome };
   const passed = outcome.tests.filter((test) => test.passed).length;
   const told = remembering(next, current, state.files[current - 1]?.fingerprint, isDone(outcome), passed);
   // Each gap has hints of its own.

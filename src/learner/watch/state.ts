@@ -1,7 +1,7 @@
 import { failureToHint, gapsOf, gapToHint } from '../../runner/tests/hint-choice.ts';
 import type { StepComparison } from './step-comparison.ts';
 import type { Comparison } from './compare.ts';
-import type { Film } from '../../view/film/film.ts';
+import type { Recording } from '../../recording/recording.ts';
 import type { Hint } from '../../course/content/hints.ts';
 import type { Questions } from '../../course/content/questions.ts';
 import type { LabTable } from '../../explore/lab/measure.ts';
@@ -24,7 +24,9 @@ export interface IncidentPanel {
   /** Undefined while the list is shown. */
   readonly open?: Incident;
   /** The remedy whose run the learner has just watched. */
-  readonly tried?: { readonly remedy: Remedy; readonly film: Film };
+  readonly tried?: { readonly remedy: Remedy; readonly film: Recording };
+  /** How many hints are shown. */
+  readonly hints?: number;
   readonly isExplained?: true;
 }
 
@@ -50,13 +52,11 @@ export interface LoopState {
   readonly outcome?: StepOutcome;
   /** The tests, or the recording, mostly stand in line for the processor. */
   readonly busy?: true;
-  /** Further tasks, if the step has any, are still being tested. */
-  readonly more?: true;
   /** The first failure of the run under way, known before the verdict. */
   readonly early?: TestOutcome;
   /** The film of this code is being made. There is none on the screen then: it would be of other code. */
   readonly recording: boolean;
-  readonly film?: Film;
+  readonly film?: Recording;
   readonly fault?: RunFault;
   /** What this step is good for, in a number. */
   readonly compared?: StepComparison;
@@ -129,8 +129,8 @@ export type LoopEvent =
   /** One of the tests has failed, and the others are running. */
   | { readonly type: 'failing'; readonly test: TestOutcome }
   /** Comes twice when all passes: first without the further tasks, of which more is known later. */
-  | { readonly type: 'tested'; readonly outcome: StepOutcome; readonly more?: true }
-  | { readonly type: 'recorded'; readonly film: Film | undefined; readonly fault: RunFault | undefined }
+  | { readonly type: 'tested'; readonly outcome: StepOutcome }
+  | { readonly type: 'recorded'; readonly film: Recording | undefined; readonly fault: RunFault | undefined }
   | { readonly type: 'checked'; readonly first: string | undefined; readonly count: number }
   /** Another step was tested, on the files with this fingerprint. */
   | { readonly type: 'surveyed'; readonly step: number; readonly of: string; readonly passed: boolean }

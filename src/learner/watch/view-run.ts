@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { Film } from '../../view/film/film.ts';
+import type { Recording } from '../../recording/recording.ts';
 import { runForArguments, type RunRequest } from '../../course/scenario/wanted-run.ts';
 import { argumentsOf, type Spot } from '../../course/scenario/replay.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -11,7 +11,7 @@ export interface RunToView {
   readonly request: RunRequest;
   readonly spot: Spot;
   /** Which one it is, for the title. */
-  readonly which: 'failing run' | 'standard run' | 'incident' | 'remedy';
+  readonly which: 'failing run' | 'standard run' | 'incident' | 'remedy' | 'reference solution';
 }
 
 /**
@@ -27,6 +27,6 @@ export function runToView(state: LoopState): RunToView {
 }
 
 /** The film under a title that says which run it is. */
-export function titled(film: Film, { which }: RunToView): Film {
+export function titled(film: Recording, { which }: RunToView): Recording {
   return { ...film, title: `${film.title}, ${which}` };
 }

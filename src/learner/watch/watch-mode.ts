@@ -22,6 +22,7 @@ import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
 import { editorCall } from '../editor/editor-call.ts';
 import { runEditor } from '../editor/run-editor.ts';
+import { chooseIncidentCode } from '../incidents/choose-code.ts';
 import { runLab } from '../../explore/lab/measure.ts';
 import { catchUp, reset, type Change } from '../progress/replace-files.ts';
 import { describeKept } from '../progress/change-summary.ts';
@@ -41,7 +42,7 @@ import { measureScorecard } from '../../explore/scorecard/scorecard.ts';
 import { readIncidents, type Incident, type Remedy } from '../../course/content/incidents.ts';
 import { runForArguments } from '../../course/scenario/wanted-run.ts';
 import { Refusal } from '../../platform/refusal.ts';
-import type { Film } from '../../view/film/film.ts';
+import type { Recording } from '../../recording/recording.ts';
 
 export interface LoopOptions {
   /** The folder of the code, relative to the root: `steps`. */
@@ -298,7 +299,7 @@ class Loop {
   }
 
   /** The viewer takes the whole screen, and gives it back. Who leaves it with Ctrl-C wants to leave altogether. */
-  async #view(wanted: RunToView): Promise<Film | undefined> {
+  async #view(wanted: RunToView): Promise<Recording | undefined> {
     if (this.#surface.lent !== undefined) return undefined;
     this.#dispatch({ type: 'notice', text: `Recording the ${wanted.which} …` });
     const recording = await this.#recordings.of(wanted.request, () => this.#dispatch({ type: 'notice', text: `Recording the ${wanted.which}: ${BUSY} …` }));
@@ -330,11 +331,15 @@ class Loop {
   }
 
   async #playIncident(open: Incident, remedy: Remedy | undefined): Promise<void> {
-    const run = runForArguments((remedy ?? open).run, this.#options.code);
-    const film = await this.#view({ ...run, which: remedy === undefined ? 'incident' : 'remedy' });
+    const which = remedy === undefined ? 'incident' : 'remedy';
+    this.#dispatch({ type: 'notice', text: `Recording the ${which} …` });
+    const { code, note } = await chooseIncidentCode(open, remedy, this.#options.code);
+    const run = runForArguments((remedy ?? open).run, code);
+    const film = await this.#view({ ...run, which: note === undefined ? which : 'reference solution' });
     // A save during the run closes the panel, to show the test result.
     if (film === undefined || film.fault !== undefined || this.#state.panel !== 'incidents') return;
     this.#dispatch({ type: 'incidents', incidents: { all: this.#state.incidents!.all, open, tried: remedy && { remedy, film } } });
+    if (note !== undefined) this.#dispatch({ type: 'notice', text: note });
   }
 
   /** Learners may edit an incident's files, and a typo there must not end watch mode. */

@@ -1,0 +1,47 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { checkClaims } from '../../../../src/authoring/verify/claims/check-claims.ts';
+import { claimsIn, pagesWithClaims } from '../../../../src/authoring/verify/claims/find-claims.ts';
+import { readText } from '../../../../src/course/content/material.ts';
+import { STEPS } from '../../../../src/course/content/steps.ts';
+import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
+import { ROOT } from '../../support/cli.ts';
+import { solutionsWith, temporaryFolder } from '../../support/code-folder.ts';
+
+async function problemsWith(claims: readonly string[], folder = join(ROOT, 'solutions')) {
+  const root = temporaryFolder();
+  const lines = ['$ node rumor play 3 --plain', ...claims.map((claim) => `<!-- claim${claim} -->`)];
+  replaceFile(join(root, 'incidents/5-new/README.md'), lines.join('\n'));
+  const { findings } = await checkClaims(root, STEPS[2]!, { code: { mine: folder } });
+  return findings.map(({ where, problem }) => `${where.split(':')[1]} ${problem}`);
+}
+
+test('reports the false and malformed claims of a new page, and no true one', async () => {
+  const problems = await problemsWith([
+    ': values = b; values@1 = a and b and none; median lastChange = 8..13; hot@50 = 40..',
+    ': speed = 1',
+    ': values = a',
+    ': lastChange = 12',
+    ' play 3 --nodes 30: median hot = ..29',
+  ]);
+  expect(problems).toEqual([
+    expect.stringMatching(/^3 .*"speed = 1": expected MEASURE = VALUE/),
+    '4 claims values = a, but the seeds from 1 give b, b, b (--code mine)',
+    expect.stringMatching(/^5 claims lastChange = 12, but the seeds from 1 give 12, /),
+    expect.stringMatching(/^6 claims median hot = ..29, .* give (30, ){8}30 /),
+  ]);
+});
+
+test('reports code that throws', async () => {
+  const folder = solutionsWith('03-merge/merge.ts', (code) => code.replace('return news;', 'throw new Error("no");'));
+  expect(await problemsWith([': values = b'], folder)).toEqual([expect.stringMatching(/whose run fails: .*no/)]);
+});
+
+test.each(pagesWithClaims(ROOT))('%s has claims for what it shows', (page) => {
+  const text = readText(ROOT, page);
+  expect(claimsIn(ROOT, page).filter((claim) => 'problem' in claim)).toEqual([]);
+  // The biased chooser is the deck's own code, so it does not depend on the solution.
+  const captioned = text.match(/^<gossip-sim (?!.*chooser=).* stops=.*\n.*/gm) ?? [];
+  const sections = text.split(/^#+ /m).filter((part) => /^(What you should see|The symptom|[a-c]\))/.test(part));
+  expect([...captioned, ...sections].filter((part) => !part.includes('<!-- claim'))).toEqual([]);
+});

@@ -1,0 +1,52 @@
+/** Runs an incident on the reference solution when the learner's code does not do what its page says. */
+import { isMet, measureRun } from '../../src/course/claims/claims.ts';
+import { fallbackNote, parseIncident, type IncidentRun } from '../../src/course/content/incidents.ts';
+import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { runForArguments } from '../../src/course/scenario/wanted-run.ts';
+import { guarded, loadGuarded } from '../../src/runner/jobs/guard.ts';
+import { readText } from '../platform/files.ts';
+import { beat } from '../platform/heartbeat.ts';
+import { inspect, record } from './record.ts';
+
+const REFERENCE = ' --code solutions';
+
+export const recordWithFallback: typeof record = async (text, view) => {
+  const note = await noteFor(text);
+  return note === undefined ? record(text, view) : { ...(await record(text + REFERENCE, view)), note };
+};
+
+export const inspectWithFallback: typeof inspect = async (text, view, node) => {
+  const note = await noteFor(text);
+  return inspect(note === undefined ? text : text + REFERENCE, view, node);
+};
+
+/** Undefined unless `text` is one of an incident's own runs, and needs the reference. */
+async function noteFor(text: string): Promise<string | undefined> {
+  const [folder, number] = /incidents\/(\d+)[^/ ]*/.exec(text) ?? [];
+  if (folder === undefined) return undefined;
+  const page = `${folder}/README.md`;
+  const command = text.replace(/ --(round|node) \d+/g, '').trim();
+  try {
+    const incident = parseIncident(page, readText(page), Number(number));
+    const shown = [incident, ...incident.remedies].find(({ run }) => run.join(' ') === command);
+    if (shown === undefined) return undefined;
+    for (const stated of new Set([incident, shown])) {
+      if (!(await holds(stated))) return fallbackNote(incident, stated);
+    }
+  } catch {
+    // The run itself explains unfinished or failing code, and a free-form article has no claims to check.
+  }
+  return undefined;
+}
+
+async function holds({ run, conditions }: IncidentRun): Promise<boolean> {
+  const { request } = runForArguments(run, 'steps');
+  const { scenario } = request;
+  const step = ALL_STEPS[request.step - 1]!;
+  const createNode = await loadGuarded(request.code, step, scenario.nodes);
+  const figures = measureRun({ step, scenario, conditions }, createNode, (work) => {
+    beat('round');
+    return guarded({ nodes: scenario.nodes, step: step.number }, work);
+  });
+  return conditions.every((condition, index) => isMet(condition, figures[index]!));
+}
