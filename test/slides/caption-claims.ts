@@ -40,7 +40,7 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['probe: no false positives', ({ accused }) => accused === 0],
   ['36 live nodes have been declared dead', ({ accused }) => accused === 36],
   ['32 live nodes declared dead', ({ accused }) => accused === 32],
-  ['only a few live nodes are declared dead', ({ accused }) => accused > 0 && accused < 5],
+  ['are rare, and get corrected', ({ falsePositives }) => falsePositives === 0],
   ['no false positives remain', ({ falsePositives }) => falsePositives === 0],
   ['Each half has declared the other dead', ({ falsePositives }) => falsePositives === 800],
   ['nothing has changed', ({ falsePositives }) => falsePositives === 800],

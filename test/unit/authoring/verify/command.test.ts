@@ -7,6 +7,8 @@ test.each([
   [['--step', '99'], 'there is no step "99"'],
   [['--seeds', 'many'], '--seeds many: expected an integer from 1 to 99999'],
   [['--soak', '0'], '--soak 0: expected an integer from 1 to 99999'],
+  [['--code', 'steps'], '--code needs --claims N'],
+  [['--claims', '2', '--update'], '--claims cannot be combined'],
   [['--soak', '2', '--update'], '--soak cannot be combined with --update or --seeds'],
 ])('verify %j is refused with a sentence', async (flags, sentence) => {
   await expect(verify.run(parse(verify, flags), {})).rejects.toThrow(sentence);
