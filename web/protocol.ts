@@ -68,9 +68,9 @@ export interface TestReport extends GapHints {
 
 /**
  * Whose code ran: the learner's; the learner's with the reference in its open gaps; the reference, because the step
- * is unwritten; or the reference, on request.
+ * is unwritten; the reference, on request; or the obvious design that step 10 starts from.
  */
-export type Author = 'learner' | 'mixed' | 'goal' | 'reference';
+export type Author = 'learner' | 'mixed' | 'goal' | 'reference' | 'obvious';
 
 export interface PageRecording extends RunRecording, Spot {
   readonly step: number;

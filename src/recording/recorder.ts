@@ -110,10 +110,10 @@ export class Recorder {
   }
 
   /** Ends the current round without waiting for the next one, and returns its frame. */
-  closeRound(): Frame {
+  closeRound(clients?: Frame['clients']): Frame {
     if (this.#isOpen) {
       const counts = { ...this.#values.close(), ...this.#beliefs.close(), ...this.#traffic.close() };
-      this.#frames.push({ round: this.#round, ...counts, motion: this.#motion?.close() });
+      this.#frames.push({ round: this.#round, ...counts, clients, motion: this.#motion?.close() });
     }
     this.#isOpen = false;
     return this.#frames.at(-1)!;

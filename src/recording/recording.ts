@@ -2,8 +2,10 @@
 import type { Message, NodeId } from '../gossip/types.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import type { ProbeMessage } from './probes.ts';
+import type { ClientReport } from '../sim/clients/clients.ts';
+import type { ApplicationName } from '../sim/clients/workloads.ts';
 
-export type ViewName = 'calls' | 'rumor' | 'values' | 'beliefs' | 'replicas';
+export type ViewName = 'calls' | 'rumor' | 'values' | 'beliefs' | 'replicas' | ApplicationName;
 
 /** A mechanism that the recorded protocol has. Steps declare theirs. */
 export type Feature = 'merge' | 'decay' | 'probes' | 'suspicion' | 'sync';
@@ -89,6 +91,8 @@ export interface Frame extends ValueCounts, BeliefCounts, TrafficCounts {
   readonly round: number;
   /** Recorded only for front ends that animate. */
   readonly motion?: Motion;
+  /** Present from round 1 on, if the nodes run an application. */
+  readonly clients?: ClientReport;
 }
 
 /** What happened within a round. Times are milliseconds since its start. */

@@ -8,6 +8,10 @@ import { isDown } from './reading.ts';
 import { Recorder, type RecorderOptions } from './recorder.ts';
 import type { CodeFault, Ending, Frame, Recording } from './recording.ts';
 import { VIEWS } from './views/views.ts';
+import type { Applications } from '../sim/clients/applications.ts';
+import { Clients } from '../sim/clients/clients.ts';
+import { OBVIOUS_DESIGNS } from '../sim/clients/obvious.ts';
+import { isApplication, WORKLOADS } from '../sim/clients/workloads.ts';
 
 /** A run is silent after this many rounds without a message or timer, or after a sync interval if that is longer. */
 const SILENT_ROUNDS = 5;
@@ -16,6 +20,8 @@ export interface SessionOptions extends RecorderOptions {
   /** End once the writes have converged or the nodes have stopped sending. An idle cluster always ends the run. */
   readonly endsEarly?: boolean;
   readonly minRounds?: number;
+  /** The code for a view of an application. The default is the obvious designs. */
+  readonly applications?: Applications;
   readonly listener?: TraceListener;
   /** Wraps each stretch of work that calls the nodes, for example to limit its time. */
   readonly guard?: <T>(body: () => T) => T;
@@ -33,6 +39,7 @@ export class Session {
   readonly #keys: readonly string[];
   readonly #lastScripted: number;
   #simulation: Simulation<Message> | undefined;
+  #clients: Clients<unknown> | undefined;
   #frame: Frame;
   #outcome: Pick<Recording, 'ending' | 'divergedKeys' | 'fault'> | undefined;
   #recording: Recording | undefined;
@@ -89,7 +96,7 @@ export class Session {
   }
 
   #start(): void {
-    const { scenario, view, listener } = this.#options;
+    const { scenario, view, listener, applications = OBVIOUS_DESIGNS } = this.#options;
     const listen: TraceListener = (event) => {
       listener?.(event);
       this.#recorder.listen(event);
@@ -97,18 +104,21 @@ export class Session {
       if (event.type === 'sent' && event.message.type === 'push') this.#pushes++;
     };
     const polledKey = VIEWS[view].detail === 'versions' ? this.#recorder.key : undefined;
-    this.#simulation = new Simulation(scenario, this.#createNode, listen, polledKey);
+    if (isApplication(view)) this.#clients = new Clients<unknown>(scenario, WORKLOADS[view](applications));
+    const createNode = this.#clients?.hostedOn(this.#createNode) ?? this.#createNode;
+    this.#simulation = new Simulation(scenario, createNode, listen, polledKey);
   }
 
   #playRound(): void {
     this.#pushes = 0;
+    this.#clients?.route(this.#frame.round + 1);
     this.#simulation!.playRound();
     if (this.#keys.length > 0) {
       for (let node = 0; node < this.#options.scenario.nodes; node++) {
         this.#recorder.sample(node, this.read(node, this.#recorder.key));
       }
     }
-    this.#frame = this.#recorder.closeRound();
+    this.#frame = this.#recorder.closeRound(this.#clients?.report());
   }
 
   #ending(): Ending | undefined {

@@ -8,6 +8,10 @@ import { subjectOf } from '../recording/reading.ts';
 /** Draws the messages that caused a node's belief at the end of a round. */
 export function whyLines(film: Recording, round: number, node: NodeId, columns?: number, unicode = false): Line[] {
   const frame = film.frames.findLast((each) => each.round <= round)!;
+  if (frame.clients !== undefined)
+    return [
+      line(`Node ${node} builds its page from the keys that have reached it; there is no single update to trace.`),
+    ];
   const subject = subjectOf(film, frame, undefined);
   const reason = traceBelief(film, node, frame.round, subject);
   if (reason === undefined && subject !== undefined)

@@ -1,7 +1,9 @@
-import type { Axes } from '../terminal/chart.ts';
-import { cut, line, type Line } from '../terminal/line.ts';
+import type { Axes, Series } from '../terminal/chart.ts';
+import { cut, line, join, type Line } from '../terminal/line.ts';
 import type { Recording } from '../recording/recording.ts';
-import type { Figure } from './topics/topic.ts';
+import type { Figure, Curves } from './topics/topic.ts';
+import { VIEWS } from '../recording/views/views.ts';
+import { topOf, type Role } from '../recording/views/view.ts';
 
 /** All nodes over all rounds. */
 export function roundAxes({ frames, scenario }: Recording): Axes {
@@ -10,6 +12,26 @@ export function roundAxes({ frames, scenario }: Recording): Axes {
 
 export function sharesUpTo(counts: readonly number[], position: number, top: number): number[] {
   return counts.slice(0, position + 1).map((count) => count / top);
+}
+
+const LINES: Partial<Record<Role, Omit<Series, 'values'>>> = {
+  dead: { style: 'dead', shape: 'line', sign: '!' },
+  suspect: { style: 'suspect', shape: 'dots', sign: '?' },
+  aware: { style: 'removed', shape: 'line', sign: '*' },
+  infective: { style: 'infective', shape: 'line', sign: '*' },
+  reached: { style: 'good', shape: 'dots', sign: '#' },
+};
+
+/** The view's series, each as a line. */
+export function lineChart(film: Recording, position: number, unicode: boolean): Curves {
+  const chart = VIEWS[film.view].chart(film);
+  const top = topOf(chart, film);
+  const series = chart.series.map(({ role, counts }): Series => ({ ...LINES[role]!, values: sharesUpTo(counts, position, top) }));
+  const names = series.map(({ shape, sign, style }, i) => {
+    const dots = shape === 'line' ? '⠤⠤' : '⠂';
+    return line(`${i === 0 ? '' : '  '}${unicode ? dots : sign} ${chart.series[i]!.label}`, style);
+  });
+  return { title: join(...names), series: series.reverse(), axes: { ...roundAxes(film), top: String(top) } };
 }
 
 /** As many of the words as fit. */

@@ -72,6 +72,7 @@ function planOf(text: string): Plan {
     throw new UsageError(`the page draws at most ${MAX_NODES} nodes; use the terminal for more`);
   }
   const step = ALL_STEPS[request.step - 1]!;
+  if (request.isObvious) return { request, step, author: 'obvious', spot };
   const { code, author, isRecorded } = chooseCode(step, args.text('code'), hasDemo(step, scenario));
   const plan = { request: { ...request, code }, step, author, spot };
   return isRecorded ? { ...plan, loadDemo: () => loadDemo(step, scenario) } : plan;

@@ -55,13 +55,13 @@ export function lookOf({ label, role }: Category, plain: boolean): Look {
 }
 
 /** The view's legend, and the look of a node. */
-export function looksOf(recording: Recording, plain: boolean): Looks & { of(state: NodeState, frame: Frame): Look } {
+export function looksOf(recording: Recording, plain: boolean): Looks & { of(state: NodeState, frame: Frame, node: number): Look } {
   const { legend, roleOf } = VIEWS[recording.view];
   const categories = [...legend(recording), DOWN];
   const looks = new Map(categories.map((category) => [category.role, lookOf(category, plain)]));
   return {
     all: [...looks.values()],
     rare: categories.filter(({ isRare }) => isRare).map(({ role }) => looks.get(role)!),
-    of: (state, frame) => looks.get((state.cell & CRASHED) === 0 ? roleOf(state, frame, recording) : 'down')!,
+    of: (state, frame, node) => looks.get((state.cell & CRASHED) === 0 ? roleOf(state, frame, recording, node) : 'down')!,
   };
 }

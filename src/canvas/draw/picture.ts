@@ -119,7 +119,7 @@ export class Picture {
     const known = this.#looks;
     if (known !== undefined && shows.every((each, i) => each === known.shows[i])) return known;
     const kinds = looksOf(film!, settings.plain);
-    const looks = statesAfter(motion, done).map((state) => kinds.of(state, frame));
+    const looks = statesAfter(motion, done).map((state, node) => kinds.of(state, frame, node));
     this.#looks = { shows, kinds, looks };
     return this.#looks;
   }

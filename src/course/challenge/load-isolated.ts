@@ -1,4 +1,4 @@
-/** Compiles step 09 for `withPrivateModules` in Node. */
+/** Compiles a step for `withPrivateModules` in Node. */
 import { readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
 import { dirname, resolve, sep } from 'node:path';
@@ -6,8 +6,9 @@ import { pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { resolveImport, isFile } from '../source/imported-files.ts';
-import { REPLICA_METHODS, type CreateReplica, type Replica } from './json-node.ts';
-import { withPrivateModules } from './private-modules.ts';
+import { REPLICA_METHODS, type CreateReplica } from './json-node.ts';
+import { withPrivateModules, type Factory, type ModuleHost } from './private-modules.ts';
+import { APPLICATION_METHODS } from '../../sim/clients/applications.ts';
 
 interface CompiledModule {
   readonly run: ReturnType<typeof compileFunction>;
@@ -18,25 +19,35 @@ interface CompiledModule {
 
 type Modules = ReadonlyMap<string, CompiledModule>;
 
+const METHODS = [REPLICA_METHODS, ...Object.values(APPLICATION_METHODS)].flat();
 const PARAMETERS = ['module', 'exports', 'require', 'globalThis', 'global'];
 
 /** `source` replaces the contents of `file`, as for a known mistake. */
-export function loadIsolated(file: string, source: string = readFileSync(file, 'utf8')): CreateReplica {
+export function loadIsolated<T = CreateReplica>(
+  file: string,
+  source: string = readFileSync(file, 'utf8'),
+  exported = 'createNode',
+): T {
   const modules = compileWithImports(resolve(file), source);
-  const createReplica = withPrivateModules(resolve(file), {
+  const host: ModuleHost = {
     resolve: (importer, path) => modules.get(importer)!.imports.get(path),
     evaluate(name, module, require, globals) {
       modules.get(name)!.run.call(undefined, module, module.exports, require, globals, globals);
     },
-  });
-  return (setup) => {
-    const replica = withSourceLines(modules, () => createReplica(setup));
-    const methods = REPLICA_METHODS.filter((name) => typeof replica?.[name] === 'function').map((name) => [
-      name,
-      (argument: never) => withSourceLines(modules, () => replica[name](argument)),
-    ]);
-    return Object.fromEntries(methods) as Replica;
   };
+  const create = withPrivateModules(resolve(file), host, exported);
+  const withMappedStacks: Factory = (setup) => {
+    const created = Object(withSourceLines(modules, () => create(setup))) as Record<
+      string,
+      (...args: unknown[]) => unknown
+    >;
+    const methods = METHODS.filter((name) => typeof created[name] === 'function').map((name) => [
+      name,
+      (...args: unknown[]) => withSourceLines(modules, () => created[name]!(...args)),
+    ]);
+    return Object.fromEntries(methods);
+  };
+  return withMappedStacks as T;
 }
 
 function compileWithImports(entry: string, entrySource: string): Modules {

@@ -1,5 +1,7 @@
-/** Gives each step 09 node its own copy of the learner's modules. This runs in Node and in the grader's sandbox. */
-import type { CreateReplica } from './json-node.ts';
+/** Gives each node of steps 09 and 10 its own copy of the learner's modules. This runs in Node and in the grader's sandbox. */
+
+/** An exported function that creates a node or an application. */
+export type Factory = (setup: unknown) => unknown;
 
 export interface ModuleHost {
   /** The name of the module that an import refers to, if it is one of the learner's. */
@@ -9,7 +11,7 @@ export interface ModuleHost {
 }
 
 /** Evaluates `entry` and its imports again for every node, so that top-level variables are never shared. */
-export function withPrivateModules(entry: string, host: ModuleHost): CreateReplica {
+export function withPrivateModules(entry: string, host: ModuleHost, exported: string): Factory {
   return (setup) => {
     const modules = new Map<string, { exports: object }>();
     const globals = { Array, JSON, Map, Math, Number, Object, Set, String, TextEncoder, console, structuredClone };
@@ -26,11 +28,11 @@ export function withPrivateModules(entry: string, host: ModuleHost): CreateRepli
     function importFrom(importer: string, path: string): object {
       const name = host.resolve(importer, path);
       if (name !== undefined) return load(name);
-      throw new Error(`cannot import "${path}": step 09 may import only types and code files in steps/`);
+      throw new Error(`cannot import "${path}": this step may import only types and code files in steps/`);
     }
 
-    const { createNode } = load(entry) as { createNode?: CreateReplica };
-    if (typeof createNode !== 'function') throw new Error('step 09 must export a function named createNode');
-    return createNode(setup);
+    const create = (load(entry) as Record<string, Factory>)[exported];
+    if (typeof create !== 'function') throw new Error(`this step must export a function named ${exported}`);
+    return create(setup);
   };
 }

@@ -7,6 +7,7 @@ import type { Scenario } from '../../sim/scenario.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { Step } from '../content/steps.ts';
 import { MeasuredRun, MEASURES, type Figure, type Measure } from './measures.ts';
+import type { Workload } from '../../sim/clients/workloads.ts';
 
 export interface Condition {
   readonly text: string;
@@ -61,9 +62,10 @@ export function measureRun(
   { step, scenario, conditions }: { step: Step; scenario: Scenario; conditions: readonly Condition[] },
   createNode: CreateNode,
   guard: <T>(work: () => T) => T = (work) => work(),
+  workload?: Workload<unknown>,
 ): Figure[] {
   const rounds = conditions.map(({ round }) => round ?? scenario.rounds);
-  const run = guard(() => new MeasuredRun(scenario, createNode, step.entry === 'replica'));
+  const run = guard(() => new MeasuredRun(scenario, createNode, step.entry === 'replica', workload));
   const figures: Figure[] = [];
   for (let round = 1; round <= Math.max(...rounds); round++) {
     guard(() => {

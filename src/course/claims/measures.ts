@@ -4,6 +4,8 @@ import type { TraceEvent } from '../../host/node/trace.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { Simulation } from '../../sim/simulate.ts';
 import { WrongPairs } from '../../sim/wrong-pairs.ts';
+import { Clients } from '../../sim/clients/clients.ts';
+import type { Workload } from '../../sim/clients/workloads.ts';
 
 export type Figure = number | string;
 export type Measure = keyof typeof MEASURES;
@@ -41,12 +43,20 @@ export const MEASURES = {
   lastFlap: (run) => run.lastFlap,
   /** The nodes whose own probes made them suspect a healthy node. */
   accusers: (run) => [...run.accusers].sort((a, b) => a - b).join(' and ') || NONE,
+  /** What an application shows on the live replicas, such as `200` or `[eggs, milk]`. */
+  shown(run) {
+    const pages = [...new Set(run.clients?.report().shown)].filter((page) => page !== undefined).join(' and ');
+    return /^\d+$/.test(pages) ? Number(pages) : pages;
+  },
+  /** The times that a profile page went back in time. */
+  stalePages: (run) => run.clients?.report().tally?.stale ?? NONE,
 } satisfies Record<string, (run: MeasuredRun) => Figure>;
 
 const NONE = 'none';
 
 export class MeasuredRun {
   readonly simulation: Simulation<Message>;
+  readonly clients: Clients<unknown> | undefined;
   readonly key: string;
   readonly lastWritten: string;
   readonly picks: number[];
@@ -63,14 +73,16 @@ export class MeasuredRun {
   /** True until the round's first delivery. Until then, a new belief is the node's own conclusion. */
   #isRoundStart = true;
 
-  constructor(scenario: Scenario, createNode: CreateNode, isReplica: boolean) {
+  constructor(scenario: Scenario, createNode: CreateNode, isReplica: boolean, workload?: Workload<unknown>) {
+    this.clients = workload && new Clients(scenario, workload);
     this.key = scenario.writes[0]?.key ?? '';
     this.lastWritten = scenario.writes.findLast(({ key }) => key === this.key)?.value || NONE;
     this.picks = Array.from({ length: scenario.nodes }, () => 0);
     const groups = scenario.faults.flatMap((fault) => (fault.type === 'link' ? [fault.from, fault.to] : []));
     this.#unhealthy = new Set(groups.flatMap((group) => (group !== 'all' && group.length === 1 ? group : [])));
     const polledKey = isReplica ? this.key : undefined;
-    this.simulation = new Simulation(scenario, createNode, (event) => this.#listen(event), polledKey);
+    const nodes = this.clients?.hostedOn(createNode) ?? createNode;
+    this.simulation = new Simulation(scenario, nodes, (event) => this.#listen(event), polledKey);
   }
 
   get live(): GossipNode[] {
@@ -83,6 +95,7 @@ export class MeasuredRun {
 
   playRound(): void {
     this.#isRoundStart = true;
+    this.clients?.route(this.simulation.round + 1);
     this.simulation.playRound();
     this.peakFalsePositives = Math.max(this.peakFalsePositives, this.wrongPairs.now);
   }

@@ -2,6 +2,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import type { Feature, ViewName } from '../../recording/recording.ts';
 import type { NodeKnobs } from '../../sim/knobs.ts';
 import { DEFAULTS, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
+import { APPLICATION_METHODS } from '../../sim/clients/applications.ts';
 
 /** A node setting that a step's code reads. */
 export type Setting = keyof NodeKnobs;
@@ -18,15 +19,18 @@ export interface Step {
   readonly topic: ViewName;
   /** The view for a scenario that writes several values, if `topic` cannot show them. */
   readonly dataView?: ViewName;
+  /** Views that the learner can switch to. */
+  readonly otherViews?: readonly ViewName[];
   /** The mechanisms that its nodes have. Views and the invariants of `hunt` depend on them. */
   readonly features?: readonly Feature[];
   /** The run that is shown when nobody asks for another. */
   readonly scenario: Partial<Scenario>;
   /**
    * What the file exports: `selectPeers` for a `picker`, and otherwise `createNode`. A `replica` sends arbitrary JSON,
-   * gets a private copy of its modules, and is judged by levels.
+   * gets a private copy of its modules, and is judged by levels. A step of `applications` exports a function for each
+   * one. They also get private modules, and run on the nodes of `STORE_STEP`.
    */
-  readonly entry: 'picker' | 'node' | 'replica';
+  readonly entry: 'picker' | 'node' | 'replica' | 'applications';
   /** The node settings that have an effect in this step. Network settings always do. */
   readonly settings: readonly Setting[];
   /** An optional step counts in lists, submissions and progress only once the learner has started it. */
@@ -182,6 +186,21 @@ export const ALL_STEPS: readonly Step[] = [
     membership: true,
     reward: 'scorecard',
   },
+  {
+    number: 10,
+    folder: '10-applications',
+    file: 'applications.ts',
+    title: 'Converged is not correct',
+    topic: 'counter',
+    otherViews: ['cart', 'profile'],
+    features: ['merge', 'decay', 'probes', 'suspicion', 'sync'],
+    scenario: { nodes: 8, rounds: 70, fanout: 2, k: 3, writes: [] },
+    entry: 'applications',
+    settings: REPAIR,
+    optional: true,
+    standalone: true,
+    membership: true,
+  },
 ];
 
 /** The steps that every learner does. They are graded by default. */
@@ -196,14 +215,28 @@ export const STEPS: readonly Step[] = ALL_STEPS.slice(0, CLUSTER_STEP.number);
 /** The step that `scorecard` measures. */
 export const CHALLENGE: Step = ALL_STEPS.find(({ reward }) => reward === 'scorecard')!;
 
+/** The step whose nodes replicate the data of applications. */
+export const STORE_STEP: Step = ALL_STEPS.find(({ features }) => features?.includes('sync'))!;
+
+/** The functions that a step's file must export. */
+export function exportsOf({ entry }: Step): readonly string[] {
+  if (entry === 'applications') return Object.keys(APPLICATION_METHODS);
+  return [entry === 'picker' ? 'selectPeers' : 'createNode'];
+}
+
+/** Whether each call to one of those functions gets a private copy of the step's modules. */
+export function isIsolated({ entry }: Step): boolean {
+  return entry === 'replica' || entry === 'applications';
+}
+
 /** The earlier steps whose code this step may import. */
 export function dependenciesOf(step: Step): readonly Step[] {
   return step.standalone === true ? [] : REQUIRED_STEPS.filter(({ number }) => number < step.number);
 }
 
 /** The views that have something to show for a run. The default comes first. */
-export function viewsOf({ topic, dataView, membership }: Step, { writes }: Scenario): ViewName[] {
-  if (dataView === undefined || writes.length === 0) return [topic];
+export function viewsOf({ topic, dataView, otherViews = [], membership }: Step, { writes }: Scenario): ViewName[] {
+  if (dataView === undefined || writes.length === 0) return [topic, ...otherViews];
   const hasSeveralValues = writes.some(({ value }) => value !== writes[0]!.value);
   const views = hasSeveralValues ? [dataView, topic] : [topic, dataView];
   return membership === true ? views : views.slice(0, 1);

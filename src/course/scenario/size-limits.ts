@@ -18,6 +18,9 @@ const ALWAYS_FOR_RUMORS = 50;
  */
 const MAX_MEMBERS = { 'round-robin': 13_000, random: 22_000 };
 
+/** An application may write a key for each request, and every node gossips every key. */
+const MAX_APPLICATION_NODES = 200;
+
 /** Is some ping sure to go unanswered, so that all proxies are asked? */
 function losesPings({ nodes, loss, rounds, faults }: Scenario): boolean {
   return nodes * loss * rounds > 10 || faults.some(({ type, at }) => type === 'crash' && at + 5 < rounds);
@@ -26,6 +29,9 @@ function losesPings({ nodes, loss, rounds, faults }: Scenario): boolean {
 /** Rejects a run that exceeds the fixed limits. playback/too-large.ts handles runs that prove too large at runtime. */
 export function checkSize(step: Step, scenario: Scenario): void {
   const { nodes, fanout, writes, probeOrder } = scenario;
+  if (step.entry === 'applications' && nodes > MAX_APPLICATION_NODES) {
+    refuse('nodes', nodes, `at most ${MAX_APPLICATION_NODES} in step ${step.number}`);
+  }
   const isPicker = step.entry === 'picker';
   const hasTraffic = isPicker || writes.length > 0;
   if (hasTraffic && Math.min(fanout, nodes - 1) > MAX_SENDS) refuse('fanout', fanout, `at most ${MAX_SENDS}`);

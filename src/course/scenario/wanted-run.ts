@@ -9,6 +9,7 @@ import type { Spot } from './replay.ts';
 import { SCENARIO_FLAGS, scenarioFromFlags } from './scenario-flags.ts';
 import { createLevel, LEVEL_COUNT } from '../challenge/levels.ts';
 import { ALL_STEPS, CHALLENGE, type Step } from '../content/steps.ts';
+import { isApplication, type ApplicationName } from '../../sim/clients/workloads.ts';
 
 /** A run of somebody's code that is to be recorded. */
 export interface RunRequest {
@@ -20,6 +21,9 @@ export interface RunRequest {
   readonly key?: string;
   /** Play all rounds of the scenario, also those in which there is nothing new to see. */
   readonly whole?: boolean;
+  /** Step 10: the application to run, and whether to run its obvious design instead of the one in `code`. */
+  readonly app?: ApplicationName;
+  readonly isObvious?: boolean;
   readonly minRounds?: number;
   /** Print the trace as JSON Lines on standard output, instead of making a film. */
   readonly trace: boolean;
@@ -31,6 +35,8 @@ export const RUN_FLAGS: Flags = {
   round: { type: 'string', value: 'N', help: 'start paused at this round; keeps simulating even when nothing changes' },
   'min-rounds': { type: 'string', value: 'N', help: 'simulate at least this many rounds, even if the cluster converges or goes idle' },
   node: { type: 'string', value: 'N', help: 'highlight this node' },
+  app: { type: 'string', value: 'NAME', help: 'step 10: run the counter (the default), cart or profile' },
+  design: { type: 'string', value: 'NAME', help: 'step 10: run your own design (own, the default) or the obvious one (obvious)' },
 };
 
 export const LEVEL_FLAGS: Flags = {
@@ -47,6 +53,17 @@ function withLevel(step: Step, args: Arguments): Step {
   if (level === undefined) return step;
   const seed = args.wholeNumber('seed', 0, Number.MAX_SAFE_INTEGER) ?? 1;
   return { ...step, scenario: createLevel(level, seed).scenario };
+}
+
+function applicationIn(step: Step, args: Arguments): Pick<RunRequest, 'app' | 'isObvious'> {
+  const flag = ['app', 'design'].find((name) => args.text(name) !== undefined);
+  if (flag === undefined) return {};
+  if (step.entry !== 'applications') throw new UsageError(`--${flag} applies only to step 10`);
+  const app = args.text('app') ?? step.topic;
+  const design = args.text('design') ?? 'own';
+  if (!isApplication(app)) throw new UsageError(`--app ${app}: expected counter, cart or profile`);
+  if (design !== 'own' && design !== 'obvious') throw new UsageError(`--design ${design}: expected own or obvious`);
+  return { app, isObvious: design === 'obvious' };
 }
 
 /** Reads the step, the scenario and the spot off a command line. */
@@ -66,7 +83,7 @@ export function wantedRun(args: Arguments, code: string, { allowRecorded = false
   const minRounds = args.wholeNumber('min-rounds', 0, Number.MAX_SAFE_INTEGER);
   return {
     // Who asks for a round wants to see that round, and what a test saw after it.
-    request: { step: step.number, code: folder, scenario, key, minRounds, whole: round !== undefined || args.text('level') !== undefined, trace: false },
+    request: { step: step.number, code: folder, scenario, key, minRounds, ...applicationIn(step, args), whole: round !== undefined || args.text('level') !== undefined, trace: false },
     spot: { round, node },
   };
 }

@@ -208,4 +208,5 @@ export const RUBRICS: Readonly<Record<string, Rubric>> = {
     ],
   },
   '09-own-protocol': { scored: ['level 1', 'level 2', 'level 3', 'level 4', 'level 5'] },
+  '10-applications': { scored: ['counter', 'cart', 'profile'] },
 };

@@ -42,7 +42,7 @@ export interface View {
   readonly detail?: 'picks' | 'causes' | 'versions';
   /** The categories of live nodes. */
   readonly legend: (recording: Recording) => readonly Category[];
-  readonly roleOf: (state: NodeState, frame: Frame, recording: Recording) => Role;
+  readonly roleOf: (state: NodeState, frame: Frame, recording: Recording, node: number) => Role;
   readonly chart: (recording: Recording) => Chart;
   /** The running totals, as short phrases with the most important first. */
   readonly counts: (recording: Recording, frame: Frame) => string[];

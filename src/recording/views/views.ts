@@ -4,6 +4,7 @@ import { CALLS_VIEW } from './calls.ts';
 import { RUMOR_VIEW } from './rumor.ts';
 import { REPLICAS_VIEW, VALUES_VIEW } from './values.ts';
 import type { View } from './view.ts';
+import { CART_VIEW, COUNTER_VIEW, PROFILE_VIEW } from './clients.ts';
 
 export const VIEWS: Readonly<Record<ViewName, View>> = {
   calls: CALLS_VIEW,
@@ -11,6 +12,9 @@ export const VIEWS: Readonly<Record<ViewName, View>> = {
   values: VALUES_VIEW,
   beliefs: BELIEFS_VIEW,
   replicas: REPLICAS_VIEW,
+  counter: COUNTER_VIEW,
+  cart: CART_VIEW,
+  profile: PROFILE_VIEW,
 };
 
 /** How a run ended, in one line. A view watches one key, so this also reports the others that have diverged. */

@@ -3,11 +3,15 @@ import { measureRun, type Condition } from '../../course/claims/claims.ts';
 import type { Figure } from '../../course/claims/measures.ts';
 import type { Step } from '../../course/content/steps.ts';
 import type { Scenario } from '../../sim/scenario.ts';
-import { faultOutside, guarded, loadGuarded } from '../jobs/guard.ts';
+import { faultOutside, guarded } from '../jobs/guard.ts';
 import type { RoundProgress } from '../jobs/job.ts';
 import { reportProgress, serveJob } from '../jobs/serve-job.ts';
+import type { RunRequest } from '../../course/scenario/wanted-run.ts';
+import { loadRun } from '../playback/record-run.ts';
+import { OBVIOUS_DESIGNS } from '../../sim/clients/obvious.ts';
+import { isApplication, WORKLOADS } from '../../sim/clients/workloads.ts';
 
-export interface ClaimedRun {
+export interface ClaimedRun extends Pick<RunRequest, 'app' | 'isObvious'> {
   readonly step: Step;
   readonly scenario: Scenario;
   readonly conditions: readonly Condition[];
@@ -38,12 +42,14 @@ async function measure(code: string, run: ClaimedRun): Promise<Measurement> {
   const { nodes, fanout } = run.scenario;
   let round = 0;
   try {
-    const createNode = await loadGuarded(code, run.step, nodes);
-    const figures = measureRun(run, createNode, (work) => {
+    const { createNode, applications = OBVIOUS_DESIGNS } = await loadRun(run.step, { ...run, code });
+    const view = run.app ?? run.step.topic;
+    const workload = isApplication(view) ? WORKLOADS[view](applications) : undefined;
+    const guard = <T>(work: () => T): T => {
       reportProgress<ClaimJob>({ type: 'playing', round: round++ });
       return guarded({ nodes, fanout, step: run.step.number }, work);
-    });
-    return { figures };
+    };
+    return { figures: measureRun(run, createNode, guard, workload) };
   } catch (error) {
     return { fault: faultOutside(error, code).sentence };
   }

@@ -1,5 +1,6 @@
 /** Turns a request into a recording of untrusted code. It runs in a child process or a browser worker. */
-import { ALL_STEPS, viewsOf } from '../../course/content/steps.ts';
+import { join } from 'node:path';
+import { ALL_STEPS, viewsOf, exportsOf, fileOf, STORE_STEP, type Step } from '../../course/content/steps.ts';
 import { asksForVariant, runTitle, unwrittenNote } from '../../course/scenario/variant.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import type { CreateNode } from '../../gossip/types.ts';
@@ -8,6 +9,9 @@ import { Session, type SessionOptions } from '../../recording/session.ts';
 import { Flood } from '../jobs/flood.ts';
 import { faultOf, faultOutside, guarded, hasDecay, loadGuarded } from '../jobs/guard.ts';
 import type { RunFault } from '../jobs/job.ts';
+import { Recorder } from '../../recording/recorder.ts';
+import { storeCode } from '../../course/source/store-code.ts';
+import { loadIsolated } from '../../course/challenge/load-isolated.ts';
 
 export interface RecordOptions extends Partial<Pick<SessionOptions, 'view' | 'animated' | 'listener'>> {
   /** Loads published nodes that replace a withheld solution. */
@@ -23,44 +27,66 @@ export interface RunRecording extends Recording {
 }
 
 export async function recordRun(request: RunRequest, options: RecordOptions): Promise<RunRecording> {
-  const { scenario, code, key, whole, minRounds } = request;
-  const { nodes, fanout, decay, writes } = scenario;
+  const { scenario, code, key, whole, minRounds, app } = request;
   const step = ALL_STEPS[request.step - 1]!;
   const views = viewsOf(step, scenario);
   const flood = new Flood(scenario);
-  const size = { nodes, step: step.number, fanout, keys: writes.length };
-  let createNode: CreateNode;
-  const session = new Session(
-    {
-      scenario,
-      key,
-      minRounds,
-      view: views.find((view) => view === options.view) ?? views[0]!,
-      features: step.features,
-      title: step.title,
-      animated: options.animated,
-      // A run about membership is not over just because its writes have converged.
-      endsEarly: whole !== true && views[0] !== 'beliefs',
-      listener(event) {
-        flood.listen(event);
-        options.listener?.(event);
-      },
-      guard: (body) => guarded({ ...size, accused: flood.accused.size }, body),
-      describeError: (error, simulation) =>
-        faultOf(error, simulation, code, step.entry === 'picker' ? 'selectPeers' : 'handle'),
+  const size = { nodes: scenario.nodes, step: step.number, fanout: scenario.fanout, keys: scenario.writes.length };
+  const settings: SessionOptions = {
+    scenario,
+    key,
+    minRounds,
+    view: views.find((view) => view === options.view) ?? app ?? views[0]!,
+    features: step.features,
+    title: step.title,
+    animated: options.animated,
+    // A run about membership is not over just because its writes have converged.
+    endsEarly: whole !== true && views[0] !== 'beliefs',
+    listener(event) {
+      flood.listen(event);
+      options.listener?.(event);
     },
-    (setup) => createNode(setup),
-  );
+    guard: (body) => guarded({ ...size, accused: flood.accused.size }, body),
+    describeError: (error, simulation) =>
+      faultOf(error, simulation, code, step.entry === 'picker' ? 'selectPeers' : 'handle'),
+  };
   try {
-    createNode = options.loadDemo?.() ?? (await loadGuarded(code, step, nodes));
-    const isWritten = !asksForVariant(step, decay) || hasDecay(createNode, decay);
-    const labels = { title: runTitle(step, decay, isWritten), note: isWritten ? undefined : unwrittenNote(decay) };
+    const { createNode, note, ...loaded } = await loadRun(step, request, options.loadDemo);
+    const session = new Session({ ...settings, ...loaded }, createNode);
     for (let round = 0; ; round = session.record(round + 1)) {
       const { isOver } = session;
       const stop = options.onRound(session, round) ?? undefined;
-      if (isOver || stop) return { fault: stop, ...session.recording, ...labels };
+      if (isOver || stop) return { fault: stop, ...session.recording, note };
     }
   } catch (error) {
-    return { ...session.recording, fault: faultOutside(error, code) };
+    const empty = new Recorder(settings);
+    empty.closeRound();
+    return { ...empty.soFar(), fault: faultOutside(error, code) };
   }
+}
+
+export interface LoadedRun extends Pick<SessionOptions, 'applications' | 'title'> {
+  readonly createNode: CreateNode;
+  readonly note?: string;
+}
+
+export async function loadRun(
+  step: Step,
+  request: Omit<RunRequest, 'step' | 'trace'>,
+  loadDemo?: () => CreateNode,
+): Promise<LoadedRun> {
+  const { code, isObvious } = request;
+  const { nodes, decay } = request.scenario;
+  if (step.entry !== 'applications') {
+    const createNode = loadDemo?.() ?? (await loadGuarded(code, step, nodes));
+    const isWritten = !asksForVariant(step, decay) || hasDecay(createNode, decay);
+    return { createNode, title: runTitle(step, decay, isWritten), note: isWritten ? undefined : unwrittenNote(decay) };
+  }
+  const { folder, note } = storeCode(code);
+  const name = `${isObvious ? 'The obvious' : 'The'} ${request.app ?? step.topic}`;
+  const title = note === undefined ? name : `${name}, on the reference store`;
+  if (isObvious) return { createNode: await loadGuarded(folder, STORE_STEP, nodes), title, note };
+  const createNode = await loadGuarded(code, step, nodes);
+  const factories = exportsOf(step).map((each) => [each, loadIsolated(join(code, fileOf(step)), undefined, each)]);
+  return { createNode, applications: Object.fromEntries(factories), title, note };
 }

@@ -40,12 +40,12 @@ export interface RecordedRun extends Outcome {
 export async function record(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<RecordedRun> {
   const step = ALL_STEPS[request.step - 1]!;
   if (needsDemo(request.code, step)) requireDemo(step, request.scenario);
-  const stoodIn = fillOpenGaps(request.code, step);
+  const stoodIn = request.isObvious ? undefined : fillOpenGaps(request.code, step);
   const played = { ...request, code: stoodIn?.folder ?? request.code };
   const recording = await recordCode(played, onBusy, signal);
   await refuseIfTooLarge(played, recording, (other) => recordCode(other, onBusy, signal));
   if (stoodIn === undefined) return recording;
-  const note = `Using the reference solution for unwritten gaps: ${stoodIn.names.join(', ')}.`;
+  const note = `Using the reference solution for unwritten gaps: ${stoodIn.names.join(', ')}. ${recording.note ?? ''}`.trimEnd();
   return { ...recording, note, fault: recording.fault && asWritten(recording.fault, stoodIn.folder, request.code) };
 }
 
@@ -71,5 +71,3 @@ async function recordCode(request: RunRequest, onBusy?: () => void, signal?: Abo
   if (job.ok) return { printed, ...job.result };
   return job.exitCode === READER_GONE ? { printed } : { printed, fault: job.fault };
 }
-
-export type { RecordedRun as Recording };

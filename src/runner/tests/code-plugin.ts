@@ -3,7 +3,7 @@ import type { Plugin } from 'vitest/config';
 import { resolveImport } from '../../course/source/imported-files.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { LOADING_BEGINS, LOADING_ENDS } from './heartbeat.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, exportsOf, isIsolated, type Step } from '../../course/content/steps.ts';
 
 /** Prefixes the module that tests get when they import a replica step: its nodes share no module state. */
 const ISOLATED = '\0isolated-';
@@ -19,7 +19,7 @@ const ISOLATED = '\0isolated-';
 export function codeFrom(root: string, folder: string, standIns: ReadonlyMap<string, string> = new Map()): Plugin {
   const steps = join(root, 'steps');
   const code = resolve(root, folder);
-  const replicas = ALL_STEPS.filter(({ entry }) => entry === 'replica');
+  const replicas = ALL_STEPS.filter(isIsolated);
   const pathOf = (step: Step): string => slashed(join(code, fileOf(step)));
 
   return {
@@ -38,7 +38,7 @@ export function codeFrom(root: string, folder: string, standIns: ReadonlyMap<str
     },
     load(id) {
       const replica = replicas.find(({ folder: name }) => id === ISOLATED + name);
-      if (replica !== undefined) return isolatingModule(root, pathOf(replica));
+      if (replica !== undefined) return isolatingModule(root, pathOf(replica), exportsOf(replica));
       const file = slashed(relative(code, resolve(id)));
       return standIns.get(file);
     },
@@ -52,12 +52,12 @@ export function codeFrom(root: string, folder: string, standIns: ReadonlyMap<str
 }
 
 /** Importing the source from the step's own module lets Vite track changes and report load errors as usual. */
-function isolatingModule(root: string, file: string): string {
+function isolatingModule(root: string, file: string, names: readonly string[]): string {
   const loader = slashed(join(root, 'src/course/challenge/load-isolated.ts'));
   return [
     `import { loadIsolated } from ${JSON.stringify(loader)};`,
     `import { __source } from ${JSON.stringify(file)};`,
-    `export const createNode = loadIsolated(${JSON.stringify(file)}, __source);`,
+    ...names.map((name) => `export const ${name} = loadIsolated(${JSON.stringify(file)}, __source, '${name}');`),
   ].join('\n');
 }
 

@@ -1,16 +1,14 @@
 import type { NodeId } from '../../gossip/types.ts';
-import type { Series } from '../../terminal/chart.ts';
-import { inline, join, line, type Span } from '../../terminal/line.ts';
-import { roundAxes, sharesUpTo } from '../figures.ts';
+import { inline, type Span } from '../../terminal/line.ts';
+import { lineChart } from '../figures.ts';
 import { CRASHED, FRESH, type Recording, type Frame } from '../../recording/recording.ts';
 import { beliefsAbout, isDown, subjectOf, opinionOf } from '../../recording/reading.ts';
 import { DOWN, STATES, tenths, type Glyphs } from '../glyphs.ts';
 import { named, kindWords, MOST_NAMED } from '../words.ts';
 import { believerWords, denialsOf, hasSuspects } from './believer.ts';
-import type { Curves, Figure, Topic } from './topic.ts';
+import type { Figure, Topic } from './topic.ts';
 import { BELIEFS_VIEW, conditionOf } from '../../recording/views/beliefs.ts';
 import { describeHolders } from '../../recording/views/values.ts';
-import { topOf, type Role } from '../../recording/views/view.ts';
 
 /** Who is believed dead, by whom, and whether it is true. */
 export const BELIEFS: Topic = {
@@ -19,7 +17,7 @@ export const BELIEFS: Topic = {
   order: 'heard',
   about: subjectOf,
   glyphs: beliefGlyphs,
-  curves,
+  curves: lineChart,
   figures,
   news: (film, frame) => {
     const kinds = kindWords(film, frame);
@@ -107,23 +105,6 @@ function figures(film: Recording, position: number, about: NodeId | undefined): 
 /** The most false positives at the end of any round so far, counted in pairs like the chart. */
 function peakOf({ frames }: Recording, position: number): number {
   return frames.slice(0, position + 1).reduce((peak, { falsePositives }) => Math.max(peak, falsePositives), 0);
-}
-
-const LINES: Partial<Record<Role, Omit<Series, 'values'>>> = {
-  dead: { style: 'dead', shape: 'line', sign: '!' },
-  suspect: { style: 'suspect', shape: 'dots', sign: '?' },
-  aware: { style: 'removed', shape: 'line', sign: '*' },
-};
-
-function curves(film: Recording, position: number, unicode: boolean): Curves {
-  const chart = BELIEFS_VIEW.chart(film);
-  const top = topOf(chart, film);
-  const series = chart.series.map(({ role, counts }): Series => ({ ...LINES[role]!, values: sharesUpTo(counts, position, top) }));
-  const names = series.map(({ shape, sign, style }, i) => {
-    const dots = shape === 'line' ? '⠤⠤' : '⠂';
-    return line(`${i === 0 ? '' : '  '}${unicode ? dots : sign} ${chart.series[i]!.label}`, style);
-  });
-  return { title: join(...names), series: series.reverse(), axes: { ...roundAxes(film), top: String(top) } };
 }
 
 /** The first few nodes to report on: `about`, the followed nodes, and those that a peer doubts now. */

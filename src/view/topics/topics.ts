@@ -5,8 +5,7 @@ import { RUMOR } from './rumor.ts';
 import type { Topic } from './topic.ts';
 import { VALUES } from './values.ts';
 import { REPLICAS } from './replicas.ts';
-import { summaryOf } from '../../recording/views/views.ts';
-import { inline } from '../../terminal/line.ts';
+import { CLIENTS } from './clients.ts';
 
 const TOPICS: Readonly<Record<ViewName, Topic>> = {
   calls: CALLS,
@@ -14,8 +13,11 @@ const TOPICS: Readonly<Record<ViewName, Topic>> = {
   values: VALUES,
   beliefs: BELIEFS,
   replicas: REPLICAS,
+  counter: CLIENTS,
+  cart: CLIENTS,
+  profile: CLIENTS,
 };
 
-export function topicOf({ view }: Recording): Topic & { summary(film: Recording, last?: unknown): string } {
-  return { ...TOPICS[view], summary: (film) => `end: ${inline(summaryOf(film))}` };
+export function topicOf({ view }: Recording): Topic {
+  return TOPICS[view];
 }

@@ -9,6 +9,7 @@ const LABELS: Readonly<Record<Author, string>> = {
   mixed: 'Your code, with the reference in its open gaps',
   goal: 'The goal, from the reference solution',
   reference: 'The reference solution, not your code',
+  obvious: 'The obvious design, not your code',
 };
 
 /** Every picture and measurement carries this label. */

@@ -27,6 +27,7 @@ import { createRecorder, filesFor } from './recorder.ts';
 import { Stage } from './stage.ts';
 import type { ViewName } from '../../../src/recording/recording.ts';
 import { plainLines } from '../../../src/view/plain.ts';
+import { isApplication } from '../../../src/sim/clients/workloads.ts';
 
 const FROM_THE_START: Playhead = { position: 0, playing: true };
 
@@ -39,7 +40,8 @@ const stage = new Stage({
   },
   cut: partitionAlong,
   changeView: (wanted) => {
-    view = wanted;
+    if (isApplication(wanted)) command = withFlag(command, 'app', wanted);
+    else view = wanted;
     void rerun(command, sameMoment());
   },
   moved: showControls,
@@ -74,7 +76,7 @@ export function setUpSimulation(): void {
   };
   onPress('code', (code) => {
     const edited = code === 'steps' ? withoutFlags(command, 'code') : withFlag(command, 'code', code);
-    void rerun(edited, sameMoment(), { compare: true });
+    void rerun(withoutFlags(edited, 'design'), sameMoment(), { compare: true });
   });
   on('edited', returnToOwnCode);
   on('workReplaced', returnToOwnCode);
@@ -113,8 +115,8 @@ export function controlNode(run: PlayCommand): void {
 /** A learner who edits code expects to see that code run, even if a lesson asked for the reference. */
 function returnToOwnCode(): void {
   recorder.cancel();
-  if (flagValue(command, 'code') !== undefined) {
-    command = withoutFlags(command, 'code');
+  if (flagValue(command, 'code') !== undefined || flagValue(command, 'design') !== undefined) {
+    command = withoutFlags(command, 'code', 'design');
     updateAddress();
   }
   isStale = true;

@@ -61,9 +61,15 @@ async function checkFolder(folder: string, claims: readonly PageClaim[], seeds: 
   });
 }
 
-function seededRuns({ step, scenario, conditions }: ClaimedRun, seeds: number): ClaimedRun[] {
+function seededRuns({ step, scenario, conditions, app, isObvious }: ClaimedRun, seeds: number): ClaimedRun[] {
   const length = conditions.some(({ isMedian }) => isMedian) ? Math.max(seeds, MIN_SEEDS_FOR_MEDIAN) : seeds;
-  return Array.from({ length }, (_, n) => ({ step, conditions, scenario: { ...scenario, seed: scenario.seed + n } }));
+  return Array.from({ length }, (_, n) => ({
+    step,
+    conditions,
+    app,
+    isObvious,
+    scenario: { ...scenario, seed: scenario.seed + n },
+  }));
 }
 
 function problemsOf({ conditions, scenario }: PageClaim, measurements: readonly Measurement[]): string[] {

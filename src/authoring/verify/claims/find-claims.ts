@@ -10,6 +10,7 @@ import { mistakesOf } from '../../../course/content/variants.ts';
 import { runForArguments } from '../../../course/scenario/wanted-run.ts';
 import type { ClaimedRun } from '../../../runner/claims/child.ts';
 import type { Finding } from '../finding.ts';
+import { isApplication } from '../../../sim/clients/workloads.ts';
 
 export interface PageClaim extends ClaimedRun {
   readonly where: string;
@@ -17,7 +18,7 @@ export interface PageClaim extends ClaimedRun {
   readonly mistake: string | undefined;
 }
 
-type Run = Pick<ClaimedRun, 'step' | 'scenario'> & { readonly mistakeTitle?: string | undefined };
+type Run = Omit<ClaimedRun, 'conditions'> & { readonly mistakeTitle?: string | undefined };
 
 const PLAY = /node rumor play (\d[^`]*)/;
 const MISTAKE = /^<!-- mistake: (.+) -->/;
@@ -39,8 +40,7 @@ export function claimsIn(root: string, page: string): (PageClaim | Finding)[] {
       const claim = parseClaim(line);
       if (claim === undefined) return [];
       const run = claim.play === undefined ? lastRunIn(lines.slice(0, index)) : playRun(claim.play);
-      const { step, scenario } = run;
-      return [{ where, step, scenario, conditions: claim.conditions, mistake: mistakeSource(root, run) }];
+      return [{ ...run, where, conditions: claim.conditions, mistake: mistakeSource(root, run) }];
     } catch (error) {
       return [{ where, problem: `has a claim that cannot be checked: ${(error as Error).message}` }];
     }
@@ -58,15 +58,16 @@ function lastRunIn(lines: readonly string[]): Run {
 
 function playRun(command: string): Run {
   const words = command.replace(/ --plain| --code \S+/g, '').trim();
-  const { step, scenario } = runForArguments(words.split(/\s+/), 'solutions').request;
-  return { step: ALL_STEPS[step - 1]!, scenario };
+  const { step, scenario, app, isObvious } = runForArguments(words.split(/\s+/), 'solutions').request;
+  return { step: ALL_STEPS[step - 1]!, scenario, app, isObvious };
 }
 
 function slideRun(tag: string): Run {
   const settings = readSettings({ getAttribute: (name) => new RegExp(` ${name}="([^"]*)"`).exec(tag)?.[1] ?? null });
   const step = ALL_STEPS[settings.step - 1];
   if (step === undefined) throw new Error(`there is no step ${settings.step}`);
-  return { step, scenario: scenarioOf(settings), mistakeTitle: settings.mistake };
+  const app = isApplication(settings.view) ? settings.view : undefined;
+  return { step, app, scenario: scenarioOf(settings), mistakeTitle: settings.mistake };
 }
 
 function mistakeSource(root: string, { step, mistakeTitle }: Run): string | undefined {

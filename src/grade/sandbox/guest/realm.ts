@@ -14,8 +14,8 @@ import { lockDown, removeGlobals } from './lockdown.ts';
 import { shimFor } from './node-shims.ts';
 import { copyOf, Printer } from './stand-ins.ts';
 import { TextDecoder, TextEncoder } from './text.ts';
-import { withPrivateModules } from '../../../course/challenge/private-modules.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../../course/content/steps.ts';
+import { withPrivateModules, type ModuleHost } from '../../../course/challenge/private-modules.ts';
+import { ALL_STEPS, fileOf, exportsOf, isIsolated, type Step } from '../../../course/content/steps.ts';
 
 /** A module as compiled. Only the tests get `Proxy`: with one, a value can be anything to whoever looks. */
 type Factory = (exports: object, require: (name: string) => unknown, module: { exports: object }, proxy: ProxyConstructor | undefined, globals: object) => void;
@@ -93,20 +93,20 @@ function importFrom(importer: string, path: unknown): object {
   throw new Error(`steps/${importer} imports ${brief(path)}; ${IMPORT_RULE}`);
 }
 
-/** Step 09 needs no boundary checks: its tests copy or serialize every value that a node receives or returns. */
+/** Steps 09 and 10 need no boundary checks: their tests copy or serialize every value that a node receives or returns. */
 function isolatedReplica(step: Step): object {
-  const createNode = withPrivateModules(fileOf(step), {
+  const host: ModuleHost = {
     resolve: (importer, path) => findFile(pathOfImport(importer, path)),
     evaluate: (name, module, require, globals) => factories.get(name)!(module.exports, require, module, undefined, globals),
-  });
-  return { createNode };
+  };
+  return Object.fromEntries(exportsOf(step).map((name) => [name, withPrivateModules(fileOf(step), host, name)]));
 }
 
 function requireForTests(name: string): unknown {
   if (name === 'vitest') return vitest;
   if (!name.startsWith('steps/')) throw new Error(`the tests cannot import ${name}`);
   const step = ALL_STEPS.find((each) => name === `steps/${fileOf(each)}`);
-  if (step?.entry === 'replica') return isolatedReplica(step);
+  if (step !== undefined && isIsolated(step)) return isolatedReplica(step);
   return doors.wrapExports(strangersModule(name.slice('steps/'.length)));
 }
 

@@ -2,7 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { play } from '../../../../src/cli/commands/play.ts';
-import { record, type Recording } from '../../../../src/runner/playback/record.ts';
+import { record, type RecordedRun } from '../../../../src/runner/playback/record.ts';
 import { argumentsOf, type Spot } from '../../../../src/course/scenario/replay.ts';
 import { fileOf, STEPS, type Step } from '../../../../src/course/content/steps.ts';
 import { explanationIn } from '../../../../src/runner/tests/explanation.ts';
@@ -56,7 +56,7 @@ export function createNode(setup, ...rest) {
 
 interface Replayed {
   readonly message: string;
-  readonly recording: Recording;
+  readonly recording: RecordedRun;
   readonly spot: Spot;
   readonly last: number;
 }

@@ -9,7 +9,7 @@ import type { OpenGap } from '../../../../src/course/source/partial-step.ts';
 import { reduce } from '../../../../src/learner/watch/reduce.ts';
 import type { LoopEvent, LoopState, Look, Todo } from '../../../../src/learner/watch/state.ts';
 import { doubtLines } from '../../../../src/learner/watch/result-page.ts';
-import type { Film } from '../../../../src/view/film/film.ts';
+import type { Recording } from '../../../../src/recording/recording.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
 import type { Written } from '../../../../src/learner/progress/standing.ts';
 import type { StepOutcome } from '../../../../src/runner/tests/outcome.ts';
@@ -369,7 +369,7 @@ describe('after the last step', () => {
   });
 
   test('rounds are counted as they are recorded', () => {
-    const film = { frames: [1, 2, 3] } as unknown as Film;
+    const film = { frames: [1, 2, 3] } as unknown as Recording;
     expect(after(LAST, { type: 'recorded', film, fault: undefined }).state.progress.rounds).toBe(42);
   });
 });

@@ -1,0 +1,83 @@
+import type { ClientReport } from '../../sim/clients/clients.ts';
+import type { Frame, Recording } from '../recording.ts';
+import type { Role, Series, View } from './view.ts';
+
+/** A count names this many different pages. */
+const MAX_PAGES = 3;
+
+type Measure = readonly [label: string, role: Role, count: (report: ClientReport) => number];
+
+/** Does every like count? */
+export const COUNTER_VIEW = clientView(
+  [
+    ['likes counted', 'infective', (report) => likesShown(report)[0] ?? 0],
+    ['likes given', 'reached', ({ truth }) => Number(truth)],
+  ],
+  (report) => {
+    const shown = likesShown(report);
+    const range = [...new Set([shown[0], shown.at(-1)])].join(' to ');
+    return [`${report.truth} likes given`, `${range || 'none'} counted`];
+  },
+);
+
+/** Does the cart hold what its owner put there? */
+export const CART_VIEW = clientView(
+  [['replicas with the right cart', 'reached', ({ shown, truth }) => shown.filter((cart) => cart === truth).length]],
+  (report) => [`the cart should be ${report.truth}`, ...describePages(report)],
+);
+
+/** Does a page ever go back in time, and what does preventing that cost? */
+export const PROFILE_VIEW = clientView(
+  [
+    ['stale reads', 'dead', ({ tally }) => tally!.stale],
+    ['refusals', 'suspect', ({ tally }) => tally!.refused],
+  ],
+  (report) => {
+    const { requests, stale, refused } = report.tally!;
+    const outcomes = `${stale} stale and ${refused} refused of ${requests} requests`;
+    return [outcomes, `the latest text is ${report.truth}`, ...describePages(report)];
+  },
+);
+
+export function showsTruth({ clients }: Frame, node: number): boolean {
+  return clients === undefined || clients.shown[node] === clients.truth;
+}
+
+function clientView(measures: readonly Measure[], describe: (report: ClientReport) => string[]): View {
+  const counts = (_: Recording, { clients }: Frame): string[] => (clients ? describe(clients) : ['no requests served']);
+  return {
+    messages: 'all',
+    legend: () => [
+      { label: 'shows the truth', role: 'reached' },
+      { label: 'shows something else', role: 'infective' },
+    ],
+    roleOf: (_state, frame, _recording, node) => (showsTruth(frame, node) ? 'reached' : 'infective'),
+    chart: ({ frames }) => ({
+      series: measures.map(([label, role, count]): Series => {
+        return { label, role, counts: frames.map(({ clients }) => (clients ? count(clients) : 0)) };
+      }),
+    }),
+    counts,
+    summary(recording, last) {
+      const outcome = counts(recording, last).join('; ');
+      if (last.clients === undefined) return [outcome];
+      const { isConverged, keys } = last.clients;
+      return [outcome, `The replicas have ${isConverged ? '' : 'not '}converged`, `Keys written: ${keys}`];
+    },
+  };
+}
+
+/** On the live replicas, in ascending order. */
+function likesShown({ shown }: ClientReport): number[] {
+  return shown.flatMap((count) => (count === undefined ? [] : [Number(count)])).sort((a, b) => a - b);
+}
+
+/** In the order of the nodes, so that each side of a partition keeps its place. */
+function describePages({ shown }: ClientReport): string[] {
+  const pages = [...new Set(shown)].filter((page) => page !== undefined);
+  const phrases = pages.slice(0, MAX_PAGES).map((page) => {
+    const count = shown.filter((each) => each === page).length;
+    return `${count} ${count === 1 ? 'replica shows' : 'replicas show'} ${page}`;
+  });
+  return pages.length > MAX_PAGES ? [...phrases, 'others differ'] : phrases;
+}

@@ -1,0 +1,130 @@
+/** What the users of each application do in a simulation, and what they are entitled to see. */
+import { checkedApplication, countOf, itemsOf, requestPage } from './applications.ts';
+import type { Applications, Cart, Counter, Profile, Store } from './applications.ts';
+
+/** Users stop after this round, so that the replicas can converge. */
+const BUSY_ROUNDS = 40;
+const LIKES_PER_ROUND = 5;
+const ROUNDS_PER_EDIT = 4;
+const CART_CONFLICT_ROUND = 15;
+
+export interface Request<App> {
+  /** Which live replica gets it. */
+  readonly at: 'first' | 'last' | 'random';
+  /** Returns what happened, if that is worth reporting. */
+  run(this: void, app: App): string | void;
+}
+
+export interface Workload<App> {
+  start(store: Store): App;
+  requestsIn(round: number): Request<App>[];
+  /** The request that a write in the scenario stands for. */
+  write(app: App, value: string): string;
+  /** What a new visitor sees on a replica, and what they should see. */
+  shownBy(app: App): string;
+  truth(): string;
+  readonly tally?: { requests: number; stale: number; refused: number };
+}
+
+export const WORKLOADS = { counter, cart, profile };
+export type ApplicationName = keyof typeof WORKLOADS;
+
+export function isApplication(name: string): name is ApplicationName {
+  return Object.hasOwn(WORKLOADS, name);
+}
+
+function counter({ createCounter }: Applications): Workload<Counter> {
+  let given = 0;
+  function like(app: Counter): void {
+    app.like();
+    given++;
+  }
+  return {
+    start: (store) => checkedApplication('createCounter', createCounter(store)),
+    requestsIn: (round) => Array(round <= BUSY_ROUNDS ? LIKES_PER_ROUND : 0).fill({ at: 'random', run: like }),
+    write(app) {
+      like(app);
+      return 'one extra like';
+    },
+    shownBy: (app) => String(countOf(app)),
+    truth: () => String(given),
+  };
+}
+
+function cart({ createCart }: Applications): Workload<Cart> {
+  /** The items that belong in the cart, with the round in which each was last added. */
+  const expected = new Map<string, number>();
+  let now = 0;
+  function add(app: Cart, ...items: string[]): string {
+    for (const item of items) {
+      app.add(item);
+      expected.set(item, now);
+    }
+    return `adds ${items.join(' and ')}`;
+  }
+  function remove(app: Cart, ...items: string[]): string {
+    const visible = itemsOf(app).filter((item) => items.includes(item));
+    for (const item of visible) {
+      app.remove(item);
+      // An add in the same round is concurrent, so it wins.
+      if (expected.get(item) !== now) expected.delete(item);
+    }
+    return `removes ${visible.join(' and ') || 'nothing'}`;
+  }
+  return {
+    start: (store) => checkedApplication('createCart', createCart(store)),
+    requestsIn(round) {
+      now = round;
+      if (round === 1) return [{ at: 'first', run: (app) => `the phone ${add(app, 'milk', 'soap')}` }];
+      if (round !== CART_CONFLICT_ROUND) return [];
+      return [
+        { at: 'last', run: (app) => `the laptop ${remove(app, 'milk', 'soap')}, and ${add(app, 'tea')}` },
+        { at: 'first', run: (app) => `the phone ${add(app, 'eggs', 'milk')}` },
+      ];
+    },
+    write: (app, item) => `a user ${add(app, item)}`,
+    shownBy: (app) => `[${itemsOf(app).join(', ')}]`,
+    truth: () => `[${[...expected.keys()].sort().join(', ')}]`,
+  };
+}
+
+function profile({ createProfile }: Applications): Workload<Profile> {
+  const edits = [''];
+  const tally = { requests: 0, stale: 0, refused: 0 };
+  const owner = { name: 'the owner', token: '', seen: 0 };
+  const friend = { name: 'a friend', token: '', seen: 0 };
+  function request(app: Profile, user: typeof owner, isEdit: boolean): string {
+    const text = isEdit ? `edit ${edits.length}` : undefined;
+    const reply = requestPage(app, user.token, text);
+    tally.requests++;
+    if (reply === 'refused') {
+      tally.refused++;
+      return `${user.name} is refused`;
+    }
+    user.token = reply.token;
+    const index = text === undefined ? edits.indexOf(reply.text) : edits.push(text) - 1;
+    if (index < user.seen) {
+      tally.stale++;
+      return `${user.name} sees "${reply.text}" after "${edits[user.seen]}" (stale)`;
+    }
+    user.seen = index;
+    return `${user.name} ${isEdit ? 'saves' : 'sees'} "${edits[index]}"`;
+  }
+  return {
+    start: (store) => checkedApplication('createProfile', createProfile(store)),
+    requestsIn(round) {
+      if (round > BUSY_ROUNDS) return [];
+      return [
+        { at: 'random', run: (app) => request(app, owner, round % ROUNDS_PER_EDIT === 1) },
+        { at: 'random', run: (app) => request(app, friend, false) },
+      ];
+    },
+    write: (app) => request(app, owner, true),
+    shownBy(app) {
+      const reply = requestPage(app, '');
+      return reply === 'refused' ? 'a refusal' : `"${reply.text}"`;
+    },
+    truth: () => `"${edits.at(-1)}"`,
+    tally,
+  };
+}

@@ -1,1 +1,0 @@
-export type { Recording as Film } from '../../recording/recording.ts';

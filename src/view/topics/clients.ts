@@ -1,0 +1,62 @@
+import type { NodeId } from '../../gossip/types.ts';
+import { isDown, liveNodes } from '../../recording/reading.ts';
+import type { Frame, Recording } from '../../recording/recording.ts';
+import { showsTruth } from '../../recording/views/clients.ts';
+import { VIEWS } from '../../recording/views/views.ts';
+import { inline, type Span } from '../../terminal/line.ts';
+import { lineChart } from '../figures.ts';
+import { DOWN, downEntry, tenths, type Glyphs } from '../glyphs.ts';
+import type { Topic } from './topic.ts';
+
+const RIGHT: Span = { text: '#', style: 'good' };
+const WRONG: Span = { text: '!', style: 'infective' };
+
+/** What an application's users see on each replica, beside the truth. */
+export const CLIENTS: Topic = {
+  note:
+    'Each node is a replica that serves users. Select one to see its page. ' +
+    'The chart of likes follows the lowest count. Choose the application with --app counter, cart or profile.',
+  signs: { screen: '(> delivered  ! lost)', plain: '3>7 delivered, 3!7 lost', duplicates: false, kinds: true },
+  order: 'number',
+  glyphs,
+  curves: lineChart,
+  figures(recording, position) {
+    const frame = recording.frames[position]!;
+    const [first = '', ...rest] = countsOf(recording, frame);
+    return [{ words: [first] }, { words: rest }, { words: eventsIn(frame), isDetail: true }];
+  },
+  news: (_, { now }) => ({ rest: [`${now.sent} messages`, `${now.lost} lost`] }),
+  nodeWords(_, frame, node) {
+    const { shown, truth } = frame.clients ?? {};
+    const page = shown ? inline(`shows ${shown[node]}; the truth is ${truth}`) : 'has served no requests';
+    return [`node ${node}: ${isDown(frame, node) ? 'down' : page}`, eventsIn(frame, node).join('; ') || 'no events'];
+  },
+  story: (recording, frame) => [countsOf(recording, frame).join('; '), ...eventsIn(frame)],
+};
+
+function countsOf(recording: Recording, frame: Frame): string[] {
+  return VIEWS[recording.view].counts(recording, frame).map(inline);
+}
+
+function eventsIn({ clients }: Frame, only?: NodeId): string[] {
+  const events = (clients?.events ?? []).filter(({ node }) => only === undefined || node === only);
+  return events.map(({ node, text }) => inline(`${text} on node ${node}`));
+}
+
+function glyphs(recording: Recording, frame: Frame): Glyphs {
+  const countRight = (nodes: readonly NodeId[]): number => nodes.filter((node) => showsTruth(frame, node)).length;
+  const right = countRight([...frame.cells.keys()]);
+  return {
+    of(node) {
+      if (isDown(frame, node)) return DOWN;
+      return showsTruth(frame, node) ? RIGHT : WRONG;
+    },
+    ofMany: (nodes) => tenths(countRight(nodes), nodes.length),
+    legend: [
+      { ...RIGHT, meaning: 'shows the truth', short: 'right', count: right },
+      { ...WRONG, meaning: 'shows something else', short: 'wrong', count: liveNodes(recording, frame) - right },
+      ...downEntry(recording, frame),
+    ],
+    ramp: 'show the truth:  . none   1-9 tenths   # all',
+  };
+}

@@ -1,0 +1,99 @@
+// Each test plays the histories listed here, then hundreds of random ones made of the same kinds of events. It judges
+// only what users saw. Every replica gets a fresh copy of your file.
+import { createCart, createCounter, createProfile } from '../steps/10-applications/applications.ts';
+import { add, cartRules, counterRules, edit, like, profileRules, remove, view } from './support/application-rules.ts';
+import { ensureHistories, oneKey, restart, sync } from './support/histories.ts';
+import { exercises, test } from './support/step-test.ts';
+
+const counter = counterRules(createCounter);
+const cart = cartRules(createCart);
+const profile = profileRules(createProfile);
+
+exercises('createCounter');
+
+test('counter: counts the likes on one replica', () => {
+  ensureHistories(counter, 1, [Array(12).fill(like(0))]);
+});
+
+test('counter: loses no concurrent like', () => {
+  ensureHistories(counter, 3, [
+    [like(0), like(1)],
+    [like(0), sync(0, 1), like(1), oneKey(1, 2), like(2)],
+  ]);
+});
+
+test('counter: loses no like after a restart', () => {
+  ensureHistories(counter, 3, [
+    [like(0), sync(0, 1), restart(0), like(0)],
+    [like(0), like(1), sync(0, 1), restart(0), oneKey(1, 0), like(0)],
+  ]);
+});
+
+exercises('createCart');
+
+test('cart: adds, removes and adds again on one replica', () => {
+  ensureHistories(cart, 1, [
+    [add(0, 'milk'), add(0, 'tea'), remove(0, 'milk'), add(0, 'milk'), remove(0, 'tea')],
+    [...Array(9).fill(add(0, 'milk')), remove(0, 'milk'), add(0, 'milk'), remove(0, 'milk')],
+  ]);
+});
+
+test('cart: a concurrent add beats a remove, and removed items stay removed', () => {
+  ensureHistories(cart, 3, [
+    [add(0, 'milk'), add(1, 'tea')],
+    [add(0, 'milk'), sync(0, 1), remove(1, 'milk'), add(0, 'milk')],
+    [add(0, 'milk'), sync(0, 1), remove(1, 'milk'), add(0, 'tea')],
+    [add(0, 'milk'), add(1, 'milk'), remove(0, 'milk'), remove(1, 'milk')],
+    [add(0, 'milk'), add(1, 'milk'), sync(0, 1), remove(1, 'milk')],
+  ]);
+});
+
+test('cart: survives restarts, and keys that arrive in any order', () => {
+  ensureHistories(cart, 3, [
+    [add(0, 'milk'), remove(0, 'milk'), sync(0, 1), restart(0), add(0, 'milk')],
+    [
+      add(0, 'milk'),
+      add(0, 'tea'),
+      sync(0, 1),
+      remove(1, 'milk'),
+      sync(1, 0),
+      restart(1),
+      oneKey(0, 1),
+      remove(1, 'tea'),
+    ],
+  ]);
+});
+
+test('cart: keeps similar item names apart', () => {
+  const items = ['tea', 'teapot', 'tea/green', 'tea: black, 1.5 kg', '__proto__'];
+  ensureHistories(cart, 2, [
+    [...items.map((item) => add(0, item)), sync(0, 1), ...items.map((item) => remove(1, item))],
+  ]);
+});
+
+exercises('createProfile');
+
+test('profile: shows the latest edit on one replica', () => {
+  ensureHistories(profile, 1, [
+    [view(0, 'owner'), edit(0), view(0, 'owner'), edit(0), view(0, 'friend'), ...Array(9).fill(edit(0))],
+  ]);
+});
+
+test('profile: the owner reads their own writes after a failover', () => {
+  ensureHistories(profile, 3, [
+    [edit(0), view(1, 'owner'), sync(0, 1), view(1, 'owner')],
+    [edit(0), edit(0), edit(1)],
+  ]);
+});
+
+test('profile: a friend never sees it go back in time', () => {
+  ensureHistories(profile, 3, [[edit(0), sync(0, 1), edit(0), view(0, 'friend'), view(1, 'friend')]]);
+});
+
+test('profile: survives restarts, and keys that arrive in any order', () => {
+  ensureHistories(profile, 3, [
+    [edit(0), sync(0, 1), restart(0), view(0, 'owner'), edit(0)],
+    [edit(0), oneKey(0, 1, 0), view(1, 'owner'), view(1, 'friend'), view(2, 'friend')],
+    [edit(0), oneKey(0, 1, 1), view(1, 'owner'), view(1, 'friend'), view(2, 'friend')],
+  ]);
+});

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { HAS_TERMINAL, Workshop } from './workshop.ts';
+
+const FILE = 'steps/10-applications/applications.ts';
+
+/** One key per like, named by `id`. */
+function counterWith(id: string) {
+  return `let likes = 0;
+  return { like: () => store.set(${id} + ' ' + likes++, ''), count: () => store.keys('').length };`;
+}
+
+test.runIf(HAS_TERMINAL)('a learner writes only the counter, with no earlier step', async () => {
+  const workshop = Workshop.fresh();
+  const starter = workshop.read(FILE);
+  const obvious = await workshop.run('play', '10', '--design', 'obvious', '--plain');
+  expect(obvious.stdout).toMatch(/end: 200 likes given; \d\d counted\. The replicas have converged/);
+  expect(obvious.stderr).toContain('The store is the reference step 07');
+
+  workshop.write(FILE, starter.replace(/throw new Error.*/, counterWith('store.node')));
+  const watch = workshop.terminal('start', '10', '--no-open');
+  await watch.shows('so one like is lost');
+  workshop.write(FILE, starter.replace(/throw new Error.*/, counterWith('store.process')));
+  await watch.shows('createCart');
+  watch.press('\x03');
+  await watch.ended;
+
+  const own = await workshop.run('play', '10', '--seed', '7', '--restart', '2@20', '--write', '3=a@5', '--plain');
+  expect(own.stdout).toContain('end: 201 likes given; 201 counted');
+  expect((await workshop.run('play', '10', '--app', 'wallet')).code).toBe(2);
+
+  expect((await workshop.run('hand-in', 'ann', '--steps', '10')).stdout).toContain('3.3 of 10');
+  const graded = await workshop.run('grade', 'ann.zip', '--steps', '10', '--min-points', '3');
+  expect(graded.code, graded.stdout + graded.stderr).toBe(0);
+});
