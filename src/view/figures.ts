@@ -14,19 +14,19 @@ export function sharesUpTo(counts: readonly number[], position: number, top: num
   return counts.slice(0, position + 1).map((count) => count / top);
 }
 
-const LINES: Partial<Record<Role, Omit<Series, 'values'>>> = {
-  dead: { style: 'dead', shape: 'line', sign: '!' },
-  suspect: { style: 'suspect', shape: 'dots', sign: '?' },
-  aware: { style: 'removed', shape: 'line', sign: '*' },
-  infective: { style: 'infective', shape: 'line', sign: '*' },
-  reached: { style: 'good', shape: 'dots', sign: '#' },
+const LINES: Partial<Record<Role, Pick<Series, 'style' | 'sign'>>> = {
+  dead: { style: 'dead', sign: '!' },
+  suspect: { style: 'suspect', sign: '?' },
+  aware: { style: 'removed', sign: '*' },
+  infective: { style: 'infective', sign: '*' },
+  reached: { style: 'good', sign: '#' },
 };
 
 /** The view's series, each as a line. */
 export function lineChart(film: Recording, position: number, unicode: boolean): Curves {
   const chart = VIEWS[film.view].chart(film);
   const top = topOf(chart, film);
-  const series = chart.series.map(({ role, counts }): Series => ({ ...LINES[role]!, values: sharesUpTo(counts, position, top) }));
+  const series = chart.series.map(({ role, counts }, i): Series => ({ ...LINES[role]!, shape: i === 0 ? 'line' : 'dots', values: sharesUpTo(counts, position, top) }));
   const names = series.map(({ shape, sign, style }, i) => {
     const dots = shape === 'line' ? '⠤⠤' : '⠂';
     return line(`${i === 0 ? '' : '  '}${unicode ? dots : sign} ${chart.series[i]!.label}`, style);

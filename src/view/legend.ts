@@ -26,6 +26,8 @@ export function legendRow(legend: readonly Entry[], columns: number): Line {
   const counted = rowOf(short, 3);
   if (widthOf(counted) <= columns) return counted;
   const bare = legend.map((entry) => line(`${entry.text} ${entry.short}`, styleOf(entry)));
+  const inUse = legend.filter(({ count }) => count > 0);
+  if (widthOf(rowOf(bare, 1)) > columns && inUse.length < legend.length) return legendRow(inUse, columns);
   for (let kept = bare.length; kept > 0; kept--) {
     const row = [2, 1].map((gap) => rowOf(bare.slice(0, kept), gap)).find((each) => widthOf(each) <= columns);
     if (row !== undefined) return row;

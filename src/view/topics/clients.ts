@@ -8,6 +8,7 @@ import { lineChart } from '../figures.ts';
 import { DOWN, downEntry, tenths, type Glyphs } from '../glyphs.ts';
 import type { Topic } from './topic.ts';
 
+const MAX_ROWS = 5;
 const RIGHT: Span = { text: '#', style: 'good' };
 const WRONG: Span = { text: '!', style: 'infective' };
 
@@ -22,8 +23,17 @@ export const CLIENTS: Topic = {
   curves: lineChart,
   figures(recording, position) {
     const frame = recording.frames[position]!;
-    const [first = '', ...rest] = countsOf(recording, frame);
-    return [{ words: [first] }, { words: rest }, { words: eventsIn(frame), isDetail: true }];
+    const counts = countsOf(recording, frame);
+    const events = eventsIn(frame);
+    // One phrase per row, so that a narrow terminal drops no side's page. The number of rows must not change.
+    const rows = (phrasesIn: (each: Frame) => string[]): number[] => {
+      const most = recording.frames.reduce((top, each) => Math.max(top, phrasesIn(each).length), 0);
+      return [...Array(Math.min(MAX_ROWS, most)).keys()];
+    };
+    return [
+      ...rows((each) => countsOf(recording, each)).map((row) => ({ words: counts.slice(row, row + 1) })),
+      ...rows(eventsIn).map((row) => ({ words: events.slice(row, row + 1), isDetail: true })),
+    ];
   },
   news: (_, { now }) => ({ rest: [`${now.sent} messages`, `${now.lost} lost`] }),
   nodeWords(_, frame, node) {
