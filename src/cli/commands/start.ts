@@ -1,5 +1,8 @@
 import { existsSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
 import { ALL_STEPS, STEPS } from '../../course/content/steps.ts';
 import { showOnce } from '../../learner/watch/once.ts';
@@ -23,8 +26,9 @@ export const start: Command = {
   },
   async run(args) {
     const step = args.positionals.length > 0 ? onlyStep(args.positionals, ALL_STEPS) : undefined;
-    const code = args.text('code') ?? 'steps';
-    codeFolder(code, STEPS[0]!);
+    const named = args.text('code') ?? 'steps';
+    const folder = codeFolder(named, STEPS[0]!);
+    const code = existsSync(resolve(ROOT, named)) ? named : slashed(relative(ROOT, folder));
     refreshStarters(ROOT);
     const display = displayOf({ plain: args.on('plain') });
     if (display.keys && !args.on('once')) {
