@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { existsSync } from 'node:fs';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
