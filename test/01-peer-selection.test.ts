@@ -1,5 +1,5 @@
 import type { NodeId, Random, SelectPeers } from '../src/gossip/types.ts';
-import { selectPeers as unguarded } from '../steps/01-peer-selection/select-peers.ts';
+import { selectPeers } from '../steps/01-peer-selection/select-peers.ts';
 import { countingReads } from './support/counting-reads.ts';
 import { LARGE_ID, WHY_LARGE_ID, ensureEveryQuarter } from './support/large-values.ts';
 import { further } from './support/further.ts';
@@ -12,8 +12,8 @@ import { chiSquareBound } from './support/statistics.ts';
 
 deferInputChanges();
 
-const selectPeers: SelectPeers = (self, members, fanout, random) =>
-  guardInput('members', members, () => unguarded(self, members, fanout, random));
+const guardedSelect: SelectPeers = (self, members, fanout, random) =>
+  guardInput('members', members, () => selectPeers(self, members, fanout, random));
 
 /** Randomness of every kind: stuck at the ends of its range and between, and free. */
 const KINDS: readonly (() => Random)[] = [
@@ -23,7 +23,7 @@ const KINDS: readonly (() => Random)[] = [
 
 /** Calls `selectPeers` with a list of its own, and says so if the answer is no list. `did` tells of the call. */
 function select(self: NodeId, members: readonly NodeId[], fanout: number, random: Random = seeded(1)): { peers: NodeId[]; did: () => string } {
-  const peers = selectPeers(self, [...members], fanout, random);
+  const peers = guardedSelect(self, [...members], fanout, random);
   const did = (): string => call('selectPeers', [self, members, fanout], peers);
   ensure(Array.isArray(peers), () => ({
     did: did(),
@@ -151,7 +151,7 @@ test('can pick every peer', () => {
   for (const members of [[40, 10, 50, 20, 30], [3, 2, 0, 7, 1]]) {
     for (const self of members) {
       const random = seeded(self);
-      const called = new Set(numbered(100).flatMap(() => selectPeers(self, [...members], 1, random)));
+      const called = new Set(numbered(100).flatMap(() => guardedSelect(self, [...members], 1, random)));
       const missed = members.filter((peer) => peer !== self && !called.has(peer));
       ensure(missed.length === 0, () => ({
         did: `never returned ${missed.join(' or ')} in 100 calls of selectPeers(${self}, [${members.join(', ')}], 1, …)`,
@@ -164,13 +164,13 @@ test('can pick every peer', () => {
 
 test('picks from every part of a large cluster', () => {
   const [random, size] = [seeded(6), 1000];
-  const called = numbered(50).flatMap(() => selectPeers(0, numbered(size), 4, random));
+  const called = numbered(50).flatMap(() => guardedSelect(0, numbered(size), 4, random));
   ensureEveryQuarter('peers', called, size);
 });
 
 test('does not modify the member list', () => {
   for (const random of KINDS) {
-    for (const fanout of [1, 4]) selectPeers(3, [6, 2, 9, 0, 3, 8, 1, 4], fanout, random());
+    for (const fanout of [1, 4]) guardedSelect(3, [6, 2, 9, 0, 3, 8, 1, 4], fanout, random());
   }
   reportInputChanges();
 });
@@ -187,7 +187,7 @@ test('keeps no state between calls', () => {
   for (const [i, { self, now }] of groups.entries()) {
     members.splice(0, members.length, ...now);
     // One of four is missed by 40 fair calls for two of them with probability 2^-40: below 2e-11 for all of them.
-    const called = sorted([...new Set(numbered(40).flatMap((n) => selectPeers(self, members, 2, seeded(n))))]);
+    const called = sorted([...new Set(numbered(40).flatMap((n) => guardedSelect(self, members, 2, seeded(n))))]);
     const others = sorted(now.filter((id) => id !== self));
     const before = groups[i - 1];
     ensure(called === others, () => ({
@@ -226,9 +226,9 @@ test('returns an empty array when there are no peers or the fanout is 0', () => 
 });
 
 test('returns a new array each time', () => {
-  const first = selectPeers(0, numbered(50), 3, seeded(1));
+  const first = guardedSelect(0, numbered(50), 3, seeded(1));
   const asReturned = listed(first);
-  selectPeers(1, numbered(50), 3, seeded(2));
+  guardedSelect(1, numbered(50), 3, seeded(2));
   ensure(listed(first) === asReturned, () => ({
     did: `returned [${asReturned}], then changed that array to [${listed(first)}] in the next call`,
     expected: 'earlier results to stay unchanged',
@@ -242,7 +242,7 @@ test('is unbiased: every peer and every pair of peers is equally likely', () => 
   // How often a and b were chosen together stands at 10·a + b, and how often a was chosen at 10·a + a.
   const together = new Int32Array(100);
   for (let call = 0; call < CALLS; call++) {
-    const peers = selectPeers(4, members, 3, random);
+    const peers = guardedSelect(4, members, 3, random);
     // By their places: until V8 has compiled it, a `for … of` in another takes longer than the call.
     for (let i = 0; i < peers.length; i++) for (let j = 0; j < peers.length; j++) together[10 * peers[i]! + peers[j]!]!++;
   }
@@ -276,7 +276,7 @@ function ensureEven(what: string, chosen: readonly { readonly who: string; reado
 further('costs the same in a small cluster and in a large one', () => {
   const reads = [100, 10_000].map((size) => {
     const members = countingReads(numbered(size));
-    const peers = unguarded(5, members.list, 3, seeded(3));
+    const peers = selectPeers(5, members.list, 3, seeded(3));
     ensure(new Set(peers).size === 3 && peers.every((id) => id !== 5 && id >= 0 && id < size), () => ({
       did: `selectPeers(5, members, 3, …) returned [${listed(peers)}] in a cluster of ${size}`,
       expected: 'three distinct peers from the given member list',
