@@ -10,7 +10,7 @@ const BODY = 'if (updates.length === 0) return [];';
 
 /** Asserts that an error thrown in a simulated node is reported with its source line. */
 export async function expectLineInSimulatedNode(runner: TestRunner): Promise<void> {
-  const wrong = `if (setup.members.length > 30) (undefined as any).length;\n${BODY}`;
+  const wrong = `if (setup.members.length === 40) (undefined as any).length;\n${BODY}`;
   const source = readFileSync(join(ROOT, 'solutions', PUSH), 'utf8').replace(BODY, wrong);
   const outcome = await runner.run(STEPS[1]!, { source });
   const failed = outcome.tests.find(({ passed }) => !passed)!;
