@@ -142,7 +142,7 @@ describe('the screen', () => {
   test.each([40, 80])('cuts nothing off a question, a sentence, or why a run broke off (%i columns)', (columns) => {
     const long = `${'several words and '.repeat(8)}the end`;
     const said = (state: LoopState): string => text(state, columns, 40).replaceAll(/\s+/g, ' ');
-    expect(said({ ...STATE, question: { ask: 'catch up' } })).toMatch(/Catch up to which step \(2 to 9\)\?.*Any other key cancels\.$/);
+    expect(said({ ...STATE, question: { ask: 'catch up' } })).toMatch(/Catch up to which step \(2 to 10\)\?.*Any other key cancels\.$/);
     expect(said({ ...STATE, notice: long })).toContain(long);
     const { film: _film, ...without } = STATE;
     expect(said({ ...without, fault: { sentence: long, round: 1 } })).toContain(long);
