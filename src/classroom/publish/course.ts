@@ -1,6 +1,7 @@
 /** The instructor's copy remembers what it published, so that `kit`, `web` and `room` withhold the same solutions. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix, relative, resolve } from 'node:path';
+import { filesIn } from '../../course/content/material.ts';
 import { ALL_STEPS, labelOf } from '../../course/content/steps.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
@@ -21,7 +22,7 @@ export interface Course {
 }
 
 /** Undefined only if there is no course file. Any other failure throws, because no course means no withholding. */
-export function readCourse(root: string): Course | undefined {
+export function readCourse(root: string, lastStep: number = ALL_STEPS.length): Course | undefined {
   const file = join(root, COURSE_FILE);
   if (!existsSync(file)) return undefined;
   function damaged(cause: string): UsageError {
@@ -38,7 +39,7 @@ export function readCourse(root: string): Course | undefined {
     throw new UsageError(`${file} was written by a newer version of the workshop: use that version`);
   }
   if (version !== VERSION) throw damaged(`${file}: "version" must be ${VERSION}`);
-  if (typeof released !== 'number' || !Number.isInteger(released) || released < 0 || released > ALL_STEPS.length) {
+  if (typeof released !== 'number' || !Number.isInteger(released) || released < 0 || released > lastStep) {
     throw damaged(`${file}: "released" must be a whole number from 0 to ${ALL_STEPS.length}, without quotes`);
   }
   if (typeof folder !== 'string') throw damaged(`${file}: "folder" must be the path of the student edition`);
@@ -54,19 +55,30 @@ export function importCourse(root: string, from: string): Course | undefined {
   const here = readCourse(root);
   let old: Course;
   try {
-    old = readCourse(from)!;
+    // The old copy may have more steps than this one.
+    old = readCourse(from, Infinity)!;
   } catch (error) {
     // The instructor may go on to build handouts here without repeating the import.
     if (here === undefined) saveCourse(root, { released: 0, folder: resolve(root, '..', 'students') });
     throw error;
   }
+  const released = stillReleased(old.released, filesIn(from, 'steps'));
   const course = {
-    released: Math.min(old.released, here?.released ?? Infinity),
+    released: Math.min(released, here?.released ?? Infinity),
     folder: here !== undefined && existsSync(here.folder) ? here.folder : old.folder,
     exclude: [...new Set([...(here?.exclude ?? []), ...(old.exclude ?? [])])],
   };
   saveCourse(root, course);
   return course;
+}
+
+/**
+ * Applies an older copy's release to this one, given its step folders. A number that belonged to an instructor's own
+ * step may now belong to a new step, whose solution was never released.
+ */
+export function stillReleased(released: number, folders: readonly string[]): number {
+  const firstNew = ALL_STEPS.findIndex(({ folder }) => !folders.includes(folder));
+  return Math.min(released, firstNew === -1 ? ALL_STEPS.length : firstNew);
 }
 
 export function normalizePath(path: string): string {

@@ -1,6 +1,7 @@
 /** Writes a student edition to a folder, and updates it later. Files that were edited there are never replaced. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { EDITION_FOLDER, MANIFEST_FILE, readManifest, type Manifest } from '../../course/source/edition.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { removeFile } from '../../platform/fs/remove.js';
@@ -47,7 +48,8 @@ export function writeEdition(folder: string, files: ReadonlyMap<string, Buffer>)
     checksums[name] = wanted;
     if (present === wanted) continue;
     // A commit to a file that students edit would conflict when they pull. `update` takes the fix from the manifest.
-    if (isRepository && present !== undefined && STEP_FILES.has(name)) {
+    const isStepFile = STEP_FILES.has(name) || (bytes === undefined && isCodeOfRemovedStep(name));
+    if (isRepository && present !== undefined && isStepFile) {
       checksums[name] = before[name];
       continue;
     }
@@ -62,4 +64,9 @@ export function writeEdition(folder: string, files: ReadonlyMap<string, Buffer>)
   }
   replaceFile(join(folder, CHECKSUMS_FILE), `${JSON.stringify(checksums, null, 2)}\n`);
   return { changed, kept };
+}
+
+function isCodeOfRemovedStep(name: string): boolean {
+  const folder = /^steps\/(\d\d-[^/]+)\/[^/]+\.ts$/.exec(name)?.[1];
+  return folder !== undefined && !ALL_STEPS.some((step) => step.folder === folder);
 }

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { leaksInBuilds } from '../../classroom/publish/check-handout-leaks.ts';
 import { COURSE_FILE, readCourse, saveCourse, describeRelease, isExcluded } from '../../classroom/publish/course.ts';
+import { stillReleased } from '../../classroom/publish/course.ts';
 import { editionFiles, untrackedMaterial } from '../../classroom/publish/edition-files.ts';
 import { inspectTarget, writeEdition } from '../../classroom/publish/write-edition.ts';
 import { hasSolutions } from '../../course/content/material.ts';
@@ -26,7 +27,9 @@ export const publish: Command = {
     if (!hasSolutions(ROOT, ALL_STEPS.length)) throw new UsageError('publish needs a copy with all the solutions');
     const folder = resolve(named);
     const previous = inspectTarget(ROOT, folder);
-    const released = args.wholeNumber('solutions', 0, ALL_STEPS.length) ?? previous?.released ?? 0;
+    const publishedSteps = Object.keys(previous?.steps ?? {});
+    const released =
+      args.wholeNumber('solutions', 0, ALL_STEPS.length) ?? stillReleased(previous?.released ?? 0, publishedSteps);
     const isFirst = readCourse(ROOT) === undefined;
     const course = { released, folder, exclude: exclusions(ROOT, args.texts('exclude')) };
 
@@ -39,6 +42,12 @@ export const publish: Command = {
     else if (changed.length > 0) lines.push('Commit and push it. Students then follow "Get updates" in its README.');
     if (isFirst) lines.push(`kit, web and room now withhold the same solutions. Commit ${COURSE_FILE}, which says so.`);
     if (released < (previous?.released ?? 0)) lines.push('Warning: withdrawn solutions remain in any git history.');
+    for (const name of publishedSteps.filter((each) => !ALL_STEPS.some((step) => step.folder === each))) {
+      lines.push(
+        `Warning: ${name} is no longer a step, so students cannot test or submit it. ` +
+          'If you renumbered it, have them copy their file to its new folder.',
+      );
+    }
     lines.push(...handoutNotes(ROOT, released, course.exclude));
     for (const name of kept)
       lines.push(`Kept ${name}, which was edited there. To replace it, delete it and publish again.`);

@@ -9,6 +9,7 @@ import { leakFinder } from '../../../src/classroom/publish/leaks.ts';
 import { addedFiles, changesLeftIn, checksum, checksumOf } from '../../../src/classroom/publish/release-files.ts';
 import { RELEASE_LIST, releaseFiles } from '../../../src/classroom/publish/release-files.ts';
 import { studentPages } from '../../../src/classroom/publish/student-pages.ts';
+import { writeEdition } from '../../../src/classroom/publish/write-edition.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import { SOLUTION_STYLES, styledSolution } from '../../../src/course/content/variants.ts';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
@@ -19,6 +20,11 @@ function folderWith(files: Record<string, string>): string {
   const root = temporaryFolder();
   for (const [name, text] of Object.entries(files)) replaceFile(join(root, name), text);
   return root;
+}
+
+function copyWithSteps(count: number, ...own: string[]): string {
+  const folders = [...ALL_STEPS.slice(0, count).map(({ folder }) => folder), ...own];
+  return folderWith(Object.fromEntries(folders.map((folder) => [`steps/${folder}/README.md`, ''])));
 }
 
 function listOf(...names: string[]): Record<string, string> {
@@ -43,12 +49,26 @@ test('an unreadable course file does not end withholding', () => {
 });
 
 test('an upgrade keeps whatever either copy withholds', () => {
-  const [old, root, folder] = [temporaryFolder(), temporaryFolder(), temporaryFolder()];
+  const [old, root, folder] = [copyWithSteps(9), temporaryFolder(), temporaryFolder()];
   saveCourse(old, { released: 2, folder, exclude: ['a'] });
   importCourse(root, old);
   saveCourse(old, { released: 5, folder, exclude: ['b'] });
   importCourse(root, old);
   expect(readCourse(root)).toEqual({ released: 2, folder, exclude: ['a', 'b'] });
+});
+
+test.each([10, 11])("an instructor's released step %i does not release a new step after an upgrade", (released) => {
+  const [old, root] = [copyWithSteps(9, '10-flooding', '11-trees'), temporaryFolder()];
+  saveCourse(old, { released, folder: temporaryFolder() });
+  importCourse(root, old);
+  expect(releasedThrough(root)).toBe(9);
+});
+
+test("a removed step's code stays in the repository, so that pulling does not conflict with students' work", () => {
+  const folder = folderWith({ '.git/HEAD': '' });
+  const names = ['steps/10-flooding/flooding.ts', 'steps/10-flooding/README.md'];
+  writeEdition(folder, new Map(names.map((name) => [name, Buffer.from('published')])));
+  expect(writeEdition(folder, new Map()).changed).toEqual(['steps/10-flooding/README.md']);
 });
 
 test("an upgrade names the instructor's changes, and not the new release's", () => {
