@@ -40,7 +40,7 @@ const FULL_NAME = /^(((full|student|learner)[ _]?)?name|student|learner|vollstä
 const LEARNER_ID = /^((sis )?(user|student|login|org ?defined|moodle|canvas)[ _]?)?id( number)?$|^student number$/i;
 const ACCOUNT = /^(e-?mail([ _-]add?resse?)?|user[ _]?name|login|sid|net ?id|matrikelnummer)$/i;
 const PARTICIPANT = /^identifi(er|ant|cador|cativo)$/i;
-/** Unlike `Essay max`, these titles cannot belong to another assignment. */
+/** Unlike `Essay max`, these titles do not name an assignment. */
 const OWN_MAXIMUM = /^(max(imum|\.)?( (grade|points|score))?|out of|points possible|bestwertung)$/i;
 const EDITABLE = /^grade can be changed$/i;
 
@@ -64,8 +64,6 @@ export function detectColumns(rows: readonly (readonly Cell[])[], prefix?: strin
   );
   const surname = header.findIndex((title) => LAST_NAME.test(title));
   const first = header.findIndex((title) => FIRST_NAME.test(title));
-  const isIdentity = (title: string): boolean =>
-    [FIRST_NAME, LAST_NAME, FULL_NAME, LEARNER_ID, ACCOUNT, PARTICIPANT].some((pattern) => pattern.test(title));
   const mayIdentify = isIdentity(header[points]!) || (points === 0 && !GRADE.test(header[0]!));
   if (mayIdentify && rows.slice(1).some((row) => /\p{L}{3}/u.test(row[points]?.text ?? '')))
     throw new UsageError(`the column "${header[points]}" identifies learners; use --column to name the points column`);
@@ -120,6 +118,17 @@ function isPointsPossible(row: readonly Cell[], index: number): boolean {
   return index <= 2 && /^ {4}\S/.test(label ?? '') && id === '';
 }
 
+function isIdentity(title: string): boolean {
+  return [FIRST_NAME, LAST_NAME, FULL_NAME, LEARNER_ID, ACCOUNT, PARTICIPANT].some((pattern) => pattern.test(title));
+}
+
+/** A general title such as `Max` describes the scores on its left, if there are any. */
+function followsOtherScores(rows: readonly (readonly Cell[])[], column: number, points: number): boolean {
+  const [title = '', ...cells] = rows.map((row) => row[column - 1]?.text.trim() ?? '');
+  if (column - 1 === points || isIdentity(title) || /^(section|group|team)$/i.test(title)) return false;
+  return cells.some((text) => /^\d{1,3}([.,]\d+)?$/.test(text));
+}
+
 function columnsTitled(rows: readonly (readonly Cell[])[], title: RegExp): number[] {
   return rows[0]!.flatMap(({ text }, column) => (title.test(text.trim()) ? [column] : []));
 }
@@ -133,7 +142,7 @@ function findMaximumColumn(rows: readonly (readonly Cell[])[], points: number): 
       title.startsWith(assignment) && OWN_MAXIMUM.test(title.slice(assignment.length).replace(/^\W+|\)$/g, '')),
   );
   if (named !== -1) return named;
-  const general = columnsTitled(rows, OWN_MAXIMUM);
+  const general = columnsTitled(rows, OWN_MAXIMUM).filter((column) => !followsOtherScores(rows, column, points));
   if (general.length === 1 && !MAXIMUM.test(titles[points + 1] ?? '')) return general[0];
   return isMaximum(rows, points + 1) ? points + 1 : undefined;
 }

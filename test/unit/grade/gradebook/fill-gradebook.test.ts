@@ -227,6 +227,11 @@ test.each([
   }
 });
 
+test("does not scale to another assignment's maximum", () => {
+  const csv = 'Name,Essay,Max,Grade\nAnn Ash,71,80,';
+  expect(fill(Buffer.from(csv), [person('Ann Ash', 5, '11')], 10).bytes.toString()).toBe(`${csv}5`);
+});
+
 function permutations(items: readonly number[]): number[][] {
   if (items.length === 0) return [[]];
   return items.flatMap((item, i) => permutations(items.toSpliced(i, 1)).map((rest) => [item, ...rest]));
