@@ -7,7 +7,7 @@
 export interface Rubric {
   /** The criteria that share the step's points equally. */
   readonly scored: readonly string[];
-  /** Criteria that code that does nothing also meets. They earn nothing, and missing one cancels a scored one. */
+  /** Criteria met even by code that does nothing. They earn nothing, and missing one cancels a scored one. */
   readonly baseline?: readonly string[];
 }
 
