@@ -12,8 +12,11 @@ import { oneNode, only, told, type OneNode } from './support/one-node.ts';
 import { replayOf } from './support/run.ts';
 import { seeded, seeds } from './support/seed.ts';
 import { numbered } from './support/show.ts';
+import { deferInputChanges, reportInputChanges } from './support/guard-inputs.ts';
 import { ensure, exercises, inSituation, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
+
+deferInputChanges();
 
 type Rumors = OneNode<Push | Feedback>;
 
@@ -471,6 +474,11 @@ test('matches the residue and traffic in the 1987 paper', () => {
       replay: () => replayOf(4, median.scenario, { round: median.rounds }),
     }));
   }
+});
+
+test('leaves its inputs unchanged in all of the tests above', () => {
+  start().round();
+  reportInputChanges();
 });
 
 /** Lets `play` toss a coin for each of many rumors, 1,000 times in all, and counts how many of them have cooled. */

@@ -351,6 +351,7 @@ test('never modifies a message it received or sent', () => {
     }));
   }
   reportInputChanges();
+  deferInputChanges();
 });
 
 // ---- askOthers
@@ -1013,4 +1014,9 @@ test('one broken link causes no false positives', () => {
       replay: () => replay({ round: event.round, node: event.peer }),
     });
   }
+});
+
+test('leaves its inputs unchanged in all of the tests above', () => {
+  start().round();
+  reportInputChanges();
 });

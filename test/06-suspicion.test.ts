@@ -8,9 +8,12 @@ import { oneNode, only, told, type OneNode, type Sent } from './support/one-node
 import { LARGE_ID, WHY_LARGE_ID } from './support/large-values.ts';
 import { run } from './support/run.ts';
 import { numbered } from './support/show.ts';
+import { deferInputChanges, reportInputChanges } from './support/guard-inputs.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 import { RoundRobinCheck } from './support/round-robin.ts';
+
+deferInputChanges();
 
 type Node = OneNode<SuspicionMessage>;
 
@@ -709,4 +712,9 @@ test('a slow node refutes suspicions in a small cluster', () => {
       replay: () => replay({ round: 12, node: id }),
     });
   }
+});
+
+test('leaves its inputs unchanged in all of the tests above', () => {
+  hears(start(), memberUpdate(3, 0, 'suspect'));
+  reportInputChanges();
 });

@@ -11,8 +11,11 @@ import { oneNode, only, told, type OneNode, type Sent } from './support/one-node
 import { replayOf, scenarioOf } from './support/run.ts';
 import { seeded } from './support/seed.ts';
 import { KEEP_SELF, lostInAnObject, numbered, snapshot } from './support/show.ts';
+import { deferInputChanges, reportInputChanges } from './support/guard-inputs.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
+
+deferInputChanges();
 
 type Node = OneNode<RepairMessage>;
 
@@ -578,6 +581,11 @@ test('converges after a partition heals', () => {
     because: 'each side has declared the other dead; one sync between them starts the repair',
     replay: () => replayOf(7, { ...changes, rounds: 40 }, { round: 40, node: example }),
   }));
+});
+
+test('leaves its inputs unchanged in all of the tests above', () => {
+  start().round();
+  reportInputChanges();
 });
 
 // ---- further tasks

@@ -53,6 +53,17 @@ test.each([
   expect(await pointsFor(step, (solution) => starterOf(solution, step, 1))).toBe(points);
 });
 
+test.each([
+  [4, 'return updates.map(', 'return updates.splice(0).map('],
+  [7, 'of message.updates)', 'of message.updates.splice(0))'],
+])('changing an incoming message in step %i fails one test, and costs no points', async (number, before, after) => {
+  const step = ALL_STEPS[number - 1]!;
+  const files = new Map([[fileOf(step), solutionOf(step).replace(before, after)]]);
+  const { total, steps } = await judge({ ...bench, steps: [step] }, { name: 'ann', path: 'ann', files });
+  expect(steps[0]!.reference.tests.filter(({ passed }) => !passed)).toMatchObject([{ unscored: true }]);
+  expect(total).toBe(10);
+});
+
 test('splitting or adding a test does not move the points', () => {
   const result = (title: string, passed: boolean): TestResult => ({ title, passed, further: false });
   const score = (...tests: TestResult[]): number => mark({ tests }, { scored: ['a', 'b'] }).points;
