@@ -7,6 +7,7 @@ import type { Scenario } from '../../sim/scenario.ts';
 import { Simulation } from '../../sim/simulate.ts';
 import type { Step } from '../content/steps.ts';
 import { EDITION_FOLDER } from './edition.ts';
+import { packJson, unpackJson, type PackedJson } from './packed-json.ts';
 
 /** What one call returned, and the visible state that it changed. */
 interface Call {
@@ -17,7 +18,9 @@ interface Call {
 }
 
 /** The calls of each node, in order of creation. Each list starts with the node's initial state. */
-export type NodeRecording = readonly (readonly Call[])[];
+type Calls = readonly (readonly Call[])[];
+/** Editions that were published by an older version hold unpacked calls. */
+export type NodeRecording = PackedJson | Calls;
 
 export const DEMO_FOLDER = `${EDITION_FOLDER}/demos`;
 
@@ -29,7 +32,7 @@ export function demoFile(step: Step, scenario: Scenario): string {
   return `${DEMO_FOLDER}/${step.folder}-${(hash >>> 0).toString(16)}.json.gz`;
 }
 
-export function recordNodes(scenario: Scenario, createNode: CreateNode): NodeRecording {
+export function recordNodes(scenario: Scenario, createNode: CreateNode): PackedJson {
   const recording: Call[][] = [];
   const keys = scenario.writes.map(({ key }) => key);
   const simulation = new Simulation(scenario, (setup) => {
@@ -38,7 +41,7 @@ export function recordNodes(scenario: Scenario, createNode: CreateNode): NodeRec
     return recordingNode(createNode(setup), keys, calls);
   });
   while (!simulation.quiet && simulation.round < scenario.rounds) simulation.playRound();
-  return recording;
+  return packJson(recording);
 }
 
 function recordingNode(node: GossipNode, writtenKeys: readonly string[], calls: Call[]): GossipNode {
@@ -93,9 +96,10 @@ function recordingNode(node: GossipNode, writtenKeys: readonly string[], calls: 
 
 /** The result serves one simulation of the recorded scenario. */
 export function replayNodes(recording: NodeRecording): CreateNode {
+  const nodes = 'table' in recording ? (unpackJson(recording) as Calls) : recording;
   let created = 0;
   return ({ id }) => {
-    const calls = recording[created++] ?? [];
+    const calls = nodes[created++] ?? [];
     const updates = new Map<string, Update | undefined>();
     const hot = new Map<string, boolean>();
     let position = 0;
