@@ -18,7 +18,7 @@ import type { Recording } from '../../recording/recording.ts';
 
 export const incident: Command = {
   name: 'incident',
-  summary: 'Diagnose a failure from a real system, replayed on your step 07.',
+  summary: 'Diagnose a production failure, played on your step 07.',
   usage: '[number] [flags]',
   flags: {
     play: { type: 'boolean', help: 'watch the incident happen' },

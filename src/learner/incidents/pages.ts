@@ -12,7 +12,7 @@ const VIEWER_KEYS =
 
 export function listPage(incidents: readonly Incident[], columns: number): Line[] {
   const titles = incidents.map(({ number, title }) => `${number}  ${title}`).join('\n');
-  return page('Incidents', ['Each one replays a failure from a real system on step 07.', titles, VIEWER_KEYS], columns);
+  return page('Incidents', ['Each one plays a production failure on step 07.', titles, VIEWER_KEYS], columns);
 }
 
 export function briefingPage(incident: Incident, columns: number): Line[] {

@@ -2,7 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { readIncidents } from '../../../src/course/content/incidents.ts';
 import { ROOT, rumorHere } from '../support/cli.ts';
 
-describe.each(readIncidents(ROOT))('incident $number', (incident) => {
+const incidents = readIncidents(ROOT);
+
+describe.each(incidents)('incident $number', (incident) => {
   test('keeps the answers out of the briefing, and links a source', async () => {
     const briefing = await rumorHere(['incident', String(incident.number)]);
     expect(briefing.stdout).toContain(incident.remedies[2]!.title);
@@ -16,8 +18,8 @@ describe.each(readIncidents(ROOT))('incident $number', (incident) => {
 });
 
 test.each([
-  ['5', 'expected an incident number from 1 to 4'],
-  ['--play', 'expected an incident number from 1 to 4'],
+  [String(incidents.length + 1), `expected an incident number from 1 to ${incidents.length}`],
+  ['--play', `expected an incident number from 1 to ${incidents.length}`],
   ['1 --remedy z', '--remedy z: expected one of a, b, c'],
   ['1 --play --hint 1', 'use --hint without --play, --remedy and --explain'],
   ['1 --play --explain', 'use only one of --play, --remedy and --explain'],
