@@ -10,10 +10,10 @@ import type { RunFault } from '../src/runner/jobs/job.ts';
 import type { StepOutcome } from '../src/runner/tests/outcome.ts';
 import type { Line } from '../src/terminal/line.ts';
 import type { Row, Sequence } from '../src/view/sequence/diagram.ts';
-import type { Reason } from '../src/view/sequence/trace-belief.ts';
 import type { ViewName } from '../src/recording/recording.ts';
 import type { RunRecording } from '../src/runner/playback/record-run.ts';
 import type { Spot } from '../src/course/scenario/replay.ts';
+import type { StateRow } from '../src/canvas/model/diary.ts';
 
 /** File contents, by path from the workshop's root. */
 export type Files = Readonly<Record<string, string>>;
@@ -77,13 +77,9 @@ export interface PageRecording extends RunRecording, Spot {
   readonly author: Author;
   /** The views that have something to show for this run. */
   readonly views: readonly ViewName[];
+  /** The animation has only some of the messages. Counts and node states are complete. */
+  readonly isSampled: boolean;
   readonly printed: string;
-}
-
-/** A node at the end of one round. */
-export interface NodeReport {
-  readonly lines: readonly string[];
-  readonly reason: Reason | undefined;
 }
 
 /** What `lab`, `hunt` or `scorecard` has found so far. */
@@ -120,8 +116,8 @@ export interface RunnerApi {
   /** Finds the gap that caused `outcome`, by swapping in one reference function at a time. */
   locate: (files: Files, outcome: StepOutcome) => Promise<GapHints>;
   play: (files: Files, args: string, view?: ViewName) => Promise<PageRecording>;
-  /** One report for each round, starting with round 0. */
-  inspect: (files: Files, args: string, view: ViewName, node: number) => Promise<NodeReport[]>;
+  /** What a node stores and waits for after each round, starting with round 0. */
+  inspect: (files: Files, args: string, view: ViewName, node: number) => Promise<StateRow[][]>;
   /** Runs a `lab`, `hunt` or `scorecard` command, and reports each intermediate `Exploration` as progress. */
   explore: (files: Files, command: string) => Promise<Exploration>;
 }
@@ -154,4 +150,4 @@ export type Reply =
   | { kind: 'heartbeat' }
   | { kind: 'progress'; value: unknown }
   | { kind: 'result'; value: unknown }
-  | { kind: 'error'; message: string };
+  | { kind: 'error'; message: string; uncompiled?: string | undefined };

@@ -43,7 +43,12 @@ async function expectCommand(args: string) {
   await page.waitForSelector('#simulation[aria-busy=false]');
 }
 
+async function showMore() {
+  if (await page.isHidden('#controls')) await page.click('#more');
+}
+
 async function run(args: string) {
+  await showMore();
   await page.fill('#flags', args);
   await page.keyboard.press('Enter');
   await expectCommand(args);
@@ -59,7 +64,7 @@ test('a newcomer starts, and always knows whose code runs', async () => {
   await page.click('[data-panel=simulation]');
   await expectText(page, '#simulation .author', 'The goal');
   await expectText(page, '#author [aria-pressed=true]', 'Reference');
-  await page.click('figure.run .play');
+  await page.click('figure.run figcaption button');
   await expectText(page, '#simulation .author', 'The reference solution');
   await replaceCode(page, 'export function selectPeers() { console.log("<b>seen"); return []; }');
   await expectText(page, '#simulation .author', 'Your code');
@@ -74,12 +79,13 @@ test('a newcomer starts, and always knows whose code runs', async () => {
 });
 
 test('a reload keeps the open panel, and does not bring back the reference after an edit', async () => {
+  await showMore();
   await page.click('[data-code=solutions]');
   await expectCommand('--code solutions');
   await page.click('[data-panel=tests]');
   await replaceCode(page, 'export const selectPeers = () => [];');
   await page.reload();
-  await page.waitForSelector('#tests .line');
+  await page.waitForSelector('#tests .failure');
   await page.click('[data-panel=simulation]');
   await expectText(page, '#simulation .author', 'Your code');
 });
@@ -93,9 +99,11 @@ test('direct manipulation edits a command that the terminal and a link reproduce
   await expectText(page, '.walkthrough', '2 of 6');
   await page.click('[data-panel=simulation]');
   await run('5 --round 2');
+  await page.click('#more');
   const { x, y, width, height } = (await page.locator('#simulation .network canvas').boundingBox())!;
   await page.mouse.click(x + width / 2, y + height / 2 - Math.min(width, height) / 2 + 16);
-  await expectText(page, '#node-state', 'Node 0 after round 2');
+  await expectText(page, '#node-title', 'Node 0 after round 2');
+  await showMore();
   await page.press('#node-actions :text("Crash")', 'Enter');
   await expectCommand('--kill 17@5 --kill 0@3');
   await page.fill('#simulation [aria-label=Round]', '9');
@@ -122,12 +130,13 @@ test('direct manipulation edits a command that the terminal and a link reproduce
   await page.click('[aria-label="Next message"]');
   await expectText(page, '#simulation .caption', 'sent at');
   await expectAccessible();
-  await page.click('#node-actions :text("Sequence diagram")');
+  await page.click('#node-diagram');
   await expectText(page, 'dialog', 'How does it know that');
   await expectAccessible();
   await page.keyboard.press('Escape');
 
   // No flag can express this partition, so it travels as a scenario file.
+  await page.click('#more');
   await page.mouse.move(x + 2, y + height / 3);
   await page.mouse.down();
   await page.mouse.move(x + width - 2, y + height / 3);
@@ -136,11 +145,12 @@ test('direct manipulation edits a command that the terminal and a link reproduce
   await page.fill('#simulation [aria-label=Round]', '12');
   const conditions = (await page.textContent('#simulation .conditions'))!;
   expect(conditions).toContain('Partition');
+  await showMore();
   await page.click('#share');
   const link = await page.inputValue('dialog input');
   await page.goto('about:blank');
   await page.goto(link);
-  await expectText(page, '#node-state', 'Node 3 after round 12');
+  await expectText(page, '#node-title', 'Node 3 after round 12');
   await expectText(page, '#simulation .conditions', conditions);
 });
 
@@ -202,10 +212,10 @@ test('step 09 works without its solution, which the page does not contain', asyn
   await expectText(page, '#lab-results', 'Levels passed5 of 5');
 });
 
-test('an incident and the cluster lesson draw their runs in place', async () => {
+test('an incident and the cluster lesson draw their runs', async () => {
   await page.click('h1 a');
   await page.click('text=Split brain');
-  await page.waitForSelector('figure.run [aria-label^="The network of 7 nodes"]');
+  await page.waitForSelector('#simulation [aria-label^="The network of 7 nodes"]');
   await page.click('nav [href="#8"]');
   await page.locator('figure.run').last().scrollIntoViewIfNeeded();
   await page.waitForSelector('figure.run [aria-label="The network of 8 nodes in round 40"]');

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { readText, solutionOf } from '../../src/course/content/material.ts';
-import { CHALLENGE, fileOf, STEPS } from '../../src/course/content/steps.ts';
+import { CHALLENGE, fileOf, STEPS, ALL_STEPS } from '../../src/course/content/steps.ts';
 import { mistakesOf } from '../../src/course/content/variants.ts';
 import { importWork } from '../../src/learner/progress/import-work.ts';
 import { catchUpHistory } from '../../src/learner/progress/catch-up-history.ts';
@@ -16,8 +16,11 @@ import { zip as writeZip } from '../../src/platform/fs/zip-writer.ts';
 import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';
 import { buildInto, launch, replaceCode } from './support.ts';
+import { articlesIn } from '../../web/build/content.ts';
 
 const STEP_KEY = 'rumor-has-it:steps/01-peer-selection/select-peers.ts';
+const LAPTOP = { viewport: { width: 1366, height: 768 } };
+const PHONE = { viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true };
 const folder = mkdtempSync(join(tmpdir(), 'rumor-web-'));
 const url = await buildInto(folder);
 const browser = await launch();
@@ -27,9 +30,9 @@ afterAll(async () => {
 });
 
 /** Fails the test on any uncaught error or network request. */
-async function open(setup = ''): Promise<Page> {
+async function open(setup = '', screen: object = LAPTOP): Promise<Page> {
   // These tests never look at the lessons' animations, which are costly to draw without a GPU.
-  const context = await browser.newContext({ reducedMotion: 'reduce' });
+  const context = await browser.newContext({ ...screen, reducedMotion: 'reduce' });
   const page = await context.newPage();
   const problems: string[] = [];
   page.on('pageerror', ({ message }) => problems.push(message));
@@ -284,13 +287,103 @@ test('shortcuts leave characters typed with AltGr alone', async () => {
 test('lesson 07 leads to an incident, whose remedies run when they are opened', async () => {
   const page = await open();
   await page.click('nav [href="#7"]');
-  await page.click('#lesson >> text=four real incidents');
+  await page.click('#lesson >> text=the incidents');
   await page.click('dialog >> text=Bad routes');
   await expectText(page, '#page-title', 'Bad routes');
+  await expectText(page, '#simulation .author', 'The reference solution');
+  expect(await page.isVisible('#editor')).toBe(false);
   for (const [index, value] of ['junk', 'junk', 'fixed'].entries()) {
     const remedy = page.locator('#lesson details', { hasText: 'Try it' }).nth(index);
     await remedy.getByText('Try it').click();
-    await remedy.locator('figure').scrollIntoViewIfNeeded();
-    await expect.poll(() => remedy.locator('.legend').textContent()).toMatch(new RegExp(`${value}”\\s*12`));
+    await expectText(page, '#run-title', `${'abc'[index]}) `);
+    await page.waitForSelector('#simulation[aria-busy=false]');
+    await expect.poll(() => page.textContent('#simulation .legend')).toMatch(new RegExp(`${value}"\\s*12`));
   }
+});
+
+test('no page scrolls sideways, and every figure has its own caption', async () => {
+  const page = await open();
+  const lessons = ALL_STEPS.map(({ number, title }) => ({ id: String(number), title }));
+  for (const { id, title } of [...lessons, ...articlesIn(ROOT)]) {
+    await page.goto(`${url}#${id}`);
+    await expectText(page, '#page-title', title);
+    const wide = await page.locator('#lesson').evaluate((lesson) => {
+      for (const details of lesson.querySelectorAll('details')) details.open = true;
+      const blocks = [lesson, ...lesson.querySelectorAll('pre, table, .sequence')];
+      return blocks.filter((block) => block.scrollWidth > block.clientWidth).map((block) => block.textContent);
+    });
+    expect.soft(wide, id).toEqual([]);
+    expect.soft(await page.textContent('#lesson'), id).not.toMatch(/Watch the run round by round|Each row is a round/);
+  }
+});
+
+test('typing replaces the TODO, and Enter after a complete name starts a new line', async () => {
+  const page = await open();
+  await page.click('text=Go to line');
+  await page.keyboard.type('const n = fanout');
+  await expectText(page, '.cm-tooltip-autocomplete [aria-selected=true]', 'fanout');
+  await page.clock.setSystemTime(Date.now() + 60_000);
+  await page.keyboard.type('\nreturn [];');
+  const saved = await page.evaluate((key) => JSON.parse(localStorage[key]).value.source, STEP_KEY);
+  expect(saved).toMatch(/---\n +const n = fanout\n +return \[\];\n/);
+  await expectText(page, '#tests .explanation', 'Expected');
+});
+
+test('the simulation, the lab and a figure name the line of a syntax error', async () => {
+  const page = await open();
+  await goToStep(page, 2);
+  await replaceCode(page, 'export const createNode = (setup) => {\n  const a = 1;\n  return [a, a;\n};');
+  await page.click('[data-panel=simulation]');
+  await expectText(page, '#simulation .notice', 'push.ts:3');
+  await page.locator('figure.run').first().scrollIntoViewIfNeeded();
+  await expectText(page, 'figure.run .notice', 'push.ts:3');
+  await page.click('[data-panel=lab]');
+  await page.click('#lab-choices button');
+  await expectText(page, '#lab-status', 'push.ts:3');
+});
+
+test("a node's table never shows the previous selection", async () => {
+  const page = await open();
+  await page.goto(`${url}#2?play=2 --round 1 --node 0`);
+  await expectText(page, '#node-state', 'from a client');
+  const shown = await page.locator('#node').evaluate((field: HTMLInputElement) => {
+    field.value = '17';
+    field.dispatchEvent(new Event('input'));
+    return document.getElementById('inspector')!.textContent;
+  });
+  expect(shown).toContain('Node 17');
+  expect(shown).not.toContain('from a client');
+});
+
+test('a figure of step 10 takes its application along to the simulation', async () => {
+  const page = await open();
+  await page.goto(`${url}#10`);
+  await expectText(page, '#filename', 'applications');
+  const figure = page.locator('figure.run').first();
+  await figure.scrollIntoViewIfNeeded();
+  await figure.locator('select').selectOption('cart');
+  await figure.getByText('Explore').click();
+  await expectText(page, '#simulation .counts', 'the cart should be');
+  expect(await page.inputValue('#flags')).toBe('10 --design obvious --app cart');
+  await page.selectOption('#simulation .title select', 'counter');
+  await expectText(page, '#simulation .counts', '200 likes given');
+});
+
+test('on a phone, a swipe scrolls and a tapped node opens on screen', async () => {
+  const page = await open('', PHONE);
+  await page.goto(`${url}#2?play=2`);
+  await expectText(page, '#simulation .author', 'The goal');
+  const { x, y, width, height } = (await page.locator('#simulation .network canvas').boundingBox())!;
+  await page.touchscreen.tap(x + width / 2, y + 16);
+  const card = (await page.locator('#inspector').boundingBox())!;
+  expect(card.y + card.height).toBeLessThanOrEqual(PHONE.viewport.height);
+  await page.tap('#deselect');
+  const session = await page.context().newCDPSession(page);
+  for (let i = 0; i < 8; i++) {
+    const touchPoints = [{ x: x + width * 0.6, y: y + height * 0.75 - 20 * i }];
+    await session.send('Input.dispatchTouchEvent', { type: i === 0 ? 'touchStart' : 'touchMove', touchPoints });
+  }
+  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await expect.poll(() => page.locator('#simulation').evaluate((panel) => panel.scrollTop)).toBeGreaterThan(0);
+  expect(await page.inputValue('#flags')).toBe('2');
 });

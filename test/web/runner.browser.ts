@@ -131,3 +131,18 @@ test('one scenario gives the same figures in the terminal, the deck and the page
   expect(plainLines(await lessonRun(args.join(' ')))).toEqual(expected);
   expect(plainLines({ ...inDeck.film!, title: inTerminal!.title })).toEqual(expected);
 });
+
+test('a run with too many messages to draw is sampled, and keeps its figures', async () => {
+  const { isSampled, fault, frames } = await lessonRun('1 --nodes 200 --fanout 30 --rounds 20');
+  expect({ isSampled, fault }).toEqual({ isSampled: true, fault: undefined });
+  expect(frames.at(-1)!.total.sent).toBe(200 * 30 * 20);
+});
+
+test('every console method that the types offer prints', async () => {
+  const [declared] = /const console[^]*?^};/m.exec(readText(ROOT, 'steps/console.d.ts'))!;
+  const methods = declared.match(/\w+(?=\()/g)!;
+  const calls = methods.map((name) => `console.${name}(${name === 'assert' ? 'false, ' : ''}'<${name}>');`);
+  const files = { [`steps/${fileOf(STEPS[0]!)}`]: `${calls.join('')} console.assert(true, '<silent>');` };
+  const { outcome } = await call<TestReport>('test', files, 1, true);
+  expect(outcome.printed.match(/(?<=<)\w+/g)).toEqual(methods);
+});

@@ -2,6 +2,7 @@
 import { byId, onPress, press } from './dom.ts';
 import { emit } from './events.ts';
 import { load, save } from './store.ts';
+import { updateHistory } from './route.ts';
 
 type Pane = 'lesson' | 'code' | 'result';
 
@@ -12,7 +13,7 @@ export interface Place {
 }
 
 /** Default sizes, as a percentage of the parent. Panels with pictures get more room than panels with text. */
-const SIZES = { lesson: 36, text: 38, picture: 60 };
+const SIZES = { lesson: 36, text: 38, picture: 74 };
 const PICTURE_PANELS = ['simulation', 'lab'];
 const MIN_SIZE = 15;
 const MAX_SIZE = 85;
@@ -36,14 +37,14 @@ export function setUpLayout(): void {
 export function showPane(pane: Pane): void {
   workshop.dataset.pane = pane;
   press('pane', pane);
-  remember({ pane });
+  updateHistory({ pane });
   if (pane !== 'result') maximize(false);
 }
 
 /** Selects a panel of the result pane, without leaving the current pane. */
 export function selectPanel(name: string): void {
   press('panel', name);
-  remember({ panel: name });
+  updateHistory({ panel: name });
   for (const panel of byId('result').querySelectorAll<HTMLElement>(':scope > section')) {
     panel.hidden = panel.id !== name;
   }
@@ -62,13 +63,9 @@ export function returnTo({ pane, panel }: Place): void {
   showPane(pane);
 }
 
-function remember(change: Partial<Place>): void {
-  history.replaceState({ ...(history.state as Place | null), ...change }, '');
-}
-
 function maximize(isMaximized: boolean): void {
   workshop.classList.toggle('maximized', isMaximized);
-  byId('maximize').textContent = isMaximized ? 'Show the code' : 'Maximize';
+  byId('maximize').textContent = isMaximized ? 'Restore' : 'Maximize';
 }
 
 function sizeOf(name: keyof typeof SIZES): number {

@@ -27,7 +27,7 @@ const links = lessons.map(({ number, title }) =>
   el('a', { href: `#${number}` }, labelOf(number), el('span', {}, ` ${title}`)),
 );
 const reader = byId('lesson');
-/** The step in the editor. It is undefined until the learner leaves the welcome view. */
+/** The step in the editor. It is undefined at first, and beside an incident. */
 let lesson: Lesson | undefined;
 let page = '';
 
@@ -37,12 +37,13 @@ function openRoute(): void {
   const lastStep = lessons[load('step', 0) - 1];
   const wanted = route.page || load('article', '') || String(lastStep?.number);
   const article = articles.find(({ id }) => id === wanted);
-  const step = article ? stepBeside(article) : lessons[Number(wanted) - 1];
+  const step = article ? stepOf(article) : lessons[Number(wanted) - 1];
   page = article?.id ?? String(step?.number ?? WELCOME);
   if (route.page !== page) history.replaceState(null, '', `#${page}`);
   closeDialog();
   discardFigures();
   document.body.classList.toggle('welcome', step === undefined);
+  document.body.classList.toggle('incident', article !== undefined);
   byId('welcome').hidden = step !== undefined;
   byId('workshop').hidden = step === undefined;
   if (step === undefined) {
@@ -50,33 +51,45 @@ function openRoute(): void {
     showWelcome(lastStep);
     return;
   }
-  openStep(step, article);
+  openPage(step, article);
+  if (article) {
+    lesson = undefined;
+    selectPanel('simulation');
+    if (route.run) play(route.run);
+    else emit('panelShown', 'simulation');
+    if (place) showPane(place.pane === 'result' ? 'result' : 'lesson');
+    return;
+  }
+  openStep(step);
   if (route.run) play(route.run);
   if (place) returnTo(place);
 }
 
-/** An article opens beside the latest step that it runs. */
-function stepBeside({ markdown }: Article): Lesson {
+/** The latest step that an article runs. */
+function stepOf({ markdown }: Article): Lesson {
   const numbers = [...markdown.matchAll(/node rumor play (\d+)/g)].map(([, number]) => Number(number));
   return lessons[Math.max(1, ...numbers) - 1] ?? lessons[0]!;
 }
 
-function openStep(step: Lesson, article: Article | undefined): void {
-  lesson = step;
+function openPage(step: Lesson, article: Article | undefined): void {
   save('article', article?.id ?? '');
-  if (article === undefined) save('step', step.number);
   document.title = `${(article ?? step).title} · Rumor Has It`;
   byId('page-title').textContent = (article ?? step).title;
-  byId('filename').textContent = step.path;
   showPane('lesson');
+  resetSimulation(step, article);
   reader.replaceChildren(article ? renderArticle(article, step) : renderLesson(step));
   reader.scrollTop = load(`scroll:${page}`, 0);
+  resetLab(step);
+  showProgress();
+}
+
+function openStep(step: Lesson): void {
+  lesson = step;
+  save('step', step.number);
+  byId('filename').textContent = step.path;
   for (const id of ['tests', 'compare']) byId(id).replaceChildren();
   clearHints();
   selectPanel('tests');
-  resetSimulation(step);
-  resetLab(step);
-  showProgress();
   links[step.number - 1]!.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   openEditor(step);
   forgetOtherResults();

@@ -4,14 +4,14 @@ import { button, el } from '../../src/canvas/draw/controls.ts';
 import { gapsIn } from '../../src/course/content/gaps.ts';
 import { isHuntable } from '../../src/explore/hunt/scenarios.ts';
 import { holds, isDone, isWaiting, required } from '../../src/runner/tests/outcome.ts';
-import { textOf, type Line } from '../../src/terminal/line.ts';
-import type { Files, Lesson, TestReport } from '../protocol.ts';
+import type { Lesson, TestReport } from '../protocol.ts';
 import { byId } from './dom.ts';
 import { focusEditor } from './editor/editor.ts';
 import { commandButton } from './lesson/commands.ts';
 import { explainAnswer } from './lesson/lesson.ts';
 import { renderMarkdown } from './lesson/markdown.ts';
 import { load, workOn } from './store.ts';
+import { renderResult, withInlineCode } from './test-result.ts';
 
 export function showStatus(text: string, style: 'good' | 'bad' | 'dim'): void {
   byId('status').textContent = text;
@@ -23,7 +23,7 @@ export function showNotice(...content: (string | Node)[]): void {
 }
 
 export function showReport(lesson: Lesson, report: TestReport): void {
-  const { outcome, lines, replays } = report;
+  const { outcome } = report;
   const tests = required(outcome);
   const next = outcome.gaps?.open[0];
   const panel = byId('tests');
@@ -31,7 +31,7 @@ export function showReport(lesson: Lesson, report: TestReport): void {
     showStatus(`Next: write ${next.name}`, 'dim');
     panel.replaceChildren(
       el('h2', {}, holds(outcome) ? 'So far, so good. Now write ' : 'Write ', el('code', {}, next.name)),
-      el('p', {}, ...next.about.split('`').map((part, i) => (i % 2 === 1 ? el('code', {}, part) : part))),
+      el('p', {}, ...withInlineCode(next.about)),
       el('p', { class: 'dim' }, 'Replace the TODO line with your code. The tests run as you type.'),
       button(`Go to line ${next.line}`, () => focusEditor(next.line), 'primary'),
     );
@@ -42,23 +42,12 @@ export function showReport(lesson: Lesson, report: TestReport): void {
         ? `Waiting for step ${failure.step}`
         : `${tests.filter(({ passed }) => passed).length} of ${tests.length} tests pass`;
     showStatus(outcome.trouble ? 'The tests cannot run' : count, isDone(outcome) ? 'good' : 'bad');
-    panel.replaceChildren(...lines.map((line) => renderLine(lesson, line, replays)));
+    panel.replaceChildren(...renderResult(lesson, report));
     if (isDone(outcome)) panel.prepend(renderSuccess(lesson));
     else if (!outcome.trouble && isHuntable(lesson)) panel.append(renderHuntOffer(lesson));
   }
   if (outcome.printed) panel.append(el('h2', {}, 'Console output'), el('pre', {}, outcome.printed));
   showComparison(lesson, isDone(outcome));
-}
-
-function renderLine(lesson: Lesson, line: Line, replays: Files): HTMLElement {
-  const play = commandButton(textOf(line), replays);
-  if (play) return el('div', { class: 'line' }, textOf(line).split('node rumor')[0]!, play);
-  const spans = line.map(({ text, style }) => {
-    const [path, number] = text.split(':');
-    const isLink = style === 'place' && path === lesson.path;
-    return isLink ? button(text, () => focusEditor(Number(number)), 'link') : el('span', { class: style }, text);
-  });
-  return el('div', { class: 'line' }, ...spans);
 }
 
 function renderHuntOffer({ number }: Lesson): HTMLElement {

@@ -3,6 +3,13 @@ import type { PlayCommand } from '../../src/canvas/model/play-command.ts';
 
 export const WELCOME = 'home';
 
+/** WebKit throws after 100 history changes in 10 seconds, or 30 in older versions. Dragging a slider makes more. */
+const BURST = { changes: 50, milliseconds: 30_000 };
+const RETRY_MS = 1000;
+
+let recentChanges = 0;
+let pending: { state: object; url: string; from: string } | undefined;
+
 export interface LinkedRun extends PlayCommand {
   readonly view?: string | undefined;
 }
@@ -21,4 +28,26 @@ export function linkTo({ args, file, view }: LinkedRun): string {
   if (file !== undefined) parameters.set('file', file);
   if (view !== undefined) parameters.set('view', view);
   return new URL(`#${currentRoute().page}?${parameters.toString().replaceAll('%40', '@')}`, location.href).href;
+}
+
+/** Adds to the state of the current history entry, and can change its address. After a burst, changes are batched. */
+export function updateHistory(change: object, url?: string): void {
+  const isScheduled = pending !== undefined;
+  const from = location.href;
+  const before = pending?.from === from ? pending : { state: history.state as object | null, url: from };
+  const state = { ...before.state, ...change };
+  if (JSON.stringify(state) === JSON.stringify(before.state) && (url ?? before.url) === before.url) return;
+  pending = { state, url: url ?? before.url, from };
+  if (isScheduled) return;
+  if (recentChanges < BURST.changes) writeHistory();
+  else setTimeout(writeHistory, RETRY_MS);
+}
+
+function writeHistory(): void {
+  const { state, url, from } = pending!;
+  pending = undefined;
+  if (from !== location.href) return;
+  history.replaceState(state, '', url);
+  recentChanges++;
+  setTimeout(() => recentChanges--, BURST.milliseconds);
 }

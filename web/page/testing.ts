@@ -6,6 +6,7 @@ import { language } from './editor/language.ts';
 import { emit } from './events.ts';
 import { currentFiles, isWork, load, save, workOn, type Work } from './store.ts';
 import { CancelledError, WorkerClient } from './worker-client.ts';
+import { syntaxErrorIn } from './syntax-error.ts';
 
 export const TEST_TIMEOUT_MS = 10_000;
 /** For steps other than the open one, whose tests must not wait behind them. */
@@ -57,11 +58,9 @@ export function standingOf(lesson: Lesson): 'done' | 'caught-up' | 'open' {
   return workOn(lesson).caughtUp ? 'caught-up' : 'done';
 }
 
-/** Sucrase blames an error inside an arrow function on its first line, so TypeScript supplies the location. */
 async function locateSyntaxError(report: TestReport, files: Files): Promise<TestReport> {
   const { file } = report.outcome.trouble!.place!;
-  const problems = await language.call('problems', files, file);
-  const problem = problems.find(({ isSyntax }) => isSyntax);
+  const problem = await syntaxErrorIn(files, file);
   if (!problem) return report;
   const lines = [line(`Syntax error: ${problem.message}`, 'bad'), line(`${file}:${problem.line}`, 'place')];
   return { ...report, lines };

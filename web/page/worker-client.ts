@@ -6,6 +6,16 @@ const CANCEL_GRACE_MS = 300;
 
 export class CancelledError extends Error {}
 
+export class WorkerError extends Error {
+  /** The file with a syntax error, if that was the cause. */
+  readonly uncompiled: string | undefined;
+
+  constructor(message: string, uncompiled: string | undefined) {
+    super(message);
+    this.uncompiled = uncompiled;
+  }
+}
+
 const scriptUrls = new Map<string, Promise<string>>();
 
 /** Calls a worker, one request at a time, and replaces it if it stops responding. */
@@ -21,6 +31,11 @@ export class WorkerClient<Api extends Record<keyof Api, (...args: never[]) => un
   constructor(packedScript: string, timeoutMs: number) {
     this.#packedScript = packedScript;
     this.#timeoutMs = timeoutMs;
+  }
+
+  /** Aborted by the next `cancel`. */
+  get signal(): AbortSignal {
+    return this.#calls.signal;
   }
 
   call<K extends keyof Api>(method: K, ...args: Parameters<Api[K]>): Promise<Awaited<ReturnType<Api[K]>>> {
@@ -60,7 +75,7 @@ export class WorkerClient<Api extends Record<keyof Api, (...args: never[]) => un
       worker.onerror = ({ message }) => stop(message || 'The browser could not start a Web Worker.');
       worker.onmessage = ({ data }: MessageEvent<Reply>) => {
         if (data.kind === 'result') return resolve(data.value);
-        if (data.kind === 'error') return reject(new Error(data.message));
+        if (data.kind === 'error') return reject(new WorkerError(data.message, data.uncompiled));
         if (signal.aborted) return;
         stopAfter(this.#timeoutMs);
         if (data.kind === 'progress') this.onProgress?.(data.value);

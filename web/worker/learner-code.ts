@@ -1,29 +1,33 @@
 /** Compiles and loads the learner's files. No transformation moves a line, so stacks need no source map. */
-import { parser } from '@lezer/javascript';
 import { transform } from 'sucrase';
 import { Printer } from '../../src/grade/sandbox/guest/stand-ins.ts';
 import { existsSync, readText } from '../platform/files.ts';
 import { countIteration } from '../platform/loop-limit.ts';
 import { join } from '../platform/path.ts';
+import { addFrame, instrumentFrames, instrumentLoops } from './instrument.ts';
+import { CompileError } from './serve.ts';
 
 type Exports = Record<string, unknown>;
-export type Factory = (...args: unknown[]) => void;
+export type Factory = (...args: unknown[]) => unknown;
 
-export class CompileError extends Error {
-  readonly path: string;
+const PARAMETERS = 'exports, require, console, __count, __frame, globalThis';
+const STACKS_NAME_FILES = String(createFactory('probe.ts', '', 'return new Error().stack;')()).includes('/probe.ts:');
 
-  constructor(path: string, cause: unknown) {
-    super(`${path} does not compile. ${String(cause)}`);
-    this.path = path;
-  }
-}
-
+let compileError: CompileError | undefined;
 let printer = new Printer();
 
 /** Returns a size-limited buffer that captures console output from modules loaded after this call. */
 export function captureConsole(): Printer {
   printer = new Printer();
   return printer;
+}
+
+/** Rejects if `command` met a syntax error, which the shared simulation code would reduce to a sentence. */
+export async function rejectingSyntaxErrors<T>(command: () => Promise<T>): Promise<T> {
+  compileError = undefined;
+  const result = await command();
+  if (compileError !== undefined) throw compileError as CompileError;
+  return result;
 }
 
 /** Returns a `require` with an empty module cache. */
@@ -54,7 +58,7 @@ export function evaluate(
   require: (specifier: string) => object,
   globals: object = globalThis,
 ): void {
-  compile(path)(exports, require, printer.console, countIteration, globals);
+  compile(path)(exports, require, printer.console, countIteration, addFrame.bind(undefined, path), globals);
 }
 
 export function createFactory(path: string, parameters: string, code: string): Factory {
@@ -71,37 +75,13 @@ function compile(path: string): Factory {
   if (cached?.source === source) return cached.factory;
   try {
     const { code } = transform(source, { transforms: ['typescript', 'imports'], disableESTransforms: true });
-    const factory = createFactory(path, 'exports, require, console, __count, globalThis', instrumentLoops(code));
+    // The plain version is always compiled, because the added blocks would hide a redeclared parameter.
+    let factory = createFactory(path, PARAMETERS, instrumentLoops(code));
+    if (!STACKS_NAME_FILES) factory = createFactory(path, PARAMETERS, instrumentLoops(instrumentFrames(code)));
     compiled.set(path, { source, factory });
     return factory;
   } catch (error) {
-    throw new CompileError(path, error);
+    compileError = new CompileError(path, error);
+    throw compileError;
   }
-}
-
-/** Puts each loop in a block with a counter of its own, and reports that counter in every iteration. */
-function instrumentLoops(code: string): string {
-  // Insertions at the same offset appear in the order in which they are added.
-  const insertions: { at: number; text: string }[] = [];
-  const isLoop = (name: string): boolean => /^(For|While|Do)Statement$/.test(name);
-  parser.parse(code).iterate({
-    enter({ name, from, to, node }) {
-      if (isLoop(name)) {
-        // `continue` needs its label directly on the loop.
-        let statement = node;
-        while (statement.parent?.name === 'LabeledStatement') statement = statement.parent;
-        insertions.push({ at: statement.from, text: '{let __n = 0; ' });
-      } else if (/^For(In|Of)?Spec$/.test(name)) {
-        // This prefix works on any statement, with or without braces.
-        insertions.push({ at: to, text: 'if (__count(++__n)); else ' });
-      } else if (name === 'ParenthesizedExpression' && isLoop(node.parent!.name)) {
-        insertions.push({ at: from + 1, text: '__count(++__n), ' });
-      }
-    },
-    leave({ name, to }) {
-      if (isLoop(name)) insertions.push({ at: to, text: '}' });
-    },
-  });
-  insertions.sort((a, b) => a.at - b.at);
-  return insertions.reduceRight((result, { at, text }) => result.slice(0, at) + text + result.slice(at), code);
 }

@@ -1,15 +1,12 @@
 /** The `play` command: chooses whose code to run, and limits the recording to what the page can draw. */
-import { describeNode } from '../../src/canvas/model/answer.ts';
-import { Diary } from '../../src/canvas/model/diary.ts';
+import { Diary, type StateRow } from '../../src/canvas/model/diary.ts';
 import type { Flight, Frame, ViewName } from '../../src/recording/recording.ts';
 import { ALL_STEPS, viewsOf, type Step } from '../../src/course/content/steps.ts';
 import type { Spot } from '../../src/course/scenario/replay.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../src/course/scenario/wanted-run.ts';
 import { parse, UsageError } from '../../src/terminal/usage.ts';
-import { subjectOf } from '../../src/recording/reading.ts';
-import { traceBelief } from '../../src/view/sequence/trace-belief.ts';
 import { beat } from '../platform/heartbeat.ts';
-import type { Author, NodeReport, PageRecording } from '../protocol.ts';
+import type { Author, PageRecording } from '../protocol.ts';
 import { chooseCode } from './choose-code.ts';
 import { hasDemo, loadDemo } from './demos.ts';
 import { captureConsole } from './learner-code.ts';
@@ -33,8 +30,13 @@ export async function record(text: string, view?: ViewName): Promise<PageRecordi
   const printer = captureConsole();
   const plan = planOf(text);
   const { step, author, spot } = plan;
-  const recording = await recordWithinLimits(plan, { view, animated: true });
-  const frames = recording.frames.filter(({ motion }) => motion!.flights.length <= MAX_MESSAGES);
+  const sample = new FlightSample();
+  const recording = await recordWithinLimits(plan, {
+    view,
+    animated: true,
+    onRound: (session, round) => sample.add(session.recording.frames[round]!.motion!.flights),
+  });
+  const { frames } = recording;
   return {
     ...recording,
     ...spot,
@@ -42,24 +44,21 @@ export async function record(text: string, view?: ViewName): Promise<PageRecordi
     author,
     views: viewsOf(step, recording.scenario),
     frames: step.entry === 'replica' ? frames.map(withShortMessages) : frames,
+    isSampled: sample.isPartial,
     printed: printer.text,
   };
 }
 
 /** Repeats the run, which is deterministic, and follows one node. */
-export async function inspect(text: string, view: ViewName, node: number): Promise<NodeReport[]> {
+export async function inspect(text: string, view: ViewName, node: number): Promise<StateRow[][]> {
   const plan = planOf(text);
+  if (plan.step.entry !== 'node') return [];
   const diary = new Diary(node);
-  const reports: NodeReport[] = [];
+  const reports: StateRow[][] = [];
   await recordWithinLimits(plan, {
     view,
     listener: diary.listen,
-    onRound(session, round) {
-      const { recording } = session;
-      const details = plan.step.entry === 'node' ? diary.words(session) : [];
-      const reason = traceBelief(recording, node, round, subjectOf(recording, recording.frames[round]!, undefined));
-      reports.push({ lines: describeNode(recording, node, round, details), reason });
-    },
+    onRound: (session) => void reports.push(diary.rows(session)),
   });
   return reports;
 }
@@ -85,12 +84,30 @@ function recordWithinLimits(plan: Plan, options: Partial<RecordOptions>): Promis
     onRound(session, round) {
       beat('round');
       options.onRound?.(session, round);
-      const { frames, scenario } = session.recording;
-      const { sent, others } = frames[round]!.total;
-      if (sent + others <= MAX_MESSAGES && round * scenario.nodes <= MAX_NODE_STATES) return undefined;
-      return { sentence: `Stopped in round ${round}: too many messages to draw.`, round };
+      if (round * plan.request.scenario.nodes <= MAX_NODE_STATES) return undefined;
+      return { sentence: `Stopped in round ${round}: use the terminal for longer runs of this many nodes.`, round };
     },
   });
+}
+
+/** Keeps the animation within MAX_MESSAGES, by thinning out its busiest rounds in place. */
+class FlightSample {
+  isPartial = false;
+  readonly #rounds: Flight[][] = [];
+  #total = 0;
+
+  add(flights: Flight[]): void {
+    this.#rounds.push(flights);
+    this.#total += flights.length;
+    while (this.#total > MAX_MESSAGES) {
+      const busiest = this.#rounds.reduce((a, b) => (b.length > a.length ? b : a));
+      const kept = Math.floor(busiest.length / 2);
+      for (let index = 0; index < kept; index++) busiest[index] = busiest[2 * index]!;
+      this.#total -= busiest.length - kept;
+      busiest.length = kept;
+      this.isPartial = true;
+    }
+  }
 }
 
 /** A wasteful protocol sends hundreds of megabytes, and the page shows only the start of each message. */

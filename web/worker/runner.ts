@@ -17,8 +17,8 @@ import type { Files, GapHints, RunnerApi, TestReport } from '../protocol.ts';
 import { fillOpenGaps } from './choose-code.ts';
 import { explore } from './explore.ts';
 import { inspectWithFallback, recordWithFallback } from './incident-fallback.ts';
-import { captureConsole, CompileError } from './learner-code.ts';
-import { serve } from './serve.ts';
+import { captureConsole, rejectingSyntaxErrors } from './learner-code.ts';
+import { serve, CompileError } from './serve.ts';
 import { createTestLoader, skipRemainingTests } from './test-loader.ts';
 
 let isCancelled = false;
@@ -47,10 +47,12 @@ function begin(files: Files): void {
   turns.onBegin = () => {};
 }
 
-function withFiles<A extends unknown[], R>(command: (...args: A) => R): (files: Files, ...args: A) => R {
+function withFiles<A extends unknown[], R>(
+  command: (...args: A) => Promise<R>,
+): (files: Files, ...args: A) => Promise<R> {
   return (files, ...args) => {
     begin(files);
-    return command(...args);
+    return rejectingSyntaxErrors(() => command(...args));
   };
 }
 

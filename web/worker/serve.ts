@@ -1,5 +1,15 @@
 import type { Reply, Request } from '../protocol.ts';
 
+/** The page asks the language service for the line, so the reply names the file. */
+export class CompileError extends Error {
+  readonly path: string;
+
+  constructor(path: string, cause: unknown) {
+    super(`${path} does not compile. ${String(cause)}`);
+    this.path = path;
+  }
+}
+
 /** Answers calls from the page's WorkerClient. `onCancel` may end the current call early. */
 export function serve<Api extends Record<keyof Api, (...args: never[]) => unknown>>(
   api: Api,
@@ -11,7 +21,9 @@ export function serve<Api extends Record<keyof Api, (...args: never[]) => unknow
       const value = await api[data.method as keyof Api](...(data.args as never[]));
       postMessage({ kind: 'result', value } satisfies Reply);
     } catch (error) {
-      postMessage({ kind: 'error', message: error instanceof Error ? error.message : String(error) } satisfies Reply);
+      const message = error instanceof Error ? error.message : String(error);
+      const uncompiled = error instanceof CompileError ? error.path : undefined;
+      postMessage({ kind: 'error', message, uncompiled } satisfies Reply);
     }
   });
 }

@@ -9,6 +9,8 @@ export interface Curve {
   readonly position: number;
   /** What the top stands for; a share if nothing. */
   readonly top?: number | undefined;
+  /** False if a legend elsewhere names the lines. */
+  readonly hasKey?: boolean;
 }
 
 /** The room around the lines. */
@@ -45,8 +47,8 @@ export function paintCurve(ctx: CanvasRenderingContext2D, width: number, height:
   if (height < LEAST_HEIGHT) return;
   ctx.font = FONT;
   const { lines, rounds, top, position } = curve;
-  const key = placeKey(ctx, width, lines);
-  const head = 14 + KEY * (1 + (key.at(-1)?.y ?? 0));
+  const key = curve.hasKey === false ? [] : placeKey(ctx, width, lines);
+  const head = 14 + KEY * (1 + (key.at(-1)?.y ?? -1));
   const scale: Scale = {
     x: (round) => LEFT + (round / rounds) * (width - LEFT - RIGHT),
     y: (share) => head + (1 - share) * (height - head - BOTTOM),

@@ -1,8 +1,9 @@
-import type { Recording } from '../../recording/recording.ts';
+import type { Recording, Flight } from '../../recording/recording.ts';
 import { el, setText } from './controls.ts';
 import type { Look, Looks, Shape } from './looks.ts';
-import { INK, MUTED, ORANGE } from './palette.ts';
+import { INK, MUTED, ORANGE, VERMILLION } from './palette.ts';
 import { VIEWS } from '../../recording/views/views.ts';
+import type { Line } from './curves.ts';
 
 const SHAPES: Readonly<Record<Shape, string>> = {
   ring: '<circle cx="9" cy="9" r="6.5" fill="none" stroke-width="2"/>',
@@ -18,6 +19,8 @@ const SHAPES: Readonly<Record<Shape, string>> = {
 const NEWS: Look = { word: 'new update', shape: 'dot', color: ORANGE };
 const OLD_NEWS: Look = { word: 'redundant', shape: 'dot', color: INK };
 const TALK: Look = { word: 'ping, ack', shape: 'dot', color: MUTED };
+const MESSAGE: Look = { ...TALK, word: 'message' };
+const LOST: Look = { word: 'lost', shape: 'cross', color: VERMILLION };
 
 /** What the signs mean, how many there are of each, and what was sent. */
 export class Legend {
@@ -39,10 +42,45 @@ export class Legend {
   }
 }
 
+/** One legend for the network and the chart, which lists only what they show now. */
+export class SceneLegend {
+  readonly list = el('ul', { class: 'legend' });
+  #looks: readonly Look[] | undefined;
+
+  /** `looks` must be a new array whenever anything has changed, as `Picture.looksAt` returns it. */
+  show({ all }: Looks, looks: readonly Look[], flights: readonly Flight[], curves: () => readonly Line[]): void {
+    if (looks === this.#looks) return;
+    this.#looks = looks;
+    const present = all.filter((look) => looks.includes(look));
+    const nodes = countsOf(present, looks).map((total, index) => {
+      const { item, count } = legendLine(present[index]!);
+      setText(count, String(total));
+      return item;
+    });
+    const sent = new Set(flights.map(lookOfFlight));
+    const messages = [NEWS, OLD_NEWS, MESSAGE, LOST].filter((look) => sent.has(look)).map((look) => legendLine(look).item);
+    for (const item of messages) item.className = 'traffic';
+    const isListed = ({ name, color }: Line): boolean => present.some((look) => look.word === name && look.color === color);
+    const lines = curves().filter((line) => !isListed(line) && line.shares.some((share) => share > 0));
+    this.list.replaceChildren(...nodes, ...messages, ...lines.map(curveItem));
+  }
+}
+
+function lookOfFlight({ outcome, message }: Flight): Look {
+  if (outcome === 'lost') return LOST;
+  if (message.updates === undefined) return MESSAGE;
+  return outcome === 'known' ? OLD_NEWS : NEWS;
+}
+
+function curveItem({ name, color, dash }: Line): HTMLElement {
+  const stroke = el('i', { style: `border-top: 2px ${dash.length === 0 ? 'solid' : 'dashed'} ${color}` });
+  return el('li', { class: 'curve' }, stroke, name);
+}
+
 function messagesOf({ view, features }: Recording): Look[] {
   const { detail } = VIEWS[view];
   if (detail === 'picks') return [];
-  if (detail === 'versions') return [{ ...TALK, word: 'message' }];
+  if (detail === 'versions') return [MESSAGE];
   return features.includes('probes') ? [NEWS, OLD_NEWS, TALK] : [NEWS, OLD_NEWS];
 }
 

@@ -74,7 +74,7 @@ export class Picture {
   }
 
   /** Draws the chart, if it is another one than last time. */
-  paintChart(ctx: CanvasRenderingContext2D, width: number, height: number, position: number): void {
+  paintChart(ctx: CanvasRenderingContext2D, width: number, height: number, position: number, { hasKey = true } = {}): void {
     const { film, settings, earlier } = this.#run;
     if (film === undefined) return;
     const { round } = roundAt(position);
@@ -87,7 +87,7 @@ export class Picture {
       paintBars(ctx, width, height, { calls, fanout: settings.fanout, rounds: round });
       return;
     }
-    paintCurve(ctx, width, height, { lines: linesOf(this.#run, round), rounds: film.scenario.rounds, position, top: topOf(this.#run) }, this.#axes);
+    paintCurve(ctx, width, height, { lines: linesOf(this.#run, round), rounds: film.scenario.rounds, position, top: topOf(this.#run), hasKey }, this.#axes);
   }
 
   /** What the lines of the chart are, and how high those stand that grow with the run. */

@@ -16,6 +16,8 @@ export interface Pointed {
   flights(): readonly MovingFlight[];
   /** May a line be drawn? */
   cuts: boolean;
+  /** In a page that scrolls, a moving finger neither draws a line nor clicks. */
+  readonly scrollsOnTouch?: boolean;
   node(node: NodeId): void;
   message(flight: MovingFlight): void;
   /** A line is being drawn; undefined when it is drawn, or given up. */
@@ -33,9 +35,11 @@ export function listenToPointer(canvas: HTMLCanvasElement, pointed: Pointed): vo
     canvas.setPointerCapture(event.pointerId);
   });
   canvas.addEventListener('pointermove', (event) => {
-    if (start === undefined || !pointed.cuts) return;
+    if (start === undefined) return;
     const now = placeIn(canvas, event);
     if (Math.hypot(now.x - start.x, now.y - start.y) < DRAG) return;
+    if (pointed.scrollsOnTouch && event.pointerType !== 'mouse') start = undefined;
+    if (start === undefined || !pointed.cuts) return;
     line = [fromScreen(view(), start), fromScreen(view(), now)];
     pointed.drag(line);
   });

@@ -24,13 +24,24 @@ const SLIDERS: readonly Knob[] = [
   ...['fanout', 'k', 'decay', 'proxies', 'loss'].map((name) => knobOf(name, [])),
 ];
 
-/** The controls for a step: the settings that it introduces, then the network's, then those of earlier steps. */
-export function slidersFor(step: Step, previous: Step | undefined): Knob[] {
-  const inherited = step.settings.filter((name) => previous?.settings.includes(name));
-  const introduced = step.settings.filter((name) => !inherited.includes(name));
+/** The three settings that each lesson is about, by step number. */
+const FEATURED: Readonly<Record<number, readonly (keyof Knobs)[]>> = {
+  1: ['fanout', 'nodes', 'seed'],
+  2: ['fanout', 'nodes', 'loss'],
+  3: ['fanout', 'loss', 'seed'],
+  4: ['k', 'fanout', 'nodes'],
+  5: ['proxies', 'loss', 'latency'],
+  6: ['suspicionTimeout', 'loss', 'latency'],
+  7: ['repairEvery', 'suspicionTimeout', 'loss'],
+};
+const NETWORK: readonly (keyof Knobs)[] = ['loss', 'latency', 'seed'];
+
+/** The controls for a step: three to show, and the rest to fold away. */
+export function slidersFor(step: Step): { featured: Knob[]; others: Knob[] } {
+  const featured = FEATURED[step.number] ?? NETWORK;
   // A level of the challenge is written for a fixed number of nodes.
   const size: (keyof Knobs)[] = step.entry === 'replica' ? [] : ['nodes'];
-  const [first, last] = introduced.length > 0 ? [introduced, inherited] : [inherited, []];
-  const names = [...first, 'loss', 'latency', ...size, 'seed', ...last];
-  return names.flatMap((name) => SLIDERS.filter((slider) => slider.name === name));
+  const others = [...size, ...NETWORK, ...step.settings].filter((name) => !featured.includes(name));
+  const named = (name: string): Knob[] => SLIDERS.filter((slider) => slider.name === name);
+  return { featured: featured.flatMap(named), others: others.flatMap(named) };
 }

@@ -58,7 +58,7 @@ class Interview {
 }
 
 /** The terminal's description of a node at the end of `round`, followed by `details`, as sentences. */
-export function describeNode(film: Recording, node: NodeId, round: number, details: readonly string[]): string[] {
+function describeNode(film: Recording, node: NodeId, round: number, details: readonly string[]): string[] {
   const words = topicOf(film).nodeWords(film, film.frames[round]!, node);
   return [...words, ...details].map(([first = '', ...rest]) => `${first.toUpperCase()}${rest.join('')}.`);
 }

@@ -36,6 +36,8 @@ interface Probe {
   answered: { readonly round: number; readonly from: NodeId } | undefined;
 }
 
+export type StateRow = readonly [label: string, value: string];
+
 /** What one node knows, tells and waits for, read off the trace. */
 export class Diary {
   readonly #node: NodeId;
@@ -74,13 +76,43 @@ export class Diary {
   /** In words: what it knows and whether it still spreads it, and whom it is looking after. */
   words(session: Session): string[] {
     const { recording } = session;
-    // The trace does not show a key being dropped, as an expired tombstone is.
-    for (const key of this.#known.keys()) if (session.read(this.#node, key) === undefined) this.#known.delete(key);
-    // What is hot is told first, and of that the latest.
-    const all = [...this.#known.values()].reverse().sort((a, b) => Number(a.cooled !== undefined) - Number(b.cooled !== undefined));
+    const all = this.#stored(session);
     const lines = all.slice(0, MOST_KEYS).map((known) => knownWords(known, recording, all.length > 1));
     const shown = all.length > MOST_KEYS ? [...lines, `and ${all.length - MOST_KEYS} more`] : lines;
     return [...(shown.length === 0 ? [] : [`knows ${shown.join('; ')}`]), ...(recording.features.includes('probes') ? [this.#probeWords()] : [])];
+  }
+
+  /** The same as a table: the watched key in full, and a few others briefly. */
+  rows(session: Session): StateRow[] {
+    const { key, features, scenario } = session.recording;
+    const others = this.#stored(session).filter(({ update }) => update.key !== key);
+    const watched = this.#known.get(key);
+    const rows: StateRow[] = [];
+    if (watched !== undefined) {
+      const { update, from, round, cooled } = watched;
+      const hot = features.includes('decay') ? `hot, ${counterWords(watched, scenario)}` : 'hot';
+      rows.push(
+        ['Holds', quoted(update)],
+        ['Version', `${update.version}, writer ${update.writer}`],
+        ['Learned', `round ${round}, from ${from ?? 'a client'}`],
+        ['Rumor', cooled === undefined ? hot : `cooled in round ${cooled}`],
+      );
+    } else if (scenario.writes.length > 0) {
+      rows.push(['Holds', 'no value']);
+    }
+    for (const { update, cooled } of others.slice(0, MOST_KEYS)) {
+      rows.push([update.key, `${quoted(update)} v${update.version}${cooled === undefined ? ', hot' : ''}`]);
+    }
+    if (others.length > MOST_KEYS) rows.push(['Other keys', String(others.length - MOST_KEYS)]);
+    if (this.#probe !== undefined) rows.push(['Last probe', `${this.#probe.target}, ${probeOutcome(this.#probe)}`]);
+    return rows;
+  }
+
+  #stored(session: Session): Known[] {
+    // The trace does not show a key being dropped, as an expired tombstone is.
+    for (const key of this.#known.keys()) if (session.read(this.#node, key) === undefined) this.#known.delete(key);
+    // What is hot is told first, and of that the latest.
+    return [...this.#known.values()].reverse().sort((a, b) => Number(a.cooled !== undefined) - Number(b.cooled !== undefined));
   }
 
   #sends(round: number, to: NodeId, message: Said, updates: readonly Update[]): void {
@@ -113,6 +145,15 @@ export class Diary {
     const end = answered === undefined ? ', no ack yet' : answered.from === probe.target ? ', acked' : `, acked via ${answered.from}`;
     return `probe: pinged ${probe.target} in round ${probe.round}${asked}${end}`;
   }
+}
+
+function quoted({ value }: Update): string {
+  return value === '' ? 'a tombstone' : `“${value}”`;
+}
+
+function probeOutcome({ target, helpers, answered }: Probe): string {
+  if (answered !== undefined) return answered.from === target ? 'acked' : `acked via ${answered.from}`;
+  return helpers.length === 0 ? 'no ack' : `no ack via ${helpers.join(', ')}`;
 }
 
 /** `briefly`: among others, where there is no room to explain the counter each time. */

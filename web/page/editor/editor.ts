@@ -1,4 +1,4 @@
-import { acceptCompletion } from '@codemirror/autocomplete';
+import { acceptCompletion, closeCompletion, selectedCompletion } from '@codemirror/autocomplete';
 import { indentWithTab } from '@codemirror/commands';
 import { syntaxHighlighting } from '@codemirror/language';
 import { EditorState, Prec } from '@codemirror/state';
@@ -12,6 +12,7 @@ import { emit } from '../events.ts';
 import { showPane } from '../layout.ts';
 import { save, workOn } from '../store.ts';
 import { languageSupport } from './language.ts';
+import { proseComments } from './comments.ts';
 
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.userAgent);
 const view = new EditorView({ parent: byId('editor') });
@@ -51,7 +52,9 @@ export function onRunShortcut(run: () => void): void {
 export function openEditor(lesson: Lesson): void {
   const { source } = workOn(lesson);
   const extensions = [
+    Prec.highest(keymap.of([{ key: 'Enter', run: dismissTypedCompletion }])),
     basicSetup,
+    proseComments,
     Prec.high(keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab])),
     languageSupport(lesson.path),
     syntaxHighlighting(classHighlighter),
@@ -74,19 +77,30 @@ export function openEditor(lesson: Lesson): void {
   }
 }
 
+/** Accepting a name that is already typed would swallow the key. Returning false passes it on. */
+function dismissTypedCompletion({ state }: EditorView): boolean {
+  const { head } = state.selection.main;
+  const [typed] = /[\w$]*$/.exec(state.sliceDoc(state.doc.lineAt(head).from, head))!;
+  if (selectedCompletion(state)?.label === typed || /^\d/.test(typed)) closeCompletion(view);
+  return false;
+}
+
 export function editorText(): string {
   return view.state.doc.toString();
 }
 
+/** A TODO on `line` is selected, so that typing replaces it. */
 export function focusEditor(line?: number): void {
   showPane('code');
-  if (line !== undefined) moveToLine(line);
+  if (line !== undefined) moveToLine(line, { selectsTodo: true });
   view.focus();
 }
 
-function moveToLine(number: number): void {
-  const { from, text } = view.state.doc.line(Math.min(number, view.state.doc.lines));
-  view.dispatch({ selection: { anchor: from + text.search(/\S|$/) } });
+function moveToLine(number: number, { selectsTodo = false } = {}): void {
+  const { from, to, text } = view.state.doc.line(Math.min(number, view.state.doc.lines));
+  const head = from + text.search(/\S|$/);
+  const isTodo = /^\s*throw new Error\(.TODO.*\);?\s*$/.test(text);
+  view.dispatch({ selection: { anchor: selectsTodo && isTodo ? to : head, head } });
   scrollToCursor();
 }
 

@@ -6,13 +6,14 @@ import { demersExperiment } from '../../../src/explore/lab/experiments/demers.ts
 import { stepsOf } from '../../../src/explore/lab/experiments/experiment.ts';
 import { EXPERIMENTS } from '../../../src/explore/lab/experiments/experiments.ts';
 import type { Exploration, Lesson, RunnerApi } from '../../protocol.ts';
-import { asSentence, byId, closeDialog } from '../dom.ts';
+import { byId, closeDialog } from '../dom.ts';
 import { on } from '../events.ts';
 import { revealPanel } from '../layout.ts';
 import { describeFault, showAuthor } from '../simulation/author.ts';
 import { currentFiles } from '../store.ts';
-import { CancelledError, WorkerClient } from '../worker-client.ts';
+import { WorkerClient } from '../worker-client.ts';
 import { renderFindings } from './findings.ts';
+import { describeError } from '../syntax-error.ts';
 
 const worker = new WorkerClient<RunnerApi>(workers.runner, 20_000);
 const field = byId<HTMLInputElement>('lab-command');
@@ -57,6 +58,7 @@ export async function explore(command: string): Promise<void> {
   field.value = command;
   byId('lab-progress').removeAttribute('value');
   byId('lab-running').hidden = false;
+  const { signal } = worker;
   try {
     const result = await worker.call('explore', currentFiles(), command);
     show(result);
@@ -64,7 +66,10 @@ export async function explore(command: string): Promise<void> {
     stop(result.fault ? describeFault(result.fault) : 'Finished.');
     status.classList.toggle('notice', result.fault !== undefined);
   } catch (error) {
-    if (!(error instanceof CancelledError)) stop(asSentence((error as Error).message));
+    const message = await describeError(error);
+    if (signal.aborted) return;
+    stop(message);
+    status.className = 'notice';
   }
 }
 

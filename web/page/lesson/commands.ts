@@ -15,12 +15,11 @@ import { explore } from '../lab/lab.ts';
 import { revealPanel } from '../layout.ts';
 import { controlNode, play } from '../simulation/simulation.ts';
 import { renderFigure } from './figure.ts';
+import { keepColumns } from './markdown.ts';
 
 const PREFIX = 'node rumor ';
 const CLUSTER = { nodes: 8, rounds: 30, script: 'kill 3@5' };
-const SIMULATED_CLUSTER =
-  'Real processes need the terminal, so this is the same cluster in the simulator. ' +
-  'Click a node to crash, resume or restart it.';
+const DEFAULT_CAPTION = 'Watch the run round by round, or select a node to see its state.';
 
 /** The page's controls for the keys of watch mode and `cluster`. */
 const KEYS: Readonly<Record<string, readonly [label: string, action: (lesson: Lesson) => void]>> = {
@@ -54,7 +53,10 @@ export function adaptCode(code: HTMLElement, lesson: Lesson): void {
   if (block !== null) {
     // A `text` block quotes a known mistake, so its output is not the reference solution's.
     if (code.classList.contains('language-text')) return;
-    if (/^(\$ )?node rumor /.test(text)) block.replaceWith(...text.split(/^(?=(?:\$ )?node rumor )/m).map(renderQuote));
+    if (!/^(\$ )?node rumor /.test(text)) return;
+    const captions = captionsAfter(block);
+    const quotes = text.split(/^(?=(?:\$ )?node rumor )/m);
+    block.replaceWith(...quotes.map((quote, index) => renderQuote(quote, captions[index])));
   } else if (text.startsWith(PREFIX)) {
     const runnable = commandButton(text);
     if (runnable) code.replaceWith(runnable);
@@ -67,21 +69,27 @@ export function adaptCode(code: HTMLElement, lesson: Lesson): void {
   }
 }
 
-/** One command, followed by the output that the lesson quotes for it. */
-function renderQuote(quote: string): HTMLElement {
-  const [first = '', ...lines] = quote.trimEnd().split('\n');
-  const command = commandIn(first);
-  const run = runOf(command);
-  const runnable = commandButton(first);
-  if (runnable === undefined) return el('div', {}, needsTerminal(), el('pre', { tabindex: '0' }, quote.trimEnd()));
-  const footer: HTMLElement[] = [];
-  if (command === 'cluster') footer.push(el('p', { class: 'dim' }, SIMULATED_CLUSTER));
-  else if (command.startsWith('cluster')) footer.push(el('p', { class: 'dim' }, `Simulates ${command}`));
-  if (lines.length > 0) {
-    const label = el('p', { class: 'dim' }, 'What the terminal prints for the reference solution:');
-    footer.push(label, el('pre', { tabindex: '0' }, lines.join('\n')));
+/** The caption comments below a block, one for each of its commands. */
+function captionsAfter(block: Element): string[] {
+  const captions: string[] = [];
+  for (let node = block.nextSibling; node !== null && !(node instanceof Element); node = node.nextSibling) {
+    const caption = /^\s*caption: (.+)/.exec(node.textContent ?? '')?.[1];
+    if (caption !== undefined) captions.push(caption.trim());
   }
-  return run ? renderFigure(run, ...footer) : el('div', { class: 'quote' }, runnable, ...footer);
+  return captions;
+}
+
+/** One command, followed by the output that the lesson quotes for it. */
+function renderQuote(quote: string, caption = DEFAULT_CAPTION): HTMLElement {
+  const [first = '', ...lines] = quote.trimEnd().split('\n');
+  const run = runOf(commandIn(first));
+  if (run !== undefined) return renderFigure(run, caption);
+  const runnable = commandButton(first);
+  if (runnable === undefined) return el('div', {}, needsTerminal(), el('pre', {}, quote.trimEnd()));
+  const output = lines.map((line) => line.replace(/^… ?| …$/g, '')).filter((line) => line !== '');
+  if (output.length === 0) return el('p', {}, runnable);
+  const label = el('p', { class: 'dim' }, 'With the reference solution:');
+  return el('div', { class: 'quote' }, runnable, label, keepColumns(el('pre', { tabindex: '0' }, output.join('\n'))));
 }
 
 function commandIn(text: string): string {
@@ -109,7 +117,7 @@ function openCluster(): void {
 }
 
 function replayFailure({ number }: Lesson): void {
-  const replay = byId('tests').querySelector<HTMLElement>('.line .play');
+  const replay = byId('tests').querySelector<HTMLElement>('.explanation .play');
   if (replay) replay.click();
   else play({ args: String(number) });
 }

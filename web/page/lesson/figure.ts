@@ -1,13 +1,15 @@
 /** A run that a lesson quotes, drawn in place. It is recorded when it scrolls into view, and again after an edit. */
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import { flagValue, withFlag, type PlayCommand } from '../../../src/canvas/model/play-command.ts';
-import { asSentence } from '../dom.ts';
+import { byId } from '../dom.ts';
 import { on } from '../events.ts';
 import { createRecorder, filesFor } from '../simulation/recorder.ts';
-import { play } from '../simulation/simulation.ts';
+import { play, quotedRun } from '../simulation/simulation.ts';
 import { Stage } from '../simulation/stage.ts';
 import { CancelledError } from '../worker-client.ts';
 import type { ViewName } from '../../../src/recording/recording.ts';
+import { describeError } from '../syntax-error.ts';
+import { isApplication } from '../../../src/sim/clients/workloads.ts';
 
 const recorder = createRecorder();
 const figures = new Map<Element, Figure>();
@@ -23,10 +25,21 @@ on('codeSettled', () => {
   for (const figure of figures.values()) void figure.refresh();
 });
 
-export function renderFigure(command: PlayCommand, ...footer: Node[]): HTMLElement {
-  const figure = new Figure(command, footer);
-  figures.set(figure.element, figure);
-  observer.observe(figure.element);
+// Beside an incident's large picture, a figure shows only its caption. Opening a remedy plays it there.
+byId('lesson').addEventListener(
+  'toggle',
+  ({ target }) => {
+    const details = target as HTMLDetailsElement;
+    const stage = details.querySelector('.stage');
+    if (details.open && stage && getComputedStyle(stage).display === 'none') figures.get(stage)?.explore();
+  },
+  { capture: true },
+);
+
+export function renderFigure(command: PlayCommand, caption: string): HTMLElement {
+  const figure = new Figure(quotedRun(command), caption);
+  figures.set(figure.stage.element, figure);
+  observer.observe(figure.stage.element);
   return figure.element;
 }
 
@@ -39,54 +52,69 @@ export function discardFigures(): void {
 
 class Figure {
   readonly element: HTMLElement;
-  readonly #command: PlayCommand;
-  readonly #stage: Stage;
+  #command: PlayCommand;
+  readonly stage: Stage;
   #view: ViewName | undefined;
   #isVisible = false;
   /** The inputs of the run on screen. */
   #recorded = '';
 
-  constructor(command: PlayCommand, footer: readonly Node[]) {
+  constructor(command: PlayCommand, caption: string) {
+    const sentence = el('span', {}, caption);
     this.#command = command;
-    this.#stage = new Stage({
-      node: (node) => this.#explore(node),
+    this.stage = new Stage({
+      node: (node) => this.explore(node),
       changeView: (view) => {
-        this.#view = view;
+        if (isApplication(view)) {
+          this.#command = withFlag(command, 'app', view);
+          const isQuoted = view === (flagValue(command, 'app') ?? this.stage.recording?.views[0]);
+          sentence.textContent = isQuoted ? caption : `The ${view} runs under the same conditions.`;
+        } else {
+          this.#view = view;
+        }
         void this.refresh();
       },
     });
-    this.#stage.showNothing('');
-    const explore = button('Explore', () => this.#explore(), 'play', `Explore play ${command.args}`);
-    const caption = el('figcaption', {}, el('code', {}, `play ${command.args}`), explore);
-    this.element = el('figure', { class: 'run screen' }, caption, this.#stage.element, ...footer);
+    this.stage.showLoading();
+    this.stage.element.classList.add('screen');
+    const explore = button('Explore', () => this.explore(), 'choice', `Explore: ${caption}`);
+    this.element = el('figure', { class: 'run' }, this.stage.element, el('figcaption', {}, sentence, explore));
   }
 
   setVisible(isVisible: boolean): void {
     this.#isVisible = isVisible;
     if (isVisible) void this.refresh();
-    else this.#stage.pause();
+    else this.stage.pause();
   }
 
   async refresh(): Promise<void> {
     if (!this.#isVisible) return;
     const files = filesFor(this.#command);
-    const inputs = JSON.stringify([this.#view, flagValue(this.#command, 'code') === 'solutions' ? {} : files]);
+    const inputs = JSON.stringify([
+      this.#view,
+      this.#command,
+      flagValue(this.#command, 'code') === 'solutions' ? {} : files,
+    ]);
     if (inputs === this.#recorded) return;
     this.#recorded = inputs;
+    this.stage.element.ariaBusy = 'true';
     try {
       const recording = await recorder.call('play', files, this.#command.args, this.#view);
       // Only the first recording plays by itself: motion beside the editor would distract.
-      const playing = this.#stage.run === undefined && this.#isVisible && recording.round === undefined;
-      this.#stage.show(recording, { position: playing ? 0 : (recording.round ?? Infinity), playing });
+      const playing = this.stage.run === undefined && this.#isVisible && recording.round === undefined;
+      this.stage.show(recording, { position: playing ? 0 : (recording.round ?? Infinity), playing });
     } catch (error) {
+      const message = await describeError(error);
+      if (inputs !== this.#recorded) return;
       if (error instanceof CancelledError) this.#recorded = '';
-      else this.#stage.showNothing(asSentence((error as Error).message));
+      else this.stage.showNothing(message);
     }
+    this.stage.element.ariaBusy = 'false';
   }
 
-  #explore(node?: number): void {
-    const round = this.#stage.run?.now.round ?? 0;
-    this.#stage.pause();
+  explore(node?: number): void {
+    const round = this.stage.run?.now.round ?? 0;
+    this.stage.pause();
     const command =
       node === undefined ? this.#command : withFlag(withFlag(this.#command, 'round', round), 'node', node);
     play({ ...command, view: this.#view });

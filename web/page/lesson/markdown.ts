@@ -14,7 +14,18 @@ export function renderMarkdown(markdown: string, folder = 'docs'): HTMLElement {
   for (const link of root.querySelectorAll('a')) adaptLink(link, folder);
   for (const block of root.querySelectorAll<HTMLElement>('pre, table')) block.tabIndex = 0;
   for (const corner of root.querySelectorAll('th:empty')) corner.replaceWith(el('td'));
+  for (const block of root.querySelectorAll('pre')) keepColumns(block);
+  for (const note of root.querySelectorAll('.terminal')) note.remove();
   return root;
+}
+
+/** Wrapping would garble a diagram or a table, so the style sheet scales a block with aligned columns to fit. */
+export function keepColumns(block: HTMLElement): HTMLElement {
+  if (!/\S {3,}\S/.test(block.textContent)) return block;
+  const widths = block.textContent.split('\n').map(({ length }) => length);
+  block.classList.add('columns');
+  block.style.setProperty('--columns', String(Math.max(...widths)));
+  return block;
 }
 
 /** Opens a reference page, such as the glossary, at a heading if `anchor` names one. */

@@ -7,9 +7,9 @@ import { asSentence } from '../dom.ts';
 const LABELS: Readonly<Record<Author, string>> = {
   learner: 'Your code',
   mixed: 'Your code, with the reference in its open gaps',
-  goal: 'The goal, from the reference solution',
-  reference: 'The reference solution, not your code',
-  obvious: 'The obvious design, not your code',
+  goal: 'The goal (reference code)',
+  reference: 'The reference solution',
+  obvious: 'The obvious design',
 };
 
 /** Every picture and measurement carries this label. */

@@ -16,28 +16,30 @@ import type { Across } from '../../../src/canvas/model/run-state.ts';
 import { isCutIn, cutBetween, toggleCut, type Change } from '../../../src/sim/changes.ts';
 import { knobRow, type Knobs } from '../../../src/sim/knobs.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
-import type { Author, Lesson } from '../../protocol.ts';
+import type { Author, Lesson, Article } from '../../protocol.ts';
 import { asSentence, byId, closeDialog, onPress, press, saveFile, showDialog } from '../dom.ts';
 import { on } from '../events.ts';
 import { revealPanel } from '../layout.ts';
-import { linkTo, type LinkedRun } from '../route.ts';
-import { CancelledError } from '../worker-client.ts';
+import { linkTo, updateHistory, type LinkedRun } from '../route.ts';
 import { Inspector } from './inspector.ts';
 import { createRecorder, filesFor } from './recorder.ts';
 import { Stage } from './stage.ts';
 import type { ViewName } from '../../../src/recording/recording.ts';
 import { plainLines } from '../../../src/view/plain.ts';
 import { isApplication } from '../../../src/sim/clients/workloads.ts';
+import { Incident } from './incident.ts';
+import { describeError } from '../syntax-error.ts';
+import type { Knob } from '../../../src/canvas/draw/knobs.ts';
 
 const FROM_THE_START: Playhead = { position: 0, playing: true };
 
 const recorder = createRecorder();
 const flags = byId<HTMLInputElement>('flags');
 const stage = new Stage({
-  node: (node) => {
-    stage.select(node);
-    byId('controls').scrollTop = 0;
-  },
+  help: matchMedia('(pointer: coarse)').matches
+    ? 'Tap a node to inspect it.'
+    : 'Click a node to inspect it. Drag across the network to partition it.',
+  node: (node) => stage.select(node === stage.run?.chosen ? undefined : node),
   cut: partitionAlong,
   changeView: (wanted) => {
     if (isApplication(wanted)) command = withFlag(command, 'app', wanted);
@@ -47,9 +49,10 @@ const stage = new Stage({
   moved: showControls,
 });
 const inspector = new Inspector(stage, changeScenario, (node) =>
-  recorder.call('inspect', filesFor(command), command.args, stage.recording!.view, node),
+  recorder.call('inspect', filesFor(recorded), recorded.args, stage.recording!.view, node),
 );
 let openLesson: Lesson | undefined;
+let incident: Incident | undefined;
 let command: PlayCommand = { args: '' };
 /** The command of the run on screen. */
 let recorded = command;
@@ -60,14 +63,17 @@ let isStale = true;
 let isRecording = false;
 
 export function setUpSimulation(): void {
-  byId('stage').append(stage.element);
-  stage.element.querySelector('.transport')!.append(stepper('Round', 'stepRound'), stepper('Message', 'stepMessage'));
+  byId('simulation').prepend(stage.element);
+  stage.element.append(byId('inspector'), byId('sliders'), byId('run-actions'));
+  byId('transcript').before(stepper('Round', 'stepRound'), stepper('Message', 'stepMessage'));
+  byId('more').onclick = toggleControls;
   byId('scenario').onsubmit = (event) => {
     event.preventDefault();
     void rerun({ ...command, args: flags.value.replace(/^\s*(node rumor )?play |--plain/g, '').trim() });
   };
   byId('partition').onclick = () => changeScenario(toggleCut);
-  byId('reset-run').onclick = () => play({ args: String(stage.recording?.step ?? openLesson!.number) });
+  byId('reset-run').onclick = () =>
+    play(incident?.symptom ?? { args: String(stage.recording?.step ?? openLesson!.number) });
   byId('share').onclick = share;
   byId('save-scenario').onclick = () => saveFile(SCENARIO_FILE, new Blob([command.file!]));
   byId('transcript').onclick = () => {
@@ -84,23 +90,36 @@ export function setUpSimulation(): void {
   on('panelShown', refreshIfShown);
 }
 
-/** Prepares the step's standard run, which is recorded when the panel is shown. */
-export function resetSimulation(lesson: Lesson): void {
+function toggleControls(): void {
+  const controls = byId('controls');
+  controls.hidden = !controls.hidden;
+  byId('more').setAttribute('aria-expanded', String(!controls.hidden));
+  controls.scrollIntoView({ block: 'nearest' });
+}
+
+/** The command to use for a run that the open page quotes. */
+export function quotedRun(quoted: PlayCommand): PlayCommand {
+  return incident?.onWorkingCode(quoted) ?? quoted;
+}
+
+/** Prepares the step's standard run or the incident's symptom, which is recorded when the panel is shown. */
+export function resetSimulation(lesson: Lesson, article?: Article): void {
   recorder.cancel();
   openLesson = lesson;
-  command = { args: String(lesson.number) };
+  incident = article && new Incident(article, lesson);
+  command = quotedRun(incident?.symptom ?? { args: String(lesson.number) });
   view = undefined;
   isStale = true;
   isRecording = false;
-  stage.showNothing('Simulating…');
+  stage.showLoading();
 }
 
 /** Opens the panel with this run. */
 export function play({ view: wanted, ...wantedCommand }: LinkedRun): void {
   closeDialog();
   view = wanted as ViewName | undefined;
-  stage.showNothing('Simulating…');
-  void rerun(wantedCommand);
+  stage.showLoading();
+  void rerun(quotedRun(wantedCommand));
   revealPanel('simulation');
 }
 
@@ -114,6 +133,7 @@ export function controlNode(run: PlayCommand): void {
 
 /** A learner who edits code expects to see that code run, even if a lesson asked for the reference. */
 function returnToOwnCode(): void {
+  if (incident) return;
   recorder.cancel();
   if (flagValue(command, 'code') !== undefined || flagValue(command, 'design') !== undefined) {
     command = withoutFlags(command, 'code', 'design');
@@ -144,23 +164,27 @@ async function rerun(
   isStale = false;
   isRecording = true;
   flags.value = command.args;
+  byId('run-title').textContent = incident?.titleOf(command) ?? '';
+  byId('printed').hidden = true;
   byId('simulation').ariaBusy = 'true';
   byId('save-scenario').hidden = command.file === undefined;
   if (stage.recording?.author !== 'goal') showCodeChoice();
+  const { signal } = recorder;
   try {
-    const recording = await recorder.call('play', filesFor(command), command.args, view);
+    let recording = await recorder.call('play', filesFor(command), command.args, view);
+    showCodeChoice(recording.author);
+    if (incident && recording.author === 'goal') recording = { ...recording, author: 'reference' };
     const requested = recording.round === undefined ? FROM_THE_START : { position: recording.round, playing: false };
     isRecording = false;
     recorded = command;
     stage.said = said;
     stage.show(recording, head ?? requested, { compare });
     showSliders(lessons[recording.step - 1]!);
-    showCodeChoice(recording.author);
     updateAddress();
   } catch (error) {
-    if (error instanceof CancelledError) return;
+    const message = await describeError(error);
+    if (signal.aborted) return;
     isRecording = false;
-    const message = asSentence((error as Error).message);
     if (revertOnError && stage.recording) {
       // A slider can conflict with the scenario, for example by removing a node that a fault names.
       command = recorded;
@@ -182,11 +206,12 @@ function showCodeChoice(author?: Author): void {
   const own = byId('author').querySelector('button')!;
   own.disabled = author === 'goal';
   own.title = own.disabled ? 'Your code runs once you have written a gap' : '';
-  press('code', own.disabled ? 'solutions' : (flagValue(command, 'code') ?? 'steps'));
+  const code = own.disabled || author === 'reference' ? 'solutions' : (flagValue(command, 'code') ?? 'steps');
+  press('code', author === 'obvious' ? '' : code);
 }
 
 function updateAddress(): void {
-  history.replaceState(history.state, '', linkTo({ ...command, view }));
+  updateHistory({}, linkTo({ ...command, view }));
 }
 
 /** Applies a change from the next round on. The rounds before it stay the same, because runs are deterministic. */
@@ -225,16 +250,21 @@ function showControls(): void {
 
 function showSliders(lesson: Lesson): void {
   if (sliders?.step !== lesson.number) {
-    const controls = slidersFor(lesson, lessons[lesson.number - 2]).map((knob) =>
-      knobControl(knob, (value) => {
-        const { flag } = knobRow(knob.name as keyof Knobs);
-        void rerun(withFlag(withoutSpot(), flag, value), sameMoment(), { compare: true, revertOnError: true });
-      }),
-    );
-    byId('sliders').replaceChildren(...controls.map(({ element }) => element));
+    const { featured, others } = slidersFor(lesson);
+    const controls = [...featured, ...others].map(sliderFor);
+    const elements = controls.map(({ element }) => element);
+    byId('sliders').replaceChildren(...elements.slice(0, featured.length));
+    byId('other-sliders').replaceChildren(...elements.slice(featured.length));
     sliders = { step: lesson.number, controls };
   }
   for (const control of sliders.controls) control.show(stage.run!.settings);
+}
+
+function sliderFor(knob: Knob): KnobControl {
+  return knobControl(knob, (value) => {
+    const { flag } = knobRow(knob.name as keyof Knobs);
+    void rerun(withFlag(withoutSpot(), flag, value), sameMoment(), { compare: true, revertOnError: true });
+  });
 }
 
 function stepper(label: string, method: 'stepRound' | 'stepMessage'): HTMLElement {

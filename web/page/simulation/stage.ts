@@ -1,7 +1,7 @@
 /** Plays back a recording with the deck's drawing code. The simulation and the lessons' figures each have a stage. */
 import { button, el, setText } from '../../../src/canvas/draw/controls.ts';
-import { heightsSoFar } from '../../../src/canvas/draw/curves.ts';
-import { Legend } from '../../../src/canvas/draw/legend.ts';
+import { heightsSoFar, linesOf, type Line } from '../../../src/canvas/draw/curves.ts';
+import { SceneLegend } from '../../../src/canvas/draw/legend.ts';
 import { Picture } from '../../../src/canvas/draw/picture.ts';
 import { listenToPointer, type Pointed } from '../../../src/canvas/draw/pointer.ts';
 import { Surface } from '../../../src/canvas/draw/surface.ts';
@@ -17,12 +17,17 @@ import type { PageRecording } from '../../protocol.ts';
 import { asSentence, prefersStillness } from '../dom.ts';
 import { describeFault, showAuthor } from './author.ts';
 import { NodeNumbers } from './node-numbers.ts';
-import { summaryOf } from '../../../src/recording/views/views.ts';
+import { summaryOf, VIEWS } from '../../../src/recording/views/views.ts';
+import { isApplication } from '../../../src/sim/clients/workloads.ts';
+import { plural } from '../../../src/terminal/line.ts';
 
 /** The chart code sizes its labels for a projector. */
 const CHART_SCALE = 0.48;
+const SAMPLED = 'Only a sample of the messages is drawn. The counts include all of them.';
 
 export interface StageOptions extends Pick<Pointed, 'node'> {
+  /** Shown while there is nothing else to say. A stage without it, such as a figure's, has no commentary. */
+  readonly help?: string;
   /** Without this, dragging does nothing. */
   readonly cut?: Pointed['cut'];
   readonly changeView: (view: ViewName) => void;
@@ -39,7 +44,8 @@ export class Stage {
   said = '';
   readonly #options: StageOptions;
   readonly #chart = new Surface();
-  readonly #legend = new Legend();
+  readonly #legend = new SceneLegend();
+  readonly #counts = el('p', { class: 'counts' });
   readonly #numbers = new NodeNumbers();
   readonly #author = el('p', { hidden: '' });
   readonly #views = el('select', { 'aria-label': 'What the nodes show', hidden: '' });
@@ -62,13 +68,16 @@ export class Stage {
     this.element = el(
       'div',
       { class: 'stage' },
-      el('div', { class: 'title' }, this.#author, this.#views, this.#problem),
+      el('div', { class: 'title' }, this.#author, this.#views),
+      this.#problem,
+      this.#counts,
       network,
-      el('div', { class: 'key' }, this.#legend.list, this.#legend.counts, this.#conditions),
+      el('div', { class: 'key' }, this.#legend.list, this.#conditions),
       chart,
       this.#caption,
       el('div', { class: 'transport' }, this.#toggle, this.#slider, this.#round),
     );
+    this.#caption.hidden = options.help === undefined;
     this.#slider.oninput = () => this.#move((run) => run.seek(this.#slider.valueAsNumber));
     this.#views.onchange = () => options.changeView(this.#views.value as ViewName);
     const observer = new ResizeObserver(() => {
@@ -82,6 +91,7 @@ export class Stage {
       places: () => this.run?.places ?? [],
       flights: () => this.#picture?.flightsAt(this.run!.head.position) ?? [],
       cuts: options.cut !== undefined,
+      scrollsOnTouch: true,
       node: options.node,
       cut: (line) => options.cut?.(line),
       message: ({ flight }) => this.#move((run) => run.pause(), flight),
@@ -113,12 +123,18 @@ export class Stage {
     this.#views.hidden = recording.views.length < 2;
     showAuthor(this.#author, recording.author);
     setText(this.#problem, recording.fault ? describeFault(recording.fault) : (recording.note ?? ''));
-    this.element.classList.remove('empty');
+    this.element.classList.remove('empty', 'loading');
+    this.element.classList.toggle('application', isApplication(recording.view));
     this.#update();
   }
 
   showProblem(text: string): void {
     setText(this.#problem, text);
+  }
+
+  showLoading(): void {
+    this.showNothing('Simulating…');
+    this.element.classList.add('loading');
   }
 
   /** Replaces the picture with a message. */
@@ -131,6 +147,7 @@ export class Stage {
     showAuthor(this.#author, undefined);
     setText(this.#problem, text);
     this.element.classList.add('empty');
+    this.element.classList.remove('loading');
     this.#options.moved?.();
   }
 
@@ -196,9 +213,11 @@ export class Stage {
     });
     this.#chart.paint((context, width, height) => {
       context.scale(CHART_SCALE, CHART_SCALE);
-      picture.paintChart(context, width / CHART_SCALE, height / CHART_SCALE, position);
+      picture.paintChart(context, width / CHART_SCALE, height / CHART_SCALE, position, { hasKey: false });
     });
-    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), recording, round);
+    const { flights } = recording.frames[round]!.motion!;
+    const curves = (): Line[] => (recording.view === 'calls' ? [] : linesOf(run, round));
+    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), flights, curves);
     setText(this.#conditions, describeConditions(recording.scenario, inEffect).join('\n'));
     setText(this.#toggle, playing ? 'Pause' : 'Play');
     setText(this.#caption, this.#captionOf(run, recording));
@@ -208,6 +227,7 @@ export class Stage {
     this.#reported = state;
     this.network.canvas.ariaLabel = `The network of ${recording.scenario.nodes} nodes in round ${round}`;
     this.#chart.canvas.ariaLabel = recording.view === 'calls' ? 'Picks per node' : picture.curveWords(position);
+    this.#counts.replaceChildren(...countsIn(recording, round).map((count) => el('span', {}, `${count} `)));
     this.#slider.value = String(round);
     setText(this.#round, `Round ${round} of ${run.finalRound}`);
     this.#options.moved?.();
@@ -222,8 +242,15 @@ export class Stage {
   #captionOf({ head, end }: Run, recording: PageRecording): string {
     if (this.#message !== undefined) return describeFlight(this.#message);
     if (head.position >= end && recording.fault === undefined) return asSentence(summaryOf(recording));
-    return this.said;
+    return this.said || (recording.isSampled ? SAMPLED : (this.#options.help ?? ''));
   }
+}
+
+function countsIn(recording: PageRecording, round: number): string[] {
+  const frame = recording.frames[round]!;
+  const counts = VIEWS[recording.view].counts(recording, frame);
+  if (recording.view !== 'beliefs' || frame.everFalselyDead === 0) return counts;
+  return [...counts, `${plural(frame.everFalselyDead, 'live node')} declared dead so far`];
 }
 
 function restartAt(run: Run): number {

@@ -5,6 +5,7 @@ const MOST_PRINTED = 20_000;
 /** Keeps what the code prints, up to a limit: there is no way out of the realm for it. */
 export class Printer {
   text = '';
+  readonly #counts = new Map<string, number>();
 
   readonly console = Object.freeze({
     log: (...values: unknown[]) => this.#print(values),
@@ -15,7 +16,9 @@ export class Printer {
     table: (rows: unknown) => this.#print([rows]),
     dir: (value: unknown) => this.#print([value]),
     trace: (...values: unknown[]) => this.#print(values),
-    assert: () => {},
+    assert: (condition: unknown, ...values: unknown[]) => {
+      if (!condition) this.#print([values.length === 0 ? 'Assertion failed' : 'Assertion failed:', ...values]);
+    },
     time: () => {},
     timeEnd: () => {},
     group: (...values: unknown[]) => this.#print(values),
@@ -27,8 +30,12 @@ export class Printer {
     profile: () => {},
     profileEnd: () => {},
     clear: () => {},
-    count: () => {},
-    countReset: () => {},
+    count: (label = 'default') => {
+      const count = (this.#counts.get(label) ?? 0) + 1;
+      this.#counts.set(label, count);
+      this.#print([`${label}: ${count}`]);
+    },
+    countReset: (label = 'default') => void this.#counts.delete(label),
   });
 
   #print(values: readonly unknown[]): void {

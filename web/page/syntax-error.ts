@@ -1,0 +1,18 @@
+/** Sucrase blames a syntax error on the start of the enclosing function, so TypeScript supplies the location. */
+import type { Files, Problem } from '../protocol.ts';
+import { asSentence } from './dom.ts';
+import { language } from './editor/language.ts';
+import { currentFiles } from './store.ts';
+import { WorkerError } from './worker-client.ts';
+
+export async function syntaxErrorIn(files: Files, path: string): Promise<Problem | undefined> {
+  const problems = await language.call('problems', files, path).catch(() => []);
+  return problems.find(({ isSyntax }) => isSyntax);
+}
+
+/** Why a simulation or an experiment did not run. */
+export async function describeError(error: unknown): Promise<string> {
+  const path = error instanceof WorkerError ? error.uncompiled : undefined;
+  const problem = path === undefined ? undefined : await syntaxErrorIn(currentFiles(), path);
+  return problem ? `Syntax error in ${path}:${problem.line}: ${problem.message}` : asSentence((error as Error).message);
+}

@@ -1,0 +1,49 @@
+/** Lays out the shared wording of a test result. Everything that comes from learner code is inserted as text. */
+import { button, el } from '../../src/canvas/draw/controls.ts';
+import { explanationIn, type Explanation } from '../../src/runner/tests/explanation.ts';
+import { isWaiting, required } from '../../src/runner/tests/outcome.ts';
+import { textOf, type Line } from '../../src/terminal/line.ts';
+import type { Files, Lesson, TestReport } from '../protocol.ts';
+import { focusEditor } from './editor/editor.ts';
+import { commandButton } from './lesson/commands.ts';
+
+export function renderResult(lesson: Lesson, { outcome, lines, replays }: TestReport): HTMLElement[] {
+  const paragraphs = (some: readonly Line[]): HTMLElement[] =>
+    some.filter((line) => textOf(line).trim() !== '').map((line) => renderLine(lesson, line));
+  const card = (title: string, ...content: Node[]): HTMLElement =>
+    el('div', { class: 'failure' }, el('h2', {}, title), ...content);
+  if (outcome.trouble) return [card('The tests cannot run', ...paragraphs(lines))];
+  const failed = required(outcome).find((test) => !test.passed && !isWaiting(outcome.gaps, test));
+  if (failed === undefined) return paragraphs(lines);
+
+  // The lines are the title, the message, its location, an empty line, and the counts.
+  const { title, message = '' } = failed;
+  const explanation = explanationIn(message);
+  const end = lines.findLastIndex((line) => line.length === 0);
+  const location = paragraphs(lines.slice(1 + message.split('\n').length, end));
+  const body = explanation ? renderExplanation(explanation, replays) : el('p', {}, message);
+  return [card(title, body, ...location), el('div', { class: 'dim' }, ...paragraphs(lines.slice(end)))];
+}
+
+export function withInlineCode(text: string): (string | Node)[] {
+  return text.split(/`([^`]+)`/).map((part, index) => (index % 2 === 1 ? el('code', {}, part) : part));
+}
+
+function renderExplanation({ did, expected, because, replay }: Explanation, replays: Files): HTMLElement {
+  // Values on several lines may be aligned in columns.
+  const values = (text: string): HTMLElement => el('dd', { class: text.includes('  ') ? 'columns' : '' }, text);
+  const list = el('dl', { class: 'explanation' });
+  list.append(el('dt', {}, 'Your code'), values(did), el('dt', {}, 'Expected'), values(expected));
+  list.append(el('dt', {}, 'Because'), el('dd', {}, ...withInlineCode(because.replaceAll('\n', ' '))));
+  if (replay !== undefined) list.append(el('dt', {}, 'Replay'), el('dd', {}, commandButton(replay, replays) ?? replay));
+  return list;
+}
+
+function renderLine(lesson: Lesson, line: Line): HTMLElement {
+  const spans = line.map(({ text, style }, index) => {
+    const [path, number] = text.split(':');
+    if (style === 'place' && path === lesson.path) return button(text, () => focusEditor(Number(number)), 'link');
+    return index === 0 ? text.trimStart() : text;
+  });
+  return el('p', {}, ...spans);
+}

@@ -1,0 +1,88 @@
+/** Rewrites compiled learner code, without moving any line. */
+import { parser } from '@lezer/javascript';
+
+/** Insertions at the same offset appear in the order in which they are added. */
+interface Insertion {
+  readonly at: number;
+  readonly text: string;
+}
+
+const FUNCTION = /^(FunctionDeclaration|FunctionExpression|ArrowFunction|MethodDeclaration|Property)$/;
+const MAX_FRAMES = 20;
+const frameCounts = new WeakMap<Error, number>();
+
+/** Puts each loop in a block with a counter of its own, and reports that counter in every iteration. */
+export function instrumentLoops(code: string): string {
+  const insertions: Insertion[] = [];
+  const isLoop = (name: string): boolean => /^(For|While|Do)Statement$/.test(name);
+  parser.parse(code).iterate({
+    enter({ name, from, to, node }) {
+      if (isLoop(name)) {
+        // `continue` needs its label directly on the loop.
+        let statement = node;
+        while (statement.parent?.name === 'LabeledStatement') statement = statement.parent;
+        insertions.push({ at: statement.from, text: '{let __n = 0; ' });
+      } else if (/^For(In|Of)?Spec$/.test(name)) {
+        // This prefix works on any statement, with or without braces.
+        insertions.push({ at: to, text: 'if (__count(++__n)); else ' });
+      } else if (name === 'ParenthesizedExpression' && isLoop(node.parent!.name)) {
+        insertions.push({ at: from + 1, text: '__count(++__n), ' });
+      }
+    },
+    leave({ name, to }) {
+      if (isLoop(name)) insertions.push({ at: to, text: '}' });
+    },
+  });
+  return insert(code, insertions);
+}
+
+function insert(code: string, insertions: Insertion[]): string {
+  insertions.sort((a, b) => a.at - b.at);
+  return insertions.reduceRight((result, { at, text }) => result.slice(0, at) + text + result.slice(at), code);
+}
+
+/**
+ * WebKit's stacks have no file or line for evaluated code, and omit the callers of tail calls. This makes each function
+ * track its current statement, and report it to `addFrame` when an error passes through.
+ */
+export function instrumentFrames(code: string): string {
+  const insertions: Insertion[] = [];
+  const lineStarts = [0, ...[...code.matchAll(/\n/g)].map(({ index }) => index + 1)];
+  const lineAt = (offset: number): number => lineStarts.findLastIndex((start) => start <= offset) + 1;
+  const open = (from: number): string => `let __line = ${lineAt(from)}; try {`;
+  const close = (from: number, to: number): string =>
+    `} catch (error) { __frame(error, __line, ${lineAt(from)}, ${lineAt(to)}); throw error; }`;
+  parser.parse(code).iterate({
+    enter({ name, from, to, node: { parent } }) {
+      if (parent === null) return;
+      if (name === 'Block' && FUNCTION.test(parent.name)) {
+        insertions.push({ at: from + 1, text: open(from) });
+      } else if (parent.name === 'ArrowFunction' && to === parent.to) {
+        insertions.push({ at: from, text: `{${open(from)} return ` });
+      } else if (/(Statement|Declaration)$/.test(name) && /^(Script|Block|SwitchBody)$/.test(parent.name)) {
+        insertions.push({ at: from, text: `;__line = ${lineAt(from)};` });
+      }
+    },
+    leave({ name, from, to, node: { parent } }) {
+      if (parent === null) return;
+      if (name === 'Block' && FUNCTION.test(parent.name)) {
+        insertions.push({ at: to - 1, text: close(from, to) });
+      } else if (parent.name === 'ArrowFunction' && to === parent.to) {
+        insertions.push({ at: to, text: `${close(from, to)}}` });
+      }
+    },
+  });
+  return `${open(0)}${insert(code, insertions)}\n${close(0, code.length)}`;
+}
+
+/** Adds a frame for the function on lines `first` to `last`, whose current statement starts on line `statement`. */
+export function addFrame(path: string, error: unknown, statement: number, first: number, last: number): void {
+  if (!(error instanceof Error)) return;
+  const count = frameCounts.get(error) ?? 0;
+  if (count === MAX_FRAMES) return;
+  frameCounts.set(error, count + 1);
+  // WebKit does record the line that created the error, which is more exact if it is in this function.
+  const { line = 0, sourceURL } = error as { line?: number; sourceURL?: string };
+  const isOrigin = count === 0 && !sourceURL && line >= first && line <= last;
+  Reflect.set(error, 'stack', `${error.stack}\n@/${path}:${isOrigin ? line : statement}:1`);
+}
