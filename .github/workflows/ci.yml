@@ -15,10 +15,11 @@ jobs:
       matrix:
         node: [20, 26]
     runs-on: ubuntu-latest
-    # Debian packages both Chromium and Serf, which .ci/run installs.
+    # Debian packages the three browsers and Serf, which .ci/run installs.
     container:
       image: node:${{ matrix.node }}-bookworm
-      options: --init
+      # Firefox and WebKit run in a network namespace that has only loopback.
+      options: --init --cap-add SYS_ADMIN --cap-add NET_ADMIN
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4

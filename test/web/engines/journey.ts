@@ -1,0 +1,58 @@
+/** Edit, fail, fix, simulate, reload. Arguments: firefox or webkit, the page's URL, and an empty folder. */
+import assert from 'node:assert/strict';
+import { eventually, startFirefox, startWebKit } from './drivers.ts';
+
+const [engine, url, home] = process.argv.slice(2);
+const driver = await (engine === 'firefox' ? startFirefox : startWebKit)(home!);
+const run = (script: string, ...args: string[]) => driver('ExecuteScript', { script, args });
+const click = (selector: string) => run('document.querySelector(arguments[0]).click()', selector);
+
+function expectText(selector: string, expected: string): Promise<string> {
+  return eventually(async () => {
+    const text = String(await run('return document.querySelector(arguments[0]).textContent', selector));
+    assert.ok(text.includes(expected), `${selector} should contain "${expected}": ${text}`);
+    return text;
+  });
+}
+
+async function type(text: string): Promise<void> {
+  const actions = text.split('').flatMap((value) => [
+    { type: 'keyDown', value },
+    { type: 'keyUp', value },
+  ]);
+  await driver('PerformActions', { actions: [{ type: 'key', id: 'keyboard', actions }] });
+}
+
+await driver('Navigate', { url: `${url}#1` });
+const [line] = /\d+/.exec(await expectText('#tests .primary', 'Go to line'))!;
+await run('document.body.dataset.errors = ""; onerror = (message) => { document.body.dataset.errors += message; }');
+await click('#tests .primary');
+await type('return members.no.such;');
+await expectText('#tests', 'TypeError');
+await expectText('#tests', `select-peers.ts:${line}`);
+await click('[data-panel=simulation]');
+await expectText('#simulation .notice', `select-peers.ts:${line}`);
+
+await click('#tests .failure .link');
+await run(
+  'document.execCommand("insertText", false, arguments[0])',
+  'const rest = members.filter((id) => id !== self); const length = Math.min(fanout, rest.length); ' +
+    'return Array.from({ length }, () => rest.splice(random.int(rest.length), 1)[0]!); // ',
+);
+await expectText('#tests', 'Step 1 is done');
+
+// Each switch is recorded in the history entry, which WebKit allows only 100 times in a row.
+await run(`for (let i = 0; i < 60; i++) {
+  for (const name of ['tests', 'simulation']) document.querySelector('[data-panel=' + name + ']').click();
+}`);
+await expectText('#simulation .author', 'Your code');
+await expectText('#simulation .round', 'of 20');
+assert.equal(await run('return document.body.dataset.errors'), '');
+await eventually(async () => assert.equal(await run('return history.state.panel'), 'simulation'));
+
+await driver('Refresh');
+await eventually(async () => assert.equal(await run('return "errors" in document.body.dataset'), false));
+await expectText('#tests', 'Step 1 is done');
+await expectText('#simulation .round', 'of 20');
+console.log('The journey is complete.');
+process.exit(0);
