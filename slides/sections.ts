@@ -3,7 +3,7 @@ import { minutesOf, PATHS, slidesOf, type Path, type Slide } from './slides.ts';
 interface Section {
   /** Its file in content/, without the ending. */
   readonly name: string;
-  /** In the decks of the full day and longer only. */
+  /** Left out of the 90-minute and half-day workshops. */
   readonly dayOnly?: true;
 }
 
@@ -18,6 +18,8 @@ export const SECTIONS: readonly Section[] = [
   { name: 'failure-detection' },
   { name: 'suspicion', dayOnly: true },
   { name: 'anti-entropy', dayOnly: true },
+  { name: 'applications', dayOnly: true },
+  { name: 'incidents', dayOnly: true },
   { name: 'cluster', dayOnly: true },
   { name: 'in-the-wild' },
   { name: 'next' },
@@ -25,7 +27,7 @@ export const SECTIONS: readonly Section[] = [
 
 /** The sections that come with the workshop. If you delete the row of one, it stays out. */
 const GIVEN = `opening why-gossip peer-selection push merge rumor-decay failure-detection suspicion anti-entropy cluster
-  in-the-wild next`.split(/\s+/);
+  applications incidents in-the-wild next`.split(/\s+/);
 
 /** The path that the address of the page asks for. */
 export function pathIn(address: URLSearchParams): Path {
@@ -39,7 +41,7 @@ export function deckOf(path: Path, texts: Readonly<Record<string, string>>): Sli
   // A file without a slide is taken for notes.
   const own = Object.keys(texts).filter((name) => !known.includes(name) && /<!--\s*minutes/.test(texts[name]!));
   const all = [...SECTIONS.slice(0, -1), ...own.sort().map((name): Section => ({ name })), ...SECTIONS.slice(-1)];
-  const shown = all.filter(({ dayOnly }) => dayOnly !== true || path === 'day' || path === 'all');
+  const shown = all.filter(({ dayOnly }) => dayOnly !== true || (path !== '90' && path !== 'half'));
   const slides = shown.flatMap(({ name }) => {
     const text = texts[name];
     if (text === undefined) throw new Error(`slides/content/${name}.md is missing, but slides/sections.ts lists it`);

@@ -299,12 +299,23 @@ export class GossipSim extends HTMLElement {
     const position = this.#shown();
     const answer = this.#answers.to(run);
     this.#layout.network.paint((ctx, width, height) => this.#picture.paintNetwork(ctx, width, height, position, this.#dragged, answer?.chain));
-    this.#layout.chart.paint((ctx, width, height) => this.#picture.paintChart(ctx, width, height, position));
+    for (const sim of [this, ...this.#partners()]) sim.#paintChart();
     const beside = [run.film, run.now.round, run.head.playing, run.said, this.#picture.looksAt(position), run.film.fault];
     if (inFrames && run.asked === undefined && beside.every((each, i) => each === this.#beside[i])) return;
     this.#beside = beside;
     this.#layout.show(run, this.#picture, position, answer);
     this.#layout.fault(run.film.fault?.sentence);
+  }
+
+  /** The other simulations of a comparison that chart the same quantity. */
+  #partners(): GossipSim[] {
+    const sims = [...(this.closest('.pair')?.querySelectorAll<GossipSim>('gossip-sim') ?? [])];
+    return sims.filter((sim) => sim !== this && sim.film?.view === this.film!.view);
+  }
+
+  #paintChart(): void {
+    this.#run!.paired = this.#partners().map((sim) => sim.#run!);
+    this.#layout.chart.paint((ctx, width, height) => this.#picture.paintChart(ctx, width, height, this.#shown()));
   }
 
   /** The figures of the moment on screen. */

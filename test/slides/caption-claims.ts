@@ -1,7 +1,7 @@
 import type { Counters, Frame } from '../../src/recording/recording.ts';
 
 /** A round at which a slide's simulation pauses, with its caption. */
-export interface Moment extends Counters, Pick<Frame, 'knowing' | 'holders' | 'falsePositives'> {
+export interface Moment extends Counters, Pick<Frame, 'knowing' | 'holders' | 'falsePositives' | 'clients'> {
   readonly hot: number;
   readonly believers: number;
   readonly accused: number;
@@ -25,6 +25,10 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   [
     'The replicas have diverged',
     ({ holders }) => holders.every((count) => count > 10) && holders[0]! + holders[1]! === 40,
+  ],
+  [
+    'agree, and more than half of the 200 likes are gone',
+    ({ clients }) => clients?.truth === '200' && clients.isConverged && Number(clients.shown[0]) < 100,
   ],
   ['flipping back and forth', ({ holders }) => holders.every((count) => count > 3)],
   ['“b” wins', ({ holders }) => holders[1] === 40],

@@ -83,9 +83,9 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
         if (sim.stops.length > 0 && sim.position > 0) return { fault: `shows its answer: ${sim.stops[0]!.words}`, moments: [] };
         sim.showPoster();
         const moments = sim.stops.map(({ round, words }): Moment => {
-          const { total, knowing, holders, falsePositives, spreading, opinions, falselyDead, called } = sim.film!.frames[round]!;
+          const { total, knowing, holders, falsePositives, spreading, opinions, falselyDead, called, clients } = sim.film!.frames[round]!;
           const counts = { ...total, knowing, holders, falsePositives, hot: spreading, believers: opinions[0]?.dead ?? 0, accused: falselyDead };
-          return { ...counts, words, nodes: sim.scenario!.nodes, calls: [...called] };
+          return { ...counts, clients, words, nodes: sim.scenario!.nodes, calls: [...called] };
         });
         return { fault: sim.film?.fault?.sentence ?? (sim.position > 0 ? '' : 'does not move'), moments };
       });

@@ -1,7 +1,7 @@
 /**
  * Takes a picture of every slide, and lays nine on a sheet, to be looked at:
  *
- *     node --import tsx test/slides/screenshots.ts [width] [height] [from] [to] [90|half|day|all] [light]
+ *     node --import tsx test/slides/screenshots.ts [width] [height] [from] [to] [90|half|day|all|talk] [light]
  *
  * The pictures go to dist/slides/shots/. A simulation is shown at its poster round, a question also before it is answered.
  */

@@ -54,6 +54,19 @@ describe.skipIf(SKIP)('explanatory slides', () => {
     expect(await visible('.said')).toEqual([]);
   });
 
+  test('a chart is redrawn when the one beside it raises their shared scale', async () => {
+    await show('Ten nodes, 100 rounds. Which is biased?');
+    const [before, after] = await page.locator('section.present gossip-sim').evaluateAll((sims) => {
+      const [left, right] = sims as GossipSim[];
+      const chart = right!.shadowRoot!.querySelector<HTMLCanvasElement>('.chart canvas')!;
+      right!.seek(10);
+      const alone = chart.toDataURL();
+      left!.seek(100);
+      return [alone, chart.toDataURL()];
+    });
+    expect(after).not.toBe(before);
+  });
+
   test('the print view shows every row and answer, and no legend squeezes a chart', async () => {
     await page.goto(`${inject('deck')}?view=print&path=all`);
     await page.waitForSelector('body[data-printable]');

@@ -6,19 +6,20 @@ export interface Bars {
   readonly calls: Uint32Array;
   readonly fanout: number;
   readonly rounds: number;
+  /** The count at the top of the chart. */
+  readonly top: number;
 }
 
 const TOP = 42;
 const LABEL_WIDTH = 56;
 
 /** Draws how often each node was called, against what a fair choice would give. */
-export function paintBars(ctx: CanvasRenderingContext2D, width: number, height: number, { calls, fanout, rounds }: Bars): void {
+export function paintBars(ctx: CanvasRenderingContext2D, width: number, height: number, { calls, fanout, rounds, top }: Bars): void {
   ctx.clearRect(0, 0, width, height);
   if (height < LEAST_HEIGHT) return;
   ctx.font = FONT;
   const fair = fanout * rounds;
-  const most = Math.max(8, fair * 1.5, ...calls);
-  const y = (count: number): number => TOP + (1 - count / most) * (height - TOP - BOTTOM);
+  const y = (count: number): number => TOP + (1 - count / top) * (height - TOP - BOTTOM);
   const step = (width - LEFT - RIGHT) / calls.length;
   ctx.fillStyle = GRAY;
   calls.forEach((count, node) => ctx.fillRect(LEFT + node * step + step * 0.15, y(count), step * 0.7, y(0) - y(count)));

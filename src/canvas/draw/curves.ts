@@ -16,7 +16,19 @@ export interface Line {
 }
 
 /** The count at the top of the chart. Undefined if the chart shows percentages. */
-export function topOf({ film, earlier = [] }: Run): number | undefined {
+export function topOf(run: Run): number | undefined {
+  const top = ownTop(run);
+  if (top === undefined) return undefined;
+  return Math.max(top, ...run.paired.map((other) => ownTop(other) ?? 0));
+}
+
+/** The count at the top of the bar chart, which leaves room above the expected number of picks. */
+export function topOfBars(run: Run): number {
+  const counts = [run, ...run.paired].flatMap(({ settings, now, frame }) => [1.5 * settings.fanout * now.round, ...(frame?.called ?? [])]);
+  return Math.max(8, ...counts);
+}
+
+function ownTop({ film, earlier = [] }: Run): number | undefined {
   if (film === undefined) return undefined;
   const chart = VIEWS[film.view].chart(film);
   return chart.outOf === undefined ? Math.max(topOfChart(chart, film), ...earlier) : undefined;

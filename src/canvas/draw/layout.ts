@@ -1,5 +1,6 @@
 import { runCommand, runQuery } from '../../course/scenario/link.ts';
 import { STEPS } from '../../course/content/steps.ts';
+import { isApplication } from '../../sim/clients/workloads.ts';
 import type { Answer } from '../model/answer.ts';
 import type { Run } from '../model/run.ts';
 import { roundAt } from '../model/playhead.ts';
@@ -93,6 +94,11 @@ export class Layout {
   #tellRun({ film, settings }: Run): void {
     const step = STEPS.find(({ number }) => number === settings.step);
     if (film === undefined || step === undefined) return;
+    // `play` runs applications only on step 07, so no command or link reproduces this run.
+    if (isApplication(settings.view)) {
+      this.#link.hidden = true;
+      return;
+    }
     const query = runQuery(step, film.scenario);
     this.#link.hidden = query === undefined;
     this.#link.href = `?${query ?? ''}`;

@@ -8,7 +8,7 @@ import { roundAt } from '../model/playhead.ts';
 import { warpOf, type Warp } from '../model/warp.ts';
 import { paintBars } from './bars.ts';
 import { paintCurve } from './chart.ts';
-import { linesOf, topOf } from './curves.ts';
+import { linesOf, topOf, topOfBars } from './curves.ts';
 import { Layer } from './surface.ts';
 import { looksOf, type Look, type Looks } from './looks.ts';
 import type { MovingFlight } from './messages.ts';
@@ -79,12 +79,13 @@ export class Picture {
     if (film === undefined) return;
     const { round } = roundAt(position);
     const column = Math.round((position / film.scenario.rounds) * ctx.canvas.width);
-    const now = [film, earlier, width, height, ctx.canvas.width, column, round, settings.view, settings.theory];
+    const paired = this.#run.paired.flatMap((other) => [other.film, other.now.round]);
+    const now = [film, earlier, width, height, ctx.canvas.width, column, round, settings.view, settings.theory, ...paired];
     if (now.every((each, i) => each === this.#still[i])) return;
     this.#still = now;
     if (settings.view === 'calls') {
       const calls = film.frames[round]!.called;
-      paintBars(ctx, width, height, { calls, fanout: settings.fanout, rounds: round });
+      paintBars(ctx, width, height, { calls, fanout: settings.fanout, rounds: round, top: topOfBars(this.#run) });
       return;
     }
     paintCurve(ctx, width, height, { lines: linesOf(this.#run, round), rounds: film.scenario.rounds, position, top: topOf(this.#run), hasKey }, this.#axes);

@@ -26,6 +26,8 @@ export class Run {
   head: Playhead = START;
   /** The curve of the run before this one. */
   earlier: readonly number[] | undefined;
+  /** The runs shown beside this one. Their charts share a vertical scale. */
+  paired: readonly Run[] = [];
   cutLine: Across | undefined;
   places: readonly Point[] = [];
   /** The node that is done something to, unless another one is clicked. */

@@ -6,7 +6,7 @@ import { isFile } from '../../course/source/imported-files.ts';
 import { filesIn, hasSolutions, readText } from '../../course/content/material.ts';
 import { styledSolution } from '../../course/content/variants.ts';
 import { questionsOf } from '../../course/content/questions.ts';
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, STEPS } from '../../course/content/steps.ts';
 import { mistakesOf } from '../../course/content/variants.ts';
 import { inlineImages } from './images.ts';
 import { originOf, repositoryOf } from './repository.ts';
@@ -59,7 +59,7 @@ function decodedSource(file: string): string | undefined {
 }
 
 function courseModule(): string {
-  const questions = STEPS.map((step) => [step.number, questionsOf(ROOT, step).guess]);
+  const questions = ALL_STEPS.map((step) => [step.number, questionsOf(ROOT, step).guess]);
   const sections = filesIn(ROOT, 'slides/content').filter((name) => /^[^.].*\.md$/.test(name));
   const slides = sections.map((name) => readText(ROOT, `slides/content/${name}`)).join('\n');
   const referenced = new Set([...slides.matchAll(/ mistake="([^"]+)"/g)].map(([, title]) => title));

@@ -1,5 +1,5 @@
 import { gapsIn } from '../../course/content/gaps.ts';
-import { STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { withoutComments } from '../../course/content/without-comments.ts';
 import { withoutFences } from '../../course/content/without-fences.js';
 
@@ -26,7 +26,7 @@ export function withSolutionExcerpts(
   const lines = markdown.split('\n').map((line, index) => {
     const [, number, names, omitted] = PLACEHOLDER.exec(prose[index] ?? '') ?? [];
     if (names === undefined) return line;
-    const step = STEPS[Number(number) - 1];
+    const step = ALL_STEPS[Number(number) - 1];
     if (step === undefined) {
       warn(`${line}: there is no step ${number}`);
       return FALLBACK;

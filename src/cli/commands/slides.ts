@@ -5,16 +5,16 @@ import { UsageError, type Arguments, type Command } from '../../terminal/usage.t
 import { BLOCKED_PORTS } from '../arguments/browser-ports.ts';
 
 const COMMANDS = ['serve', 'build', 'pdf'];
-const PATHS = ['90', 'half', 'day', 'all'];
+const PATHS = ['90', 'half', 'day', 'all', 'talk'];
 
 /** The instructor's slides: served, built into one file, or printed. */
 export const slides: Command = {
   name: 'slides',
   summary: "Serve, build or print the instructor's slides.",
-  usage: '[serve|build|pdf] [--port N] [--path 90|half|day|all]',
+  usage: '[serve|build|pdf] [--port N] [--path 90|half|day|all|talk]',
   flags: {
     port: { type: 'string', value: 'N', help: 'serve: the port to try first (default 5173)' },
-    path: { type: 'string', value: 'WHICH', help: 'pdf: which slides to print: 90 (minutes), half (a day, the default), day or all' },
+    path: { type: 'string', value: 'WHICH', help: 'pdf: which slides to print: 90 (minutes), half (a day, the default), day, all or talk' },
   },
   examples: [
     'node rumor slides          press S for speaker view; add ?path=90 to the URL for the 90-minute path,',
@@ -47,6 +47,7 @@ async function serveUntilStopped(port: number): Promise<number> {
   say(`Slides          ${url}   (press S for speaker view)`);
   say(`90-minute path  ${url}?path=90`);
   say(`Full day        ${url}?path=day`);
+  say(`35-minute talk  ${url}?path=talk`);
   say(`Your own steps  ${url}?code=steps`);
   say('Press Ctrl-C to stop.');
   await new Promise((stop) => {

@@ -56,7 +56,7 @@ describe('what makes no sense gets one sentence that says what is allowed', () =
     [['play', '2', '--plain', '--svg', 'run.svg'], '--svg and --cast cannot be combined with --json or --plain'],
     [['lab', '--json', '--plain'], '--json and --plain cannot be used together'],
     [['step', '0'], 'there is no step "0"'],
-    [['slides', 'pdf', '--path', 'week'], '--path week: expected one of 90, half, day, all'],
+    [['slides', 'pdf', '--path', 'week'], '--path week: expected one of 90, half, day, all, talk'],
     [['slides', 'build', '--path', 'day'], '--path applies only to slides pdf; in a browser, add ?path=day to the URL'],
     [['hunt', '1'], 'hunt 1: only steps 2 to 7 can be searched'],
     [['liar', '4', '5'], 'liar 4 5: expected a step, then one liar number from 1 to 4'],

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { filesIn } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { deckOf, SECTIONS as ROWS } from '../../../slides/sections.ts';
-import { isExercise, minutesOf, type Path, type Slide } from '../../../slides/slides.ts';
+import { isExercise, minutesOf, PATHS, slidesOf, textOf, type Path, type Slide } from '../../../slides/slides.ts';
 
 const CONTENT = join(ROOT, 'slides', 'content');
 const texts = Object.fromEntries(
@@ -15,7 +15,8 @@ const workshop = readFileSync(join(ROOT, 'WORKSHOP.md'), 'utf8');
 /** Which section of the deck a row of an agenda is about, by a word in it. */
 const SECTIONS: Readonly<Record<string, string>> = {
   opening: 'opening', 'why gossip': 'why-gossip', 'step 01': 'peer-selection', 'step 02': 'push', 'step 03': 'merge', 'step 04': 'rumor-decay',
-  'step 05': 'failure-detection', 'step 06': 'suspicion', 'step 07': 'anti-entropy', 'step 08': 'cluster', 'in the wild': 'in-the-wild', 'what next': 'next',
+  'step 05': 'failure-detection', 'step 06': 'suspicion', 'step 07': 'anti-entropy', 'step 08': 'cluster', 'in the wild': 'in-the-wild',
+  'step 10': 'applications', '[incidents]': 'incidents', recap: 'next',
 };
 
 interface Row {
@@ -28,8 +29,8 @@ interface Row {
 /** The agenda below this heading of WORKSHOP.md. Times are minutes after midnight, or after the beginning. */
 function agenda(heading: string): Row[] {
   const part = workshop.split(/^###? /m).find((text) => text.startsWith(`${heading}\n`))!;
-  return [...part.matchAll(/^\| (\d+):(\d\d) \| ?(\d*) ?\| (.*?) \| ?(.*?) ?\|$/gm)].map(([, hours, minutes, takes, what, more]) => ({
-    from: Number(hours) * 60 + Number(minutes), minutes: Number(takes), what: what!, more: more!,
+  return [...part.matchAll(/^\| (\d+):(\d\d) \| ?(\d*) ?\| (.*?) \|(?: ?(.*?) ?\|)?$/gm)].map(([, hours, minutes, takes, what, more]) => ({
+    from: Number(hours) * 60 + Number(minutes), minutes: Number(takes), what: what!, more: more ?? '',
   }));
 }
 
@@ -37,7 +38,7 @@ const sectionOf = ({ what }: Row): string | undefined => SECTIONS[Object.keys(SE
 const sum = (slides: readonly Slide[], path: Path): number => slides.reduce((total, slide) => total + minutesOf(slide, path), 0);
 const handsOn = (slide: Slide, path: Path): boolean => isExercise(slide, path) || slide.markdown.includes('\nnpm start\n');
 
-const AGENDAS = [['90 minutes', '90', 90], ['Half a day', 'half', 240], ['A full day', 'day', 480]] as const;
+const AGENDAS = [['90 minutes', '90', 90], ['Half a day', 'half', 240], ['A full day', 'day', 480], ['A 35-minute talk', 'talk', 35]] as const;
 
 describe.each(AGENDAS)('the agenda of %s in WORKSHOP.md', (heading, path, length) => {
   const rows = agenda(heading);
@@ -78,6 +79,21 @@ test('all slides are those of the full day, and the exercise that it leaves for 
   expect(more.map(({ section, classes }) => [section, classes])).toEqual([['cluster', 'exercise']]);
   const box = new RegExp(`\\| \\[08 Cluster\\].*\\| ${minutesOf(more[0]!, 'all')} min \\|`);
   expect(workshop).toMatch(box);
+});
+
+test.each(PATHS)('path %s shows the lost likes after merge, a recap and the credits', (path) => {
+  const text = deckOf(path, texts).map((slide) => textOf(slide, path)).join('');
+  expect(text).toMatch(/applies the same rule[^]*view="counter"[^]*never stops[^]*## Recap[^]*Rootconf/);
+  expect(text).not.toMatch(/\{[\w ]+: /);
+});
+
+test('the talk asks for no laptop', () => {
+  for (const slide of deckOf('talk', texts)) expect(textOf(slide, 'talk')).not.toMatch(/your turn|laptop|watch mode/i);
+});
+
+test('text can name several paths, and the talk shows the text of the 90-minute path', () => {
+  const [slide] = slidesOf('x', '<!-- minutes=1 talk=1 -->\n{day talk: a}{90: b}{not talk: c}');
+  expect(Object.fromEntries(PATHS.map((path) => [path, textOf(slide!, path)]))).toEqual({ 90: 'bc', half: 'c', day: 'ac', all: 'ac', talk: 'ab' });
 });
 
 test('a section of one’s own comes before the last one', () => {

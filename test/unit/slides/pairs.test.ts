@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { linesOf, topOf } from '../../../src/canvas/draw/curves.ts';
+import { linesOf, topOf, topOfBars } from '../../../src/canvas/draw/curves.ts';
 import { sides } from '../../../src/canvas/model/place.ts';
 import { runOf } from './runs.ts';
 
@@ -26,6 +26,21 @@ describe('the curve of who is wrong about whom', () => {
     expect(earlier.name).toBe('previous run');
     expect(earlier.shares.at(-1)! * topOf(run)!).toBeCloseTo(before);
   });
+});
+
+test.each([
+  ['curves', topOf, { ...SLOW, step: '5' }, { step: '6' }],
+  ['bars', topOfBars, { step: '1', view: 'calls', nodes: '10', fanout: '3', writes: 'none' }, { fanout: '1' }],
+])('paired %s share the larger scale', (_, top, attributes, difference) => {
+  const high = runOf(attributes);
+  const low = runOf({ ...attributes, ...difference });
+  high.seek(20);
+  low.seek(20);
+  const larger = top(high)!;
+  expect(top(low)).toBeLessThan(larger);
+  high.paired = [low];
+  low.paired = [high];
+  expect([top(high), top(low)]).toEqual([larger, larger]);
 });
 
 describe('a cut that the slide asks for', () => {
