@@ -26,7 +26,7 @@ export async function recordDemos(released: number): Promise<Map<string, Buffer>
     const file = demoFile(step, scenario);
     if (step.number <= released || demos.has(file)) continue;
     const createNode = await loadCode(join(ROOT, 'solutions'), step);
-    demos.set(file, gzipSync(JSON.stringify(recordNodes(scenario, createNode))));
+    demos.set(file, gzipSync(JSON.stringify(recordNodes(scenario, createNode)), { level: 9 }));
   }
   return demos;
 }
