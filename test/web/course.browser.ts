@@ -1,4 +1,4 @@
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
@@ -39,6 +39,10 @@ async function openWith(stored: Record<string, unknown>): Promise<Page> {
 function savedSource(page: Page, step: number): Promise<string> {
   return page.evaluate((key) => JSON.parse(localStorage[`rumor-has-it:${key}`]).value.source, path(step));
 }
+
+test('the page is at most 6 MB with recordings in place of solutions', () => {
+  expect(statSync(new URL(url)).size).toBeLessThanOrEqual(6e6);
+});
 
 test('a correction of one operator reaches a begun step, and can be undone', async () => {
   const withBug = (code: string): string => code.replace(/^( +if \(.*)===/m, '$1!==');

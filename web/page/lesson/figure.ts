@@ -102,7 +102,9 @@ class Figure {
       const recording = await recorder.call('play', files, this.#command.args, this.#view);
       // Only the first recording plays by itself: motion beside the editor would distract.
       const playing = this.stage.run === undefined && this.#isVisible && recording.round === undefined;
-      this.stage.show(recording, { position: playing ? 0 : (recording.round ?? Infinity), playing });
+      // Many figures show a problem, which must not be labeled as the goal.
+      const author = recording.author === 'goal' ? 'reference' : recording.author;
+      this.stage.show({ ...recording, author }, { position: playing ? 0 : (recording.round ?? Infinity), playing });
     } catch (error) {
       const message = await describeError(error);
       if (inputs !== this.#recorded) return;

@@ -63,7 +63,7 @@ let isStale = true;
 let isRecording = false;
 
 export function setUpSimulation(): void {
-  byId('simulation').prepend(stage.element);
+  byId('stage').append(stage.element);
   stage.element.append(byId('inspector'), byId('sliders'), byId('run-actions'));
   byId('transcript').before(stepper('Round', 'stepRound'), stepper('Message', 'stepMessage'));
   byId('more').onclick = toggleControls;

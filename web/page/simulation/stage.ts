@@ -124,6 +124,7 @@ export class Stage {
     showAuthor(this.#author, recording.author);
     setText(this.#problem, recording.fault ? describeFault(recording.fault) : (recording.note ?? ''));
     this.element.classList.remove('empty', 'loading');
+    this.element.classList.toggle('bars', recording.view === 'calls');
     this.element.classList.toggle('application', isApplication(recording.view));
     this.#update();
   }
