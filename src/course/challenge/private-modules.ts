@@ -1,4 +1,4 @@
-/** Gives each node of steps 09 and 10 its own copy of the learner's modules. This runs in Node and in the grader's sandbox. */
+/** Gives each node its own copy of the learner's modules. This runs in Node and in the grader's sandbox. */
 
 /** An exported function that creates a node or an application. */
 export type Factory = (setup: unknown) => unknown;

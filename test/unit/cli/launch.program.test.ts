@@ -437,7 +437,7 @@ test('step and grade name the tests when those have another ending', async () =>
 test('typecheck does without the solutions, and names the settings of the steps when they are gone', async () => {
   const root = workshopCopy();
   rmSync(join(root, 'solutions'), { recursive: true });
-  expect(await rumor(['typecheck'], {}, root)).toMatchObject({ code: 0, stdout: '' });
+  expect(await rumor(['typecheck'], {}, root)).toMatchObject({ code: 0, stdout: expect.stringMatching(/^Skipped every folder but steps.*\n$/) });
   rmSync(join(root, 'steps', 'tsconfig.json'));
   expect((await rumor(['typecheck'], {}, root)).stderr).toMatch(/^steps.tsconfig.json is missing/);
   expect((await rumor(['step', '1'], {}, root)).stdout).not.toContain('node_modules');
