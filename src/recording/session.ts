@@ -89,7 +89,9 @@ export class Session {
         this.#outcome = { ending, divergedKeys: this.#keys.filter((key) => this.#agreement(key) === 'diverged') };
       });
     } catch (error) {
-      this.#frame = this.#recorder.closeRound();
+      // Code that has failed is not called again, so users keep the pages of the last complete round.
+      const { clients } = this.#frame;
+      this.#frame = this.#recorder.closeRound(clients && { ...clients, events: [] });
       const fault = describeError?.(error, this.#simulation);
       this.#outcome = { fault: fault ?? { sentence: sentenceOf(error), round: this.#frame.round } };
     }

@@ -49,7 +49,7 @@ export class Clients<App> {
       const { id } = setup;
       const node = createNode(setup);
       const backing = this.#backingOf(node);
-      const app = this.#workload.start(storeOn(backing, id, this.#processes++));
+      const app = this.#workload.start(storeOn(backing, id, this.#processes++), backing);
       this.#replicas[id] = { app, backing };
       return {
         id,

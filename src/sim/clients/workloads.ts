@@ -1,6 +1,7 @@
 /** What the users of each application do in a simulation, and what they are entitled to see. */
+import type { Update } from '../../gossip/types.ts';
 import { checkedApplication, countOf, itemsOf, requestPage } from './applications.ts';
-import type { Applications, Cart, Counter, Profile, Store } from './applications.ts';
+import type { Applications, Backing, Cart, Counter, Profile, Store } from './applications.ts';
 
 /** Users stop after this round, so that the replicas can converge. */
 const BUSY_ROUNDS = 40;
@@ -16,7 +17,7 @@ export interface Request<App> {
 }
 
 export interface Workload<App> {
-  start(store: Store): App;
+  start(store: Store, backing: Backing): App;
   requestsIn(round: number): Request<App>[];
   /** The request that a write in the scenario stands for. */
   write(app: App, value: string): string;
@@ -51,28 +52,49 @@ function counter({ createCounter }: Applications): Workload<Counter> {
   };
 }
 
+interface Addition {
+  readonly item: string;
+  readonly app: Cart;
+  readonly round: number;
+  readonly writes: readonly Update[];
+}
+
 function cart({ createCart }: Applications): Workload<Cart> {
-  /** The items that belong in the cart, with the round in which each was last added. */
-  const expected = new Map<string, number>();
+  const backings = new Map<Cart, Backing>();
+  /** The adds that no remove has seen. */
+  let surviving: Addition[] = [];
+  let writes: Update[] = [];
   let now = 0;
   function add(app: Cart, ...items: string[]): string {
     for (const item of items) {
+      writes = [];
       app.add(item);
-      expected.set(item, now);
+      surviving.push({ item, app, round: now, writes: [...writes] });
     }
     return `adds ${items.join(' and ')}`;
   }
+  function hasSeen(app: Cart, addition: Addition): boolean {
+    if (addition.round === now) return addition.app === app;
+    return addition.writes.every(({ key, version }) => (backings.get(app)!.read(key)?.version ?? 0) >= version);
+  }
   function remove(app: Cart, ...items: string[]): string {
     const visible = itemsOf(app).filter((item) => items.includes(item));
-    for (const item of visible) {
-      app.remove(item);
-      // An add in the same round is concurrent, so it wins.
-      if (expected.get(item) !== now) expected.delete(item);
-    }
+    surviving = surviving.filter((addition) => !visible.includes(addition.item) || !hasSeen(app, addition));
+    for (const item of visible) app.remove(item);
     return `removes ${visible.join(' and ') || 'nothing'}`;
   }
+  function start(store: Store, backing: Backing): Cart {
+    function set(key: string, value: string): void {
+      store.set(key, value);
+      const update = backing.read(key);
+      if (update !== undefined) writes.push(update);
+    }
+    const app = checkedApplication('createCart', createCart({ ...store, set }));
+    backings.set(app, backing);
+    return app;
+  }
   return {
-    start: (store) => checkedApplication('createCart', createCart(store)),
+    start,
     requestsIn(round) {
       now = round;
       if (round === 1) return [{ at: 'first', run: (app) => `the phone ${add(app, 'milk', 'soap')}` }];
@@ -84,7 +106,7 @@ function cart({ createCart }: Applications): Workload<Cart> {
     },
     write: (app, item) => `a user ${add(app, item)}`,
     shownBy: (app) => `[${itemsOf(app).join(', ')}]`,
-    truth: () => `[${[...expected.keys()].sort().join(', ')}]`,
+    truth: () => `[${[...new Set(surviving.map(({ item }) => item))].sort().join(', ')}]`,
   };
 }
 

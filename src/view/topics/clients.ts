@@ -45,7 +45,9 @@ export const CLIENTS: Topic = {
 };
 
 function countsOf(recording: Recording, frame: Frame): string[] {
-  return VIEWS[recording.view].counts(recording, frame).map(inline);
+  const counts = VIEWS[recording.view].counts(recording, frame).map(inline);
+  // A short pane has only one row, and the likes given mean nothing without the likes counted.
+  return recording.view === 'counter' ? [counts.join('; ')] : counts;
 }
 
 function eventsIn({ clients }: Frame, only?: NodeId): string[] {
