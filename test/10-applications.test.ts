@@ -65,7 +65,7 @@ test('cart: survives restarts, and keys that arrive in any order', () => {
 });
 
 test('cart: keeps similar item names apart', () => {
-  const items = ['tea', 'teapot', 'tea/green', 'tea: black, 1.5 kg', '__proto__'];
+  const items = ['tea', 'teapot', 'tea/green', 'tea: black, 1.5 kg', 'tea|#2; decaf-mix_@home', '__proto__'];
   ensureHistories(cart, 2, [
     [...items.map((item) => add(0, item)), sync(0, 1), ...items.map((item) => remove(1, item))],
   ]);

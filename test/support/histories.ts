@@ -3,6 +3,7 @@
  * it finds. The model delivers only what a history says, so any gap between deliveries is a partition.
  */
 import type { Random, Update } from '../../src/gossip/types.ts';
+import { withoutWorld } from '../../src/host/node/forbid-globals.ts';
 import { FunctionFault } from '../../src/host/node/node-fault.ts';
 import { SeededRandom } from '../../src/host/node/random.ts';
 import { stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
@@ -14,6 +15,9 @@ import { explained, type Explanation } from './step-test.ts';
 const RANDOM_HISTORIES = 300;
 const MAX_EVENTS = 20;
 const MAX_STORY_LINES = 6;
+const USE_COUNTERS =
+  'not available, because runs must be reproducible. ' +
+  'For a unique ID, combine `store.process` with a counter. To order edits, number them';
 
 export interface Request {
   readonly type: 'request';
@@ -67,10 +71,17 @@ export function ensureHistories<App>(rules: () => Judge<App>, replicas: number, 
   const generated = Array.from({ length: RANDOM_HISTORIES }, (_, i) =>
     Array.from({ length: 2 + Math.floor((i * MAX_EVENTS) / RANDOM_HISTORIES) }, () => vary(kinds, replicas, random)),
   );
-  const play = (history: readonly Event[]): Explanation | undefined =>
-    stopIfEndless(patienceSeconds() * 1000, () => new Cluster(rules()).play(replicas, history));
-  const failing = [...scripted, ...generated].find(play);
-  if (failing !== undefined) throw explained(play(shrink(failing, play)) ?? play(failing)!);
+  let shortest: Explanation | undefined;
+  function fails(history: readonly Event[]): boolean {
+    const failure = stopIfEndless(patienceSeconds() * 1000, () => new Cluster(rules()).play(replicas, history));
+    shortest = failure ?? shortest;
+    return failure !== undefined;
+  }
+  withoutWorld(() => {
+    const failing = [...scripted, ...generated].find(fails);
+    if (failing !== undefined) shrink(failing, fails);
+  }, USE_COUNTERS);
+  if (shortest !== undefined) throw explained(shortest);
 }
 
 function vary(kinds: readonly Event[], replicas: number, random: Random): Event {
@@ -82,14 +93,13 @@ function vary(kinds: readonly Event[], replicas: number, random: Random): Event 
 }
 
 /** Removes one or two events at a time, for as long as the history still fails. */
-function shrink(history: readonly Event[], fails: (history: readonly Event[]) => unknown): readonly Event[] {
+function shrink(history: readonly Event[], fails: (history: readonly Event[]) => boolean): void {
   for (let first = history.length - 1; first >= 0; first--) {
     for (let second = first; second >= 0; second--) {
       const shorter = history.filter((_, i) => i !== first && i !== second);
       if (fails(shorter)) return shrink(shorter, fails);
     }
   }
-  return history;
 }
 
 class Cluster<App> {

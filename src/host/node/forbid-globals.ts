@@ -1,9 +1,9 @@
 /**
  * Protocol code has no clock and no randomness of its own. While `body` runs, reaching for either
- * throws a sentence that says what to use instead.
+ * throws a sentence that says what to use instead. `advice` replaces the usual one, for code that is not a node.
  */
-export function withoutWorld<T>(body: () => T): T {
-  const restore = forbidWorld();
+export function withoutWorld<T>(body: () => T, advice?: string): T {
+  const restore = forbidWorld(advice);
   try {
     return body();
   } finally {
@@ -12,8 +12,8 @@ export function withoutWorld<T>(body: () => T): T {
 }
 
 /** The same, until the function that it returns is called. */
-export function forbidWorld(): () => void {
-  const restore = FORBIDDEN.map(({ owner, name, instead }) => forbid(owner, name, instead));
+export function forbidWorld(advice?: string): () => void {
+  const restore = FORBIDDEN.map(({ owner, name, instead }) => forbid(owner, name, advice ?? instead));
   return () => {
     for (const undo of restore) undo();
   };
