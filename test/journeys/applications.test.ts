@@ -16,9 +16,12 @@ test.runIf(HAS_TERMINAL)('a learner writes only the counter, with no earlier ste
   expect(obvious.stdout).toMatch(/end: 200 likes given; \d\d counted\. The replicas have converged/);
   expect(obvious.stderr).toContain('The store is the reference step 07');
 
+  expect((await workshop.run('hand-in', 'ann', '--steps', '10')).stdout).toContain('not started');
+
   workshop.write(FILE, starter.replace(/throw new Error.*/, counterWith('store.node')));
   const watch = workshop.terminal('start', '10', '--no-open');
   await watch.shows('so one like is lost');
+  await watch.shows('likes given; ');
   workshop.write(FILE, starter.replace(/throw new Error.*/, counterWith('store.process')));
   await watch.shows('createCart');
   watch.press('\x03');
@@ -31,4 +34,17 @@ test.runIf(HAS_TERMINAL)('a learner writes only the counter, with no earlier ste
   expect((await workshop.run('hand-in', 'ann', '--steps', '10')).stdout).toContain('3.3 of 10');
   const graded = await workshop.run('grade', 'ann.zip', '--steps', '10', '--min-points', '3');
   expect(graded.code, graded.stdout + graded.stderr).toBe(0);
+});
+
+test('catching up to step 10 leaves steps 08 and 09 alone, and works while they are broken', async () => {
+  const workshop = Workshop.fresh();
+  const unneeded = ['steps/08-cluster/cluster.ts', 'steps/09-own-protocol/own-protocol.ts'];
+  for (const file of unneeded) workshop.write(file, 'half written {');
+  expect((await workshop.run('catch-up', '10', '--keep')).code).toBe(0);
+  for (const file of unneeded) expect(workshop.read(file)).toBe('half written {');
+
+  workshop.write(FILE, workshop.read(FILE).replace(/throw new Error.*/, counterWith('store.process')));
+  const played = await workshop.run('play', '10', '--plain');
+  expect(played.stdout).toContain('end: 200 likes given; 200 counted');
+  expect(played.stdout).not.toContain('reference store');
 });

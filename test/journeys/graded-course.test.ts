@@ -23,6 +23,7 @@ test('publish, get stuck, release a solution, update, submit and grade', async (
   const [recorded, live] = await Promise.all([student.run(...demo), instructor.run(...demo)]);
   expect(recorded).toEqual({ ...live, code: 0 });
   expect((await student.run(...demo, '--seed', '99')).stderr).toContain('has not released the solution for step 06');
+  expect((await student.run('play', '10', '--code', 'solutions')).stderr).toMatch(/solution for step 10\.?\n$/);
   expect((await student.run('incident', '4', '--remedy', 'b')).stdout).toMatch(
     /^Reference solution[^]*converged on "new"/,
   );

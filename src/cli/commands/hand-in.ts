@@ -40,10 +40,11 @@ export const handIn: Command = {
 };
 
 /** If the solutions were deleted by hand, the tests run as in the loop. */
-async function tellHowFar({ submission }: HandIn, showTests: boolean, due?: readonly Step[]): Promise<void> {
+async function tellHowFar({ submission, sources }: HandIn, showTests: boolean, due?: readonly Step[]): Promise<void> {
   if (canPreviewScore(due?.at(-1))) {
     const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: false });
-    for (const line of await previewScore(submission, store, showTests, due)) process.stdout.write(`${line}\n`);
+    const previewed = due === undefined ? submission : { ...submission, files: sources };
+    for (const line of await previewScore(previewed, store, showTests, due)) process.stdout.write(`${line}\n`);
     return;
   }
   for await (const { step, far } of lookThrough(ROOT, 'steps', lookAt(ROOT, 'steps'))) {

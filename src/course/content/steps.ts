@@ -234,6 +234,12 @@ export function dependenciesOf(step: Step): readonly Step[] {
   return step.standalone === true ? [] : REQUIRED_STEPS.filter(({ number }) => number < step.number);
 }
 
+/** The steps that a catch-up to this step covers. Applications need nothing beyond their store. */
+export function prerequisitesOf(step: Step): readonly Step[] {
+  const last = step.entry === 'applications' ? STORE_STEP.number : step.number - 1;
+  return REQUIRED_STEPS.filter(({ number }) => number <= last);
+}
+
 /** The views that have something to show for a run. The default comes first. */
 export function viewsOf({ topic, dataView, otherViews = [], membership }: Step, { writes }: Scenario): ViewName[] {
   if (dataView === undefined || writes.length === 0) return [topic, ...otherViews];

@@ -69,7 +69,8 @@ function applicationIn(step: Step, args: Arguments): Pick<RunRequest, 'app' | 'i
 /** Reads the step, the scenario and the spot off a command line. */
 export function wantedRun(args: Arguments, code: string, { allowRecorded = false } = {}): { request: RunRequest; spot: Spot } {
   const step = onlyStep(args.positionals, ALL_STEPS);
-  const isRecorded = allowRecorded && code === 'solutions' && needsDemo(join(ROOT, code), step);
+  // A student edition has recordings of the required steps only.
+  const isRecorded = allowRecorded && step.optional !== true && code === 'solutions' && needsDemo(join(ROOT, code), step);
   const folder = isRecorded ? join(ROOT, code) : codeFolder(code, step);
   const scenario = scenarioFromFlags(withLevel(step, args), args);
   const keys = [...new Set(scenario.writes.map((write) => write.key))];

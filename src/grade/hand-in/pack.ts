@@ -24,6 +24,8 @@ export interface HandIn {
   readonly unread: readonly string[];
   /** What the grader takes in of it. */
   readonly submission: Submission;
+  /** The submission's files, and the optional steps that were left out because they are untouched. */
+  readonly sources: Submission['files'];
 }
 
 class HandInError extends Refusal {
@@ -57,6 +59,7 @@ export function packSteps(root: string, record: SubmissionRecord = new Map()): H
     left: leftIn(join(root, 'steps'), files),
     unread: expected.map(fileOf).flatMap((name) => (files.has(name) ? [] : [`${name} ${unread.get(name) ?? 'is missing'}`])),
     submission: { ...submission!, files: packed, record, solutions },
+    sources: files,
   };
 }
 

@@ -1,7 +1,7 @@
 /** Finds the steps that a catch-up can leave alone. */
 import { join } from 'node:path';
 import { solutionOf } from '../../course/content/material.ts';
-import { dependenciesOf, fileOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
+import { dependenciesOf, fileOf, prerequisitesOf, type Step } from '../../course/content/steps.ts';
 import { buildWorkspace, inCopyOfSteps } from '../../course/source/workspace.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
@@ -13,7 +13,7 @@ import { loadProgress, STATE_FILE } from './store.ts';
  * solution does not pass on top of the learner's steps, those are replaced too, so catching up always unblocks them.
  */
 export async function passingStepsBefore(root: string, target: Step): Promise<Step[]> {
-  const earlier = REQUIRED_STEPS.filter(({ number }) => number < target.number);
+  const earlier = prerequisitesOf(target);
   const files = lookAt(root, 'steps');
   const isOwn = (step: Step): boolean => files[step.number - 1]!.file === 'own';
   if (!earlier.some(isOwn)) return [];

@@ -9,7 +9,7 @@ import { currentStarter } from '../../course/source/edition.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { removeFile } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { ALL_STEPS, fileOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, prerequisitesOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { backUp, dropBackup, type Reason } from './backups.ts';
 import { trackChange } from './catch-up-history.ts';
@@ -31,7 +31,7 @@ export function catchUp(root: string, step: Step, now: Date, kept: readonly Step
   // If they were only looking at that step, undo leads to the last one that they had begun.
   const at = found && progress.current !== step.number ? progress.current : undefined;
   const reason = { why: `catch-up to step ${step.number}`, at };
-  const replaced = REQUIRED_STEPS.filter((each) => each.number < step.number && !kept.includes(each));
+  const replaced = prerequisitesOf(step).filter((each) => !kept.includes(each));
   return replace(root, replaced, (earlier) => solutionOf(root, earlier), now, reason);
 }
 
