@@ -5,8 +5,9 @@ import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Lesson } from '../protocol.ts';
 import { closeDialog, showDialog } from './dom.ts';
 import { emit } from './events.ts';
-import { backups, currentFiles, replaceWork, workOn, type Snapshot, type Work } from './store.ts';
+import { backups, currentFiles, replaceWork, workOn, lessonOf, type Snapshot, type Work } from './store.ts';
 import { lastPassing, testStep } from './testing.ts';
+import { ALL_STEPS, prerequisitesOf } from '../../src/course/content/steps.ts';
 
 const BACKUP_NOTE = 'Your current code is backed up, and Undo restores it.';
 
@@ -22,7 +23,7 @@ export async function catchUp(target: Lesson): Promise<void> {
   const title = `Catch up to step ${target.number}`;
   const waiting = el('p', { class: 'dim' }, 'Testing your earlier steps…');
   showDialog(title, waiting);
-  for (const lesson of lessons.filter(({ number, optional }) => number < target.number && !optional)) {
+  for (const lesson of prerequisitesOf(ALL_STEPS[target.number - 1]!).map(lessonOf)) {
     const { outcome } = await testStep(lesson, files);
     if (!waiting.checkVisibility()) return;
     if (isDone(outcome)) continue;
