@@ -93,7 +93,8 @@ function figures(film: Recording, position: number, about: NodeId | undefined): 
         wrong,
         ...(hasSuspects(film) ? [`refuted ${denialsOf(film, frame).length}`] : []),
         `sent ${frame.total.sent}`,
-        `lost ${frame.total.lost}`,
+        // A real cluster cannot tell which datagrams were lost.
+        ...(film.paused === undefined ? [`lost ${frame.total.lost}`] : []),
       ],
       ...(frame.falsePositives === 0 ? {} : { style: 'dead' }),
     },

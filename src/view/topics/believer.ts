@@ -39,6 +39,6 @@ export function believerWords(film: Recording, frame: Frame, node: NodeId): [str
   const heard = told.length === 0 ? 'has not informed any peers' : `informed ${told.join(', ')}`;
   return [
     isDown(frame, node) ? `node ${node}: DOWN` : `node ${node}: ${upOrPaused(film, node)}${denied}, ${views.length === 0 ? 'considers all peers alive' : `considers ${views.slice(0, MOST_VIEWS).join(', ')}${more}`}`,
-    accusers.length === 0 ? heard : `suspected by ${accusers.join(', ')}${told.length === 0 ? '' : `; ${heard}`}`,
+    accusers.length === 0 ? heard : `was suspected by ${accusers.join(', ')}${told.length === 0 ? '' : `; ${heard}`}`,
   ];
 }

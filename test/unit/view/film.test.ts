@@ -137,7 +137,7 @@ describe('a film', () => {
     expect(film.refutations).toEqual([{ round: 2, node: 2, incarnation: 1 }]);
     expect(topicOf(film).nodeWords(film, film.frames[2]!, 2)).toEqual([
       'node 2: up, incarnation 1, considers all peers alive',
-      'suspected by 0',
+      'was suspected by 0',
     ]);
     expect(topicOf(film).story(film, film.frames[2]!)).toContain('refuted by 2');
     expect(topicOf(film).figures(film, 2, 2).at(1)!.words).toContain('refuted 1');

@@ -43,6 +43,11 @@ test("the cluster view shows a node's real state apart from what it believes", (
   expect(text).not.toMatch(/\dD/);
 });
 
+test('only a simulation counts lost messages', () => {
+  expect(screen({ ...liveCluster(8), paused: undefined }, 0)).toMatch(/sent \d+ +lost \d+/);
+  expect(screen(liveCluster(8), 0)).toMatch(/sent \d+ *$/m);
+});
+
 test('the cluster view scrolls to the selected node', () => {
   expect(screen(liveCluster(50), 49)).toMatch(/> node 49 +up/);
 });
