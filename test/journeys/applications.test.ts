@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest';
+import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { learnerTestFiles } from '../../src/learner/progress/vitest-selection.ts';
+import { findUnreadableStep } from '../../src/runner/tests/source-problems.ts';
 import { HAS_TERMINAL, Workshop } from './workshop.ts';
 
 const FILE = 'steps/10-applications/applications.ts';
@@ -47,4 +50,17 @@ test('catching up to step 10 leaves steps 08 and 09 alone, and works while they 
   const played = await workshop.run('play', '10', '--plain');
   expect(played.stdout).toContain('end: 200 likes given; 200 counted');
   expect(played.stdout).not.toContain('reference store');
+});
+
+test('step 10 neither runs nor blames the steps that a learner skipped', () => {
+  const workshop = Workshop.fresh();
+  for (const file of ['steps/03-merge/merge.ts', FILE]) {
+    workshop.write(file, workshop.read(file).replace(/throw new Error.*/, 'return null!;'));
+  }
+  const selected = learnerTestFiles(workshop.root, ['node', 'vitest', 'run']);
+  expect(selected?.map((file) => /\d+/.exec(file)![0])).toEqual(['01', '02', '03', '10']);
+
+  workshop.write('steps/08-cluster/cluster.ts', '<<<<<<< mine\n=======\n>>>>>>> theirs\n');
+  expect(findUnreadableStep(workshop.root, 'steps', ALL_STEPS[7]!)?.inStep).toBe(8);
+  expect(findUnreadableStep(workshop.root, 'steps', ALL_STEPS[9]!)).toBeUndefined();
 });

@@ -234,7 +234,7 @@ export function dependenciesOf(step: Step): readonly Step[] {
   return step.standalone === true ? [] : REQUIRED_STEPS.filter(({ number }) => number < step.number);
 }
 
-/** The steps that a catch-up to this step covers. Applications need nothing beyond their store. */
+/** The steps that a learner does before this one. Applications need nothing beyond their store. */
 export function prerequisitesOf(step: Step): readonly Step[] {
   const last = step.entry === 'applications' ? STORE_STEP.number : step.number - 1;
   return REQUIRED_STEPS.filter(({ number }) => number <= last);

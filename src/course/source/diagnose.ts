@@ -7,7 +7,7 @@ import { helpersOf, isFile } from './imported-files.ts';
 import { plainName } from './misnamed-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
+import { ALL_STEPS, fileOf, prerequisitesOf, type Step } from '../content/steps.ts';
 import { jsonIn } from './read-json.ts';
 import { withoutComments } from '../content/without-comments.ts';
 import { tryTransform } from './esbuild.ts';
@@ -126,7 +126,7 @@ export function diagnoseImportError(error: unknown): Diagnosis | undefined {
 
 /** Describes the first file up to `last` that cannot be loaded. */
 export function firstUnreadable(folder: string, last: Step): string | undefined {
-  for (const step of ALL_STEPS.slice(0, last.number)) {
+  for (const step of [...prerequisitesOf(last), last]) {
     const diagnosis = diagnoseStep(folder, step);
     if (diagnosis !== undefined) return describeDiagnosis(diagnosis, fileOf(step));
   }

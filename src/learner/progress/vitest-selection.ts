@@ -1,6 +1,6 @@
 import { basename, join } from 'node:path';
 import { parseCLI } from 'vitest/node';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, dependenciesOf, type Step } from '../../course/content/steps.ts';
 import { lookAt } from './standing.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 
@@ -17,11 +17,17 @@ export function learnerTestFiles(root: string, argv: readonly string[]): string[
   const paths = filter.map((text) => text.replaceAll('\\', '/').replace(/:\d+$/, '').toLowerCase());
   if (!paths.every((path) => files.some((file) => file.includes(path) || path.endsWith(file)))) return undefined;
   if (paths.length > 0 || options.testNamePattern !== undefined) return files;
-  return files.slice(0, currentStep(root));
+  return stepsReached(root).map(({ number }) => files[number - 1]!);
 }
 
-/** A learner who uses only Vitest never advances the saved step, so an edited file counts too. */
-function currentStep(root: string): number {
-  const lastEdited = lookAt(root, 'steps').findLastIndex(({ file }) => file === 'own') + 1;
-  return Math.max(lastEdited, loadProgress(join(root, STATE_FILE)).progress.current);
+/**
+ * A learner who uses only Vitest never advances the saved step, so an edited file counts too. An optional step can be
+ * started at any time, so it does not imply the steps before it.
+ */
+function stepsReached(root: string): Step[] {
+  const written = lookAt(root, 'steps');
+  const { current } = loadProgress(join(root, STATE_FILE)).progress;
+  const begun = ALL_STEPS.filter(({ number }) => number === current || written[number - 1]!.file === 'own');
+  const reached = new Set([...begun, ...begun.flatMap(dependenciesOf)]);
+  return ALL_STEPS.filter((step) => reached.has(step));
 }

@@ -3,7 +3,7 @@ import { relative, resolve } from 'node:path';
 import { isFile } from '../../course/source/imported-files.ts';
 import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { fileOf, prerequisitesOf, type Step } from '../../course/content/steps.ts';
 import type { Trouble } from './outcome.ts';
 import { isUtf16, diagnoseFailedStep } from '../../course/source/diagnose.ts';
 import { type Diagnosis, describeDiagnosis } from '../../course/source/diagnosis.ts';
@@ -17,7 +17,7 @@ export function findUnreadableStep(
   step: Step,
   overrides: ReadonlyMap<string, string> = new Map(),
 ): Trouble | undefined {
-  for (const each of ALL_STEPS.slice(0, step.number)) {
+  for (const each of [...prerequisitesOf(step), step]) {
     if (overrides.has(fileOf(each))) continue;
     const diagnosis = diagnoseFailedStep(resolve(root, code), each);
     if (diagnosis === undefined) continue;
