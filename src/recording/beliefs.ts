@@ -31,9 +31,8 @@ export class Beliefs {
       }
       for (const node of impairedBy(fault, nodes)) {
         this.faulty.add(node);
-        // A node that only receives badly shows itself through the healthy peers that it suspects.
-        const isInbound = fault.oneWay === true && fault.to !== 'all' && fault.to.includes(node);
-        if (!isInbound) this.followed.add(node);
+        // A scenario keeps its faulty node out of the summary by listing it under `to`, as the incidents do.
+        if (fault.from !== 'all' && fault.from.includes(node)) this.followed.add(node);
       }
     }
   }

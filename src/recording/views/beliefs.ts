@@ -95,7 +95,7 @@ function describeNode(recording: Recording, last: Frame, node: NodeId): string {
   return `${state}, and no live node considers it dead${since === 0 ? '' : `, since round ${since}`}`;
 }
 
-/** The cluster has healed once no live node considers another one dead. */
+/** The cluster has healed once no live node considers another one dead, unless suspicions are pending. */
 function describePartition(recording: Recording, last: Frame): string[] {
   const { faults, nodes } = recording.scenario;
   const ends = faults.flatMap((fault) =>
@@ -105,6 +105,9 @@ function describePartition(recording: Recording, last: Frame): string[] {
   const end = Math.max(...ends);
   if (end > last.round) return ['the network is still partitioned'];
   const healed = holdsSince(recording, ({ round, falsePositives }) => round >= end && falsePositives === 0);
+  const hasSuspects = recording.subjects.some((node, i) => !isDown(last, node) && last.opinions[i]!.suspect > 0);
+  if (healed !== undefined && hasSuspects)
+    return [`the partition ended in round ${end}, but live nodes are still suspected`];
   const outcome = healed === undefined ? 'but false positives remain' : `and the cluster healed in round ${healed}`;
   return [`the partition ended in round ${end}, ${outcome}`];
 }

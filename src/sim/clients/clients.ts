@@ -91,7 +91,7 @@ export class Clients<App> {
       events: this.#events,
       tally: tally && { ...tally },
       keys: this.#keys.size,
-      isConverged: [...this.#keys].every(isAgreed),
+      isConverged: this.#live.length > 0 && [...this.#keys].every(isAgreed),
     };
   }
 

@@ -155,3 +155,16 @@ test('a sync round names its digests, which do not carry the key', () => {
   const { recording } = record(7, 'values', defineScenario({ nodes: 8, repairEvery: 2 }));
   expect(plainLines(recording)[2]).toMatch(/ of \d+ messages carried the key.*8 digest/);
 });
+
+test('a run that ends with suspicions pending has not healed', () => {
+  const faults: Fault[] = [{ type: 'link', from: [0, 1, 2, 3], to: [4, 5, 6, 7], loss: 1, at: 1, until: 4 }];
+  const { summary } = record(7, 'beliefs', defineScenario({ nodes: 8, rounds: 4, writes: [], faults }));
+  expect(summary).toMatch(/^the partition ended in round 4, but live nodes are still suspected/);
+});
+
+test('a faulty node that is listed only as a recipient is not named', () => {
+  const faults: Fault[] = [{ type: 'link', from: 'all', to: [7], latency: 600, at: 1 }];
+  const { summary, recording } = record(7, 'beliefs', defineScenario({ nodes: 8, rounds: 6, writes: [], faults }));
+  expect(recording.faulty).toEqual([7]);
+  expect(summary).not.toContain('node 7');
+});
