@@ -145,7 +145,7 @@ function stepLines({ progress, files }: LoopState, columns: number): Line[] {
   const marks = standings.map((standing, i) => markOf(standing, files[steps[i]!.number - 1]?.file));
   const rows = steps.map(({ number, title, optional }, i) => {
     const here = number === progress.current;
-    return line(`  ${number}  ${marks[i]!.padEnd(11)}  ${title}${optional === true ? ' (optional)' : ''}${here ? '   <- you are here' : ''}`, here ? 'bold' : 'plain');
+    return line(` ${String(number).padStart(2)}  ${marks[i]!.padEnd(11)}  ${title}${optional === true ? ' (optional)' : ''}${here ? '   <- you are here' : ''}`, here ? 'bold' : 'plain');
   });
   const open = steps[standings.indexOf('open')];
   const isHeldUp = steps.some((step, i) => marks[i] === 'not done' && open !== undefined && dependenciesOf(step).includes(open));
