@@ -14,7 +14,7 @@ import { discardFigures } from './lesson/figure.ts';
 import { renderArticle, renderLesson } from './lesson/lesson.ts';
 import { showDocument } from './lesson/markdown.ts';
 import { setUpRoom } from './room.ts';
-import { currentRoute, WELCOME } from './route.ts';
+import { currentRoute, historyState, WELCOME } from './route.ts';
 import { play, resetSimulation, setUpSimulation } from './simulation/simulation.ts';
 import { adoptImportedSteps, hasUnsavedWork, load, save, workOn } from './store.ts';
 import { forgetOtherResults, runTests, scheduleTests } from './test-loop.ts';
@@ -33,7 +33,7 @@ let page = '';
 
 function openRoute(): void {
   const route = currentRoute();
-  const place = history.state as Place | null;
+  const place = historyState() as Place | null;
   const lastStep = lessons[load('step', 0) - 1];
   const wanted = route.page || load('article', '') || String(lastStep?.number);
   const article = articles.find(({ id }) => id === wanted);

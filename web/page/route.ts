@@ -30,11 +30,17 @@ export function linkTo({ args, file, view }: LinkedRun): string {
   return new URL(`#${currentRoute().page}?${parameters.toString().replaceAll('%40', '@')}`, location.href).href;
 }
 
+/** The state of the current history entry. WebKit carries it over to an address that replaces the entry. */
+export function historyState(): object | null {
+  const state = history.state as { url?: string } | null;
+  return state?.url === location.href ? state : null;
+}
+
 /** Adds to the state of the current history entry, and can change its address. After a burst, changes are batched. */
 export function updateHistory(change: object, url?: string): void {
   const isScheduled = pending !== undefined;
   const from = location.href;
-  const before = pending?.from === from ? pending : { state: history.state as object | null, url: from };
+  const before = pending?.from === from ? pending : { state: historyState(), url: from };
   const state = { ...before.state, ...change };
   if (JSON.stringify(state) === JSON.stringify(before.state) && (url ?? before.url) === before.url) return;
   pending = { state, url: url ?? before.url, from };
@@ -47,7 +53,7 @@ function writeHistory(): void {
   const { state, url, from } = pending!;
   pending = undefined;
   if (from !== location.href) return;
-  history.replaceState(state, '', url);
+  history.replaceState({ ...state, url }, '', url);
   recentChanges++;
   setTimeout(() => recentChanges--, BURST.milliseconds);
 }

@@ -54,5 +54,11 @@ await driver('Refresh');
 await eventually(async () => assert.equal(await run('return "errors" in document.body.dataset'), false));
 await expectText('#tests', 'Step 1 is done');
 await expectText('#simulation .round', 'of 20');
+
+// A link opens its run, even though WebKit keeps the state of the history entry that it replaces.
+await click('[data-panel=tests]');
+await run('location.replace("#2?play=2")');
+await expectText('#filename', '02-push');
+assert.equal(await run('return document.querySelector("#simulation").hidden'), false);
 console.log('The journey is complete.');
 process.exit(0);
