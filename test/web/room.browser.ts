@@ -2,6 +2,9 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
+import { solutionOf } from '../../src/course/content/material.ts';
+import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
+import { ROOT } from '../../src/platform/fs/root.ts';
 import { buildHtml } from '../../web/build/build.ts';
 import { Workshop } from '../journeys/workshop.ts';
 import { launch } from './support.ts';
@@ -30,6 +33,17 @@ async function freePort(): Promise<number> {
   return port;
 }
 
+/** Browser storage in which these steps have passed. */
+function solved(...numbers: number[]): Record<string, string> {
+  const items: Record<string, string> = {};
+  for (const step of ALL_STEPS.filter(({ number }) => numbers.includes(number))) {
+    const source = solutionOf(ROOT, step);
+    items[`rumor-has-it:steps/${fileOf(step)}`] = JSON.stringify({ version: 1, value: { source, caughtUp: false } });
+    items[`rumor-has-it:passed:${step.number}`] = JSON.stringify({ version: 1, value: source });
+  }
+  return items;
+}
+
 test('a terminal learner, a browser learner and a phone come back after the room restarts', async () => {
   const workshop = Workshop.fresh();
   workshop.write('dist/workshop.html', await buildHtml({ releasedThrough: 0 }));
@@ -54,6 +68,7 @@ test('a terminal learner, a browser learner and a phone come back after the room
   await phone.fill('#name', 'Phil');
   await phone.click('form button');
   await learner.locator('#room', { hasText: 'Your code is never shared' }).waitFor();
+  await learner.evaluate((items) => void Object.assign(localStorage, items), solved(2, 10));
   await learner.fill('#room input', 'Bea');
   await learner.click('#room button');
 
@@ -63,6 +78,7 @@ test('a terminal learner, a browser learner and a phone come back after the room
     await board.locator('#rows tr', { hasText: /Bea.*selectPeers/ }).waitFor();
   };
   await everyoneIsShown();
+  await expect.poll(() => projector.locator('#totals tr').last().locator('td').allTextContents()).toEqual(['0', '1']);
   const overflow = await projector.evaluate('document.querySelector("footer").getBoundingClientRect().bottom - 720');
   expect(overflow).toBeLessThan(0);
 

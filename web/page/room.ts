@@ -43,7 +43,8 @@ function request(seat: string): SeatRequest {
   const idleSeconds = Math.max(0, Math.round((Date.now() - best.at) / 1000));
   return {
     seat,
-    badge: { ...badge, steps: steps.join('') },
+    // A badge has one digit per step, and the room would reject the whole list for a longer number.
+    badge: { ...badge, steps: steps.filter((number) => number <= 9).join('') },
     progress: { status: status && { ...status, idleSeconds } },
   };
 }
