@@ -346,6 +346,7 @@ test("a node's table never shows the previous selection", async () => {
   const page = await open();
   await page.goto(`${url}#2?play=2 --round 1 --node 0`);
   await expectText(page, '#node-state', 'from a client');
+  expect(await page.innerText('#node-state')).toMatch(/Informed\s+nodes? \d/);
   const shown = await page.locator('#node').evaluate((field: HTMLInputElement) => {
     field.value = '17';
     field.dispatchEvent(new Event('input'));

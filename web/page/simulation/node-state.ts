@@ -37,10 +37,13 @@ export function stateRows(recording: Recording, node: NodeId, round: number): St
 function peersBelieved(told: ReadonlyMap<NodeId, Told>, belief: number): string {
   const peers = [...told].filter(([peer, { value }]) => peer >= 0 && value === belief).sort(([a], [b]) => a - b);
   if (peers.length > MAX_WITH_SOURCE) return shortList(peers.map(([peer]) => peer));
-  return peers.map(([peer, { from }]) => `${peer} (${from === undefined ? 'own finding' : `from ${from}`})`).join('\n');
+  return peers
+    .map(([peer, { from }]) => `node ${peer} (${from === undefined ? 'own finding' : `from ${from}`})`)
+    .join('\n');
 }
 
 function shortList(nodes: readonly NodeId[]): string {
-  const listed = nodes.slice(0, MAX_LISTED).join(', ');
+  if (nodes.length === 0) return '';
+  const listed = `${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.slice(0, MAX_LISTED).join(', ')}`;
   return nodes.length > MAX_LISTED ? `${listed} and ${nodes.length - MAX_LISTED} more` : listed;
 }
