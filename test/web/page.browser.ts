@@ -370,6 +370,18 @@ test('a figure of step 10 takes its application along to the simulation', async 
   await expectText(page, '#simulation .counts', '200 likes given');
 });
 
+test('in step 10, Write is one more request to the application', async () => {
+  const page = await open();
+  await page.goto(`${url}#10?play=10 --round 3 --node 0`);
+  await page.click('#node-actions >> text=Write');
+  await expectText(page, '#simulation .counts', '201 likes given');
+  await expectText(page, '#simulation .counts', '201 counted');
+  await page.click('#node-actions >> text=Write');
+  await expectText(page, '#simulation .counts', '202 counted');
+  await page.selectOption('#simulation .title select', 'cart');
+  await expectText(page, '#simulation .counts', 'the cart should be');
+});
+
 test('on a phone, a swipe scrolls and a tapped node opens on screen', async () => {
   const page = await open('', PHONE);
   await page.goto(`${url}#2?play=2`);

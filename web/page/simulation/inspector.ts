@@ -14,7 +14,6 @@ import { stateRows } from './node-state.ts';
 import { toScreen, viewOf } from '../../../src/canvas/draw/viewport.ts';
 import { subjectOf } from '../../../src/recording/reading.ts';
 import { traceBelief } from '../../../src/view/sequence/trace-belief.ts';
-import { isApplication } from '../../../src/sim/clients/workloads.ts';
 
 /** More peers than this leave no room for labels. */
 const MAX_PEERS = 7;
@@ -68,7 +67,7 @@ export class Inspector {
     if (node === undefined) return;
     const isDown = isDownIn(recording.scenario, node, run.now.round + 1);
     setText(this.#crash, isDown ? 'Resume' : 'Crash');
-    this.#write.hidden = recording.view === 'calls' || isApplication(recording.view);
+    this.#write.hidden = recording.view === 'calls';
     this.#write.disabled = isDown;
     if (this.#asked?.recording !== recording || this.#asked.node !== node) void this.#loadDetails(recording, node);
     const { round } = run.now;
