@@ -20,6 +20,7 @@ export function codeFolder(named: string, step: Step, flag = '--code'): string {
   }
   if (folder === undefined || !existsSync(folder) || !statSync(folder).isDirectory()) {
     if (named === 'steps') throw new UsageError('the steps folder is missing; if you renamed it, rename it back to steps (lowercase)');
+    if (named === 'solutions') throw new UsageError(`${flag} ${named}: ${notReleased(step)}`);
     const usual = 'no such folder; expected steps, solutions, or a folder with the same layout';
     throw new UsageError(`${flag} ${named}: ${suggestSimilarFile(named, 'folder') ?? usual}`);
   }
