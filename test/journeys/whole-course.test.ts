@@ -48,9 +48,10 @@ test.runIf(HAS_TERMINAL)(
       if (step.reward === 'incidents') await tryRemedies(watch);
 
       watch.press('n');
-      if (step.number === 8) {
-        await watch.shows('optional challenge');
-        watch.press('9');
+      const following = ALL_STEPS[step.number];
+      if (following?.optional === true) {
+        await watch.shows(`Press ${following.number} for an optional challenge`);
+        watch.press(String(following.number));
       }
     }
     await watch.shows('You finished the last step.');
@@ -60,7 +61,7 @@ test.runIf(HAS_TERMINAL)(
     const handedIn = await workshop.run('hand-in', 'ann');
     expect(handedIn.stdout.match(/^\d\d {2}.* done\b/gm), handedIn.stdout).toHaveLength(ALL_STEPS.length);
 
-    const graded = await workshop.run('grade', 'ann.zip', '--steps', '1-9', '--min-points', '90');
+    const graded = await workshop.run('grade', 'ann.zip', '--steps', '1-10', '--min-points', '100');
     expect(graded.code, graded.stdout + graded.stderr).toBe(0);
   },
 );
