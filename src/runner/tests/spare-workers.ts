@@ -50,9 +50,11 @@ export class Nursery {
 
   #start(imported: string | undefined): ChildProcess {
     const { distPath, env, execArgv } = this.#recipe!;
+    // Node 26 deprecates module.register(), the only way to add a module hook on Node 20.
+    const preload = imported === undefined ? [] : ['--disable-warning=DEP0205', '--import', imported];
     return fork(join(distPath, 'workers', 'forks.js'), [], {
       env: { ...process.env, ...env, ...reporting.env },
-      execArgv: [...execArgv, ...(imported === undefined ? [] : ['--import', imported]), `--max-old-space-size=${MEGABYTES_OF_HEAP}`],
+      execArgv: [...execArgv, ...preload, `--max-old-space-size=${MEGABYTES_OF_HEAP}`],
       stdio: reporting.stdio('pipe', 'pipe', 'pipe'),
       serialization: 'advanced',
     });
