@@ -74,6 +74,12 @@ export function createNode(peers: readonly number[], settings: Settings): Node {
   return { store, hot, push, merge, decay };
 }
 
+// One push and its reply. On a real network, these are two messages.
+function deliver(from: Node, to: Node, update: Update): void {
+  const wasNew = to.merge(update);
+  from.decay(update, wasNew);
+}
+
 // The driver: one write, on a simulated cluster. Change these settings and run it again.
 const NODES = 1000;
 const FANOUT = 2;
@@ -100,10 +106,7 @@ for (let round = 1; nodes.some((node) => node.hot.size > 0); round++) {
   for (const sender of nodes) {
     sender.push((peer, update) => pushes.push({ sender, receiver: nodes[peer]!, update }));
   }
-  for (const { sender, receiver, update } of pushes) {
-    const wasNew = receiver.merge(update);
-    sender.decay(update, wasNew);
-  }
+  for (const { sender, receiver, update } of pushes) deliver(sender, receiver, update);
 
   const reached = nodes.filter((node) => node.store.has('greeting')).length;
   const bar = '#'.repeat(Math.ceil((40 * reached) / NODES)).padEnd(40, '.');

@@ -1,7 +1,10 @@
+import type * as Reliable from '../../solutions/reliable-gossip.ts';
 import type * as Standalone from '../../solutions/rumor-mongering.ts';
-import type { CreateNode, Effect, Message, Update } from '../../src/gossip/types.ts';
+import type { Belief, CreateNode, Effect, Message, NodeId, Update } from '../../src/gossip/types.ts';
+import { ROUND } from '../../src/host/node/round.ts';
 
 export type StandaloneModule = Pick<typeof Standalone, 'createNode'>;
+export type ReliableModule = Pick<typeof Reliable, 'createNode'>;
 
 type Push = { readonly type: 'push'; readonly updates: readonly Update[] };
 type Feedback = { readonly type: 'feedback'; readonly about: Update; readonly news: boolean };
@@ -46,4 +49,52 @@ export function simulatedNode({ createNode }: StandaloneModule): CreateNode {
 
 function send(to: number, message: Push | Feedback): Effect<Message> {
   return { type: 'send', to, message };
+}
+
+/** Runs reliable-gossip.ts in the simulator, with only the named additions: `sync`, `probes` or both. */
+export function simulatedReliableNode({ createNode }: ReliableModule, additions: readonly string[]): CreateNode {
+  if (additions.some((name) => name !== 'sync' && name !== 'probes')) {
+    throw new Error(`<gossip-sim standalone="${additions.join(' ')}">: expected sync, probes or both`);
+  }
+  return ({ id, members, fanout, k, random, repairEvery, suspicionTimeout }) => {
+    const peers = members.filter((member) => member !== id);
+    const outbox: Effect[] = [];
+    const suspectRounds = Math.ceil(suspicionTimeout / ROUND);
+    const node = createNode(id, peers, enqueue, { fanout, k, suspectRounds, randomInt: (below) => random.int(below) });
+    let round = 0;
+
+    function enqueue(to: NodeId, message: Reliable.Message): void {
+      // The trace looks for a message's payload in `updates`.
+      const traced = message.type === 'push' ? { ...message, updates: [message.update] } : message;
+      outbox.push({ type: 'send', to, message: traced });
+    }
+
+    function playRound(): void {
+      round++;
+      if (additions.includes('probes')) node.detect();
+      node.push();
+      // Real nodes start at different times, so they do not all sync in the same round.
+      if (additions.includes('sync') && (round + id) % repairEvery === 0) node.sync();
+    }
+
+    return {
+      id,
+      handle(event) {
+        if (event.type === 'message') node.receive(event.from, event.message as Reliable.Message);
+        else playRound();
+        return outbox.splice(0);
+      },
+      write: (update) => void node.merge(update),
+      read: (key) => node.store.get(key),
+      isHot: (key) => [...node.hot.keys()].some((update) => update.key === key),
+      get beliefs() {
+        const beliefs = new Map<NodeId, Belief>();
+        for (const peer of peers) {
+          const state = node.stateOf(peer);
+          if (state !== 'alive') beliefs.set(peer, state);
+        }
+        return beliefs;
+      },
+    };
+  };
 }

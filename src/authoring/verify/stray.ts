@@ -1,6 +1,6 @@
 import { basename, dirname, join } from 'node:path';
 import type { Finding } from './finding.ts';
-import { filesIn, STANDALONE } from '../../course/content/material.ts';
+import { filesIn, STANDALONE_FILES } from '../../course/content/material.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
 import { helpersOf } from '../../course/source/imported-files.ts';
@@ -31,7 +31,7 @@ export function findStrayFolders(root: string, steps: readonly Step[], options: 
   const inSteps: Content = ['steps', [...folders, 'tsconfig.json', 'console.d.ts', RECORD_FILE]];
   const expected: readonly Content[] = [
     ...(options.inSteps ? [inSteps] : []),
-    ['solutions', [...folders, 'tsconfig.json', basename(STANDALONE.file)]],
+    ['solutions', [...folders, 'tsconfig.json', ...STANDALONE_FILES.map(({ file }) => basename(file))]],
     ['test/mistakes', documents],
     ['test/alternatives', [...folders, ...documents]],
     ['test/golden', ['terminal.svg']],

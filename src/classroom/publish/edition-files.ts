@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withStepNumber } from '../../course/content/gaps.ts';
-import { readText, STANDALONE } from '../../course/content/material.ts';
+import { readText, STANDALONE_FILES } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf, isSameName, type Step } from '../../course/content/steps.ts';
 import { currentStarter, EDITION_FOLDER, knownStarters } from '../../course/source/edition.ts';
 import { MANIFEST_FILE, MANIFEST_SCHEMA, MANIFEST_VERSION } from '../../course/source/edition.ts';
@@ -49,7 +49,8 @@ export function untrackedMaterial(root: string, released: number): string[] {
 export function isForStudents(name: string, released: number): boolean {
   if (SHARED_WITH_PAGE.includes(name)) return true;
   if (name === 'solutions/tsconfig.json') return released > 0;
-  if (name === STANDALONE.file) return released >= STANDALONE.step;
+  const standalone = STANDALONE_FILES.find(({ file }) => file === name);
+  if (standalone !== undefined) return released >= standalone.step;
   const entry = SOLUTION_CODE.exec(name)?.[1];
   if (entry !== undefined) {
     const folder = name.startsWith('test/') ? entry.replace(/\.md$/, '') : entry;

@@ -6,6 +6,9 @@ import { ALL_STEPS, fileOf, STEPS, type Step } from './steps.ts';
 
 /** The protocol in one file. It gives away the steps up to `step`, so it is released with that step's solution. */
 export const STANDALONE = { file: 'solutions/rumor-mongering.ts', step: 4 } as const;
+/** The same protocol with anti-entropy and failure detection. */
+export const RELIABLE = { file: 'solutions/reliable-gossip.ts', step: 7 } as const;
+export const STANDALONE_FILES = [STANDALONE, RELIABLE] as const;
 
 /** Reads a file below `root`, with the line ends of this repository. */
 export function readText(root: string, where: string): string {
