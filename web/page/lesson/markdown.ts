@@ -1,3 +1,5 @@
+import { typescriptLanguage } from '@codemirror/lang-javascript';
+import { classHighlighter, highlightCode } from '@lezer/highlight';
 import { articles, documents, lessons } from 'generated:page';
 import { marked } from 'marked';
 import { button, el } from '../../../src/canvas/draw/controls.ts';
@@ -28,14 +30,30 @@ export function keepColumns(block: HTMLElement): HTMLElement {
   return block;
 }
 
-/** Opens a reference page, such as the glossary, at a heading if `anchor` names one. */
+/** Opens a source file read-only, or a reference page, such as the glossary, at a heading if `anchor` names one. */
 export function showDocument(path: string, anchor?: string): void {
+  if (path.endsWith('.ts')) {
+    showDialog(`${path} (read-only)`, highlighted(documents[path]!));
+    return;
+  }
   const content = renderMarkdown(documents[path]!, path.slice(0, path.lastIndexOf('/')));
   const title = content.querySelector('h1');
   title?.remove();
   showDialog(title?.textContent ?? 'Reference', content);
   const headings = [...content.querySelectorAll('h2, h3')];
   headings.find(({ textContent }) => textContent.toLowerCase().replaceAll(' ', '-') === anchor)?.scrollIntoView();
+}
+
+function highlighted(source: string): HTMLElement {
+  const block = el('pre', { class: 'source', tabindex: '0' });
+  highlightCode(
+    source,
+    typescriptLanguage.parser.parse(source),
+    classHighlighter,
+    (text, classes) => block.append(el('span', { class: classes }, text)),
+    () => block.append('\n'),
+  );
+  return block;
 }
 
 function adaptLink(link: HTMLAnchorElement, folder: string): void {
