@@ -10,7 +10,6 @@ const OPTIONS: ts.CompilerOptions = {
   strict: true,
   noFallthroughCasesInSwitch: true,
   noImplicitOverride: true,
-  erasableSyntaxOnly: true,
   allowImportingTsExtensions: true,
   noEmit: true,
   types: [],
