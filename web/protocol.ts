@@ -3,6 +3,7 @@ import type { Hint } from '../src/course/content/hints.ts';
 import type { Questions } from '../src/course/content/questions.ts';
 import type { Step } from '../src/course/content/steps.ts';
 import type { StepRecord } from '../src/course/content/submission-record.ts';
+import type { LocatedProblem } from '../src/course/language/find-problems.ts';
 import type { LabRequest } from '../src/explore/lab/request.ts';
 import type { Column } from '../src/explore/lab/result-sheets.ts';
 import type { Scorecard } from '../src/explore/scorecard/designs.ts';
@@ -98,15 +99,6 @@ export interface Exploration {
   readonly printed?: string | undefined;
 }
 
-export interface Problem {
-  readonly from: number;
-  readonly to: number;
-  readonly line: number;
-  readonly message: string;
-  /** False for a type error, which does not stop the code from running. */
-  readonly isSyntax: boolean;
-}
-
 export interface SymbolInfo {
   readonly signature: string;
   readonly documentation: string;
@@ -126,7 +118,7 @@ export interface RunnerApi {
 }
 
 export interface LanguageApi {
-  problems: (files: Files, path: string) => Problem[];
+  problems: (files: Files, path: string) => LocatedProblem[];
   completions: (files: Files, path: string, offset: number) => { label: string; type: string; detail?: string }[];
   completionInfo: (files: Files, path: string, offset: number, label: string) => SymbolInfo | undefined;
   hover: (files: Files, path: string, offset: number) => (SymbolInfo & { from: number; to: number }) | undefined;

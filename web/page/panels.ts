@@ -2,18 +2,19 @@
 import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { gapsIn } from '../../src/course/content/gaps.ts';
+import { byRelevance, summarize, type Problem } from '../../src/course/language/problem.ts';
 import { isHuntable } from '../../src/explore/hunt/scenarios.ts';
 import { printedFor } from '../../src/runner/tests/failed-input.ts';
 import { holds, isDone, isWaiting, required } from '../../src/runner/tests/outcome.ts';
 import type { Lesson, TestReport } from '../protocol.ts';
 import { refreshTestEvents } from './debugger/failure-events.ts';
-import { byId } from './dom.ts';
+import { byId, withInlineCode } from './dom.ts';
 import { focusEditor } from './editor/editor.ts';
 import { commandButton } from './lesson/commands.ts';
 import { explainAnswer } from './lesson/lesson.ts';
 import { renderMarkdown } from './lesson/markdown.ts';
 import { load, workOn } from './store.ts';
-import { renderResult, withInlineCode } from './test-result.ts';
+import { renderResult } from './test-result.ts';
 
 export function showStatus(text: string, style: 'good' | 'bad' | 'dim'): void {
   byId('status').textContent = text;
@@ -22,6 +23,23 @@ export function showStatus(text: string, style: 'good' | 'bad' | 'dim'): void {
 
 export function showNotice(...content: (string | Node)[]): void {
   byId('tests').prepend(el('p', { class: 'notice' }, ...content));
+}
+
+/** The likeliest cause of a failure goes above it. Other problems take one line until they are expanded. */
+export function showProblems(lesson: Lesson, { outcome, gap }: TestReport, problems: readonly Problem[]): void {
+  const describe = ({ kind, line, message }: Problem): (string | Node)[] => [
+    kind === 'mistake' ? '' : 'Type error on ',
+    button(`line ${line}`, () => focusEditor(line), 'link'),
+    ': ',
+    ...withInlineCode(message),
+  ];
+  const rest = byRelevance(problems, { file: lesson.path, source: workOn(lesson).source, gap });
+  if (!isDone(outcome) && rest[0] !== undefined && rest[0].kind !== 'annotation')
+    showNotice(...describe(rest.shift()!));
+  if (rest.length === 0) return;
+  const summary = isDone(outcome) ? summarize(rest) : `Other type errors and warnings (${rest.length})`;
+  const items = rest.map((problem) => el('p', {}, ...describe(problem)));
+  byId('tests').append(el('details', { class: 'problems' }, el('summary', { class: 'dim' }, summary), ...items));
 }
 
 export function showReport(lesson: Lesson, report: TestReport): void {

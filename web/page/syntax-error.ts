@@ -1,5 +1,6 @@
 /** Sucrase blames a syntax error on the start of the enclosing function, so TypeScript supplies the location. */
-import type { Files, Problem } from '../protocol.ts';
+import type { Problem } from '../../src/course/language/problem.ts';
+import type { Files } from '../protocol.ts';
 import { asSentence } from './dom.ts';
 import { language } from './editor/language.ts';
 import { currentFiles } from './store.ts';

@@ -1,15 +1,14 @@
 /** Tests the open step whenever typing pauses, and shows the result. */
 import { workers } from 'generated:page';
-import { button } from '../../src/canvas/draw/controls.ts';
 import { dependenciesOf } from '../../src/course/content/steps.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Lesson, RunnerApi, TestReport } from '../protocol.ts';
-import { focusEditor } from './editor/editor.ts';
+import { language } from './editor/language.ts';
 import { emit } from './events.ts';
 import { offerHints } from './hints.ts';
-import { showNotice, showReport, showStatus } from './panels.ts';
+import { showNotice, showProblems, showReport, showStatus } from './panels.ts';
 import { currentFiles, lessonOf } from './store.ts';
-import { firstTypeError, hasPassed, retestOtherSteps, TEST_TIMEOUT_MS, testStep } from './testing.ts';
+import { hasPassed, retestOtherSteps, TEST_TIMEOUT_MS, testStep } from './testing.ts';
 import { CancelledError, WorkerClient } from './worker-client.ts';
 
 const TYPING_PAUSE_MS = 350;
@@ -54,15 +53,17 @@ export async function runTests(lesson: Lesson): Promise<void> {
 
 /** These checks are slower than the tests, so the result does not wait for them. */
 async function addNotices(lesson: Lesson, report: TestReport, isCurrent: () => boolean): Promise<void> {
+  void addProblems(lesson, report, isCurrent);
   await (retesting ??= retestOtherSteps(lesson));
   if (!isCurrent()) return;
   const unfinished = dependenciesOf(lesson).find((step) => !hasPassed(lessonOf(step)));
   if (unfinished && !isDone(report.outcome)) {
     showNotice(`Step ${unfinished.number} has not passed yet. Finish it first, or use Catch up.`);
   }
-  const problem = report.hasSyntaxError ? undefined : await firstTypeError(lesson);
-  if (problem && isCurrent()) {
-    const link = button(`line ${problem.line}`, () => focusEditor(problem.line), 'link');
-    showNotice('Type error on ', link, `: ${problem.message}`);
-  }
+}
+
+async function addProblems(lesson: Lesson, report: TestReport, isCurrent: () => boolean): Promise<void> {
+  if (report.hasSyntaxError) return;
+  const problems = await language.call('problems', currentFiles(), lesson.path).catch(() => []);
+  if (isCurrent()) showProblems(lesson, report, problems);
 }

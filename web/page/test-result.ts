@@ -6,6 +6,7 @@ import { isWaiting, required, type TestOutcome } from '../../src/runner/tests/ou
 import { textOf, type Line } from '../../src/terminal/line.ts';
 import type { Files, Lesson, TestReport } from '../protocol.ts';
 import { openTestEvents } from './debugger/failure-events.ts';
+import { withInlineCode } from './dom.ts';
 import { focusEditor } from './editor/editor.ts';
 import { commandButton, openReplayEvents } from './lesson/commands.ts';
 
@@ -33,10 +34,6 @@ function eventsButton({ number }: Lesson, failed: TestOutcome, replays: Files): 
   const open = (): unknown =>
     replay === undefined ? openTestEvents(number, failed.input!.inspect!) : openReplayEvents(replay, replays);
   return button('Show events', open, 'show-events');
-}
-
-export function withInlineCode(text: string): (string | Node)[] {
-  return text.split(/`([^`]+)`/).map((part, index) => (index % 2 === 1 ? el('code', {}, part) : part));
 }
 
 function renderExplanation({ did, expected, because, replay }: Explanation, replays: Files): HTMLElement {

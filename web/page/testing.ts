@@ -1,8 +1,7 @@
 import { lessons, workers } from 'generated:page';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import { line } from '../../src/terminal/line.ts';
-import type { Files, Lesson, Problem, RunnerApi, TestReport } from '../protocol.ts';
-import { language } from './editor/language.ts';
+import type { Files, Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { emit } from './events.ts';
 import { currentFiles, isWork, load, save, workOn, type Work } from './store.ts';
 import { CancelledError, WorkerClient } from './worker-client.ts';
@@ -41,11 +40,6 @@ export async function retestOtherSteps(current: Lesson): Promise<void> {
   for (const lesson of lessons) {
     if (lesson !== current && !hasPassed(lesson) && workOn(lesson).source !== lesson.starter) await testStep(lesson);
   }
-}
-
-export async function firstTypeError({ path }: Lesson): Promise<Problem | undefined> {
-  const problems = await language.call('problems', currentFiles(), path);
-  return problems[0];
 }
 
 export function hasPassed(lesson: Lesson): boolean {

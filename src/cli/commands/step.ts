@@ -7,7 +7,8 @@ import { isBegun } from '../../course/source/partial-step.ts';
 import { ALL_STEPS, dependenciesOf, standardScenario, kindOf, type Step } from '../../course/content/steps.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { debugFirstFailure } from '../../learner/editor/debug-test.ts';
-import { checkTypes, typeLines } from '../../learner/watch/type-check.ts';
+import { checkLanguage } from '../../learner/language/check-language.ts';
+import { aroundResult } from '../../learner/language/problem-lines.ts';
 import { lookAt, standingOf } from '../../learner/progress/standing.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { loadProgress, STATE_FILE } from '../../learner/progress/store.ts';
@@ -47,14 +48,16 @@ export const step: Command = {
 /** Runs a step's tests once, tells the verdict, and shows the spread. Answers whether the step is done. */
 async function showStep(step: Step, code: string, options: { readonly plain: boolean }): Promise<boolean> {
   const folder = codeFolder(code, step);
-  // The recording starts while the tests still run: each takes a process of its own.
+  // The language check and then the recording run beside the tests.
+  const problems = code === 'steps' ? checkLanguage(ROOT, step) : Promise.resolve([]);
   const request = { step: step.number, code: folder, scenario: standardScenario(step), trace: false };
-  const recording = record(request, tellBusy);
+  const recording = problems.then(() => record(request, tellBusy));
   const name = resolve(ROOT, code) === folder ? code : folder;
   const runner = await TestRunner.open({ root: ROOT, code: name, secondOpinion: createSandboxCheck(name) });
   const outcome = await runner.run(step, { onBusy: tellBusy });
   const done = isDone(outcome);
-  displayOf(options).print([...renderVerdict(step, outcome, code), ...(done || code !== 'steps' ? [] : typeLines(await checkTypes(ROOT, step)))]);
+  const { above, below } = aroundResult(await problems, step, outcome);
+  displayOf(options).print([...renderVerdict(step, outcome, code, above), ...below]);
   const broken = done || outcome.trouble !== undefined ? undefined : await firstBroken(runner, folder, step, outcome);
   await runner.close();
   if (broken !== undefined) process.stdout.write(`  ${tellBrokenEarlier(broken.number)}\n`);

@@ -12,6 +12,7 @@ import { keepSpareRecorder } from '../../runner/playback/spare-recorder.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
 import { INSPECT_VARIABLE, type StepOutcome } from '../../runner/tests/outcome.ts';
 import type { RunOptions, TestRunner } from '../../runner/tests/runner.ts';
+import { checkLanguage } from '../language/check-language.ts';
 import { syncHistory } from '../progress/catch-up-history.ts';
 import { standingsOf } from '../progress/standing.ts';
 import type { Session } from './page.ts';
@@ -19,9 +20,8 @@ import { search } from './pages/counterexample.ts';
 import { Recordings } from './recordings.ts';
 import type { WatchEvent } from './reduce.ts';
 import { Scheduler, type Task } from './scheduler.ts';
-import { isPassing, shownFailure, stepOf } from './state.ts';
+import { isFailing, isPassing, shownFailure, stepOf } from './state.ts';
 import { compareRecordings, runBefore } from './step-comparison.ts';
-import { checkTypes } from './type-check.ts';
 import { standardRun } from './view-run.ts';
 
 const FRAME_MS = 220;
@@ -64,7 +64,11 @@ export class BackgroundWork {
     const step = stepOf(this.#session.state);
     this.#scheduler.schedule('result', (signal) => this.#test(step, signal));
     this.#scheduler.schedule('foreground', (signal) => this.#simulate(signal));
-    this.#scheduler.schedule('background', (signal) => this.#checkTypes(step, signal));
+    // Advice is urgent when it may explain a failure. Otherwise, it must not delay the picture.
+    this.#scheduler.schedule('foreground', async (signal) => {
+      if (isFailing(this.#session.state)) await this.#checkLanguage(step, signal);
+    });
+    this.#scheduler.schedule('background', (signal) => this.#checkLanguage(step, signal));
     this.#scheduler.schedule('background', (signal) => this.#compare(step, signal));
     this.#scheduler.schedule('background', (signal) => this.#search(step, signal));
     this.#scheduler.schedule('background', (signal) => this.#testOtherSteps(signal));
@@ -159,8 +163,10 @@ export class BackgroundWork {
     }
   }
 
-  async #checkTypes(step: Step, signal: AbortSignal): Promise<void> {
-    this.#dispatch({ type: 'found', findings: { types: await checkTypes(ROOT, step, signal) } }, signal);
+  async #checkLanguage(step: Step, signal: AbortSignal): Promise<void> {
+    const { code, findings } = this.#session.state;
+    if (code !== 'steps' || findings.problems !== undefined) return;
+    this.#dispatch({ type: 'found', findings: { problems: await checkLanguage(ROOT, step, signal) } }, signal);
   }
 
   /** The same run through the previous step shows what this one improves. */

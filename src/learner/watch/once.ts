@@ -9,7 +9,9 @@ import { displayOf } from '../../terminal/display.ts';
 import { join, line, type Line } from '../../terminal/line.ts';
 import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
-import { renderVerdict } from '../../runner/tests/render-outcome.ts';
+import { firstFailure, renderVerdict } from '../../runner/tests/render-outcome.ts';
+import { checkLanguage } from '../language/check-language.ts';
+import { aroundResult } from '../language/problem-lines.ts';
 import { describeOffer, lookAt, standingsOf, type Standing, type Tested } from '../progress/standing.ts';
 import { syncHistory } from '../progress/catch-up-history.ts';
 import { tellBusy } from '../../terminal/progress.ts';
@@ -23,7 +25,9 @@ export async function showOnce(code: string, plain: boolean, step?: Step): Promi
   if (step !== undefined && code === 'steps') moveTo(joinPath(ROOT, STATE_FILE), step.number);
   if (code === 'steps') syncHistory(ROOT);
   if (notice !== undefined) display.print([line(notice), []]);
-  display.print([...progressLines(current, standings), ...renderVerdict(current, outcome, code)]);
+  const isChecked = code === 'steps' && (outcome.trouble ?? firstFailure(outcome)) !== undefined;
+  const { above, below } = aroundResult(isChecked ? await checkLanguage(ROOT, current) : [], current, outcome);
+  display.print([...progressLines(current, standings), ...renderVerdict(current, outcome, code, above), ...below]);
   const request = { step: current.number, code: codeFolder(code, current), scenario: standardScenario(current), trace: false };
   const recording = await record(request, tellBusy);
   // The test result has already said which gap to write.

@@ -6,13 +6,13 @@ import { MOST_LINES, tellPrinted } from '../../terminal/printable.ts';
 import { BUSY_LINE } from '../../terminal/progress.ts';
 import { wrapLine } from '../../terminal/wrap.ts';
 import { plainStory } from '../../view/plain.ts';
+import { allLines } from '../language/problem-lines.ts';
 import type { Page } from './page.ts';
 import { guessLines } from './pages/question.ts';
-import { brokenEarlierLines, comparisonLines, faultLines, missedBugLines, resultPage } from './pages/result.ts';
+import { brokenEarlierLines, comparisonLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from './pages/result.ts';
 import type { View } from './session.ts';
 import { shortcutsIn } from './shortcuts.ts';
-import { isLastStep, isPassing, lessonPath, positionOf, stepOf, type WatchState } from './state.ts';
-import { typeLines } from './type-check.ts';
+import { isLastStep, isPassing, lessonPath, positionOf, problemsOf, stepOf, type WatchState } from './state.ts';
 
 /** What to print when the view changes from `before` to `now`. */
 export function describeChanges(before: View | undefined, now: View, columns = Infinity): Line[] {
@@ -29,7 +29,7 @@ export function describeChanges(before: View | undefined, now: View, columns = I
   if (tests.isBusy === true && earlier?.tests.isBusy !== true) lines.push(line(BUSY_LINE));
   if (tests.outcome !== earlier?.tests.outcome) lines.push(...resultLines(state, columns));
   addIfChanged(brokenEarlierLines);
-  addIfChanged((of) => typeLines(of.findings.types));
+  addIfChanged((of) => (isPassing(of) ? problemSummaryLines(of) : allLines(problemsOf(of))));
   addIfChanged(faultLines);
   const recording = findings.simulation?.recording;
   if (recording !== undefined && recording !== earlier?.findings.simulation?.recording) {

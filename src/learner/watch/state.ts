@@ -1,7 +1,8 @@
 /** What watch mode knows about the learner's code. What is on the screen belongs to the session and its pages. */
 import type { Hint } from '../../course/content/hints.ts';
 import type { Questions } from '../../course/content/questions.ts';
-import { ALL_STEPS, nextStep, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, nextStep, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
+import type { Problem } from '../../course/language/problem.ts';
 import type { Counterexample } from '../../explore/hunt/sequence-diagram.ts';
 import type { Recording } from '../../recording/recording.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
@@ -9,10 +10,10 @@ import { explanationIn } from '../../runner/tests/explanation.ts';
 import { failureToHint, gapsOf, gapToHint } from '../../runner/tests/hint-choice.ts';
 import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import { firstFailure } from '../../runner/tests/render-outcome.ts';
+import { problemLines, type ProblemLines } from '../language/problem-lines.ts';
 import type { Written } from '../progress/standing.ts';
 import type { Progress } from '../progress/store.ts';
 import type { StepComparison } from './step-comparison.ts';
-import type { TypeErrors } from './type-check.ts';
 
 export interface WatchState {
   readonly progress: Progress;
@@ -63,7 +64,8 @@ export interface Findings {
   readonly simulation?: { readonly recording?: Recording; readonly fault?: RunFault };
   /** The frame of the recording that is on the screen. */
   readonly frame?: number;
-  readonly types?: TypeErrors;
+  /** Language mistakes and type errors. Undefined until the code has been checked. */
+  readonly problems?: readonly Problem[];
   readonly comparison?: StepComparison;
   readonly counterexample?: Counterexample;
 }
@@ -83,6 +85,11 @@ export function lessonPath(state: WatchState): string {
 
 export function isPassing({ tests: { outcome, early } }: WatchState): boolean {
   return outcome !== undefined && early === undefined && isDone(outcome);
+}
+
+/** A step that only has gaps left to write is neither passing nor failing. */
+export function isFailing(state: WatchState): boolean {
+  return shownFailure(state) !== undefined || state.tests.outcome?.trouble !== undefined;
 }
 
 export function isLastStep(state: WatchState): boolean {
@@ -107,6 +114,11 @@ export function hintGap(state: WatchState): string | undefined {
   // The tests are still running, so `outcome` describes the previous save, including which gaps were open.
   const soFar = { step: progress.current, tests: [tests.early], printed: '', gaps: gapsOf(saved.source) };
   return gapToHint(soFar, saved.source);
+}
+
+export function problemsOf(state: WatchState): ProblemLines {
+  const focus = { file: `steps/${fileOf(stepOf(state))}`, source: state.saved.source, gap: hintGap(state) };
+  return problemLines(state.findings.problems ?? [], focus);
 }
 
 /** The title of the failing test that the hints are about. */

@@ -24,11 +24,12 @@ export interface Telling {
 }
 
 /** What the learner is told about the tests of a step, with a heading. */
-export function renderVerdict(step: Step, outcome: StepOutcome, code: string): Line[] {
+export function renderVerdict(step: Step, outcome: StepOutcome, code: string, advice: readonly Line[] = []): Line[] {
   return [
     join(line(`Step ${String(step.number).padStart(2, '0')}  ${step.title}`, 'bold'), isDone(outcome) ? line(': done', 'good') : []),
     line(`  ${code}/${fileOf(step)}`),
     BLANK,
+    ...advice,
     ...verdictLines(outcome),
     ...furtherLines(outcome),
     ...tellPrinted(printedFor(outcome, MOST_LINES)),

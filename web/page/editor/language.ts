@@ -7,6 +7,7 @@ import { hoverTooltip, type Tooltip } from '@codemirror/view';
 import { workers } from 'generated:page';
 import { el } from '../../../src/canvas/draw/controls.ts';
 import type { LanguageApi, SymbolInfo } from '../../protocol.ts';
+import { withInlineCode } from '../dom.ts';
 import { currentFiles } from '../store.ts';
 import { WorkerClient } from '../worker-client.ts';
 
@@ -23,7 +24,11 @@ export function languageSupport(path: string): Extension {
 
 async function diagnose(path: string): Promise<Diagnostic[]> {
   const problems = await language.call('problems', currentFiles(), path);
-  return problems.map((problem) => ({ ...problem, severity: 'error' }));
+  return problems.map((problem) => ({
+    ...problem,
+    severity: problem.kind === 'annotation' ? 'warning' : 'error',
+    renderMessage: () => el('span', {}, ...withInlineCode(problem.message)),
+  }));
 }
 
 async function complete(path: string, context: CompletionContext): Promise<CompletionResult | null> {

@@ -16,8 +16,7 @@ import { directionsBlock } from '../header.ts';
 import type { Block, Priority, TextBlock } from '../layout.ts';
 import type { Page, Viewport } from '../page.ts';
 import { pictureBlock } from '../picture.ts';
-import { isPassing, shownFailure, stepOf, type WatchState } from '../state.ts';
-import { typeLines } from '../type-check.ts';
+import { isFailing, isPassing, problemsOf, shownFailure, stepOf, type WatchState } from '../state.ts';
 import { guessLines } from './question.ts';
 
 /** The last printed lines matter most, and a low window would show only the first. */
@@ -42,7 +41,7 @@ function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextB
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
     { priority: 'normal', lines: comparisonLines(state) },
     { priority: 'normal', lines: guessLines(state), minRows: 1 },
-    { priority: 'high', lines: typeLines(state.findings.types), minRows: 1 },
+    { priority: 'low', lines: problemSummaryLines(state), minRows: 1 },
     { priority: 'high', lines: faultLines(state), minRows: 1 },
     printedBlock(outcome.printed, compact),
   ];
@@ -51,25 +50,43 @@ function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextB
 function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
   const { early, outcome } = state.tests;
   const telling = { width: viewport.columns, keys: true, step: stepOf(state).number };
-  if (early !== undefined) return explanationBlocks(failureLines(early, telling));
+  const { above, below } = problemBlocks(state);
+  if (early !== undefined) return [...above, ...explanationBlocks(failureLines(early, telling)), ...below];
   if (outcome === undefined) return [directionsBlock(state, viewport)];
   const { explained, counted } = verdictParts(outcome, telling);
-  const isFailing = outcome.trouble !== undefined || shownFailure(state) !== undefined;
   const isStarter = state.saved.files[state.progress.current - 1]?.file === 'starter';
   const directions = directionsBlock(state, viewport);
   return [
     ...(isStarter ? [directions] : []),
     { priority: 'essential', lines: warningLines(outcome, telling), minRows: 2 },
-    ...(isFailing
+    ...above,
+    ...(isFailing(state)
       ? explanationBlocks(explained)
       : [{ priority: 'essential', lines: trimmed(explained), minRows: 2 } as const]),
     { priority: 'essential', lines: brokenEarlierLines(state), minRows: 1 },
     { priority: 'low', lines: counted },
-    { priority: 'high', lines: typeLines(state.findings.types), minRows: 1 },
+    ...below,
     { priority: 'normal', lines: faultLines(state), minRows: 1 },
     printedBlock(printedFor(outcome, viewport.compact ? FEW_LINES : MOST_LINES), viewport.compact),
     ...(isStarter ? [] : [{ ...directions, priority: 'low' } as const]),
   ];
+}
+
+/** A message ends with its fix, so it is shown whole or left for scrolling. Only the likeliest cause takes precedence. */
+function problemBlocks(state: WatchState): { above: TextBlock[]; below: TextBlock[] } {
+  const { advice, errors, earlier, isErrorSuspect } = problemsOf(state);
+  const blocks = (lines: readonly Line[], first: Priority, rest: Priority): TextBlock[] =>
+    lines.map((each, index) => ({ priority: index === 0 ? first : rest, lines: [each] }));
+  const isUrgent = advice.length === 0 && isErrorSuspect && isFailing(state);
+  return {
+    above: blocks(advice, 'essential', 'normal'),
+    below: [...blocks(errors, isUrgent ? 'essential' : 'normal', 'low'), ...blocks(earlier, 'low', 'low')],
+  };
+}
+
+export function problemSummaryLines(state: WatchState): Line[] {
+  const { summary } = problemsOf(state);
+  return summary === undefined ? [] : [line(`  ${summary} (t to read)`, 'dim')];
 }
 
 const PART_PRIORITIES: Readonly<Record<string, Priority>> = { because: 'high', replay: 'normal' };

@@ -6,7 +6,7 @@ import { printedFor } from '../../../runner/tests/failed-input.ts';
 import { tellPrinted } from '../../../terminal/printable.ts';
 import { textBlock } from '../layout.ts';
 import type { Shortcut } from '../page.ts';
-import { untilSolved } from '../state.ts';
+import { problemsOf, untilSolved } from '../state.ts';
 
 export const testsShortcut: Shortcut = {
   key: 't',
@@ -16,9 +16,17 @@ export const testsShortcut: Shortcut = {
     session.show({
       key: 't',
       staysOpen: untilSolved(session.state),
-      content({ tests: { outcome, isRunning } }, { columns }) {
+      content(state, { columns }) {
+        const { outcome, isRunning } = state.tests;
+        const { advice, errors, earlier } = problemsOf(state);
         if (outcome === undefined) return [textBlock([line('  The tests have not been run yet.')])];
-        const lines = [...testLines(outcome, columns), ...tellPrinted(printedFor(outcome), Infinity)];
+        const lines = [
+          ...advice,
+          ...errors,
+          ...testLines(outcome, columns),
+          ...earlier,
+          ...tellPrinted(printedFor(outcome), Infinity),
+        ];
         return [textBlock(isRunning ? lines.map(dimmed) : lines)];
       },
     });

@@ -5,8 +5,13 @@ import { textOf, widthOf } from '../../../../src/terminal/line.ts';
 import { failing, FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
 import type { TestOutcome } from '../../../../src/runner/tests/outcome.ts';
 
-const TYPES = { first: 'steps/01-peer-selection/select-peers.ts:20  Type mismatch.', count: 3 };
-const FINDINGS = found({ simulation: { recording: recording() }, frame: 3, types: TYPES });
+const PROBLEM = {
+  kind: 'type',
+  file: 'steps/01-peer-selection/select-peers.ts',
+  line: 20,
+  message: 'Type mismatch.',
+} as const;
+const FINDINGS = found({ simulation: { recording: recording() }, frame: 3, problems: [PROBLEM] });
 const failed = (changes: Partial<TestOutcome>, step = 1) =>
   tested({ ...RED, step, tests: [{ ...FAILURE, ...changes }] });
 

@@ -64,7 +64,7 @@ test.each([1, 5, 7, 8])('every page of step %i can be read in full, beside a not
   const setup = setupOf(step);
   const findings = found({
     simulation: { recording: recording() },
-    types: { first: 'A long type error. '.repeat(9), count: 2 },
+    problems: [{ kind: 'type', file: 'a.ts', line: 1, message: 'A long type error. '.repeat(9) }],
   });
   const notices = [undefined, 'A short notice.', `${'A notice that goes on. '.repeat(12)}Finally.`];
 

@@ -10,7 +10,7 @@ import { gapsOf } from '../../../../src/runner/tests/hint-choice.ts';
 import { ROOT } from '../../support/cli.ts';
 import { BROKEN, failing, FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
 
-const TYPES = found({ types: { first: 'a.ts:1  Type mismatch.', count: 1 } });
+const TYPES = found({ problems: [{ kind: 'type', file: 'a.ts', line: 1, message: 'Type mismatch.' }] });
 const SIMULATED = found({ simulation: { recording: recording() } });
 const COUNTEREXAMPLE = found({ counterexample: { failure: { kind: 'todo', text: 'the counterexample' } } as never });
 

@@ -1,0 +1,158 @@
+/** Return values and callbacks. */
+import { FUNCTIONS, type Syntax } from '../syntax.ts';
+import { isA } from '../types.ts';
+import type { Rule } from './rule.ts';
+
+const NEEDS_RESULT = /^(map|flatMap|filter|find|findIndex|some|every|reduce|sort|toSorted)$/;
+/** The steps' functions that are called only for their result. */
+const ONLY_RETURNS = /^(push|selectPeers|shuffled|statement|verdictOn|this\.(delta|pingOnce))$/;
+
+/** Whether nothing in its function runs after this statement. */
+function isLast(statement: Syntax): boolean {
+  const { parent } = statement;
+  if (parent.is(...FUNCTIONS)) return true;
+  return (parent.is('IfStatement') || (parent.is('Block') && !statement.next.exists)) && isLast(parent);
+}
+
+export const FUNCTION_RULES: readonly Rule[] = [
+  {
+    wrong: 'ids.forEach((id) => { if (id === n) return true; });',
+    right: 'ids.forEach((id) => { if (id === n) return; return seen.add(id); });',
+    advise(node) {
+      if (!node.is('ReturnStatement') || node.closest(...FUNCTIONS).parent.method !== 'forEach') return;
+      const value = node.get('expression');
+      if (!value.exists || /^(void|undefined)$/.test(value.type) || /^(push|set|add|delete|after)$/.test(value.method))
+        return;
+      return '`return` leaves only the callback, and `forEach` discards its value; use a `for...of` loop';
+    },
+  },
+  {
+    wrong: 'return ids.forEach((id) => id + 1);',
+    right: 'const print = (): void => { return ids.forEach((id) => console.log(id)); };',
+    advise(node) {
+      if (node.method !== 'forEach' || !node.parent.is('ReturnStatement', 'VariableDeclaration', 'PropertyAssignment'))
+        return;
+      if (node.parent.is('ReturnStatement') && node.closest(...FUNCTIONS).get('type').text === 'void') return;
+      return '`forEach` returns undefined; to collect the results, use `map`';
+    },
+  },
+  {
+    wrong: 'return ids.filter((id) => { id !== n });',
+    right: 'ids.map((id) => { seen.add(id); }); return ids.filter((id) => { return id !== n; });',
+    advise(node) {
+      const [call, body] = [node.parent, node.get('body')];
+      if (!body.is('Block') || !NEEDS_RESULT.test(call.method) || node.returnType !== 'void') return;
+      if (call.parent.is('ExpressionStatement') && call.method !== 'sort') return;
+      if (body.child(0).is('LabeledStatement') || /^\{[\w\s,]+\}$/.test(body.text)) {
+        return '`=> {` starts a block, not an object; add parentheses: `=> ({ ... })`';
+      }
+      return `this callback returns nothing to \`${call.method}\`; inside \`{ }\`, write \`return\` before the result`;
+    },
+  },
+  {
+    wrong: 'function double(): number { n * 2 }',
+    right: 'function drop(): void { ids.pop() }',
+    advise(node) {
+      if (!node.is('ExpressionStatement') || !isLast(node)) return;
+      const owner = node.closest(...FUNCTIONS);
+      const value = node.get('expression');
+      const isDeclared = owner.get('type').exists || owner.parent.get('type').exists;
+      const expected = isDeclared ? owner.get('type').text || owner.parent.get('name').returnType : 'void';
+      if (/^(void|any|unknown|undefined|)$/.test(expected) || /^(void|never)$/.test(value.type)) return;
+      if (/^([-+]?=|\+\+|--)$/.test(value.operator) || /^(push|set|add|delete|merge)$/.test(value.method)) return;
+      return `a function does not return its last expression; write \`return ${value.code}\``;
+    },
+  },
+  {
+    wrong: 'const shuffled = () => [...ids]; shuffled();',
+    right: 'const push = () => ids.push(n); push();',
+    advise(node) {
+      if (
+        !ONLY_RETURNS.test(node.callee) ||
+        !node.parent.is('ExpressionStatement') ||
+        (!isA(node, 'array', 'object') && !node.type.startsWith('Effect<'))
+      )
+        return;
+      return `\`${node.callee}\` only returns a result, which is discarded here; return it or assign it`;
+    },
+  },
+  {
+    wrong: 'return\n  n + 1;',
+    right: 'if (n > 0) return\nn++;',
+    advise(node) {
+      if (!node.is('ReturnStatement') || node.text !== 'return' || node.parent.is('IfStatement')) return;
+      if (!node.next.is('ExpressionStatement', 'Block')) return;
+      return 'a line break ends `return`, so this returns undefined; start the value on the same line';
+    },
+  },
+  {
+    wrong: 'return ids, items;',
+    right: 'return (seen.add(n), ids);',
+    advise(node) {
+      if (node.operator !== ',' || !node.get('left').is('Identifier', 'PropertyAccessExpression')) return;
+      if (/^([<>]=?|[!=]==?)$/.test(node.parent.operator))
+        return '`(a, b)` is not a tuple, and gives only `b`; compare one value at a time';
+      if (node.parent.is('ReturnStatement')) return '`return a, b` returns only `b`; return one object: `{ a, b }`';
+    },
+  },
+  {
+    wrong: 'world.after(1, this.isFull);',
+    right: 'world.after(1, () => this.isFull()); ids.some(this.isFull, this); ids.map(this.double);',
+    advise(node) {
+      if (!node.is('PropertyAccessExpression') || !node.get('expression').is('ThisKeyword')) return;
+      if (!node.parent.list('arguments').includes(node) || node.next.is('ThisKeyword')) return;
+      const method = node
+        .closest('ClassDeclaration')
+        .children.find((each) => each.get('name').text === node.get('name').text);
+      if (!method?.is('MethodDeclaration') || !method.descendants.some((each) => each.is('ThisKeyword'))) return;
+      if (method.parent.text.includes(`${node.text} = `)) return;
+      const parameters = method
+        .list('parameters')
+        .map((each) => each.get('name').code)
+        .join(', ');
+      return `a method that is passed as a value loses \`this\`; pass \`(${parameters}) => ${node.code}(${parameters})\``;
+    },
+  },
+  {
+    wrong: 'world.after(1, function () { this.isFull(); });',
+    right: 'world.after(1, function (this: Example) { this.isFull(); }.bind(this));',
+    advise(node) {
+      if (!node.is('ThisKeyword')) return;
+      const owner = node.closest('FunctionExpression', 'FunctionDeclaration', 'ClassDeclaration', 'MethodDeclaration');
+      if (!owner.is('FunctionExpression', 'FunctionDeclaration') || node.type !== 'any') return;
+      if (/\.(bind|call|apply)\(this\b|, this\)/.test(owner.closest(...FUNCTIONS).text)) return;
+      return '`this` is undefined inside a `function`; use an arrow function: `() => { ... }`';
+    },
+  },
+  {
+    wrong: 'world.after(1, console.log(n));',
+    right: 'world.after(1, this.isFull.bind(this));',
+    advise(node) {
+      const callback = node.argument(1);
+      if (node.method !== 'after' || !callback.is('CallExpression') || callback.type !== 'void') return;
+      return `this calls \`${callback.callee}\` now, not later; pass \`() => ${callback.code}\``;
+    },
+  },
+  {
+    wrong: 'world.after(1, () => this.isFull);',
+    right: 'ids.map(() => this.isFull);',
+    advise(node) {
+      const { parent } = node;
+      const isUnused =
+        parent.is('ExpressionStatement') || (parent.get('body') === node && parent.parent.method === 'after');
+      if (!node.is('Identifier', 'PropertyAccessExpression') || !isUnused || node.returnType === '') return;
+      return `this names a function without calling it; write \`${node.code}()\``;
+    },
+  },
+  {
+    wrong: 'for (var id of ids) world.after(1, () => seen.add(id));',
+    right: 'for (var id of ids) items.filter((item) => item.size === id);',
+    advise(node) {
+      const loop = node.is('VariableDeclaration') && node.closest('ForStatement', 'ForOfStatement', 'WhileStatement');
+      if (!loop || !loop.exists || !node.parent.text.startsWith('var ')) return;
+      const callbacks = node.references.map((each) => each.closest(...FUNCTIONS));
+      if (!callbacks.some((callback) => callback.from > loop.from && callback.parent.method === 'after')) return;
+      return `all passes of the loop share one \`var ${node.get('name').code}\`, so each callback sees its last value; use \`let\``;
+    },
+  },
+];

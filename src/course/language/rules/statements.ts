@@ -1,0 +1,126 @@
+/** `switch`, blocks and variables. */
+import { FUNCTIONS, LOOPS, type Syntax } from '../syntax.ts';
+import type { Rule } from './rule.ts';
+
+/** Whether execution can continue after this statement or clause. */
+function canComplete(node: Syntax): boolean {
+  if (node.is('Block', 'CaseClause', 'DefaultClause')) return node.list('statements').every(canComplete);
+  if (node.is('IfStatement')) return canComplete(node.get('thenStatement')) || canComplete(node.get('elseStatement'));
+  // Whether a nested `switch` or `try` completes is left to the compiler.
+  return !node.is(
+    'ReturnStatement',
+    'BreakStatement',
+    'ContinueStatement',
+    'ThrowStatement',
+    'SwitchStatement',
+    'TryStatement',
+  );
+}
+
+/** The first clause after this one that has statements. */
+function nextClause({ next }: Syntax): Syntax {
+  return !next.exists || next.list('statements').length > 0 ? next : nextClause(next);
+}
+
+function columnOf(node: Syntax): number {
+  const file = node.closest('SourceFile');
+  return node.from - file.from - file.text.lastIndexOf('\n', node.from - file.from);
+}
+
+export const STATEMENT_RULES: readonly Rule[] = [
+  {
+    wrong: "switch (key) { case 'a': n++; case 'b': n--; }",
+    right: "switch (key) { case 'a': case 'b': n++; /* falls through */ case 'c': n--; default: return []; }",
+    advise(node) {
+      if (!node.is('CaseClause') || node.list('statements').length === 0 || !canComplete(node)) return;
+      const next = nextClause(node);
+      const code = next
+        .list('statements')
+        .map(({ text }) => text)
+        .join('');
+      if (/^[{\s]*(break|return( \[\]| \w+)?)?[;\s}]*$/.test(code) || /falls?[ -]?through/i.test(node.parent.text))
+        return;
+      const label = next.is('CaseClause') ? `case ${next.get('expression').code}` : 'default';
+      return `\`case ${node.get('expression').code}\` falls through into \`${label}\`; end it with \`break\` or \`return\``;
+    },
+  },
+  {
+    wrong: "switch (key) { case 'a', 'b': return; }",
+    right: 'switch (true) { case n < 0 || n > 9: return; }',
+    advise(node) {
+      if (!node.parent.is('CaseClause') || !/^(,|\|\|?)$/.test(node.operator) || !node.get('right').is('StringLiteral'))
+        return;
+      return `a \`case\` matches one value; write \`case ${node.get('left').code}: case ${node.get('right').code}:\``;
+    },
+  },
+  {
+    wrong: '\nif (n > 0)\n  n++;\n  ids.pop();',
+    right: '\nif (n > 0)\n  n++;\nids.pop();',
+    advise(node) {
+      if (!node.is('IfStatement', 'ForStatement', 'ForOfStatement', 'WhileStatement')) return;
+      const body = node.child(-1);
+      if (node.is('IfStatement') && body.is('EmptyStatement'))
+        return 'the `;` after the condition is the whole body of this `if`; remove it';
+      if (
+        body.is('Block') ||
+        !node.next.exists ||
+        columnOf(body) <= columnOf(node) ||
+        columnOf(node.next) !== columnOf(body)
+      )
+        return;
+      return 'indentation does not make a block, so only the first statement belongs to this one; add `{ }`';
+    },
+  },
+  {
+    wrong: 'n === 0; return;',
+    right: 'n === 0 && ids.pop();',
+    advise(node) {
+      if (!node.parent.is('ExpressionStatement')) return;
+      if (/^===?$/.test(node.operator))
+        return `\`${node.operator}\` compares, and the result is discarded; assign with \`=\`, or return it`;
+      if (
+        node.operator === ',' &&
+        node.get('left').operator === ',' &&
+        node.get('left').get('right').operator === '='
+      ) {
+        if (node.get('right').operator === '') return '`a, b = b, a` does not assign both; write `[a, b] = [b, a]`';
+      }
+    },
+  },
+  {
+    wrong: 'let list = ids; list = list.filter((id) => id > 0);',
+    right: 'let list = ids; while (list.length > 0) list = list.slice(1);',
+    advise(node) {
+      if (!/^([-+]?=|\+\+|--)$/.test(node.operator) || !node.parent.is('ExpressionStatement')) return;
+      const variable = node.child(0).declaration;
+      const scope = node.closest(...FUNCTIONS, ...LOOPS);
+      if (!variable.exists || variable.closest(...FUNCTIONS, ...LOOPS) !== scope) return;
+      if (variable.parent.parent.is('ForStatement') || !scope.exists) return;
+      const owner = node.closest(...FUNCTIONS);
+      if (variable.references.some((use) => use.from >= node.to || use.closest(...FUNCTIONS) !== owner)) return;
+      const source = variable.get('initializer');
+      if (
+        source.exists
+          ? !source.is('Identifier', 'PropertyAccessExpression') && source.method !== 'get'
+          : !variable.is('Parameter', 'BindingElement')
+      )
+        return;
+      const fix = source.is('Identifier', 'PropertyAccessExpression')
+        ? `assign to \`${source.code}\``
+        : 'change the object or collection itself';
+      return `this changes only the local variable \`${node.child(0).code}\`, which is never read again; ${fix}`;
+    },
+  },
+  {
+    wrong: 'let total = 0; if (n > 0) { let total = n; } return total;',
+    right: 'let total = 0; if (n > 0) { let total = n; return total; } return total;',
+    advise(node) {
+      if (!node.is('VariableDeclaration') || !node.get('initializer').exists || node.parent.text.startsWith('var '))
+        return;
+      const name = node.get('name');
+      if (!name.is('Identifier') || node.closest('Block').parent.lookUp(name.text) === undefined) return;
+      if (node.references.some((use) => use.from >= node.to)) return;
+      return `this declares a second \`${name.code}\`, and leaves the outer one unchanged; to assign, drop \`let\` or \`const\``;
+    },
+  },
+];

@@ -1,0 +1,163 @@
+/** Rewords the compiler's errors for readers who do not know TypeScript. */
+import { translateGlobal, translateMember } from './foreign-names.ts';
+import type { Problem } from './problem.ts';
+import { categoryOf } from './types.ts';
+
+type Wording = Pick<Problem, 'kind' | 'message'>;
+
+/** Gets the pattern's groups. Undefined leaves the error to the next pattern. */
+type Reword = (first: string, second: string) => string | undefined;
+
+const MAX_TYPE_LENGTH = 36;
+const COPY_FIRST = 'this array is shared and read-only; change a copy: `[...list]`';
+
+/** The compiler suggests installing types for these names, which would only hide the mistake. */
+const HOST_API =
+  /^Cannot find name '(\w+(?='\. Do you need to)|setTimeout|setInterval|setImmediate|queueMicrotask|performance|crypto|fetch|global)'/;
+
+/** The first match counts. A `mistake` also goes wrong at run time, and an `annotation` never does. */
+const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
+  [
+    'mistake',
+    /^Cannot find name '(\w+)'\. Did you mean the instance member/,
+    (name) => `fields and methods need \`this\`; write \`this.${name}\``,
+  ],
+  ['mistake', /^(?:Cannot find name '|'(?=\w+' only refers to a type))(\w+)'/, describeForeignName],
+  ['type', HOST_API, (name) => `\`${name}\` is not available: protocol code cannot use Node or browser APIs`],
+  [
+    'type',
+    /^Cannot find name '(\w+)'\.$/,
+    (name) =>
+      `\`${name}\` is not declared here; import it, or declare it with \`const\` or \`let\` in this block or an outer one`,
+  ],
+  [
+    'mistake',
+    /^Cannot assign to '(\w+)' because it is a constant/,
+    (name) => `\`${name}\` is a \`const\`, so it cannot be assigned again; declare it with \`let\``,
+  ],
+  [
+    'type',
+    /^Cannot assign to '(\w+)' because it is a read-only/,
+    (name) =>
+      `\`${name}\` is read-only, and assigning an object does not copy it; build a new one: \`{ ...old, ${name}: value }\``,
+  ],
+  [
+    'type',
+    /^Property '(?:push|pop|shift|unshift|splice|sort|reverse)' does not exist on type 'readonly |only permits reading/,
+    () => COPY_FIRST,
+  ],
+  ['type', /^Property '(map|filter|forEach|find|some|every|toArray)' does not exist on type '\w*Iterator</, (name) => `an iterator has no \`${name}\` in Node 20; make it an array first: \`[...map.values()]\``],
+  ['mistake', /^Property '(\w+)' does not exist on type '(.+?)'\./, describeForeignMember],
+  [
+    'mistake',
+    /(?:^Type|Argument of type|exist on type) '\[(?:string|number), \w+\](?:\[\])?'/,
+    () => 'iterating over a Map gives [key, value] pairs; use `map.values()` or `map.keys()`',
+  ],
+  [
+    'type',
+    /[tT]ype '(\w*Iterator|Set|Map)<.*' is (?:not assignable to|missing) .*type '.*\[\]'/,
+    (name) => `a ${name} is not an array; convert it with \`[...${name === 'Map' ? 'map.values()' : 'items'}]\``,
+  ],
+  [
+    'type',
+    /^Property '(\w+)' does not exist on type .*\n\s*Property/,
+    (name) => `only some variants of this union have \`${name}\`; check the value's \`type\` first`,
+  ],
+  [
+    'mistake',
+    /^Jump target cannot cross function|^A '(?:break|continue)' statement can only/,
+    () => '`break` and `continue` work in a loop, not in a callback; use a `for...of` loop',
+  ],
+  [
+    'mistake',
+    /^Value of type '(\w+)Constructor' is not callable/,
+    (name) => `a class needs \`new\`; write \`new ${name}()\``,
+  ],
+  [
+    'type',
+    /^Variable '(\w+)' is used before being assigned/,
+    (name) =>
+      `\`${name}\` may still be undefined, because there are no zero values; initialize it, as in \`= []\` or \`= 0\``,
+  ],
+  [
+    'type',
+    /^Function lacks ending return|^A function whose declared type is neither/,
+    () =>
+      'this function can end without `return`, which gives undefined; return a value on every path, such as `[]` for no effects',
+  ],
+  [
+    'type',
+    /^Type 'null' is not assignable to type '.*undefined'/,
+    () => '`null` and `undefined` are different values; use `undefined`',
+  ],
+  [
+    'type',
+    /^(?:'(.+)'|Object) is possibly 'undefined'/,
+    (name) =>
+      `${name ? `\`${name}\`` : 'this value'} may be undefined; handle that case first, or add \`!\` after it if it never is`,
+  ],
+  [
+    'annotation',
+    /^Variable '(\w+)' implicitly has (?:type|an) 'any\[\]'/,
+    (name) => `an empty array needs a type; declare it as in \`const ${name}: number[] = []\``,
+  ],
+  [
+    'annotation',
+    /^Parameter '(\w+)' implicitly has an 'any' type/,
+    (name) => `\`${name}\` needs a type, as in \`(${name}: number)\``,
+  ],
+  [
+    'annotation',
+    /The type 'readonly (\w+)\[\]' is 'readonly' and cannot/,
+    (name) => `this array is read-only; copy it with \`[...list]\`, or use the type \`readonly ${name}[]\``,
+  ],
+  [
+    'annotation',
+    /^Fallthrough case in switch/,
+    () => 'this case continues into the next one; end it with `break` or `return`',
+  ],
+];
+
+/**
+ * @param text the compiler's message, with each detail on a line of its own
+ * @param code the line of code that it is about, if known
+ */
+export function describeTypeError(text: string, code = ''): Wording {
+  if (/type' are incompatible.*\s+Type 'string' is not assignable/.test(text)) {
+    return { kind: 'annotation', message: describeWidenedTag(text, code) };
+  }
+  for (const [kind, pattern, reword] of REWORDINGS) {
+    const match = pattern.exec(text);
+    const message = match && reword(match[1] ?? '', match[2] ?? '');
+    if (message) return { kind, message };
+  }
+  // The first line names two whole types, and the last one says how they differ.
+  const detail = text.trim().split('\n').at(-1)!.trim();
+  return { kind: 'type', message: detail.replace(/'[^']*'/g, abbreviate) };
+}
+
+/** Without an annotation, `type: 'send'` is inferred as any string, which no effect or message allows. */
+function describeWidenedTag(text: string, code: string): string {
+  const expected = /not assignable to (?:parameter of )?type '([\w<> |]+\[\])'/.exec(text)?.[1];
+  const variable = /\breturn (\w+)\s*(;|\}|$)/.exec(code)?.[1];
+  if (expected && variable)
+    return `\`${variable}\` needs a type; declare it as \`const ${variable}: ${expected} = ...\``;
+  return "`type` was inferred as any string; where you build this object, write `type: '...' as const`";
+}
+
+function describeForeignName(name: string): string | undefined {
+  const fix = translateGlobal(name);
+  return fix && `\`${name}\` does not exist here; use ${fix}`;
+}
+
+function describeForeignMember(name: string, type: string): string | undefined {
+  const fix = translateMember(categoryOf(type), name);
+  return fix && `${abbreviate(`\`${type}\``)} has no \`${name}\`; use ${fix}`;
+}
+
+/** Keeps both ends of a long type, because the end says whether it is an array or may be undefined. */
+function abbreviate(type: string): string {
+  const short = type.replaceAll(/readonly (?=\w+\??:)/g, '');
+  const half = MAX_TYPE_LENGTH / 2;
+  return short.length <= MAX_TYPE_LENGTH + 3 ? short : `${short.slice(0, half)}...${short.slice(-half)}`;
+}
