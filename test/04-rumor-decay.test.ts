@@ -236,7 +236,7 @@ test('cools a rumor after exactly k redundant pushes in a row', () => {
       ensure(one.node.isHot('rumor') === times < k, () => ({
         did: `with k = ${k}, ${hot(one)} after ${contacts(times)}${times === 1 ? '' : ', one per round'}`,
         expected: times < k ? `still hot: that was ${times} of ${k}` : `cooled: that was ${times} of ${k}`,
-        because: 'an off-by-one matters: one push too many adds traffic, and one too few increases the residue',
+        because: 'a rumor that cools too late adds traffic, and one that cools too early increases the residue',
       }));
     }
     const sent = one.round();

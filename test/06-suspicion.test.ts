@@ -168,10 +168,10 @@ test('lets your merge decide which of two membership updates wins', () => {
         `${holds.value === 'alive' ? 'no entry' : `'${holds.value}'`}: ${label(holds)} has the higher version, ` +
         `${holds.version}`,
       because:
-        holds === heard
-          ? 'a higher incarnation overrides all earlier ones; within an incarnation, suspect beats alive, ' +
-            'and dead beats both'
-          : 'the second update was not newer, so it changes nothing. Use the one stored after the merge',
+        one.node.read(holds.key)?.version === holds.version
+          ? 'the right update is stored, and `beliefs` must agree with it'
+          : 'a higher incarnation overrides all earlier ones; within an incarnation, suspect beats alive, ' +
+            'and dead beats both',
     }));
   }
 });

@@ -59,7 +59,7 @@ function canonical(value: unknown): string {
 function whyUnread(): string {
   const [short] = MESSAGES.filter(({ type }) => type === 'feedback');
   return decode(encode(short!)) === undefined
-    ? 'even a simple message fails. Did you add `type` to the shape? SHAPES leaves it out, and `exactly` rejects extras'
+    ? 'even a simple message fails. Log the text, any caught error, and the shape: it needs `type`, which SHAPES leaves out'
     : 'other messages decode. What is different about this one: its type, its length, a character, an empty array?';
 }
 

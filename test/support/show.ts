@@ -19,7 +19,7 @@ export function numbered(size: number): NodeId[] {
 /** Why a text that an object has from birth is lost in one; undefined if `missed` are not all such texts. */
 export function lostInAnObject(missed: readonly string[]): string | undefined {
   if (missed.length === 0 || !missed.every((key) => key in {})) return undefined;
-  return `an object \`{}\` has a \`${missed[0]}\` even when it is empty. A Map has only the keys you add`;
+  return `any string can be a key, even \`${missed[0]}\`, which \`[ ]\` and \`in\` find on every object. A Map's \`get\` does not`;
 }
 
 /** All that an object has, symbols and whatever was added to it included, as text: taken before it can change. */

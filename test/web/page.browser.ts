@@ -260,6 +260,17 @@ test('a type error is shown with the result, and never mistaken for the syntax e
   await expectText(page, '#tests', 'Syntax error: Cannot redeclare');
 });
 
+test('a language mistake is named above the failure and in the editor, and the primer opens', async () => {
+  const page = await open();
+  await replaceCode(page, 'export const selectPeers = (self: number, all: number[]) => (self in all ? [self] : []);');
+  await expectText(page, '#tests > :first-child', "line 1: in tests an array's indexes; use all.includes(self)");
+  await expect
+    .poll(async () => (await page.locator('.cm-lintRange-error').allTextContents()).join(''))
+    .toBe('self in all');
+  await page.click('#reading [data-document="docs/typescript.md"]');
+  await expectText(page, '#dialog', 'Tagged unions');
+});
+
 test('step 09 opens from where earlier versions of the page kept it', async () => {
   const value = { [`steps/${fileOf(CHALLENGE)}`]: { source: '// my protocol', caughtUp: false } };
   const page = await open(`localStorage['rumor-has-it:other-files'] ??= '${JSON.stringify({ version: 1, value })}'`);

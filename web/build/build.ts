@@ -32,7 +32,13 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
     'generated:page': dataModule({
       lessons: await Promise.all(ALL_STEPS.map((step) => lessonOf(step, reference))),
       articles: articlesIn(options.articleRoot ?? ROOT, options.exclude),
-      documents: readAll(['docs/node-api.md', 'docs/glossary.md', 'docs/real-systems.md', 'incidents/README.md']),
+      documents: readAll([
+        'docs/typescript.md',
+        'docs/node-api.md',
+        'docs/glossary.md',
+        'docs/real-systems.md',
+        'incidents/README.md',
+      ]),
       workers: { runner, language, intake },
     }),
   });

@@ -46,7 +46,11 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
     /^Property '(?:push|pop|shift|unshift|splice|sort|reverse)' does not exist on type 'readonly |only permits reading/,
     () => COPY_FIRST,
   ],
-  ['type', /^Property '(map|filter|forEach|find|some|every|toArray)' does not exist on type '\w*Iterator</, (name) => `an iterator has no \`${name}\` in Node 20; make it an array first: \`[...map.values()]\``],
+  [
+    'type',
+    /^Property '(map|filter|forEach|find|some|every|toArray)' does not exist on type '\w*Iterator</,
+    (name) => `an iterator has no \`${name}\` in Node 20; make it an array first: \`[...map.values()]\``,
+  ],
   ['mistake', /^Property '(\w+)' does not exist on type '(.+?)'\./, describeForeignMember],
   [
     'mistake',

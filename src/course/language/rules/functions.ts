@@ -146,7 +146,7 @@ export const FUNCTION_RULES: readonly Rule[] = [
   },
   {
     wrong: 'for (var id of ids) world.after(1, () => seen.add(id));',
-    right: 'for (var id of ids) items.filter((item) => item.size === id);',
+    right: 'for (var id of ids) items = items.filter((item) => item.size === id);',
     advise(node) {
       const loop = node.is('VariableDeclaration') && node.closest('ForStatement', 'ForOfStatement', 'WhileStatement');
       if (!loop || !loop.exists || !node.parent.text.startsWith('var ')) return;

@@ -42,6 +42,18 @@ describe.skipIf(!HAS_TERMINAL)("in an editor's terminal", () => {
     },
   );
 
+  test('a language mistake is named above the failure, whatever type errors an earlier step has', async () => {
+    const { root, path, fillFirstGap } = workshop(3);
+    appendFileSync(path(2), 'export const same = (value) => value;\n');
+    fillFirstGap(3, 'return current === null || update.version > current!.version;');
+    const watch = drive(root, ['start', '3', '--no-open'], '', PANEL);
+    await watch.shows(/line \d+: a missing value is undefined, not null; use `current === undefined`\s+x /);
+    writeFileSync(path(3), `${solutionOf(ROOT, STEPS[2]!)}export const same = (value) => value;\n`);
+    expect(await watch.shows(/all \d+ pass/)).not.toContain('not null');
+    watch.press('t');
+    await watch.shows(/types: line \d+: `value` needs a type/);
+  });
+
   test('ordinary editing does no harm', async () => {
     const { root, fillFirstGap } = workshop(0);
     const start = () => drive(root, ['start', '1'], 'env TERM_PROGRAM=vscode PATH=/nowhere', PANEL);
@@ -79,6 +91,15 @@ test('array indexing is no type error in a step, but a wrong type is', async () 
     code: 1,
     stdout: expect.stringContaining('select-peers.ts'),
   });
+});
+
+test("step gives advice, and still shows the tests and type errors if the compiler's API fails", async () => {
+  const { root, fillFirstGap } = workshop(0);
+  fillFirstGap(1, 'if (self in members) return [self];\nreturn fanout;');
+  const run = async () => (await rumor(['step', '1', '--plain'], {}, root)).stdout;
+  expect(await run()).toMatch(/line \d+: `in` tests .*\n {2}x [^]*types: line \d+: Type 'number'/);
+  appendFileSync(join(root, 'src/learner/language/inspect-project.ts'), "throw new Error('the API has changed');");
+  expect(await run()).toMatch(/\n\n {2}x [^]*types: line \d+: Type 'number'/);
 });
 
 test('step --debug reruns only the first failing test under the debugger, with the other gaps filled', async () => {

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { gapsIn } from '../../../../src/course/content/gaps.ts';
+import { solutionOf } from '../../../../src/course/content/material.ts';
+import { STEPS } from '../../../../src/course/content/steps.ts';
+import { allLines, problemLines } from '../../../../src/learner/language/problem-lines.ts';
+import { ROOT } from '../../../../src/platform/fs/root.ts';
+import { textOf } from '../../../../src/terminal/line.ts';
+
+const file = 'steps/03-merge/merge.ts';
+const source = solutionOf(ROOT, STEPS[2]!);
+const [isNewer, merge] = gapsIn(source);
+const problems = [
+  { kind: 'mistake', file: 'steps/02-push/push.ts', line: 1, message: 'earlier' },
+  { kind: 'type', file, line: isNewer!.from, message: 'isNewer' },
+  { kind: 'type', file, line: merge!.from, message: 'merge' },
+  { kind: 'mistake', file, line: 1, message: 'advice' },
+] as const;
+
+test.each([
+  ['merge', ['advice', 'merge', 'isNewer', 'earlier']],
+  ['isNewer', ['advice', 'isNewer', 'merge', 'earlier']],
+])('in the gap %s, the order is %j', (gap, order) => {
+  const lines = problemLines(problems, { file, source, gap });
+  expect(allLines(lines).map((line) => textOf(line).split(' ').at(-1))).toEqual(order);
+});
+
+test("a passing step does not mention an earlier step's problems", () => {
+  expect(problemLines([problems[0]], { file, source, gap: undefined }).summary).toBeUndefined();
+});
