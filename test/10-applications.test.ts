@@ -2,7 +2,7 @@
 // what users saw. Every replica gets a fresh copy of your file.
 import { createCart, createCounter, createProfile } from '../steps/10-applications/applications.ts';
 import { add, cartRules, counterRules, edit, like, profileRules, remove, view } from './support/application-rules.ts';
-import { ensureHistories, oneKey, restart, sync } from './support/histories.ts';
+import { ensureHistories, ensureShortHistories, oneKey, restart, sync } from './support/histories.ts';
 import { exercises, test } from './support/step-test.ts';
 
 const counter = counterRules(createCounter);
@@ -100,4 +100,23 @@ test('profile: survives restarts, and keys that arrive in any order', () => {
     [edit(0), oneKey(0, 1, 0), view(1, 'owner'), view(1, 'friend'), view(2, 'friend')],
     [edit(0), oneKey(0, 1, 1), view(1, 'owner'), view(1, 'friend'), view(2, 'friend')],
   ]);
+});
+
+// These try every order of a few requests, a restart and partial deliveries. They come last, to delay no other failure.
+exercises('createCounter');
+
+test('counter: is right in every short history', () => {
+  ensureShortHistories(counter, [like(0)]);
+});
+
+exercises('createCart');
+
+test('cart: is right in every short history', () => {
+  ensureShortHistories(cart, [add(0, 'milk'), remove(0, 'milk')]);
+});
+
+exercises('createProfile');
+
+test('profile: is right in every short history', () => {
+  ensureShortHistories(profile, [edit(0), view(0, 'friend')]);
 });

@@ -8,6 +8,7 @@ import { keyAt, randomHistories, type Arguments, type Event, type History, type 
 import { shrink } from './history-shrinker.ts';
 import { describeDelivery, explainConflict, mainConflict, narrate, type StoryEvent } from './history-story.ts';
 import { seeded } from './seed.ts';
+import { shortHistories } from './short-histories.ts';
 import { explained, type Explanation } from './step-test.ts';
 import { StoreModel, type Write } from './store-model.ts';
 
@@ -70,15 +71,34 @@ export function ensureHistories<App, Change>(
 ): void {
   const examples = scripted.map((events) => ({ replicas, events }));
   const generated = randomHistories(examples, rules.arguments, seeded(10));
-  let explain: (() => Explanation) | undefined;
+  ensureAll([examples, generated], (history) => new Cluster(rules.judge(history), history).play());
+}
+
+/** Plays every short history of these requests, partial deliveries and a restart. */
+export function ensureShortHistories<App, Change>(rules: Rules<App, Change>, requests: readonly Request[]): void {
+  const missingKeys = new Map<History, readonly number[]>();
+  const groups = shortHistories(requests, (history) => missingKeys.get(history)!);
+  ensureAll(groups, (history) =>
+    new Cluster(rules.judge(history), history).play((model) => {
+      missingKeys.set(history, [model.missing(1, 0).length, model.missing(0, 1).length]);
+    }),
+  );
+}
+
+/** Words a failure. Most are never shown, because shrinking finds a simpler one. */
+type Failure = () => Explanation;
+
+/** Finishes each group of histories before it takes the next. */
+function ensureAll(groups: Iterable<Iterable<History>>, play: (history: History) => Failure | undefined): void {
+  let explain: Failure | undefined;
   function fails(history: History): boolean {
-    const failure = new Cluster(rules.judge(history), history).play();
+    const failure = play(history);
     explain = failure ?? explain;
     return failure !== undefined;
   }
   const guarded = <T>(body: () => T): T => stopIfEndless(patienceSeconds() * 1000, body);
   withoutWorld(() => {
-    for (let batch: History[] = examples; batch.length > 0; batch = take(generated, HISTORIES_PER_GUARD)) {
+    for (const batch of batchesOf(groups)) {
       const failing = guarded(() => batch.find(fails));
       if (failing !== undefined) return shrink(failing, (history) => guarded(() => fails(history)));
     }
@@ -86,8 +106,15 @@ export function ensureHistories<App, Change>(
   if (explain !== undefined) throw explained(explain());
 }
 
-function take<T>(source: Iterator<T, T | undefined>, count: number): T[] {
-  return Array.from({ length: count }, () => source.next().value).filter((item) => item !== undefined);
+function* batchesOf(groups: Iterable<Iterable<History>>): Generator<History[]> {
+  for (const group of groups) {
+    const batch: History[] = [];
+    for (const history of group) {
+      batch.push(history);
+      if (batch.length === HISTORIES_PER_GUARD) yield batch.splice(0);
+    }
+    if (batch.length > 0) yield batch;
+  }
 }
 
 class Cluster<App, Change> {
@@ -98,6 +125,7 @@ class Cluster<App, Change> {
   readonly #story: StoryEvent[] = [];
   /** For each of the model's conflicts, the index of the story event that resolved it. */
   readonly #conflictEvents: number[] = [];
+  #initialWrites: readonly Write[] = [];
 
   constructor(judge: Judge<App, Change>, history: History) {
     this.#judge = judge;
@@ -105,15 +133,16 @@ class Cluster<App, Change> {
     this.#model = new StoreModel(history);
   }
 
-  /** If the history fails, returns a function that words the failure. */
-  play(): (() => Explanation) | undefined {
+  play(beforeFinalSync?: (model: StoreModel) => void): Failure | undefined {
     const { replicas, events, isUnobserved } = this.#history;
     try {
       for (let node = 0; node < replicas; node++) this.#start(node);
+      this.#initialWrites = [...this.#model.writes];
       for (const event of events) {
         this.#apply(event);
         if (!isUnobserved) this.#judge.inspect(this.#replicas[event.at]!, false);
       }
+      beforeFinalSync?.(this.#model);
       this.#settle();
       return undefined;
     } catch (error) {
@@ -133,7 +162,7 @@ class Cluster<App, Change> {
   #apply(event: Event): void {
     const replica = this.#replicas[event.at]!;
     if (event.type === 'request') {
-      this.#judge.serve(replica, event, (sentence, action) => this.#tell(sentence, action));
+      this.#judge.serve(replica, event, (sentence, action) => this.#tell({ sentence }, action));
     } else if (event.type === 'delivery') {
       const { arrived, delayed } = this.#model.deliver(event.from, event.at, event.subset);
       if (arrived.length === 0 && delayed.length > 0) return;
@@ -142,8 +171,7 @@ class Cluster<App, Change> {
       const sentence = `${replica.name} receives ${describeDelivery(arrived, delayed)} from ${sender.name}`;
       this.#tellDelivery(sentence);
     } else if (this.#isBackedUp(replica)) {
-      this.#story.push({ sentence: `${replica.name} restarts empty` });
-      this.#start(event.at);
+      this.#tell({ sentence: `${replica.name} restarts empty`, isStartUp: true }, () => this.#start(event.at));
     }
   }
 
@@ -152,13 +180,13 @@ class Cluster<App, Change> {
     this.#story.push({ sentence });
   }
 
-  #tell(sentence: string, action: () => void): readonly Write[] {
+  #tell(event: StoryEvent, action: () => void): readonly Write[] {
     const { writes } = this.#model;
     const before = writes.length;
     try {
       action();
     } finally {
-      this.#story.push({ sentence, writes: writes.slice(before) });
+      this.#story.push({ ...event, writes: writes.slice(before) });
     }
     return writes.slice(before);
   }
@@ -185,14 +213,17 @@ class Cluster<App, Change> {
 
   #narrate(ending: string): string {
     const { conflicts, writes } = this.#model;
-    const conflict = mainConflict(conflicts);
+    const restarts = this.#story.filter(({ isStartUp }) => isStartUp);
+    const startUpWrites = [...this.#initialWrites, ...restarts.flatMap((event) => event.writes ?? [])];
+    // A write at start-up holds no user's data, so losing it explains nothing.
+    const conflict = mainConflict(conflicts.filter(({ loser }) => !startUpWrites.includes(loser)));
     const story = [...this.#story];
     if (conflict !== undefined) {
       const index = this.#conflictEvents[conflicts.indexOf(conflict)]!;
       story[index] = { sentence: `${story[index]!.sentence}: ${explainConflict(conflict, this.#history, writes)}` };
     }
     const order = this.#history.listsNewestFirst ? 'store.keys lists the newest key first' : undefined;
-    return [...narrate(story), order, ending].filter((line) => line !== undefined).join('\n');
+    return [...narrate(story, this.#initialWrites), order, ending].filter((line) => line !== undefined).join('\n');
   }
 }
 

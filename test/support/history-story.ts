@@ -8,16 +8,19 @@ const MIN_REPEATS = 3;
 export interface StoryEvent {
   readonly sentence: string;
   readonly writes?: readonly Write[];
+  /** Its writes are shown even in a long story, because no request suggests them. */
+  readonly isStartUp?: boolean;
 }
 
 /** A long story folds its repetitions, and then gets several events per line, without their writes. */
-export function narrate(story: readonly StoryEvent[]): string[] {
+export function narrate(story: readonly StoryEvent[], initialWrites: readonly Write[]): string[] {
   const folded = story.length > MAX_STORY_LINES ? joinArguments(foldRepeats(story)) : story;
   const perLine = Math.ceil(folded.length / MAX_STORY_LINES);
-  const events = folded.map(({ sentence, writes }) =>
-    perLine === 1 && writes?.length ? `${sentence}: ${describeWrites(writes)}` : sentence,
+  const events = folded.map(({ sentence, writes, isStartUp }) =>
+    (perLine === 1 || isStartUp) && writes?.length ? `${sentence}: ${describeWrites(writes)}` : sentence,
   );
   const lines: string[] = [];
+  if (initialWrites.length > 0) lines.push(`at start-up: ${describeWrites(initialWrites)}`);
   while (events.length > 0) lines.push(events.splice(0, perLine).join('; '));
   return lines;
 }

@@ -58,8 +58,8 @@ export class StoreModel {
     return (this.#replicas[node]!.get(key)?.version ?? 0) >= version;
   }
 
-  /** Delivers the writes that `choose` picks from those that the recipient lacks. Returns their keys, and the rest. */
-  deliver(from: number, to: number, choose = (missing: Write[]) => missing): { arrived: string[]; delayed: string[] } {
+  /** The writes on one replica that another lacks. */
+  missing(from: number, to: number): Write[] {
     const held = this.#replicas[to]!;
     const missing: Write[] = [];
     for (const offered of this.#replicas[from]!.values()) {
@@ -67,6 +67,13 @@ export class StoreModel {
       if (own === undefined || (offered.version - own.version || offered.writer - own.writer) > 0)
         missing.push(offered);
     }
+    return missing;
+  }
+
+  /** Delivers the writes that `choose` picks from those that the recipient lacks. Returns their keys, and the rest. */
+  deliver(from: number, to: number, choose = (missing: Write[]) => missing): { arrived: string[]; delayed: string[] } {
+    const held = this.#replicas[to]!;
+    const missing = this.missing(from, to);
     const chosen = choose(missing);
     for (const winner of chosen) {
       const loser = held.get(winner.key);
