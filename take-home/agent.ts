@@ -83,7 +83,7 @@ export class Agent {
       this.#discovery.watchSeeds();
     });
     node.join(this.#discovery.seeds());
-    const result = await arrival.run(() => this.#discovery.seeds());
+    const result = await arrival.run(this.#discovery);
     this.#arrival = undefined;
 
     this.#discovery.checkSeeds();

@@ -5,6 +5,7 @@
 import type { NodeId } from '../src/gossip/types.ts';
 import { Comparison, isComparisonRequest } from './comparison.ts';
 import type { Context } from './context.ts';
+import type { Discovery } from './discovery.ts';
 import type { Packet } from './packets.ts';
 import { statusPing, subjectOf } from './records.ts';
 import { ATTEMPTS_PER_ROUND, Retry, retryInterval } from './retry.ts';
@@ -56,8 +57,8 @@ export class Arrival {
     });
   }
 
-  async run(seeds: () => readonly string[]): Promise<JoinResult> {
-    await this.#search(seeds);
+  async run(discovery: Discovery): Promise<JoinResult> {
+    await this.#search(discovery);
     const [peer] = this.#responders;
     return peer === undefined ? 'alone' : this.download(peer);
   }
@@ -97,13 +98,15 @@ export class Arrival {
   }
 
   /** A member that is its own only seed waits too: if it has restarted, its peers are looking for it. */
-  async #search(seeds: () => readonly string[]): Promise<void> {
+  async #search(discovery: Discovery): Promise<void> {
     const { config, node, outbox } = this.#context;
     if (config.seeds.length === 0) return;
     const hasReply = (): boolean => this.#responders.size > 0;
     for (let attempt = 0; attempt < SEARCH_ROUNDS * ATTEMPTS_PER_ROUND && !hasReply(); attempt++) {
-      for (const seed of seeds()) outbox.send(seed, statusPing(node.id));
+      for (const seed of discovery.seeds()) outbox.send(seed, statusPing(node.id));
       await waitUntil(hasReply, retryInterval(this.#context));
+      // The search starts over for as long as a live seed may be waiting behind a slow name.
+      if (!hasReply() && discovery.hurrySeeds(retryInterval(this.#context))) attempt = 0;
     }
   }
 

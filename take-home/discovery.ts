@@ -44,6 +44,10 @@ export class Discovery {
     return this.#seeds.resolve();
   }
 
+  hurrySeeds(waited: number): boolean {
+    return this.#seeds.hurry(waited);
+  }
+
   /** The addresses of the seeds, apart from this member's own. */
   seeds(): string[] {
     const reachable = this.#seeds
@@ -84,7 +88,10 @@ export class Discovery {
   #whyAlone(): string | undefined {
     const { config, membership, transport } = this.#context;
     const { port } = this.#socket;
-    if (membership.peers().length > 0 || !this.hasOtherSeeds()) return undefined;
+    if (membership.peers().length > 0) return undefined;
+    const [slow] = this.#seeds.unanswered();
+    if (slow !== undefined) return `the DNS lookup of ${slow} is slow, so this member is alone and keeps looking`;
+    if (!this.hasOtherSeeds()) return undefined;
     const isSeed = this.#isSeed() || this.seeds().some((address) => transport.isAlias(address));
     if (isSeed && this.#round < SILENT_ROUNDS) return undefined;
     const silence = `no reply from ${config.seeds.join(', ')}`;

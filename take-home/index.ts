@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import type { EventEmitter } from 'node:events';
 import { chooseBindHost } from './address.ts';
 import { Agent } from './agent.ts';
-import { namedStore, type Store } from './application-store.ts';
+import { ApplicationStores, type Store } from './application-store.ts';
 import type { JoinResult } from './arrival.ts';
 import type { Peer } from './membership.ts';
 import type { Events } from './notifier.ts';
@@ -12,6 +12,7 @@ import { TOMBSTONE } from './records.ts';
 import { Seeds } from './seeds.ts';
 import { UdpSocket } from './socket.ts';
 
+export { oncePerStore } from './application-store.ts';
 export type { JoinResult, Options, Peer, Store };
 
 export interface Gossip extends EventEmitter<Events> {
@@ -35,7 +36,7 @@ export interface Gossip extends EventEmitter<Events> {
   delete(key: string): void;
   /** The keys on the local replica that start with `prefix`, in no particular order. */
   keys(prefix?: string): string[];
-  /** A separate set of keys for one application, with the interface of step 10. */
+  /** A separate set of keys for one application, with the interface of step 10. Create that application only once. */
   store(name: string): Store;
   /** Announces the departure, hands a peer whatever it lacks, and closes the socket. */
   leave(): Promise<void>;
@@ -54,6 +55,7 @@ export async function join(options: Options): Promise<Gossip> {
     set: (key: string, value: string) => agent.set(key, value),
     keys: (prefix = '') => agent.keys(prefix),
   };
+  const stores = new ApplicationStores({ ...data, node: agent.id });
   let catchingUp = joinResult === 'synced' ? Promise.resolve(true) : undefined;
   let leaving: Promise<void> | undefined;
   return Object.assign(agent.events, data, {
@@ -62,14 +64,14 @@ export async function join(options: Options): Promise<Gossip> {
     caughtUp: () => (catchingUp ??= agent.catchUp()),
     members: () => agent.members(),
     delete: (key: string) => agent.set(key, TOMBSTONE),
-    store: (name: string) => namedStore(name, { ...data, node: agent.id }),
+    store: (name: string) => stores.open(name),
     leave: () => (leaving ??= agent.leave()),
   });
 }
 
 async function openSocket({ host, port }: Options, seeds: Seeds): Promise<UdpSocket> {
   try {
-    await seeds.resolve();
+    await seeds.resolve(port === undefined);
     return await UdpSocket.open(await chooseBindHost(host, seeds.endpoints()), seeds.endpoints(), port);
   } catch (error) {
     seeds.close();

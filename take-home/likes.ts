@@ -1,6 +1,6 @@
 /** Step 10's like counter on a real cluster. Run `node dist/likes.js` in three terminals. */
 import { createInterface } from 'node:readline';
-import { createCounter } from '../steps/10-applications/applications.ts';
+import { createCounter } from './applications.ts';
 import { join } from './index.ts';
 
 const name = process.argv[2] ?? `process ${process.pid}`;

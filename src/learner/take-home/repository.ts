@@ -46,7 +46,7 @@ export function commitAll(folder: string): CommitResult {
 const TEMPLATE_FOLDER = 'take-home';
 /** The placeholder for the package name in the template. */
 const TEMPLATE_NAME = 'my-gossip';
-const APPLICATIONS_DEMO = 'likes.ts';
+const APPLICATION_FILES = ['applications.ts', 'likes.ts'];
 const WITHOUT_APPLICATIONS =
   '**This export has no step 10.** For the demo below, write its counter in the workshop, and export again.\n\n';
 /** npm omits these files from a package, so they are generated. */
@@ -101,7 +101,7 @@ export async function writeRepository(options: ExportOptions): Promise<void> {
     for (const [name, content] of stepFiles(root, own, steps)) write(name, content);
     for (const name of ['LICENSE', 'src/gossip/types.ts']) write(name, readText(root, name));
     for (const name of filesIn(root, TEMPLATE_FOLDER)) {
-      if (hasApplications || name !== APPLICATIONS_DEMO) write(name, template(name));
+      if (hasApplications || !APPLICATION_FILES.includes(name)) write(name, template(name));
     }
     for (const [name, text] of Object.entries(DOTFILES)) write(name, text);
     const { svg, figures } = await measureResults(join(folder, 'steps'), trials, listeners);

@@ -247,19 +247,55 @@ describe('system calls', () => {
     }
     const started: number[] = [];
     net.onSystemCall = (name) => name === 'lookup' && started.push(Math.floor(net.clock.now() / 10_000));
-    const anna = await net.join('anna', { seeds: names.map((name) => `${name}:7001`) });
-    await net.finish(anna.leave());
+    const anna = await net.join('anna');
+    const ben = await net.join('ben', { seeds: [...names.map((name) => `${name}:7001`), anna.address] });
+    await net.rounds(10);
+    await net.finish(ben.leave());
     await net.rounds(40);
     expect(started).toEqual([0, 1]);
   });
 
-  test('a name that takes 10 seconds to fail does not keep join from the next seed', async () => {
-    const anna = await net.join('anna');
-    anna.set('color', 'red');
-    net.dns.set('slow.test', new Promise((_, reject) => net.clock.after(10_000, () => reject(new Error('EAI_AGAIN')))));
-    net.dns.set('seed.test', '127.0.0.1');
-    const ben = await net.join('ben', { seeds: ['slow.test:7001', ...NAMED] });
-    expect([ben.joinResult, ben.get('color'), net.warnings]).toEqual(['synced', 'red', []]);
+  const failAfter = (delay: number) =>
+    new Promise<string>((_, reject) => net.clock.after(delay, () => reject(new Error('EAI_AGAIN'))));
+
+  async function joinThrough(names: string, port?: number): Promise<Gossip> {
+    const live = await net.join('live', { host: HOSTS[1], port: 7001, seeds: [] });
+    live.set('color', 'red');
+    net.dns.set('own', HOSTS[0]!).set('live', HOSTS[1]!).set('down', HOSTS[2]!);
+    return net.join('own', { host: HOSTS[0], port, seeds: names.split(' ').map((name) => `${name}:7001`) });
+  }
+
+  describe.each([7001, undefined])('with the port %s', (port) => {
+    test.each([
+      'slow own live',
+      'slow live own',
+      'own slow live',
+      'live slow own',
+      'own live slow',
+      'live own slow',
+      'own down slow live',
+    ])('the seeds "%s" sync in about a second', async (names) => {
+      const start = net.clock.now();
+      net.dns.set('slow', failAfter(10_000));
+      const member = await joinThrough(names, port);
+      expect([member.get('color'), member.address, net.warnings]).toEqual(['red', '10.0.0.1:7001', []]);
+      expect(net.clock.now() - start).toBeLessThan(1_500);
+    });
+  });
+
+  test('join waits for a live seed behind several slow names, and borrows the second thread only once', async () => {
+    net.dns.set('a', failAfter(5_000)).set('b', failAfter(10_000)).set('c', failAfter(15_000));
+    const started: number[] = [];
+    net.onSystemCall = (name) => name === 'lookup' && started.push(Math.floor(net.clock.now() / 1_000));
+    const member = await joinThrough('own a b c live', 7001);
+    expect([member.joinResult, member.get('color')]).toEqual(['synced', 'red']);
+    expect(started.slice(0, 5)).toEqual([0, 0, 1, 10, 15]);
+  });
+
+  test('a seed that ends up alone behind lookups that hang says so', async () => {
+    net.dns.set('a', NEVER).set('b', NEVER);
+    expect((await joinThrough('own a b live', 7001)).joinResult).toBe('alone');
+    expect(net.warnings).toEqual([expect.stringContaining('the DNS lookup of a is slow')]);
   });
 
   test('join gives up on a slow lookup, and uses its late answer', async () => {
