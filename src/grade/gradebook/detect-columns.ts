@@ -1,5 +1,6 @@
 import { UsageError } from '../../terminal/usage.ts';
 import type { Cell } from './csv-editor.ts';
+import { maximumIn, withPlainSpaces, type MaximumRows } from './maximum-rows.ts';
 
 /** The layout of a gradebook: which columns identify a learner, and which one receives the points. */
 export interface Columns {
@@ -42,15 +43,13 @@ const ACCOUNT = /^(e-?mail([ _-]add?resse?)?|user[ _]?name|login|sid|net ?id|mat
 const PARTICIPANT = /^identifi(er|ant|cador|cativo)$/i;
 /** Unlike `Essay max`, these titles do not name an assignment. */
 const OWN_MAXIMUM = /^(max(imum|\.)?( (grade|points|score))?|out of|points possible|bestwertung)$/i;
-/** The label of a row of maximum points. `Max` alone could be a learner. */
-const MAXIMUM_ROW = /^(max(imum|\.)? (grade|points|score)|maximum|out of):?$/i;
 const EDITABLE = /^grade can be changed$/i;
 
 /**
  * Detects the layout of a Moodle or Canvas gradebook. Other formats work if `prefix` names the points column.
  */
-export function detectColumns(rows: readonly (readonly Cell[])[], prefix?: string): Columns {
-  const header = (rows[0] ?? []).map(({ text }) => text.trim());
+export function detectColumns(rows: readonly (readonly Cell[])[], maximumRows: MaximumRows, prefix?: string): Columns {
+  const header = (rows[0] ?? []).map(({ text }) => withPlainSpaces(text));
   if (header.length < 2)
     throw new UsageError(
       'this is not a usable gradebook: it has no row of column titles. Export it from your LMS as CSV',
@@ -71,9 +70,12 @@ export function detectColumns(rows: readonly (readonly Cell[])[], prefix?: strin
   const section = header.indexOf('Section');
   const firstGradeColumn = header.findIndex((title) => GRADE.test(title) || ASSIGNMENT.test(title));
   const identityEnd = Math.min(...[section, points, firstGradeColumn].filter((column) => column !== -1));
-  const hasMaximumRow = MAXIMUM_ROW.test(rows[1]?.[0]?.text.trim() ?? '');
-  const maximumRow = hasMaximumRow ? 1 : pointsPossibleRow;
-  const outOf = rows[maximumRow]?.[points]?.text ?? OUT_OF.exec(header[points]!)?.[1];
+  const statedAbove =
+    rows[pointsPossibleRow]?.[points]?.text ??
+    maximumIn(maximumRows.above, points) ??
+    OUT_OF.exec(header[points]!)?.[1];
+  const maximumColumn = !isCanvas && statedAbove === undefined ? findMaximumColumn(rows, points) : undefined;
+  const outOf = statedAbove ?? (maximumColumn === undefined ? maximumIn(maximumRows.below, points) : undefined);
   if (isMoodle(rows) && (header.some((title) => SCALE.test(title)) || isScaleList(rows, points + 1))) {
     throw new UsageError(
       `"${header[points]}" uses a scale, so Moodle would ignore points on upload. ` +
@@ -85,9 +87,8 @@ export function detectColumns(rows: readonly (readonly Cell[])[], prefix?: strin
       `"${header[points]}" is read-only, so Canvas would ignore it on upload; use --column to pick an assignment`,
     );
   }
-  const maximumColumn = !isCanvas && outOf === undefined ? findMaximumColumn(rows, points) : undefined;
-  const sample = isCanvas ? outOf : rows[1]?.[maximumColumn ?? points + 1]?.text.trim();
-  const firstRow = maximumRow === -1 ? 1 : maximumRow + 1;
+  const sample = isCanvas || outOf?.includes(',') ? outOf : rows[1]?.[maximumColumn ?? points + 1]?.text.trim();
+  const firstRow = pointsPossibleRow === -1 ? 1 : pointsPossibleRow + 1;
   const fullName = header.findIndex(
     (title, column) => FULL_NAME.test(title) && /^[^\d@]+$/.test(rows[firstRow]?.[column]?.text ?? ''),
   );
@@ -114,16 +115,20 @@ export function detectColumns(rows: readonly (readonly Cell[])[], prefix?: strin
 }
 
 export function isCanvasExport(rows: readonly (readonly Cell[])[]): boolean {
-  const header = (rows[0] ?? []).map(({ text }) => text.trim());
+  const header = (rows[0] ?? []).map(({ text }) => withPlainSpaces(text));
   return rows.some(isPointsPossible) || (header.includes('Section') && header.some((title) => ASSIGNMENT.test(title)));
 }
 
 /** Canvas translates this label, but the row is always near the top, indented, and has no student ID. */
-function isPointsPossible(row: readonly Cell[], index: number): boolean {
+export function isPointsPossible(row: readonly Cell[], index: number): boolean {
   if (index === 0) return false;
   const [label, id] = row.map(({ text }) => text);
-  if (POINTS_POSSIBLE.test(label ?? '') || row.some(({ text }) => text.trim() === 'Points Possible')) return true;
-  return index <= 2 && /^ {4}\S/.test(label ?? '') && id === '';
+  if (
+    POINTS_POSSIBLE.test(withPlainSpaces(label ?? '')) ||
+    row.some(({ text }) => withPlainSpaces(text) === 'Points Possible')
+  )
+    return true;
+  return index <= 2 && /^\s{4}\S/.test(label ?? '') && id === '';
 }
 
 export function isScoreTitle(title: string): boolean {
@@ -142,12 +147,12 @@ function followsOtherScores(rows: readonly (readonly Cell[])[], column: number, 
 }
 
 function columnsTitled(rows: readonly (readonly Cell[])[], title: RegExp): number[] {
-  return rows[0]!.flatMap(({ text }, column) => (title.test(text.trim()) ? [column] : []));
+  return rows[0]!.flatMap(({ text }, column) => (title.test(withPlainSpaces(text)) ? [column] : []));
 }
 
 /** A title that names the assignment wins, then the next column, then the only general title. */
 function findMaximumColumn(rows: readonly (readonly Cell[])[], points: number): number | undefined {
-  const titles = rows[0]!.map(({ text }) => text.trim());
+  const titles = rows[0]!.map(({ text }) => withPlainSpaces(text));
   const names = [titles[points]!, titles[points]!.replace(/ (points|pts|score)$/i, '')];
   const named = titles.findIndex((title) =>
     names.some((name) => title.startsWith(name) && OWN_MAXIMUM.test(title.slice(name.length).replace(/^\W+|\)$/g, ''))),
@@ -180,7 +185,7 @@ function participantColumn(rows: readonly (readonly Cell[])[]): number {
 }
 
 function findInternalIdColumn(rows: readonly (readonly Cell[])[], hasMaximum: boolean): Columns['internal'] {
-  const header = rows[0]!.map(({ text }) => text.trim());
+  const header = rows[0]!.map(({ text }) => withPlainSpaces(text));
   if (header.includes('ID') && header.includes('Section')) return { system: 'canvas', column: header.indexOf('ID') };
   return hasMaximum && isMoodle(rows) ? { system: 'moodle', column: participantColumn(rows) } : undefined;
 }
@@ -212,7 +217,7 @@ function findPointsColumn(
   const all = [...header.keys()];
   const titles = (columns: readonly number[]): string => columns.map((column) => `"${header[column]}"`).join(', ');
   if (prefix !== undefined) {
-    const query = prefix.trim().toLowerCase();
+    const query = withPlainSpaces(prefix).toLowerCase();
     const exact = all.filter((column) => header[column]!.toLowerCase() === query);
     const begun = all.filter((column) => header[column]!.toLowerCase().startsWith(query));
     // Of `Gossip points` and `Gossip max`, only the first can be meant.

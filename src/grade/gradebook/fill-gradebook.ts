@@ -3,7 +3,7 @@ import { UsageError } from '../../terminal/usage.ts';
 import type { SubmissionResult } from '../result.ts';
 import { detectColumns, NO, type Columns } from './detect-columns.ts';
 import { padRow, parseCsv, type Cell, type Table } from './csv-editor.ts';
-import { withSingleHeader } from './find-header.ts';
+import { readSheet } from './find-header.ts';
 import { nameIn } from './match-keys.ts';
 import { matchRows } from './match-rows.ts';
 import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
@@ -58,8 +58,8 @@ export function fill(
   const text = decode(bytes);
   if (hasConflict(text)) throw new UsageError(`--into: the gradebook ${conflictIn(text)}`);
   const table = parseCsv(bytes);
-  const sheet = withSingleHeader(table.rows);
-  const columns = detectColumns(sheet, columnPrefix);
+  const { sheet, maximumRows } = readSheet(table.rows);
+  const columns = detectColumns(sheet, maximumRows, columnPrefix);
   const rows = sheet
     .slice(columns.firstRow)
     .filter((row) => row.some(({ text }) => text.trim() !== ''))

@@ -1,14 +1,31 @@
 /** Finds the column titles of a gradebook that an instructor has laid out by hand. */
 import type { Cell } from './csv-editor.ts';
-import { isCanvasExport, isIdentity, isScoreTitle } from './detect-columns.ts';
+import { isCanvasExport, isIdentity, isPointsPossible, isScoreTitle } from './detect-columns.ts';
+import { isMaximumRow, splitMaximumRows, withPlainSpaces, type MaximumRows } from './maximum-rows.ts';
 
 type Row = readonly Cell[];
 
 const MAX_TITLE_ROWS = 10;
 const SCORE_UNIT = /^(points|pts|score)$/i;
 
+/** Returns the header and the learners, and separately the rows that state maximum points. */
+export function readSheet(rows: readonly Row[]): { sheet: readonly Row[]; maximumRows: MaximumRows } {
+  // Only the header can both begin with such a label and name a learner's column.
+  const header = headerIndex(rows.map((row) => (isMaximumRow(row) && !textsOf(row).some(isIdentity) ? [] : row)));
+  const table = rows.slice(header);
+  const pointsPossible = table.findIndex(isPointsPossible);
+  const nameColumn = Math.max(0, textsOf(table[0] ?? []).findIndex(isIdentity));
+  const hasNoLearner = (row: Row): boolean => !textsOf(row)[nameColumn];
+  // Canvas's own row stays in place, because it also says which columns are read-only.
+  if (pointsPossible !== -1 && table.slice(1, pointsPossible).every(hasNoLearner)) {
+    return { sheet: table, maximumRows: { above: [], below: [] } };
+  }
+  const { rest, maximumRows } = splitMaximumRows(rows, header);
+  return { sheet: withSingleHeader(rest), maximumRows };
+}
+
 /** Returns the table with one header row at the top: title rows are dropped, and a two-row header is joined. */
-export function withSingleHeader(rows: readonly Row[]): readonly Row[] {
+function withSingleHeader(rows: readonly Row[]): readonly Row[] {
   const start = headerIndex(rows);
   const table = rows.slice(start);
   const [header, next = []] = table;
@@ -58,7 +75,7 @@ function joinTitles(upperRow: Row, lowerRow: Row): Row {
 }
 
 function textsOf(row: Row): string[] {
-  return row.map(({ text }) => text.trim());
+  return row.map(({ text }) => withPlainSpaces(text));
 }
 
 function filledCount(row: Row): number {

@@ -269,6 +269,36 @@ test.each([
   expect(filled.bytes.toString()).toBe(csv.replace('$', '25'));
 });
 
+test.each([
+  'Last Name,First Name,Email Address,Essay,Gossip\nDate,,,Sep 1,Oct 1\nPoints,,,10,50\nAsh,Ann,ann@example.org,7,$',
+  'Max points,10,50\nName,Essay,Gossip\nAnn Ash,7,$',
+  'Name,Gossip\n\nMax points :,50\nAnn Ash,$',
+  'ID,Name,Gossip\n,Out of,50\n11,Ann Ash,$',
+  'Name,Gossip\nAnn Ash,$\n\nMax points,50',
+  'Name,Gossip\nAnn Ash,$\nPoints Possible,50',
+  'Name,Gossip\nPoints Possible,50\nAnn Ash,$',
+  'Name,Gossip,Gossip max\nAnn Ash,$,50\nMaximum,41,',
+])('reads the maximum of %j, with any kind of space', (layout) => {
+  for (const space of [' ', '  ', '\u00a0', '\u202f', '\u3000']) {
+    const csv = layout.replaceAll(' ', space);
+    const filled = fill(Buffer.from(csv.replace('$', '')), [person('Ann Ash', 5)], 10, 'Gossip');
+    expect([filled.bytes.toString(), filled.absent]).toEqual([csv.replace('$', '25'), []]);
+  }
+});
+
+test.each([
+  'Name,Grade\nAnn Ash,\nMax,7',
+  'Last name,First name,Grade\nPoints,Bob,7\nAsh,Ann,',
+  'Name,Grade\nAnn Ash,\nBob,7\nAverage,7\nMaximum,7',
+])("does not take a learner's score in %j for the maximum", (csv) => {
+  expect(fill(Buffer.from(csv), [person('Ann Ash', 5)], 10)).toMatchObject({ count: 1, hasMaximum: false });
+});
+
+test('rejects two rows that state different maximums', () => {
+  const csv = Buffer.from('Name,Grade\nAnn,\nOut of,20\nMax points,50');
+  expect(() => fill(csv, [person('Ann', 5)], 10)).toThrow('"20 or 50"; set it with --out-of');
+});
+
 test('asks which column is meant if one Grade title spans several assignments', () => {
   const csv = Buffer.from('Name,Grade,\n,Essay,Gossip\nAnn,15,');
   expect(() => fill(csv, [person('Ann', 5)], 10)).toThrow(/which column.*"Grade Essay", "Grade Gossip"/);
