@@ -7,12 +7,13 @@ import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import type { Finding } from './finding.ts';
 import { earlierSolutionsOf, readText, solutionOf } from '../../course/content/material.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { testProblems } from '../../course/content/test-files.ts';
 import { backUp } from '../../learner/progress/backups.ts';
 
 /** Checks that a starter can be derived from the step's solution. */
 export function checkDerivation(root: string, step: Step): Finding[] {
   const solution = solutionOf(root, step);
-  const findings = solutionProblems(step, solution);
+  const findings = [...solutionProblems(step, solution), ...testProblems(root, step)];
   if (!/\bTODO\b/.test(solution)) return findings;
   return [...findings, { where: `solutions/${fileOf(step)}`, problem: `has a TODO left in line ${lineOf(solution, /\bTODO\b/)}` }];
 }

@@ -36,12 +36,17 @@ export function repositoryFiles(root: string): RepositoryFiles {
 
 /** No names at all where git is missing, or finds no checkout. */
 function gitFiles(root: string, which: readonly string[]): string[] {
+  return (gitOutput(root, ['ls-files', '-z', ...which]) ?? '').split('\0').filter((name) => name !== '');
+}
+
+/** Undefined if git is missing or the command fails. */
+export function gitOutput(root: string, args: readonly string[]): string | undefined {
   try {
     // Variables of a git that started us, for a hook say, would lead it to another repository.
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('GIT_')));
-    return execFileSync('git', ['ls-files', '-z', ...which], { cwd: root, env, encoding: 'utf8', stdio: 'pipe', maxBuffer: 64 << 20 }).split('\0').filter((name) => name !== '');
+    return execFileSync('git', args, { cwd: root, env, encoding: 'utf8', stdio: 'pipe', maxBuffer: 64 << 20 });
   } catch {
-    return [];
+    return undefined;
   }
 }
 

@@ -1,43 +1,70 @@
 /** Tells an instructor or a student which steps are tested differently after an upgrade. */
-import { join, posix } from 'node:path';
-import { readText } from '../../course/content/material.ts';
+import { join } from 'node:path';
 import { ALL_STEPS, labelOf, type Step } from '../../course/content/steps.ts';
-import { withoutComments } from '../../course/content/without-comments.ts';
-import { isFile } from '../../course/source/imported-files.ts';
+import { readerOf, testSources, type FileReader } from '../../course/content/test-files.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { gitOutput } from '../kit/repository-files.ts';
+import { parseFields } from '../live/badge.ts';
+import { checksum } from './release-files.ts';
+
+const SEEN_FILE = '.workshop/test-checksums.json';
+const VERSION = 1;
+/** Git resolves a date before its reflog begins to the oldest commit that this copy is known to have had. */
+const FIRST_CHECKOUT = 'HEAD@{1990-01-01}';
+
+/** Of the test file and of the code that it imports, by step folder. */
+type Checksums = Readonly<Record<string, { readonly own: string; readonly shared: string } | undefined>>;
 
 /** Returns no sentences if nothing changed. Steps that the older copy `from` has no tests for are not compared. */
 export function describeChangedTests(from: string, root: string): string[] {
-  const differs = (name: string): boolean => codeOf(from, name) !== codeOf(root, name);
-  const steps = ALL_STEPS.filter((step) => isFile(join(from, testFileOf(step))));
-  const changed = steps.filter((step) => differs(testFileOf(step)));
-  const affected = steps.filter((step) => !changed.includes(step) && filesOfTests(root, step).some(differs));
+  return describeChanges(checksumsOf(readerOf(from)), checksumsOf(readerOf(root)));
+}
+
+/** Describes the changes since the previous call, or at first since the clone, and remembers the current tests. */
+export function takeTestChanges(root: string): string[] {
+  const file = join(root, SEEN_FILE);
+  const seen = parseFields(readIfThere(file) ?? '');
+  const before = seen.version === VERSION ? (Object(seen.steps) as Checksums) : checksumsOf(firstCheckout(root));
+  const steps = checksumsOf(readerOf(root));
+  replaceFile(file, `${JSON.stringify({ version: VERSION, steps })}\n`);
+  return describeChanges(before, steps);
+}
+
+/** Without git, this reads the current files. */
+function firstCheckout(root: string): FileReader {
+  const diff = ['diff', '--name-only', '--no-renames', '--relative', '-z', FIRST_CHECKOUT, '--', 'test'];
+  const changed = new Set(gitOutput(root, diff)?.split('\0'));
+  const texts = new Map<string, string | undefined>();
+  return (name) => {
+    if (!changed.has(name)) return readIfThere(join(root, name));
+    if (!texts.has(name)) texts.set(name, gitOutput(root, ['show', `${FIRST_CHECKOUT}:./${name}`]));
+    return texts.get(name);
+  };
+}
+
+/** Comments and layout do not change a score. */
+function checksumsOf(read: FileReader): Checksums {
+  const sumOf = (code: string): string => checksum(Buffer.from(code.replace(/\s/g, '')));
+  return Object.fromEntries(
+    ALL_STEPS.map((step) => {
+      const [own, ...shared] = testSources(read, step).values();
+      return [step.folder, own === undefined ? undefined : { own: sumOf(own), shared: sumOf(shared.join('')) }];
+    }),
+  );
+}
+
+function describeChanges(before: Checksums, after: Checksums): string[] {
+  const differing = (part: 'own' | 'shared'): Step[] =>
+    ALL_STEPS.filter(({ folder }) => before[folder] && before[folder][part] !== after[folder]?.[part]);
+  const changed = differing('own');
+  const affected = differing('shared').filter((step) => !changed.includes(step));
   if (changed.length + affected.length === 0) return [];
   return [
     ...(changed.length > 0 ? [`The tests changed for ${listSteps(changed)}.`] : []),
     ...(affected.length > 0 ? [`Only shared test code changed for ${listSteps(affected)}.`] : []),
     'A stricter test can lower the score of wrong work that was already submitted.',
   ];
-}
-
-function testFileOf({ folder }: Step): string {
-  return `test/${folder}.test.ts`;
-}
-
-/** The step's test file, and what it imports from `test/`, directly or not. */
-function filesOfTests(root: string, step: Step): string[] {
-  const names = new Set([testFileOf(step)]);
-  for (const name of names) {
-    for (const [, path] of codeOf(root, name).matchAll(/from'(\.[^']+)'/g)) {
-      const imported = posix.join(name, '..', path!);
-      if (imported.startsWith('test/')) names.add(imported);
-    }
-  }
-  return [...names];
-}
-
-/** Comments and layout do not change a score. */
-function codeOf(root: string, name: string): string {
-  return isFile(join(root, name)) ? withoutComments(readText(root, name)).replace(/\s/g, '') : '';
 }
 
 function listSteps(steps: readonly Step[]): string {

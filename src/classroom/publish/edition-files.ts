@@ -4,10 +4,11 @@ import { join } from 'node:path';
 import { withStepNumber } from '../../course/content/gaps.ts';
 import { readText, STANDALONE_FILES } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf, isSameName, type Step } from '../../course/content/steps.ts';
+import { testProblems } from '../../course/content/test-files.ts';
 import { currentStarter, EDITION_FOLDER, knownStarters } from '../../course/source/edition.ts';
 import { MANIFEST_FILE, MANIFEST_SCHEMA, MANIFEST_VERSION } from '../../course/source/edition.ts';
 import type { Manifest, PublishedStep } from '../../course/source/edition.ts';
-import { addBaselines, setUp } from '../../grade/scoring/judge.ts';
+import { addBaselines, openBench, setUp } from '../../grade/scoring/judge.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { UsageError } from '../../terminal/usage.ts';
@@ -16,6 +17,7 @@ import { leakFinder, leaksIn, type LeakFinder } from './leaks.ts';
 import { recordDemos } from './record-demos.ts';
 import { isExcluded, type Course } from './course.ts';
 import { studentPages } from './student-pages.ts';
+import { editedSteps, validateHelpers } from './validate-course.ts';
 
 const FOR_AUTHORS = /^(slides\/|\.ci\/|\.github\/|docs\/authoring\.md$|steps\/submission\.json$)/;
 /** The parts of the deck that building the browser edition needs. */
@@ -28,6 +30,9 @@ export async function editionFiles({ released, exclude }: Course, previous?: Man
   const findLeak = leakFinder(ROOT, released);
   const all = repositoryFiles(ROOT).files;
   const names = all.filter((name) => isForStudents(name, released) && !isExcluded(name, exclude));
+  validateHelpers(ROOT, names);
+  const [unsupported] = ALL_STEPS.flatMap((step) => testProblems(ROOT, step));
+  if (unsupported !== undefined) throw new UsageError(`${unsupported.where}: ${unsupported.problem}`);
   const files = new Map<string, Buffer>(names.map((name) => [name, readFileSync(join(ROOT, name))]));
   for (const step of ALL_STEPS) files.set(`steps/${fileOf(step)}`, Buffer.from(currentStarter(ROOT, step)));
   const withheld = all.filter((name) => !files.has(name));
@@ -76,6 +81,8 @@ async function manifestFor(released: number, findLeak: LeakFinder, previous?: Ma
     const formerFolders = formerFoldersOf(step, previous);
     steps[step.folder] = formerFolders.length === 0 ? published : { ...published, formerFolders };
   }
+  // Whatever would make `grade` refuse the class stops the edition instead.
+  await openBench(editedSteps(ROOT), store);
   return { schema: MANIFEST_SCHEMA, version: MANIFEST_VERSION, released, steps };
 }
 

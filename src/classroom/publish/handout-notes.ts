@@ -1,13 +1,13 @@
 /** Tells the instructor which of their own changes `publish` and `kit` hand out, and which they leave out. */
 import { join } from 'node:path';
-import { readText } from '../../course/content/material.ts';
+import { filesIn, readText } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { UsageError, type Flag } from '../../terminal/usage.ts';
 import { repositoryFiles } from '../kit/repository-files.ts';
-import { COURSE_FILE, isExcluded, normalizePath, readCourse } from './course.ts';
+import { COURSE_FILE, isExcluded, normalizePath, readCourse, type Course } from './course.ts';
 import { isForStudents } from './edition-files.ts';
 import { addedFiles, checksumOf, releaseFiles } from './release-files.ts';
 import { STUDENT_README } from './student-pages.ts';
@@ -53,6 +53,28 @@ export function exclusions(root: string, requested: readonly string[]): string[]
     throw new UsageError(`${COURSE_FILE}: students need ${lost}. Remove "${path}" from "exclude"`);
   }
   return all;
+}
+
+/**
+ * Returns a warning for each exclusion that matches nothing. Its file may have been renamed, so this throws instead if
+ * one of the instructor's files would go out that the edition does not have yet.
+ */
+export function checkStaleExclusions(root: string, { folder, released, exclude = [] }: Course): string[] {
+  const { files, strangers } = repositoryFiles(root);
+  // Moving a folder's files can leave it behind, empty.
+  const present = [...files, ...strangers.filter((name) => !name.endsWith('/') || filesIn(root, name).length > 0)];
+  const stale = exclude.filter((path) => !present.some((name) => isExcluded(name, [path])));
+  if (stale.length === 0) return [];
+  const describe = (path: string): string => `${COURSE_FILE} excludes ${printableName(path)}, which matches no file`;
+  const unpublished = addedFiles(root).filter(
+    (name) => isForStudents(name, released) && !isExcluded(name, exclude) && !isFile(join(folder, name)),
+  );
+  if (unpublished.length === 0) return stale.map((path) => `Warning: ${describe(path)}. Correct or remove that entry.`);
+  const names = unpublished.map(printableName).join(', ');
+  throw new UsageError(
+    `nothing was written: ${describe(stale[0]!)}, and students would get ${names} ` +
+      'for the first time. Correct that entry if the file was renamed, or else remove it',
+  );
 }
 
 /** @param released undefined if the complete workshop is handed out instead of a student edition */

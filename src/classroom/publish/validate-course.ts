@@ -1,7 +1,10 @@
 import { stepProblems } from '../../course/content/step-problems.ts';
-import { ALL_STEPS, isSameName } from '../../course/content/steps.ts';
+import { ALL_STEPS, dependenciesOf, fileOf, isSameName, type Step } from '../../course/content/steps.ts';
+import { readerOf, testSources } from '../../course/content/test-files.ts';
+import { solutionHelpers } from '../../course/source/imported-files.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { readCourse } from './course.ts';
+import { checksumOf, releaseFiles } from './release-files.ts';
 import { RUBRICS } from '../../grade/scoring/rubrics.ts';
 
 /** Throws the course's first problem. Commands call this before they publish, pack or grade anything. */
@@ -15,4 +18,22 @@ export function validateCourse(root: string): void {
     throw new UsageError(`src/grade/scoring/rubrics.ts: ${former} is now ${folder}. Rename its rubric`);
   }
   readCourse(root);
+}
+
+/** A starter has the same imports as its solution, so the edition needs a version of each helper in `steps/`. */
+export function validateHelpers(root: string, published: readonly string[]): void {
+  const missing = solutionHelpers(root, ALL_STEPS).find((name) => !published.includes(`steps/${name}`));
+  if (missing === undefined) return;
+  const fix = `Put their version in steps/${missing}, run git add, and do not exclude it`;
+  throw new UsageError(`solutions/${missing}: a starter imports this helper, but students would not get it. ${fix}`);
+}
+
+/** The steps whose tests, solutions or rubric the instructor has changed. The others are known to be gradable. */
+export function editedSteps(root: string): Step[] {
+  const shipped = releaseFiles(root);
+  return ALL_STEPS.filter((step) => {
+    const solutions = [...dependenciesOf(step), step].map((each) => `solutions/${fileOf(each)}`);
+    const names = [...solutions, ...testSources(readerOf(root), step).keys(), 'src/grade/scoring/rubrics.ts'];
+    return names.some((name) => checksumOf(root, name) !== shipped.get(name));
+  });
 }

@@ -6,7 +6,8 @@ import type { Command } from '../../terminal/usage.ts';
 import { readCourse, saveCourse } from '../../classroom/publish/course.ts';
 import { editionFiles } from '../../classroom/publish/edition-files.ts';
 import { readManifest } from '../../course/source/edition.ts';
-import { EXCLUDE_FLAG, exclusions, handoutNotes } from '../../classroom/publish/handout-notes.ts';
+import { checkStaleExclusions, EXCLUDE_FLAG, exclusions, handoutNotes } from '../../classroom/publish/handout-notes.ts';
+import { describeStarterGains } from '../../classroom/publish/starter-changes.ts';
 import { validateCourse } from '../../classroom/publish/validate-course.ts';
 
 export const kit: Command = {
@@ -21,8 +22,9 @@ export const kit: Command = {
     validateCourse(ROOT);
     const course = readCourse(ROOT);
     const exclude = exclusions(ROOT, args.texts('exclude'));
+    const warnings = course && [...describeStarterGains(ROOT, course), ...checkStaleExclusions(ROOT, { ...course, exclude })];
     if (course !== undefined && args.texts('exclude').length > 0) saveCourse(ROOT, { ...course, exclude });
-    for (const note of handoutNotes(ROOT, course?.released, exclude)) say(note);
+    for (const note of [...handoutNotes(ROOT, course?.released, exclude), ...(warnings ?? [])]) say(note);
     if (course !== undefined) say('packing the student edition, without the unreleased solutions');
     const edition = course && (await editionFiles({ ...course, exclude }, readManifest(course.folder)));
     const { megabytes, packages } = await makeKit({ root: ROOT, file, say, edition, exclude, buildPage: () => buildEdition(say, exclude) });

@@ -9,7 +9,8 @@ import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
-import { EXCLUDE_FLAG, exclusions, handoutNotes } from '../../classroom/publish/handout-notes.ts';
+import { checkStaleExclusions, EXCLUDE_FLAG, exclusions, handoutNotes } from '../../classroom/publish/handout-notes.ts';
+import { describeStarterGains } from '../../classroom/publish/starter-changes.ts';
 import { validateCourse } from '../../classroom/publish/validate-course.ts';
 import type { Manifest } from '../../course/source/edition.ts';
 
@@ -36,6 +37,8 @@ export const publish: Command = {
       args.wholeNumber('solutions', 0, ALL_STEPS.length) ?? stillReleased(previous?.released ?? 0, publishedSteps);
     const isFirst = readCourse(ROOT) === undefined;
     const course = { released, folder, exclude: exclusions(ROOT, args.texts('exclude')) };
+    const staleExclusions = checkStaleExclusions(ROOT, course);
+    const gains = describeStarterGains(ROOT, course);
 
     process.stderr.write("Finding the baseline tests and recording the lessons' runs.\n");
     const changedTests = describeChangedTests(folder, ROOT);
@@ -54,6 +57,12 @@ export const publish: Command = {
     for (const name of untrackedMaterial(ROOT, released).filter((each) => !isExcluded(each, course.exclude)))
       lines.push(`Left out ${name}, which git does not track. To include it, run git add and publish again.`);
     for (const leak of leaksInBuilds(ROOT, released)) lines.push(`Warning: ${leak}.`);
+    lines.push(...staleExclusions, ...gains);
+    if (gains.length > 0) {
+      lines.push(
+        `To take a line back, first discard these changes in ${named}: an edition keeps its earlier starters.`,
+      );
+    }
     process.stdout.write(`${lines.join('\n')}\n`);
     return 0;
   },

@@ -24,7 +24,7 @@ import { printableName } from '../../terminal/printable.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { addMissingStarters } from '../../learner/progress/refresh-starters.ts';
 import { followRenumbering, formerFolders } from '../../learner/progress/renumbered-steps.ts';
-import { describeChangedTests } from '../../classroom/publish/changed-tests.ts';
+import { describeChangedTests, takeTestChanges } from '../../classroom/publish/changed-tests.ts';
 import { deliverHelpers, removeWithdrawn, supersededIn } from '../../classroom/publish/file-history.ts';
 import { importSession } from '../../classroom/live/session.ts';
 
@@ -51,7 +51,8 @@ export const update: Command = {
     if (change.changed.length > 0 || wasUpToDate) tellChange(change, 'up to date around your gaps');
     if (!hasStarters) process.stdout.write('This copy lacks some solutions, so those steps cannot be updated: ask your instructor for them.\n');
     print([...spared.map(tellSpared), ...left.map(tellLeft)]);
-    if (from !== undefined) await tellFailing(from, kept);
+    if (from === undefined) print(takeTestChanges(ROOT));
+    else await tellFailing(from, kept);
     return 0;
   },
 };

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { dirname, resolve, sep } from 'node:path';
+import { dirname, relative, resolve, sep } from 'node:path';
+import { slashed } from '../../platform/fs/slashed.ts';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { importCandidates } from './import-candidates.ts';
 import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
@@ -23,6 +24,13 @@ export function helpersOf(folder: string, step: Step, within = folder): string[]
     }
   }
   return [...files].slice(1);
+}
+
+/** The helper files that these steps' reference solutions import, by names such as `02-push/helpers.ts`. */
+export function solutionHelpers(root: string, steps: readonly Step[]): string[] {
+  const folder = resolve(root, 'solutions');
+  const files = new Set(steps.flatMap((step) => helpersOf(folder, step)));
+  return [...files].filter(isFile).map((file) => slashed(relative(folder, file)));
 }
 
 /** The file that an import resolves to, or the most likely candidate if none exists. */

@@ -4,7 +4,7 @@ import { readFileSync, mkdtempSync } from 'node:fs';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { removeFile, removeFolder } from '../../platform/fs/remove.js';
 import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
-import { isFile } from './imported-files.ts';
+import { isFile, solutionHelpers } from './imported-files.ts';
 import { makeFolder } from '../../platform/fs/files.ts';
 import { solutionOf } from '../content/material.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
@@ -34,7 +34,8 @@ export function buildWorkspace(folder: string, { copy, sources }: WorkspaceConte
 /** Builds a workspace with `source` for `step`, and the reference solutions for the steps before it. */
 export function writeSteps(root: string, folder: string, step: Step, source: string): void {
   const sources = referenceSources(root, ALL_STEPS.slice(0, step.number - 1)).set(step, source);
-  buildWorkspace(folder, { sources });
+  const copy = { from: join(root, 'solutions'), files: solutionHelpers(root, [...sources.keys()]) };
+  buildWorkspace(folder, { copy, sources });
 }
 
 function referenceSources(root: string, steps: readonly Step[]): Map<Step, string> {

@@ -1,5 +1,6 @@
 import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS, dependenciesOf, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
+import { testProblems } from '../../course/content/test-files.ts';
 import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { BASELINE_RULE, explainTests, listTests } from '../report/explain-score.ts';
@@ -35,6 +36,12 @@ export async function previewScore(
   let isPartial = false;
   for (const [i, result] of steps.entries()) {
     const step = previewed[i]!;
+    const [unsupported] = testProblems(ROOT, step);
+    if (unsupported !== undefined) {
+      const reason = `${unsupported.where}: ${unsupported.problem}`;
+      lines.push(`${labelOf(step.number)}  ${step.title.padEnd(18)}  cannot be scored here: ${reason}`);
+      continue;
+    }
     const blocker = blockerOf(step, results);
     const score = blocker === undefined ? pointsOf(result) : null;
     const status =
@@ -48,7 +55,8 @@ export async function previewScore(
   }
 
   const isBlocked = previewed.some((step) => blockerOf(step, results) !== undefined);
-  const total = `${isBlocked ? 'at least ' : ''}${sum(points)} of ${POINTS * steps.length} points`;
+  const isLowerBound = isBlocked || points.length < steps.length;
+  const total = `${isLowerBound ? 'at least ' : ''}${sum(points)} of ${POINTS * steps.length} points`;
   lines.push('', `Total: ${total}. Your instructor decides which steps count.`);
   if (isBlocked)
     lines.push('Your instructor also tests each step on the reference solutions, so a correct step earns full points.');

@@ -3,7 +3,7 @@ import { finderAmong, pathOfImport } from './guest/imports.ts';
 import type { Compiled } from './compile.ts';
 
 /** What an import has become after compiling. */
-const REQUIRE = /\brequire\("([^"\\]*)"\)/g;
+export const REQUIRE = /\brequire\("([^"\\]*)"\)/g;
 
 /**
  * The modules that the tests of a step can reach. Whatever else is there does not change what they say: so what

@@ -1,9 +1,11 @@
 import { hasSolutions, solutionOf } from '../../course/content/material.ts';
+import { testProblems } from '../../course/content/test-files.ts';
 import { currentStarter, knownSolutions, knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { compileAll, compileModule, type Compiled } from '../sandbox/compile.ts';
+import { readHelpers, withoutProvided, withReference } from './course-helpers.ts';
 import { whyInconclusive } from './inconclusive.ts';
 import { explain } from '../sandbox/explain.ts';
 import type { Submission } from '../submissions/take-in.ts';
@@ -25,8 +27,10 @@ type Modules = ReadonlyMap<string, Compiled>;
 export interface Bench {
   readonly steps: readonly Step[];
   readonly kit: Kit;
-  /** The compiled solutions. */
+  /** The compiled solutions, and their helpers. */
   readonly reference: Modules;
+  /** The helpers as students get them. They complete a submission that lacks them. */
+  readonly provided: { readonly sources: ReadonlyMap<string, string>; readonly modules: Modules };
   /** The solutions as catching up copies them, by step file: that of this version, then the earlier ones. */
   readonly copies: ReadonlyMap<string, readonly string[]>;
   /** What everybody starts from in each of those versions, normalised, by step file. */
@@ -58,12 +62,14 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
   const published = Object.entries(readManifest(ROOT)?.steps ?? {});
   const isAvailable = (step: Step): boolean => published.length === 0 || hasSolutions(ROOT, step.number);
   const solutions = new Map(ALL_STEPS.filter((step) => step.number <= most && isAvailable(step)).map((step) => [fileOf(step), solutionOf(ROOT, step)]));
-  const [kit, reference] = await Promise.all([compileKit(steps), compileAll(solutions)]);
+  const [kit, reference] = await Promise.all([compileKit(steps), compileAll(new Map([...solutions, ...readHelpers(ROOT, 'solutions')]))]);
+  const provided = readHelpers(ROOT, 'steps');
   const starters = new Map(steps.map((step) => [fileOf(step), knownStarters(ROOT, step).map(normalised)]));
   return {
     steps,
     kit,
     reference,
+    provided: { sources: provided, modules: await compileAll(provided) },
     copies: new Map(steps.map((step) => [fileOf(step), knownSolutions(ROOT, step)])),
     starters,
     solutions: fingerprintsOfSolutions(steps),
@@ -81,6 +87,8 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
  * @param jobs how many steps are tried at a time
  */
 export async function openBench(steps: readonly Step[], store: Store, jobs = 1): Promise<Bench> {
+  const [unsupported] = steps.flatMap((step) => testProblems(ROOT, step));
+  if (unsupported !== undefined) throw new BenchError(`${unsupported.where}: ${unsupported.problem}`);
   const bench = await setUp(steps, store);
   await inLanes(jobs, steps.filter((step) => bench.reference.has(fileOf(step))), async (step) => {
     const cell = new Cell(bench.kit, {});
@@ -161,7 +169,7 @@ function idleOf(starter: string, answer: string): string {
 /** A run of one file on the reference solutions of the other steps. */
 async function withText(bench: Bench, cell: Cell, step: Step, text: string): Promise<RunResult> {
   const module = await compileModule(fileOf(step), text);
-  return explain(await runUnit(bench, cell, step, upTo(step, new Map([...bench.reference, [fileOf(step), module]]))), new Map());
+  return explain(await runUnit(bench, cell, step, onReference(bench, step, new Map([...bench.provided.modules, [fileOf(step), module]]))), new Map());
 }
 
 /** A step cannot have been caught up before its solution is released. */
@@ -170,7 +178,7 @@ const OWN_FILE: Authorship = { graded: 'file', flags: [] };
 /** Grades one submission. Whatever is wrong with it ends up in the result. */
 export async function judge(bench: Bench, handedIn: Submission): Promise<SubmissionResult> {
   const started = performance.now();
-  const submission = withResumedAttempts(withLooseHelpers(await withMisplacedWork(handedIn, bench.copies)));
+  const submission = withoutProvided(withResumedAttempts(withLooseHelpers(await withMisplacedWork(handedIn, bench.copies))), bench.provided.sources);
   const own = await compileAll(submission.files);
   const authorship = new Map(bench.steps.map((step) => [step, bench.reference.has(fileOf(step)) ? authorshipOf(step, submission, own, bench) : OWN_FILE]));
   const attempts = beforeCatchUp(submission, bench);
@@ -222,15 +230,25 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   if (importsSolution(file, own)) return absent(bench, step, 'caught-up', submission);
   if (bench.starters.get(file)!.includes(normalised(text))) return absent(bench, step, 'untouched', submission);
   const rubric = rubricOf(bench, step);
+  const complete = new Map([...bench.provided.modules, ...own]);
   // An earlier step that imports its solution is that solution, as after catching up.
-  const theirs = new Map([...own, ...[...upTo(step, bench.reference)].filter(([name]) => importsSolution(name, own))]);
+  const theirs = withReference(complete, bench.reference, filesBefore(step).filter((name) => importsSolution(name, own)));
   const first = mark(explain(await runUnit(bench, cell, step, theirs), theirs), rubric);
-  const mixed = upTo(step, new Map([...own, ...bench.reference, [file, own.get(file)!]]));
+  const mixed = onReference(bench, step, complete);
   // A second run could add nothing to a step that passes everything on earlier steps that are done.
   const settled = step === ALL_STEPS[0] || (earlier.every((each) => isDoneHere(each.own)) && first.points > 0 && isDoneHere(first) && first.further.passed === first.further.of);
   const second = settled ? first : mark(explain(await runUnit(bench, cell, step, mixed), mixed), rubric);
   const refused = first.refusal ?? second.refusal;
   return { step: step.number, folder: step.folder, state: refused === undefined ? 'graded' : 'refused', own: first, reference: second };
+}
+
+/** A student's step and helpers, on the reference solutions of the earlier steps. */
+function onReference(bench: Bench, step: Step, own: Modules): Modules {
+  return upTo(step, withReference(own, bench.reference, filesBefore(step)));
+}
+
+function filesBefore(step: Step): string[] {
+  return ALL_STEPS.slice(0, step.number - 1).map(fileOf);
 }
 
 /** What a step may stand on when it stands on the reference: none of the later ones, which solve it too. */

@@ -4,14 +4,18 @@ import { expect, test } from 'vitest';
 import { repositoryFiles } from '../../../src/classroom/kit/repository-files.ts';
 import { importCourse, readCourse, releasedThrough, saveCourse } from '../../../src/classroom/publish/course.ts';
 import { isForStudents } from '../../../src/classroom/publish/edition-files.ts';
-import { exclusions, handoutNotes } from '../../../src/classroom/publish/handout-notes.ts';
+import { checkStaleExclusions, exclusions, handoutNotes } from '../../../src/classroom/publish/handout-notes.ts';
 import { leakFinder } from '../../../src/classroom/publish/leaks.ts';
 import { changesLeftIn, checksum } from '../../../src/classroom/publish/release-files.ts';
 import { RELEASE_LIST, releaseFiles } from '../../../src/classroom/publish/release-files.ts';
+import { describeStarterGains } from '../../../src/classroom/publish/starter-changes.ts';
 import { studentPages } from '../../../src/classroom/publish/student-pages.ts';
+import { validateHelpers } from '../../../src/classroom/publish/validate-course.ts';
 import { writeEdition } from '../../../src/classroom/publish/write-edition.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { solutionOf } from '../../../src/course/content/material.ts';
+import { ALL_STEPS, fileOf } from '../../../src/course/content/steps.ts';
 import { SOLUTION_STYLES, styledSolution } from '../../../src/course/content/variants.ts';
+import { currentStarter } from '../../../src/course/source/edition.ts';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../support/cli.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
@@ -138,4 +142,34 @@ test('a copy of b8013018 is compared with that release, even if its instructor r
   const old = folderWith({ [RELEASE_LIST]: recorded, 'docs/exam.md': 'Questions' });
   expect(releaseFiles(old).get('.ci/run')).toBe('24a8e6748240f8f5');
   expect(changesLeftIn(old, temporaryFolder())).toEqual(['added    docs/exam.md']);
+});
+
+test('an exclusion that matches nothing is a warning, and an error if a new file would go out', () => {
+  const root = folderWith({ ...listOf(), 'docs/final.md': '', 'docs/notes.md': '' });
+  const folder = folderWith({ 'docs/notes.md': '' });
+  const check = (...exclude: string[]) => checkStaleExclusions(root, { folder, released: 0, exclude });
+  expect(() => check('docs/exam.md')).toThrow(/excludes docs\/exam.md.* get docs\/final.md for the first time/);
+  expect(check('docs/exam.md', 'docs/final.md')).toEqual([expect.stringMatching(/^Warning: .*docs\/exam.md/)]);
+  expect(check('docs/final.md')).toEqual([]);
+});
+
+test("a first edition shows what an unreleased starter gains over the workshop's", () => {
+  const step = ALL_STEPS.at(-1)!;
+  const [name, starter] = [`steps/${fileOf(step)}`, currentStarter(ROOT, step)];
+  const root = folderWith({
+    [RELEASE_LIST]: `${checksum(Buffer.from(starter))} ${name}\n`,
+    [name]: starter,
+    [`solutions/${fileOf(step)}`]: `${solutionOf(ROOT, step)}\nconst answer = 42;\n`,
+  });
+  const gains = (released: number) => describeStarterGains(root, { folder: join(root, 'none'), released });
+  expect(gains(step.number - 1)).toEqual([expect.stringContaining(`${name} gains`), '  + const answer = 42;']);
+  expect(gains(step.number)).toEqual([]);
+  replaceFile(join(root, name), currentStarter(root, step));
+  expect(gains(step.number - 1)).toEqual([expect.stringContaining("differs from the workshop's starter")]);
+});
+
+test('a helper that students would not get stops the edition', () => {
+  const root = folderWith({ 'solutions/02-push/push.ts': "import './kind.ts';", 'solutions/02-push/kind.ts': '' });
+  expect(() => validateHelpers(root, [])).toThrow('Put their version in steps/02-push/kind.ts');
+  expect(() => validateHelpers(root, ['steps/02-push/kind.ts'])).not.toThrow();
 });

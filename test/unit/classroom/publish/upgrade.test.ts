@@ -1,8 +1,9 @@
+import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { importSession } from '../../../../src/classroom/live/session.ts';
-import { describeChangedTests } from '../../../../src/classroom/publish/changed-tests.ts';
+import { describeChangedTests, takeTestChanges } from '../../../../src/classroom/publish/changed-tests.ts';
 import { previousFolderOf } from '../../../../src/classroom/publish/edition-files.ts';
 import { deliverHelpers, removeWithdrawn } from '../../../../src/classroom/publish/file-history.ts';
 import { writeEdition } from '../../../../src/classroom/publish/write-edition.ts';
@@ -124,4 +125,29 @@ test('the template update removes withdrawn files, unless they were changed or a
   expect(removeWithdrawn(root)).toHaveLength(3);
   const names = ['exam', 'docs/b.md', 'docs/back.md', 'docs/notes.md', HELPER];
   expect(names.filter((name) => !existsSync(join(root, name)))).toEqual(['exam']);
+});
+
+test('changed tests are named once, after any number of pulls or a checkout', () => {
+  const [PUSH_TEST, MERGE_TEST] = ['test/02-push.test.ts', 'test/03-merge.test.ts'];
+  const [course, clone] = [folderWith({ [PUSH_TEST]: 'a();', [MERGE_TEST]: 'a();' }), temporaryFolder()];
+  const git = (cwd: string, ...args: string[]) =>
+    execFileSync('git', ['-c', 'user.name=Test', '-c', 'user.email=test@example.org', ...args], { cwd, stdio: 'pipe' });
+  function commit(name: string, text: string): void {
+    replaceFile(join(course, name), text);
+    git(course, 'add', '.');
+    git(course, 'commit', '-m', 'Change');
+  }
+  git(course, 'init');
+  commit('README.md', '');
+  git(clone, 'clone', course, '.');
+  for (const name of [PUSH_TEST, 'README.md']) {
+    commit(name, 'b();');
+    git(clone, 'pull');
+  }
+  expect(takeTestChanges(clone)[0]).toBe('The tests changed for step 02.');
+  expect(takeTestChanges(clone)).toEqual([]);
+  commit(MERGE_TEST, 'b();');
+  git(clone, 'fetch', course);
+  git(clone, 'checkout', 'FETCH_HEAD', '--', '.');
+  expect(takeTestChanges(clone)[0]).toBe('The tests changed for step 03.');
 });
