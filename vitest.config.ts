@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { readableSteps } from './src/course/source/readable-steps.ts';
-import { learnerTestFiles } from './src/learner/progress/vitest-selection.ts';
+import { learnerTestFiles, ownTestPattern } from './src/learner/progress/vitest-selection.ts';
 import { bonusReporter } from './src/runner/tests/bonus-reporter.ts';
 import { codeFrom } from './src/runner/tests/code-plugin.ts';
 import { guardedEnv, guardedPool } from './src/runner/tests/guarded-pool.ts';
@@ -40,7 +40,7 @@ const WAITING = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder
 const learnerFiles = learnerTestFiles(root, process.argv);
 
 const steps = {
-  test: { name: 'steps', ...stepTests, include: learnerFiles ?? stepTests.include, pool: guardedPool('steps'), env: guardedEnv },
+  test: { name: 'steps', ...stepTests, include: learnerFiles ?? [...stepTests.include, ownTestPattern('*')], pool: guardedPool('steps'), env: guardedEnv },
   plugins: [codeFrom(root, 'steps'), readableSteps(root)],
 };
 

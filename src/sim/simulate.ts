@@ -34,7 +34,7 @@ export class Simulation<M extends Message> {
   current: NodeId = 0;
   delivered = 0;
 
-  readonly #scenario: Scenario;
+  #scenario: Scenario;
   readonly #createNode: CreateNode<M>;
   readonly #knobs: NodeKnobs;
   readonly #world: SimulatedWorld<M>;
@@ -46,7 +46,7 @@ export class Simulation<M extends Message> {
   readonly #crashed: NodeSet;
   /** How often a node has begun anew. */
   readonly #births = new Map<NodeId, number>();
-  readonly #lastScripted: number;
+  #lastScripted: number;
   /** Means nothing: see {@link fetchAhead}. */
   #fetched = 0;
 
@@ -106,6 +106,13 @@ export class Simulation<M extends Message> {
   run(until?: () => boolean): this {
     while (this.round < this.#scenario.rounds && !this.quiet && until?.() !== true) this.playRound();
     return this;
+  }
+
+  /** Replaces the writes and faults from the next round on. A link fault that should continue must be listed again. */
+  reschedule({ writes, faults }: Pick<Scenario, 'writes' | 'faults'>): void {
+    this.#scenario = { ...this.#scenario, writes, faults };
+    this.#lastScripted = lastScripted(this.#scenario);
+    this.#world.reconfigure(this.#scenario);
   }
 
   playRound(): void {

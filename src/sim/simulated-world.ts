@@ -40,15 +40,22 @@ export class SimulatedWorld<M extends Message> implements Surroundings<M> {
   readonly nodes: GossipNode<M>[] = [];
   readonly queue = new EventQueue<Due<M>>();
   readonly #size: number;
-  readonly #network: Network;
+  readonly #random: SeededRandom;
+  #network: Network;
   readonly #observer: Observer | undefined;
   readonly #lives = new Map<NodeId, number>();
 
   constructor(scenario: Scenario, observer: Observer | undefined) {
     this.#size = scenario.nodes;
-    this.#network = new Network(scenario, new SeededRandom(scenario.seed, NETWORK_STREAM));
+    this.#random = new SeededRandom(scenario.seed, NETWORK_STREAM);
+    this.#network = new Network(scenario, this.#random);
     this.#observer = observer;
     this.members = new LentMembers(Array.from({ length: scenario.nodes }, (_, id) => id));
+  }
+
+  /** Applies other link faults. The network's random stream continues, as if they had been scripted from the start. */
+  reconfigure(scenario: Scenario): void {
+    this.#network = new Network(scenario, this.#random);
   }
 
   moveTo(now: number): void {

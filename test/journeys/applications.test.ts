@@ -76,7 +76,12 @@ test('step 10 neither runs nor blames the steps that a learner skipped', () => {
     workshop.write(file, workshop.read(file).replace(/throw new Error.*/, 'return null!;'));
   }
   const selected = learnerTestFiles(workshop.root, ['node', 'vitest', 'run']);
-  expect(selected?.map((file) => /\d+/.exec(file)![0])).toEqual(['01', '02', '03', '10']);
+  expect(selected?.filter((file) => file.startsWith('test/')).map((file) => /\d+/.exec(file)![0])).toEqual([
+    '01',
+    '02',
+    '03',
+    '10',
+  ]);
 
   workshop.write('steps/08-cluster/cluster.ts', '<<<<<<< mine\n=======\n>>>>>>> theirs\n');
   expect(findUnreadableStep(workshop.root, 'steps', ALL_STEPS[7]!)?.inStep).toBe(8);

@@ -23,6 +23,8 @@ export interface OneNode<M extends Message> {
   wait(milliseconds: number): Sent<M>[];
   /** Delivers a message. */
   tell(from: NodeId, message: M): Sent<M>[];
+  /** The simulated time, in milliseconds. */
+  now(): number;
   /** The ids of all timers that it has set so far, and of those that have gone off. */
   readonly timers: { readonly set: readonly string[]; readonly gone: readonly string[] };
 }
@@ -70,7 +72,7 @@ export function oneNode<M extends Message>(createNode: CreateNode<M>, changes: P
   };
   const tell = (from: NodeId, message: M): Sent<M>[] =>
     guardInput('an incoming message', message, () => handle({ type: 'message', from, message }));
-  return { node, round, wait, tell, timers: ids };
+  return { node, round, wait, tell, now: () => now, timers: ids };
 }
 
 /** What was sent, a message a line, as it is said in a failure. */

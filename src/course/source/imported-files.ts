@@ -9,6 +9,11 @@ import { withoutComments } from '../content/without-comments.ts';
 /** Files in `steps/` that ship with the workshop. */
 export const PROVIDED_FILES = /^((README|hints)\.md|tsconfig\.json|console\.d\.ts)$/;
 
+/** Whether a file in `steps/` is a test, as opposed to protocol code. */
+export function isOwnTest(name: string): boolean {
+  return name.endsWith('.test.ts');
+}
+
 const STATEMENT = /^[ \t]*(?:import(?=[\s{*'"])|export(?= ?[{*]))(?! type )[^;'"]*/;
 const IMPORT = new RegExp(String.raw`(?:${STATEMENT.source}|\bawait import\(\s*)['"](\.\.?/[^'"]+)['"]`, 'gm');
 

@@ -1,11 +1,12 @@
 import { basename, join } from 'node:path';
 import { parseCLI } from 'vitest/node';
 import { ALL_STEPS, dependenciesOf, type Step } from '../../course/content/steps.ts';
+import { ownTestsOf } from '../../course/source/own-test-files.ts';
 import { lookAt } from './standing.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 
 /**
- * The step tests that a learner's Vitest command chooses from. Undefined if all projects should be available: the
+ * Patterns for the tests that a learner's Vitest command chooses from. Undefined if all projects should be available: the
  * command names a project or another test file, or Vitest was started through its API.
  */
 export function learnerTestFiles(root: string, argv: readonly string[]): string[] | undefined {
@@ -13,11 +14,19 @@ export function learnerTestFiles(root: string, argv: readonly string[]): string[
   const { filter, options } = parseCLI(['vitest', ...argv.slice(2)], { allowUnknownOptions: true });
   if (options.project !== undefined || options.related !== undefined) return undefined;
 
-  const files = ALL_STEPS.map(({ folder }) => `test/${folder}.test.ts`);
+  const files = ALL_STEPS.flatMap((step) => [
+    `test/${step.folder}.test.ts`,
+    ...ownTestsOf(join(root, 'steps'), step).map((name) => `steps/${step.folder}/${name.toLowerCase()}`),
+  ]);
   const paths = filter.map((text) => text.replaceAll('\\', '/').replace(/:\d+$/, '').toLowerCase());
   if (!paths.every((path) => files.some((file) => file.includes(path) || path.endsWith(file)))) return undefined;
-  if (paths.length > 0 || options.testNamePattern !== undefined) return files;
-  return stepsReached(root).map(({ number }) => files[number - 1]!);
+  const steps = paths.length > 0 || options.testNamePattern !== undefined ? ALL_STEPS : stepsReached(root);
+  return steps.flatMap(({ folder }) => [`test/${folder}.test.ts`, ownTestPattern(folder)]);
+}
+
+/** A pattern instead of a list, so that a running Vitest picks up new files. */
+export function ownTestPattern(folder: string): string {
+  return `steps/${folder}/[^.]*.test.ts`;
 }
 
 /**

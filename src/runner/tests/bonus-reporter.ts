@@ -9,7 +9,7 @@ export const bonusReporter: Reporter = {
       .filter((test) => {
         const result = test.result();
         // A test that a filter excluded has no note.
-        return result.state === 'skipped' && result.note !== undefined;
+        return test.name.startsWith(FURTHER) && result.state === 'skipped' && result.note !== undefined;
       })
       .map(({ module, name }) => `   ${module.relativeModuleId}: ${name.slice(FURTHER.length)}\n`);
     if (open.length === 0) return;

@@ -1,6 +1,7 @@
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Plugin } from 'vitest/config';
-import { resolveImport } from '../../course/source/imported-files.ts';
+import { isOwnTest, resolveImport } from '../../course/source/imported-files.ts';
+import { STEP_TAG } from '../../course/source/own-test-files.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { LOADING_BEGINS, LOADING_ENDS } from './heartbeat.ts';
 import { ALL_STEPS, fileOf, exportsOf, isIsolated, type Step } from '../../course/content/steps.ts';
@@ -33,12 +34,12 @@ export function codeFrom(root: string, folder: string, standIns: ReadonlyMap<str
       const target = resolve(dirname(from), source);
       if (!isInside(steps, target)) return from === importer ? null : slashed(target);
       const replica = replicas.find((step) => target === join(steps, fileOf(step)));
-      if (replica !== undefined && !isInside(code, importer)) return ISOLATED + replica.folder;
+      if (replica !== undefined && (isOwnTest(importer) || !isInside(code, importer))) return ISOLATED + replica.folder;
       return slashed(resolveImport(join(code, relative(steps, target))));
     },
     load(id) {
       const replica = replicas.find(({ folder: name }) => id === ISOLATED + name);
-      if (replica !== undefined) return isolatingModule(root, pathOf(replica), exportsOf(replica));
+      if (replica !== undefined) return isolatingModule(root, pathOf(replica), exportsOf(replica)) + tagFor(replica);
       const file = slashed(relative(code, resolve(id)));
       return standIns.get(file);
     },
@@ -46,9 +47,15 @@ export function codeFrom(root: string, folder: string, standIns: ReadonlyMap<str
     transform(text, id) {
       if (!isInside(code, id) || id.endsWith('.json')) return null;
       const source = replicas.some((step) => id === pathOf(step)) ? `export const __source = ${JSON.stringify(text)};` : '';
-      return { code: `${LOADING_BEGINS}${text}\n${LOADING_ENDS}${source}`, map: null };
+      const step = ALL_STEPS.find((each) => id === pathOf(each));
+      return { code: `${LOADING_BEGINS}${text}\n${LOADING_ENDS}${source}${step === undefined ? '' : tagFor(step)}`, map: null };
     },
   };
+}
+
+/** Tells `createCluster` which step to replay. A function that a later step imports keeps its first tag. */
+function tagFor({ number }: Step): string {
+  return `if (typeof createNode === 'function') Reflect.defineProperty(createNode, Symbol.for('${STEP_TAG}'), { value: ${number} });`;
 }
 
 /** Importing the source from the step's own module lets Vite track changes and report load errors as usual. */

@@ -15,6 +15,8 @@ import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyFailure, type EarlyPas
 import { WorkerSource } from './spare-workers.ts';
 import { printable } from '../../terminal/printable.ts';
 import { FURTHER, holds, isDone, isWaiting, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
+import { ownTestsOf, ownTestSources } from '../../course/source/own-test-files.ts';
+import { ownTestOf, type OwnResults, type OwnTest } from './own-tests.ts';
 import { partialOutcome } from './partial-outcome.ts';
 import { stepTests } from './step-tests.ts';
 import { findUnreadableStep, strayCopyProblem, unreadableTests, promiseIn } from './source-problems.ts';
@@ -83,6 +85,11 @@ interface Happened {
   onBusy: () => void;
   /** A cancelled run is under way until Vitest has noticed. */
   state: 'idle' | 'running' | 'cancelled';
+}
+
+interface FileResult {
+  readonly module: TestModule | undefined;
+  readonly unhandledErrors: readonly unknown[];
 }
 
 const MOST_PRINTED = 20_000;
@@ -205,13 +212,59 @@ export class TestRunner {
       // A cause that we already know is told with the verdict, and better.
       else if (cause === undefined) options.onFailure?.(early(sign));
     };
+    const file = slashed(resolve(this.#root, 'test', `${step.folder}.test.ts`));
+    const { module, unhandledErrors } = await this.#runFile(step, file, options);
+    const tests = module === undefined ? [] : [...module.children.allTests()].map((test) => this.#outcomeOf(test, told));
+    const printed = printable(this.#happened.printed);
+    const ending = this.#happened.endings[0];
+    if (ending !== undefined && isOfFurther(ending, tests)) return { step: step.number, tests: withEnding(tests, ending), printed };
+    const failed = tests.some((test) => !test.passed && !test.further);
+    const trouble = this.#troubleOf(step, module, unhandledErrors) ?? (failed ? cause : undefined);
+    return { step: step.number, tests, printed, trouble };
+  }
+
+  /** Runs the `*.test.ts` files in the step's folder. Each has its own process, so a loop in one spares the others. */
+  async runOwnTests(step: Step, options: Pick<RunOptions, 'source' | 'signal' | 'isBackground' | 'onBusy'> = {}): Promise<OwnResults> {
+    const code = resolve(this.#root, this.#code);
+    const partial = readPartialStep(this.#root, this.#code, step);
+    this.#standIn(step, options.source ?? (partial !== undefined && isBegun(partial) ? partial.completed : undefined));
+    this.#forgetChanged(step);
+    for (const file of ownTestSources(code, step)) this.invalidate(file);
+    this.#happened.onBusy = options.onBusy ?? (() => undefined);
+    this.#happened.onEarly = () => undefined;
+    const tests: OwnTest[] = [];
+    let printed = '';
+    for (const name of ownTestsOf(code, step)) {
+      options.signal?.throwIfAborted();
+      const result = await this.#runFile(step, slashed(join(code, step.folder, name)), options);
+      tests.push(...this.#ownTestsIn(printable(name), result));
+      printed += this.#happened.printed;
+    }
+    return { tests, printed: printable(printed) };
+  }
+
+  #ownTestsIn(name: string, { module, unhandledErrors }: FileResult): OwnTest[] {
+    const broken = { id: name, title: name, state: 'broken' } as const;
+    const ending = this.#happened.endings[0];
+    if (ending !== undefined) return [{ ...broken, message: printable(ended(ending, name)) }];
+    const suites = module === undefined ? [] : [module, ...module.children.allSuites()];
+    const error = (suites.flatMap((suite) => suite.errors())[0] ?? unhandledErrors[0]) as VitestError | undefined;
+    if (error !== undefined) {
+      const { message, place } = doesNotParse(error) ?? { ...classify(error), place: this.#placeOf(error) };
+      return [{ ...broken, message, place }];
+    }
+    return [...(module?.children.allTests() ?? [])]
+      .filter((test) => test.result().state !== 'skipped')
+      .map((test) => ownTestOf(test, (thrown) => this.#placeOf(thrown)));
+  }
+
+  async #runFile(step: Step, file: string, options: RunOptions): Promise<FileResult> {
     const { config } = this.#vitest.getRootProject();
     config.env = { [HEARTBEAT_VARIABLE]: '1', ...(options.patience === undefined ? {} : { [PATIENCE_VARIABLE]: String(options.patience) }), ...options.env };
     config.bail = options.untilFailure === true ? 1 : 0;
     this.#happened.endings = [];
     this.#happened.worker = undefined;
     this.#happened.printed = '';
-    const file = slashed(resolve(this.#root, 'test', `${step.folder}.test.ts`));
     const testNamePattern = options.only === undefined ? undefined : new RegExp(`^${escaped(options.only)}$`);
     const specification = this.#vitest.getRootProject().createSpecification(file, { testNamePattern });
     const exitCode = process.exitCode;
@@ -229,13 +282,7 @@ export class TestRunner {
     await new Promise(setImmediate);
     options.signal?.throwIfAborted();
     const module = result.testModules.find(({ moduleId }) => slashed(moduleId) === file);
-    const tests = module === undefined ? [] : [...module.children.allTests()].map((test) => this.#outcomeOf(test, told));
-    const printed = printable(this.#happened.printed);
-    const ending = this.#happened.endings[0];
-    if (ending !== undefined && isOfFurther(ending, tests)) return { step: step.number, tests: withEnding(tests, ending), printed };
-    const failed = tests.some((test) => !test.passed && !test.further);
-    const trouble = this.#troubleOf(step, module, result.unhandledErrors) ?? (failed ? cause : undefined);
-    return { step: step.number, tests, printed, trouble };
+    return { module, unhandledErrors: result.unhandledErrors };
   }
 
   /** Ends the run under way, whose answer is then worth nothing. */

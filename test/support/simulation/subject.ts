@@ -1,0 +1,65 @@
+/** Works out which step a test is running, and with which settings. */
+import { basename, dirname } from 'node:path';
+import { expect } from 'vitest';
+import { ALL_STEPS, kindOf, standardScenario, STEPS, type Step } from '../../../src/course/content/steps.ts';
+import type { Belief, GossipNode, NodeId, NodeSetup } from '../../../src/gossip/types.ts';
+import { STEP_TAG } from '../../../src/course/source/own-test-files.ts';
+import { noOtherFields, object, oneOf, refuse, ScenarioError, wholeNumber } from '../../../src/sim/checks.ts';
+import { DEFAULTS, defineScenario, type Scenario } from '../../../src/sim/scenario.ts';
+import { defaultSeed } from './seeds.ts';
+
+const DEFAULT_NODES = 6;
+const MAX_NODES = 1_000;
+
+/** The `createNode` of any step from 02 to 09. `M` is its message type. */
+export type NodeFactory<M> = (setup: NodeSetup) => {
+  handle(event: never): ({ readonly type: 'send'; readonly message: M } | { readonly type: 'timer' })[];
+};
+
+export type MessageType<M> = M extends { readonly type: infer T extends string } ? T : string;
+export type MessageOfType<M, T> = unknown extends M ? M : Extract<M, { readonly type: T }>;
+export type PeerState = Belief | 'alive';
+
+export interface Subject {
+  /** Undefined for a function that wraps a step's `createNode`, which `play` could not replay. */
+  readonly step: Step | undefined;
+  readonly sendsJson: boolean;
+  readonly scenario: Scenario;
+}
+
+export function subjectOf(caller: string, createNode: unknown, options: object, allowed: readonly string[]): Subject {
+  if (typeof createNode !== 'function') refuse(`${caller}: createNode`, createNode, "a step's createNode function");
+  object(`${caller}: options`, options);
+  noOtherFields('options.', options, allowed);
+  const step = ALL_STEPS.find(({ number }) => number === Reflect.get(createNode, Symbol.for(STEP_TAG)));
+  const context = step ?? stepOfTest();
+  const kind = context && kindOf(context);
+  if (kind?.picksPeers || kind?.hasApplications) {
+    throw new ScenarioError(`${caller} needs the createNode of a step from 02 to 09`);
+  }
+  const standard = context === undefined ? DEFAULTS : standardScenario(context);
+  const settings = { ...standard, nodes: DEFAULT_NODES, seed: defaultSeed(), ...options, writes: [], faults: [] };
+  wholeNumber('nodes', settings.nodes, 2, MAX_NODES);
+  return { step, sendsJson: kind?.sendsJson === true, scenario: defineScenario(settings) };
+}
+
+export function stepOfTest(): Step | undefined {
+  const testFolder = basename(dirname(expect.getState().testPath ?? ''));
+  return ALL_STEPS.find(({ folder }) => folder === testFolder);
+}
+
+export function beliefOf({ beliefs }: GossipNode, peer: NodeId): PeerState {
+  if (beliefs === undefined) throw new ScenarioError('this node has no beliefs; those of steps 05 to 08 do');
+  return beliefs.get(peer) ?? 'alive';
+}
+
+export function checkKey(caller: string, key: unknown): void {
+  if (typeof key !== 'string' || key === '') refuse(`${caller}: key`, key, 'a non-empty string');
+}
+
+const MESSAGE_TYPES = ['push', 'feedback', 'ping', 'ping-req', 'ack', 'digest', 'delta'];
+
+/** A misspelled type would match nothing, and a test that expects no such messages could never fail. */
+export function checkType(caller: string, type: string, step: Step | undefined): void {
+  if (step !== undefined && STEPS.includes(step)) oneOf(`${caller}: type`, type, MESSAGE_TYPES);
+}
