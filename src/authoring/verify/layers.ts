@@ -1,3 +1,4 @@
+import { isOwnTest } from '../../course/source/imported-files.ts';
 import type { Finding } from './finding.ts';
 import { modulesIn, type Export, type Module } from './modules.ts';
 
@@ -119,7 +120,7 @@ function unusedExports(inside: readonly Module[], outside: readonly Module[]): F
 /** A step, and its solution, know the words of `src/gossip` and the steps before them. */
 function wrongStepImports({ where, imports }: Module): Finding[] {
   const [, folder, step] = /^(steps|solutions)\/(\d\d)[^/]*\//.exec(where) ?? [];
-  if (folder === undefined || step === undefined) return [];
+  if (folder === undefined || step === undefined || isOwnTest(where)) return [];
   return imports.flatMap(({ target, line }) => {
     const earlier = new RegExp(`^${folder}/(\\d\\d)`).exec(target)?.[1];
     if (target.startsWith('src/gossip/') || (earlier !== undefined && earlier < step)) return [];

@@ -4,6 +4,7 @@ import { filesIn, STANDALONE_FILES } from '../../course/content/material.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
 import { helpersOf } from '../../course/source/imported-files.ts';
+import { ownTestsOf } from '../../course/source/own-test-files.ts';
 
 /** What a folder holds. */
 type Content = readonly [folder: string, names: readonly string[]];
@@ -12,7 +13,7 @@ type Content = readonly [folder: string, names: readonly string[]];
 export function findStray(root: string, step: Step, options: { readonly inSteps: boolean }): Finding[] {
   const imported = helpersOf(join(root, 'solutions'), step).filter((file) => basename(dirname(file)) === step.folder);
   const code = [step.file, ...imported.map((file) => basename(file))];
-  const inSteps: Content = [`steps/${step.folder}`, ['README.md', 'hints.md', ...code, 'tsconfig.json']];
+  const inSteps: Content = [`steps/${step.folder}`, ['README.md', 'hints.md', ...code, 'tsconfig.json', ...ownTestsOf(join(root, 'steps'), step)]];
   const expected: readonly Content[] = [[`solutions/${step.folder}`, code], ...(options.inSteps ? [inSteps] : [])];
   const mutants = `test/mutants/${step.folder}`;
   const problem = `is not read: move this mistake into test/mistakes/${step.folder}.md (see docs/authoring.md)`;

@@ -40,6 +40,12 @@ export function releaseFiles(root: string): Map<string, string> {
   return files.has(SECOND_SCRIPT) ? parseList(readFileSync(join(ROOT, SECOND_LIST), 'utf8')) : files;
 }
 
+/** Whether a file is exactly as it came with the workshop. */
+export function isShipped(root: string, name: string): boolean {
+  const sum = checksumOf(root, name);
+  return sum !== undefined && sum === releaseFiles(root).get(name);
+}
+
 function parseList(text: string): Map<string, string> {
   return new Map([...text.matchAll(/^(\w+) (.+)$/gm)].map(([, sum, name]) => [name!, sum!]));
 }

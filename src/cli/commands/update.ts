@@ -19,7 +19,7 @@ import { tellChange } from '../../learner/progress/change-summary.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { COURSE_FILE, describeRelease, importCourse } from '../../classroom/publish/course.ts';
-import { changesLeftIn } from '../../classroom/publish/release-files.ts';
+import { changesLeftIn, isShipped } from '../../classroom/publish/release-files.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { addMissingStarters } from '../../learner/progress/refresh-starters.ts';
@@ -88,7 +88,7 @@ async function copyFrom(folder: string, from = folder): Promise<number> {
   const kept = await stepsToKeep(ROOT, folder);
   const [isSuperseded, renumbered] = [supersededIn(ROOT, folder), formerFolders(ROOT)];
   const isSkipped = (name: string): boolean => isSuperseded(name) || renumbered.has(name.split('/')[1]!);
-  const backup = importWork(ROOT, folder, new Date(), kept, isSkipped);
+  const backup = importWork(ROOT, folder, new Date(), kept, isSkipped, isShipped);
   const what = kept === 0 ? 'Copied your steps and progress' : `Kept your work here up to step ${kept}, and copied any other steps`;
   process.stdout.write(`${what} from ${from}.\n`);
   print(followRenumbering(ROOT, folder));

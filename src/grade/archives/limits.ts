@@ -53,7 +53,7 @@ export function stepFileOf(path: string): { readonly root: string; readonly name
 export function anyStepFile(path: string): { readonly root: string; readonly name: string } | undefined {
   const parts = path.split('/').filter((part) => part !== '' && part !== '.');
   const at = parts.findIndex((part) => FOLDERS.has(part));
-  if (at === -1 || !parts.at(-1)!.endsWith('.ts') || parts.at(-1)!.endsWith('.d.ts')) return undefined;
+  if (at === -1 || !parts.at(-1)!.endsWith('.ts') || /\.(d|test)\.ts$/.test(parts.at(-1)!)) return undefined;
   return { root: parts.slice(0, at).join('/'), name: parts.slice(at).join('/') };
 }
 

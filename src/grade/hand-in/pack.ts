@@ -1,7 +1,7 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { encodingOf } from '../../platform/fs/text-encoding.ts';
-import { isFile, PROVIDED_FILES } from '../../course/source/imported-files.ts';
+import { isFile, isOwnTest, PROVIDED_FILES } from '../../course/source/imported-files.ts';
 import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { truePath } from '../../platform/fs/true-path.js';
@@ -82,7 +82,7 @@ function inCodePage(file: string): Buffer | undefined {
 function leftIn(steps: string, files: ReadonlyMap<string, string>): string[] {
   const isTheirs = (name: string): boolean => ![PROVIDED_FILES, JUNK_FILES].some((other) => other.test(basename(name)));
   const names = folderEntries(steps).filter(({ kind }) => kind !== 'folder').map(({ name }) => name);
-  return names.filter((name) => name !== RECORD_FILE && !files.has(name) && isTheirs(name)).sort();
+  return names.filter((name) => name !== RECORD_FILE && !files.has(name) && !isOwnTest(name) && isTheirs(name)).sort();
 }
 
 const MOST_LETTERS = 60;

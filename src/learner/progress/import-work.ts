@@ -2,11 +2,12 @@
  * Implements `update --from`, which copies the learner's work into a newer workshop folder. This works the same for a
  * clone, a zip and a package, and leaves the old folder usable.
  */
+import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, posix, relative, resolve } from 'node:path';
 import { copyFolder, filesBelow } from '../../platform/fs/copy-folder.ts';
 import { decode } from '../../platform/fs/text-encoding.ts';
-import { helpersOf, isFile, PROVIDED_FILES } from '../../course/source/imported-files.ts';
+import { helpersOf, isFile, isOwnTest, PROVIDED_FILES } from '../../course/source/imported-files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { gapsIn, todoIn } from '../../course/content/gaps.ts';
@@ -27,6 +28,7 @@ import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';
 /**
  * Copies the steps, helper files and progress, and returns the backup of the replaced steps. If `kept` is nonzero, this
  * folder keeps its progress and its started steps up to that number. Files for which `isSkipped` holds are not copied.
+ * `isShipped` tells whether a copy's file is unchanged since its release.
  */
 export function importWork(
   root: string,
@@ -34,6 +36,7 @@ export function importWork(
   now: Date,
   kept = 0,
   isSkipped: (name: string) => boolean = () => false,
+  isShipped: (copy: string, name: string) => boolean = () => false,
 ): string | undefined {
   const refuse = (why: string): never => {
     throw new UsageError(`--from ${from}: ${why}`);
@@ -60,7 +63,8 @@ export function importWork(
     // An earlier update may have saved it in UTF-8.
     return old.equals(here) || (isUtf16(join(source, name)) && decode(old) === decode(here));
   };
-  const clash = others.find((name) => isFile(join(target, name)) && !isSame(name));
+  const clashes = others.filter((name) => isFile(join(target, name)) && !isSame(name));
+  const clash = clashes.find((name) => !isOwnTest(name));
   if (clash !== undefined) refuse(`the two folders have different files called steps/${clash}; remove one`);
 
   const here = lookAt(root, 'steps');
@@ -72,7 +76,12 @@ export function importWork(
     .filter(({ number }) => number > kept || here[number - 1]!.file === 'starter')
     .filter(({ number }) => looks.every((files) => files[number - 1]!.file !== 'starter'))
     .filter((step) => !seemsUntouched(root, resolve(from), step));
-  for (const name of others) replaceFile(join(target, name), read(name));
+  for (const name of others) {
+    // Both folders have the examples. An edited version wins, and two edited versions are both kept.
+    if (clashes.includes(name) && isShipped(from, `steps/${name}`)) continue;
+    const keepsBoth = clashes.includes(name) && !isShipped(root, `steps/${name}`);
+    replaceFile(join(target, keepsBoth ? importedName(name, read(name)) : name), read(name));
+  }
   backUpAttempts(root, resolve(from), begun, now);
   const { backup } = replace(root, begun, (step) => read(fileOf(step)), now, { why: 'update' });
   importHistory(root, resolve(from), begun);
@@ -83,6 +92,12 @@ export function importWork(
   if (backup !== undefined) dropBackup(root, backup);
   if (existsSync(resolve(from, BACKUPS))) copyFolder(resolve(from, BACKUPS), join(root, BACKUPS));
   return undefined;
+}
+
+/** The name depends on the contents, so that importing twice adds only one file. */
+function importedName(test: string, contents: Buffer): string {
+  const hash = createHash('sha256').update(contents).digest('hex').slice(0, 6);
+  return test.replace(/\.test\.ts$/, `-imported-${hash}.test.ts`);
 }
 
 /** If neither folder knows the step's starter, a file whose gaps all hold their TODO is taken for one. */

@@ -3,7 +3,7 @@ import { isBuiltin } from 'node:module';
 import { join, posix } from 'node:path';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { importCandidates } from '../../course/source/import-candidates.ts';
-import { isFile } from '../../course/source/imported-files.ts';
+import { isFile, isOwnTest } from '../../course/source/imported-files.ts';
 import { filesIn } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf, STEPS, kindOf, type Step } from '../../course/content/steps.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
@@ -29,7 +29,7 @@ export function stepFiles(root: string, own: ReadonlySet<number>, steps: readonl
     steps.flatMap(({ number, folder }) => {
       const from = `${own.has(number) ? 'steps' : 'solutions'}/${folder}`;
       // A learner may have split a step into several files.
-      const names = filesIn(root, from).filter((name) => /^[^.].*(?<!\.d)\.ts$/.test(name));
+      const names = filesIn(root, from).filter((name) => /^[^.].*(?<!\.d)\.ts$/.test(name) && !isOwnTest(name));
       return names.map((name) => [`steps/${folder}/${name}`, readFileSync(join(root, from, name))] as const);
     }),
   );
@@ -47,7 +47,13 @@ export function stepFiles(root: string, own: ReadonlySet<number>, steps: readonl
     files.set(name, Buffer.from(text, 'latin1'));
   }
   // An unused draft that does not compile would break the library's build.
-  return new Map([...files].filter(([name, bytes]) => used.has(name) || compiles(decode(bytes))));
+  const isWanted = (source: string): boolean => compiles(source) && !isTestHelper(source);
+  return new Map([...files].filter(([name, bytes]) => used.has(name) || isWanted(decode(bytes))));
+}
+
+/** The library has neither Vitest nor the simulator. */
+function isTestHelper(source: string): boolean {
+  return (source.match(IMPORTED) ?? []).some((path) => path === 'vitest' || path.includes('/test/support/'));
 }
 
 function compiles(source: string): boolean {

@@ -19,7 +19,8 @@ export function workshopCopy(): string {
   const root = reusedFolder();
   for (const part of ['rumor.js', 'src', 'steps', 'solutions', 'test/setup', 'test/support', 'package.json', 'tsconfig.json', 'vitest.config.ts']) {
     mkdirSync(join(root, part, '..'), { recursive: true });
-    cpSync(join(ROOT, part), join(root, part), { recursive: true });
+    // The tests in steps/ are the learner's, and may loop or fail.
+    cpSync(join(ROOT, part), join(root, part), { recursive: true, filter: (path) => !path.endsWith('.test.ts') });
   }
   for (const step of REQUIRED_STEPS) {
     const test = join('test', `${step.folder}.test.ts`);

@@ -8,7 +8,7 @@ import { reusedFolder } from '../../support/reused-folder.ts';
 export function learnersRepository() {
   const root = reusedFolder();
   cpSync(join(ROOT, 'solutions'), join(root, 'solutions'), { recursive: true });
-  cpSync(join(ROOT, 'steps'), join(root, 'steps'), { recursive: true });
+  cpSync(join(ROOT, 'steps'), join(root, 'steps'), { recursive: true, filter: (path) => !path.endsWith('.test.ts') });
   const write = (step: number, text: string): void => writeFileSync(join(root, 'steps', fileOf(STEPS[step - 1]!)), text);
   for (const { number } of STEPS) write(number, `mine ${number}`);
   return {
