@@ -8,6 +8,7 @@ import type { Step } from '../../course/content/steps.ts';
 import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { differingLines, mistakeOf, writeLiar } from '../../explore/liar/liar-code.ts';
 import { choicesOf, liarsOf, type Liar } from '../../explore/liar/liars.ts';
+import { renderScore, scoreTests } from '../../explore/liar/score-tests.ts';
 import { sideBySide } from '../../explore/liar/side-by-side.ts';
 import { record } from '../../runner/playback/record.ts';
 import { tellBusy } from '../../terminal/progress.ts';
@@ -26,6 +27,7 @@ export const liar: Command = {
   usage: '<step> [liar number] [flags]',
   flags: {
     say: { type: 'string', value: 'LETTER', help: 'your answer: the letter of the statement that describes the bug' },
+    tests: { type: 'boolean', help: "score the tests in the step's folder: which liars do they catch?" },
     ...SCENARIO_FLAGS,
   },
   examples: [
@@ -33,9 +35,11 @@ export const liar: Command = {
     'node rumor liar 4 --nodes 1000 --k 1',
     'node rumor liar 4 --say b',
     'node rumor liar 4 2',
+    'node rumor liar 5 --tests',
   ],
   async run(args) {
     const { step, number, asked } = selectLiar(args);
+    if (args.on('tests')) return showScore(args, step);
     const answer = args.text('say');
     const lines =
       answer === undefined ? await compareRuns(args, step, number, asked) : checkAnswer(answer, step, number, asked);
@@ -43,6 +47,15 @@ export const liar: Command = {
     return 0;
   },
 };
+
+async function showScore(args: Arguments, step: Step): Promise<number> {
+  const isGiven = (name: string): boolean => args.text(name) !== undefined || args.texts(name).length > 0;
+  if (args.positionals.length > 1 || ['say', ...Object.keys(SCENARIO_FLAGS)].some(isGiven)) {
+    throw new UsageError(`--tests takes only a step, and tries all its liars: node rumor liar ${step.number} --tests`);
+  }
+  displayOf({ plain: true }).print(renderScore(step, await scoreTests(ROOT, step)));
+  return 0;
+}
 
 function selectLiar({ positionals }: Arguments): { step: Step; number: number; asked: Liar } {
   const [first, second = '1', ...more] = positionals;

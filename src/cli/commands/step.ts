@@ -17,6 +17,7 @@ import { showRun } from '../../runner/playback/show-run.ts';
 import { displayOf } from '../../terminal/display.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
+import { renderOwnTests } from '../../runner/tests/render-own-tests.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { renderVerdict, tellBrokenEarlier } from '../../runner/tests/render-outcome.ts';
@@ -59,14 +60,17 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   const { above, below } = aroundResult(await problems, step, outcome);
   displayOf(options).print([...renderVerdict(step, outcome, code, above), ...below]);
   const broken = done || outcome.trouble !== undefined ? undefined : await firstBroken(runner, folder, step, outcome);
-  await runner.close();
+  const ownTests = outcome.trouble === undefined ? runner.runOwnTests(step) : undefined;
   if (broken !== undefined) process.stdout.write(`  ${tellBrokenEarlier(broken.number)}\n`);
   const recorded = await recording;
   // The standard run has no faults, so it would converge right below a level that failed.
-  if (kindOf(step).hasLevels && !done) return false;
+  const hasFailedLevel = kindOf(step).hasLevels && !done;
   const doesNotLoad = outcome.trouble !== undefined && recorded.fault?.round === 0;
   // In both cases the verdict has said all there is.
-  if (!isWaitingForAll(outcome) && !doesNotLoad) await showRun(recorded, request, options);
+  const isExplained = isWaitingForAll(outcome) || doesNotLoad;
+  if (!hasFailedLevel && !isExplained) await showRun(recorded, request, options);
+  if (ownTests !== undefined) displayOf(options).print(renderOwnTests(await ownTests, `steps/${step.folder}`, done));
+  await runner.close();
   return done;
 }
 

@@ -69,6 +69,7 @@ export class BackgroundWork {
       if (isFailing(this.#session.state)) await this.#checkLanguage(step, signal);
     });
     this.#scheduler.schedule('background', (signal) => this.#checkLanguage(step, signal));
+    this.#scheduler.schedule('background', (signal) => this.#runOwnTests(step, signal));
     this.#scheduler.schedule('background', (signal) => this.#compare(step, signal));
     this.#scheduler.schedule('background', (signal) => this.#search(step, signal));
     this.#scheduler.schedule('background', (signal) => this.#testOtherSteps(signal));
@@ -139,7 +140,18 @@ export class BackgroundWork {
 
   /** Rejects if `signal` is aborted. */
   #runTests(step: Step, options: RunOptions, signal: AbortSignal): Promise<StepOutcome> {
-    const run = this.#lastTestRun.then(() => this.#runner.run(step, { ...options, signal }));
+    return this.#afterLastRun(() => this.#runner.run(step, { ...options, signal }));
+  }
+
+  async #runOwnTests(step: Step, signal: AbortSignal): Promise<void> {
+    // They would only repeat that the step's file does not load.
+    if (this.#session.state.tests.outcome?.trouble !== undefined) return;
+    const ownTests = await this.#afterLastRun(() => this.#runner.runOwnTests(step, { isBackground: true, signal }));
+    this.#dispatch({ type: 'found', findings: { ownTests } }, signal);
+  }
+
+  #afterLastRun<T>(start: () => Promise<T>): Promise<T> {
+    const run = this.#lastTestRun.then(start);
     this.#lastTestRun = run.catch(() => undefined);
     return run;
   }

@@ -8,6 +8,7 @@ import { wrapLine } from '../../terminal/wrap.ts';
 import { plainStory } from '../../view/plain.ts';
 import { allLines } from '../language/problem-lines.ts';
 import type { Page } from './page.ts';
+import { ownTestBlocks } from './pages/own-tests.ts';
 import { guessLines } from './pages/question.ts';
 import { brokenEarlierLines, comparisonLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from './pages/result.ts';
 import type { View } from './session.ts';
@@ -35,6 +36,7 @@ export function describeChanges(before: View | undefined, now: View, columns = I
   if (recording !== undefined && recording !== earlier?.findings.simulation?.recording) {
     lines.push(...plainStory(recording).map((text) => line(text)));
   }
+  addIfChanged((of) => ownTestBlocks(of).flatMap((block) => block.lines));
   addIfChanged(comparisonLines);
   addIfChanged(missedBugLines);
   const page = printedPage(now);

@@ -5,6 +5,7 @@ import { finishShortcut } from './pages/end.ts';
 import { helpShortcut } from './pages/help.ts';
 import { hintShortcut, notesShortcut } from './pages/hint.ts';
 import { incidentsShortcut } from './pages/incidents.ts';
+import { ownTestsShortcut } from './pages/own-tests.ts';
 import { paperShortcut } from './pages/paper.ts';
 import { guessShortcut } from './pages/question.ts';
 import { scorecardShortcut } from './pages/scorecard.ts';
@@ -27,6 +28,7 @@ const SHORTCUTS: readonly Shortcut[] = [
   eventsShortcut,
   actions.view,
   testsShortcut,
+  ownTestsShortcut,
   counterexampleShortcut,
   guessShortcut,
   compareShortcut,

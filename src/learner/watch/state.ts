@@ -9,6 +9,7 @@ import type { RunFault } from '../../runner/jobs/job.ts';
 import { explanationIn } from '../../runner/tests/explanation.ts';
 import { failureToHint, gapsOf, gapToHint } from '../../runner/tests/hint-choice.ts';
 import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
+import { ownFailures, type OwnResults, type OwnTest } from '../../runner/tests/own-tests.ts';
 import { firstFailure } from '../../runner/tests/render-outcome.ts';
 import { problemLines, type ProblemLines } from '../language/problem-lines.ts';
 import type { Written } from '../progress/standing.ts';
@@ -68,6 +69,7 @@ export interface Findings {
   readonly problems?: readonly Problem[];
   readonly comparison?: StepComparison;
   readonly counterexample?: Counterexample;
+  readonly ownTests?: OwnResults;
 }
 
 /** `3 of 8`, or `9 (optional)`. */
@@ -104,6 +106,11 @@ export function isUntouched({ saved, progress }: WatchState): boolean {
 /** The failing test that the screen explains. */
 export function shownFailure({ tests: { early, outcome } }: WatchState): TestOutcome | undefined {
   return early ?? (outcome && firstFailure(outcome));
+}
+
+/** A failure of the learner's own tests is explained only once the step's tests pass. */
+export function shownOwnFailure(state: WatchState): OwnTest | undefined {
+  return isPassing(state) ? ownFailures(state.findings.ownTests)[0] : undefined;
 }
 
 /** The gap that the hints are about: the likely cause of the failure, or else the next one to write. */

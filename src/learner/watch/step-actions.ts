@@ -1,8 +1,8 @@
 /** The shortcuts that act on the step instead of opening a page. */
 import { ALL_STEPS, fileOf, nextStep, type Step } from '../../course/content/steps.ts';
 import type { Session, Shortcut } from './page.ts';
-import { isPassing, isUntouched, stepOf } from './state.ts';
-import { runToView } from './view-run.ts';
+import { isPassing, isUntouched, shownOwnFailure, stepOf } from './state.ts';
+import { failingRun, runToView } from './view-run.ts';
 
 export const NOT_PASSING = 'This step is not passing yet. Press c to catch up or l to jump to a step.';
 const UNCHANGED = 'Nothing was changed.';
@@ -24,6 +24,9 @@ export const view: Shortcut = {
   plainHelp: 'print the failing run, or the standard run, round by round',
   label: () => 'view',
   run({ state, host }) {
+    // A learner's test may exceed the viewer's limits, so its run is chosen where the host reports a refusal.
+    const replay = shownOwnFailure(state)?.run?.replay;
+    if (replay !== undefined) return void host.view(() => failingRun(replay, state), 'failing run');
     const run = runToView(state);
     void host.view(() => run, run.which);
   },

@@ -22,8 +22,13 @@ export interface RunToView {
  */
 export function runToView(state: WatchState): RunToView {
   const replay = replayOf(shownFailure(state));
-  if (replay !== undefined) return { ...runForArguments(argumentsOf(replay), state.code), which: 'failing run' };
+  if (replay !== undefined) return failingRun(replay, state);
   return { request: standardRun(state), spot: {}, which: 'standard run' };
+}
+
+/** The run that a `play` command describes. */
+export function failingRun(replay: string, state: WatchState): RunToView {
+  return { ...runForArguments(argumentsOf(replay), state.code), which: 'failing run' };
 }
 
 /** The run that watch mode plays after each save. */

@@ -8,6 +8,7 @@ import { questionsOf } from '../../course/content/questions.ts';
 import { ALL_STEPS, fileOf, nextStep, type Step } from '../../course/content/steps.ts';
 import { styledSolution } from '../../course/content/variants.ts';
 import { helpersOf } from '../../course/source/imported-files.ts';
+import { ownTestSources } from '../../course/source/own-test-files.ts';
 import { shuffledGaps } from '../../course/source/shuffled-hints.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { fileTrouble } from '../../platform/fs/file-errors.ts';
@@ -255,7 +256,7 @@ class WatchMode implements Host {
   }
 
   #enter(step: Step): void {
-    const changed = this.#watchSteps();
+    const changed = this.#watchSteps(step);
     const lesson = {
       hints: hintsOf(ROOT, step),
       shuffled: shuffledGaps(styledSolution(ROOT, step, 'plain') ?? ''),
@@ -292,17 +293,18 @@ class WatchMode implements Host {
   }
 
   /** Returns the watched files, any of which may have changed while it was not being watched. */
-  #watchSteps(): readonly string[] {
+  #watchSteps(current: Step): readonly string[] {
     this.#watcher?.close();
     this.#watched = this.#stepFiles();
-    this.#watcher = watchFiles(this.#watched, this.#options.poll, (changed) => this.#onSave(changed));
+    const ownTests = (): string[] => ownTestSources(resolve(ROOT, this.#options.code), current);
+    this.#watcher = watchFiles(this.#watched, this.#options.poll, (changed) => this.#onSave(changed), ownTests);
     return this.#watched;
   }
 
   #onSave(changed: readonly string[]): void {
     this.#cluster?.kill();
     const hasNewHelper = this.#stepFiles().some((file) => !this.#watched.includes(file));
-    const files = hasNewHelper ? this.#watchSteps() : changed;
+    const files = hasNewHelper ? this.#watchSteps(stepOf(this.#session.state)) : changed;
     const movedTo = this.#progress.movedElsewhere();
     if (movedTo === undefined) this.#test(files);
     else this.goTo(movedTo);

@@ -17,12 +17,18 @@ const SAFETY_NET = 2000;
 /**
  * Watches files by watching their folders, so that editors which save by rename are noticed, and
  * compares contents, so that a touch without a change is not. `poll` is for file systems without events.
+ * `discover` lists further files, which may come and go in the same folders.
  */
-export function watchFiles(files: readonly string[], poll: boolean, onChange: (changed: readonly string[]) => void): Watcher {
-  const contents = new Map(files.map((file) => [file, read(file)]));
+export function watchFiles(
+  files: readonly string[],
+  poll: boolean,
+  onChange: (changed: readonly string[]) => void,
+  discover: () => readonly string[] = () => [],
+): Watcher {
+  const contents = new Map([...files, ...tryListing(discover)].map((file) => [file, read(file)]));
   let timer: NodeJS.Timeout | undefined;
   const look = (): void => {
-    const changed = files.filter((file) => {
+    const changed = [...new Set([...contents.keys(), ...tryListing(discover)])].filter((file) => {
       const now = read(file);
       if (now === contents.get(file)) return false;
       contents.set(file, now);
@@ -31,7 +37,7 @@ export function watchFiles(files: readonly string[], poll: boolean, onChange: (c
     if (changed.length > 0) onChange(changed);
   };
   const checkAfterSave = (): void => {
-    const isSaveInProgress = files.some((file) => contents.get(file) && !read(file));
+    const isSaveInProgress = [...contents].some(([file, text]) => text && !read(file));
     if (isSaveInProgress) timer = setTimeout(look, SETTLE);
     else look();
   };
@@ -50,6 +56,15 @@ export function watchFiles(files: readonly string[], poll: boolean, onChange: (c
       for (const watcher of watchers) watcher.close();
     },
   };
+}
+
+/** An editor may replace or lock a file while it is being listed. The next look finds it. */
+function tryListing(list: () => readonly string[]): readonly string[] {
+  try {
+    return list();
+  } catch {
+    return [];
+  }
 }
 
 /** A folder that cannot be watched is looked at instead. */

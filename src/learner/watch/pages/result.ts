@@ -17,6 +17,7 @@ import type { Block, Priority, TextBlock } from '../layout.ts';
 import type { Page, Viewport } from '../page.ts';
 import { pictureBlock } from '../picture.ts';
 import { isFailing, isPassing, problemsOf, shownFailure, stepOf, type WatchState } from '../state.ts';
+import { ownTestBlocks } from './own-tests.ts';
 import { guessLines } from './question.ts';
 
 /** The last printed lines matter most, and a low window would show only the first. */
@@ -38,6 +39,7 @@ function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextB
   const outcome = state.tests.outcome!;
   return [
     { priority: 'low', lines: verdictParts(outcome, { width: columns, keys: true }).counted, minRows: 1 },
+    ...ownTestBlocks(state),
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
     { priority: 'normal', lines: comparisonLines(state) },
     { priority: 'normal', lines: guessLines(state), minRows: 1 },
@@ -69,6 +71,7 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
     { priority: 'normal', lines: faultLines(state), minRows: 1 },
     printedBlock(printedFor(outcome, viewport.compact ? FEW_LINES : MOST_LINES), viewport.compact),
     ...(isStarter ? [] : [{ ...directions, priority: 'low' } as const]),
+    ...ownTestBlocks(state),
   ];
 }
 

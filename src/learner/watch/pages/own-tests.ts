@@ -1,0 +1,79 @@
+/** The learner's own tests. This page opens their failures even while the step's tests fail. */
+import { ownFailures, type OwnTest } from '../../../runner/tests/own-tests.ts';
+import { ownCountLines, ownFailureParts } from '../../../runner/tests/render-own-tests.ts';
+import { join, line, type Line } from '../../../terminal/line.ts';
+import { tellPrinted } from '../../../terminal/printable.ts';
+import { textBlock, type TextBlock } from '../layout.ts';
+import type { Page, Shortcut } from '../page.ts';
+import { showOwnEvents } from '../show-events.ts';
+import { shownOwnFailure, stepOf, type WatchState } from '../state.ts';
+import { failingRun } from '../view-run.ts';
+
+const MARKS: Readonly<Record<OwnTest['state'], Line>> = {
+  passed: line('  ok ', 'good'),
+  failed: line('  x  ', 'bad'),
+  broken: line('  x  ', 'bad'),
+  waiting: line('  .  '),
+};
+
+export const ownTestsShortcut: Shortcut = {
+  key: 'm',
+  help: 'list my own tests',
+  label: ({ findings }) => (ownFailures(findings.ownTests).length > 0 ? 'my tests' : undefined),
+  run: (session) => session.show(ownTestsPage(0)),
+};
+
+/** For the result page. Until the step passes, this is only a count, in a row that nothing else needs. */
+export function ownTestBlocks(state: WatchState): TextBlock[] {
+  const count = ownCountLines(state.findings.ownTests, ' (press m)');
+  const failure = shownOwnFailure(state);
+  if (failure === undefined) return [{ priority: 'low', lines: count }];
+  const { message, location } = ownFailureParts(failure, true);
+  return [count, message, location].map((lines) => ({ priority: 'essential', lines, minRows: 2 }));
+}
+
+function ownTestsPage(index: number): Page {
+  function selected({ findings }: WatchState): OwnTest | undefined {
+    const failures = ownFailures(findings.ownTests);
+    return failures[index % failures.length];
+  }
+  return {
+    key: 'm',
+    menu: ['f next failure', 'e events', 'v view'],
+    staysOpen: () => true,
+    content: (state) => contentOf(state, selected(state)),
+    onKey(key, session) {
+      if (!['f', 'e', 'v'].includes(key)) return false;
+      const failure = selected(session.state);
+      const replay = failure?.run?.replay;
+      if (failure === undefined) session.notify('None of your own tests is failing.');
+      else if (key === 'f') session.show(ownTestsPage(index + 1));
+      else if (key === 'e') showOwnEvents(session, failure);
+      else if (replay === undefined) session.notify('This test has no cluster run to view.');
+      else void session.host.view(() => failingRun(replay, session.state), 'failing run');
+      return true;
+    },
+  };
+}
+
+function contentOf(state: WatchState, failure: OwnTest | undefined): TextBlock[] {
+  const { tests, findings } = state;
+  const results = findings.ownTests;
+  if (tests.outcome?.trouble !== undefined) return note('Your tests will run once the step does. Press q to see why.');
+  if (results === undefined || tests.isRunning) return note('Running your tests …');
+  if (results.tests.length === 0) {
+    return note(`Add a *.test.ts file to ${state.code}/${stepOf(state).folder}. See docs/writing-tests.md.`);
+  }
+  const others = results.tests.filter((test) => test !== failure);
+  const list = [...others.map((test) => join(MARKS[test.state], line(test.title))), ...tellPrinted(results.printed)];
+  if (failure === undefined) return [textBlock([...ownCountLines(results), ...list])];
+  const { message, location, details } = ownFailureParts(failure, true);
+  return [
+    ...[ownCountLines(results), message, location].map(textBlock),
+    { priority: 'low', lines: [...details, [], ...list], minRows: 1 },
+  ];
+}
+
+function note(text: string): TextBlock[] {
+  return [textBlock([line(`  ${text}`)])];
+}
