@@ -4,6 +4,8 @@ import { filesIn } from '../content/material.ts';
 import type { Step } from '../content/steps.ts';
 import { helpersOf, isFile, isOwnTest } from './imported-files.ts';
 
+export const EXAMPLES_FILE = 'examples.test.ts';
+
 /** Under Vitest, each step's `createNode` has its step number in the property `Symbol.for(STEP_TAG)`. */
 export const STEP_TAG = 'rumor-has-it:step';
 

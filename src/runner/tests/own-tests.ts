@@ -28,6 +28,7 @@ export interface OwnTest {
 }
 
 export interface OwnResults {
+  readonly files: readonly string[];
   readonly tests: readonly OwnTest[];
   readonly printed: string;
 }

@@ -232,15 +232,16 @@ export class TestRunner {
     for (const file of ownTestSources(code, step)) this.invalidate(file);
     this.#happened.onBusy = options.onBusy ?? (() => undefined);
     this.#happened.onEarly = () => undefined;
+    const files = ownTestsOf(code, step);
     const tests: OwnTest[] = [];
     let printed = '';
-    for (const name of ownTestsOf(code, step)) {
+    for (const name of files) {
       options.signal?.throwIfAborted();
       const result = await this.#runFile(step, slashed(join(code, step.folder, name)), options);
       tests.push(...this.#ownTestsIn(printable(name), result));
       printed += this.#happened.printed;
     }
-    return { tests, printed: printable(printed) };
+    return { files, tests, printed: printable(printed) };
   }
 
   #ownTestsIn(name: string, { module, unhandledErrors }: FileResult): OwnTest[] {

@@ -1,4 +1,5 @@
 /** The learner's own tests. This page opens their failures even while the step's tests fail. */
+import { EXAMPLES_FILE } from '../../../course/source/own-test-files.ts';
 import { ownFailures, type OwnTest } from '../../../runner/tests/own-tests.ts';
 import { ownCountLines, ownFailureParts } from '../../../runner/tests/render-own-tests.ts';
 import { join, line, type Line } from '../../../terminal/line.ts';
@@ -6,7 +7,7 @@ import { tellPrinted } from '../../../terminal/printable.ts';
 import { textBlock, type TextBlock } from '../layout.ts';
 import type { Page, Shortcut } from '../page.ts';
 import { showOwnEvents } from '../show-events.ts';
-import { shownOwnFailure, stepOf, type WatchState } from '../state.ts';
+import { isPassing, shownOwnFailure, stepOf, type WatchState } from '../state.ts';
 import { failingRun } from '../view-run.ts';
 
 const MARKS: Readonly<Record<OwnTest['state'], Line>> = {
@@ -27,7 +28,8 @@ export const ownTestsShortcut: Shortcut = {
 export function ownTestBlocks(state: WatchState): TextBlock[] {
   const count = ownCountLines(state.findings.ownTests, ' (press m)');
   const failure = shownOwnFailure(state);
-  if (failure === undefined) return [{ priority: 'low', lines: count }];
+  const hasAddedTests = state.findings.ownTests?.files.some((file) => file !== EXAMPLES_FILE) === true;
+  if (failure === undefined) return [{ priority: hasAddedTests && isPassing(state) ? 'high' : 'low', lines: count }];
   const { message, location } = ownFailureParts(failure, true);
   return [count, message, location].map((lines) => ({ priority: 'essential', lines, minRows: 2 }));
 }

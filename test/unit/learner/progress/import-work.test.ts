@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, renameSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
@@ -50,4 +50,20 @@ test('ignores macOS and Windows metadata files', () => {
   const [old, fresh] = [workshop('old', [STEP, ...files]), workshop('new', [STEP, ...files])];
   importWork(fresh, old, NOW);
   expect(read(fresh, [STEP, ...files])).toEqual(['old', 'new', 'new', 'new']);
+});
+
+test.each([
+  ['edited', 'shipped', ['edited']],
+  ['shipped', 'edited', ['edited']],
+  ['shipped before', 'shipped', ['shipped']],
+  ['edited before', 'edited', ['edited', 'edited before']],
+])('importing examples that are %s over ones that are %s keeps %j', (before, now, kept) => {
+  const files = [STEP, 'steps/02-push/examples.test.ts'];
+  const [old, fresh] = [workshop(before, files), workshop(now, files)];
+  const isShipped = (copy: string, name: string): boolean => read(copy, [name])[0]!.startsWith('shipped');
+  importWork(fresh, old, NOW, 0, undefined, isShipped);
+  importWork(fresh, old, NOW, 0, undefined, isShipped);
+  const folder = join(fresh, 'steps/02-push');
+  const tests = readdirSync(folder).filter((name) => name.endsWith('.test.ts'));
+  expect(read(folder, tests).sort()).toEqual(kept);
 });
