@@ -51,7 +51,10 @@ test('a test that fails on a correct solution catches no liar, and its replay ru
   expect(stdout).toContain('Not counted, because it fails on the reference solution');
   expect(stdout).toContain('Your tests catch 2 of 4 liars.');
   const replay = /node rumor (play .*)/.exec(stdout)![1]!;
-  expect(await workshop.run(...replay.split(' '))).toMatchObject({ code: 0, stdout: expect.stringContaining('seed 3') });
+  expect(await workshop.run(...replay.split(' '))).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('seed 3'),
+  });
 });
 
 test('tests that fail, loop or do not compile affect nothing else, and are kept', async () => {
@@ -69,7 +72,8 @@ test('tests that fail, loop or do not compile affect nothing else, and are kept'
   expect(packSteps(workshop.root)).toEqual(before);
   expect(before.left).toEqual([]);
   expect([...stepFiles(workshop.root, new Set([1, 2, 3])).keys()].join()).not.toContain('.test.ts');
-  for (const command of ['reset 3', 'catch-up 4', 'update']) expect((await workshop.run(...command.split(' '))).code).toBe(0);
+  for (const command of ['reset 3', 'catch-up 4', 'update'])
+    expect((await workshop.run(...command.split(' '))).code).toBe(0);
   expect(workshop.read(MINE)).toBe(WRONG_TEST);
   expect(existsSync(join(workshop.root, 'steps/03-merge/examples.test.ts'))).toBe(true);
 });

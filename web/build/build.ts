@@ -6,7 +6,7 @@ import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Files } from '../protocol.ts';
 import { bundle } from './bundle.ts';
-import { articlesIn, lessonOf, scenarioFilesIn } from './content.ts';
+import { articlesIn, exampleTestsIn, lessonOf, scenarioFilesIn } from './content.ts';
 import { Reference } from './reference.ts';
 
 export interface BuildOptions {
@@ -38,6 +38,7 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
         'docs/glossary.md',
         'docs/real-systems.md',
         'incidents/README.md',
+        ...exampleTestsIn(ROOT, options.exclude),
       ]),
       workers: { runner, language, intake },
     }),

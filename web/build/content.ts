@@ -5,6 +5,7 @@ import { traceWalkthrough, walkthroughIn, type Row } from '../../src/canvas/mode
 import { filesIn, readText } from '../../src/course/content/material.ts';
 import { questionsOf } from '../../src/course/content/questions.ts';
 import { fileOf, ALL_STEPS, type Step } from '../../src/course/content/steps.ts';
+import { EXAMPLES_FILE } from '../../src/course/source/own-test-files.ts';
 import { readIfThere } from '../../src/platform/fs/files.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Article, CaptionedRow, Files, Lesson, Walkthrough } from '../protocol.ts';
@@ -45,6 +46,11 @@ export function articlesIn(root: string, exclude = readCourse(root)?.exclude): A
       const markdown = readText(root, `${id}/README.md`);
       return { id, markdown, title: /^# (.+)/m.exec(markdown)?.[1] ?? id };
     });
+}
+
+export function exampleTestsIn(root: string, exclude = readCourse(root)?.exclude): string[] {
+  const paths = ALL_STEPS.map(({ folder }) => `steps/${folder}/${EXAMPLES_FILE}`);
+  return paths.filter((path) => existsSync(join(root, path)) && !isExcluded(path, exclude));
 }
 
 export function scenarioFilesIn(root: string, exclude = readCourse(root)?.exclude): Files {
