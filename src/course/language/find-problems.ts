@@ -93,7 +93,7 @@ function applyRules(root: Syntax): Finding[] {
 /** Half-written code can have any shape, and a rule that fails on it must not take the type errors with it. */
 function tryRule(rule: Rule, node: Syntax): string | undefined {
   try {
-    return rule.advise(node);
+    return rule.advise(node)?.join('; ');
   } catch {
     return undefined;
   }

@@ -13,7 +13,7 @@ const COPY_FIRST = 'this array is shared and read-only; change a copy: `[...list
 
 /** The compiler suggests installing types for these names, which would only hide the mistake. */
 const HOST_API =
-  /^Cannot find name '(\w+(?='\. Do you need to)|setTimeout|setInterval|setImmediate|queueMicrotask|performance|crypto|fetch|global)'/;
+  /find name '(\w+(?='\. Do you)|set(?:Timeout|Interval|Immediate)|queueMicrotask|performance|crypto|fetch|global)'/;
 
 /** The first match counts. A `mistake` also goes wrong at run time, and an `annotation` never does. */
 const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
@@ -27,8 +27,7 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
   [
     'type',
     /^Cannot find name '(\w+)'\.$/,
-    (name) =>
-      `\`${name}\` is not declared here; import it, or declare it with \`const\` or \`let\` in this block or an outer one`,
+    (name) => `\`${name}\` is not declared here; import it, or declare it with \`let\` in an enclosing block`,
   ],
   [
     'mistake',
@@ -39,7 +38,7 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
     'type',
     /^Cannot assign to '(\w+)' because it is a read-only/,
     (name) =>
-      `\`${name}\` is read-only, and assigning an object does not copy it; build a new one: \`{ ...old, ${name}: value }\``,
+      `\`${name}\` is read-only, and \`=\` does not copy an object; build a new one: \`{ ...old, ${name}: value }\``,
   ],
   [
     'type',
@@ -86,8 +85,7 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
   [
     'type',
     /^Function lacks ending return|^A function whose declared type is neither/,
-    () =>
-      'this function can end without `return`, which gives undefined; return a value on every path, such as `[]` for no effects',
+    () => 'this function can end without `return`; return a value on every path, such as `[]` for no effects',
   ],
   [
     'type',
@@ -97,8 +95,7 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
   [
     'type',
     /^(?:'(.+)'|Object) is possibly 'undefined'/,
-    (name) =>
-      `${name ? `\`${name}\`` : 'this value'} may be undefined; handle that case first, or add \`!\` after it if it never is`,
+    (name) => `${name ? `\`${name}\`` : 'this value'} may be undefined; check that first, or add \`!\` if it never is`,
   ],
   [
     'annotation',

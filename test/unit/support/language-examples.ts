@@ -20,14 +20,15 @@ const inMethod = (code: string) =>
   `\uFEFF// Überprüfung 😀 ${'日本語'.repeat(40)}
 import type { Effect, GossipEvent, Update, World } from '../../src/gossip/types.ts';
 declare let n: number, key: string, ids: number[], shared: readonly number[], items: { size: number }[], update: Update;
-declare let sizes: Map<string, number>, seen: Set<number>, record: Record<string, number>, bytes: Uint8Array, world: World;
+declare let sizes: Map<string, number>, seen: Set<number>, record: Record<string, number>,
+  bytes: Uint8Array, world: World;
 export class Example {
   count = 0; isFull() { return this.count > 0; } double(x: number) { return 2 * x; }
   run(event: GossipEvent) {
 ${code}
   }
 }`.replaceAll('\n', '\r\n');
-const CODE_LINE = 8;
+const CODE_LINE = 9;
 
 const COMPILER_ERRORS = [
   'ids.append(n);',

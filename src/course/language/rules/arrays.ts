@@ -24,7 +24,7 @@ export const ARRAY_RULES: readonly Rule[] = [
       const list = node.receiver.code;
       const isAssignable = node.receiver.is('Identifier', 'PropertyAccessExpression') && !/map/i.test(node.method);
       const fix = isAssignable ? `write \`${list} = ${list}.${node.method}(...)\`` : 'return it or assign it';
-      return `\`${node.method}\` returns a new array, which is discarded here; ${fix}`;
+      return [`\`${node.method}\` returns a new array, which is discarded here`, fix];
     },
   },
   {
@@ -34,7 +34,7 @@ export const ARRAY_RULES: readonly Rule[] = [
       if (!node.is('DeleteExpression') || !isA(node.receiver, 'array')) return;
       if (node.parent.next.text.includes(`${node.receiver.text}.filter(`)) return;
       const index = node.get('expression').get('argumentExpression');
-      return `\`delete\` leaves a hole in an array; use \`${node.receiver.code}.splice(${index.code}, 1)\``;
+      return ['`delete` leaves a hole in an array', `use \`${node.receiver.code}.splice(${index.code}, 1)\``];
     },
   },
   {
@@ -43,7 +43,7 @@ export const ARRAY_RULES: readonly Rule[] = [
     advise(node) {
       const index = node.get('argumentExpression');
       if (!/^-\d+$/.test(index.text) || !isA(node.get('expression'), 'array', 'string')) return;
-      return `a negative index gives undefined; use \`${node.get('expression').code}.at(${index.code})\``;
+      return ['a negative index gives undefined', `use \`${node.get('expression').code}.at(${index.code})\``];
     },
   },
   {
@@ -53,9 +53,9 @@ export const ARRAY_RULES: readonly Rule[] = [
       const [left, right] = [node.get('left'), node.get('right')];
       if (!/^[-+]=?$/.test(node.operator) || !isA(right, 'array', 'Set') || isA(left, 'string')) return;
       if (node.operator.startsWith('-'))
-        return '`-` works only on numbers; to leave out elements, use `filter` on an array';
+        return ['`-` works only on numbers', 'to leave out elements, use `filter` on an array'];
       const fix = node.operator === '+' ? `[...${left.code}, ...${right.code}]` : `${left.code}.push(...${right.code})`;
-      return `\`${node.operator}\` turns arrays into a string; use \`${fix}\``;
+      return [`\`${node.operator}\` turns arrays into a string`, `use \`${fix}\``];
     },
   },
   {
@@ -67,7 +67,10 @@ export const ARRAY_RULES: readonly Rule[] = [
       const isAssigned = parent.operator === '=' && parent.get('left').text === node.receiver.text;
       const declared = node.closest('ArrowFunction', 'MethodDeclaration', 'FunctionDeclaration').get('type');
       if (!isAssigned && !(parent.is('ReturnStatement') && declared.is('ArrayType'))) return;
-      return `\`push\` changes the array and returns its length; call \`${node.receiver.code}.push(...)\` as a statement of its own`;
+      return [
+        '`push` changes the array and returns its length',
+        `call \`${node.receiver.code}.push(...)\` as a statement of its own`,
+      ];
     },
   },
   {
@@ -76,7 +79,7 @@ export const ARRAY_RULES: readonly Rule[] = [
     advise(node) {
       if (node.method !== 'splice' || node.argument(1).text !== '1' || node.parent.operator !== '=') return;
       if (node.parent.get('left').text !== node.receiver.text) return;
-      return `\`splice\` changes the array and returns what it removed; delete \`${node.receiver.code} =\``;
+      return ['`splice` changes the array and returns what it removed', `delete \`${node.receiver.code} =\``];
     },
   },
   {
@@ -87,7 +90,10 @@ export const ARRAY_RULES: readonly Rule[] = [
       const index = node.argument(0);
       if (!/^(indexOf|findIndex|int)$/.test(index.origin.method) && node.parent.get('argumentExpression').text !== '0')
         return;
-      return `\`splice(${index.code})\` removes everything from there on; to remove one element, use \`splice(${index.code}, 1)\``;
+      return [
+        `\`splice(${index.code})\` removes everything from there on`,
+        `to remove one element, use \`splice(${index.code}, 1)\``,
+      ];
     },
   },
   {
@@ -95,7 +101,10 @@ export const ARRAY_RULES: readonly Rule[] = [
     right: 'return ids.pop();',
     advise(node) {
       if (node.method !== 'pop' || !node.argument(0).exists || !isA(node.receiver, 'array')) return;
-      return `\`pop\` takes no index, and removes the last element; use \`${node.receiver.code}.splice(${node.argument(0).code}, 1)[0]\``;
+      return [
+        '`pop` takes no index, and removes the last element',
+        `use \`${node.receiver.code}.splice(${node.argument(0).code}, 1)[0]\``,
+      ];
     },
   },
   {
@@ -104,7 +113,7 @@ export const ARRAY_RULES: readonly Rule[] = [
     advise(node) {
       if (node.method !== 'push' || !node.argument(0).type.endsWith('[]')) return;
       if (!/^(number|string|Update|Effect<.*>)$/.test(elementType(node.receiver))) return;
-      return `this adds a whole array as one element; spread it: \`push(...${node.argument(0).code})\``;
+      return ['this adds a whole array as one element', `spread it: \`push(...${node.argument(0).code})\``];
     },
   },
   {
@@ -116,10 +125,10 @@ export const ARRAY_RULES: readonly Rule[] = [
       const element = categoryOf(elementType(node.receiver));
       const fix = `pass \`(a, b) => ${element === 'number' ? 'a - b' : 'a.field - b.field'}\``;
       if (!compare.exists && (element === 'number' || element === 'object'))
-        return `\`${node.method}()\` compares elements as strings; ${fix}`;
-      if (compare.returnType === 'boolean') return `a comparator returns a number, not true or false; ${fix}`;
+        return [`\`${node.method}()\` compares elements as strings`, fix];
+      if (compare.returnType === 'boolean') return ['a comparator returns a number, not true or false', fix];
       if (compare.list('parameters').length === 1)
-        return `\`${node.method}\` takes a comparator, not a key function; ${fix}`;
+        return [`\`${node.method}\` takes a comparator, not a key function`, fix];
     },
   },
   {
@@ -129,12 +138,18 @@ export const ARRAY_RULES: readonly Rule[] = [
       if (node.callee !== 'Array' || node.list('arguments').length !== 1 || node.argument(0).text === '0') return;
       if (!isA(node.argument(0), 'number')) return;
       if (/^(map|forEach)$/.test(node.parent.parent.method) && node.parent.parent.receiver === node) {
-        return `\`${node.code}\` has only holes, which callbacks skip; use \`Array.from({ length: ${node.argument(0).code} }, ...)\``;
+        return [
+          `\`${node.code}\` has only holes, which callbacks skip`,
+          `use \`Array.from({ length: ${node.argument(0).code} }, ...)\``,
+        ];
       }
       const uses = node.parent.is('VariableDeclaration') ? node.parent.references : [];
       const isFilled = uses.some(({ parent }) => parent.parent.operator === '=' || parent.parent.method === 'fill');
       if (isFilled || !uses.some(({ parent }) => parent.parent.method === 'push')) return;
-      return `\`${node.code}\` sets the length, not a capacity, so \`push\` adds after empty slots; start with \`[]\``;
+      return [
+        `\`${node.code}\` sets the length, not a capacity, so \`push\` adds after empty slots`,
+        'start with `[]`',
+      ];
     },
   },
   {
@@ -151,7 +166,10 @@ export const ARRAY_RULES: readonly Rule[] = [
       const isChanged = (use: Syntax): boolean =>
         MUTATES.test(use.get('name').text) || isAssigned(use) || isAssigned(use.parent);
       if (!uses.some(isChanged)) return;
-      return `assignment does not copy an array, so changing \`${node.get('name').code}\` changes \`${source.code}\`; use \`[...${source.code}]\``;
+      return [
+        `assignment does not copy an array, so changing \`${node.get('name').code}\` changes \`${source.code}\``,
+        `use \`[...${source.code}]\``,
+      ];
     },
   },
   {
@@ -161,7 +179,7 @@ export const ARRAY_RULES: readonly Rule[] = [
       const value = node.get('expression');
       if (!node.is('SpreadAssignment') || !isA(value, 'array', 'Map')) return;
       const fix = isA(value, 'Map') ? `new Map(${value.code})` : `[...${value.code}]`;
-      return `spreading into \`{ }\` makes a plain object; use \`${fix}\``;
+      return ['spreading into `{ }` makes a plain object', `use \`${fix}\``];
     },
   },
 ];

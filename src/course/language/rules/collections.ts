@@ -18,11 +18,11 @@ export const COLLECTION_RULES: readonly Rule[] = [
       const [item, collection] = [node.get('left').code, node.get('right')];
       if (isA(collection, 'Map', 'Set', 'iterator')) {
         const owner = collection.method === 'keys' ? collection.receiver : collection;
-        return `\`in\` tests property names, not entries; use \`${owner.code}.has(${item})\``;
+        return ['`in` tests property names, not entries', `use \`${owner.code}.has(${item})\``];
       }
       if (!isA(collection, 'array', 'string') || elementType(collection) === 'boolean') return;
       const effect = isA(collection, 'array') ? "tests an array's indexes" : 'does not search a string';
-      return `\`in\` ${effect}; use \`${collection.code}.includes(${item})\``;
+      return [`\`in\` ${effect}`, `use \`${collection.code}.includes(${item})\``];
     },
   },
   {
@@ -32,12 +32,13 @@ export const COLLECTION_RULES: readonly Rule[] = [
       const collection = node.get('expression');
       if (!node.is('ForInStatement') || !isA(collection, 'array', 'Map', 'Set', 'iterator')) return;
       const { code, references } = loopVariable(node);
-      const fix = `use \`for (const ${code || 'item'} of ${collection.code}${isA(collection, 'Map') ? '.keys()' : ''})\``;
-      if (!isA(collection, 'array')) return `\`for...in\` visits property names, so this loop never runs; ${fix}`;
+      const items = isA(collection, 'Map') ? `${collection.code}.keys()` : collection.code;
+      const fix = `use \`for (const ${code || 'item'} of ${items})\``;
+      if (!isA(collection, 'array')) return ['`for...in` visits property names, so this loop never runs', fix];
       const body = node.get('statement').text;
       if (references.length === 0 || body.includes(`${collection.text}[`) || body.includes(`${collection.text}.at(`))
         return;
-      return `\`for...in\` gives an array's indexes, as strings; ${fix}`;
+      return ["`for...in` gives an array's indexes, as strings", fix];
     },
   },
   {
@@ -54,7 +55,7 @@ export const COLLECTION_RULES: readonly Rule[] = [
       if (node.parent.operator === '=' && node.parent.get('left') === node) {
         call = isMap ? `set(${key.code}, ${node.parent.get('right').code})` : `add(${key.code})`;
       }
-      return `\`[ ]\` does not reach a ${categoryOf(map.type)}'s entries; use \`${map.code}.${call}\``;
+      return [`\`[ ]\` does not reach a ${categoryOf(map.type)}'s entries`, `use \`${map.code}.${call}\``];
     },
   },
   {
@@ -63,7 +64,10 @@ export const COLLECTION_RULES: readonly Rule[] = [
     advise(node) {
       const map = node.argument(0);
       if (!/^Object\.(keys|values|entries)$/.test(node.callee) || !isA(map, 'Map', 'Set')) return;
-      return `\`${node.callee}\` finds nothing in a ${categoryOf(map.type)}; use \`[...${map.code}.${node.method}()]\``;
+      return [
+        `\`${node.callee}\` finds nothing in a ${categoryOf(map.type)}`,
+        `use \`[...${map.code}.${node.method}()]\``,
+      ];
     },
   },
   {
@@ -71,7 +75,10 @@ export const COLLECTION_RULES: readonly Rule[] = [
     right: 'return sizes.get(key) ?? 0;',
     advise(node) {
       if (node.method !== 'get' || !node.argument(1).exists || !isA(node.receiver, 'Map')) return;
-      return `\`get\` takes no default; use \`${node.receiver.code}.get(${node.argument(0).code}) ?? ${node.argument(1).code}\``;
+      return [
+        '`get` takes no default',
+        `use \`${node.receiver.code}.get(${node.argument(0).code}) ?? ${node.argument(1).code}\``,
+      ];
     },
   },
   {
@@ -80,7 +87,7 @@ export const COLLECTION_RULES: readonly Rule[] = [
     advise(node) {
       const value = node.get('initializer');
       if (!node.get('name').is('ArrayBindingPattern') || value.method !== 'get' || value.type.includes('[')) return;
-      return '`get` returns one value, which is undefined for a missing key; assign it without `[ ]`';
+      return ['`get` returns one value, which is undefined for a missing key', 'assign it without `[ ]`'];
     },
   },
   {
@@ -90,7 +97,7 @@ export const COLLECTION_RULES: readonly Rule[] = [
       if (!node.is('ForOfStatement') || !loopVariable(node).get('name').is('ArrayBindingPattern')) return;
       const list = node.get('expression');
       if (!['number', 'object'].includes(categoryOf(elementType(list)))) return;
-      return `\`for...of\` gives only the elements; for [index, element] pairs, loop over \`${list.code}.entries()\``;
+      return ['`for...of` gives only the elements', `for [index, element] pairs, loop over \`${list.code}.entries()\``];
     },
   },
   {
@@ -105,11 +112,11 @@ export const COLLECTION_RULES: readonly Rule[] = [
       if (second === undefined) return;
       const fix = `write \`(${second}, ${first}) =>\``;
       if (/^_?(k|key)$/.test(first) && isA(node.receiver, 'Map'))
-        return `a Map's \`forEach\` passes the value first, then the key; ${fix}`;
+        return ["a Map's `forEach` passes the value first, then the key", fix];
       const isSwapped =
         (INDEX_NAME.test(first) || first === '_') && /^(peer|member|update|rumor|effect|to)$/.test(second);
       if (isSwapped && isA(node.receiver, 'array'))
-        return `\`${node.method}\` passes the element first, then its index; ${fix}`;
+        return [`\`${node.method}\` passes the element first, then its index`, fix];
     },
   },
   {
@@ -118,7 +125,7 @@ export const COLLECTION_RULES: readonly Rule[] = [
     advise(node) {
       if (!/^(length|size|len)$/.test(node.method) || !isA(node.receiver, 'array', 'string', 'Map', 'Set')) return;
       const name = isA(node.receiver, 'Map', 'Set') ? 'size' : 'length';
-      return `\`${node.method}\` is not a method; use \`${node.receiver.code}.${name}\`, without parentheses`;
+      return [`\`${node.method}\` is not a method`, `use \`${node.receiver.code}.${name}\`, without parentheses`];
     },
   },
   {
@@ -133,7 +140,7 @@ export const COLLECTION_RULES: readonly Rule[] = [
       const fix = isA(node.receiver, 'array')
         ? 'compare their fields in `some(...)`'
         : 'use a string or a number as the key';
-      return `\`${node.method}\` compares objects by identity, not by content; ${fix}`;
+      return [`\`${node.method}\` compares objects by identity, not by content`, fix];
     },
   },
 ];

@@ -50,7 +50,7 @@ export const CONDITION_RULES: readonly Rule[] = [
       )
         return;
       const fix = `${node.code}.${size} ${node.parent.operator === '!' ? '===' : '>'} 0`;
-      return `even an empty ${size === 'length' ? 'array' : 'collection'} counts as true; use \`${fix}\``;
+      return [`even an empty ${size === 'length' ? 'array' : 'collection'} counts as true`, `use \`${fix}\``];
     },
   },
   {
@@ -69,10 +69,9 @@ export const CONDITION_RULES: readonly Rule[] = [
       )
         return;
       const isDefault = node.parent.operator === '||' && !isCondition(node.parent);
-      const fix = isDefault
-        ? '`??` instead of `||`'
-        : `\`${node.code} ${node.parent.operator === '!' ? '===' : '!=='} undefined\``;
-      return `0 counts as false, so this treats node 0 as missing; use ${fix}`;
+      const comparison = `${node.code} ${node.parent.operator === '!' ? '===' : '!=='} undefined`;
+      const fix = isDefault ? '`??` instead of `||`' : `\`${comparison}\``;
+      return ['0 counts as false, so this treats node 0 as missing', `use ${fix}`];
     },
   },
   {
@@ -81,7 +80,7 @@ export const CONDITION_RULES: readonly Rule[] = [
     advise(node) {
       if (node.method !== 'filter' || !/^(Boolean|\(?(\w+)\)? => (!!)?\2)$/.test(node.argument(0).text)) return;
       if (!/^\(?number\b/.test(elementType(node.receiver))) return;
-      return '0 counts as false, so this filter also drops 0; use `(x) => x !== undefined`';
+      return ['0 counts as false, so this filter also drops 0', 'use `(x) => x !== undefined`'];
     },
   },
   {
@@ -89,7 +88,10 @@ export const CONDITION_RULES: readonly Rule[] = [
     right: 'if (ids.indexOf(n) !== -1) return;',
     advise(node) {
       if (!isCondition(node) || !/^(indexOf|findIndex)$/.test(node.origin.method)) return;
-      return `\`${node.origin.method}\` returns -1 for no match, which counts as true, and 0 counts as false; compare it with -1`;
+      return [
+        `\`${node.origin.method}\` returns -1 for no match, which counts as true, and 0 counts as false`,
+        'compare it with -1',
+      ];
     },
   },
   {
@@ -97,7 +99,7 @@ export const CONDITION_RULES: readonly Rule[] = [
     right: 'const check = [this.isFull][n]; if (!check || !this.isFull()) return;',
     advise(node) {
       if (!isCondition(node) || node.returnType === '' || mayBeMissing(node)) return;
-      return `\`${node.code}\` is a function, which always counts as true; call it: \`${node.code}(...)\``;
+      return [`\`${node.code}\` is a function, which always counts as true`, `call it: \`${node.code}(...)\``];
     },
   },
   {
@@ -110,7 +112,7 @@ export const CONDITION_RULES: readonly Rule[] = [
         node.get('right').is('CallExpression', 'ElementAccessExpression')
       )
         return;
-      return '`=` assigns; to compare, use `===`';
+      return ['`=` assigns', 'to compare, use `===`'];
     },
   },
   {
@@ -127,7 +129,7 @@ export const CONDITION_RULES: readonly Rule[] = [
           .includes(`${value.text} === undefined`)
       )
         return;
-      return `a missing value is undefined, not null; use \`${value.code} ${node.operator} undefined\``;
+      return ['a missing value is undefined, not null', `use \`${value.code} ${node.operator} undefined\``];
     },
   },
   {
@@ -145,7 +147,7 @@ export const CONDITION_RULES: readonly Rule[] = [
       if (!isLiteral && !isNewArray && !isOtherType) return;
       const fix =
         right.text === '[]' ? `use \`${left.code}.length ${node.operator} 0\`` : 'compare their fields or elements';
-      return `\`${node.operator}\` compares arrays and objects by identity, not by content; ${fix}`;
+      return [`\`${node.operator}\` compares arrays and objects by identity, not by content`, fix];
     },
   },
   {
@@ -155,9 +157,12 @@ export const CONDITION_RULES: readonly Rule[] = [
       if (!ORDER.test(node.operator)) return;
       const left = node.get('left');
       if (ORDER.test(left.operator))
-        return `comparisons do not chain; use \`${left.code} && ${left.get('right').code} ${node.operator} ${node.get('right').code}\``;
+        return [
+          'comparisons do not chain',
+          `use \`${left.code} && ${left.get('right').code} ${node.operator} ${node.get('right').code}\``,
+        ];
       if (isA(left, 'array', 'object'))
-        return `\`${node.operator}\` compares arrays and objects as strings; compare one number at a time`;
+        return [`\`${node.operator}\` compares arrays and objects as strings`, 'compare one number at a time'];
     },
   },
   {
@@ -172,7 +177,10 @@ export const CONDITION_RULES: readonly Rule[] = [
         !isCondition(node)
       )
         return;
-      return `\`${right.code}\` alone always counts as true; use \`${left.get('left').code} ${left.operator} ${right.code}\``;
+      return [
+        `\`${right.code}\` alone always counts as true`,
+        `use \`${left.get('left').code} ${left.operator} ${right.code}\``,
+      ];
     },
   },
   {
@@ -181,7 +189,10 @@ export const CONDITION_RULES: readonly Rule[] = [
     advise(node) {
       if (!EQUALITY.test(node.operator) && !ORDER.test(node.operator) && node.operator !== 'in') return;
       if (node.get('left').operator !== '!' || /^(boolean|true|false|any)\b/.test(node.get('right').type)) return;
-      return `\`!\` applies only to \`${node.get('left').get('operand').code}\`; put the comparison in parentheses: \`!(...)\``;
+      return [
+        `\`!\` applies only to \`${node.get('left').get('operand').code}\``,
+        'put the comparison in parentheses: `!(...)`',
+      ];
     },
   },
   {
@@ -190,7 +201,10 @@ export const CONDITION_RULES: readonly Rule[] = [
     advise(node) {
       const wrapper = node.get('right').text;
       if (node.operator !== 'instanceof' || !/^(String|Number|Boolean)$/.test(wrapper)) return;
-      return `\`instanceof\` is false for primitive values; use \`typeof ${node.get('left').code} === '${wrapper.toLowerCase()}'\``;
+      return [
+        '`instanceof` is false for primitive values',
+        `use \`typeof ${node.get('left').code} === '${wrapper.toLowerCase()}'\``,
+      ];
     },
   },
 ];

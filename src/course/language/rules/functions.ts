@@ -23,7 +23,7 @@ export const FUNCTION_RULES: readonly Rule[] = [
       const value = node.get('expression');
       if (!value.exists || /^(void|undefined)$/.test(value.type) || /^(push|set|add|delete|after)$/.test(value.method))
         return;
-      return '`return` leaves only the callback, and `forEach` discards its value; use a `for...of` loop';
+      return ['`return` leaves only the callback, and `forEach` discards its value', 'use a `for...of` loop'];
     },
   },
   {
@@ -33,7 +33,7 @@ export const FUNCTION_RULES: readonly Rule[] = [
       if (node.method !== 'forEach' || !node.parent.is('ReturnStatement', 'VariableDeclaration', 'PropertyAssignment'))
         return;
       if (node.parent.is('ReturnStatement') && node.closest(...FUNCTIONS).get('type').text === 'void') return;
-      return '`forEach` returns undefined; to collect the results, use `map`';
+      return ['`forEach` returns undefined', 'to collect the results, use `map`'];
     },
   },
   {
@@ -44,9 +44,9 @@ export const FUNCTION_RULES: readonly Rule[] = [
       if (!body.is('Block') || !NEEDS_RESULT.test(call.method) || node.returnType !== 'void') return;
       if (call.parent.is('ExpressionStatement') && call.method !== 'sort') return;
       if (body.child(0).is('LabeledStatement') || /^\{[\w\s,]+\}$/.test(body.text)) {
-        return '`=> {` starts a block, not an object; add parentheses: `=> ({ ... })`';
+        return ['`=> {` starts a block, not an object', 'add parentheses: `=> ({ ... })`'];
       }
-      return `this callback returns nothing to \`${call.method}\`; inside \`{ }\`, write \`return\` before the result`;
+      return [`this callback returns nothing to \`${call.method}\``, 'inside `{ }`, write `return` before the result'];
     },
   },
   {
@@ -60,7 +60,7 @@ export const FUNCTION_RULES: readonly Rule[] = [
       const expected = isDeclared ? owner.get('type').text || owner.parent.get('name').returnType : 'void';
       if (/^(void|any|unknown|undefined|)$/.test(expected) || /^(void|never)$/.test(value.type)) return;
       if (/^([-+]?=|\+\+|--)$/.test(value.operator) || /^(push|set|add|delete|merge)$/.test(value.method)) return;
-      return `a function does not return its last expression; write \`return ${value.code}\``;
+      return ['a function does not return its last expression', `write \`return ${value.code}\``];
     },
   },
   {
@@ -73,7 +73,7 @@ export const FUNCTION_RULES: readonly Rule[] = [
         (!isA(node, 'array', 'object') && !node.type.startsWith('Effect<'))
       )
         return;
-      return `\`${node.callee}\` only returns a result, which is discarded here; return it or assign it`;
+      return [`\`${node.callee}\` only returns a result, which is discarded here`, 'return it or assign it'];
     },
   },
   {
@@ -82,7 +82,7 @@ export const FUNCTION_RULES: readonly Rule[] = [
     advise(node) {
       if (!node.is('ReturnStatement') || node.text !== 'return' || node.parent.is('IfStatement')) return;
       if (!node.next.is('ExpressionStatement', 'Block')) return;
-      return 'a line break ends `return`, so this returns undefined; start the value on the same line';
+      return ['a line break ends `return`, so this returns undefined', 'start the value on the same line'];
     },
   },
   {
@@ -91,8 +91,8 @@ export const FUNCTION_RULES: readonly Rule[] = [
     advise(node) {
       if (node.operator !== ',' || !node.get('left').is('Identifier', 'PropertyAccessExpression')) return;
       if (/^([<>]=?|[!=]==?)$/.test(node.parent.operator))
-        return '`(a, b)` is not a tuple, and gives only `b`; compare one value at a time';
-      if (node.parent.is('ReturnStatement')) return '`return a, b` returns only `b`; return one object: `{ a, b }`';
+        return ['`(a, b)` is not a tuple, and gives only `b`', 'compare one value at a time'];
+      if (node.parent.is('ReturnStatement')) return ['`return a, b` returns only `b`', 'return one object: `{ a, b }`'];
     },
   },
   {
@@ -110,7 +110,10 @@ export const FUNCTION_RULES: readonly Rule[] = [
         .list('parameters')
         .map((each) => each.get('name').code)
         .join(', ');
-      return `a method that is passed as a value loses \`this\`; pass \`(${parameters}) => ${node.code}(${parameters})\``;
+      return [
+        'a method that is passed as a value loses `this`',
+        `pass \`(${parameters}) => ${node.code}(${parameters})\``,
+      ];
     },
   },
   {
@@ -121,7 +124,7 @@ export const FUNCTION_RULES: readonly Rule[] = [
       const owner = node.closest('FunctionExpression', 'FunctionDeclaration', 'ClassDeclaration', 'MethodDeclaration');
       if (!owner.is('FunctionExpression', 'FunctionDeclaration') || node.type !== 'any') return;
       if (/\.(bind|call|apply)\(this\b|, this\)/.test(owner.closest(...FUNCTIONS).text)) return;
-      return '`this` is undefined inside a `function`; use an arrow function: `() => { ... }`';
+      return ['`this` is undefined inside a `function`', 'use an arrow function: `() => { ... }`'];
     },
   },
   {
@@ -130,7 +133,7 @@ export const FUNCTION_RULES: readonly Rule[] = [
     advise(node) {
       const callback = node.argument(1);
       if (node.method !== 'after' || !callback.is('CallExpression') || callback.type !== 'void') return;
-      return `this calls \`${callback.callee}\` now, not later; pass \`() => ${callback.code}\``;
+      return [`this calls \`${callback.callee}\` now, not later`, `pass \`() => ${callback.code}\``];
     },
   },
   {
@@ -141,7 +144,7 @@ export const FUNCTION_RULES: readonly Rule[] = [
       const isUnused =
         parent.is('ExpressionStatement') || (parent.get('body') === node && parent.parent.method === 'after');
       if (!node.is('Identifier', 'PropertyAccessExpression') || !isUnused || node.returnType === '') return;
-      return `this names a function without calling it; write \`${node.code}()\``;
+      return ['this names a function without calling it', `write \`${node.code}()\``];
     },
   },
   {
@@ -152,7 +155,10 @@ export const FUNCTION_RULES: readonly Rule[] = [
       if (!loop || !loop.exists || !node.parent.text.startsWith('var ')) return;
       const callbacks = node.references.map((each) => each.closest(...FUNCTIONS));
       if (!callbacks.some((callback) => callback.from > loop.from && callback.parent.method === 'after')) return;
-      return `all passes of the loop share one \`var ${node.get('name').code}\`, so each callback sees its last value; use \`let\``;
+      return [
+        `all passes of the loop share one \`var ${node.get('name').code}\`, so each callback sees its last value`,
+        'use `let`',
+      ];
     },
   },
 ];

@@ -1,11 +1,14 @@
 import type { Syntax } from '../syntax.ts';
 
+/** Together, these should fit in two lines of 80 columns. */
+export type Advice = readonly [whatHappens: string, fix: string];
+
 /** Recognizes one habit from another language. If correct code could look the same, a rule stays silent. */
 export interface Rule {
   /** Code that gets the advice. Tests run it on both compilers, with the variables in `language-examples.ts`. */
   readonly wrong: string;
   /** Similar code that gets none. */
   readonly right: string;
-  /** Called for every node. Says what the code does and then the fix, in two lines of 80 columns. */
-  advise(node: Syntax): string | undefined;
+  /** Called for every node. */
+  advise(node: Syntax): Advice | undefined;
 }

@@ -41,7 +41,10 @@ export const STATEMENT_RULES: readonly Rule[] = [
       if (/^[{\s]*(break|return( \[\]| \w+)?)?[;\s}]*$/.test(code) || /falls?[ -]?through/i.test(node.parent.text))
         return;
       const label = next.is('CaseClause') ? `case ${next.get('expression').code}` : 'default';
-      return `\`case ${node.get('expression').code}\` falls through into \`${label}\`; end it with \`break\` or \`return\``;
+      return [
+        `\`case ${node.get('expression').code}\` falls through into \`${label}\``,
+        'end it with `break` or `return`',
+      ];
     },
   },
   {
@@ -50,7 +53,7 @@ export const STATEMENT_RULES: readonly Rule[] = [
     advise(node) {
       if (!node.parent.is('CaseClause') || !/^(,|\|\|?)$/.test(node.operator) || !node.get('right').is('StringLiteral'))
         return;
-      return `a \`case\` matches one value; write \`case ${node.get('left').code}: case ${node.get('right').code}:\``;
+      return ['a `case` matches one value', `write \`case ${node.get('left').code}: case ${node.get('right').code}:\``];
     },
   },
   {
@@ -60,7 +63,7 @@ export const STATEMENT_RULES: readonly Rule[] = [
       if (!node.is('IfStatement', 'ForStatement', 'ForOfStatement', 'WhileStatement')) return;
       const body = node.child(-1);
       if (node.is('IfStatement') && body.is('EmptyStatement'))
-        return 'the `;` after the condition is the whole body of this `if`; remove it';
+        return ['the `;` after the condition is the whole body of this `if`', 'remove it'];
       if (
         body.is('Block') ||
         !node.next.exists ||
@@ -68,7 +71,7 @@ export const STATEMENT_RULES: readonly Rule[] = [
         columnOf(node.next) !== columnOf(body)
       )
         return;
-      return 'indentation does not make a block, so only the first statement belongs to this one; add `{ }`';
+      return ['indentation does not make a block, so only the first statement belongs to this one', 'add `{ }`'];
     },
   },
   {
@@ -77,13 +80,13 @@ export const STATEMENT_RULES: readonly Rule[] = [
     advise(node) {
       if (!node.parent.is('ExpressionStatement')) return;
       if (/^===?$/.test(node.operator))
-        return `\`${node.operator}\` compares, and the result is discarded; assign with \`=\`, or return it`;
+        return [`\`${node.operator}\` compares, and the result is discarded`, 'assign with `=`, or return it'];
       if (
         node.operator === ',' &&
         node.get('left').operator === ',' &&
         node.get('left').get('right').operator === '='
       ) {
-        if (node.get('right').operator === '') return '`a, b = b, a` does not assign both; write `[a, b] = [b, a]`';
+        if (node.get('right').operator === '') return ['`a, b = b, a` does not assign both', 'write `[a, b] = [b, a]`'];
       }
     },
   },
@@ -108,7 +111,7 @@ export const STATEMENT_RULES: readonly Rule[] = [
       const fix = source.is('Identifier', 'PropertyAccessExpression')
         ? `assign to \`${source.code}\``
         : 'change the object or collection itself';
-      return `this changes only the local variable \`${node.child(0).code}\`, which is never read again; ${fix}`;
+      return [`this changes only the local variable \`${node.child(0).code}\`, which is never read again`, fix];
     },
   },
   {
@@ -120,7 +123,10 @@ export const STATEMENT_RULES: readonly Rule[] = [
       const name = node.get('name');
       if (!name.is('Identifier') || node.closest('Block').parent.lookUp(name.text) === undefined) return;
       if (node.references.some((use) => use.from >= node.to)) return;
-      return `this declares a second \`${name.code}\`, and leaves the outer one unchanged; to assign, drop \`let\` or \`const\``;
+      return [
+        `this declares a second \`${name.code}\`, and leaves the outer one unchanged`,
+        'to assign, drop `let` or `const`',
+      ];
     },
   },
 ];

@@ -21,7 +21,7 @@ export const VALUE_RULES: readonly Rule[] = [
     advise(node) {
       // A subtraction may have removed the remainder.
       if (node.operator !== '/' || /%|- (?!1\b)/.test(node.get('left').text) || !mustBeInteger(node)) return;
-      return `\`/\` does not round, even between integers; use \`Math.floor(${node.code})\``;
+      return ['`/` does not round, even between integers', `use \`Math.floor(${node.code})\``];
     },
   },
   {
@@ -29,7 +29,10 @@ export const VALUE_RULES: readonly Rule[] = [
     right: 'return ids[(world.random.next() * n) | 0];',
     advise(node) {
       if (!node.callee.endsWith('random.next') || !mustBeInteger(node)) return;
-      return `\`next()\` returns a fraction, which is not rounded when used as an index; use \`${node.receiver.code}.int(n)\``;
+      return [
+        '`next()` returns a fraction, which is not rounded when used as an index',
+        `use \`${node.receiver.code}.int(n)\``,
+      ];
     },
   },
   {
@@ -43,7 +46,10 @@ export const VALUE_RULES: readonly Rule[] = [
       else return;
       while (bytes.is('AsExpression')) bytes = bytes.get('expression');
       if (!isA(bytes, 'bytes') || node.closest('CallExpression').callee.startsWith('console.')) return;
-      return `as a string, bytes become a list of numbers ("123,34"); use \`new TextDecoder().decode(${bytes.code})\``;
+      return [
+        `as a string, bytes become a list of numbers ("123,34")`,
+        `use \`new TextDecoder().decode(${bytes.code})\``,
+      ];
     },
   },
   {
@@ -54,7 +60,7 @@ export const VALUE_RULES: readonly Rule[] = [
         return;
       const [, value, name] = /\{((\w+)[\w.]*)\}/.exec(node.text) ?? [];
       if (name === undefined || (name !== 'this' && node.lookUp(name) === undefined)) return;
-      return `this string does not insert \`${value}\`; put it in backticks, and write \`\${${value}}\``;
+      return [`this string does not insert \`${value}\``, `put it in backticks, and write \`\${${value}}\``];
     },
   },
 ];

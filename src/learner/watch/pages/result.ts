@@ -75,7 +75,7 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
   ];
 }
 
-/** A message ends with its fix, so it is shown whole or left for scrolling. Only the likeliest cause takes precedence. */
+/** A message ends with its fix, so it is shown whole or left for scrolling. The likeliest cause comes first. */
 function problemBlocks(state: WatchState): { above: TextBlock[]; below: TextBlock[] } {
   const { advice, errors, earlier, isErrorSuspect } = problemsOf(state);
   const blocks = (lines: readonly Line[], first: Priority, rest: Priority): TextBlock[] =>
