@@ -6,6 +6,8 @@ declare module 'virtual:course' {
   export const repository: import('./slides.ts').Course['repository'];
   /** Loads the standalone protocol file, without its driver. Undefined if the file is withheld. */
   export const standalone: (() => Promise<import('./model/standalone.ts').StandaloneModule>) | undefined;
+  /** The same for reliable-gossip.ts. */
+  export const reliable: (() => Promise<import('./model/standalone.ts').ReliableModule>) | undefined;
   /** Loaders for steps that contain a known mistake, by the mistake's title. */
   export const mistakes: Readonly<Record<string, () => Promise<unknown>>>;
 }

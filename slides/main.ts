@@ -10,6 +10,7 @@ import { deckOf, pathIn } from './sections.ts';
 import { isExercise, minutesOf, textOf, type Slide } from './slides.ts';
 import { Clicker } from './stage/clicker.ts';
 import { Countdown } from './stage/countdown.ts';
+import { showNextPress } from './stage/next-press.ts';
 import { layOutOverview } from './stage/overview.ts';
 import { mendSpeakersPage } from './stage/speaker-page.ts';
 import { linkedRunSlide } from './stage/linked-run-slide.ts';
@@ -89,6 +90,8 @@ deck.on('ready', () => {
   addTallies();
   theme.onUse = (used) => windows.tellClock(used);
   if (!isCopy) mendSpeakersPage();
+  // Of the speaker view's two frames, Reveal gives this parameter only to the current slide.
+  if (isCopy && query.has('postMessageEvents')) showNextPress(deck);
   windows.join([...countdowns.values(), ...tallies.values(), theme]);
   enter();
 });

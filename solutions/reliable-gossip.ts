@@ -96,7 +96,7 @@ export function createNode(id: number, peers: readonly number[], send: Send, set
 
   // ---- Addition 1: anti-entropy ----
 
-  // Send everything, hot or not, to one peer. Include dead peers: after a partition, each side thinks the other is dead.
+  // Send everything, hot or not, to one peer, even a dead one: after a partition, each side thinks the other is dead.
   function sync(): void {
     const updates = [...store.values()];
     for (const peer of pickPeers(peers, 1)) {
@@ -143,14 +143,15 @@ export function createNode(id: number, peers: readonly number[], send: Send, set
 
   // The target of a ping answers it, and a proxy forwards it.
   function onPing(from: number, message: Probe): void {
-    if (message.target !== id) send(message.target, message);
+    const { target } = message;
+    if (target !== id) send(target, message);
     else send(from, { ...message, type: 'ack' });
   }
 
   // A proxy relays the ack. A late ack from an earlier probe must not complete the current one.
-  function onAck(message: Probe): void {
-    if (message.origin !== id) send(message.origin, message);
-    else if (message.round === ping?.round) ping = undefined;
+  function onAck(ack: Probe): void {
+    if (ack.origin !== id) send(ack.origin, ack);
+    else if (ack.round === ping?.round) ping = undefined;
   }
 
   // A suspect that has not refuted in time is declared dead.
@@ -169,8 +170,8 @@ export function createNode(id: number, peers: readonly number[], send: Send, set
     if (stateOf(id) !== 'alive') announce(id, 'alive');
   }
 
-  // A member's state is an ordinary key, so pushes and syncs spread it. Within an incarnation, dead beats suspect, which
-  // beats alive. Only a refutation starts the next incarnation, which beats all three.
+  // A member's state is an ordinary key, so pushes and syncs spread it. Within an incarnation, dead beats suspect,
+  // which beats alive. Only a refutation starts the next incarnation, which beats all three.
   function announce(member: number, value: State): void {
     const key = `member/${member}`;
     const old = store.get(key)?.version ?? 1;

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../src/sim/scenario.ts';
 import type { TraceListener } from '../../src/host/node/trace.ts';
 import { Answers } from '../../src/canvas/model/answer.ts';
-import { beatsOf, cueBeat, showBeat, type Beat } from '../model/beats.ts';
+import { beatsOf, cueBeat, endOfBeat, showBeat, type Beat } from '../model/beats.ts';
 import { figuresOf } from '../model/figures.ts';
 import { codeWanted, loadNode, loadStandalone, whenCodeChanges } from '../model/code.ts';
 import type { Recording } from '../../src/recording/recording.ts';
@@ -19,6 +19,8 @@ import { Ticker } from '../../src/canvas/draw/ticker.ts';
 /** A run was used by hand; a run has moved on. Whoever shows the same run listens. */
 export const USED = 'gossip-used';
 export const MOVED = 'gossip-moved';
+/** The text beside a run was updated, whichever window caused it. */
+export const SHOWN = 'gossip-shown';
 
 /** A run's state, with its stops: after a scripted change, they no longer follow from the attributes. */
 export type SimState = RunState & { readonly stops?: readonly Stop[] };
@@ -153,7 +155,7 @@ export class GossipSim extends HTMLElement {
   /** Skips to the end of the beat that is playing. */
   finishBeat(index: number): void {
     const beat = this.beats[index];
-    if (beat !== undefined) this.seek(beat.round);
+    if (beat !== undefined) this.#use((run) => run.seek(endOfBeat(run, beat)));
   }
 
   /** Goes back to the end of a beat, or to the start for −1. */
@@ -170,6 +172,7 @@ export class GossipSim extends HTMLElement {
   }
 
   hasReached(index: number): boolean {
+    if (this.#run?.isImprovised) return this.#run.told;
     return this.position >= Math.min(this.beats[index]?.round ?? 0, this.#run?.end ?? 0);
   }
 
@@ -284,7 +287,7 @@ export class GossipSim extends HTMLElement {
     const { code, note } = codeWanted(new URLSearchParams(isStandalone ? '' : location.search));
     this.#layout.note(note);
     run.usual = code === 'solutions';
-    const loading: Promise<void> = (isStandalone ? loadStandalone() : loadNode(run.settings, code)).then(
+    const loading: Promise<void> = (isStandalone ? loadStandalone(this.getAttribute('additions')) : loadNode(run.settings, code)).then(
       (createNode) => {
         if (this.ready !== loading) return;
         this.#loading = false;
@@ -355,6 +358,7 @@ export class GossipSim extends HTMLElement {
     const figures = figuresOf(run.film, run.frame!);
     this.#figures.replaceChildren(...figures.map(({ number, label }) => el('span', {}, el('b', {}, number), ` ${label}`)));
     this.#layout.fault(run.film.fault?.sentence);
+    this.dispatchEvent(new CustomEvent(SHOWN, { bubbles: true }));
   }
 
   /** The other simulations of a comparison that chart the same quantity. */

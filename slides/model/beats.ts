@@ -1,4 +1,5 @@
 /** A beat is what one press of a clicker does to a simulation: an optional change, then play up to a round. */
+import { percent } from '../../src/platform/text/brief.ts';
 import type { Run } from '../../src/canvas/model/run.ts';
 import type { Settings, Stop } from '../../src/canvas/model/settings.ts';
 
@@ -40,6 +41,7 @@ function parseChange(text: string, nodeCount: number): Beat {
 export function cueBeat(run: Run, beats: readonly Beat[], index: number): void {
   const played = beats.slice(0, index + 1);
   if (played.every(({ change }) => change === undefined)) {
+    if (run.isImprovised) return;
     const start = beats[index - 1]?.round ?? 0;
     const { position } = run.head;
     if (position < start || position >= Math.min(beats[index]!.round, run.end)) run.seek(start);
@@ -58,6 +60,22 @@ export function showBeat(run: Run, beats: readonly Beat[], index: number): void 
   if (beats[index]?.change !== undefined) cueBeat(run, beats, index);
   else if (beats.some(({ change }) => change !== undefined)) restoreScript(run);
   run.seek(beats[index]?.round ?? 0);
+}
+
+/** The round at which a beat ends. A run that was changed by hand ends at its own result, or after that, at its end. */
+export function endOfBeat(run: Run, beat: Beat): number {
+  if (!run.isImprovised) return beat.round;
+  run.source?.record();
+  return run.result !== undefined && run.result.round >= run.head.position ? run.result.round : run.end;
+}
+
+/** For example, `heal the partition, and play to round 15`. */
+export function describeBeat({ change, round }: Beat): string {
+  const play = `play to round ${round}`;
+  if (change === undefined) return play;
+  if (change.type === 'heal') return `heal the partition, and ${play}`;
+  if (change.type === 'kill') return `crash node ${change.nodes.join(' and ')}, and ${play}`;
+  return `restart with ${change.type} ${change.type === 'loss' ? percent(change.value) : change.value}, and ${play}`;
 }
 
 function restoreScript(run: Run): void {

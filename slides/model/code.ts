@@ -2,9 +2,9 @@ import { nearMiss } from '../../src/course/source/misnamed-steps.ts';
 import { fileOf, STEPS } from '../../src/course/content/steps.ts';
 import type { CreateNode, SelectPeers } from '../../src/gossip/types.ts';
 import { callerNode } from '../../src/host/node/caller-node.ts';
-import { mistakes, standalone } from 'virtual:course';
+import { mistakes, reliable, standalone } from 'virtual:course';
 import { sortedByCoin } from './coin-sort.ts';
-import { simulatedNode } from './standalone.ts';
+import { simulatedNode, simulatedReliableNode } from './standalone.ts';
 import * as presenter from './presenter-code.ts';
 import type { Settings } from '../../src/canvas/model/settings.ts';
 
@@ -61,8 +61,12 @@ export async function loadNode({ step, chooser, mistake }: Pick<Settings, 'step'
   return nodeIn(module, step, where, chooser);
 }
 
-/** The node of the standalone protocol file. Throws an error whose message can be shown if the file is withheld. */
-export async function loadStandalone(): Promise<CreateNode> {
+/** The node of rumor-mongering.ts, or with additions, of reliable-gossip.ts. Throws an error whose message can be shown if the file is withheld. */
+export async function loadStandalone(additions: string | null): Promise<CreateNode> {
+  if (additions?.trim()) {
+    if (reliable === undefined) throw new Error('solutions/reliable-gossip.ts is missing.');
+    return simulatedReliableNode(await reliable(), additions.trim().split(/\s+/));
+  }
   if (standalone === undefined) throw new Error('solutions/rumor-mongering.ts is missing.');
   return simulatedNode(await standalone());
 }

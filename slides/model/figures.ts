@@ -1,3 +1,4 @@
+import { opinionOf } from '../../src/recording/reading.ts';
 import type { Frame, Recording } from '../../src/recording/recording.ts';
 import { VIEWS } from '../../src/recording/views/views.ts';
 
@@ -9,18 +10,34 @@ export interface Figure {
 
 /** At most two totals, which is all that an audience reads while a run plays. */
 export function figuresOf(recording: Recording, frame: Frame): Figure[] {
-  const { sent, lost, duplicates } = frame.total;
+  const { sent, lost, duplicates, others } = frame.total;
+  // Once nodes probe or sync, most messages do not carry the update that the view follows.
+  const hasOtherTraffic = recording.features.includes('probes') || recording.features.includes('sync');
+  if (hasOtherTraffic && VIEWS[recording.view].messages === 'watched') {
+    return [figure(sent + others, 'messages'), figure(sent, 'with data')];
+  }
   switch (recording.view) {
     case 'calls':
+      return [figure(sent, 'messages')];
     case 'values':
-      return [figure(sent, 'sent')];
+      return [figure(sent, 'pushes')];
     case 'rumor':
-      return [figure(sent, 'sent'), lost > 0 ? figure(lost, 'lost') : figure(duplicates, 'redundant')];
+      return [figure(sent, 'pushes'), lost > 0 ? figure(lost, 'lost') : figure(duplicates, 'redundant')];
     case 'beliefs':
-      return [figure(frame.falsePositives, 'false positives')];
+      return beliefFigures(recording, frame);
     default:
       return VIEWS[recording.view].counts(recording, frame).slice(0, 2).map(splitNumber);
   }
+}
+
+/** A node looks the same whether it suspects a crashed peer or has declared it dead, so count each. */
+function beliefFigures(recording: Recording, frame: Frame): Figure[] {
+  const crash = recording.scenario.faults.find((fault) => fault.type === 'crash');
+  if (crash === undefined || !recording.features.includes('suspicion') || frame.falsePositives > 0) {
+    return [figure(frame.falsePositives, 'false positives')];
+  }
+  const { suspect, dead } = opinionOf(recording, frame, crash.node);
+  return [figure(suspect, `suspect node ${crash.node}`), figure(dead, 'consider it dead')];
 }
 
 function figure(count: number, label: string): Figure {

@@ -54,7 +54,7 @@ function send(to: number, message: Push | Feedback): Effect<Message> {
 /** Runs reliable-gossip.ts in the simulator, with only the named additions: `sync`, `probes` or both. */
 export function simulatedReliableNode({ createNode }: ReliableModule, additions: readonly string[]): CreateNode {
   if (additions.some((name) => name !== 'sync' && name !== 'probes')) {
-    throw new Error(`<gossip-sim standalone="${additions.join(' ')}">: expected sync, probes or both`);
+    throw new Error(`<gossip-sim additions="${additions.join(' ')}">: expected sync, probes or both`);
   }
   return ({ id, members, fanout, k, random, repairEvery, suspicionTimeout }) => {
     const peers = members.filter((member) => member !== id);

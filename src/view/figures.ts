@@ -18,8 +18,8 @@ const LINES: Partial<Record<Role, Pick<Series, 'style' | 'sign'>>> = {
   dead: { style: 'dead', sign: '!' },
   suspect: { style: 'suspect', sign: '?' },
   aware: { style: 'removed', sign: '*' },
-  infective: { style: 'infective', sign: '*' },
-  reached: { style: 'good', sign: '#' },
+  counted: { style: 'infective', sign: '*' },
+  right: { style: 'good', sign: '#' },
 };
 
 /** The view's series, each as a line. */

@@ -3,6 +3,7 @@ import type { Counters, Frame } from '../../src/recording/recording.ts';
 /** A round at which a slide's simulation pauses, with its caption. */
 export interface Moment extends Counters, Pick<Frame, 'knowing' | 'holders' | 'falsePositives' | 'clients'> {
   readonly hot: number;
+  readonly suspecting: number;
   readonly believers: number;
   readonly accused: number;
   readonly words: string;
@@ -57,7 +58,7 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['Seven seconds later, all peers', ({ believers, nodes }) => believers === nodes - 1],
   ['All servers hold the correct state', ({ holders, nodes }) => holders[0] === nodes],
   ['all 100 nodes', ({ knowing }) => knowing === 100],
-  ['all 100 by round 9', ({ knowing, lost, sent }) => knowing === 100 && Math.abs(lost / sent - 0.3) < 0.03],
+  ['Loss 30%', ({ knowing, lost, sent }) => knowing === 100 && Math.abs(lost / sent - 0.3) < 0.03],
   ['picks three different peers', ({ sent, knowing }) => sent === 3 && knowing === 4],
   ['reach 17 of 24 nodes', ({ knowing }) => knowing === 17],
   ['Both spread', ({ holders }) => holders.every((count) => count > 1)],
@@ -67,7 +68,16 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['all 39 live nodes', ({ knowing, nodes }) => knowing === 39 && nodes === 40],
   ['cooled on one side', ({ knowing, hot }) => knowing === 20 && hot === 0],
   ['20 nodes never get the update', ({ knowing, hot }) => knowing === 20 && hot === 0],
-  ['the update to all 40 nodes', ({ knowing }) => knowing === 40],
+  ['The first sync (green) crosses', ({ knowing, hot }) => knowing === 21 && hot === 1],
+  ['reaches all 40 nodes', ({ knowing }) => knowing === 40],
+  ['A ping is lost', ({ lost, suspecting }) => lost === 1 && suspecting === 0],
+  ['The proxies get no ack', ({ lost, suspecting }) => lost >= 3 && suspecting === 0],
+  ['three nodes suspect it', ({ suspecting }) => suspecting === 3],
+  ['All 11 peers suspect', ({ suspecting }) => suspecting === 11],
+  ['All 11 have declared it dead', ({ believers, accused }) => believers === 11 && accused === 0],
+  ['is down, and declared dead', ({ believers }) => believers === 11],
+  ['only paused, but is suspected', ({ suspecting }) => suspecting > 0],
+  ['every peer sees it alive', ({ suspecting, believers }) => suspecting + believers === 0],
   ['converge on the corrupted state', ({ holders, nodes }) => holders[1] === nodes],
 ];
 const CLAIM = /\d\d|\b(every|no node|no false|everybody|nobody|none|all)\b/i;

@@ -42,18 +42,26 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     const expected = await page.$$eval('gossip-sim[stops]', (sims) =>
       sims.flatMap((sim) => (sim as GossipSim).beats.map(({ words }) => words)),
     );
-    const captions = new Set<string>();
-    const answers = new Set<string>();
+    // Look at the moment of each press. A short run could end between an earlier look and the press.
+    const seen = await page.evaluateHandle(() => {
+      const texts = { captions: [] as string[], answers: [] as string[] };
+      function look(): void {
+        const said = document.querySelector('section.present gossip-sim')?.shadowRoot?.querySelector('.said');
+        if (said?.checkVisibility({ visibilityProperty: true })) texts.captions.push(said.textContent);
+        const answer = document.querySelector('section.present.guess:has([data-moment=told]) .right');
+        if (answer !== null) texts.answers.push(answer.textContent);
+      }
+      addEventListener('keydown', look, { capture: true });
+      return texts;
+    });
     for (let presses = 0; presses < 200 && (await title(page)) !== 'Credits'; presses++) {
       await page.keyboard.press('PageDown');
       await settled(page);
-      for (const text of await page.locator('section.present .said:visible').allTextContents()) captions.add(text);
-      const answer = page.locator('section.present.guess:has([data-moment=told]) .right');
-      for (const text of await answer.allTextContents()) answers.add(text);
     }
+    const { captions, answers } = await seen.jsonValue();
     expect(await title(page)).toBe('Credits');
-    expect([...captions].filter((text) => expected.includes(text))).toEqual(expected);
-    expect(answers.size).toBe(await page.locator('section.guess').count());
+    expect([...new Set(captions)].filter((text) => expected.includes(text))).toEqual(expected);
+    expect(new Set(answers).size).toBe(await page.locator('section.guess').count());
   }, 180_000);
 
   test('the talk mentions no workshop step, on a slide or in its notes', async () => {
@@ -108,10 +116,11 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     const [speaker] = await Promise.all([page.context().waitForEvent('page'), page.keyboard.press('s')]);
     const preview = (await (await speaker.waitForSelector('#current-slide iframe')).contentFrame())!;
     await preview.waitForSelector('section.present gossip-sim[data-moment]');
-    for (const [text, shown] of [
-      ['Fanout 1', 2],
-      ['Fanout 3', 4],
+    for (const [text, shown, next] of [
+      ['Fanout 1', 2, 'play to round 11'],
+      ['Fanout 3', 4, 'restart with fanout 3, and play to round 5'],
     ] as const) {
+      await expect.poll(() => preview.textContent('.next-press'), SLOW).toBe(`Next press: ${next}`);
       await speaker.keyboard.press('PageDown');
       for (const where of [page, preview]) {
         await expect.poll(() => caption(where), SLOW).toContain(text);

@@ -85,7 +85,7 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
         const moments = sim.beats.filter(({ words }) => words !== '').map(({ round, words }, beat): Moment => {
           sim.restoreBeat(beat);
           const { total, knowing, holders, falsePositives, spreading, opinions, falselyDead, called, clients } = sim.film!.frames[round]!;
-          const counts = { ...total, knowing, holders, falsePositives, hot: spreading, believers: opinions[0]?.dead ?? 0, accused: falselyDead };
+          const counts = { ...total, knowing, holders, falsePositives, hot: spreading, suspecting: opinions[0]?.suspect ?? 0, believers: opinions[0]?.dead ?? 0, accused: falselyDead };
           return { ...counts, clients, words, nodes: sim.scenario!.nodes, calls: [...called] };
         });
         return { fault: sim.film?.fault?.sentence ?? (sim.position > 0 ? '' : 'does not move'), moments };

@@ -42,6 +42,7 @@ export class Layout {
   readonly #link = el('a', { target: '_blank' }, 'Link to this run');
   readonly #note = el('p', { class: 'note' });
   readonly #said = el('p', { class: 'said', role: 'status' });
+  readonly #previous = el('p', { class: 'previous' });
   readonly #status = el('p', { class: 'unseen', role: 'status' });
 
   constructor(root: ShadowRoot, run: Run, offer: Offer, actions: Actions) {
@@ -60,7 +61,7 @@ export class Layout {
     root.append(el('style', {}, STYLE), el('div', { class: 'frame' },
       el('div', { class: 'network' }, this.network.canvas, this.#fault),
       el('div', { class: 'side' }, el('div', { class: 'key' }, this.#legend.list, this.#legend.counts), el('div', { class: 'chart' }, this.chart.canvas),
-        el('div', { class: 'knobs' }, ...this.#knobs.map(({ element }) => element), ...(this.tools.cuts ? [this.tools.cut] : [])), this.#said, this.#note, this.#panel.element),
+        el('div', { class: 'knobs' }, ...this.#knobs.map(({ element }) => element), ...(this.tools.cuts ? [this.tools.cut] : [])), el('div', { class: 'captions' }, this.#said, this.#previous), this.#note, this.#panel.element),
       this.#bar.element, el('div', { class: 'more' }, ...this.#bar.more, this.tools.element, this.#link, this.#command), this.#status));
   }
 
@@ -85,6 +86,7 @@ export class Layout {
     for (const knob of this.#knobs) knob.show(run.settings);
     this.#legend.show(picture.kindsAt(position), picture.looksAt(position), run.film, round);
     setText(this.#said, run.said || run.caption || (run.head.position === 0 && !run.head.playing ? this.tools.hint : ''));
+    setText(this.#previous, run.said ? '' : run.previousCaption);
     this.#panel.show(answer, run);
     this.#tellRun(run);
     this.#describe(run, picture, position);

@@ -1,5 +1,6 @@
 import { CRASHED, type Frame, type NodeState, type Recording } from '../../recording/recording.ts';
-import { BLUE, GRAY, GREEN, INK, ORANGE, PINK, VERMILLION, VIOLET, YELLOW } from './palette.ts';
+import { BLUE, GRAY, GREEN, INK, ORANGE, PINK, SKY, VERMILLION, VIOLET, YELLOW } from './palette.ts';
+import { PLAIN_WORDS } from '../model/settings.ts';
 import { VIEWS } from '../../recording/views/views.ts';
 import type { Category, Role } from '../../recording/views/view.ts';
 
@@ -24,7 +25,10 @@ type Marker = Omit<Look, 'word'>;
 
 const SYMBOLS: Readonly<Record<Exclude<Role, number>, Marker>> = {
   empty: { shape: 'ring', color: INK },
-  reached: { shape: 'disc', color: VIOLET },
+  reached: { shape: 'disc', color: SKY },
+  right: { shape: 'disc', color: GREEN },
+  wrong: { shape: 'square', color: VERMILLION },
+  counted: { shape: 'disc', color: INK },
   infective: { shape: 'square', color: ORANGE },
   removed: { shape: 'disc', color: BLUE },
   picked: { shape: 'disc', color: GRAY },
@@ -45,8 +49,6 @@ const VALUE_SYMBOLS: readonly Marker[] = [
   { shape: 'diamond', color: INK },
   { shape: 'triangle', color: GRAY },
 ];
-/** For slides that come before the epidemic terms are explained. */
-const PLAIN_WORDS = new Map([['susceptible', 'not reached'], ['infective', 'sending'], ['removed', 'done sending']]);
 const DOWN: Category = { label: 'crashed', role: 'down', isRare: true };
 
 export function lookOf({ label, role }: Category, plain: boolean): Look {

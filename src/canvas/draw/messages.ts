@@ -32,7 +32,7 @@ const LINES = {
 /** The protocol that a message belongs to, unless it is gossip. */
 export function purposeOf({ message: { type } }: Flight): 'probe' | 'sync' | undefined {
   if (type === 'ping' || type === 'ack' || type === 'ping-req') return 'probe';
-  return type === 'digest' || type === 'delta' ? 'sync' : undefined;
+  return ['digest', 'delta', 'sync', 'sync-reply'].includes(type) ? 'sync' : undefined;
 }
 
 function lineOf(flight: Flight): keyof typeof LINES {

@@ -6,6 +6,8 @@ const GROUND = '#10171f';
 export const ORANGE = '#e69f00';
 /** Reserved for removed nodes. It is dark so that the nodes a rumor missed stand out among them. */
 export const BLUE = '#0072b2';
+/** Reserved for the curve of the nodes that a rumor has reached, whether it is hot or has cooled there. */
+export const SKY = '#56b4e9';
 export const GRAY = '#74869a';
 export const VIOLET = '#b39dff';
 export const VERMILLION = '#d55e00';

@@ -7,6 +7,7 @@ import { fieldsAfter, indexOfChange, type NodeHistory } from '../../recording/ev
 import type { Flight, Recording, Motion } from '../../recording/recording.ts';
 import type { Run } from './run.ts';
 import type { Asked } from './run-state.ts';
+import { PLAIN_WORDS } from './settings.ts';
 import { warpOf } from './warp.ts';
 import { Session } from '../../recording/session.ts';
 
@@ -76,6 +77,11 @@ function describeNode(film: Recording, node: NodeId, round: number, details: rea
   return [...words, ...details].map(([first = '', ...rest]) => `${first.toUpperCase()}${rest.join('')}.`);
 }
 
+/** Replaces the epidemic term in a line such as `Node 3: infective, heard it …`. */
+function inPlainWords(line: string): string {
+  return line.replace('susceptible, not reached', 'not reached').replace(/(?<=^Node \d+: (?:down, )?)\w+/g, (word) => PLAIN_WORDS.get(word === 'quiet' ? 'removed' : word) ?? word);
+}
+
 /** Answers questions about a run, and remembers whom it asked. */
 export class Answers {
   #interview: Interview | undefined;
@@ -92,7 +98,7 @@ export class Answers {
     this.#interview = goesOn ? last : new Interview(film, asked.node, createNode);
     return {
       title: `Node ${asked.node}, at the end of round ${round}`,
-      lines: this.#interview.after(round),
+      lines: this.#interview.after(round).map((line) => (run.settings.plain ? inPlainWords(line) : line)),
       chain: this.#interview.chain,
       messages: messagesOf(motion, asked.node, at),
       message: messageWords(motion, asked, at),

@@ -2,6 +2,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import type { Point } from './place.ts';
 import type { Playhead } from './playhead.ts';
+import type { Outcome } from './result.ts';
 import type { Turnable } from './settings.ts';
 
 /** A line across the network. */
@@ -30,6 +31,7 @@ export interface RunState {
   readonly head: Playhead;
   readonly cutLine: Across | undefined;
   readonly earlier: readonly number[] | undefined;
+  readonly previous?: Outcome | undefined;
   readonly chosen: NodeId | undefined;
   readonly asked: Asked | undefined;
   /** What a click on a node does, where somebody has chosen. */

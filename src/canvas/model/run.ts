@@ -6,6 +6,7 @@ import type { Scenario } from '../../sim/scenario.ts';
 import type { Frame, Recording } from '../../recording/recording.ts';
 import { border, places, sides, type Point } from './place.ts';
 import { advance, roundAt, stepFrom, type Playhead } from './playhead.ts';
+import { describeOutcome, resultOf, type Outcome } from './result.ts';
 import { isSame, pendingIn, type Across, type Asked, type Click, type Pending, type RunState } from './run-state.ts';
 import { scenarioOf, turnedOf, type Settings, type Stop, type Turnable } from './settings.ts';
 import { Session } from '../../recording/session.ts';
@@ -26,6 +27,8 @@ export class Run {
   head: Playhead = START;
   /** The curve of the run before this one. */
   earlier: readonly number[] | undefined;
+  /** The result of the last run that was played as far as its result. */
+  previous: Outcome | undefined;
   /** The runs shown beside this one. Their charts share a vertical scale. */
   paired: readonly Run[] = [];
   cutLine: Across | undefined;
@@ -48,11 +51,14 @@ export class Run {
   /** How high the curve is after each round, as far as the run was looked at: shares, or counts. */
   readonly #heights: (run: Run) => readonly number[];
   readonly #first: Turnable;
+  /** The settings of the recording on screen. A knob changes `settings` before the run restarts. */
+  #recorded: Turnable;
+  #isChanged = false;
   #createNode: CreateNode | undefined;
 
   constructor(settings: Settings, heights: (run: Run) => readonly number[]) {
     this.settings = settings;
-    this.#first = turnedOf(settings);
+    this.#first = this.#recorded = turnedOf(settings);
     this.#heights = heights;
     this.chosen = settings.node;
   }
@@ -84,16 +90,45 @@ export class Run {
     return this.finalRound || (this.film?.scenario.rounds ?? 0);
   }
 
-  /** What there is to see now, where the slide says so. */
+  /** True after a change by hand. The slide's stops no longer apply, so the run stops at its result instead. */
+  get isImprovised(): boolean {
+    return this.#isChanged && this.stops.length === 0;
+  }
+
+  /** Undefined until the run has been recorded that far. */
+  get result(): Stop | undefined {
+    return this.film && resultOf(this.film);
+  }
+
+  /** The result, once the playhead has reached it. */
+  get #outcome(): Outcome | undefined {
+    const { result } = this;
+    return result !== undefined && this.head.position >= result.round ? { settings: this.#recorded, words: result.words } : undefined;
+  }
+
+  /** The previous result, to compare this run with. */
+  get previousCaption(): string {
+    const { previous } = this;
+    if (previous === undefined) return '';
+    const text = describeOutcome(previous, this.#recorded);
+    const namesSetting = text !== describeOutcome(previous, previous.settings);
+    return namesSetting || this.isImprovised ? `Before, ${text[0]!.toLowerCase()}${text.slice(1)}` : '';
+  }
+
+  /** The slide's caption for this round. A run without captions states its result. */
   get caption(): string {
     const { position, playing } = this.head;
-    return playing ? '' : (this.stops.find(({ round }) => round === position)?.words ?? '');
+    if (playing) return '';
+    if (this.stops.length > 0) return this.stops.find(({ round }) => round === position)?.words ?? '';
+    const outcome = this.#outcome;
+    return outcome === undefined ? '' : describeOutcome(outcome, this.previous?.settings ?? this.#first);
   }
 
   /** Has it come to the last moment that the slide is about? */
   get told(): boolean {
     const { film, head } = this;
     if (film === undefined || head.position === 0) return false;
+    if (this.isImprovised && this.#outcome !== undefined) return true;
     return head.position >= (this.stops.at(-1)?.round ?? this.finalRound ?? Infinity);
   }
 
@@ -136,6 +171,7 @@ export class Run {
   restart(): void {
     if (this.#createNode === undefined) return;
     if (this.film !== undefined && this.head.position > 0) this.earlier = this.#heights(this);
+    this.previous = this.#outcome ?? this.previous;
     const handmade = this.film !== undefined && this.film.scenario.writes.length + this.film.scenario.faults.length > this.settings.writes.length + this.settings.faults.length;
     if (handmade) this.said = 'Restarted without your manual changes.';
     this.#newFilm(scenarioOf(this.settings), 0);
@@ -146,7 +182,7 @@ export class Run {
   /** As the slide was when it came. The code must be loaded again. */
   reset(): void {
     Object.assign(this.settings, this.#first);
-    this.source = this.earlier = this.asked = this.click = this.cutLine = undefined;
+    this.source = this.earlier = this.previous = this.asked = this.click = this.cutLine = undefined;
     this.chosen = this.settings.node;
     this.head = START;
     this.said = '';
@@ -168,7 +204,8 @@ export class Run {
     if (this.source === undefined) return;
     const { speed } = this.settings;
     this.source.record(Math.ceil(this.head.position + seconds * speed + 1e-9));
-    const stop = this.stops.find(({ round }) => round > this.head.position)?.round ?? Infinity;
+    const result = this.isImprovised ? this.result : undefined;
+    const stop = (result === undefined ? this.stops : [result]).find(({ round }) => round > this.head.position)?.round ?? Infinity;
     this.head = advance(this.head, seconds, speed, Math.min(stop, this.finalRound ?? Infinity));
   }
 
@@ -236,16 +273,16 @@ export class Run {
   }
 
   get state(): RunState {
-    const { film, head, cutLine, earlier, chosen, asked, click, said, touched } = this;
-    return { turned: turnedOf(this.settings), scenario: film?.scenario, head, cutLine, earlier, chosen, asked, click, said, touched };
+    const { film, head, cutLine, earlier, previous, chosen, asked, click, said, touched } = this;
+    return { turned: turnedOf(this.settings), scenario: film?.scenario, head, cutLine, earlier, previous, chosen, asked, click, said, touched };
   }
 
   /** Becomes what the same run is in another window. Answers whether other code must be loaded first. */
   adopt(state: RunState): boolean {
     const { step, chooser } = this.settings;
     Object.assign(this.settings, state.turned);
-    const { cutLine, earlier, chosen, asked, click, said, touched } = state;
-    Object.assign(this, { cutLine, earlier, chosen, asked, click, said, touched });
+    const { cutLine, earlier, previous, chosen, asked, click, said, touched } = state;
+    Object.assign(this, { cutLine, earlier, previous, chosen, asked, click, said, touched });
     if (step !== this.settings.step || chooser !== this.settings.chooser || this.#createNode === undefined) return true;
     if (state.scenario !== undefined && !isSame(state.scenario, this.film?.scenario)) this.#newFilm(state.scenario, 0);
     this.moveTo(state.head);
@@ -258,6 +295,7 @@ export class Run {
     const { round } = this.now;
     const { scenario, said } = change(this.film.scenario, round + 1);
     this.said = `${said[0]!.toUpperCase()}${said.slice(1)}.`;
+    this.previous = this.#outcome ?? this.previous;
     this.#newFilm(scenario, round, this.finalRound);
   }
 
@@ -270,8 +308,10 @@ export class Run {
     this.source = new Session({ scenario, view, features, minRounds, animated: true, listener: this.listener }, this.#createNode!);
     this.source.record(rounds);
     const { step, chooser, stops } = this.settings;
-    const isAsWritten = this.usual && step === this.#first.step && chooser === this.#first.chooser && isSame(scenario, scenarioOf({ ...this.settings, ...this.#first }));
-    this.stops = isAsWritten ? stops : [];
+    const isAsWritten = step === this.#first.step && chooser === this.#first.chooser && isSame(scenario, scenarioOf({ ...this.settings, ...this.#first }));
+    this.#recorded = turnedOf(this.settings);
+    this.#isChanged = !isAsWritten;
+    this.stops = this.usual && isAsWritten ? stops : [];
   }
 
   /** Where the cut is drawn that the slide itself asks for. */

@@ -22,7 +22,7 @@ export interface Settings extends Turnable {
   readonly theory: boolean;
   /** The node that is pointed out until another one is chosen. */
   readonly node: NodeId | undefined;
-  /** In everyday words, as long as nobody has explained the others. */
+  /** Use `PLAIN_WORDS`. */
   readonly plain: boolean;
   /** The title of a known mistake that the code of the step has. */
   readonly mistake: string | undefined;
@@ -34,6 +34,9 @@ export interface Stop {
   readonly round: number;
   readonly words: string;
 }
+
+/** The words that the code and the slides use for the epidemic terms. */
+export const PLAIN_WORDS: ReadonlyMap<string, string> = new Map([['susceptible', 'not reached'], ['infective', 'hot'], ['removed', 'cooled']]);
 
 const DEFAULT_SPEED = 0.8;
 

@@ -3,13 +3,20 @@ import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { decode, encodingOf } from '../../platform/fs/text-encoding.ts';
 import { isFile } from '../../course/source/imported-files.ts';
-import { filesIn, hasSolutions, readText, STANDALONE } from '../../course/content/material.ts';
+import {
+  filesIn,
+  hasSolutions,
+  readText,
+  RELIABLE,
+  STANDALONE,
+  STANDALONE_FILES,
+} from '../../course/content/material.ts';
 import { styledSolution } from '../../course/content/variants.ts';
 import { questionsOf } from '../../course/content/questions.ts';
 import { ALL_STEPS, fileOf, STEPS } from '../../course/content/steps.ts';
 import { mistakesOf } from '../../course/content/variants.ts';
 import { inlineImages } from './images.ts';
-import { withoutDriver, withProtocolListings } from './protocol-listing.ts';
+import { withoutDriver, withProtocolListings, withReliableListings } from './protocol-listing.ts';
 import { originOf, repositoryOf } from './repository.ts';
 import { withSolutionExcerpts } from './solution-excerpts.ts';
 import { ROOT } from './vite-config.ts';
@@ -18,7 +25,6 @@ import { ROOT } from './vite-config.ts';
 const MODULE_ID = 'virtual:course';
 const RESOLVED_ID = `\0${MODULE_ID}`;
 const SECTION = /slides\/content\/[^/]+\.md(?=\?raw$)/;
-const PROTOCOL = `${join(ROOT, STANDALONE.file).replaceAll('\\', '/')}?protocol`;
 const MISTAKE = /^(.*)\?mistake=(\d+)$/;
 
 /**
@@ -37,14 +43,17 @@ export function coursePlugin(): Plugin {
     },
     load(id) {
       if (id === RESOLVED_ID) return courseModule();
-      if (id.endsWith(`${STANDALONE.file}?protocol`)) return withoutDriver(standaloneSource() ?? '');
+      const standalone = STANDALONE_FILES.find(({ file }) => id.endsWith(`${file}?protocol`));
+      if (standalone !== undefined) return withoutDriver(sourceOf(standalone.file) ?? '');
       // Vite would read a section as UTF-8, regardless of its actual encoding.
       const section = SECTION.exec(id)?.[0];
       if (section !== undefined) {
         const warn = (message: string): void => void process.stderr.write(`${section}: ${message}\n`);
         const markdown = inlineImages(ROOT, readText(ROOT, section), warn);
         const expanded = withSolutionExcerpts(markdown, (step) => styledSolution(ROOT, step, 'plain'), warn);
-        return `export default ${JSON.stringify(withProtocolListings(expanded, standaloneSource(), warn))};`;
+        const first = sourceOf(STANDALONE.file);
+        const listed = withProtocolListings(expanded, first, warn);
+        return `export default ${JSON.stringify(withReliableListings(listed, sourceOf(RELIABLE.file), first, warn))};`;
       }
       const [, file, index] = MISTAKE.exec(id) ?? [];
       if (file === undefined) return decodedSource(id);
@@ -61,8 +70,14 @@ function decodedSource(file: string): string | undefined {
   return encodingOf(bytes) === 'utf-8' ? undefined : decode(bytes);
 }
 
-function standaloneSource(): string | undefined {
-  return isFile(join(ROOT, STANDALONE.file)) ? readText(ROOT, STANDALONE.file) : undefined;
+/** Undefined if the file is withheld. */
+function sourceOf(file: string): string | undefined {
+  return isFile(join(ROOT, file)) ? readText(ROOT, file) : undefined;
+}
+
+function protocolLoader(file: string): string {
+  const id = `${join(ROOT, file).replaceAll('\\', '/')}?protocol`;
+  return sourceOf(file) === undefined ? 'undefined' : `() => import(${JSON.stringify(id)})`;
 }
 
 function courseModule(): string {
@@ -80,9 +95,9 @@ function courseModule(): string {
         .map((name) => `${JSON.stringify(name)}: () => import(${JSON.stringify(file)})`);
     }),
   );
-  const standalone = standaloneSource() === undefined ? 'undefined' : `() => import(${JSON.stringify(PROTOCOL)})`;
   return [
-    `export const standalone = ${standalone};`,
+    `export const standalone = ${protocolLoader(STANDALONE.file)};`,
+    `export const reliable = ${protocolLoader(RELIABLE.file)};`,
     `export const questions = ${JSON.stringify(Object.fromEntries(questions))};`,
     `export const repository = ${JSON.stringify(repositoryOf(originOf(ROOT)))};`,
     `export const mistakes = {${mistakes.join(', ')}};`,

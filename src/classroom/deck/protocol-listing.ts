@@ -1,22 +1,22 @@
-/** Puts the standalone protocol file on slides, and into their simulations. */
+/** Puts the standalone protocol files on slides, and into their simulations. */
 import { withoutComments } from '../../course/content/without-comments.ts';
 import { withoutFences } from '../../course/content/without-fences.js';
 import { lineHtml } from './solution-excerpts.ts';
 
 const PLACEHOLDER = /^\{protocol((?: \w+)*)\}\s*$/;
+const RELIABLE_PLACEHOLDER = /^\{reliable((?: \w+)+)\}\s*$/;
 const DRIVER = /^\/\/ The driver/m;
-/** A function inside `createNode`, or the declarations of its state. */
-const PART = /^ {2}function (\w+)\([^]*?^ {2}\}$|^(?: {2}const \w+ = new Map.*\n)+/gm;
-/** The listing has two columns, and this function starts the second. */
-const SECOND_COLUMN = 'merge';
-const FALLBACK = '<blockquote>This code is released with the solution for rumor decay.</blockquote>';
+/** A function other than `createNode`, or the declarations of the node's state. */
+const PART = /^( *)function (\w+)\([^]*?^\1\}$|^(?: {2}const \w+ = new Map.*\n)+/gm;
+/** The listing has two columns, and these functions make up the second. */
+const SECOND_COLUMN = ['merge', 'isNewer', 'decay'];
 
 interface Part {
   readonly name: string;
   readonly lines: readonly string[];
 }
 
-/** The driver prints a run as soon as the file is imported. */
+/** A driver starts as soon as its file is imported. */
 export function withoutDriver(source: string): string {
   return source.split(DRIVER)[0]!;
 }
@@ -30,29 +30,70 @@ export function withProtocolListings(
   source: string | undefined,
   warn: (message: string) => void,
 ): string {
-  const prose = withoutFences(markdown).split('\n');
-  const lines = markdown.split('\n').map((line, index) => {
-    const names = PLACEHOLDER.exec(prose[index] ?? '')?.[1]
-      ?.split(' ')
-      .slice(1);
-    if (names === undefined) return line;
-    if (source === undefined) return FALLBACK;
+  return replacePlaceholders(markdown, PLACEHOLDER, (names, line) => {
+    if (source === undefined) return fallback('rumor decay');
     const parts = partsOf(source);
     for (const name of names) {
       if (!parts.some((part) => part.name === name)) warn(`${line}: the protocol has no function ${name}`);
     }
-    const split = parts.findIndex(({ name }) => name === SECOND_COLUMN);
-    const columns = [parts.slice(0, split), parts.slice(split)];
+    const second = parts.filter(({ name }) => SECOND_COLUMN.includes(name));
+    const columns = [parts.filter((part) => !second.includes(part)), second];
     const relevant = columns.filter((column) => column.some(({ name }) => names.includes(name)));
     return (relevant.length > 0 ? relevant : columns).map((column) => columnHtml(column, names)).join('');
+  });
+}
+
+/**
+ * Replaces the line `{reliable push sync}` with those functions of reliable-gossip.ts, as a diff against the first
+ * file. `source` is undefined if the file is withheld.
+ */
+export function withReliableListings(
+  markdown: string,
+  source: string | undefined,
+  firstSource: string | undefined,
+  warn: (message: string) => void,
+): string {
+  return replacePlaceholders(markdown, RELIABLE_PLACEHOLDER, (names, line) => {
+    if (source === undefined) return fallback('anti-entropy');
+    const blocks = names.map((name) => {
+      const lines = linesOf(source, name);
+      if (lines.length === 0) warn(`${line}: the protocol has no function ${name}`);
+      return `<code>${diffHtml(linesOf(firstSource ?? '', name), lines)}</code>`;
+    });
+    return `<pre class="solution protocol diff">${blocks.join('')}</pre>`;
+  });
+}
+
+function replacePlaceholders(
+  markdown: string,
+  placeholder: RegExp,
+  render: (names: string[], line: string) => string,
+): string {
+  const prose = withoutFences(markdown).split('\n');
+  const lines = markdown.split('\n').map((line, index) => {
+    const names = placeholder.exec(prose[index] ?? '')?.[1];
+    return names === undefined ? line : render(names.split(' ').slice(1), line);
   });
   return lines.join('\n');
 }
 
+function fallback(topic: string): string {
+  return `<blockquote>This code is released with the solution for ${topic}.</blockquote>`;
+}
+
+function linesOf(source: string, name: string): readonly string[] {
+  return partsOf(source).find((part) => part.name === name)?.lines ?? [];
+}
+
+/** Marks the lines that are new or changed. A slide has no room for the lines that they replace. */
+function diffHtml(before: readonly string[], after: readonly string[]): string {
+  return after.map((line) => (before.includes(line) ? lineHtml(line) : `<ins>${lineHtml(line)}</ins>`)).join('');
+}
+
 function partsOf(source: string): Part[] {
-  return [...withoutComments(withoutDriver(source)).matchAll(PART)].map(([code, name = 'state']) => {
+  return [...withoutComments(withoutDriver(source)).matchAll(PART)].map(([code, indent = '  ', name = 'state']) => {
     const lines = code.split('\n').filter((line) => line.trim() !== '');
-    return { name, lines: lines.map((line) => withoutSignatureTypes(line.slice(2).trimEnd())) };
+    return { name, lines: lines.map((line) => withoutSignatureTypes(line.slice(indent.length).trimEnd())) };
   });
 }
 

@@ -10,8 +10,8 @@ type Measure = readonly [label: string, role: Role, count: (report: ClientReport
 /** Does every like count? */
 export const COUNTER_VIEW = clientView(
   [
-    ['likes counted', 'infective', (report) => likesShown(report)[0] ?? 0],
-    ['likes given', 'reached', ({ truth }) => Number(truth)],
+    ['likes counted', 'counted', (report) => likesShown(report)[0] ?? 0],
+    ['likes given', 'right', ({ truth }) => Number(truth)],
   ],
   (report) => {
     const shown = likesShown(report);
@@ -22,7 +22,7 @@ export const COUNTER_VIEW = clientView(
 
 /** Does the cart hold what its owner put there? */
 export const CART_VIEW = clientView(
-  [['replicas with the right cart', 'reached', ({ shown, truth }) => shown.filter((cart) => cart === truth).length]],
+  [['replicas with the right cart', 'right', ({ shown, truth }) => shown.filter((cart) => cart === truth).length]],
   (report) => [`the cart should be ${report.truth}`, ...describePages(report)],
 );
 
@@ -40,9 +40,9 @@ export const PROFILE_VIEW = clientView(
 );
 
 export const PAGE_CATEGORIES = {
-  right: { label: 'shows the truth', role: 'reached' },
+  right: { label: 'shows the truth', role: 'right' },
   behind: { label: 'waits for writes', role: 'empty' },
-  wrong: { label: 'synced, but wrong', role: 'infective' },
+  wrong: { label: 'synced, but wrong', role: 'wrong' },
 } as const satisfies Record<string, Category>;
 
 export type PageVerdict = keyof typeof PAGE_CATEGORIES;

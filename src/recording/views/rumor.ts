@@ -19,7 +19,7 @@ export const RUMOR_VIEW: View = {
   chart({ frames, features, scenario }) {
     const decays = features.includes('decay');
     const counts = frames.map(latestHolders);
-    const series: Series[] = [{ label: 'reached', role: decays ? 'reached' : 'infective', counts }];
+    const series: Series[] = [{ label: 'reached', role: 'reached', counts }];
     if (decays) series.push({ label: 'infective', role: 'infective', counts: frames.map((frame) => frame.spreading) });
     return { series, outOf: scenario.nodes, theory: theoryOf(scenario) };
   },

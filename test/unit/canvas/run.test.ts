@@ -130,7 +130,7 @@ describe('a curve', () => {
   });
 
   test.each<[PictureName, Record<string, string>]>([
-    ['push', { 'reached': 'infective' }],
+    ['push', {}],
     ['decay', { infective: 'infective' }],
     ['values', { 'holds "a"': 'holds "a"', 'holds "b"': 'holds "b"' }],
     ['kill', { 'consider 17 dead': 'sees a failure' }],
@@ -169,11 +169,11 @@ describe('a picture that stops by itself', () => {
     expect(seen).toEqual([['Two have noticed.', false], ['All know.', true], ['', true]]);
   });
 
-  test('stops nowhere when it is another run, for what is said there may be wrong', () => {
+  test('drops the captions of the slide after a change, because they may be wrong', () => {
     const run = stopping();
     run.kill(4);
     play(run);
-    expect([run.head.position >= 30, run.caption]).toEqual([true, '']);
+    expect(run.caption).toBe(`All 22 live nodes know of every crash after ${run.head.position} rounds.`);
     run.restart();
     play(run);
     expect(run.caption).toBe('Two have noticed.');

@@ -17,7 +17,7 @@ const SECTIONS: Readonly<Record<string, string>> = {
   opening: 'opening', 'why gossip': 'why-gossip', 'step 01': 'peer-selection', 'step 02': 'push', 'step 03': 'merge', 'step 04': 'rumor-decay',
   'step 05': 'failure-detection', 'step 06': 'suspicion', 'step 07': 'anti-entropy', 'step 08': 'cluster', 'in the wild': 'in-the-wild',
   'step 10': 'applications', '[incidents]': 'incidents', recap: 'next', 'the whole protocol': 'whole-protocol',
-  fanout: 'push', 'only new': 'rumor-decay', merge: 'merge', 'packet loss': 'faults', probes: 'failure-detection', partitions: 'anti-entropy',
+  fanout: 'push', 'only new': 'rumor-decay', merge: 'merge', 'packet loss': 'faults', probes: 'failure-detection', 'three terminals': 'anti-entropy',
 };
 
 interface Row {

@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
+import { figuresOf } from '../../../slides/model/figures.ts';
+import { linesOf } from '../../../src/canvas/draw/curves.ts';
 import { looksOf } from '../../../src/canvas/draw/looks.ts';
 import { BLUE } from '../../../src/canvas/draw/palette.ts';
-import { readText } from '../../../src/course/content/material.ts';
+import { filesIn, readText } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { SeededRandom } from '../../../src/host/node/random.ts';
 import { roundsToReachAll } from '../sim/phone-call-model.ts';
-import { picture } from './runs.ts';
+import { endOf, picture } from './runs.ts';
 
 test.each(['push', 'pull', 'push-pull'] as const)('the slide gives the simulated mean rounds for %s', (style) => {
   const row = new RegExp(`^\\| \\*${style}\\* .* (\\d+) \\|$`, 'im').exec(readText(ROOT, 'slides/content/push.md'))!;
@@ -17,4 +19,27 @@ test('blue means only "removed", in every view', () => {
   const names = ['calls', 'values', 'decay', 'kill', 'slow'] as const;
   const looks = names.flatMap((name) => looksOf(picture(name, { writes: '1:0:a 2:0:b 3:0:c 4:0:d' }).film!, false).all);
   expect(looks.filter(({ color }) => color === BLUE).map(({ word }) => word)).toEqual(['removed']);
+});
+
+test('"reached" has one color, which no node has in any view', () => {
+  const [before, after] = [picture('push'), picture('decay')].map((run) => linesOf(run, 0)[0]!);
+  expect(after).toMatchObject({ name: 'reached', color: before!.color });
+  const runs = [picture('values'), picture('decay'), picture('slow'), picture('kill', { view: 'counter' })];
+  expect(runs.flatMap((run) => looksOf(run.film!, true).all).map(({ color }) => color)).not.toContain(before!.color);
+});
+
+test('the slides say "hot" and "cooled", and leave the epidemic terms to the notes', () => {
+  for (const file of filesIn(ROOT, 'slides/content')) {
+    const shown = readText(ROOT, `slides/content/${file}`).replace(/^\*\*\w+\.\*\*.*/gm, '');
+    expect(shown).not.toMatch(/susceptible|infective|<gossip-sim (?!.*(words="plain"|view=|autoplay))/);
+  }
+});
+
+test('with probes and syncs, the counter includes every message', () => {
+  const run = picture('decay', { step: '7', nodes: '10' });
+  let messages = 0;
+  run.listener = ({ type }) => void (messages += Number(type === 'sent'));
+  run.restart();
+  const frame = endOf(run);
+  expect(figuresOf(run.film!, frame)[0]).toEqual({ number: messages.toLocaleString('en'), label: 'messages' });
 });

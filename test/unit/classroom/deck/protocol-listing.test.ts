@@ -1,6 +1,10 @@
 import { expect, test, vi } from 'vitest';
-import { withoutDriver, withProtocolListings } from '../../../../src/classroom/deck/protocol-listing.ts';
-import { readText, STANDALONE } from '../../../../src/course/content/material.ts';
+import {
+  withoutDriver,
+  withProtocolListings,
+  withReliableListings,
+} from '../../../../src/classroom/deck/protocol-listing.ts';
+import { readText, RELIABLE, STANDALONE } from '../../../../src/course/content/material.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 
 const SOURCE = readText(ROOT, STANDALONE.file);
@@ -14,6 +18,7 @@ test('the listing has every function of the protocol, and nothing of the driver'
   expect(signatures(html)).toEqual([
     'pickPeers()',
     'push(send)',
+    'deliver(from, to, update)',
     'merge(update)',
     'isNewer(a, b)',
     'decay(update, wasNew)',
@@ -23,8 +28,8 @@ test('the listing has every function of the protocol, and nothing of the driver'
 
 test('a named function is highlighted in its column', () => {
   const html = withProtocolListings('{protocol push}', SOURCE, vi.fn());
-  expect(signatures(html)).toEqual(['pickPeers()', 'push(send)']);
-  expect(signatures(html.split('class="highlighted"')[1]!)).toEqual(['push(send)']);
+  expect(signatures(html)).toEqual(['pickPeers()', 'push(send)', 'deliver(from, to, update)']);
+  expect(signatures(/class="highlighted".*?<\/code>/.exec(html)![0])).toEqual(['push(send)']);
 });
 
 test('an unknown function is reported, and a withheld file leaves a note', () => {
@@ -32,4 +37,13 @@ test('an unknown function is reported, and a withheld file leaves a note', () =>
   withProtocolListings('{protocol pull}', SOURCE, warn);
   expect(warn.mock.calls).toEqual([['{protocol pull}: the protocol has no function pull']]);
   expect(withProtocolListings('{protocol}', undefined, warn)).toContain('released with the solution');
+});
+
+test('a diff marks only the lines that the first file lacks', () => {
+  const warn = vi.fn();
+  const html = withReliableListings('{reliable merge push sync pull}', readText(ROOT, RELIABLE.file), SOURCE, warn);
+  const blocks = html.split('<code>').slice(1);
+  expect(blocks.map((block) => block.split('<ins>').length - 1)).toEqual([0, 3, 6, 0]);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('has no function pull')]]);
+  expect(withReliableListings('{reliable sync}', undefined, SOURCE, warn)).toContain('solution for anti-entropy');
 });
