@@ -1,4 +1,4 @@
-// These tests are yours to edit, and are never graded. See docs/writing-tests.md.
+// These examples are not graded. To add your own tests, see docs/writing-tests.md.
 import { expect, test } from 'vitest';
 import { createCluster, driveNode, forEachSeed, ofType } from '../../test/support/simulation.ts';
 import { createNode } from './anti-entropy.ts';

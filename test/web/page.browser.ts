@@ -110,6 +110,21 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
   await expectText(page, '#simulation .round', 'of 40');
 });
 
+test('the example tests open read-only, and Import ignores test files', async () => {
+  const page = await open();
+  await page.click('button:text-is("example tests")');
+  await expectText(page, 'dialog', 'a node does not pick itself');
+  await page.click('text="Close"');
+  const entries = [
+    { name: `steps/${fileOf(STEPS[0]!)}`, bytes: Buffer.from(solutionOf(ROOT, STEPS[0]!)) },
+    { name: 'steps/01-peer-selection/mine.test.ts', bytes: Buffer.from('test((') },
+  ];
+  const buffer = Buffer.concat([...writeZip(entries)]);
+  await page.setInputFiles('#file', { name: 'ann.zip', mimeType: 'application/zip', buffer });
+  await expectText(page, '#tests', 'Continue to step');
+  expect(await page.textContent('dialog')).not.toContain('mine.test.ts');
+});
+
 test('broken code gets a message, and work survives a reload and a second tab', async () => {
   const page = await open();
   await replaceCode(page, 'export function selectPeers() { console.log("<b>hi</b>"); while (true); }');

@@ -10,6 +10,8 @@ const MAX_SEEDS = 10_000;
 const TEST_STREAM = 2 ** 30;
 
 let current = 1;
+/** Each seed renews a test's CPU time, so only this count can end an infinite loop around `forEachSeed`. */
+const seedsByTest = new Map<string, number>();
 
 export function defaultSeed(): number {
   return current;
@@ -23,12 +25,15 @@ export function forEachSeed(count: number, body: (seed: number) => void): void {
   wholeNumber('forEachSeed: count', count, 1, MAX_SEEDS);
   if (typeof body !== 'function') refuse('forEachSeed: body', body, 'a function');
   reportFailures('forEachSeed');
+  const title = expect.getState().currentTestName ?? '';
+  const total = (seedsByTest.get(title) ?? 0) + count;
+  if (total > MAX_SEEDS) throw new ScenarioError(`forEachSeed: a test is limited to ${MAX_SEEDS} seeds in all`);
+  seedsByTest.set(title, total);
   const outer = current;
   try {
     for (let seed = 1; seed <= count; seed++) {
       current = seed;
-      // Each seed gets the CPU time of a whole test.
-      beat(expect.getState().currentTestName ?? '');
+      beat(title);
       setLatestRun(() => ({ seed }));
       const result: unknown = body(seed);
       if (result instanceof Promise) throw new ScenarioError('forEachSeed: remove async; simulations are synchronous');

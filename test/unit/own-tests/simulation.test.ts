@@ -97,6 +97,7 @@ test.each<[string, (cluster: Cluster) => unknown]>([
   ['unknown field filter.sender', (cluster) => cluster.messages({ sender: 1 } as never)],
   ['unknown field options.size', () => createCluster(createNode, { size: 3 } as never)],
   ['receive: from is 0', () => driveNode(createNode).receive(0, { type: 'push', updates: [] })],
+  ['limited to 10000 seeds', () => forEachSeed(1, () => forEachSeed(10_000, () => undefined))],
   ['remove async', () => forEachSeed(1, async () => undefined)],
 ])('misuse is explained: %s', (message, misuse) => {
   const cluster = createCluster<unknown>(createMergeNode);
