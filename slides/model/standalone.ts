@@ -1,10 +1,26 @@
-import type * as Reliable from '../../solutions/reliable-gossip.ts';
 import type * as Standalone from '../../solutions/rumor-mongering.ts';
 import type { Belief, CreateNode, Effect, Message, NodeId, Update } from '../../src/gossip/types.ts';
 import { ROUND } from '../../src/host/node/round.ts';
 
 export type StandaloneModule = Pick<typeof Standalone, 'createNode'>;
-export type ReliableModule = Pick<typeof Reliable, 'createNode'>;
+
+/** Declared here because the file's driver needs Node's types, which the deck lacks. A test compares the two. */
+export interface ReliableModule {
+  readonly createNode: (
+    id: NodeId,
+    peers: readonly NodeId[],
+    send: (to: NodeId, message: Message) => void,
+    settings: { fanout: number; k: number; suspectRounds: number; randomInt: (below: number) => number },
+  ) => ReliableNode;
+}
+
+interface ReliableNode extends Pick<Standalone.Node, 'store' | 'hot' | 'merge'> {
+  stateOf(member: NodeId): Belief | 'alive';
+  receive(from: NodeId, message: Message): void;
+  detect(): void;
+  push(): void;
+  sync(): void;
+}
 
 type Push = { readonly type: 'push'; readonly updates: readonly Update[] };
 type Feedback = { readonly type: 'feedback'; readonly about: Update; readonly news: boolean };
@@ -63,9 +79,9 @@ export function simulatedReliableNode({ createNode }: ReliableModule, additions:
     const node = createNode(id, peers, enqueue, { fanout, k, suspectRounds, randomInt: (below) => random.int(below) });
     let round = 0;
 
-    function enqueue(to: NodeId, message: Reliable.Message): void {
+    function enqueue(to: NodeId, message: Message & { update?: Update }): void {
       // The trace looks for a message's payload in `updates`.
-      const traced = message.type === 'push' ? { ...message, updates: [message.update] } : message;
+      const traced = message.type === 'push' ? { ...message, updates: [message.update!] } : message;
       outbox.push({ type: 'send', to, message: traced });
     }
 
@@ -80,7 +96,7 @@ export function simulatedReliableNode({ createNode }: ReliableModule, additions:
     return {
       id,
       handle(event) {
-        if (event.type === 'message') node.receive(event.from, event.message as Reliable.Message);
+        if (event.type === 'message') node.receive(event.from, event.message);
         else playRound();
         return outbox.splice(0);
       },

@@ -2,7 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { simulatedReliableNode, type ReliableModule } from '../../../slides/model/standalone.ts';
+import { simulatedReliableNode } from '../../../slides/model/standalone.ts';
+import type * as Reliable from '../../../solutions/reliable-gossip.ts';
 import { readSettings, scenarioOf } from '../../../src/canvas/model/settings.ts';
 import { withoutDriver } from '../../../src/classroom/deck/protocol-listing.ts';
 import { isForStudents } from '../../../src/classroom/publish/edition-files.ts';
@@ -18,7 +19,7 @@ const SEEDS = Array.from({ length: 20 }, (_, index) => index + 1);
 // Importing the whole file would open a socket.
 const folder = mkdtempSync(join(tmpdir(), 'rumor-reliable-'));
 writeFileSync(join(folder, 'protocol.ts'), withoutDriver(SOURCE));
-const reliable = (await import(join(folder, 'protocol.ts'))) as ReliableModule;
+const reliable = (await import(join(folder, 'protocol.ts'))) as typeof Reliable;
 rmSync(folder, { recursive: true });
 
 function run(additions: string[], attributes: Record<string, string | number>, faults: Fault[] = []) {
