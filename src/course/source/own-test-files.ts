@@ -1,4 +1,4 @@
-/** A learner's own tests are the `*.test.ts` files in a step's folder, including the examples. They are never graded. */
+/** A learner's own tests are the `*.test.ts` files in a step's folder, including the examples. */
 import { resolve } from 'node:path';
 import { filesIn } from '../content/material.ts';
 import type { Step } from '../content/steps.ts';

@@ -6,7 +6,7 @@ import { lookAt } from './standing.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 
 /**
- * Patterns for the tests that a learner's Vitest command chooses from. Undefined if all projects should be available: the
+ * The test globs that a learner's Vitest command chooses from. Undefined if all projects should be available: the
  * command names a project or another test file, or Vitest was started through its API.
  */
 export function learnerTestFiles(root: string, argv: readonly string[]): string[] | undefined {
