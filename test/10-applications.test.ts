@@ -112,7 +112,7 @@ test('counter: is right in every short history', () => {
 exercises('createCart');
 
 test('cart: is right in every short history', () => {
-  ensureShortHistories(cart, [add(0, 'milk'), remove(0, 'milk')]);
+  ensureShortHistories(cart, [add(0, 'milk'), add(0, 'tea'), remove(0, 'milk')]);
 });
 
 exercises('createProfile');
