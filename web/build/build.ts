@@ -59,6 +59,7 @@ export async function buildRunner({
   const reference = new Reference(releasedThrough);
   const files = {
     ...readAll([...ALL_STEPS.map(({ folder }) => `steps/${folder}/hints.md`), 'src/gossip/types.ts']),
+    ...reference.providedHelpers(),
     ...reference.files(),
     ...(await reference.demos()),
     ...scenarioFilesIn(articleRoot, exclude),
@@ -68,7 +69,7 @@ export async function buildRunner({
 }
 
 function buildLanguageService(): Promise<string> {
-  const files = { ...readAll(['src/gossip/types.ts', 'steps/console.d.ts']) };
+  const files = { ...readAll(['src/gossip/types.ts', 'steps/console.d.ts']), ...new Reference().providedHelpers() };
   const libraries = new Set(['es2023']);
   for (const name of libraries) {
     const text = readText(ROOT, `web/node_modules/typescript/lib/lib.${name}.d.ts`);

@@ -1,15 +1,18 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
+import { isForStudents } from '../../src/classroom/publish/edition-files.ts';
 import { recordDemos } from '../../src/classroom/publish/record-demos.ts';
 import { whyOf } from '../../src/course/content/hints.ts';
 import { filesIn, hasSolutions, readText, solutionIfGiven } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../src/course/content/steps.ts';
 import { styledSolution } from '../../src/course/content/variants.ts';
+import { helpersOf, isFile, solutionHelpers } from '../../src/course/source/imported-files.ts';
 import { loadCode } from '../../src/course/source/load-code.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
+import { slashed } from '../../src/platform/fs/slashed.ts';
 import type { Files } from '../protocol.ts';
-import { knownStarters } from '../../src/course/source/edition.ts';
+import { knownStarters, readManifest } from '../../src/course/source/edition.ts';
 import { DEMO_FOLDER } from '../../src/course/source/recorded-nodes.ts';
 
 /** The only way in which reference code reaches the page. A solution that is missing counts as not released. */
@@ -37,6 +40,14 @@ export class Reference {
     return knownStarters(ROOT, step)[0] ?? readText(ROOT, `steps/${fileOf(step)}`);
   }
 
+  /** The helper files that an instructor's starters import. A student edition has only `steps/` to tell from. */
+  providedHelpers(): Files {
+    const inEdition = readManifest(ROOT) && ALL_STEPS.flatMap((step) => helpersOf(join(ROOT, 'steps'), step));
+    const files = inEdition ?? solutionHelpers(ROOT, ALL_STEPS).map((name) => join(ROOT, 'steps', name));
+    const paths = files.filter(isFile).map((file) => slashed(relative(ROOT, file)));
+    return Object.fromEntries(paths.map((path) => [path, readText(ROOT, path)]));
+  }
+
   /** What the runner's file system contains: the released solutions, with their plain and earlier versions. */
   files(): Files {
     const released = ALL_STEPS.filter((step) => this.solution(step) !== undefined);
@@ -44,6 +55,8 @@ export class Reference {
       const earlier = `test/earlier/${step.folder}`;
       return [`solutions/${fileOf(step)}`, ...filesIn(ROOT, earlier).map((name) => `${earlier}/${name}`)];
     });
+    const helpers = solutionHelpers(ROOT, released).map((name) => `solutions/${name}`);
+    paths.push(...helpers.filter((path) => isForStudents(path, this.#releasedThrough)));
     const plain = released.map((step) => [`plain/${fileOf(step)}`, this.plainSolution(step)]);
     return Object.fromEntries([...paths.map((path) => [path, readText(ROOT, path)]), ...plain]);
   }
