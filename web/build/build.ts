@@ -79,7 +79,7 @@ function buildLanguageService(): Promise<string> {
   return bundle('worker/language.ts', { 'generated:files': dataModule({ files }) });
 }
 
-/** Splits modules as ViteTestLoader does: test code may hold state and is reloaded, while src is loaded once. */
+/** Splits modules as verify's loader does: test code may hold state and is reloaded, while src is loaded once. */
 function testsModule(): string {
   const paths = new Set(['test/setup/rejections.ts', ...ALL_STEPS.map(({ folder }) => `test/${folder}.test.ts`)]);
   const shared = new Set<string>();

@@ -16,7 +16,7 @@ export function skipRemainingTests(): void {
   vitest.registered.tasks.length = 0;
 }
 
-/** The browser's counterpart of ViteTestLoader, for one run. */
+/** The browser's counterpart of `src/runner/quick/test-loader.ts`, for one run. */
 export function createTestLoader(): TestLoader {
   const loadStep = createLoader();
   const modules: Record<string, object> = { ...shared, vitest };

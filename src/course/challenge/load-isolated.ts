@@ -11,7 +11,10 @@ import { REPLICA_METHODS, type CreateReplica } from './json-node.ts';
 import { withPrivateModules, type Factory, type ModuleHost } from './private-modules.ts';
 import { APPLICATION_METHODS } from '../../sim/clients/applications.ts';
 
-interface CompiledModule {
+export interface CompiledModule {
+  /** What stack traces call the module, until `mapStack` has rewritten them. */
+  readonly name: string;
+  readonly source: string;
   readonly run: ReturnType<typeof compileFunction>;
   readonly sourceMap: string;
   /** The file that each import refers to. */
@@ -57,41 +60,62 @@ function compileWithImports(entry: string, entrySource: string): Modules {
   const files = new Set([entry]);
   for (const file of files) {
     const source = file === entry ? entrySource : readFileSync(file, 'utf8');
-    const { code, map } = transformSync(source, {
-      loader: 'ts',
-      format: 'cjs',
-      target: 'es2023',
-      banner: '"use strict";',
-      sourcemap: 'external',
-      sourcefile: file,
-      logLevel: 'silent',
-    });
-    const imports = new Map<string, string>();
-    for (const [, path = ''] of code.matchAll(/\brequire\("(\.[^"]*)"\)/g)) {
+    const module = compileModule(file, source, (path) => {
       const target = resolveImport(resolve(dirname(file), path));
-      if (!target.startsWith(folder) || !/\.[jt]s$/.test(target) || !isFile(target)) continue;
-      imports.set(path, target);
-      files.add(target);
-    }
-    const run = compileFunction(code, PARAMETERS, { filename: `isolated-module-${modules.size}` });
-    modules.set(file, { run, sourceMap: map, imports });
+      const isStepCode = path.startsWith('.') && target.startsWith(folder) && /\.[jt]s$/.test(target) && isFile(target);
+      return isStepCode ? target : undefined;
+    });
+    modules.set(file, module);
+    for (const target of module.imports.values()) files.add(target);
   }
   return modules;
 }
 
-/** Rewrites the stack of anything that `call` throws, so that it points at the learner's TypeScript. */
+let compiledCount = 0;
+
+/** Compiles a module into a function, so that it can be evaluated more than once. */
+export function compileModule(
+  file: string,
+  source: string,
+  locate: (path: string) => string | undefined,
+): CompiledModule {
+  const { code, map } = transformSync(source, {
+    loader: 'ts',
+    format: 'cjs',
+    target: 'es2023',
+    banner: '"use strict";',
+    define: { 'import.meta.dirname': JSON.stringify(dirname(file)) },
+    sourcemap: 'external',
+    sourcefile: file,
+    logLevel: 'silent',
+  });
+  const imports = new Map<string, string>();
+  for (const [, path = ''] of code.matchAll(/\brequire\("([^"]*)"\)/g)) {
+    const target = locate(path);
+    if (target !== undefined) imports.set(path, target);
+  }
+  const name = `isolated-module-${compiledCount++}`;
+  return { name, source, run: compileFunction(code, PARAMETERS, { filename: name }), sourceMap: map, imports };
+}
+
+/** Rewrites a stack trace, so that it points at the TypeScript sources of these modules. */
+export function mapStack(stack: string, modules: Modules): string {
+  return stack.replace(/(isolated-module-\d+):(\d+):(\d+)/g, (frame, name, line, column) => {
+    const found = [...modules].find(([, module]) => module.name === name);
+    if (found === undefined) return frame;
+    const [file, { sourceMap }] = found;
+    const entry = new SourceMap(JSON.parse(sourceMap)).findEntry(Number(line) - 1, Number(column) - 1);
+    if (!('originalLine' in entry)) return frame;
+    // The query keeps Vitest from applying its own source map on top of this one.
+    return `${pathToFileURL(file).href}?isolated:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
+  });
+}
+
 function withSourceLines<T>(modules: Modules, call: () => T): T {
   try {
     return call();
   } catch (error) {
-    if (!(error instanceof Error)) throw error;
-    error.stack = error.stack?.replace(/isolated-module-(\d+):(\d+):(\d+)/g, (frame, index, line, column) => {
-      const [file, { sourceMap }] = [...modules][Number(index)]!;
-      const entry = new SourceMap(JSON.parse(sourceMap)).findEntry(Number(line) - 1, Number(column) - 1);
-      if (!('originalLine' in entry)) return frame;
-      // The query keeps Vitest from applying its own source map on top of this one.
-      return `${pathToFileURL(file).href}?isolated:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
-    });
+    if (error instanceof Error) error.stack &&= mapStack(error.stack, modules);
     throw error;
   }
 }

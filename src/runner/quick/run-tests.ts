@@ -12,10 +12,12 @@ export interface Trial {
   readonly untilFailure?: boolean;
 }
 
-/** How a platform loads a step's tests: with Vite in Node, or from a bundle in the browser edition. */
+/** How a platform loads a step's tests: from their files in Node, or from a bundle in the browser edition. */
 export interface TestLoader {
   /** The folder that stack frames of the code under test point to (default `solutions`). */
   readonly codeFolder?: string;
+  /** Rewrites a stack trace to point at the sources, if it does not already. */
+  readonly mapStack?: (stack: string) => string;
   load(step: Step, source: string | undefined): Promise<typeof registered>;
 }
 
@@ -25,7 +27,7 @@ export async function runTests(root: string, step: Step, loader: TestLoader, tri
   const outcomes: TestOutcome[] = [];
   for (const task of tests.tasks) {
     if (trial.untilFailure === true && outcomes.some(({ passed }) => !passed)) break;
-    outcomes.push(outcomeOf(task, await errorOf(task, tests), root, loader.codeFolder));
+    outcomes.push(outcomeOf(task, await errorOf(task, tests), root, loader));
   }
   for (const hook of tests.afterTheLast) await hook();
   return { step: step.number, tests: outcomes, printed: '' };
@@ -45,7 +47,7 @@ async function errorOf(task: Task, { afterEachTest }: typeof registered): Promis
   return errors;
 }
 
-function outcomeOf({ name }: Task, errors: readonly [error?: unknown], root: string, code = 'solutions'): TestOutcome {
+function outcomeOf({ name }: Task, errors: readonly [error?: unknown], root: string, loader: TestLoader): TestOutcome {
   const further = name.startsWith(FURTHER);
   const about = { title: further ? name.slice(FURTHER.length) : name, further };
   if (errors.length === 0) return { ...about, passed: true };
@@ -53,7 +55,9 @@ function outcomeOf({ name }: Task, errors: readonly [error?: unknown], root: str
   // Leave these to Vitest, which has its own formatting for thrown non-errors.
   if (!(error instanceof Error)) throw new TypeError('a value other than an Error was thrown');
   const place = [...causes(error as VitestError)]
-    .map(({ stack = '' }) => placeIn(stack, join(root, code), root))
+    .map(({ stack = '' }) =>
+      placeIn(loader.mapStack?.(stack) ?? stack, join(root, loader.codeFolder ?? 'solutions'), root),
+    )
     .find((found) => found !== undefined);
   return { ...about, passed: false, ...classify(error as VitestError), place };
 }

@@ -1,7 +1,7 @@
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import type { StepOutcome } from '../tests/outcome.ts';
 import { runTests, type Trial } from './run-tests.ts';
-import { ViteTestLoader } from './vite-test-loader.ts';
+import { createTestLoader } from './test-loader.ts';
 
 export interface Request extends Trial {
   readonly step: number;
@@ -11,12 +11,12 @@ export interface Request extends Trial {
 export interface Answer {
   /** Missing if the run must be repeated in Vitest: a file failed to load, or a non-error was thrown. */
   readonly outcome?: StepOutcome;
-  /** The run changed global state, so this process must not be reused. */
+  /** The run may have changed global state, so this process must not be reused. */
   readonly spent: boolean;
 }
 
-const [root = process.cwd()] = process.argv.slice(2);
-const loader = await ViteTestLoader.open(root);
+const [root = process.cwd()] = process.argv.slice(3);
+const loader = createTestLoader(root);
 const { now } = Date;
 
 /** An aborted test leaves the stub that forbids `Date.now` in place. */
@@ -25,6 +25,5 @@ const isSpent = (): boolean => Date.now !== now;
 process.on('message', async ({ step, env, ...trial }: Request) => {
   Object.assign(process.env, env);
   const outcome = await runTests(root, ALL_STEPS[step - 1]!, loader, trial).catch(() => undefined);
-  process.send!({ outcome, spent: isSpent() } satisfies Answer);
+  process.send!({ outcome, spent: outcome === undefined || isSpent() } satisfies Answer);
 });
-process.send!('ready');

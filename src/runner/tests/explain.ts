@@ -4,7 +4,7 @@ import type { EarlyFailure } from './heartbeat.ts';
 import type { TestOutcome, Trouble } from './outcome.ts';
 import { printable } from '../../terminal/printable.ts';
 import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
-import { type ProcessFailure, classifyExit, classifyTodo } from '../../host/failure/failure.ts';
+import { classifyTodo } from '../../host/failure/failure.ts';
 import { describeError, describeTestFailure } from '../../host/failure/describe.ts';
 
 /** A failure that is told before its run is over. */
@@ -57,10 +57,5 @@ export function doesNotParse({ message = '' }: VitestError): Trouble | undefined
 
 /** Why a child did not finish, in the words of who wrote the code in `file`. */
 export function ended(ending: Ending, file: string): string {
-  return describeTestFailure(failureOf(ending), file, ending.during);
-}
-
-function failureOf({ kind, detail, printed = 0 }: Ending): ProcessFailure {
-  if (kind === 'died') return classifyExit(detail);
-  return kind === 'waits' ? { kind: 'idle' } : { kind: 'timeout', limit: detail, printed };
+  return describeTestFailure(ending.failure, file, ending.during);
 }

@@ -1,11 +1,10 @@
 import { basename } from 'node:path';
-import type { PoolRunnerInitializer, WorkerRequest } from 'vitest/node';
+import type { PoolOptions, PoolRunnerInitializer, WorkerRequest } from 'vitest/node';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { ended } from './explain.ts';
-import { GuardedWorker } from './guarded-worker.ts';
+import { GuardedWorker, superviseVitest, type Ending } from './guarded-worker.ts';
 import { HEARTBEAT_VARIABLE } from './heartbeat.ts';
 import { SKIP_OPEN_BONUS_VARIABLE } from './outcome.ts';
-import { WorkerSource } from './spare-workers.ts';
 
 /** What the children of the pool must find in their environment. */
 export const guardedEnv = { [HEARTBEAT_VARIABLE]: '1', [SKIP_OPEN_BONUS_VARIABLE]: '1' };
@@ -15,32 +14,23 @@ export const guardedEnv = { [HEARTBEAT_VARIABLE]: '1', [SKIP_OPEN_BONUS_VARIABLE
  * child that is stopped when code does not come back. Vitest reports what is told here as an error.
  */
 export function guardedPool(folder: string): PoolRunnerInitializer {
-  const workers = new WorkerSource();
-  return {
-    name: 'rumor-has-it',
-    createPoolWorker: (recipe) => {
-      workers.configure(recipe);
-      return new ReportingWorker(workers, folder);
-    },
-  };
+  return { name: 'rumor-has-it', createPoolWorker: (pool) => new ReportingWorker(pool, folder) };
 }
 
 class ReportingWorker extends GuardedWorker {
   #file = 'the code';
   readonly #folder: string;
 
-  constructor(workers: WorkerSource, folder: string) {
-    super(workers, {
-      onBusy: () => undefined,
-      onEnding: (ending) => this.giveUp(new Error(ended(ending, this.#file))),
-      onPrinted: (text) => process.stdout.write(text),
-      onEarly: () => undefined,
-    });
+  constructor(pool: PoolOptions, folder: string) {
+    super(() => superviseVitest(pool).take());
+    this.on('ending', (ending: Ending) => this.reply('testfileFinished', new Error(ended(ending, this.#file))));
     this.#folder = folder;
   }
 
   override send(message: WorkerRequest): void {
     if (message.type === 'run') this.#file = this.#nameOf(message.context.files[0]?.filepath ?? '');
+    // Vitest itself forwards `console`. This is what bypassed it.
+    if (message.type === 'stop' && this.printed !== '') process.stdout.write(this.printed);
     super.send(message);
   }
 

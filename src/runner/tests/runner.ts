@@ -1,6 +1,6 @@
 import { join, relative, resolve } from 'node:path';
 import { Writable } from 'node:stream';
-import type { TestCase, TestModule, Vitest } from 'vitest/node';
+import type { PoolOptions, TestCase, TestModule, Vitest } from 'vitest/node';
 import { codeFrom } from './code-plugin.ts';
 import { placeAmong, placeIn, type Place } from '../../course/source/stack-location.ts';
 import { markerProblems } from '../../course/content/gaps.ts';
@@ -10,9 +10,9 @@ import { readIfThere } from '../../platform/fs/files.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { causes, doesNotParse, early, ended, type VitestError, classify } from './explain.ts';
 import { missingExportIn } from './exports.ts';
-import { GuardedWorker, type Ending } from './guarded-worker.ts';
-import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyFailure, type EarlyPass } from './heartbeat.ts';
-import { WorkerSource } from './spare-workers.ts';
+import { GuardedWorker, superviseVitest, type Ending, type WorkerOptions } from './guarded-worker.ts';
+import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyPass } from './heartbeat.ts';
+import type { Child, Supervisor } from '../supervisor.ts';
 import { printable } from '../../terminal/printable.ts';
 import { FURTHER, holds, isDone, isWaiting, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
 import { ownTestsOf, ownTestSources } from '../../course/source/own-test-files.ts';
@@ -76,23 +76,18 @@ export interface RunOptions {
   readonly signal?: AbortSignal;
 }
 
-/** What the workers of the run under way have told. */
-interface Happened {
-  endings: Ending[];
-  printed: string;
-  worker: GuardedWorker | undefined;
-  onEarly: (sign: EarlyFailure | EarlyPass) => void;
-  onBusy: () => void;
-  /** A cancelled run is under way until Vitest has noticed. */
-  state: 'idle' | 'running' | 'cancelled';
+/** The run of one test file. A cancelled run continues until Vitest has noticed. */
+interface FileRun extends RunOptions, WorkerOptions {
+  worker?: GuardedWorker;
+  isCancelled?: boolean;
 }
 
 interface FileResult {
   readonly module: TestModule | undefined;
   readonly unhandledErrors: readonly unknown[];
+  readonly ending: Ending | undefined;
+  readonly printed: string;
 }
-
-const MOST_PRINTED = 20_000;
 
 const WARM_START = new URL('warm-start.js', import.meta.url).href;
 
@@ -101,32 +96,29 @@ export class TestRunner {
   readonly #root: string;
   readonly #code: string;
   readonly #secondOpinion: SecondOpinion | undefined;
-  readonly #vitest: Vitest;
-  readonly #workers: WorkerSource;
-  readonly #happened: Happened;
-  readonly #standIns: Map<string, string>;
+  readonly #ahead: RunnerOptions['ahead'];
+  readonly #standIns = new Map<string, string>();
+  #vitest!: Vitest;
+  /** Undefined until the first run, when Vitest says how to start its workers. */
+  #supervisor: Supervisor | undefined;
+  #current: FileRun | undefined;
   /** What stood in each file when it was last run. */
   readonly #run = new Map<string, string | undefined>();
 
-  private constructor(options: RunnerOptions, vitest: Vitest, workers: WorkerSource, happened: Happened, standIns: Map<string, string>) {
+  private constructor(options: RunnerOptions) {
     this.#root = options.root;
     this.#code = options.code;
     this.#secondOpinion = options.secondOpinion;
-    this.#vitest = vitest;
-    this.#workers = workers;
-    this.#happened = happened;
-    this.#standIns = standIns;
+    this.#ahead = options.ahead;
   }
 
   static async open(options: RunnerOptions): Promise<TestRunner> {
     const { root, code } = options;
-    const standIns = new Map<string, string>();
+    const runner = new TestRunner(options);
     const betweenRuns = options.ahead === 'between runs';
-    const workers = new WorkerSource({ refillsAtOnce: options.ahead === true, preload: betweenRuns ? WARM_START : undefined });
-    const happened: Happened = { endings: [], printed: '', worker: undefined, onEarly: () => undefined, onBusy: () => undefined, state: 'idle' };
     // Vitest takes longer to load than most commands take to run, and many never need it.
     const { createVitest } = await import('vitest/node');
-    const vitest = await createVitest(
+    runner.#vitest = await createVitest(
       'test',
       {
         root,
@@ -138,28 +130,27 @@ export class TestRunner {
         disableConsoleIntercept: true,
         maxWorkers: 1,
         env: { [HEARTBEAT_VARIABLE]: '1' },
-        pool: {
-          name: 'rumor-has-it',
-          createPoolWorker: (recipe) => {
-            workers.configure(recipe);
-            const worker = new GuardedWorker(workers, {
-              onBusy: () => happened.onBusy(),
-              onEnding: (ending) => void happened.endings.push(ending),
-              onPrinted: (text) => print(happened, text),
-              onEarly: (sign) => happened.onEarly(sign),
-            });
-            happened.worker = worker;
-            // Cancelled before there was anything to stop.
-            if (happened.state === 'cancelled') void worker.stop();
-            return worker;
-          },
-        },
+        pool: { name: 'rumor-has-it', createPoolWorker: (pool) => runner.#createWorker(pool) },
       },
-      { plugins: [codeFrom(root, code, standIns)], logLevel: 'silent', server: { watch: null } },
+      { plugins: [codeFrom(root, code, runner.#standIns)], logLevel: 'silent', server: { watch: null } },
       // Vitest hides the cursor, among other things. The terminal is ours.
       { stdout: nowhere(), stderr: nowhere() },
     );
-    return new TestRunner(options, vitest, workers, happened, standIns);
+    return runner;
+  }
+
+  #createWorker(pool: PoolOptions): GuardedWorker {
+    const run = this.#current!;
+    this.#supervisor ??= superviseVitest(pool, this.#ahead === 'between runs' ? ['--import', WARM_START] : []);
+    const takeChild = (): Child => {
+      const child = this.#supervisor!.take(run.isBackground);
+      if (this.#ahead === true && run.isCancelled !== true) this.prepare();
+      return child;
+    };
+    run.worker = new GuardedWorker(takeChild, run);
+    // The run was cancelled before there was anything to stop.
+    if (run.isCancelled === true) void run.worker.stop();
+    return run.worker;
   }
 
   /** Runs the tests of one step. */
@@ -200,11 +191,10 @@ export class TestRunner {
     options.signal?.throwIfAborted();
     this.#standIn(step, options.source);
     this.#forgetChanged(step);
-    this.#happened.onBusy = options.onBusy ?? (() => undefined);
     const cause =
       this.#missingExport(step, options.source) ?? this.#promiseIn(step) ?? strayCopyProblem(this.#root, this.#code, step);
     let told: readonly string[] = [];
-    this.#happened.onEarly = (sign) => {
+    const onEarly: WorkerOptions['onEarly'] = (sign) => {
       if (sign.rumorHasIt === 'pass') {
         told = sign.tests;
         options.onPass?.(passed(step, sign));
@@ -213,13 +203,12 @@ export class TestRunner {
       else if (cause === undefined) options.onFailure?.(early(sign));
     };
     const file = slashed(resolve(this.#root, 'test', `${step.folder}.test.ts`));
-    const { module, unhandledErrors } = await this.#runFile(step, file, options);
+    const result = await this.#runFile(step, file, { ...options, onEarly });
+    const { module, ending, printed } = result;
     const tests = module === undefined ? [] : [...module.children.allTests()].map((test) => this.#outcomeOf(test, told));
-    const printed = printable(this.#happened.printed);
-    const ending = this.#happened.endings[0];
     if (ending !== undefined && isOfFurther(ending, tests)) return { step: step.number, tests: withEnding(tests, ending), printed };
     const failed = tests.some((test) => !test.passed && !test.further);
-    const trouble = this.#troubleOf(step, module, unhandledErrors) ?? (failed ? cause : undefined);
+    const trouble = this.#troubleOf(step, result) ?? (failed ? cause : undefined);
     return { step: step.number, tests, printed, trouble };
   }
 
@@ -230,8 +219,6 @@ export class TestRunner {
     this.#standIn(step, options.source ?? (partial !== undefined && isBegun(partial) ? partial.completed : undefined));
     this.#forgetChanged(step);
     for (const file of ownTestSources(code, step)) this.invalidate(file);
-    this.#happened.onBusy = options.onBusy ?? (() => undefined);
-    this.#happened.onEarly = () => undefined;
     const files = ownTestsOf(code, step);
     const tests: OwnTest[] = [];
     let printed = '';
@@ -239,14 +226,13 @@ export class TestRunner {
       options.signal?.throwIfAborted();
       const result = await this.#runFile(step, slashed(join(code, step.folder, name)), options);
       tests.push(...this.#ownTestsIn(printable(name), result));
-      printed += this.#happened.printed;
+      printed += result.printed;
     }
-    return { files, tests, printed: printable(printed) };
+    return { files, tests, printed };
   }
 
-  #ownTestsIn(name: string, { module, unhandledErrors }: FileResult): OwnTest[] {
+  #ownTestsIn(name: string, { module, unhandledErrors, ending }: FileResult): OwnTest[] {
     const broken = { id: name, title: name, state: 'broken' } as const;
-    const ending = this.#happened.endings[0];
     if (ending !== undefined) return [{ ...broken, message: printable(ended(ending, name)) }];
     const suites = module === undefined ? [] : [module, ...module.children.allSuites()];
     const error = (suites.flatMap((suite) => suite.errors())[0] ?? unhandledErrors[0]) as VitestError | undefined;
@@ -259,23 +245,20 @@ export class TestRunner {
       .map((test) => ownTestOf(test, (thrown) => this.#placeOf(thrown)));
   }
 
-  async #runFile(step: Step, file: string, options: RunOptions): Promise<FileResult> {
+  async #runFile(step: Step, file: string, options: RunOptions & WorkerOptions): Promise<FileResult> {
     const { config } = this.#vitest.getRootProject();
     config.env = { [HEARTBEAT_VARIABLE]: '1', ...(options.patience === undefined ? {} : { [PATIENCE_VARIABLE]: String(options.patience) }), ...options.env };
     config.bail = options.untilFailure === true ? 1 : 0;
-    this.#happened.endings = [];
-    this.#happened.worker = undefined;
-    this.#happened.printed = '';
     const testNamePattern = options.only === undefined ? undefined : new RegExp(`^${escaped(options.only)}$`);
     const specification = this.#vitest.getRootProject().createSpecification(file, { testNamePattern });
     const exitCode = process.exitCode;
     this.#readAhead(step);
-    this.#workers.isBackground = options.isBackground === true;
-    this.#happened.state = 'running';
+    const run: FileRun = { ...options };
+    this.#current = run;
     const cancel = (): void => this.cancel();
     options.signal?.addEventListener('abort', cancel);
     const result = await this.#vitest.runTestSpecifications([specification]).finally(() => {
-      this.#happened.state = 'idle';
+      this.#current = undefined;
       options.signal?.removeEventListener('abort', cancel);
     });
     process.exitCode = exitCode;
@@ -283,19 +266,19 @@ export class TestRunner {
     await new Promise(setImmediate);
     options.signal?.throwIfAborted();
     const module = result.testModules.find(({ moduleId }) => slashed(moduleId) === file);
-    return { module, unhandledErrors: result.unhandledErrors };
+    return { module, unhandledErrors: result.unhandledErrors, ending: run.worker?.ending, printed: printable(run.worker?.printed ?? '') };
   }
 
   /** Ends the run under way, whose answer is then worth nothing. */
   cancel(): void {
-    if (this.#happened.state === 'idle') return;
-    this.#happened.state = 'cancelled';
-    void this.#happened.worker?.stop();
+    if (this.#current === undefined) return;
+    this.#current.isCancelled = true;
+    void this.#current.worker?.stop();
   }
 
   /** Starts a spare process for the next run, unless there is one. */
   prepare(): void {
-    this.#workers.refill();
+    this.#supervisor?.prepare();
   }
 
   /** Reads the step's file while its child starts, which would have to wait for it. What is wrong with it, the child is told. */
@@ -322,11 +305,11 @@ export class TestRunner {
   /** Ends every child at once. Nothing can be run afterwards. */
   abandon(): void {
     this.cancel();
-    this.#workers.close();
+    this.#supervisor?.close();
   }
 
   async close(): Promise<void> {
-    this.#workers.close();
+    this.#supervisor?.close();
     await this.#vitest.close();
   }
 
@@ -359,11 +342,10 @@ export class TestRunner {
     return promiseIn(readIfThere(resolve(this.#root, this.#code, fileOf(step))) ?? '', this.#nameOf(step));
   }
 
-  #troubleOf(step: Step, module: TestModule | undefined, unhandled: readonly unknown[]): Trouble | undefined {
-    const ending = this.#happened.endings[0];
+  #troubleOf(step: Step, { module, unhandledErrors, ending }: FileResult): Trouble | undefined {
     const file = this.#nameOf(step);
     if (ending !== undefined) return { message: ended(ending, file), ...(ending.during === undefined ? {} : { stopped: true }) };
-    const error = (module?.errors()[0] ?? unhandled[0]) as VitestError | undefined;
+    const error = (module?.errors()[0] ?? unhandledErrors[0]) as VitestError | undefined;
     if (error === undefined) return undefined;
     const unreadable = findUnreadableStep(this.#root, this.#code, step, this.#standIns);
     const known = unreadable ?? unreadableTests(this.#root, step) ?? doesNotParse(error);
@@ -419,9 +401,4 @@ function escaped(text: string): string {
 
 function nowhere(): Writable {
   return new Writable({ write: (_chunk, _encoding, done) => done() });
-}
-
-function print(happened: Happened, text: string): void {
-  const room = MOST_PRINTED - happened.printed.length;
-  if (room > 0) happened.printed += text.slice(0, room);
 }

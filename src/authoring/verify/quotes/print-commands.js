@@ -2,9 +2,8 @@
 // Runs the CLI commands that the parent process sends, and prints a delimiter after the output of each.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { register } from 'tsx/esm/api';
+import '../../../platform/loader/register.js';
 
-register();
 const [root, end] = /** @type {[string, string]} */ (process.argv.slice(2));
 const { runPolitely } = await import(pathToFileURL(join(root, 'src', 'cli', 'cli.ts')).href);
 

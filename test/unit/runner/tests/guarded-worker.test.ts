@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
 import { GuardedWorker, type Ending } from '../../../../src/runner/tests/guarded-worker.ts';
-import type { WorkerSource } from '../../../../src/runner/tests/spare-workers.ts';
+import { Child } from '../../../../src/runner/supervisor.ts';
 
 type Asked = Parameters<GuardedWorker['send']>[0];
 
@@ -20,8 +20,8 @@ async function workerWith() {
     stdio: [null, stdout, null, null, watch],
   });
   const endings: Ending[] = [];
-  const workers = { take: () => child as unknown as ChildProcess } as unknown as WorkerSource;
-  const worker = new GuardedWorker(workers, { onBusy: () => undefined, onEnding: (ending) => endings.push(ending), onPrinted: () => undefined, onEarly: () => undefined });
+  const worker = new GuardedWorker(() => new Child(child as unknown as ChildProcess));
+  worker.on('ending', (ending) => endings.push(ending));
   await worker.start();
   const told: string[] = [];
   for (const event of ['message', 'error', 'exit']) {
@@ -38,7 +38,7 @@ test('a child that is killed while something is sent to it fails and ends; Vites
   await worker.stop();
   child.emit('error', new Error('write EPIPE'));
   child.emit('exit', null, 'SIGKILL');
-  expect(told).toEqual(['started', 'error']);
+  expect(told).toEqual(['started', 'exit']);
 });
 
 test('a child that ends before it has said anything is not waited for', async () => {
@@ -46,7 +46,7 @@ test('a child that ends before it has said anything is not waited for', async ()
   ask('start', 'run');
   child.emit('exit', 1, null);
   expect(told).toEqual(['started', 'exit']);
-  expect(endings).toEqual([{ kind: 'died', during: undefined, detail: 'exit code 1' }]);
+  expect(endings).toEqual([{ during: undefined, failure: { kind: 'exited', exit: 'exit code 1' } }]);
 });
 
 test('Vitest waits a minute for a child to start; here it may take longer, and is asked to run when it has', async () => {
@@ -69,7 +69,7 @@ test('what the second thread says is believed after what the first one said befo
   secondThread({ cpu: 100, idle: 0 });
   secondThread({ verdict: 'endless', patience: 2000, printed: 7 });
   setImmediate(() => child.emit('message', { rumorHasIt: 'heartbeat', test: 'a test' }));
-  await expect.poll(() => endings).toEqual([{ kind: 'endless', during: 'a test', detail: '2 s', printed: 7 }]);
+  await expect.poll(() => endings).toEqual([{ during: 'a test', failure: { kind: 'timeout', limit: '2 s', printed: 7 } }]);
   expect(killed).toEqual(['SIGKILL']);
 });
 
