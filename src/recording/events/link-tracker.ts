@@ -80,11 +80,14 @@ export class LinkTracker {
     }
     // `causeOf` has already taken a message that this node received.
     if (event.type === 'delivered' && to === this.#node) return;
-    const { detail } = this.#take(message, from, to) ?? {};
+    const { detail, id } = this.#take(message, from, to) ?? {};
     if (detail === undefined) return;
     if (event.type === 'delivered') {
       const time = timeOf({ round: event.round, offset: event.at % ROUND });
-      detail.fate = detail.fate === IN_FLIGHT ? `arrived in ${time}` : `${detail.fate}, and again in ${time}`;
+      // The first copy of a duplicated message may have been lost.
+      const isFirst = detail.fate === IN_FLIGHT || detail.lostTo !== undefined;
+      const fate = isFirst ? `arrived in ${time}` : `${detail.fate}, and again in ${time}`;
+      Object.assign(detail, { fate, lostTo: undefined, link: { node: to, id } });
     } else if (detail.fate === IN_FLIGHT) {
       Object.assign(detail, { fate: `lost: ${describeLoss(event.reason, from, to)}`, lostTo: to, link: undefined });
     }

@@ -46,3 +46,14 @@ test('a bundled command follows each edit of its source, and runs in the folder 
   writeFileSync(steps, original);
   expect(await list(root)).toMatch(/Peer selection +not started/);
 });
+
+test('a cached file is compiled again when its source changes', () => {
+  const root = workshopCopy();
+  const file = join(root, 'src/cached.ts');
+  const register = pathToFileURL(join(root, 'src/platform/loader/register.js')).href;
+  const printed = [1, 2, 1].map((value) => {
+    writeFileSync(file, `process.stdout.write('${value}' as string);`);
+    return spawnSync(process.execPath, ['--import', register, file], { encoding: 'utf8' }).stdout;
+  });
+  expect(printed).toEqual(['1', '2', '1']);
+});
