@@ -73,7 +73,7 @@ export async function showLive(options: LiveOptions): Promise<void> {
       }
       hand.press(key);
       draw();
-    });
+    }, { canSuspend: false });
   });
   clearInterval(timer);
   screen.close();

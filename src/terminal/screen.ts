@@ -1,7 +1,7 @@
 import type { Host, Output } from './io.ts';
 import type { Line, Size, Style } from './line.ts';
 import { showsBlanks, type Painter } from './paint.ts';
-import { ENDINGS, signalSelf } from './signals.ts';
+import { ENDINGS, RESUMED, signalSelf, SUSPENDING } from './signals.ts';
 import { isSimple } from './width.ts';
 
 const CSI = '\x1b[';
@@ -48,6 +48,7 @@ export function openScreen({ output, paint, host, writeNow, onResize, onClose }:
   let shown: readonly Line[] = [];
   let waiting: readonly Line[] | undefined;
   let open = true;
+  let isPaused = false;
 
   const draw = (lines: readonly Line[]): void => {
     if (!open) return;
@@ -80,9 +81,13 @@ export function openScreen({ output, paint, host, writeNow, onResize, onClose }:
     writeNow(LEAVE);
   };
   const unguard = guard(host, close, {
-    pause: () => writeNow(LEAVE),
+    pause: () => {
+      isPaused = true;
+      writeNow(LEAVE);
+    },
     resume: () => {
-      output.write(ENTER);
+      if (isPaused) output.write(ENTER);
+      isPaused = false;
       resized();
     },
   });
@@ -95,6 +100,10 @@ export function openScreen({ output, paint, host, writeNow, onResize, onClose }:
 
 /** Calls `close` however the process ends; a signal is passed on, unless somebody else takes it. */
 function guard(host: Host, close: () => void, stop: { pause(): void; resume(): void }): () => void {
+  const onStop = (): void => {
+    stop.pause();
+    host.kill(host.pid, 'SIGSTOP');
+  };
   const listeners: [string, () => void][] = [
     ['exit', close],
     ['uncaughtExceptionMonitor', close],
@@ -105,11 +114,20 @@ function guard(host: Host, close: () => void, stop: { pause(): void; resume(): v
         if (host.listenerCount(signal) === 0) signalSelf(signal, host);
       },
     ]),
+    ['SIGTSTP', onStop],
     [
-      'SIGTSTP',
+      SUSPENDING,
       () => {
+        // A process that listens for the signal is not stopped by it.
+        host.off('SIGTSTP', onStop);
         stop.pause();
-        host.kill(host.pid, 'SIGSTOP');
+      },
+    ],
+    [
+      RESUMED,
+      () => {
+        host.on('SIGTSTP', onStop);
+        stop.resume();
       },
     ],
     ['SIGCONT', stop.resume],

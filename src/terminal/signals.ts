@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { constants } from 'node:os';
-import type { Host } from './io.ts';
+import type { Host, Input } from './io.ts';
 
 /** The signals that ask a program to end. SIGBREAK is Ctrl+Break. */
 export const ENDINGS = ['SIGINT', 'SIGTERM', 'SIGHUP', process.platform === 'win32' ? 'SIGBREAK' : 'SIGQUIT'] as const;
@@ -17,6 +17,23 @@ export function signalSelf(signal: NodeJS.Signals, host: Host = process): void {
     if (host.listenerCount(signal) > 0) host.emit(signal, signal);
     else host.exit(exitCodeOf(signal));
   }
+}
+
+/** The events that `suspend` emits on the process, before it stops and after it continues. */
+export const SUSPENDING = 'rumor-has-it:suspending';
+export const RESUMED = 'rumor-has-it:resumed';
+
+/**
+ * Does what Ctrl+Z does outside raw mode, and returns after `fg`. The whole process group stops, because the shell
+ * waits for npm. Without a shell that could resume the group, the system ignores the signal.
+ */
+export function suspend(input: Input): void {
+  const events: NodeJS.EventEmitter = process;
+  events.emit(SUSPENDING);
+  input.setRawMode?.(false);
+  process.kill(0, 'SIGTSTP');
+  input.setRawMode?.(true);
+  events.emit(RESUMED);
 }
 
 export function exitCodeOf(signal: NodeJS.Signals): number {

@@ -15,7 +15,10 @@ export async function untilQuit(onKey: (key: string) => void): Promise<void> {
   await new Promise<void>((quit) => {
     for (const signal of ENDINGS) process.once(signal, quit);
     if (!displayOf({ plain: false }).keys) return;
-    stopListening = listenToKeys(process.stdin, (key) => (QUIT.includes(key) ? quit() : onKey(key)));
+    // A stray Ctrl+Z must not stop a class.
+    stopListening = listenToKeys(process.stdin, (key) => (QUIT.includes(key) ? quit() : onKey(key)), {
+      canSuspend: false,
+    });
   });
   stopListening();
 }
