@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { onlyStep } from '../../course/content/pick-step.ts';
 import { STATE_FILE } from '../../learner/progress/store.ts';
 import { hintsOf, whyOf } from '../../course/content/hints.ts';
-import { focusHints, loadProgress, saveProgress } from '../../learner/progress/store.ts';
+import { focusHints, loadProgress, orCurrentStep, saveProgress } from '../../learner/progress/store.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
 import { lookAt, standingsOf } from '../../learner/progress/standing.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -21,10 +21,10 @@ const wrapped = (text: string): string => text.split('\n').flatMap((each) => wra
 export const hint: Command = {
   name: 'hint',
   summary: 'Show the next hint for a step, or notes on the solution once the step is done.',
-  usage: '<step>',
+  usage: '[step]',
   flags: { again: { type: 'boolean', help: 'repeat the hints you have seen without revealing a new one' } },
   async run(args) {
-    const step = onlyStep(args.positionals, ALL_STEPS);
+    const step = onlyStep(orCurrentStep(ROOT, args.positionals), ALL_STEPS);
     if (!existsSync(join(ROOT, 'steps', step.folder))) refuseMisnamed(ROOT, step);
     const file = join(ROOT, STATE_FILE);
     const { progress: saved, found, writable } = loadProgress(file);

@@ -4,6 +4,7 @@ import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { STATE_FILE } from '../../learner/progress/store.ts';
 import { describeOffer, lookAt, offeredSteps, type Tested } from '../../learner/progress/standing.ts';
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
+import { reusableResults, saveResults } from '../../learner/progress/listed-results.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { announceRenumbering } from '../../learner/progress/renumbered-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -15,7 +16,7 @@ import { rootCause } from '../../course/source/diagnosis.ts';
 
 export const list: Command = {
   name: 'list',
-  summary: 'Test all steps and show your progress.',
+  summary: 'Show your progress, testing the steps that have changed.',
   usage: '[flags]',
   flags: { code: codeFlag },
   async run(args) {
@@ -24,9 +25,13 @@ export const list: Command = {
     announceRenumbering(ROOT);
     const files = lookAt(ROOT, folder);
     const tested: Record<number, Tested> = {};
+    const results = reusableResults(ROOT, files, loadProgress(join(ROOT, STATE_FILE)).progress.tested);
+    for (const [step, { summary, ...result }] of results) tested[step] = result;
     const unreadable = new Set<string>();
-    for await (const { step, far, outcome } of lookThrough(ROOT, folder, files, createSandboxCheck(folder))) {
+    for await (const { step, far, outcome } of lookThrough(ROOT, folder, files, createSandboxCheck(folder), results)) {
       if (outcome !== undefined) tested[step.number] = { of: files[ALL_STEPS.indexOf(step)]!.fingerprint, passed: isDone(outcome) };
+      // If the tests could not run, the cause may be outside the files.
+      if (outcome !== undefined && outcome.trouble === undefined) results.set(step.number, { ...tested[step.number]!, summary: far });
       // The file that cannot be read may be a helper or a test, so the row does not name the step's own.
       const trouble = outcome?.trouble;
       const kind = trouble?.diagnosis && rootCause(trouble.diagnosis).kind;
@@ -38,6 +43,7 @@ export const list: Command = {
     for (const sentence of unreadable) process.stdout.write(`\n${sentence}\n`);
     const offers = offeredSteps(files).map(describeOffer);
     if (offers.length > 0) process.stdout.write(`\n${offers.join('\n')}\n`);
+    if (code === 'steps' && results.size > 0) saveResults(ROOT, results);
     if (code === 'steps') remember(tested);
     return 0;
   },

@@ -1,5 +1,6 @@
 import { relative, resolve } from 'node:path';
 import { codeFlag } from '../../course/source/code-folder.ts';
+import { orCurrentStep } from '../../learner/progress/store.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { record, type RecordedRun } from '../../runner/playback/record.ts';
@@ -17,7 +18,7 @@ import { strayCopyProblem } from '../../runner/tests/source-problems.ts';
 export const play: Command = {
   name: 'play',
   summary: "Simulate a step's code and visualize the run.",
-  usage: '<step> [flags]',
+  usage: '[step] [flags]',
   flags: {
     ...RUN_FLAGS,
     ...LEVEL_FLAGS,
@@ -40,7 +41,7 @@ export const play: Command = {
   async run(args) {
     const [plain, trace] = [args.on('plain'), args.on('json')];
     if (trace && plain) throw new UsageError('--json and --plain cannot be used together');
-    const { request, spot } = wantedRun(args, args.text('code') ?? 'steps', { allowRecorded: true });
+    const { request, spot } = wantedRun({ ...args, positionals: orCurrentStep(ROOT, args.positionals) }, args.text('code') ?? 'steps', { allowRecorded: true });
     const about = args.wholeNumber('about', 0, request.scenario.nodes - 1);
     if (about !== undefined && spot.node === undefined) throw new UsageError('--about needs --node N');
     const files = filesOf(args);

@@ -11,7 +11,7 @@ import { checkLanguage } from '../../learner/language/check-language.ts';
 import { aroundResult } from '../../learner/language/problem-lines.ts';
 import { lookAt, standingOf } from '../../learner/progress/standing.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
-import { loadProgress, STATE_FILE } from '../../learner/progress/store.ts';
+import { loadProgress, orCurrentStep, STATE_FILE } from '../../learner/progress/store.ts';
 import { record } from '../../runner/playback/record.ts';
 import { showRun } from '../../runner/playback/show-run.ts';
 import { displayOf } from '../../terminal/display.ts';
@@ -25,21 +25,17 @@ import { renderVerdict, tellBrokenEarlier } from '../../runner/tests/render-outc
 export const step: Command = {
   name: 'step',
   summary: "Run a step's tests and simulation once.",
-  usage: '<step> [flags]',
+  usage: '[step] [flags]',
   flags: {
     code: codeFlag,
-    debug: { type: 'boolean', help: 'run only the first failing test under the attached debugger, as F5 does in VS Code (default: the current step)' },
+    debug: { type: 'boolean', help: 'run only the first failing test under the attached debugger, as F5 does in VS Code' },
     plain: { type: 'boolean', help: 'print one line per round instead of redrawing the screen' },
   },
   examples: ['node rumor step 3', 'node rumor step 3 --code solutions'],
   async run(args) {
     announceRenumbering(ROOT);
-    if (args.on('debug')) {
-      const { current } = loadProgress(join(ROOT, STATE_FILE)).progress;
-      const chosen = args.positionals.length === 0 ? ALL_STEPS[current - 1]! : onlyStep(args.positionals, ALL_STEPS);
-      return (await debugFirstFailure(chosen, codeFolder(args.text('code') ?? 'steps', chosen))) ? 0 : 1;
-    }
-    const wanted = onlyStep(args.positionals, ALL_STEPS);
+    const wanted = onlyStep(orCurrentStep(ROOT, args.positionals), ALL_STEPS);
+    if (args.on('debug')) return (await debugFirstFailure(wanted, codeFolder(args.text('code') ?? 'steps', wanted))) ? 0 : 1;
     const done = await showStep(wanted, args.text('code') ?? 'steps', { plain: args.on('plain') });
     if (args.text('code') === undefined) syncHistory(ROOT);
     return done ? 0 : 1;

@@ -20,12 +20,20 @@ const IMPORT = new RegExp(String.raw`(?:${STATEMENT.source}|\bawait import\(\s*)
 /** The learner's helper files that a step imports, directly or transitively. They may not exist. */
 export function helpersOf(folder: string, step: Step, within = folder): string[] {
   const stepFiles = ALL_STEPS.map((each) => resolve(folder, fileOf(each)));
-  const files = new Set([resolve(folder, fileOf(step))]);
+  return importsOf(
+    resolve(folder, fileOf(step)),
+    (path) => path.startsWith(resolve(within) + sep) && !stepFiles.includes(path),
+  );
+}
+
+/** The files that `entry` imports, directly or through files that `isFollowed` accepts. */
+export function importsOf(entry: string, isFollowed: (path: string) => boolean): string[] {
+  const files = new Set([entry]);
   for (const file of files) {
     if (!isFile(file)) continue;
     for (const [, name = ''] of withoutComments(decode(readFileSync(file))).matchAll(IMPORT)) {
       const path = resolveImport(resolve(dirname(file), name));
-      if (path.startsWith(resolve(within) + sep) && !stepFiles.includes(path)) files.add(path);
+      if (isFollowed(path)) files.add(path);
     }
   }
   return [...files].slice(1);

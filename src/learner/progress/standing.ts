@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { knownStarters } from '../../course/source/edition.ts';
-import { helpersOf } from '../../course/source/imported-files.ts';
-import { earlierSolutionsOf } from '../../course/content/material.ts';
+import { importsOf } from '../../course/source/imported-files.ts';
+import { earlierSolutionsOf, filesIn } from '../../course/content/material.ts';
 import { isCopyOf } from '../../course/source/starter-origin.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ALL_STEPS, fileOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
@@ -63,17 +63,36 @@ export function standingsOf(files: readonly Written[], tested: Readonly<Record<n
 
 /** Reads the files of all steps in the folder `code`. */
 export function lookAt(root: string, code: string): Written[] {
-  const hash = createHash('sha256');
+  const hash = createHash('sha256').update(testEnvironment(root));
+  const hashed = new Set<string>();
   let allReference = true;
   return ALL_STEPS.map((step) => {
-    const text = read(resolve(root, code, fileOf(step)));
+    const path = resolve(root, code, fileOf(step));
+    const text = read(path);
     const { file, isReference } = classify(root, step, text);
     allReference &&= isReference;
     hash.update(`${text ?? ''}\0`);
-    for (const helper of helpersOf(resolve(root, code), step)) hash.update(`${read(helper) ?? ''}\0`);
+    hashed.add(path);
+    for (const imported of importsOf(path, (each) => !hashed.has(each))) hash.update(`${read(imported) ?? ''}\0`);
     const tests = read(resolve(root, 'test', `${step.folder}.test.ts`)) ?? '';
     return { fingerprint: hash.copy().update(tests).digest('hex').slice(0, 16), file, allReference };
   });
+}
+
+/** The code that all step tests share. It changes with an upgrade or a `git pull`, so it is read once per process. */
+const SHARED_BY_TESTS = ['test/support', 'test/setup', 'src/sim', 'src/sim/clients', 'src/host/node', 'src/course/challenge'];
+const environments = new Map<string, string>();
+
+function testEnvironment(root: string): string {
+  if (!environments.has(root)) {
+    // Code that needs a newer Node passes only there.
+    const hash = createHash('sha256').update(process.versions.node.split('.')[0]!);
+    for (const folder of SHARED_BY_TESTS) {
+      for (const name of filesIn(root, folder)) hash.update(read(resolve(root, folder, name)) ?? '');
+    }
+    environments.set(root, hash.digest('hex'));
+  }
+  return environments.get(root)!;
 }
 
 interface Classified {

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { FileTrouble, nameOf } from '../../platform/fs/file-errors.ts';
 import { moveFile, replaceFile } from '../../platform/fs/replace-file.ts';
 import { ALL_STEPS, REQUIRED_STEPS } from '../../course/content/steps.ts';
-import type { Tested } from './standing.ts';
+import { lookAt, type Tested } from './standing.ts';
 
 /** Where the workshop keeps what it remembers. Relative to the root; git ignores the folder. */
 export const STATE_FILE = '.workshop/state.json';
@@ -95,6 +96,15 @@ export function saveProgress(file: string, progress: Progress): string | undefin
 export function moveTo(file: string, step: number): boolean {
   const { progress, writable } = loadProgress(file);
   return writable && saveProgress(file, { ...progress, current: step }) === undefined;
+}
+
+/** A command's positional arguments, or else the current step. Without saved progress, that is the last one begun. */
+export function orCurrentStep(root: string, positionals: readonly string[]): readonly string[] {
+  if (positionals.length > 0) return positionals;
+  const { progress, found } = loadProgress(join(root, STATE_FILE));
+  if (found) return [String(progress.current)];
+  const lastBegun = lookAt(root, 'steps').findLastIndex(({ file }) => file === 'own' || file === 'reference') + 1;
+  return [String(Math.max(1, lastBegun))];
 }
 
 function versionOf(text: string): unknown {

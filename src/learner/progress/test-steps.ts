@@ -3,6 +3,7 @@ import { labelOf, type Step } from '../../course/content/steps.ts';
 import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner, type SecondOpinion } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
+import type { ListedResult } from './listed-results.ts';
 import { activeSteps, standingOf, type Written } from './standing.ts';
 import { rootCause } from '../../course/source/diagnosis.ts';
 import { insteadOf, findStrayCopy } from '../../course/source/misplaced-files.ts';
@@ -44,13 +45,15 @@ export interface Far {
 }
 
 /** Looks at all steps. Those that nobody has begun are not tested: all that it would say is that they are not begun. */
-export async function* lookThrough(root: string, code: string, files: readonly Written[], secondOpinion?: SecondOpinion): AsyncGenerator<Far> {
+export async function* lookThrough(root: string, code: string, files: readonly Written[], secondOpinion?: SecondOpinion, known?: ReadonlyMap<number, ListedResult>): AsyncGenerator<Far> {
   const isBegun = ({ number }: Step): boolean => !['starter', 'missing'].includes(files[number - 1]!.file);
-  const tested = testSteps(root, code, activeSteps(files).filter(isBegun), secondOpinion);
+  const tested = testSteps(root, code, activeSteps(files).filter((step) => isBegun(step) && !known?.has(step.number)), secondOpinion);
   try {
     for (const step of activeSteps(files)) {
       const written = files[step.number - 1]!;
-      if (isBegun(step)) {
+      const reused = known?.get(step.number);
+      if (isBegun(step) && reused !== undefined) yield { step, far: reused.summary };
+      else if (isBegun(step)) {
         const [, outcome] = (await tested.next()).value as readonly [Step, StepOutcome];
         yield { step, ...howFar(step, written, outcome), outcome };
       } else yield { step, far: tellUntested(resolve(root, code), step, written) };

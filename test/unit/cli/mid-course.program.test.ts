@@ -1,0 +1,60 @@
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { solutionOf } from '../../../src/course/content/material.ts';
+import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
+import { moveTo, STATE_FILE } from '../../../src/learner/progress/store.ts';
+import { ROOT, rumor } from '../support/cli.ts';
+import { drive, HAS_TERMINAL, workshopCopy } from '../support/terminal.ts';
+
+test('list tests a step again only when its imports or its tests change', async () => {
+  const root = workshopCopy();
+  const [log, helper] = [join(root, 'runs.log'), join(root, 'steps/01-peer-selection/helper.ts')];
+  appendFileSync(
+    join(root, 'test/setup/loading.ts'),
+    `process.getBuiltinModule('fs').appendFileSync(${JSON.stringify(log)}, '.');`,
+  );
+  writeFileSync(join(root, 'steps', fileOf(STEPS[0]!)), "export { selectPeers } from './helper.ts';");
+  const list = async () => {
+    writeFileSync(log, '');
+    const { stdout } = await rumor(['list'], {}, root);
+    return [
+      /selection +(done|\d+ of)/.exec(stdout)?.[1]?.replace(/\d+ of/, 'failing'),
+      readFileSync(log, 'utf8').length,
+    ];
+  };
+  writeFileSync(helper, 'export const selectPeers = () => [];');
+  expect(await list()).toEqual(['failing', 1]);
+  expect(await list()).toEqual(['failing', 0]);
+  writeFileSync(helper, solutionOf(ROOT, STEPS[0]!));
+  expect(await list()).toEqual(['done', 1]);
+  expect(await list()).toEqual(['done', 0]);
+  appendFileSync(join(root, 'test/support/seed.ts'), '// changed');
+  expect(await list()).toEqual(['done', 1]);
+  writeFileSync(join(root, '.workshop/list.json'), '{"1":');
+  expect(await list()).toEqual(['done', 1]);
+});
+
+test.each([['hint', '--again'], ['step'], ['play', '--code', 'solutions']])(
+  '%s uses the current step',
+  async (...args) => {
+    const root = workshopCopy();
+    moveTo(join(root, STATE_FILE), 3);
+    const { stdout } = await rumor(args, {}, root);
+    expect(stdout).not.toBe('');
+    expect(stdout).toBe((await rumor([...args, '3'], {}, root)).stdout);
+  },
+);
+
+test.skipIf(!HAS_TERMINAL)('Ctrl+Z returns the terminal to the shell, and fg resumes watch mode', async () => {
+  const shell = `bash -mc '"$@"; echo suspended; read line; fg' shell`;
+  const watch = drive(workshopCopy(), ['start', '1', '--no-open'], shell);
+  await watch.shows('0 of 1 written');
+  watch.press('\x1a');
+  await watch.shows('suspended');
+  expect(watch.raw()).toMatch(/\x1b\[\?25h\x1b\[\?1049l[^\x1b]*suspended/);
+  watch.press('\r');
+  await expect.poll(() => watch.raw(), { timeout: 600_000 }).toMatch(/suspended[^]*\?1049h/);
+  watch.press('q');
+  expect(await watch.ended).toBe(0);
+});
