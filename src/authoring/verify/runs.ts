@@ -94,7 +94,12 @@ export async function runStep(root: string, step: Step, runners: Runners, option
       }),
     ),
   ]);
-  const tryCode = (source: string): Promise<StepOutcome | undefined> => runners.tryCode(step, source, { [OUTER_SEED]: SEEN_BY_LEARNERS });
+  // Most mistakes in one gap become the same code once that gap is replaced.
+  const tried = new Map<string, Promise<StepOutcome | undefined>>();
+  const tryCode = (source: string): Promise<StepOutcome | undefined> => {
+    if (!tried.has(source)) tried.set(source, runners.tryCode(step, source, { [OUTER_SEED]: SEEN_BY_LEARNERS }));
+    return tried.get(source)!;
+  };
   const withHints = mistakes.flatMap((each) => seen.get(each) ?? []).map(async ({ outcome, ...rest }): Promise<Seen> => {
     const hinted = options.outerSeeds === undefined ? await isHintRight(outcome, rest.mistake.source!, solution, tryCode) : undefined;
     return { ...rest, hinted };

@@ -150,7 +150,11 @@ function dispatch(
 function deepCopy<T>(value: T): T {
   if (Array.isArray(value)) return value.map(deepCopy) as T;
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, deepCopy(field)])) as T;
+  const copy = { ...value };
+  for (const name in copy) {
+    if (typeof copy[name] === 'object') copy[name] = deepCopy(copy[name]);
+  }
+  return copy;
 }
 
 /** Lets `NodeCaller` validate effects without performing them. The search schedules them itself. */

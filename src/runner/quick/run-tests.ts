@@ -33,12 +33,12 @@ export async function runTests(root: string, step: Step, loader: TestLoader, tri
   return { step: step.number, tests: outcomes, printed: '' };
 }
 
-/** Runs a test and its `afterEach` hooks, and returns the first error. */
-async function errorOf(task: Task, { afterEachTest }: typeof registered): Promise<readonly [error?: unknown]> {
+/** Runs a test and its hooks, and returns the first error. */
+async function errorOf(task: Task, hooks: typeof registered): Promise<readonly [error?: unknown]> {
   const errors: [error?: unknown] = [];
-  for (const part of [task.body, ...afterEachTest.map((hook) => () => hook({ task }))]) {
+  for (const part of [...hooks.beforeEachTest, task.body, ...hooks.afterEachTest]) {
     try {
-      await part();
+      await part({ task });
     } catch (error) {
       task.result.state = 'fail';
       if (errors.length === 0) errors.push(error);

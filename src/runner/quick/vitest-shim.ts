@@ -14,11 +14,16 @@ export interface Task {
 type Hook = (context: { readonly task: Task }) => unknown;
 
 const tasks: Task[] = [];
+const beforeEachTest: Hook[] = [];
 const afterEachTest: Hook[] = [];
 const afterTheLast: (() => unknown)[] = [];
 
 export function test(name: string, body: () => unknown): void {
   tasks.push({ name, body, file: { tasks }, result: { state: 'pass' } });
+}
+
+export function beforeEach(hook: Hook): void {
+  beforeEachTest.push(hook);
 }
 
 /** Vitest calls the last one first. */
@@ -31,4 +36,4 @@ export function afterAll(hook: () => unknown): void {
 }
 
 /** The tests and hooks registered since this module was loaded. */
-export const registered = { tasks, afterEachTest, afterTheLast };
+export const registered = { tasks, beforeEachTest, afterEachTest, afterTheLast };
