@@ -1,7 +1,7 @@
-import { mkdtempSync, statSync } from 'node:fs';
+import { mkdtempSync, readFileSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
 import { fillGaps, starterOf } from '../../src/course/content/gaps.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf, REQUIRED_STEPS } from '../../src/course/content/steps.ts';
@@ -81,4 +81,18 @@ test("Download previews the grader's points, and says which step is waiting", as
   await page.click('#download');
   await expectText(page, 'dialog', `Total: at least 2.8 of ${10 * REQUIRED_STEPS.length} points`);
   expect(await page.innerText('dialog')).toMatch(/01 .*attempt counts \(2.8 of[^]*04 .*waiting.* step 03 passes/);
+});
+
+test.each([
+  [4, 'rumor-mongering.ts', 'function deliver(from: Node'],
+  [7, 'reliable-gossip.ts', 'function expireSuspects('],
+])('lesson %i opens %s only once it is released', async (step, name, code) => {
+  const page = await openWith({});
+  await page.goto(`${url}#${step}`);
+  await page.getByText(`${name} (not released yet)`).waitFor();
+  expect(readFileSync(new URL(url), 'utf8').includes(code)).toBe(false);
+  expect(readFileSync(new URL(inject('page')), 'utf8').includes(code)).toBe(true);
+  await page.goto(`${inject('page')}#${step}`);
+  await page.getByRole('button', { name }).click();
+  expect(await page.textContent('dialog .source')).toContain(code);
 });

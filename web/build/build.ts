@@ -39,6 +39,7 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
         'docs/real-systems.md',
         'incidents/README.md',
         ...exampleTestsIn(ROOT, options.exclude),
+        ...reference.standaloneFiles(),
       ]),
       workers: { runner, language, intake },
     }),

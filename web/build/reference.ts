@@ -3,7 +3,13 @@ import { join, relative } from 'node:path';
 import { isForStudents } from '../../src/classroom/publish/edition-files.ts';
 import { recordDemos } from '../../src/classroom/publish/record-demos.ts';
 import { whyOf } from '../../src/course/content/hints.ts';
-import { filesIn, hasSolutions, readText, solutionIfGiven } from '../../src/course/content/material.ts';
+import {
+  filesIn,
+  hasSolutions,
+  readText,
+  solutionIfGiven,
+  STANDALONE_FILES,
+} from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../src/course/content/steps.ts';
 import { styledSolution } from '../../src/course/content/variants.ts';
 import { helpersOf, isFile, solutionHelpers } from '../../src/course/source/imported-files.ts';
@@ -34,6 +40,12 @@ export class Reference {
   /** The notes on a solution describe it, so they are released with it. */
   why(step: Step): string {
     return this.solution(step) === undefined ? '' : (whyOf(ROOT, step) ?? '');
+  }
+
+  /** The paths of the one-file protocols that are released. */
+  standaloneFiles(): string[] {
+    const paths = STANDALONE_FILES.map(({ file }) => file);
+    return paths.filter((path) => isForStudents(path, this.#releasedThrough) && isFile(join(ROOT, path)));
   }
 
   starter(step: Step): string {

@@ -76,6 +76,8 @@ function adaptLink(link: HTMLAnchorElement, folder: string): void {
     link.href = `#${page}`;
   } else if (path.startsWith(folder) && lessons.some((each) => each.path === path)) {
     link.replaceWith(button(label, () => focusEditor(), 'link'));
+  } else if (/^solutions\/[^/]+\.ts$/.test(path)) {
+    link.replaceWith(...link.childNodes, ' (not released yet)');
   } else {
     link.replaceWith(...link.childNodes, ` (${path} in the repository)`);
   }
