@@ -6,13 +6,8 @@ import { isStepCode, type Problem } from '../../course/language/problem.ts';
 import { describeTypeError } from '../../course/language/type-errors.ts';
 import { findCompiler } from '../../course/source/compiler.ts';
 import { isFile } from '../../course/source/imported-files.ts';
-import type { Job } from '../../runner/jobs/job.ts';
 import { runJob } from '../../runner/jobs/run-job.ts';
-
-export interface LanguageJob extends Job {
-  readonly request: { readonly root: string; readonly tsconfig: string };
-  readonly result: Problem[];
-}
+import type { LanguageJob } from './child.ts';
 
 const PROGRAM = join(import.meta.dirname, 'child.ts');
 /** Only for an API that hangs. A check normally takes less than a second. */
