@@ -19,6 +19,8 @@ export const reporting = {
   stdio: (...streams: ('pipe' | 'inherit' | 'ignore')[]): ('pipe' | 'inherit' | 'ignore' | 'ipc')[] => [...streams, 'ipc', 'pipe'],
 };
 
+function ignore(): void {}
+
 function parsed(line: string): Used | Judgement | undefined {
   try {
     return JSON.parse(line) as Used | Judgement;
@@ -45,7 +47,7 @@ export function hearChild(child: ChildProcess, { onJudgement, onBusy }: Listener
   const stream = child.stdio?.[FILE] as Readable | undefined;
   stream?.on('data', hear);
   // Whoever ends the child closes the stream.
-  stream?.on('error', () => undefined);
+  stream?.off('error', ignore).on('error', ignore);
   return () => {
     over = true;
     want?.stop();
