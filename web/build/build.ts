@@ -37,6 +37,7 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
         'docs/node-api.md',
         'docs/glossary.md',
         'docs/real-systems.md',
+        'docs/next-steps.md',
         'incidents/README.md',
         ...exampleTestsIn(ROOT, options.exclude),
         ...reference.standaloneFiles(),

@@ -26,7 +26,7 @@ const NEEDED = [
   /^(README\.md|LICENSE|\.npmrc|\.gitignore|\.gitattributes)$/,
   /^(steps|solutions)\/(.+\.ts|(.+\/)?(README\.md|hints\.md|tsconfig\.json))$/,
   /^test\/\d\d-[^/]+\.test\.ts$/,
-  /^docs\/(typescript|node-api|glossary|real-systems|student-edition)\.md$/,
+  /^docs\/(typescript|node-api|glossary|real-systems|next-steps|student-edition)\.md$/,
   /^slides\/(element\/style\.css|tsconfig\.json)$/,
 ];
 

@@ -27,7 +27,7 @@ const SIMULATION = '<gossip-sim ';
 export function pagesWithClaims(root: string): string[] {
   const lessons = ALL_STEPS.map(({ folder }) => `steps/${folder}/README.md`);
   const slides = filesIn(root, 'slides/content').map((name) => `slides/content/${name}`);
-  const pages = [...lessons, ...incidentPages(root), ...slides];
+  const pages = [...lessons, ...incidentPages(root), ...slides, 'docs/next-steps.md'];
   return pages.filter((page) => page.endsWith('.md') && existsSync(join(root, page)));
 }
 
