@@ -115,6 +115,11 @@ export class Simulation<M extends Message> {
     this.#world.reconfigure(this.#scenario);
   }
 
+  /** Leaves `cooled` events out of the trace, which makes the run faster. */
+  ignoreCooling(): void {
+    if (this.#observer !== undefined) this.#observer.tracksCooling = false;
+  }
+
   playRound(): void {
     const world = this.#world;
     world.round++;
@@ -221,7 +226,7 @@ export class Simulation<M extends Message> {
     const before = this.#observer.remember(node, updates);
     const effects = this.#handle(to, event);
     const news = this.#observer.news(node, updates, before);
-    this.#observer.tell({ type: 'delivered', from, to, message, news: news.length });
+    this.#observer.tellDelivered(from, to, message, news.length);
     this.#observer.learned(node, news, from);
     this.#carryOut(to, event, effects);
   }

@@ -79,7 +79,7 @@ export class SimulatedWorld<M extends Message> implements Surroundings<M> {
 
   send(from: NodeId, to: NodeId, message: M): void {
     this.sent++;
-    this.#observer?.tell({ type: 'sent', from, to, message });
+    this.#observer?.tellSent(from, to, message);
     this.#observer?.sent(this.nodes[from]!, message);
     const fate = this.#network.fate(from, to, this.now);
     if (typeof fate !== 'number') return this.lose(from, to, message, fate);

@@ -83,6 +83,7 @@ export class MeasuredRun {
     const polledKey = isReplica ? this.key : undefined;
     const nodes = this.clients?.hostedOn(createNode) ?? createNode;
     this.simulation = new Simulation(scenario, nodes, (event) => this.#listen(event), polledKey);
+    this.simulation.ignoreCooling();
   }
 
   get live(): GossipNode[] {

@@ -16,6 +16,8 @@ const FEW_KEYS = 50;
 export class Observer {
   round = 0;
   at = 0;
+  /** Checking every hot key after every event is costly. Turn this off if the listener ignores `cooled` events. */
+  tracksCooling = true;
   readonly #listener: TraceListener;
   readonly #hot: Set<string>[];
   readonly #beliefs: Map<NodeId, Belief>[];
@@ -33,6 +35,15 @@ export class Observer {
     this.#listener({ round: this.round, at: this.at, ...what } as TraceEvent);
   }
 
+  /** Most events are sends and deliveries, and building them directly is faster than the spread in `tell`. */
+  tellSent(from: NodeId, to: NodeId, message: Message): void {
+    this.#listener({ round: this.round, at: this.at, type: 'sent', from, to, message });
+  }
+
+  tellDelivered(from: NodeId, to: NodeId, message: Message, news: number): void {
+    this.#listener({ round: this.round, at: this.at, type: 'delivered', from, to, message, news });
+  }
+
   /** What `node` knows under the keys of `updates`; compared by {@link news} afterwards. */
   remember(node: GossipNode, updates: readonly Pick<Update, 'key'>[]): readonly (Update | undefined)[] {
     return updates.map(({ key }) => this.read(node, key));
@@ -40,13 +51,17 @@ export class Observer {
 
   /** What `node` knows now, under the keys of `updates`, that it did not know `before`: one for a key. */
   news(node: GossipNode, updates: readonly Pick<Update, 'key'>[], before: readonly (Update | undefined)[]): Update[] {
+    const found: Update[] = [];
+    if (updates.length === 0) return found;
     const seen = new Set<string>();
-    return updates.flatMap(({ key }, i) => {
-      if (seen.has(key)) return [];
+    for (let i = 0; i < updates.length; i++) {
+      const { key } = updates[i]!;
+      if (seen.has(key)) continue;
       seen.add(key);
       const now = this.read(node, key);
-      return now === undefined || isSameUpdate(now, before[i]) ? [] : [now];
-    });
+      if (now !== undefined && !isSameUpdate(now, before[i])) found.push(now);
+    }
+    return found;
   }
 
   /** Tells what `node` learned, and of each update that it does not spread, that it has cooled. */
@@ -55,6 +70,7 @@ export class Observer {
     for (const update of news) {
       const { key } = update;
       this.tell({ type: 'learned', node: node.id, update, from });
+      if (!this.tracksCooling) continue;
       if (this.#isHot(node, key)) {
         hot.add(key);
         continue;
@@ -91,6 +107,7 @@ export class Observer {
 
   /** What a node writes on its own (a verdict, say) reaches the trace when it is first sent. */
   sent(node: GossipNode, message: Message): void {
+    if (!this.tracksCooling) return;
     const hot = this.#hot[node.id - this.#first]!;
     for (const { key } of message.updates ?? []) if (this.#isHot(node, key)) hot.add(key);
   }
@@ -103,7 +120,8 @@ export class Observer {
       before.set(peer, belief);
       this.tell({ type: 'believes', node: node.id, peer, belief });
     }
-    for (const peer of [...before.keys()]) {
+    if (before.size === now.size) return;
+    for (const peer of before.keys()) {
       if (now.has(peer)) continue;
       before.delete(peer);
       this.tell({ type: 'believes', node: node.id, peer, belief: 'alive' });
