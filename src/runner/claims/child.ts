@@ -4,7 +4,8 @@ import type { Figure } from '../../course/claims/measures.ts';
 import type { Step } from '../../course/content/steps.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { faultOutside, guarded } from '../jobs/guard.ts';
-import { serveJob } from '../jobs/serve-job.ts';
+import type { RoundProgress } from '../jobs/job.ts';
+import { reportProgress, serveJob } from '../jobs/serve-job.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { loadRun } from '../playback/record-run.ts';
 import { OBVIOUS_DESIGNS } from '../../sim/clients/obvious.ts';
@@ -21,7 +22,7 @@ export type Measurement = { readonly figures: readonly Figure[] } | { readonly f
 
 export interface ClaimJob {
   readonly request: { readonly code: string; readonly runs: readonly ClaimedRun[] };
-  readonly progress: never;
+  readonly progress: RoundProgress;
   readonly result: readonly Measurement[];
 }
 
@@ -39,11 +40,15 @@ serveJob<ClaimJob>(async ({ code, runs }) => {
 
 async function measure(code: string, run: ClaimedRun): Promise<Measurement> {
   const { nodes, fanout } = run.scenario;
+  let round = 0;
   try {
     const { createNode, applications = OBVIOUS_DESIGNS } = await loadRun(run.step, { ...run, code });
     const view = run.app ?? run.step.topic;
     const workload = isApplication(view) ? WORKLOADS[view](applications) : undefined;
-    const guard = <T>(work: () => T): T => guarded({ nodes, fanout, step: run.step.number }, work);
+    const guard = <T>(work: () => T): T => {
+      reportProgress<ClaimJob>({ type: 'playing', round: round++ });
+      return guarded({ nodes, fanout, step: run.step.number }, work);
+    };
     return { figures: measureRun(run, createNode, guard, workload) };
   } catch (error) {
     return { fault: faultOutside(error, code).sentence };
