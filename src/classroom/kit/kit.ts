@@ -26,15 +26,16 @@ This kit contains everything you need for the workshop except Node itself
 (24, 22.12+ or 20.19+, https://nodejs.org). It works on Linux, macOS and
 Windows, on x64 and arm64, without network access.
 
-Copy this folder to your machine, open a terminal in it, and run:
+Copy this whole folder to your machine, open a terminal in it, and run:
 
     cd rumor-has-it
-    npm ci --offline --cache ../cache
+    npm start
 
-If PowerShell blocks npm, use npm.cmd instead. Then run:
+The first start installs the packages from the cache folder, so keep that
+folder next to rumor-has-it. If PowerShell blocks npm, use npm.cmd instead.
+To check your setup, run:
 
-    node rumor doctor     check your setup
-    npm start             start the workshop
+    node rumor doctor
 
 The manual is in rumor-has-it/docs.
 `;

@@ -8,6 +8,8 @@ import { removeFile } from '../../platform/fs/remove.js';
 import { isInstallIncomplete, missingBinaries } from './native-binaries.js';
 import { missingPackages, packageFolders } from './packages.js';
 
+/** The offline kit's packages. The path is relative, so that it needs no quoting in a Windows shell. */
+const KIT_CACHE = '../cache';
 const REPAINT = 200;
 const BEAT = 1_000;
 const MARK_WIDTH = 40;
@@ -79,13 +81,13 @@ export async function setUp(root) {
   say('First-time setup: installing packages with npm …');
   const reason = await tryToInstall(root);
   if (reason === undefined) say('Packages installed.\n');
-  return reason === undefined || refuse(adviceFor(reason));
+  return reason === undefined || refuse(adviceFor(reason, root));
 }
 
 export const PLUG_AND_PLAY =
   'Vite and tsx cannot find packages under Yarn Plug\'n\'Play: add "nodeLinker: node-modules" to .yarnrc.yml next to yarn.lock, run yarn install in that folder, and try again. Or run npm start, which does not need Yarn.';
 
-/** With the network, and else with what npm has kept from earlier. Answers with why it failed. */
+/** Tries the offline kit, then the network, then npm's own cache. Returns the reason if all fail. */
 async function tryToInstall(root) {
   try {
     mkdirSync(dirname(markOf(root)), { recursive: true });
@@ -100,7 +102,10 @@ async function tryToInstall(root) {
   // npm rewrites a yarn.lock in the format of Yarn 1, which later Yarns refuse.
   const yarnLock = join(root, 'yarn.lock');
   const ofYarn = existsSync(yarnLock) ? readFileSync(yarnLock) : undefined;
-  let reason = await install(root, [...how, ...PATIENCE]);
+  const isKit = existsSync(join(root, KIT_CACHE, '_cacache'));
+  let reason = isKit ? await install(root, [...how, '--offline', `--cache=${KIT_CACHE}`]) : undefined;
+  // A kit that was copied only in part can still be installed from the network.
+  if (!isKit || reason !== undefined) reason = await install(root, [...how, ...PATIENCE]);
   // An instructor has added a package that the lock file does not know.
   if (reason?.startsWith('EUSAGE')) reason = await install(root, [...how.with(0, 'install'), ...PATIENCE]);
   if (NETWORK.test(reason ?? '') && (await install(root, [...how, '--offline'])) === undefined) reason = undefined;
@@ -175,7 +180,11 @@ function refuse(sentence) {
   return false;
 }
 
-function adviceFor(reason) {
+function adviceFor(reason, root) {
+  if (existsSync(join(root, KIT_CACHE, '_cacache')) && [NETWORK, PROXY].some((kind) => kind.test(reason))) {
+    const advice = 'Copy the whole kit to this machine again, or connect to a network.';
+    return `npm could install neither from the kit's cache folder nor from its registry (${reason}). ${advice}`;
+  }
   if (LOGIN_PAGE.test(reason)) return `npm received an unexpected response (${reason}). If the Wi-Fi has a login page, log in with a browser and try again.`;
   if (PROXY.test(reason)) return `npm's request was rejected (${reason}). Try another network or the offline kit.`;
   if (!NETWORK.test(reason)) return `npm could not install the packages (${reason}). Fix the problem and try again.`;

@@ -114,7 +114,7 @@ test.skipIf(!registry)('Explorer can unpack it below a folder of 80 characters',
 
 test.skipIf(!registry)('what its README says works, without a network, in an empty home', { timeout: ENOUGH }, () => {
   const commands = commandsOf(readFileSync(join(kit, 'README.txt'), 'utf8'));
-  expect(commands).toEqual(['npm ci --offline --cache ../cache', 'node rumor doctor', 'npm start']);
+  expect(commands).toEqual(['npm start', 'node rumor doctor']);
   for (const command of commands) {
     const { code, printed } = offline(command);
     expect([command, code], printed).toEqual([command, 0]);
