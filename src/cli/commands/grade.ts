@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
@@ -10,6 +10,10 @@ import { grade as gradeAll } from '../../grade/grade.ts';
 import { findSubmissions } from '../../grade/submissions/find-submissions.ts';
 import { mergeShards } from '../../grade/report/merge-shards.ts';
 import { renderCsv } from '../../grade/report/csv.ts';
+import { feedbackFiles, renderFeedback } from '../../grade/report/feedback.ts';
+import type { SubmissionResult } from '../../grade/result.ts';
+import { zip } from '../../platform/fs/zip-writer.ts';
+import { plural } from '../../terminal/line.ts';
 import { renderHtml } from '../../grade/report/html.ts';
 import { renderJson } from '../../grade/report/json.ts';
 import { renderJunit } from '../../grade/report/junit.ts';
@@ -38,6 +42,11 @@ export const grade: Command = {
     into: { type: 'string', value: 'FILE', help: 'write the scores into a gradebook exported from Moodle or Canvas' },
     column: { type: 'string', value: 'NAME', help: 'with --into: the start of the column name, if there are several columns' },
     'out-of': { type: 'string', value: 'N', help: "with --into: scale to this maximum instead of the gradebook's" },
+    feedback: {
+      type: 'string',
+      value: 'PATH',
+      help: "write a file per student to a folder or .zip; with --into, also fill Moodle's comments",
+    },
     html: { type: 'string', value: 'FILE', help: 'write an HTML report that shows where learners are stuck' },
     csv: { type: 'string', value: 'FILE', help: 'write a CSV file with one row per submission' },
     junit: { type: 'string', value: 'FILE', help: 'write JUnit XML for CI servers' },
@@ -53,6 +62,7 @@ export const grade: Command = {
   async run(args) {
     const { sheet, threshold, report } = await withGradescopeFallback(args, async () => {
       validateCourse(ROOT);
+      checkFeedbackPath(args);
       const settings = { sheet: sheetOf(args), threshold: pointsFlag(args, 'min-points') };
       const graded = args.on('merge') ? mergeParts(args) : await gradePeople(args);
       checkThreshold(args, graded);
@@ -64,6 +74,7 @@ export const grade: Command = {
     writeReport(args, 'html', () => renderHtml(report));
     if (args.on('json')) process.stdout.write(renderJson(report));
     else displayOf({ plain: true }).print(renderTable(report));
+    writeFeedback(args, report);
     const isEntered = sheet === undefined || fillGradebook(args, sheet.file, sheet.bytes, report);
     const isPassed = threshold === undefined || meetsThreshold(report, threshold);
     return isEntered && isPassed && report.results.every(({ problem }) => problem === undefined) ? 0 : 1;
@@ -89,12 +100,50 @@ function writeGradescope(args: Arguments, text: () => string): void {
   if (file !== undefined) replaceFile(file, text());
 }
 
+const ZIP = /\.zip$/i;
+
+function checkFeedbackPath(args: Arguments): void {
+  const path = args.text('feedback');
+  if (path === undefined) return;
+  if (args.text('shard') !== undefined) {
+    throw new UsageError('--feedback needs results for the whole class; use it with --merge, not --shard');
+  }
+  if (!ZIP.test(path) && (isFile(path) || /^$|\.(csv|txt|html)$/i.test(path))) {
+    throw new UsageError(`--feedback ${path}: expected a folder, or a file name that ends in .zip`);
+  }
+  if (args.positionals.flatMap(expandStars).some((input) => (resolve(path) + sep).startsWith(resolve(input) + sep))) {
+    throw new UsageError(`--feedback ${path}: choose a place outside the submissions`);
+  }
+}
+
+/** Earlier files are backed up, because the instructor may have added comments to them. */
+function writeFeedback(args: Arguments, report: Report): void {
+  const path = args.text('feedback');
+  if (path === undefined) return;
+  const files = feedbackFiles(report);
+  const written = writing('--feedback', () => {
+    if (ZIP.test(path)) return [writeWithBackup(path, Buffer.concat([...zip(files)]))];
+    return files.map(({ name, bytes }) => writeWithBackup(join(path, name), Buffer.from(bytes)));
+  });
+  process.stderr.write(`\n${path}: wrote ${plural(files.length, 'feedback file')}.\n`);
+  const backups = written.filter((backup) => backup !== undefined);
+  if (backups.length > 0) process.stderr.write(`The previous feedback was saved as ${backups.join('; ')}.\n`);
+}
+
+function describeComments(column: string | undefined): string {
+  if (column !== undefined) return `Added the feedback to "${column}".`;
+  return 'The gradebook has no Moodle "Feedback comments" column, so the feedback is only in the files.';
+}
+
 /** Returns whether any row was filled in. */
 function fillGradebook(args: Arguments, file: string, bytes: Buffer, report: Report): boolean {
   const most = mostPoints(report);
-  const filled = fill(bytes, report.results, most, args.text('column'), pointsFlag(args, 'out-of'));
+  const wantsFeedback = args.text('feedback') !== undefined;
+  const feedbackOf = wantsFeedback ? (result: SubmissionResult): string => renderFeedback(result, report) : undefined;
+  const filled = fill(bytes, report.results, most, args.text('column'), pointsFlag(args, 'out-of'), feedbackOf);
   const earlier = filled.count === 0 ? undefined : writing('--into', () => writeWithBackup(file, filled.bytes));
   process.stderr.write(`${describeFillResult(filled, file, earlier, most).join('\n')}\n`);
+  if (wantsFeedback && filled.count > 0) process.stderr.write(`${describeComments(filled.feedbackColumn)}\n`);
   return filled.count > 0;
 }
 

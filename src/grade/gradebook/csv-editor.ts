@@ -64,9 +64,15 @@ export function parseCsv(bytes: Buffer): Table {
     separator,
     replaceCells(texts) {
       let [output, offset] = ['', 0];
-      for (const [{ from, to, missingSeparators = 0 }, text] of [...texts].sort(([a], [b]) => a.from - b.from)) {
-        const quote = raw[from] === '"' || text.includes(separator) ? '"' : '';
-        output += `${raw.slice(offset, from)}${separator.repeat(missingSeparators)}${quote}${text}${quote}`;
+      let addedSeparators = 0;
+      for (const [{ from, to, missingSeparators = 0 }, text] of [...texts].sort(([a], [b]) => byPosition(a, b))) {
+        const needsQuotes = raw[from] === '"' || text.includes(separator) || /["\r\n]/.test(text);
+        const field = needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
+        // The added cells of a short row share one position, and each needs only the separators that are still missing.
+        if (from > offset) addedSeparators = 0;
+        output += raw.slice(offset, from) + separator.repeat(missingSeparators - addedSeparators);
+        output += isUtf16 || isLatin ? field : Buffer.from(field).toString('latin1');
+        addedSeparators = missingSeparators;
         offset = to;
       }
       return Buffer.from(output + raw.slice(offset), isUtf16 ? 'utf16le' : 'latin1');
@@ -74,7 +80,11 @@ export function parseCsv(bytes: Buffer): Table {
   };
 }
 
-/** Some programs omit the empty cells at the end of a row. Only one of the added cells may be replaced. */
+function byPosition(a: Cell, b: Cell): number {
+  return a.from - b.from || (a.missingSeparators ?? 0) - (b.missingSeparators ?? 0);
+}
+
+/** Some programs omit the empty cells at the end of a row. */
 export function padRow(row: readonly Cell[], length: number): readonly Cell[] {
   const end = row.at(-1)!.to;
   const added = Array.from({ length: Math.max(0, length - row.length) }, (_, index) => ({

@@ -20,6 +20,8 @@ export interface Columns {
   readonly outOf?: string;
   /** Moodle's "Grade can be changed". It ignores an uploaded grade where this says no. */
   readonly editable?: number;
+  /** Moodle's "Feedback comments". */
+  readonly feedback?: number;
   readonly usesDecimalComma: boolean;
 }
 
@@ -44,6 +46,8 @@ const PARTICIPANT = /^identifi(er|ant|cador|cativo)$/i;
 /** Unlike `Essay max`, these titles do not name an assignment. */
 const OWN_MAXIMUM = /^(max(imum|\.)?( (grade|points|score))?|out of|points possible|bestwertung)$/i;
 const EDITABLE = /^grade can be changed$/i;
+const FEEDBACK =
+  /^(feedback (comments|als kommentar|par commentaires)|coment[aá]rios de (retroalimentación|feedback)|commenti)$/i;
 
 /**
  * Detects the layout of a Moodle or Canvas gradebook. Other formats work if `prefix` names the points column.
@@ -110,6 +114,7 @@ export function detectColumns(rows: readonly (readonly Cell[])[], maximumRows: M
     maximumColumn,
     outOf,
     editable: isMoodle(rows) ? findEditableColumn(rows, points) : undefined,
+    feedback: isMoodle(rows) ? columnsTitled(rows, FEEDBACK).find((column) => column !== points) : undefined,
     usesDecimalComma: /^[\d.\s]+,(\d\d?|\d{4,})$/.test(sample ?? ''),
   };
 }

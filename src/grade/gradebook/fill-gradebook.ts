@@ -6,6 +6,7 @@ import { padRow, parseCsv, type Cell, type Table } from './csv-editor.ts';
 import { readSheet } from './find-header.ts';
 import { nameIn } from './match-keys.ts';
 import { matchRows } from './match-rows.ts';
+import { withFeedback } from './moodle-comment.ts';
 import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
 
 /** The updated gradebook, and the learners whose points could not be entered. */
@@ -14,6 +15,8 @@ export interface FillResult {
   readonly count: number;
   /** The title of the column that received the points. */
   readonly column: string;
+  /** The title of the column that received the feedback, if any did. */
+  readonly feedbackColumn?: string;
   /** The gradebook's maximum, if it differs from ours and the points were scaled. */
   readonly outOf?: number;
   /** False if the gradebook states no maximum, so that the points were not scaled. */
@@ -44,7 +47,8 @@ const AMBIGUOUS_NUMBER = /^\d[.,]\d{3}$/;
 
 /**
  * Enters each learner's points into a gradebook exported from an LMS, and changes nothing else. `columnPrefix` selects
- * the points column by the start of its title, and `maximum` overrides the gradebook's own maximum.
+ * the points column by the start of its title, and `maximum` overrides the gradebook's own maximum. With
+ * `feedbackOf`, each row that gets points also gets feedback in Moodle's comment column.
  */
 export function fill(
   bytes: Buffer,
@@ -52,6 +56,7 @@ export function fill(
   maxPoints: number,
   columnPrefix?: string,
   maximum?: number,
+  feedbackOf?: (result: SubmissionResult) => string,
 ): FillResult {
   if (WORKBOOK_SIGNATURES.includes(bytes.toString('hex', 0, 4)))
     throw new UsageError('--into: workbooks and archives are not supported; save the gradebook as CSV');
@@ -60,14 +65,16 @@ export function fill(
   const table = parseCsv(bytes);
   const { sheet, maximumRows } = readSheet(table.rows);
   const columns = detectColumns(sheet, maximumRows, columnPrefix);
+  const feedback = feedbackOf && columns.feedback;
   const rows = sheet
     .slice(columns.firstRow)
     .filter((row) => row.some(({ text }) => text.trim() !== ''))
-    .map((row) => padRow(row, columns.points + 1));
+    .map((row) => padRow(row, Math.max(columns.points, feedback ?? 0) + 1));
   if (rows.length === 0) throw new UsageError('the gradebook lists no learners; export it again with the full roster');
   const usesDecimalComma = columns.usesDecimalComma || impliesDecimalComma(table);
   const matches = matchRows(rows, columns, results);
   const texts = new Map<Cell, string>();
+  const comments = new Map<Cell, string>();
   const [absent, skipped, replaced]: [string[], string[], string[]] = [[], [], []];
   let outOf: number | undefined;
   for (const row of rows) {
@@ -87,12 +94,15 @@ export function fill(
       texts.set(cell, formatPoints((result.total / maxPoints) * rowMaximum, usesDecimalComma));
       const isChanged = !NO_SCORE.test(previous) && !isSameScore(previous, texts.get(cell)!);
       if (isChanged) replaced.push(`${name} (${cell.text})`);
+      const comment = feedback === undefined ? undefined : row[feedback];
+      if (comment && feedbackOf) comments.set(comment, withFeedback(comment.text, feedbackOf(result)));
     }
   }
   return {
-    bytes: table.replaceCells(texts),
+    bytes: table.replaceCells(new Map([...texts, ...comments])),
     count: texts.size,
     column: columns.title,
+    feedbackColumn: feedback === undefined ? undefined : columns.titles[feedback],
     outOf,
     hasMaximum: (maximum ?? columns.maximumColumn ?? columns.outOf) !== undefined,
     byIdOnly: matches.byIdOnly,

@@ -47,7 +47,7 @@ export function worthTelling(result: SubmissionResult): ReturnType<typeof firstF
 }
 
 /** Why a run is not done: trouble, or the first required test that fails. */
-function failureOf({ trouble, tests }: Marked): { readonly text: string; readonly place?: string } | undefined {
+export function failureOf({ trouble, tests }: Marked): { readonly text: string; readonly place?: string } | undefined {
   if (trouble !== undefined) return { text: trouble.message, place: trouble.place };
   const test = tests.find(({ passed, further }) => !passed && !further);
   if (test === undefined) return undefined;

@@ -26,6 +26,15 @@ export function removeGlobals(): void {
   }
 }
 
+/** A step also runs on unreleased solutions, and its failure message goes back to the student. */
+export function hideFunctionSource(): void {
+  Object.defineProperty(Function.prototype, 'toString', {
+    value(this: { readonly name: string }): string {
+      return `function ${this.name}() { [native code] }`;
+    },
+  });
+}
+
 /** Freezes the intrinsics and pins the globals. Returns every object that is frozen now. */
 export function lockDown(): readonly object[] {
   const names = Object.getOwnPropertyNames(globalThis);

@@ -10,7 +10,7 @@ import { openDoors } from './boundary.ts';
 import { Buffer, isUtf8 } from './buffer-shim.ts';
 import { importCandidates } from '../../../course/source/import-candidates.ts';
 import { finderAmong, NOT_HANDED_IN, OWN_CODE, pathOfImport, IMPORT_RULE } from './imports.ts';
-import { lockDown, removeGlobals } from './lockdown.ts';
+import { hideFunctionSource, lockDown, removeGlobals } from './lockdown.ts';
 import { shimFor } from './node-shims.ts';
 import { copyOf, Printer } from './stand-ins.ts';
 import { TextDecoder, TextEncoder } from './text.ts';
@@ -44,6 +44,7 @@ const MOST_FRAMES = 12;
 const LONGEST_FRAME = 200;
 
 removeGlobals();
+hideFunctionSource();
 const printer = new Printer();
 Object.assign(globalThis, { console: printer.console, structuredClone: copyOf, TextEncoder, TextDecoder, Buffer });
 forbidWorld();
