@@ -21,6 +21,8 @@ export interface SeatRequest {
 
 export interface SeatView extends PeerCounts {
   readonly question?: Question;
+  /** The instructor has cleared the help request, so the learner's page should withdraw it. */
+  readonly isHelpCleared?: boolean;
   /** The latest rumor, and the name of the peer that sent it. */
   readonly rumor?: { readonly version: number; readonly from?: string };
 }

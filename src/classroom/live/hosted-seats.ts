@@ -116,7 +116,7 @@ export function openSeats({ ticket, board, openTransports, ...setup }: SeatsOpti
         const status = parseStatus((progress as { status?: unknown }).status);
         board.receive({ learner: seat, name: badge.name, help: badge.help === true, status });
       }
-      return { status: 200, json: visit(seat, badge) };
+      return { status: 200, json: { ...visit(seat, badge), isHelpCleared: board.isHelpCleared(seat) } };
     },
   };
   return {

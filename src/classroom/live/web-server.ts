@@ -14,12 +14,18 @@ const BASE_URL = 'http://wall';
 /** Keeps routers and browsers from closing an idle stream. */
 const KEEPALIVE_INTERVAL_MS = 15_000;
 
+interface Reply {
+  readonly status: number;
+  readonly json?: object;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
 /** Pages receive server-sent events and send POST requests, neither of which needs a dependency. */
 export interface Route {
   /** Starts an event stream. Returns a cleanup function to call on disconnect, or undefined to deny access. */
   open?(query: URLSearchParams, send: (text: string) => void): (() => void) | undefined;
   /** Handles a POST request. Returns false to deny access. */
-  post?(query: URLSearchParams, text: string): boolean | { readonly status: number; readonly json?: object };
+  post?(query: URLSearchParams, text: string): boolean | Reply;
   /** The largest body that `post` accepts. */
   readonly maxBytes?: number;
 }
@@ -98,6 +104,7 @@ async function handleRequest(
   if (text === undefined) return end(413);
   const reply = route.post(searchParams, text);
   if (typeof reply === 'boolean') return end(reply ? 204 : 403);
+  for (const [name, value] of Object.entries(reply.headers ?? {})) response.setHeader(name, value);
   end(reply.status, 'application/json', JSON.stringify(reply.json));
 }
 

@@ -55,16 +55,16 @@ export async function joinRoom(address: string, secret: string | undefined, args
   });
   reporter.greet(name, connection);
   for (const why of STEPS.flatMap((step) => whyIgnored(code, step) ?? [])) reporter.say(`${why}.`);
-  const stopSharing = shareProgress({
+  const sharing = shareProgress({
     name,
     code,
     secret,
     projector,
     attending: connection,
-    wantsHelp: () => reporter.wantsHelp,
+    say: (sentence) => reporter.say(sentence),
   });
-  await untilQuit((key) => reporter.press(key, connection));
-  stopSharing();
+  await untilQuit((key) => (key === 'h' ? sharing.toggleHelp() : reporter.press(key, connection)));
+  sharing.stop();
   await connection.leave();
   return 0;
 }
@@ -108,11 +108,6 @@ class StatusReporter {
   #secondsJoining = 0;
   #hasJoined = false;
   #secondsWithoutProjector = 0;
-  #help = false;
-
-  get wantsHelp(): boolean {
-    return this.#help;
-  }
 
   say(sentence: string): void {
     process.stdout.write(`${printableName(sentence)}\n`);
@@ -166,12 +161,6 @@ class StatusReporter {
     if (answer !== undefined) {
       connection.updateBadge({ guess: `${this.#question!.number}${key}` });
       this.say(`Your guess: ${answer}.`);
-    } else if (key === 'h') {
-      this.#help = !this.#help;
-      connection.updateBadge({ help: this.#help });
-      this.say(
-        this.#help ? 'The projector shows that you need help. Press h again to cancel.' : 'Help request canceled.',
-      );
     }
   }
 }

@@ -5,37 +5,73 @@ import type { RoomConnection, JoinOptions } from '../../classroom/live/join-room
 import { REPORT_INTERVAL, sendReport } from '../../classroom/live/board/reporting.ts';
 import { HTTP_PORT_OFFSET } from '../../classroom/live/invitation.ts';
 import { solvedSteps } from '../../learner/progress/catch-up-history.ts';
+import { readRoomLink, writeRoomLink } from '../../learner/watch/help-request.ts';
 import { readStatus } from '../../learner/watch/status-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { SHARING_NOTICE } from '../../classroom/live/board/sharing-notice.ts';
 
 export const WHAT_IS_SHARED = [
-  'Leave this running, and keep working with npm start in another terminal.',
+  'Leave this running, and keep working with npm start in another terminal. Press ! there to ask for help.',
   ...SHARING_NOTICE,
 ];
 
 interface Sharing extends Pick<JoinOptions, 'name' | 'code' | 'secret' | 'projector'> {
   readonly attending: RoomConnection;
-  wantsHelp(): boolean;
+  say(sentence: string): void;
 }
 
-/** Forwards watch mode's status to the instructor's board until the returned function is called. */
-export function shareProgress({ name, code, secret, projector, attending, wantsHelp }: Sharing): () => void {
+interface SharedProgress {
+  toggleHelp(): void;
+  stop(): void;
+}
+
+/** Forwards watch mode's status and help requests to the instructor's board. */
+export function shareProgress({ name, code, secret, projector, attending, say }: Sharing): SharedProgress {
   const learner = createHash('sha256').update([hostname(), code, name].join('\0')).digest('hex');
   let announced = '';
   let instance: string | undefined;
-  const onInstance = (current: string): void => {
+  let wantsHelp = false;
+
+  function tellWatchMode(): void {
+    writeRoomLink({ root: ROOT, pid: process.pid, code, wantsHelp });
+  }
+
+  function setHelp(help: boolean, sentence: string): void {
+    wantsHelp = help;
+    tellWatchMode();
+    attending.updateBadge({ help });
+    say(sentence);
+    report();
+  }
+
+  function toggleHelp(): void {
+    if (wantsHelp) setHelp(false, 'Help request canceled.');
+    else setHelp(true, 'The projector shows that you need help. Press h again to cancel.');
+  }
+
+  function onAccepted(current: string, isHelpCleared: boolean): void {
     if (instance !== undefined && instance !== current) attending.rejoin();
     instance = current;
-  };
-  const share = (): void => {
-    const report = { learner, name, help: wantsHelp(), status: readStatus(ROOT, code) };
-    void sendReport(projector.host, projector.port + HTTP_PORT_OFFSET, secret, report, onInstance);
+    if (isHelpCleared && wantsHelp) setHelp(false, 'The instructor cleared your help request.');
+  }
+
+  function report(): void {
+    const progress = { learner, name, help: wantsHelp, status: readStatus(ROOT, code) };
+    void sendReport(projector.host, projector.port + HTTP_PORT_OFFSET, secret, progress, onAccepted);
+  }
+
+  function share(): void {
+    const link = readRoomLink(ROOT, code);
+    if (link === undefined) tellWatchMode();
+    if (link?.pid === process.pid && link.wantsHelp !== wantsHelp) toggleHelp();
+    else report();
     const steps = solvedSteps(ROOT, code);
     if (steps.join() !== announced) attending.updateBadge(encodeSolved(steps));
     announced = steps.join();
-  };
+  }
+
+  tellWatchMode();
   share();
   const timer = setInterval(share, REPORT_INTERVAL);
-  return () => clearInterval(timer);
+  return { toggleHelp, stop: () => clearInterval(timer) };
 }

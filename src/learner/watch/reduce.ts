@@ -8,6 +8,7 @@ export type WatchEvent =
   /** A test run starts. `isSave` is false for a rerun. */
   | { readonly type: 'testing'; readonly isSave: boolean; readonly saved: SavedCode }
   | { readonly type: 'busy' }
+  | { readonly type: 'room'; readonly room: WatchState['room'] }
   /** A test has failed, and the others are still running. */
   | { readonly type: 'failing'; readonly test: TestOutcome }
   /** Can come twice: once the required tests pass, and again with the bonus tests. */
@@ -29,6 +30,7 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
     case 'entered':
       return {
         ...initialState({ ...progress, current: event.step }, state.code),
+        room: state.room,
         lesson: event.lesson,
         saved: event.saved,
       };
@@ -39,6 +41,8 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
         editedGap: changedGap(saved.source, event.saved.source) ?? state.editedGap,
         tests: { isRunning: true, outcome: tests.outcome },
       };
+    case 'room':
+      return { ...state, room: event.room };
     case 'busy':
       return { ...state, tests: { ...tests, isBusy: true } };
     case 'failing':

@@ -1,3 +1,4 @@
+import { askInstructorShortcut } from './help-request.ts';
 import type { Shortcut } from './page.ts';
 import { compareShortcut } from './pages/compare.ts';
 import { counterexampleShortcut } from './pages/counterexample.ts';
@@ -26,6 +27,7 @@ const SHORTCUTS: readonly Shortcut[] = [
   notesShortcut,
   hintShortcut,
   eventsShortcut,
+  askInstructorShortcut,
   actions.view,
   testsShortcut,
   ownTestsShortcut,

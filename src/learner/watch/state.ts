@@ -14,6 +14,7 @@ import { firstFailure } from '../../runner/tests/render-outcome.ts';
 import { problemLines, type ProblemLines } from '../language/problem-lines.ts';
 import type { Written } from '../progress/standing.ts';
 import type { Progress } from '../progress/store.ts';
+import type { RoomLink } from './help-request.ts';
 import type { StepComparison } from './step-comparison.ts';
 
 export interface WatchState {
@@ -24,6 +25,8 @@ export interface WatchState {
   readonly saved: SavedCode;
   readonly tests: TestRun;
   readonly findings: Findings;
+  /** Set while the learner is in a classroom. */
+  readonly room?: RoomLink;
   /** The index of the gap that was edited last, since the step was opened. */
   readonly editedGap?: number;
   /** The gap that made `test` fail, found by swapping reference functions into `source`. */

@@ -1,7 +1,10 @@
 import { isFinished, type StepStatus } from '../../../course/content/step-status.ts';
 import { ALL_STEPS, exportsOf, kindOf } from '../../../course/content/steps.ts';
+import { CodingTime } from './coding-time.ts';
 
 const STUCK_AFTER_SECONDS = 180;
+/** Writing a gap takes longer than fixing one, and many learners do not save until it is complete. */
+const STUCK_ON_EMPTY_GAP_SECONDS = 480;
 const OFFLINE_AFTER_MS = 15_000;
 const FORGET_AFTER_MS = 30 * 60_000;
 const MAX_LEARNERS = 500;
@@ -10,8 +13,10 @@ const MAX_LEARNERS = 500;
 const NEEDS = [
   'asked for help',
   'stuck',
+  'not started',
   'not in watch mode',
   'working',
+  'waiting',
   'finished a part',
   'finished',
   'offline',
@@ -45,11 +50,20 @@ export interface BoardView {
   readonly rows: readonly BoardRow[];
   /** Largest first. */
   readonly groups: readonly FailureGroup[];
+  readonly requests: readonly Pick<ProgressReport, 'learner' | 'name'>[];
+}
+
+interface Entry {
+  readonly report: ProgressReport;
+  readonly at: number;
+  /** The instructor has cleared the request, and the learner's machine has not withdrawn it yet. */
+  isHelpCleared: boolean;
 }
 
 /** The latest progress report from each learner. */
 export class ProgressBoard {
-  readonly #reports = new Map<string, { readonly report: ProgressReport; readonly at: number }>();
+  readonly #reports = new Map<string, Entry>();
+  readonly #codingTime = new CodingTime();
   readonly #now: () => number;
 
   constructor(now: () => number) {
@@ -61,12 +75,31 @@ export class ProgressBoard {
       if (this.#now() - at > FORGET_AFTER_MS) this.#reports.delete(learner);
     }
     if (this.#reports.size >= MAX_LEARNERS && !this.#reports.has(report.learner)) return;
-    this.#reports.set(report.learner, { report, at: this.#now() });
+    const isHelpCleared = report.help && this.isHelpCleared(report.learner);
+    this.#reports.set(report.learner, { report, at: this.#now(), isHelpCleared });
+    // Closed laptops still count here, or the few learners who work through a break would be the whole class.
+    const entries = [...this.#reports.values()].filter((entry) => entry.report.status?.effort !== undefined);
+    this.#codingTime.observe(
+      entries.flatMap((entry) => lastEditOf(entry) ?? []),
+      entries.length,
+    );
+  }
+
+  clearHelp(learner: string): void {
+    const entry = this.#reports.get(learner);
+    if (entry !== undefined) entry.isHelpCleared = entry.report.help;
+  }
+
+  isHelpCleared(learner: string): boolean {
+    return this.#reports.get(learner)?.isHelpCleared === true;
   }
 
   view(): BoardView {
     const rows = this.#rows().sort(byUrgency);
-    return { rows, groups: groupByFailure(rows) };
+    const requests = [...this.#reports.values()]
+      .filter((entry) => this.#needOf(entry) === 'asked for help')
+      .map(({ report: { learner, name } }) => ({ learner, name }));
+    return { rows, groups: groupByFailure(rows), requests };
   }
 
   /** The only part of the board that the projector sees. */
@@ -80,20 +113,43 @@ export class ProgressBoard {
   }
 
   #rows(): BoardRow[] {
-    return [...this.#reports.values()].map(({ report, at }) => ({
-      name: report.name,
-      status: report.status,
-      need: this.#now() - at > OFFLINE_AFTER_MS ? 'offline' : needOf(report),
+    return [...this.#reports.values()].map((entry) => ({
+      name: entry.report.name,
+      status: entry.report.status,
+      need: this.#needOf(entry),
     }));
+  }
+
+  #needOf({ report: { help, status }, at, isHelpCleared }: Entry): BoardRow['need'] {
+    if (this.#now() - at > OFFLINE_AFTER_MS) return 'offline';
+    if (help && !isHelpCleared) return 'asked for help';
+    if (status === undefined) return 'not in watch mode';
+    if (isFinished(status)) return 'finished';
+    if (hasFinishedPart(status)) return 'finished a part';
+    if (status.effort?.hasBegun === false) return this.#haveMostBegun(status.step) ? 'not started' : 'waiting';
+    return this.#isStuck(status, at) ? 'stuck' : 'working';
+  }
+
+  #haveMostBegun(step: number): boolean {
+    const statuses = [...this.#reports.values()].flatMap(({ report }) => report.status ?? []);
+    const begun = statuses.filter(
+      (each) => each.step > step || (each.step === step && (each.effort?.hasBegun ?? each.state !== 'writing')),
+    );
+    return begun.length > statuses.length / 2;
+  }
+
+  /** Time counts while the learner keeps editing, or while the class does: a stuck learner may only stare. */
+  #isStuck({ state, idleSeconds, effort }: StepStatus, at: number): boolean {
+    const codingInLast = (seconds: number): number => this.#codingTime.secondsSince(at - seconds * 1000);
+    if (state === 'writing') return codingInLast(idleSeconds) >= STUCK_ON_EMPTY_GAP_SECONDS;
+    if (effort === undefined) return idleSeconds >= STUCK_AFTER_SECONDS;
+    return Math.max(effort.tryingSeconds, codingInLast(effort.failingSeconds)) >= STUCK_AFTER_SECONDS;
   }
 }
 
-function needOf({ help, status }: ProgressReport): BoardRow['need'] {
-  if (help) return 'asked for help';
-  if (status === undefined) return 'not in watch mode';
-  if (isFinished(status)) return 'finished';
-  if (hasFinishedPart(status)) return 'finished a part';
-  return status.idleSeconds >= STUCK_AFTER_SECONDS ? 'stuck' : 'working';
+function lastEditOf({ report, at }: Entry): number | undefined {
+  const seconds = report.status?.effort?.sinceEditSeconds;
+  return seconds === undefined ? undefined : at - seconds * 1000;
 }
 
 /** Step 10's applications are independent, and a class stops after the first. */

@@ -13,6 +13,8 @@ const MAX_PER_LEARNER_PER_SECOND = 5;
 const MAX_PER_SECOND = 1_000;
 const TIMEOUT = 5_000;
 const LABEL = 'progress board';
+/** A header, because earlier releases accept only a reply without a body. */
+const HELP_CLEARED_HEADER = 'x-help-cleared';
 
 /** Resolves to whether the report was accepted. It never rejects: the next report replaces a lost one. */
 export function sendReport(
@@ -20,14 +22,15 @@ export function sendReport(
   port: number,
   secret: string,
   report: ProgressReport,
-  onInstance?: (instance: string) => void,
+  onAccepted?: (instance: string, isHelpCleared: boolean) => void,
 ): Promise<boolean> {
   const encrypted = sealWith(secret, LABEL).seal(Buffer.from(JSON.stringify(report)));
   const options = { host, port, family: 4, path: REPORT_PATH, method: 'POST', signal: AbortSignal.timeout(TIMEOUT) };
   return new Promise((resolve) => {
     request({ ...options, agent: false }, (response) => {
       const isAccepted = response.resume().statusCode === 204;
-      if (isAccepted) onInstance?.(String(response.headers[INSTANCE_HEADER]));
+      const { headers } = response;
+      if (isAccepted) onAccepted?.(String(headers[INSTANCE_HEADER]), headers[HELP_CLEARED_HEADER] === 'true');
       resolve(isAccepted);
     })
       .on('socket', (socket) => socket.unref())
@@ -68,7 +71,7 @@ export function reportRoute(board: ProgressBoard, secret: string): Route {
       if (typeof learner !== 'string' || typeof name !== 'string' || validateName(name) !== undefined) return false;
       if (!allows(learner)) return { status: 429 };
       board.receive({ learner, name: sanitizeName(name), help: help === true, status: parseStatus(status) });
-      return true;
+      return { status: 204, headers: { [HELP_CLEARED_HEADER]: String(board.isHelpCleared(learner)) } };
     },
   };
 }

@@ -21,8 +21,15 @@ export async function serveBoard(
       return () => clearInterval(timer);
     },
   };
+  const clearHelp: Route = {
+    post(query, learner) {
+      if (!query.has(key)) return false;
+      board.clearHelp(learner);
+      return true;
+    },
+  };
   const pages = await buildBoardPages();
-  const routes = { '/board/events': events };
+  const routes = { '/board/events': events, '/board/clear-help': clearHelp };
   const web = await startWebServer(LOOPBACK, preferredPort, pages, routes).catch(() =>
     startWebServer(LOOPBACK, 0, pages, routes),
   );

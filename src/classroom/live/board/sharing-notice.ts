@@ -1,6 +1,6 @@
 /** What every learner is told on joining, in the terminal and in the browser. */
 export const SHARING_NOTICE = [
   'Only the instructor sees your step, gap, number of passing tests, first failing test, and time since you last ' +
-    'made progress.',
+    'edited or made progress.',
   'The class gets your name, guesses, help requests and solved steps. Your code is never shared.',
 ];

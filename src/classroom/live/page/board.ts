@@ -1,5 +1,5 @@
 /** The instructor's progress board. Names and titles come from learners, so they are only ever added as text nodes. */
-import { el, setText } from '../../../canvas/draw/controls.ts';
+import { button, el, setText } from '../../../canvas/draw/controls.ts';
 import type { StepStatus } from '../../../course/content/step-status.ts';
 import type { BoardRow, BoardView, FailureGroup } from '../board/board.ts';
 import { followEvents } from './events.ts';
@@ -7,18 +7,37 @@ import { followEvents } from './events.ts';
 const ROW_CLASS: Partial<Record<BoardRow['need'], string>> = {
   'asked for help': 'urgent',
   stuck: 'urgent',
+  'not started': 'urgent',
   'finished a part': 'finished',
   finished: 'finished',
   offline: 'offline',
 };
 const summary = document.getElementById('summary')!;
+let shownRequests = '';
 
-function render({ rows, groups }: BoardView): void {
+function render({ rows, groups, requests }: BoardView): void {
   const needs = [...new Set(rows.map(({ need }) => need))];
   const counts = needs.map((need) => `${rows.filter((row) => row.need === need).length} ${need}`);
   setText(summary, counts.join(' · ') || 'No learners have joined yet. The join command is on the projector.');
   document.getElementById('rows')!.replaceChildren(...rows.map(renderRow));
   document.getElementById('groups')!.replaceChildren(...groups.map(renderGroup));
+  renderRequests(requests);
+}
+
+/** Unlike the rows, the buttons are redrawn only on a change, so that a click or the focus survives a refresh. */
+function renderRequests(requests: BoardView['requests']): void {
+  if (JSON.stringify(requests) === shownRequests) return;
+  shownRequests = JSON.stringify(requests);
+  const buttons = requests.map(({ learner, name }) => button(`Clear request: ${name}`, () => clearHelp(learner)));
+  document.getElementById('requests')!.replaceChildren(...buttons);
+}
+
+function clearHelp(learner: string): void {
+  fetch(`/board/clear-help${location.search}`, { method: 'POST', body: learner }).catch(showClosed);
+}
+
+function showClosed(): void {
+  setText(summary, 'The room has closed. This board resumes when you open it again.');
 }
 
 function renderRow({ name, need, status }: BoardRow): HTMLElement {
@@ -48,8 +67,4 @@ function renderGroup({ step, title, names }: FailureGroup): HTMLElement {
   return el('li', {}, el('b', {}, heading), el('span', {}, title), el('small', {}, names.join(', ')));
 }
 
-followEvents(
-  '/board/events',
-  (data) => render(JSON.parse(data) as BoardView),
-  () => setText(summary, 'The room has closed. This board resumes when you open it again.'),
-);
+followEvents('/board/events', (data) => render(JSON.parse(data) as BoardView), showClosed);

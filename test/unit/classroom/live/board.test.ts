@@ -11,9 +11,11 @@ import { solvedSteps } from '../../../../src/learner/progress/catch-up-history.t
 import { catchUp } from '../../../../src/learner/progress/replace-files.ts';
 import { lookAt } from '../../../../src/learner/progress/standing.ts';
 import { AT_THE_START, saveProgress, STATE_FILE } from '../../../../src/learner/progress/store.ts';
+import { readRoomLink, writeRoomLink } from '../../../../src/learner/watch/help-request.ts';
 import { initialState } from '../../../../src/learner/watch/reduce.ts';
 import { readStatus, StatusWriter } from '../../../../src/learner/watch/status-file.ts';
 import { learnersRepository } from '../../learner/progress/repository.ts';
+import { openSession, RED, tested } from '../../learner/watch/fake-session.ts';
 import { openVirtualProjector } from './virtual-projector.ts';
 
 function report(name: string, changes: Partial<StepStatus> = {}, help = false): ProgressReport {
@@ -48,14 +50,15 @@ test('the board sorts by need, groups by failure, and gives the projector only t
   ]);
 });
 
-test('a learner who stops after the counter is not stuck, unlike one who cannot start it', () => {
+test('a learner who stops after the counter has finished a part, unlike one who has not started it', () => {
   const board = new ProgressBoard(() => 0);
+  const effort = { hasBegun: false, failingSeconds: 0, tryingSeconds: 0 };
   const writing = { step: 10, state: 'writing', failure: undefined, idleSeconds: 600 } as const;
-  board.receive(report('Stopped', { ...writing, gap: 'createCart' }));
-  board.receive(report('Blank', { ...writing, gap: 'createCounter' }));
+  board.receive(report('Stopped', { ...writing, gap: 'createCart', effort: { ...effort, hasBegun: true } }));
+  board.receive(report('Blank', { ...writing, gap: 'createCounter', effort }));
   board.receive(report('Failing', { step: 10, gap: 'createCart', idleSeconds: 200 }));
   const rows = board.view().rows.map(({ name, need }) => `${name}: ${need}`);
-  expect(rows).toEqual(['Blank: stuck', 'Failing: stuck', 'Stopped: finished a part']);
+  expect(rows).toEqual(['Failing: stuck', 'Blank: not started', 'Stopped: finished a part']);
   expect(board.totals()).toEqual([{ step: 10, working: 2 }]);
 });
 
@@ -76,7 +79,32 @@ test("the board's data needs the key in its URL", async () => {
   onTestFinished(close);
   const { origin, search } = new URL(url);
   expect((await fetch(`${origin}/board/events`)).status).toBe(403);
+  expect((await fetch(`${origin}/board/clear-help`, { method: 'POST', body: 'Ann' })).status).toBe(403);
   expect((await fetch(`${origin}/board/events${search}`)).status).toBe(200);
+});
+
+test('a cleared request stays cleared until the learner asks again', () => {
+  const board = new ProgressBoard(() => 0);
+  const requestsAfter = (help: boolean) => {
+    board.receive(report('Ann', {}, help));
+    return board.view().requests.length;
+  };
+  expect(requestsAfter(true)).toBe(1);
+  board.clearHelp('Ann');
+  expect([true, false, true].map(requestsAfter)).toEqual([0, 0, 1]);
+});
+
+test('watch mode offers help only in a room, and ! asks and cancels', () => {
+  const { root } = learnersRepository();
+  const watch = openSession().after(tested(RED), '!');
+  expect(watch.screen()).not.toContain('ask instructor');
+  writeRoomLink({ root, pid: process.pid, code: join(root, 'steps'), wantsHelp: false });
+  expect(readRoomLink(root, 'solutions')).toBeUndefined();
+  expect(watch.after({ type: 'room', room: readRoomLink(root, 'steps') }).screen()).toContain('! ask instructor');
+  for (const wantsHelp of [true, false]) {
+    watch.after('!');
+    expect(readRoomLink(root, 'steps')).toMatchObject({ wantsHelp });
+  }
 });
 
 test('the status has no messages or output, and only a new best counts as progress', () => {
