@@ -144,7 +144,7 @@ function nameLandmarks(): void {
 
 function addCountdowns(): void {
   for (const section of deck.getSlides()) {
-    if (!section.classList.contains('exercise')) continue;
+    if (!section.matches('.exercise, .break')) continue;
     const countdown = new Countdown(Number(section.dataset['timing']) / 60);
     countdown.onUse = (used) => windows.tellClock(used);
     countdowns.set(section, countdown);

@@ -9,8 +9,8 @@ const url = inject('deck');
 const SANDBOX = 'What happens if …?';
 /** The first question, by its place: its heading is that of a lesson. */
 const GUESS = 10;
-/** The hands come after the countdowns of steps 01 to 05, in what the windows have in common. */
-const FIRST_TALLY = 5;
+/** The hands come after the countdowns of steps 01 to 05 and the two breaks, in what the windows have in common. */
+const FIRST_TALLY = 7;
 
 describe.skipIf(SKIP)('the deck on stage', () => {
   let browser: Browser;

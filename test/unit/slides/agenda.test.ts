@@ -59,7 +59,7 @@ describe.each(AGENDAS)('the agenda of %s in WORKSHOP.md', (heading, path, length
     const planned = rows.filter((row) => sectionOf(row) !== undefined);
     expect(planned.map(sectionOf).sort()).toEqual([...new Set(deck.map(({ section }) => section))].sort());
     for (const row of planned) {
-      const slides = deck.filter(({ section }) => section === sectionOf(row));
+      const slides = deck.filter(({ section, classes }) => section === sectionOf(row) && classes !== 'break');
       expect(row.minutes, row.what).toBe(sum(slides, path));
       if (path !== 'day') expect(Number(row.more), row.what).toBe(sum(slides.filter((slide) => handsOn(slide, path)), path));
     }
@@ -74,11 +74,15 @@ test.each([['step 06', 'suspicion'], ['step 07', 'anti-entropy']])('the minutes 
   expect([sum(slides.slice(0, exercise), 'day'), sum(slides.slice(exercise, exercise + 1), 'day'), sum(slides.slice(exercise + 1), 'day')]).toEqual([show, write, after]);
 });
 
-test('all slides are those of the full day and the talk, and the exercise that is left for the evening', () => {
+test('all slides are those of the full day and the talk, the breaks, and the exercise for the evening', () => {
   const day = [...deckOf('day', texts), ...deckOf('talk', texts)];
   const more = deckOf('all', texts).filter((slide) => !day.some(({ markdown }) => markdown === slide.markdown));
-  expect(more.map(({ section, classes }) => [section, classes])).toEqual([['cluster', 'exercise']]);
-  const box = new RegExp(`\\| \\[08 Cluster\\].*\\| ${minutesOf(more[0]!, 'all')} min \\|`);
+  expect(more.map(({ section, classes }) => [section, classes])).toEqual([
+    ['push', 'break'],
+    ['whole-protocol', 'break'],
+    ['cluster', 'exercise'],
+  ]);
+  const box = new RegExp(`\\| \\[08 Cluster\\].*\\| ${minutesOf(more.at(-1)!, 'all')} min \\|`);
   expect(workshop).toMatch(box);
 });
 
@@ -87,6 +91,13 @@ test.each(PATHS)('path %s shows the lost likes after merge, the whole protocol a
   expect(text).toMatch(/applies the same rule[^]*view="counter"[^]*\{protocol\}[^]*## Recap[^]*Rootconf/);
   expect(text).toMatch(/never stops[^]*\{protocol\}/);
   expect(text).not.toMatch(/\{[\w ]+: /);
+});
+
+test('each break of the half day has a slide, and ten minutes are unplanned', () => {
+  const minutesFor = (topic: string) => agenda('Half a day').flatMap((row) => (row.what === topic ? row.minutes : []));
+  const breaks = deckOf('half', texts).filter(({ classes }) => classes === 'break');
+  expect(breaks.map(({ minutes }) => minutes)).toEqual(minutesFor('break'));
+  expect(minutesFor('slack')).toEqual([5, 5]);
 });
 
 test('the talk asks for no laptop', () => {
