@@ -1,4 +1,4 @@
-import { askInstructorShortcut } from './help-request.ts';
+import { askInstructorShortcut } from './ask-instructor.ts';
 import type { Shortcut } from './page.ts';
 import { compareShortcut } from './pages/compare.ts';
 import { counterexampleShortcut } from './pages/counterexample.ts';
