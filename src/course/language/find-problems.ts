@@ -82,6 +82,8 @@ function explainSyntaxError({ from, to, text }: CompilerError, lines: readonly s
 
 function applyRules(root: Syntax): Finding[] {
   return root.descendants.flatMap((node): Finding[] => {
+    // The expression inside has the same parent, and gets the advice.
+    if (node.is('ParenthesizedExpression')) return [];
     const message = RULES.map((rule) => tryRule(rule, node)).find((each) => each !== undefined);
     if (message === undefined) return [];
     // Only the first line of a loop or a `case` is marked.

@@ -11,7 +11,7 @@ const GLOBALS: Translations = {
   True: '`true`',
   False: '`false`',
   'Some Ok Optional': 'the value itself, or `undefined` for none',
-  self: '`this`',
+  self: "`this` in a method, or `setup.id` for the node's ID",
   min: '`Math.min(a, b)`',
   max: '`Math.max(a, b)`',
   'int floor': '`Math.floor(x)` to round, or `number` as a type',

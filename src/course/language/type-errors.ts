@@ -95,12 +95,13 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
   [
     'type',
     /^(?:'(.+)'|Object) is possibly 'undefined'/,
-    (name) => `${name ? `\`${name}\`` : 'this value'} may be undefined; check that first, or add \`!\` if it never is`,
+    (name) =>
+      `${name ? `\`${name}\`` : 'this value'} may be undefined; check that first, or put \`!\` after it if it never is`,
   ],
   [
     'annotation',
     /^Variable '(\w+)' implicitly has (?:type|an) 'any\[\]'/,
-    (name) => `an empty array needs a type; declare it as in \`const ${name}: number[] = []\``,
+    (name) => `an empty array needs a type; write \`${name}: T[] = []\`, with the elements' type for \`T\``,
   ],
   [
     'annotation',

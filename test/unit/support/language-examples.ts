@@ -30,7 +30,12 @@ ${code}
 }`.replaceAll('\n', '\r\n');
 const CODE_LINE = 9;
 
-const COMPILER_ERRORS = [
+/** Code whose wording is recorded: special cases of the rules, and then the compiler's errors. */
+const WORDING_CASES = [
+  'ids.slice(n, 1);',
+  'if (!(ids || items)) return;',
+  'const statement = (): Update => ({ ...update }); return update === statement();',
+  'function isLong(): boolean { update.value.length >= update.key.length }',
   'ids.append(n);',
   'return len(ids);',
   'return sizes.length;',
@@ -75,7 +80,7 @@ function projectFiles() {
   for (const [index, { wrong, right }] of RULES.entries()) {
     files.set(`steps/wrong/${index}.ts`, inMethod(wrong)).set(`steps/right/${index}.ts`, inMethod(right));
   }
-  for (const [index, code] of COMPILER_ERRORS.entries()) files.set(`steps/error/${index}.ts`, inMethod(code));
+  for (const [index, code] of WORDING_CASES.entries()) files.set(`steps/error/${index}.ts`, inMethod(code));
   for (const step of ALL_STEPS) {
     const solution = solutionOf(ROOT, step);
     files
@@ -121,7 +126,7 @@ export function testLanguageRules(inspect: (root: string, files: ReadonlyMap<str
   test('the wording is the same on both compilers', async () => {
     const cases = [
       ...RULES.map(({ wrong }, index) => ({ code: wrong.trim(), found: adviceIn(`wrong/${index}`) })),
-      ...COMPILER_ERRORS.map((code, index) => ({ code, found: inFile(`error/${index}`) })),
+      ...WORDING_CASES.map((code, index) => ({ code, found: inFile(`error/${index}`) })),
     ];
     const text = cases.map(({ code, found }) =>
       [code, ...found.map(({ kind, message }) => `    ${kind}: ${message}`), ''].join('\n'),

@@ -22,6 +22,9 @@ export const ARRAY_RULES: readonly Rule[] = [
       if (!COPIES.test(node.method) || !node.parent.is('ExpressionStatement')) return;
       if (!isA(node.receiver, 'array') || hasSideEffect(node)) return;
       const list = node.receiver.code;
+      if (node.method === 'slice' && node.argument(1).text === '1') {
+        return ['`slice` only copies', `to remove an element, use \`${list}.splice(${node.argument(0).code}, 1)\``];
+      }
       const isAssignable = node.receiver.is('Identifier', 'PropertyAccessExpression') && !/map/i.test(node.method);
       const fix = isAssignable ? `write \`${list} = ${list}.${node.method}(...)\`` : 'return it or assign it';
       return [`\`${node.method}\` returns a new array, which is discarded here`, fix];

@@ -12,7 +12,7 @@ function loopVariable(loop: Syntax): Syntax {
 export const COLLECTION_RULES: readonly Rule[] = [
   {
     wrong: 'return n in ids;',
-    right: 'const marked: boolean[] = []; return key in record || n in marked;',
+    right: 'const marked: boolean[] = []; return key in record || n in marked || 0 in items;',
     advise(node) {
       if (node.operator !== 'in') return;
       const [item, collection] = [node.get('left').code, node.get('right')];
@@ -21,6 +21,7 @@ export const COLLECTION_RULES: readonly Rule[] = [
         return ['`in` tests property names, not entries', `use \`${owner.code}.has(${item})\``];
       }
       if (!isA(collection, 'array', 'string') || elementType(collection) === 'boolean') return;
+      if (node.get('left').is('NumericLiteral') && categoryOf(elementType(collection)) === 'object') return;
       const effect = isA(collection, 'array') ? "tests an array's indexes" : 'does not search a string';
       return [`\`in\` ${effect}`, `use \`${collection.code}.includes(${item})\``];
     },

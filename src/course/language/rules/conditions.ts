@@ -4,6 +4,8 @@ import { canBe, elementType, isA } from '../types.ts';
 import type { Rule } from './rule.ts';
 
 const EQUALITY = /^[!=]==?$/;
+/** The steps' functions that return a new object on every call. */
+const BUILDS_OBJECT = /^(statement|verdictOn)$/;
 const ORDER = /^[<>]=?$/;
 /** `NodeId` is only an alias of `number`, so a name has to tell a node from a count or a version. */
 const NODE_NAME = /(peer|target|member|partner|proxy|origin|writer|candidate|\bid|\bto|\bfrom)$/i;
@@ -30,6 +32,12 @@ function mayBeMissing(node: Syntax): boolean {
   if (origin.is('PropertyAccessExpression')) return mayBeMissing(origin.get('expression'));
   if (declaration.parent.is('ArrayBindingPattern') || origin.type === 'any') return true;
   return origin.is('ElementAccessExpression', 'AsExpression', 'NonNullExpression');
+}
+
+function isCheckedForUndefined(node: Syntax): boolean {
+  const { parent } = node;
+  if (isCondition(node) || parent.is('TypeOfExpression')) return true;
+  return EQUALITY.test(parent.operator) && parent.children.some(({ text }) => text === 'undefined');
 }
 
 export const CONDITION_RULES: readonly Rule[] = [
@@ -85,9 +93,11 @@ export const CONDITION_RULES: readonly Rule[] = [
   },
   {
     wrong: 'if (ids.indexOf(n)) return;',
-    right: 'if (ids.indexOf(n) !== -1) return;',
+    right: "const ranks = ['low', 'high'] as const; if (ids.indexOf(n) !== -1 || ranks.indexOf('low')) return;",
     advise(node) {
       if (!isCondition(node) || !/^(indexOf|findIndex)$/.test(node.origin.method)) return;
+      // A constant tuple accepts only its own elements, so there is always a match.
+      if (node.origin.method === 'indexOf' && node.origin.receiver.type.startsWith('readonly [')) return;
       return [
         `\`${node.origin.method}\` returns -1 for no match, which counts as true, and 0 counts as false`,
         'compare it with -1',
@@ -117,18 +127,14 @@ export const CONDITION_RULES: readonly Rule[] = [
   },
   {
     wrong: 'return sizes.get(key) === null;',
-    right: 'const size = sizes.get(key); return size === null || size === undefined || ids.pop() == null;',
+    right: `const a = items.pop(), b = items.pop(), c = items.pop();
+      return [a === null || a==undefined, b === null || !b, c === null || typeof c !== 'object', ids.pop() == null];`,
     advise(node) {
       const value = node.get('left');
       if (!/^[!=]==$/.test(node.operator) || node.get('right').text !== 'null') return;
       if (!canBe(value, 'undefined') || canBe(value, 'null')) return;
-      if (
-        node
-          .closest(...FUNCTIONS)
-          .text.replaceAll('!==', '===')
-          .includes(`${value.text} === undefined`)
-      )
-        return;
+      const uses = node.closest(...FUNCTIONS).descendants.filter(({ text }) => text === value.text);
+      if (uses.some(isCheckedForUndefined)) return;
       return ['a missing value is undefined, not null', `use \`${value.code} ${node.operator} undefined\``];
     },
   },
@@ -144,7 +150,8 @@ export const CONDITION_RULES: readonly Rule[] = [
           side.origin.is('CallExpression', 'NewExpression', 'ArrayLiteralExpression') && isA(side, 'array', 'Set'),
       );
       const isOtherType = isA(left, 'object') && isA(right, 'object') && left.type !== right.type;
-      if (!isLiteral && !isNewArray && !isOtherType) return;
+      const isNewObject = [left, right].some(({ callee }) => BUILDS_OBJECT.test(callee));
+      if (!isLiteral && !isNewObject && !isNewArray && !isOtherType) return;
       const fix =
         right.text === '[]' ? `use \`${left.code}.length ${node.operator} 0\`` : 'compare their fields or elements';
       return [`\`${node.operator}\` compares arrays and objects by identity, not by content`, fix];

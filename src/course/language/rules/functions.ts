@@ -4,6 +4,8 @@ import { isA } from '../types.ts';
 import type { Rule } from './rule.ts';
 
 const NEEDS_RESULT = /^(map|flatMap|filter|find|findIndex|some|every|reduce|sort|toSorted)$/;
+/** The steps implement these with classes. Other objects may hold closures, which need no `this`. */
+const NODE_TYPE = /^(GossipNode|StoringNode|Detector)\b/;
 /** The steps' functions that are called only for their result. */
 const ONLY_RETURNS = /^(push|selectPeers|shuffled|statement|verdictOn|this\.(delta|pingOnce))$/;
 
@@ -60,7 +62,8 @@ export const FUNCTION_RULES: readonly Rule[] = [
       const expected = isDeclared ? owner.get('type').text || owner.parent.get('name').returnType : 'void';
       if (/^(void|any|unknown|undefined|)$/.test(expected) || /^(void|never)$/.test(value.type)) return;
       if (/^([-+]?=|\+\+|--)$/.test(value.operator) || /^(push|set|add|delete|merge)$/.test(value.method)) return;
-      return ['a function does not return its last expression', `write \`return ${value.code}\``];
+      const fix = value.code === value.text ? `write \`return ${value.code}\`` : 'write `return` before it';
+      return ['a function does not return its last expression', fix];
     },
   },
   {
@@ -114,6 +117,18 @@ export const FUNCTION_RULES: readonly Rule[] = [
         'a method that is passed as a value loses `this`',
         `pass \`(${parameters}) => ${node.code}(${parameters})\``,
       ];
+    },
+  },
+  {
+    wrong: 'ids.forEach(seen.add);',
+    right: 'ids.forEach(seen.add, seen); ids.map(Math.abs); ids.map(world.random.int);',
+    advise(node) {
+      if (node.method !== 'forEach' && !NEEDS_RESULT.test(node.method)) return;
+      const callback = node.argument(0);
+      if (!callback.is('PropertyAccessExpression') || node.argument(1).exists || callback.returnType === '') return;
+      const owner = callback.get('expression');
+      if (!isA(owner, 'array', 'Map', 'Set') && !NODE_TYPE.test(owner.type)) return;
+      return ['a method that is passed as a value loses `this`', `pass \`(x) => ${callback.code}(x)\``];
     },
   },
   {

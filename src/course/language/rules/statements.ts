@@ -115,6 +115,27 @@ export const STATEMENT_RULES: readonly Rule[] = [
     },
   },
   {
+    wrong: 'try { const json = JSON.parse(key); } catch { return; } return json;',
+    right: 'try { var json = JSON.parse(key); const size = json.size; } catch { return; } return json.size;',
+    advise(node) {
+      if (!node.is('Identifier') || node.parent.get('name') === node || node.parent.is('BindingElement')) return;
+      const owner = node.closest(...FUNCTIONS);
+      if (!owner.text.includes(`const ${node.text}`) && !owner.text.includes(`let ${node.text}`)) return;
+      if (node.declaration.exists || node.type !== 'any') return;
+      const inner = owner.descendants.find(
+        (each) => each.is('VariableDeclaration') && each.get('name').text === node.text,
+      );
+      if (inner === undefined || inner.from > node.from || inner.parent.text.startsWith('var ')) return;
+      // All cases of a `switch` share one scope.
+      const scope = inner.closest('Block', 'CaseBlock', ...LOOPS);
+      if (node.from < scope.to) return;
+      return [
+        `\`${node.code}\` exists only in the block that declares it`,
+        `write \`let ${node.code};\` before that block, and only assign it inside`,
+      ];
+    },
+  },
+  {
     wrong: 'let total = 0; if (n > 0) { let total = n; } return total;',
     right: 'let total = 0; if (n > 0) { let total = n; return total; } return total;',
     advise(node) {

@@ -17,10 +17,10 @@ function mustBeInteger(node: Syntax): boolean {
 export const VALUE_RULES: readonly Rule[] = [
   {
     wrong: 'const middle = n / 2; return ids[middle];',
-    right: 'return ids[Math.floor(n / 2)] + ids[(n - (n % 2)) / 2];',
+    right: 'return ids[Math.floor(n / 2)] + ids[(n - (n % 2)) / 2] + ids[(n-2)/3];',
     advise(node) {
       // A subtraction may have removed the remainder.
-      if (node.operator !== '/' || /%|- (?!1\b)/.test(node.get('left').text) || !mustBeInteger(node)) return;
+      if (node.operator !== '/' || /%|-(?!\s*1\b)/.test(node.get('left').text) || !mustBeInteger(node)) return;
       return ['`/` does not round, even between integers', `use \`Math.floor(${node.code})\``];
     },
   },
