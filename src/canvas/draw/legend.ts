@@ -33,12 +33,14 @@ export class Legend {
 
   show({ all, rare }: Looks, looks: readonly Look[], recording?: Recording, round = 0): void {
     const listed = all.filter((look) => !rare.includes(look) || looks.includes(look));
-    if (listed.length !== this.#shown.length || listed.some((look, i) => look.word !== this.#shown[i]!.word)) {
+    const messages = recording ? messagesOf(recording) : [];
+    const shown = [...listed, ...messages];
+    if (shown.length !== this.#shown.length || shown.some((look, i) => look.word !== this.#shown[i]!.word)) {
       const made = listed.map(legendLine);
       this.#numbers = made.map(({ count }) => count);
-      this.list.replaceChildren(...[...made, ...(recording ? messagesOf(recording) : []).map(legendLine)].map(({ item }) => item));
+      this.list.replaceChildren(...[...made, ...messages.map(legendLine)].map(({ item }) => item));
     }
-    this.#shown = listed;
+    this.#shown = shown;
     countsOf(listed, looks).forEach((count, i) => setText(this.#numbers[i]!, String(count)));
     if (recording) setText(this.counts, VIEWS[recording.view].counts(recording, recording.frames[round]!).join(', '));
   }
