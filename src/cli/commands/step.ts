@@ -1,4 +1,5 @@
 import { join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
 import { announceRenumbering } from '../../learner/progress/renumbered-steps.ts';
@@ -21,6 +22,9 @@ import { renderOwnTests } from '../../runner/tests/render-own-tests.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { renderVerdict, tellBrokenEarlier } from '../../runner/tests/render-outcome.ts';
+
+/** The language check usually ends before the tests. If it is later than this, its advice follows the result. */
+const ADVICE_WAIT_MS = 1000;
 
 export const step: Command = {
   name: 'step',
@@ -53,8 +57,13 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   const runner = await TestRunner.open({ root: ROOT, code: name, secondOpinion: createSandboxCheck(name) });
   const outcome = await runner.run(step, { onBusy: tellBusy });
   const done = isDone(outcome);
-  const { above, below } = aroundResult(await problems, step, outcome);
+  const inTime = await Promise.race([problems, sleep(ADVICE_WAIT_MS, undefined, { ref: false })]);
+  const { above, below } = aroundResult(inTime ?? [], step, outcome);
   displayOf(options).print([...renderVerdict(step, outcome, code, above), ...below]);
+  if (inTime === undefined) {
+    const late = aroundResult(await problems, step, outcome);
+    for (const each of [...late.above, ...late.below]) displayOf(options).print([each]);
+  }
   const broken = done || outcome.trouble !== undefined ? undefined : await firstBroken(runner, folder, step, outcome);
   const ownTests = outcome.trouble === undefined ? runner.runOwnTests(step) : undefined;
   if (broken !== undefined) process.stdout.write(`  ${tellBrokenEarlier(broken.number)}\n`);

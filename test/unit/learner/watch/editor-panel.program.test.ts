@@ -97,7 +97,7 @@ test("step gives advice, and still shows the tests and type errors if the compil
   const { root, fillFirstGap } = workshop(0);
   fillFirstGap(1, 'if (self in members) return [self];\nreturn fanout;');
   const run = async () => (await rumor(['step', '1', '--plain'], {}, root)).stdout;
-  expect(await run()).toMatch(/line \d+: `in` tests .*\n {2}x [^]*types: line \d+: Type 'number'/);
+  expect(await run()).toMatch(/(?=[^]*line \d+: `in` tests)[^]*\n {2}x [^]*types: line \d+: Type 'number'/);
   appendFileSync(join(root, 'src/learner/language/inspect-project.ts'), "throw new Error('the API has changed');");
   expect(await run()).toMatch(/\n\n {2}x [^]*types: line \d+: Type 'number'/);
 });
