@@ -19,6 +19,7 @@ import { deferInputChanges, reportInputChanges } from './support/guard-inputs.ts
 import { ensure, exercises, inSituation, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 import { RoundRobinCheck } from './support/round-robin.ts';
+import { asRoutine } from './support/test-input.ts';
 
 deferInputChanges();
 
@@ -54,7 +55,7 @@ const answered = (one: Detector, from: NodeId, ping: Ping): Sent<AnyMessage>[] =
 function targets(one: Detector, count: number): NodeId[] {
   return numbered(count).map(() => {
     const { target, ping } = probe(one);
-    answered(one, target, ping);
+    asRoutine(() => answered(one, target, ping));
     return target;
   });
 }
@@ -119,12 +120,14 @@ test('gives every ping its own sequence number', () => {
   const again = numbers.findIndex((seq, i) => numbers.indexOf(seq) < i);
   ensure(again === -1, {
     did: `numbered its pings ${numbers.slice(0, 12).join(', ')} …: number ${numbers[again]} was used twice`,
+    about: new RegExp(`^send ping .*seq: ${numbers[again]}\\b`),
     expected: 'a new sequence number for every ping',
     because: 'acks can be late. If two pings share a number, the ack for the first counts for the second',
   });
   const odd = numbers.find((seq) => !Number.isSafeInteger(seq) || seq === -1);
   ensure(odd === undefined, {
     did: `gave a ping the sequence number ${odd}`,
+    about: /^send ping /,
     expected: 'increasing integers: 1, 2, 3 …',
     because: 'step 06 uses -1 for a special ping, and step 08 accepts only integers',
   });
@@ -135,15 +138,16 @@ exercises('nextTarget');
 
 test('probes every peer once before probing any twice', () => {
   // Node 3, so that node 0 is one of the others.
-  const turns = targets(start({ id: 3, members: numbered(7), random: seeded(3) }), 4 * 6);
+  const one = start({ id: 3, members: numbered(7), random: seeded(3) });
   for (let pass = 0; pass < 4; pass++) {
-    const order = turns.slice(pass * 6, (pass + 1) * 6);
+    const order = targets(one, 6);
     const twice = order.find((peer, i) => order.indexOf(peer) < i);
     const left = numbered(7).filter((peer) => peer !== 3 && !order.includes(peer));
     ensure(twice === undefined, {
       did:
         `as node 3 of 0 to 6, pinged ${list(order)} in rounds ${pass * 6 + 1} to ${(pass + 1) * 6}:\n` +
         `node ${twice} twice, but not ${list(left)}`,
+      about: new RegExp(`^send ping to ${twice},`),
       expected: 'each of the six peers once in every pass of six rounds',
       because: 'the longer a peer goes unprobed, the longer its failure goes unnoticed',
     });
@@ -185,6 +189,7 @@ test('keeps its probe order when a peer dies, and skips that peer', () => {
     const [last] = due.filter((peer) => !after.includes(peer));
     ensure(new Set(after).size === 3 && after.every((peer) => due.includes(peer)), {
       did: `pinged ${list(before)}, heard that node ${dead} is dead, and pinged ${list(after)}`,
+      about: new RegExp(`^send ping to (${[dead, ...before].join('|')}),`),
       expected: `three of ${list(due)}, the peers not yet probed in this pass`,
       because: after.includes(dead!) ? OLDER : 'finish the current pass before you reshuffle',
     });
@@ -280,6 +285,7 @@ test('still probes a peer that has pinged it', () => {
     const after = targets(one, 3);
     ensure(after.includes(caller), {
       did: `as node 0 of 0 to 4, pinged node ${first}, got a ping from node ${caller}, and pinged ${list(after)}`,
+      about: /^ping from/,
       expected: `node ${caller} among them: it has not been probed in this pass`,
       because: 'its ping shows that it can send. Only an ack shows that it can receive',
     });
@@ -405,6 +411,7 @@ test('keeps responsive peers in `this.alive`', () => {
       did:
         `pushed a new rumor to ${list(called)}, with fanout 4, as node 3 of 0 to 4,\n` +
         `after nine rounds (probeOrder '${probeOrder}') in which every peer acked after the timeout`,
+      about: /^alive removed/,
       expected: 'a push to nodes 0, 1, 2 and 4: `this.alive` unchanged',
       because: 'rumors use `this.alive`, too. Do you remove nodes from that array, perhaps through another variable?',
     });
@@ -451,6 +458,7 @@ test('sends ping-reqs to up to `proxies` peers, never to the target', () => {
           asked.length === sent.length
             ? `${about} asked ${list(asked)} to ping node ${target}`
             : `${about} ${told(sent)}\nwhen node ${target} did not ack`,
+        about: /^timer/,
         expected:
           right === 0
             ? 'nothing sent'
@@ -525,6 +533,7 @@ test('picks proxies at random', () => {
     did:
       'kept picking the same proxies: in 27 rounds, ' +
       `${[...choices].slice(0, 4).join(' or ')}${choices.size > 4 ? ' …' : ''}`,
+    about: /^send ping-req/,
     expected: 'any three other peers: pick them with selectPeers each time',
     because: 'if these proxies cannot reach the target either, others might',
   });
@@ -612,6 +621,7 @@ test('accepts an ack from any node until the round is over', () => {
         `declared node ${target} dead, even though ` +
         `${nth === -1 ? 'it sent an ack' : `proxy ${from ?? '(there was none)'} forwarded an ack`} for its ping ` +
         `after the timeout${buried === undefined ? '' : `;\nit had just heard that node ${buried} is dead`}`,
+      about: /^ack from/,
       expected: `node ${target} alive: one ack with the right seq is enough, from any node`,
       because: 'the ack proves that it is alive. The timeout only starts the indirect probe',
     });
@@ -674,6 +684,7 @@ test('ignores an ack for an earlier ping', () => {
     did:
       `counted ping ${second.ping.seq} to node 1 as answered when the ack for ping ${first.ping.seq} arrived a ` +
       'second time',
+    about: /^ack from/,
     expected: `node 1 dead: ping ${second.ping.seq} has no ack`,
     because: 'node 1 was alive when it answered the earlier ping. It may have died since',
   });
@@ -688,6 +699,7 @@ test('ignores an ack for an earlier ping', () => {
   busy.round();
   ensure(deadFor(busy).join() === '1', {
     did: `counted ping ${latest.seq} as answered when the acks for its eleven earlier pings arrived again`,
+    about: /^probe .* → undefined/,
     expected: `node 1 dead: ping ${latest.seq} has no ack`,
     because: "compare sequence numbers exactly. As strings, '12' starts with '1' and sorts before '9'",
   });
@@ -703,6 +715,7 @@ test("does not count another node's ack as its own", () => {
   one.round();
   ensure(deadFor(one).includes(target), {
     did: `counted its ping ${ping.seq} as answered after proxying the same seq for node ${origin}`,
+    about: /^ack from/,
     expected: `node ${target} dead: the only ack had origin ${origin}, and this is node 0`,
     because: 'every node numbers its own pings, so seq alone does not say whose ack it is',
   });
@@ -1011,7 +1024,7 @@ test('one broken link causes no false positives', () => {
         `node ${event.peer} was wrongly declared dead, first by node ${event.node} in round ${event.round}`,
       expected: 'no node declared dead',
       because: 'the proxies can reach both nodes, so the ack must come back through a proxy too',
-      replay: () => replay({ round: event.round, node: event.peer }),
+      replay: () => replay({ round: event.round, node: event.node }),
     });
   }
 });

@@ -12,6 +12,7 @@ import { deferInputChanges, reportInputChanges } from './support/guard-inputs.ts
 import { ensure, exercises, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 import { RoundRobinCheck } from './support/round-robin.ts';
+import { asRoutine } from './support/test-input.ts';
 
 deferInputChanges();
 
@@ -23,6 +24,8 @@ type Node = OneNode<SuspicionMessage>;
 const TIMEOUT = 2300;
 /** Long enough that no suspicion expires during a test. */
 const LONG = 60_000;
+/** Matches the events in which a suspicion starts or times out. */
+const SUSPICION = /beliefs\[|^timer '(?!ping)/;
 const STATES: readonly State[] = ['alive', 'suspect', 'dead'];
 
 const start = (changes: Partial<NodeSetup> = {}): Node =>
@@ -91,7 +94,7 @@ function probe(one: Node): {
 /** Plays a round in which the probe is answered. */
 function answeredRound(one: Node): readonly Sent<SuspicionMessage>[] {
   const { to, message, sent } = probe(one);
-  one.tell(to, { type: 'ack', seq: message.seq, origin: message.origin });
+  asRoutine(() => one.tell(to, { type: 'ack', seq: message.seq, origin: message.origin }));
   return sent;
 }
 
@@ -226,6 +229,7 @@ test('contacts every peer that is not dead', () => {
         `heard ${story.map(label).join(', then ')} about node ` +
         `${member}${member === 42 ? ', which was not in its member list' : ''},\n` +
         `and sent it ${[...types].join(' and ') || 'nothing'} in the next seven rounds`,
+      about: /^push from/,
       expected:
         value === 'dead'
           ? 'nothing: call `this.detector.bury` for a dead peer'
@@ -271,6 +275,7 @@ test('refutes a suspicion with a higher incarnation', () => {
     did:
       'as node 3, heard that it is suspect, and ' +
       `${timers === 0 ? 'added itself to beliefs' : 'set a timer for itself'}`,
+    about: /beliefs\[3\]|^set timer/,
     expected: 'no entry for itself in `beliefs`, and no timer',
     because: 'a node knows that it is alive. The rest of `hear` is for peers',
   });
@@ -297,6 +302,7 @@ test('does not keep setting timers for a dead node', () => {
     did:
       `heard that node 3 is dead, and ${gone.length} timers for it fired in the next ${5 * TIMEOUT} ms, one ` +
       `after the other;\n${firedTimers(one)}`,
+    about: /^timer 'suspect/,
     expected: 'none: only a suspect is given time to refute',
     because: 'each of these timers sets another when it fires, so they never stop',
   });
@@ -416,6 +422,7 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
     pass(one, suspicionTimeout - 1);
     ensure(beliefOf(one, silent) === 'suspect', {
       did: `considered node ${silent} ${beliefOf(one, silent)} within ${suspicionTimeout} ms;\n${firedTimers(one)}`,
+      about: /beliefs\[/,
       expected: `suspect: suspicionTimeout is ${suspicionTimeout} ms`,
       because: 'a suspect gets that long to hear about the suspicion and refute it',
     });
@@ -429,6 +436,7 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
         `considered node ${silent} ${beliefOf(one, silent)}, and held ${knownOf(one, silent)},\n` +
         `when ${suspicionTimeout} ms had passed without a ` +
         `refutation${timers.length === 0 ? '; it had set no timer for the suspicion' : `;\n${firedTimers(one)}`}`,
+      about: SUSPICION,
       expected: `dead, and ${inWords(right)}, in the incarnation that was suspect`,
       because: written
         ? 'writing to the detector does not update your own `beliefs`. Do you also call `hear`?'
@@ -445,6 +453,7 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
         `${told(wasted)}\n` +
         `to node ${silent} in nine rounds after it had declared it dead, and pushed ` +
         `${[...new Set(carried(only('push', sent)).map(label))].join(', ') || 'nothing'}`,
+      about: SUSPICION,
       expected: `nothing to node ${silent}, and a push with ${label(right)} to others`,
       because: 'stop contacting a dead node, and tell your peers',
     });
@@ -470,6 +479,7 @@ test('does not let an old timer end a new suspicion', () => {
       did:
         `${story}, and considered it ${beliefOf(one, member)}\n` +
         `when only the first had timed out; ${firedTimers(one)}`,
+      about: /beliefs\[/,
       expected: 'suspect: it refuted the first suspicion, and gets the full timeout for the second',
       because: 'the timer ID holds the version it was set for. Is that still the latest version?',
     });
@@ -480,6 +490,7 @@ test('does not let an old timer end a new suspicion', () => {
         `${story}, and held ${knownOf(one, member)}\n` +
         `when the second suspicion had timed out, too; ${firedTimers(one)}`,
       expected: inWords(right),
+      about: SUSPICION,
       because: 'the second suspicion timed out without a refutation',
     });
   }

@@ -14,6 +14,7 @@ import { KEEP_SELF, lostInAnObject, numbered, snapshot } from './support/show.ts
 import { deferInputChanges, reportInputChanges } from './support/guard-inputs.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
+import { asRoutine } from './support/test-input.ts';
 
 deferInputChanges();
 
@@ -74,7 +75,9 @@ function toldKeys(sent: readonly Sent<RepairMessage>[]): string {
 /** Begins a round, and lets its probe be answered. */
 function round(one: Node): Sent<RepairMessage>[] {
   const sent = one.round();
-  for (const { to, message } of only('ping', sent)) one.tell(to, { type: 'ack', seq: message.seq, origin: message.origin });
+  for (const { to, message } of only('ping', sent)) {
+    asRoutine(() => one.tell(to, { type: 'ack', seq: message.seq, origin: message.origin }));
+  }
   return sent;
 }
 
@@ -160,6 +163,7 @@ test('sends a digest to one other node every `repairEvery` rounds', () => {
     const digests = when.length === 0 ? 'no digest' : `digests in round ${when.slice(0, 12).join(', ')}`;
     ensure(right, () => ({
       did: `with ${given}, sent ${digests} over ${4 * repairEvery} rounds`,
+      about: /^send digest/,
       expected: `four digests, ${repairEvery === 1 ? 'one per round' : `${repairEvery} rounds apart`}`,
       because: countsRoundsTwice() ? COUNTED : whyOtherRounds(repairEvery, when),
     }));
@@ -190,6 +194,7 @@ test('eventually syncs with every peer, and never with itself', () => {
   const chosen = new Set(numbered(60).map(() => comparison(one).to));
   ensure(!chosen.has(0), {
     did: 'as node 0, sent a digest to node 0',
+    about: /^send digest to 0,/,
     expected: 'a digest to a peer: selectPeers excludes `this.id`',
     because: 'a node learns nothing from itself',
   });
@@ -367,6 +372,7 @@ test('applies the membership updates in a delta', () => {
   for (let i = 0; i < 4; i++) round(one);
   ensure(one.node.beliefs?.get(4) === 'dead', {
     did: `considered node 4 ${one.node.beliefs?.get(4) ?? 'alive'} four rounds after a sync had marked it suspect, with a suspicionTimeout of 2,000 ms`,
+    about: /^delta from/,
     expected: 'dead: `this.node.write` also sets the suspicion timer',
     because: 'without its timer, a suspicion never ends',
   });

@@ -12,11 +12,14 @@ export function subjectsOf(film: Recording, round: number, node: NodeId): NodeId
   return beliefs.sort(([a, one], [b, other]) => rank(one.value) - rank(other.value) || a - b).map(([peer]) => peer);
 }
 
-/** The peer that "why" is about until the learner chooses one. Undefined if the node has doubted none. */
+/** The peer that "why" starts with, and that the status line names first. Undefined if the node has doubted none. */
 export function defaultSubject(film: Recording, round: number, node: NodeId): NodeId | undefined {
   const subjects = subjectsOf(film, round, node);
   const featured = subjectOf(film, film.frames[round]!, undefined);
-  return subjects.find((peer) => peer === featured) ?? subjects[0];
+  const beliefs = lastTold(film, node, round);
+  const doubted = subjects.filter((peer) => peer !== node && beliefs.get(peer)!.value !== BELIEF_CODES.alive);
+  const candidates = doubted.length > 0 ? doubted : subjects;
+  return candidates.find((peer) => peer === featured) ?? candidates[0];
 }
 
 /** Draws the messages that caused a node's value, or its belief `about` a peer, at the end of a round. */
@@ -47,11 +50,11 @@ export function whyLines(
 
 export interface WhyPage {
   readonly about?: NodeId | undefined;
-  /** How many rows the page is scrolled up from its end. */
+  /** How many rows the page is scrolled down. */
   readonly scroll: number;
 }
 
-/** Draws `whyLines` as a full page. If it is too tall, it starts at the end, which answers the question. */
+/** Draws `whyLines` as a full page. */
 export function drawWhy(
   film: Recording,
   position: number,
@@ -63,12 +66,14 @@ export function drawWhy(
   const { round } = film.frames[position]!;
   const [title = [], ...diagram] = whyLines(film, round, node, columns - 1, unicode, about);
   const space = rows - 3;
-  const shown = diagram.slice(0, Math.max(space, diagram.length - scroll));
+  // The diagram starts with an empty row, which a full page does without.
+  const shown = diagram.slice(0, space + 1 + scroll);
+  const below = diagram.length - shown.length;
   const subjects = subjectsOf(film, round, node);
   const place = subjects.indexOf(about ?? defaultSubject(film, round, node) ?? -1) + 1;
   const keys = [
     ...(subjects.length > 1 ? [`left/right belief (${place} of ${subjects.length})`] : []),
-    ...(diagram.length > space + 1 ? ['up/down scroll'] : []),
+    ...(diagram.length > space + 1 ? [below > 0 ? `up/down scroll (${below} more)` : 'up/down scroll'] : []),
   ];
   const footer = keys.length === 0 ? 'press any key to go back' : `${keys.join('  ')}  q back`;
   const page = [title, ...(space < 1 ? [] : lastRows(shown, space)), line(footer, 'dim')];
@@ -82,6 +87,7 @@ export function pressInWhy(
   node: NodeId,
   page: WhyPage,
   key: string,
+  size?: Size,
 ): WhyPage | undefined {
   const subjects = subjectsOf(film, round, node);
   if ((key === 'left' || key === 'right') && subjects.length > 1) {
@@ -89,12 +95,12 @@ export function pressInWhy(
     return { about: subjects.at((at + (key === 'right' ? 1 : -1)) % subjects.length), scroll: 0 };
   }
   if (key !== 'up' && key !== 'down') return undefined;
-  // The smallest window shows the title and a few rows, so there is no need to scroll past them.
-  const most = whyLines(film, round, node, undefined, false, page.about).length - 1 - FEWEST_ROWS;
-  return { ...page, scroll: Math.max(0, Math.min(most, page.scroll + (key === 'up' ? 1 : -1))) };
+  const { length } = whyLines(film, round, node, size && size.columns - 1, false, page.about);
+  const most = length + 1 - (size?.rows ?? FEWEST_ROWS);
+  return { ...page, scroll: Math.max(0, Math.min(most, page.scroll + (key === 'down' ? 1 : -1))) };
 }
 
-const FEWEST_ROWS = 5;
+const FEWEST_ROWS = 7;
 
 /** The last `count` rows. If they start inside a diagram, its row of node names takes the place of the first. */
 function lastRows(rows: readonly Line[], count: number): Line[] {

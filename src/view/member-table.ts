@@ -1,6 +1,6 @@
 /** The live cluster view: one row per process, with its real state apart from what it believes. */
 import type { NodeId } from '../gossip/types.ts';
-import { beside, cut, cutMark, join, line, type Line } from '../terminal/line.ts';
+import { beside, cut, cutMark, fit, join, line, type Line } from '../terminal/line.ts';
 import { BELIEF_CODES } from '../recording/recording.ts';
 import { beliefsAbout, isDown } from '../recording/reading.ts';
 import { chartBlock, type Scene } from './scene.ts';
@@ -11,10 +11,14 @@ const MIN_CHART_WIDTH = 36;
 const MAX_CHART_ROWS = 14;
 const NAME_WIDTH = 12;
 const STATE_WIDTH = 12;
+/** In a low window, the table is split into columns of at least this width. */
+const MIN_COLUMN_WIDTH = 26;
 
 export function drawMemberTable(scene: Scene, rows: number): Line[] {
-  const table = tableRows(scene, rows);
   const { columns } = scene.size;
+  const { nodes } = scene.film.scenario;
+  if (nodes >= rows && Math.ceil(nodes / rows) * MIN_COLUMN_WIDTH <= columns) return inColumns(scene, rows);
+  const table = tableRows(scene, rows);
   const chartWidth = columns - TABLE_WIDTH - 3;
   if (chartWidth < MIN_CHART_WIDTH) {
     const chart = chartBlock(scene, columns - 3, Math.min(MAX_CHART_ROWS, rows - table.length - 1));
@@ -26,23 +30,40 @@ export function drawMemberTable(scene: Scene, rows: number): Line[] {
   );
 }
 
-function tableRows({ film, frame, options }: Scene, rows: number): Line[] {
-  const { nodes } = film.scenario;
-  const count = nodes < rows ? nodes : Math.max(1, rows - 2);
-  const first = Math.max(0, Math.min(nodes - count, (options.mark ?? 0) - Math.floor(count / 2)));
+/** Every node, without the heading. */
+function inColumns(scene: Scene, rows: number): Line[] {
+  const { nodes } = scene.film.scenario;
+  const count = Math.ceil(nodes / rows);
+  const height = Math.ceil(nodes / count);
+  const width = Math.floor(scene.size.columns / count);
+  const cells = memberRows(scene, true).map((row) => fit(cut(row, width, cutMark(scene.options.unicode)), width));
+  return Array.from({ length: height }, (_, row) => join(...cells.filter((_cell, node) => node % height === row)));
+}
+
+function memberRows({ film, frame, options }: Scene, isTight: boolean): Line[] {
   const beliefs = film.subjects.map((subject) => beliefsAbout(film, subject, frame.round));
   const believed = (node: NodeId, code: number): NodeId[] =>
     film.subjects.filter((peer, i) => peer !== node && beliefs[i]![node] === code).sort((a, b) => a - b);
 
-  const members = Array.from({ length: count }, (_, i) => {
-    const node = first + i;
+  return Array.from({ length: film.scenario.nodes }, (_, node) => {
     const isSelected = node === options.mark;
     const name = line(` ${isSelected ? '>' : ' '} node ${node}`.padEnd(NAME_WIDTH), isSelected ? 'bold' : 'plain');
     if (isDown(frame, node)) return join(name, line('DOWN', 'dead'));
     const state = upOrPaused(film, node);
     const view = describeView(believed(node, BELIEF_CODES.dead), believed(node, BELIEF_CODES.suspect));
-    return join(name, line(state.padEnd(STATE_WIDTH), state === 'up' ? 'other' : 'infective'), view);
+    return join(
+      name,
+      line(isTight ? `${state}, ` : state.padEnd(STATE_WIDTH), state === 'up' ? 'other' : 'infective'),
+      view,
+    );
   });
+}
+
+function tableRows(scene: Scene, rows: number): Line[] {
+  const { nodes } = scene.film.scenario;
+  const count = nodes < rows ? nodes : Math.max(1, rows - 2);
+  const first = Math.max(0, Math.min(nodes - count, (scene.options.mark ?? 0) - Math.floor(count / 2)));
+  const members = memberRows(scene, false).slice(first, first + count);
   const heading = line(`${''.padEnd(NAME_WIDTH)}${'real state'.padEnd(STATE_WIDTH)}view of its peers`, 'dim');
   const more = count < nodes ? [line(`   ${nodes - count} more: the arrow keys scroll`, 'dim')] : [];
   return [heading, ...members, ...more].slice(0, rows);

@@ -19,6 +19,7 @@ import { currentEvent } from './events/navigation.ts';
 import type { Inspection } from '../recording/session.ts';
 import { openScreen, sizeOf } from '../terminal/screen.ts';
 import { advance, keysOf, openViewer, speedOf, statusOf, type Action, type Inspected, type Viewer, type Wanted } from './viewer.ts';
+import { withOutdatedMark, type FollowSaves } from './follow-saves.ts';
 
 /** Records the same code in another world. What it rejects with is shown to the reader. */
 export type Rerun = (scenario: Scenario) => Promise<Recording | undefined>;
@@ -39,6 +40,8 @@ export interface PlayOptions {
   readonly about?: NodeId | undefined;
   readonly rerun?: Rerun | undefined;
   readonly inspect?: Inspect | undefined;
+  /** Each update repeats the run with `rerun`, and is then shown as a notice. */
+  readonly follow?: FollowSaves<string> | undefined;
   /** The viewer was opened from something to which the reader goes back. */
   readonly within?: boolean;
 }
@@ -115,7 +118,7 @@ function openScreenOn({ stdout, host, writeNow }: Io, level: ColourLevel, onResi
 }
 
 /** What a viewer shows: a frame, or the help. */
-function drawViewer(viewer: Viewer, size: { columns: number; rows: number }, unicode: boolean): Line[] {
+export function drawViewer(viewer: Viewer, size: { columns: number; rows: number }, unicode: boolean): Line[] {
   const { help: page, canRerun } = viewer;
   if (page !== undefined) return drawHelp({ note: topicOf(viewer.film).note, canRerun, page }, size);
   if (viewer.events !== undefined) return drawEvents(viewer.events, size, unicode);
@@ -140,7 +143,10 @@ function view(film: Recording, io: Io, options: PlayOptions): Promise<Played> {
     let viewer = openViewer(film, { round, mark, about, within, canRerun: rerun !== undefined, canInspect: inspect !== undefined });
     let recording = false;
     let cancelTick = (): void => {};
-    const draw = (): void => screen.draw(drawViewer(viewer, screen.size(), unicode));
+    const draw = (): void => {
+      const size = screen.size();
+      screen.draw(withOutdatedMark(drawViewer(viewer, size, unicode), viewer.outdated, size.columns, unicode));
+    };
     const act = (action: Action): void => {
       if (viewer.over) return;
       try {
@@ -176,16 +182,22 @@ function view(film: Recording, io: Io, options: PlayOptions): Promise<Played> {
     const screen = openScreenOn(io, colourLevel(io.env, io.stdout), draw, () => {
       cancelTick();
       stopListening();
+      stopFollowing?.();
     });
-    const stopListening = listenToKeys(io.stdin, (key) => act({ type: 'key', key }));
+    const stopListening = listenToKeys(io.stdin, (key) => act({ type: 'key', key, size: screen.size() }));
+    const stopFollowing = options.follow?.({
+      markOutdated: (reason) => act({ type: 'outdated', reason }),
+      refresh: (notice) => act({ type: 'saved', notice }),
+      close: () => act({ type: 'closed' }),
+    });
     draw();
     schedule();
   });
 }
 
-function inspectPending({ film, events }: Viewer, inspect: Inspect | undefined): Promise<Action> | undefined {
+function inspectPending({ film, events, outdated }: Viewer, inspect: Inspect | undefined): Promise<Action> | undefined {
   const pending = events?.navigation.pending;
-  if (pending === undefined || inspect === undefined) return undefined;
+  if (pending === undefined || inspect === undefined || outdated !== undefined) return undefined;
   const round = 'round' in pending ? pending.round : currentEvent(events!.navigation)?.round;
   return inspect(film.scenario, { node: pending.node, round })
     .catch(sentenceOf)

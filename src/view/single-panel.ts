@@ -21,7 +21,8 @@ export function drawSinglePanel(panel: Panel, scene: Scene, parts: Parts, budget
   const summary = take(parts.figures.slice(0, 1), MIN_PANEL_ROWS);
   const fault = take(parts.fault, MIN_PANEL_ROWS);
   const keys = take(parts.keys, MIN_PANEL_ROWS);
-  const node = take(parts.node, MIN_PANEL_ROWS);
+  // A real cluster's table already has a row for the selected node.
+  const node = take(parts.node, film.paused === undefined ? MIN_PANEL_ROWS : ROOMY_PANEL_ROWS - 1);
   const details = take(parts.figures.slice(1), ROOMY_PANEL_ROWS);
   const news = take(options.brief ? [] : newsRows(film, frame, size.columns, 1, options.mark), ROOMY_PANEL_ROWS);
   const below = take([[]], ROOMY_PANEL_ROWS);

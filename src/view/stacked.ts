@@ -9,6 +9,7 @@ const LEGEND = 25;
 const LEAST_RASTER = 3;
 /** So many rows are worth more to it than the numbers of the nodes are to the grid. */
 const WANTED_RASTER = 8;
+const ROWS_FOR_LEGEND = 6;
 const ROWS_FOR_BOTH = 16;
 /** A chart is worth so many columns beside the raster. */
 const LEAST_CHART = 26;
@@ -20,9 +21,11 @@ export function drawStacked(scene: Scene, parts: Parts, budget: number): Line[] 
   const { film, frame, size: { columns }, options } = scene;
   const least = Math.max(1, Math.min(Math.ceil(film.scenario.nodes / Math.max(1, columns - 1)), Math.floor(budget / 2)));
   const mostNews = options.brief === true ? 0 : scene.topic.news(film, frame).told === undefined ? 1 : 2;
-  const rest = rowsWithin(parts, budget - least, budget >= 9 ? LEAST_RASTER : 0, mostNews);
+  const mayBeGridless = options.overview === true && columns >= 60 && budget >= 9;
+  const legend = budget >= ROWS_FOR_LEGEND && !mayBeGridless ? 1 : 0;
+  const rest = rowsWithin(parts, budget - least - legend, budget >= 9 ? LEAST_RASTER : 0, mostNews);
   // The last row of the raster says what the grid does, so an overview that is short of rows does without the grid.
-  const isGridless = options.overview === true && columns >= 60 && rest.raster > 0 && budget < ROWS_FOR_BOTH;
+  const isGridless = mayBeGridless && rest.raster > 0 && budget < ROWS_FOR_BOTH;
   const grid = isGridless ? [legendRow(scene.glyphs.legend, columns)] : gridAndLegend(scene, budget - rest.used, budget - rest.used >= 6 ? Math.min(film.frames.length + 1, WANTED_RASTER) : rest.raster);
   let left = budget - rest.used - grid.length + rest.raster;
   const natural = film.frames.length + 1;
@@ -49,11 +52,11 @@ function rowsWithin(parts: Parts, budget: number, raster: number, mostNews: numb
   const [first, ...more] = parts.figures;
   const main = take(first === undefined ? [] : [first]);
   const fault = take(parts.fault);
-  const keptForRaster = Math.min(raster, Math.max(0, budget - used));
-  used += keptForRaster;
   // The keys lead to the node's events, which say more than its second row.
   const firstOfNode = take(parts.node.slice(0, 1));
   const keys = take(parts.keys);
+  const keptForRaster = Math.min(raster, Math.max(0, budget - used));
+  used += keptForRaster;
   const node = [...firstOfNode, ...take(parts.node.slice(1))];
   const news = take(mostNews > 0 ? [[]] : []);
   const others = take(budget - used >= more.length + 3 ? more : []);

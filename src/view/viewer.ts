@@ -5,10 +5,11 @@ import { ORDERS, type Order } from './order.ts';
 import { topicOf } from './topics/topics.ts';
 import { isDownIn, isCutIn, stepLoss, toggleCut, toggleNode, type Change } from '../sim/changes.ts';
 import type { NodeHistory } from '../recording/events/history.ts';
-import { currentEvent, goTo as goToEvent, openRun, refuse, withHistory, type Navigation } from './events/navigation.ts';
+import { currentEvent, goTo as goToEvent, keepPlace, openRun, refuse, withHistory, type Navigation } from './events/navigation.ts';
 import { pressInEvents, type EventPage } from './events/page.ts';
 import { pressInWhy, type WhyPage } from './explain-belief.ts';
 import { ENDINGS } from './words.ts';
+import type { Size } from '../terminal/line.ts';
 
 /** Rounds a second. */
 const SPEEDS = [0.5, 1, 2, 4, 8, 16];
@@ -45,6 +46,8 @@ export interface Viewer {
   readonly events: EventPage | undefined;
   /** The histories recorded so far, kept while the picture is shown. */
   readonly inspected: Navigation | undefined;
+  /** The code has changed since this run was recorded. The text says why there is no new run yet. */
+  readonly outdated?: string | undefined;
   readonly over: boolean;
   /** It is over because of Ctrl-C. */
   readonly interrupted: boolean;
@@ -61,8 +64,12 @@ export interface Wanted {
 
 /** What can happen to a viewer. A key is its name (`left`) or, for one that has no name, its character. */
 export type Action =
-  | { readonly type: 'key'; readonly key: string }
+  | { readonly type: 'key'; readonly key: string; readonly size?: Size }
   | { readonly type: 'tick' }
+  | { readonly type: 'outdated'; readonly reason: string }
+  /** New code is ready to run. */
+  | { readonly type: 'saved'; readonly notice: string }
+  | { readonly type: 'closed' }
   /** What was wanted has been recorded, or could not be. Something else may be wanted by now. */
   | { readonly type: 'film'; readonly of: Wanted; readonly film: Recording }
   | { readonly type: 'refused'; readonly of: Wanted; readonly sentence: string }
@@ -116,16 +123,36 @@ export function openViewer(film: Recording, { round, mark, about, canRerun, canI
 export function advance(viewer: Viewer, action: Action): Viewer {
   switch (action.type) {
     case 'key':
-      return press({ ...viewer, notice: undefined, typed: isDigit(action.key) ? viewer.typed : '' }, action.key);
+      return press({ ...viewer, notice: undefined, typed: isDigit(action.key) ? viewer.typed : '' }, action.key, action.size);
     case 'tick':
       return tick(viewer);
+    case 'outdated':
+      return { ...viewer, outdated: action.reason, wanted: undefined };
+    case 'saved':
+      return { ...viewer, wanted: { scenario: (viewer.wanted ?? viewer.film).scenario, restart: false, said: action.notice } };
+    case 'closed':
+      return { ...viewer, over: true };
     case 'film':
-      return action.of === viewer.wanted ? show(viewer, action.of, action.film) : viewer;
+      if (action.of !== viewer.wanted) return viewer;
+      return (viewer.outdated === undefined ? show : showNewCode)(viewer, action.of, action.film);
     case 'refused':
-      return action.of === viewer.wanted ? { ...viewer, wanted: undefined, notice: action.sentence } : viewer;
+      if (action.of !== viewer.wanted) return viewer;
+      return { ...viewer, wanted: undefined, notice: action.sentence, outdated: viewer.outdated && action.sentence };
     case 'inspected':
-      return action.of === viewer.film ? receiveHistory(viewer, action.result) : viewer;
+      return action.of === viewer.film && viewer.outdated === undefined ? receiveHistory(viewer, action.result) : viewer;
   }
+}
+
+/** Keeps the round, the node and the open page. A run that was watched to its end shows its new end. */
+function showNewCode(viewer: Viewer, { said }: Wanted, film: Recording): Viewer {
+  // Auto-save writes half-typed code, which must not cost the learner their place.
+  if (film.fault !== undefined && film.fault.round <= 1) return { ...viewer, wanted: undefined, outdated: film.fault.sentence };
+  const position = within(film, viewer.position === lastOf(viewer) ? Infinity : viewer.position);
+  const notice = said === '' ? undefined : said;
+  const next = { ...viewer, film, position, notice, wanted: undefined, outdated: undefined, inspected: undefined };
+  if (viewer.events === undefined) return next;
+  const navigation = keepPlace(viewer.events.navigation, openRun({ node: viewer.mark!, round: position }));
+  return { ...next, events: { ...viewer.events, cursor: undefined, navigation: { ...navigation, notice } } };
 }
 
 function receiveHistory(viewer: Viewer, result: Inspected | string): Viewer {
@@ -136,7 +163,10 @@ function receiveHistory(viewer: Viewer, result: Inspected | string): Viewer {
     if (navigation.at === undefined) return { ...viewer, events: undefined, notice: result };
     return { ...viewer, events: { ...events, navigation: refuse(navigation, result) } };
   }
-  if (isSameRun(film, result.film)) return { ...viewer, events: { ...events, navigation: withHistory(navigation, result.history) } };
+  if (isSameRun(film, result.film)) {
+    const added = withHistory(navigation, result.history);
+    return { ...viewer, events: { ...events, navigation: { ...added, notice: added.notice ?? navigation.notice } } };
+  }
   // The code was saved meanwhile. The picture and the events must show the same run.
   const round = currentEvent(navigation)?.round ?? viewer.position;
   const fresh = withHistory(openRun({ node: result.history.node, round }), result.history);
@@ -170,6 +200,7 @@ function pressInEventPage(viewer: Viewer, page: EventPage, key: string): Viewer 
 }
 
 function tick(viewer: Viewer): Viewer {
+  if (viewer.outdated !== undefined) return viewer;
   // While another run is recorded, this one's future is not worth showing; under the help, nobody would see it.
   if (!viewer.playing || viewer.wanted !== undefined || viewer.help !== undefined || viewer.why !== undefined) return viewer;
   const position = viewer.position + 1;
@@ -186,11 +217,11 @@ function show(viewer: Viewer, wanted: Wanted, film: Recording): Viewer {
   return { ...viewer, film, position, playing, wanted: undefined, inspected: undefined, why: undefined, notice: wanted.said === '' ? undefined : notice };
 }
 
-function press(viewer: Viewer, key: string): Viewer {
+function press(viewer: Viewer, key: string, size?: Size): Viewer {
   if (viewer.help !== undefined) return leaf(viewer, viewer.help, key);
   const isLeaving = key === 'ctrl-c' || key === 'ctrl-d';
   if (viewer.events !== undefined && !isLeaving) return pressInEventPage(viewer, viewer.events, key);
-  if (viewer.why !== undefined && !isLeaving) return { ...viewer, why: pressInWhy(viewer.film, viewer.position, viewer.mark!, viewer.why, key) };
+  if (viewer.why !== undefined && !isLeaving) return { ...viewer, why: pressInWhy(viewer.film, viewer.position, viewer.mark!, viewer.why, key, size) };
   if (isDigit(key)) return type(viewer, key);
   switch (key) {
     case 'space':

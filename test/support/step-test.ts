@@ -14,6 +14,8 @@ import { currentInput, noteCheck, trackingInputs } from './test-input.ts';
 /** What a failure tells the learner. The command that shows the run is asked for only when the test fails: it may write a file. */
 export interface Explanation extends Omit<Told, 'replay'> {
   readonly replay?: () => string;
+  /** The event view opens on the last event with a line that matches. Without it, on the last event. */
+  readonly about?: RegExp;
 }
 
 class Explained extends Error {
@@ -30,12 +32,12 @@ export function ensure(condition: boolean, explanation: Explanation | (() => Exp
 }
 
 /** The failure that tells the learner so. */
-export function explained({ replay, ...rest }: Explanation): Error {
+export function explained({ replay, about, ...rest }: Explanation): Error {
   const error = new Explained(explanationText({ ...rest, replay: replay?.() }));
   // The reader is the author of a step, not of this file: no frame of ours helps.
   error.stack = error.message;
   // A test that shrinks its input throws this error only after it has tried others.
-  Reflect.set(error, 'input', currentInput());
+  Reflect.set(error, 'input', currentInput(about));
   return error;
 }
 

@@ -5,6 +5,7 @@
 import { filterOutput, linesIn } from '../../src/host/node/output.ts';
 import { EventRecorder, notePrinted } from '../../src/recording/events/event-recorder.ts';
 import { INSPECT_VARIABLE, type FailedInput } from '../../src/runner/tests/outcome.ts';
+import type { NodeHistory } from '../../src/recording/events/history.ts';
 
 const MAX_LINES = 200;
 const MAX_LINE_LENGTH = 2000;
@@ -15,6 +16,8 @@ interface TestNode {
   readonly serial: number;
   readonly firstLine: number;
   readonly recorder: EventRecorder | undefined;
+  /** The indexes of the events that only kept the test going. */
+  readonly routine?: Set<number>;
   /** The newest serial at the time of its last event. */
   usedUntil: number;
 }
@@ -30,6 +33,7 @@ let latest: TestNode | undefined;
 let latestCall: Pick<TestNode, 'serial' | 'recorder'> | undefined;
 let firstLineOfCall = 0;
 let isChecked = false;
+let isRoutine = false;
 
 export function trackingInputs(testTitle: string, body: () => void): void {
   const wanted = JSON.parse(process.env[INSPECT_VARIABLE] ?? '{}') as { title?: string; serials?: number[] };
@@ -37,6 +41,7 @@ export function trackingInputs(testTitle: string, body: () => void): void {
   inspected = wanted.title === title ? wanted.serials! : [];
   lines = [];
   nodes = [];
+  isRoutine = false;
   latest = latestCall = undefined;
   lineCount = serial = firstLineOfCall = 0;
   const stopFiltering = filterOutput(keep);
@@ -96,7 +101,13 @@ export function trackNode<N extends { readonly handle: unknown }>(
 ): { readonly node: N; readonly noteEvent: () => void } {
   serial++;
   const recorder = inspected.includes(serial) ? new EventRecorder(id, { now }) : undefined;
-  const tracked: TestNode = { serial, firstLine: lineCount, recorder, usedUntil: serial };
+  const tracked: TestNode = {
+    serial,
+    firstLine: lineCount,
+    recorder,
+    usedUntil: serial,
+    routine: recorder && new Set(),
+  };
   if (nodes.push(tracked) > MAX_NODES) nodes.shift();
   latest = tracked;
   return {
@@ -104,12 +115,35 @@ export function trackNode<N extends { readonly handle: unknown }>(
     noteEvent() {
       latest = tracked;
       tracked.usedUntil = serial;
+      if (isRoutine) tracked.routine?.add(recorder!.eventCount);
     },
   };
 }
 
+/** Runs events that only keep a test going, such as the ack that ends each round. A failure does not open on them. */
+export function asRoutine(events: () => void): void {
+  isRoutine = true;
+  events();
+  // If the code threw or hung, this stays set, and the failure is about that event after all.
+  isRoutine = false;
+}
+
+/** The last event with a line that matches `about`, or else the last one that was not routine. */
+function focusedHistory(
+  { recorder, routine }: Pick<TestNode, 'recorder' | 'routine'>,
+  about: RegExp | undefined,
+): NodeHistory | undefined {
+  if (recorder === undefined || isRoutine) return recorder?.history;
+  const { history } = recorder;
+  const named = history.events.findLastIndex(
+    (event) => about?.test(event.title) || event.details.some(({ text }) => about?.test(text)),
+  );
+  const focus = named === -1 ? history.events.findLastIndex((_, index) => !routine?.has(index)) : named;
+  return { ...history, focus };
+}
+
 /** The input consists of the node that acted last, and of any others that were in use at the same time. */
-export function currentInput(): FailedInput {
+export function currentInput(about?: RegExp): FailedInput {
   const last = latest;
   const others = nodes.filter((node) => last !== undefined && node !== last && node.usedUntil >= last.serial);
   const involved = last === undefined ? [] : [...others, last];
@@ -117,7 +151,7 @@ export function currentInput(): FailedInput {
   const count = lineCount - firstLine;
   const kept = count === 0 ? [] : lines.slice(-Math.min(count, MAX_LINES));
   const recorded = last === undefined && latestCall !== undefined ? [latestCall] : involved;
-  const histories = recorded.flatMap(({ recorder }) => recorder?.history ?? []);
+  const histories = recorded.flatMap((node) => focusedHistory(node, about) ?? []);
   return {
     printed: kept,
     printedCount: count,

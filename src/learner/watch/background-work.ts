@@ -16,7 +16,7 @@ import { checkLanguage } from '../language/check-language.ts';
 import { syncHistory } from '../progress/catch-up-history.ts';
 import { standingsOf } from '../progress/standing.ts';
 import type { Session } from './page.ts';
-import { search } from './pages/counterexample.ts';
+import { search } from './search.ts';
 import { Recordings } from './recordings.ts';
 import type { WatchEvent } from './reduce.ts';
 import { Scheduler, type Task } from './scheduler.ts';

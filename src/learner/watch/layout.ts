@@ -15,6 +15,8 @@ export interface TextBlock {
   readonly lines: readonly Line[];
   /** The summary may shorten the block to this many rows. By default, it shows all of the block or none. */
   readonly minRows?: number;
+  /** The summary has the block's first row even if more important blocks could use it. */
+  readonly keepsFirstRow?: boolean;
 }
 
 /** A block that draws itself at any height from `minRows` up. It gets the rows that the text leaves. */
@@ -96,10 +98,13 @@ function allocate(blocks: readonly Block[], rows: number): number[] {
     heights[index]! += count;
     left -= count;
   };
+  for (const [index, block] of blocks.entries()) {
+    if ('lines' in block && block.keepsFirstRow === true && left > 1) grant(index, 1);
+  }
   for (const priority of PRIORITIES) {
     const peers = [...blocks.entries()].filter(([, block]) => block.priority === priority);
     for (const [index, block] of peers) {
-      const minimum = Math.min(block.minRows ?? Infinity, fullRows(block));
+      const minimum = Math.min(block.minRows ?? Infinity, fullRows(block)) - heights[index]!;
       if (minimum <= left) grant(index, minimum);
     }
     while (left > 0) {

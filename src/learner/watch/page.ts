@@ -2,6 +2,7 @@
 import type { Step } from '../../course/content/steps.ts';
 import type { Recording } from '../../recording/recording.ts';
 import type { StepOutcome } from '../../runner/tests/outcome.ts';
+import type { Io } from '../../terminal/io.ts';
 import type { Block } from './layout.ts';
 import type { WatchEvent } from './reduce.ts';
 import type { Task } from './scheduler.ts';
@@ -61,6 +62,8 @@ export interface Session {
   readonly page: Page | undefined;
   readonly prompt: Prompt | undefined;
   dispatch(event: WatchEvent): void;
+  /** Calls `listener` after each event, until the returned function is called. */
+  subscribe(listener: (event: WatchEvent) => void): () => void;
   /** Opens a page, or returns to the test result. */
   show(page: Page | undefined): void;
   /** Replaces what is shown when no page is open. Undefined restores the test result. */
@@ -86,7 +89,7 @@ export interface Host {
   /** Runs the tests again, and records the events that a failure's `input.inspect` names. */
   inspectTest(inspect: string, signal: AbortSignal): Promise<StepOutcome>;
   /** Gives the terminal to `show` until it resolves. If the learner left it with Ctrl-C, watch mode quits. */
-  takeTerminal(show: () => Promise<{ readonly interrupted: boolean }>): void;
+  takeTerminal(show: (io: Io) => Promise<{ readonly interrupted: boolean }>): void;
   runCluster(): void;
   quit(): void;
 }

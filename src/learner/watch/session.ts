@@ -21,6 +21,7 @@ export interface View {
 export class WatchSession implements Session {
   readonly host: Host;
   readonly #onChange: () => void;
+  readonly #listeners = new Set<(event: WatchEvent) => void>();
   #view: View;
   /** The cluster starts by itself only the first time that its step turns from failing to passing. */
   #hasPassed = false;
@@ -51,6 +52,7 @@ export class WatchSession implements Session {
     const before = this.state;
     const state = reduce(before, event);
     this.#update({ state, ...this.#pagesAfter(event, state) });
+    for (const listener of this.#listeners) listener(event);
     if (event.type === 'entered') this.#hasPassed = false;
     if (event.type !== 'tested' || !isPassing(state) || this.#hasPassed) return;
     this.#hasPassed = true;
@@ -58,6 +60,11 @@ export class WatchSession implements Session {
     // In plain mode, nothing may take over the screen unasked.
     if (this.host.plain) this.notify('Press g to run your nodes as real processes, then try killing one.');
     else this.host.runCluster();
+  }
+
+  subscribe(listener: (event: WatchEvent) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   show(page: Page | undefined): void {

@@ -1,15 +1,30 @@
 /** Opens the events that led to a failure. They are recorded only when the learner asks for them. */
 import { argumentsOf } from '../../course/scenario/replay.ts';
 import { runForArguments } from '../../course/scenario/wanted-run.ts';
-import type { NodeHistory } from '../../recording/events/history.ts';
-import { showRunEvents } from '../../runner/playback/show-run.ts';
-import { hasEvents, historiesIn, replayOfFailure } from '../../runner/tests/failed-input.ts';
-import type { OwnTest } from '../../runner/tests/own-tests.ts';
-import { processIo } from '../../terminal/io.ts';
+import { MAX_STATES } from '../../explore/hunt/find-counterexample.ts';
+import type { Counterexample } from '../../explore/hunt/sequence-diagram.ts';
+import { eventsOfRun } from '../../runner/playback/show-run.ts';
+import { expectedBy, hasEvents, historiesIn, replayOfFailure } from '../../runner/tests/failed-input.ts';
+import { ownFailures, type OwnTest } from '../../runner/tests/own-tests.ts';
 import { openFailure } from '../../view/events/navigation.ts';
-import { showEvents } from '../../view/events/show.ts';
+import { showEvents, type EventUpdate, type RecordedEvents } from '../../view/events/show.ts';
+import type { FollowSaves } from '../../view/follow-saves.ts';
+import { followResults } from './live-views.ts';
 import type { Session, Shortcut } from './page.ts';
-import { shownFailure, shownOwnFailure, type WatchState } from './state.ts';
+import { search } from './search.ts';
+import { isPassing, shownFailure, shownOwnFailure, type WatchState } from './state.ts';
+
+interface FailureEvents extends RecordedEvents {
+  readonly title: string;
+}
+
+/** Where the events come from, at first and after each save. */
+interface FailureSource {
+  /** Resolves with nothing if the current code has no such failure. */
+  readonly record: (signal: AbortSignal) => Promise<FailureEvents | undefined>;
+  /** For a source that needs more than the step's test result. */
+  readonly isReady?: (state: WatchState) => boolean;
+}
 
 const NO_EVENTS = 'There are no events to show here. To see those of a run, press v, select a node, and press e.';
 const NOT_FROM_THE_TEST = 'This test has no nodes, so these events are from a counterexample.';
@@ -24,30 +39,51 @@ export const eventsShortcut: Shortcut = {
     const own = shownOwnFailure(state);
     if (hasOwnEvents(own)) return showOwnEvents(session, own!);
     const failure = shownFailure(state);
-    if (failure === undefined || !hasEvents(failure)) {
-      return showHistories(session, state.findings.counterexample!.histories, failure && NOT_FROM_THE_TEST);
-    }
-    const replay = replayOfFailure(failure);
-    if (replay === undefined) return recordTest(session, failure.input!.inspect!);
-    showReplayEvents(session, replay);
+    if (failure !== undefined && hasEvents(failure)) open(session, { record: (signal) => recordTest(session, signal) });
+    else showCounterexampleEvents(session, state.findings.counterexample!, failure && NOT_FROM_THE_TEST);
   },
 };
 
-export function showOwnEvents(session: Session, { run }: OwnTest): void {
-  if (run?.histories !== undefined) showHistories(session, run.histories);
-  else if (run?.replay !== undefined) showReplayEvents(session, run.replay);
-  else session.notify('This test has no events to show.');
+export function showOwnEvents(session: Session, test: OwnTest): void {
+  if (!hasOwnEvents(test)) return session.notify('This test has no events to show.');
+  open(session, {
+    isReady: ({ findings }) => findings.ownTests !== undefined,
+    async record(signal) {
+      const { state } = session;
+      const failure = ownFailures(state.findings.ownTests).find(({ id }) => id === test.id);
+      if (failure?.run === undefined) return undefined;
+      const { title, run } = failure;
+      const expected = `by your test: ${title}`;
+      if (run.histories !== undefined) return { title, navigation: openFailure(run.histories, expected) };
+      return run.replay === undefined
+        ? undefined
+        : { title, ...(await recordReplay(state, run.replay, expected, signal)) };
+    },
+  });
+}
+
+export function showCounterexampleEvents(session: Session, first: Counterexample, notice?: string): void {
+  const start = session.state;
+  async function current(signal: AbortSignal): Promise<Counterexample | undefined> {
+    const { state } = session;
+    if (state.saved === start.saved && !start.tests.isRunning) return first;
+    // A pass must not wait for a search that will probably find nothing.
+    if (isPassing(state) && !isPassing(start)) return undefined;
+    const result = await search(state, MAX_STATES, { signal });
+    return 'found' in result ? result.found : undefined;
+  }
+  open(session, {
+    async record(signal) {
+      const found = await current(signal);
+      return (
+        found && { title: 'a counterexample', navigation: { ...openFailure(found.histories, found.expected), notice } }
+      );
+    },
+  });
 }
 
 function hasOwnEvents(test: OwnTest | undefined): boolean {
   return (test?.run?.histories ?? test?.run?.replay) !== undefined;
-}
-
-function showReplayEvents({ state, host }: Session, replay: string): void {
-  host.takeTerminal(async () => {
-    const { request, spot } = runForArguments(argumentsOf(replay), state.code);
-    return showRunEvents(request, spot, host.plain);
-  });
 }
 
 function canShowEvents(state: WatchState): boolean {
@@ -56,16 +92,58 @@ function canShowEvents(state: WatchState): boolean {
   return state.findings.counterexample !== undefined || (failure !== undefined && hasEvents(failure));
 }
 
-export function showHistories({ host }: Session, histories: readonly NodeHistory[], notice?: string): void {
-  host.takeTerminal(() => showEvents({ ...openFailure(histories), notice }, processIo(), { plain: host.plain }));
+async function recordTest({ state, host }: Session, signal: AbortSignal): Promise<FailureEvents | undefined> {
+  const failure = shownFailure(state);
+  if (failure === undefined || !hasEvents(failure)) return undefined;
+  const { title } = failure;
+  const replay = replayOfFailure(failure);
+  if (replay !== undefined) return { title, ...(await recordReplay(state, replay, expectedBy(failure), signal)) };
+  const histories = historiesIn(await host.inspectTest(failure.input!.inspect!, signal));
+  return histories.length === 0 ? undefined : { title, navigation: openFailure(histories, expectedBy(failure)) };
 }
 
-function recordTest(session: Session, inspect: string): void {
-  session.notify('Running the test again to record its events …');
-  session.host.request(async (signal) => {
-    const histories = historiesIn(await session.host.inspectTest(inspect, signal));
+async function recordReplay(
+  { code }: WatchState,
+  replay: string,
+  expected: string | undefined,
+  signal: AbortSignal,
+): Promise<RecordedEvents> {
+  const { request, spot } = runForArguments(argumentsOf(replay), code);
+  const { navigation, run } = await eventsOfRun(request, spot, signal);
+  return { navigation: { ...navigation, expected }, run };
+}
+
+function open(session: Session, source: FailureSource): void {
+  const { host } = session;
+  session.notify('Recording the events …');
+  host.request(async (signal) => {
+    if (source.isReady?.(session.state) === false) return session.notify('Your tests are still running. Try again.');
+    const events = await source.record(signal);
     if (signal.aborted) return;
-    session.notify(histories.length === 0 ? 'The test did not fail in the same way again.' : undefined);
-    if (histories.length > 0) showHistories(session, histories);
+    if (events === undefined) return session.notify('The test did not fail in the same way again.');
+    session.notify(undefined);
+    const options = { plain: host.plain, run: events.run, follow: followFailure(session, source, events.title) };
+    host.takeTerminal((io) => showEvents(events.navigation, io, options));
   }, 'events');
+}
+
+/** Once there is no failure to show, the view closes, which reveals the test result. */
+function followFailure(session: Session, source: FailureSource, firstTitle: string): FollowSaves<EventUpdate> {
+  let title = firstTitle;
+  return (view) => {
+    async function refresh(signal: AbortSignal): Promise<void> {
+      const events = await source.record(signal).catch((error: unknown) => {
+        // Watch mode reports the error on its own screen.
+        if (!signal.aborted) view.close();
+        throw error;
+      });
+      if (signal.aborted) return;
+      if (events === undefined) return view.close();
+      const isSameFailure = events.title === title;
+      title = events.title;
+      const notice = `${isSameFailure ? 'Your new code still fails' : 'Now another test fails'}: ${title}`;
+      view.refresh({ run: events.run, navigation: { ...events.navigation, notice }, isSameFailure });
+    }
+    return followResults(session, view, () => session.host.request(refresh), source.isReady);
+  };
 }

@@ -18,7 +18,7 @@ import type { Recording } from '../../recording/recording.ts';
 import { filmWorthShowing, showRun } from '../../runner/playback/show-run.ts';
 import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
-import { processIo } from '../../terminal/io.ts';
+import { processIo, type Io } from '../../terminal/io.ts';
 import { BUSY, neverTellBusy } from '../../terminal/progress.ts';
 import { ENDINGS, exitCodeOf, hangUpWithParents } from '../../terminal/signals.ts';
 import { describeKept } from '../progress/change-summary.ts';
@@ -28,6 +28,7 @@ import { lookAt } from '../progress/standing.ts';
 import { choosingEditor } from '../progress/store.ts';
 import { outdated, tellLeft, tellSpared, update, type Updated } from '../progress/update.ts';
 import { BackgroundWork } from './background-work.ts';
+import { followInViewer } from './live-views.ts';
 import { openInEditor } from './open-in-editor.ts';
 import type { Host } from './page.ts';
 import { ProgressFile } from './progress-file.ts';
@@ -182,7 +183,8 @@ class WatchMode implements Host {
           if (recording === undefined) return session.notify(run.fault?.sentence ?? 'There is nothing to view yet.');
           // The viewer is not awaited here, so that background work continues while it is open.
           viewing = this.#surface.lend('viewer', async () => {
-            const options = { plain: this.plain, keys: true, within: true, ...wanted.spot };
+            const follow = wanted.which === 'reference solution' ? undefined : followInViewer(session);
+            const options = { plain: this.plain, keys: true, within: true, follow, ...wanted.spot };
             const played = await showRun({ ...run, film: titled(recording, wanted) }, wanted.request, options);
             if (played?.interrupted === true) this.quit();
             return recording;
@@ -199,9 +201,9 @@ class WatchMode implements Host {
     return this.#work.inspectTest(inspect, signal);
   }
 
-  takeTerminal(show: () => Promise<{ readonly interrupted: boolean }>): void {
+  takeTerminal(show: (io: Io) => Promise<{ readonly interrupted: boolean }>): void {
     if (this.#surface.lent !== undefined) return;
-    this.#surface.lend('viewer', show).then(
+    this.#surface.lend('viewer', () => show(this.#io)).then(
       ({ interrupted }) => interrupted && this.quit(),
       (error: unknown) => this.#session.notify(error instanceof Error ? error.message : String(error)),
     );

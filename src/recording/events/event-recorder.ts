@@ -84,6 +84,10 @@ export class EventRecorder {
     for (const key of options.keys ?? []) this.#reader.keys.add(key);
   }
 
+  get eventCount(): number {
+    return this.#events.length;
+  }
+
   get history(): NodeHistory {
     // Code that is stopped from outside skips every `finally`.
     if (this.#open !== undefined) this.#close([{ kind: 'problem', text: 'did not return' }], this.#state);
@@ -205,7 +209,7 @@ export class EventRecorder {
       event.details.push(...limited(details));
       if (details.length > MAX_DETAILS) event.details.push({ kind: 'none', text: '… and more' });
     }
-    for (const [file, numbers] of lines) event.lines[file] = [...numbers].sort((a, b) => a - b);
+    for (const [file, numbers] of lines) event.lines[file] = [...numbers];
     event.state = this.#state = state;
     running = this.#open = undefined;
     this.#reader.work += WORK_PER_EVENT;

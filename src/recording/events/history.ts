@@ -33,7 +33,7 @@ export interface NodeEvent {
   readonly details: Detail[];
   /** The node's fields afterward. Events share the parts that did not change. */
   state: Value;
-  /** The lines that ran, by file. Only the browser edition records them. */
+  /** The lines that ran, by file, in the order they first did. Only the browser edition records them. */
   readonly lines: Record<string, number[]>;
 }
 
@@ -43,6 +43,8 @@ export interface NodeHistory {
   readonly events: readonly NodeEvent[];
   /** What the history cannot show. */
   readonly notes: readonly string[];
+  /** The index of the event that a test's failure is about. By default, it is the last one. */
+  readonly focus?: number;
 }
 
 /** A link, and which way it is being followed. */
@@ -78,6 +80,26 @@ export function indexOfChange({ events }: NodeHistory, from: number, direction: 
     if (events[index]!.details.some(matches)) return index;
   }
   return -1;
+}
+
+/** The event that explains a run's failure in `round`: an error, or else the last change of a belief. */
+export function indexOfFailure({ events }: NodeHistory, round: number): number {
+  const last = lastIndexBy(events, round);
+  if (events[last]!.details.some(({ kind }) => kind === 'problem')) return last;
+  const change = events.findLastIndex(({ details }, index) => index <= last && details.some(changesBelief));
+  return change === -1 ? last : change;
+}
+
+function changesBelief({ path }: Detail): boolean {
+  return path?.includes('beliefs[') === true;
+}
+
+/** An event's problems and changes in one line, with the most telling first. It is empty if there are none. */
+export function changeSummary({ details }: NodeEvent): string {
+  const problems = details.filter(({ kind }) => kind === 'problem');
+  const changes = details.filter(({ kind }) => kind === 'change');
+  const ordered = new Set([...problems, ...changes.filter(changesBelief), ...changes]);
+  return [...ordered].map(({ text }) => text).join('; ');
 }
 
 function contains(outer: string, inner: string): boolean {

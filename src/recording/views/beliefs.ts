@@ -61,9 +61,10 @@ function chart(recording: Recording): Chart {
   return { series, outOf: scenario.nodes - Math.min(1, followed.length) };
 }
 
-function describeFalsePositives({ faulty }: Recording, frame: Frame): string {
+function describeFalsePositives({ faulty, followed }: Recording, frame: Frame): string {
   const { falsePositives: all, falsePositivesAtFaulty: atFaulty } = frame;
-  if (all === 0 || faulty.length === 0) return String(all);
+  // A faulty node that the run does not name is for the learner to find, so the count must not hint at it.
+  if (all === 0 || !faulty.some((node) => followed.includes(node))) return String(all);
   const others = faulty.length === 1 ? 'the faulty one' : 'faulty ones';
   return `${all} (${all - atFaulty} held by healthy nodes, ${atFaulty} by ${others})`;
 }

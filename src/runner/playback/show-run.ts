@@ -4,7 +4,7 @@ import { processIo } from '../../terminal/io.ts';
 import { line, textOf, type Line } from '../../terminal/line.ts';
 import { playFilm, type Inspect, type Played, type Rerun } from '../../view/player.ts';
 import { openRun, type Destination } from '../../view/events/navigation.ts';
-import { showEvents } from '../../view/events/show.ts';
+import { showEvents, type RecordedEvents } from '../../view/events/show.ts';
 import type { Inspected } from '../../view/viewer.ts';
 import type { Spot } from '../../course/scenario/replay.ts';
 import { neverTellBusy } from '../../terminal/progress.ts';
@@ -16,6 +16,7 @@ import { record, type RecordedRun } from './record.ts';
 import { keepSpareRecorder } from './spare-recorder.ts';
 import { lostImport } from '../../course/source/lost-import.ts';
 import { tellPrinted } from '../../terminal/printable.ts';
+import type { FollowSaves } from '../../view/follow-saves.ts';
 
 /** How to show a run. */
 export interface ShowOptions {
@@ -30,12 +31,13 @@ export interface ShowOptions {
   readonly node?: NodeId | undefined;
   /** The peer whose belief is traced. */
   readonly about?: NodeId | undefined;
+  readonly follow?: FollowSaves<string> | undefined;
 }
 
 /** Shows what `request` recorded, as the terminal allows, and says why it ended early if it did. */
 export async function showRun(recording: RecordedRun, request: RunRequest, options: ShowOptions): Promise<Played | undefined> {
   const film = filmWorthShowing(recording);
-  const { plain, keys = false, within = false, round, node, about } = options;
+  const { plain, keys = false, within = false, round, node, about, follow } = options;
   const viewing = new AbortController();
   const rerunIn: Rerun = (scenario) => rerun({ ...request, scenario }, viewing.signal);
   const inspect: Inspect = (scenario, inspection) => inspectRun({ ...request, scenario, inspect: inspection }, viewing.signal);
@@ -43,12 +45,13 @@ export async function showRun(recording: RecordedRun, request: RunRequest, optio
   if (keys) neverTellBusy();
   if (keys && !within) void hangUpWithParents();
   if (keys && process.stdout.isTTY && process.stdin.isTTY) keepSpareRecorder(viewing.signal);
-  const played = film && (await playFilm(film, processIo(), { plain, keys, within, round, mark: node, about, rerun: rerunIn, inspect }));
-  viewing.abort();
+  const played = film && (await playFilm(film, processIo(), { plain, keys, within, round, mark: node, about, rerun: rerunIn, inspect, follow }));
   // A run that fails in its first round has no picture, but it has events.
   if (film === undefined && recording.fault?.node !== undefined && node !== undefined && round !== undefined) {
-    await showRunEvents(request, { node, round }, plain);
+    const { navigation, run } = await eventsOfRun(request, { node, round }, viewing.signal);
+    await showEvents(navigation, processIo(), { plain, run });
   }
+  viewing.abort();
   tellAbout(recording, film !== undefined);
   return played;
 }
@@ -70,18 +73,13 @@ export function tellAbout({ film, fault, note, printed }: RecordedRun, shown: bo
   if (lines.length > 0) process.stderr.write(`${lines.map(textOf).join('\n')}\n`);
 }
 
-/** Opens a node's last event by the end of a round. By default, that is where the code failed or the run ended. */
-export async function showRunEvents(request: RunRequest, spot: Spot, plain: boolean): Promise<{ readonly interrupted: boolean }> {
-  const viewing = new AbortController();
+/** The events of a failing run at `spot`. By default, that is where the code failed or the run ended. */
+export async function eventsOfRun(request: RunRequest, spot: Spot, signal: AbortSignal): Promise<RecordedEvents> {
   const round = spot.round ?? Infinity;
-  const node = spot.node ?? (await record(request)).fault?.node ?? 0;
+  const node = spot.node ?? (await record(request, undefined, signal)).fault?.node ?? 0;
   const recordNode = async (destination: Destination) =>
-    (await inspectRun({ ...request, inspect: { node: destination.node, round: spot.round } }, viewing.signal)).history;
-  try {
-    return await showEvents(openRun({ node, round, isLast: true }), processIo(), { plain, run: { nodes: request.scenario.nodes, record: recordNode } });
-  } finally {
-    viewing.abort();
-  }
+    (await inspectRun({ ...request, inspect: { node: destination.node, round: spot.round } }, signal)).history;
+  return { navigation: openRun({ node, round, isLast: true }), run: { nodes: request.scenario.nodes, record: recordNode } };
 }
 
 async function inspectRun(request: RunRequest, signal: AbortSignal): Promise<Inspected> {

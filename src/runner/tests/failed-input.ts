@@ -10,6 +10,10 @@ export function replayOfFailure({ message = '', input }: TestOutcome): string | 
   return explanationIn(message)?.replay ?? input?.replay;
 }
 
+export function expectedBy({ message = '' }: Pick<TestOutcome, 'message'>): string | undefined {
+  return explanationIn(message)?.expected;
+}
+
 export function hasEvents(test: TestOutcome): boolean {
   return test.failure?.kind !== 'todo' && (test.input?.inspect ?? replayOfFailure(test)) !== undefined;
 }
@@ -19,7 +23,7 @@ export function historiesIn({ tests }: StepOutcome): readonly NodeHistory[] {
   return tests.find(({ input }) => input?.histories !== undefined)?.input!.histories ?? [];
 }
 
-/** The output to show with a result, in at most `most` lines. With a failure, it is only that of the reported input. */
+/** The output to show with a result, which for a failure is about the last `most` lines of its input. */
 export function printedFor(outcome: StepOutcome, most = Infinity): string {
   const failure = required(outcome).find((test) => !test.passed && !isWaiting(outcome.gaps, test));
   if (failure?.input === undefined || outcome.printed.trim() === '') return outcome.printed;
@@ -27,7 +31,10 @@ export function printedFor(outcome: StepOutcome, most = Infinity): string {
   if (printedCount === 0) return '(nothing for this input; only for others)';
   // Such a test may compare many runs, and its last lines need not come from the one that it reports.
   if (replayOfFailure(failure) !== undefined) return "(in a simulation; the replay shows each line's node and round)";
-  const shown = printed.slice(-most);
+  let first = Math.max(0, printed.length - most);
+  // An object is printed on several lines, and makes no sense without its first ones.
+  while (first > 0 && /^[\s}\]]/.test(printed[first]!)) first--;
+  const shown = printed.slice(first);
   if (printedCount > shown.length) shown[0] = `(${plural(printedCount - shown.length, 'earlier line')}) ${shown[0]}`;
   return printable(shown.join('\n'));
 }

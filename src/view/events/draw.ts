@@ -1,9 +1,20 @@
 /** Draws a node's events: as a page with the current one expanded, or as plain text. */
-import { timeOf, type NodeEvent, type NodeHistory } from '../../recording/events/history.ts';
+import { changeSummary, timeOf, type NodeEvent, type NodeHistory } from '../../recording/events/history.ts';
 import { ascii, cut, cutMark, inline, join, line, type Line, type Size, type Style } from '../../terminal/line.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { drawKeyHelp } from '../help.ts';
-import { activeRow, EVENT_KEYS, eventRows, fieldRows, rowsOf, type EventPage, type Row } from './page.ts';
+import {
+  activeRow,
+  EVENT_KEYS,
+  eventRows,
+  fieldRows,
+  rowsOf,
+  suggestionsOf,
+  type EventPage,
+  type Row,
+} from './page.ts';
+import { matchingIndexes } from './filter.ts';
+import { listedIndexes } from './navigation.ts';
 
 const STYLES: Readonly<Record<Row['kind'], Style>> = {
   title: 'bold',
@@ -18,15 +29,18 @@ const STYLES: Readonly<Record<Row['kind'], Style>> = {
 };
 /** A longer row is cut, unless it is selected. */
 const MAX_WRAPPED = 2;
+/** The share of a row that its title keeps when the changes need the rest. */
+const TITLE_SHARE = 0.3;
 const MAX_PLAIN_EVENTS = 200;
 
 export function drawEvents(page: EventPage, size: Size, unicode: boolean): Line[] {
   if (page.helpPage !== undefined) return drawKeyHelp(EVENT_KEYS, [], page.helpPage, size);
   const { columns, rows } = size;
-  const space = Math.max(1, rows - 3);
+  const expected = expectedLines(page, size, unicode);
+  const space = Math.max(1, rows - 3 - expected.length);
   const body = bodyOf(page, columns, space, unicode);
   const padding = Array.from({ length: space - body.length }, (): Line => []);
-  return [headerOf(page), ...body, ...padding, footerOf(page, columns, unicode)]
+  return [headerOf(page, unicode), ...expected, ...body, ...padding, footerOf(page, columns, unicode)]
     .slice(0, Math.max(0, rows - 1))
     .map((row) => cut(row, columns, cutMark(unicode)));
 }
@@ -35,22 +49,44 @@ function printableText(text: string, unicode: boolean): string {
   return unicode ? inline(text) : ascii(text.replaceAll('→', '->'));
 }
 
-function headerOf({ navigation: { at, pending }, showsFields }: EventPage): Line {
+/** A fifth of the window at most, so that the events keep most of it. */
+function expectedLines({ navigation: { expected } }: EventPage, { columns, rows }: Size, unicode: boolean): Line[] {
+  if (expected === undefined) return [];
+  const wrapped = wrap(` expected ${printableText(expected.replaceAll(/\s+/g, ' '), unicode)}`, columns - 1, 2);
+  const shown = wrapped.slice(0, Math.floor(rows / 5));
+  if (shown.length > 0 && shown.length < wrapped.length) shown.push(`${shown.pop()} ${cutMark(unicode)}`);
+  return shown.map((text) => line(text, 'suspect'));
+}
+
+function headerOf({ navigation: { at, pending, filter }, showsFields, search }: EventPage, unicode: boolean): Line {
+  if (search !== undefined) return line(' Type a field, peer or message type.  tab next  enter apply  esc cancel');
   const recording = line(pending === undefined ? '' : `  RECORDING node ${pending.node}`, 'bold');
   if (at === undefined) return recording;
   const { node, events } = at.history;
   const place = `${showsFields ? 'fields after event' : 'event'} ${at.index + 1} of ${events.length}`;
-  return join(line(` Node ${node}`, 'bold'), line(`, ${timeOf(events[at.index]!)}, ${place}`), recording);
+  const narrowed = filter === undefined ? '' : `, ${matchingIndexes(at.history, filter).length} with ${filter}`;
+  return join(
+    line(` Node ${node}`, 'bold'),
+    line(`, ${timeOf(events[at.index]!)}, ${place}`),
+    line(printableText(narrowed, unicode), 'bold'),
+    recording,
+  );
 }
 
 function footerOf(page: EventPage, columns: number, unicode: boolean): Line {
-  const { notice, trail, histories, canRecord } = page.navigation;
+  const { notice, trail, histories, canRecord, filter } = page.navigation;
+  if (page.search !== undefined) {
+    const [first = 'no match', ...others] = suggestionsOf(page).map((each) => printableText(each, unicode));
+    const typed = printableText(page.search.text, unicode);
+    return join(line(` /${typed}_  [${first}]  `, 'bold'), line(others.join('  '), 'dim'));
+  }
   if (notice !== undefined) return line(` ${printableText(notice, unicode)}`, 'bold');
   const keys = [
     'left/right event',
     enterHint(activeRow(page)),
     trail.length > 0 && 'b return',
     page.showsFields ? 'f events' : 'f fields',
+    filter === undefined ? '/ filter' : '/ show all',
     'up/down line',
     (canRecord || histories.length > 1) && 'tab node',
     'p/n change',
@@ -86,14 +122,24 @@ function bodyOf(page: EventPage, columns: number, space: number, unicode: boolea
   const current = blocks.flat();
   if (current.length > space) return scrolled(blocks, page.cursor ?? 0, space);
   if (page.showsFields) return current;
-  const neighbor = (event: NodeEvent): Line => line(`   ${label(event)} ${printableText(event.title, unicode)}`, 'dim');
+  const neighbor = (index: number): Line => collapsed(events[index]!, label(events[index]!), columns, unicode);
+  const listed = listedIndexes(page.navigation);
+  const place = listed.indexOf(at.index);
   const spare = space - current.length;
-  const before = Math.min(at.index, Math.max(Math.ceil(spare / 2), spare - (events.length - at.index - 1)));
+  const before = Math.min(place, Math.max(Math.ceil(spare / 2), spare - (listed.length - place - 1)));
   return [
-    ...events.slice(at.index - before, at.index).map(neighbor),
+    ...listed.slice(place - before, place).map(neighbor),
     ...current,
-    ...events.slice(at.index + 1, at.index + 1 + spare - before).map(neighbor),
+    ...listed.slice(place + 1, place + 1 + spare - before).map(neighbor),
   ];
+}
+
+function collapsed(event: NodeEvent, label: string, columns: number, unicode: boolean): Line {
+  const title = line(`   ${label} ${printableText(event.title, unicode)}`, 'dim');
+  const summary = printableText(changeSummary(event), unicode);
+  if (summary === '') return title;
+  const width = Math.max(Math.ceil(columns * TITLE_SHARE), columns - summary.length - 2);
+  return join(cut(title, width, cutMark(unicode)), line(`  ${summary}`));
 }
 
 /** Keeps the selected block on the screen, and counts the lines below it that are not. */

@@ -2,6 +2,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import {
   indexOfChange,
+  indexOfFailure,
   indexOfJump,
   indexOfRound,
   lastIndexBy,
@@ -9,8 +10,9 @@ import {
   type NodeEvent,
   type NodeHistory,
 } from '../../recording/events/history.ts';
+import { matchingIndexes, type Filter } from './filter.ts';
 
-/** A node's first event in a round, or the last one by the end of that round. */
+/** A node's first event in a round, or with `isLast`, the one that explains a failure by the end of that round. */
 interface RoundOfNode {
   readonly node: NodeId;
   readonly round: number;
@@ -36,6 +38,9 @@ export interface Navigation {
   readonly pending?: Destination | undefined;
   /** Whether other nodes can be recorded on demand. */
   readonly canRecord: boolean;
+  readonly filter?: Filter | undefined;
+  /** What the failing test expected. */
+  readonly expected?: string | undefined;
   /** Why the last move was impossible. */
   readonly notice?: string | undefined;
 }
@@ -44,10 +49,41 @@ export function openRun(destination: Destination): Navigation {
   return { histories: [], trail: [], pending: destination, canRecord: true };
 }
 
-/** Opens a failing test or a counterexample at its last event. The node that failed comes last. */
-export function openFailure(histories: readonly NodeHistory[]): Navigation {
+/** Opens a failing test or a counterexample at the event that it is about. The node that failed comes last. */
+export function openFailure(histories: readonly NodeHistory[], expected?: string): Navigation {
   const history = histories.at(-1)!;
-  return { histories, at: { history, index: history.events.length - 1 }, trail: [], canRecord: false };
+  return { histories, at: { history, index: focusOf(history) }, trail: [], canRecord: false, expected };
+}
+
+function focusOf({ focus, events }: NodeHistory): number {
+  return focus ?? events.length - 1;
+}
+
+/** Carries the learner's place and filter over to `fresh`, a recording of the same run or test with newer code. */
+export function keepPlace(old: Navigation, fresh: Navigation): Navigation {
+  const filtered = { ...fresh, filter: old.filter };
+  if (old.at === undefined) return filtered;
+  const { history, index } = old.at;
+  // A learner who is looking at the failure wants to see it wherever it is now.
+  if (!old.canRecord && history === old.histories.at(-1) && index === focusOf(history)) return filtered;
+  if (!fresh.canRecord && !fresh.histories.some(({ node }) => node === history.node)) return filtered;
+  const { round } = history.events[index]!;
+  return goTo(filtered, { node: history.node, round, skip: index - indexOfRound(history, round) });
+}
+
+/** Sets or clears the filter, and moves to the latest matching event so far, or else to the first. */
+export function narrow(navigation: Navigation, filter: Filter | undefined): Navigation {
+  const { at } = navigation;
+  if (at === undefined) return navigation;
+  const matching = matchingIndexes(at.history, filter);
+  const index = matching.findLast((each) => each <= at.index) ?? matching[0] ?? at.index;
+  return moveTo({ ...navigation, filter }, at.history, index);
+}
+
+/** The events to list. They include the current one, because a link may lead to one that the filter leaves out. */
+export function listedIndexes({ at, filter }: Navigation): number[] {
+  if (at === undefined) return [];
+  return [...new Set([...matchingIndexes(at.history, filter), at.index])].sort((a, b) => a - b);
 }
 
 export function currentEvent({ at }: Navigation): NodeEvent | undefined {
@@ -64,7 +100,11 @@ export function goTo(navigation: Navigation, destination: Destination): Navigati
   if ('round' in destination) {
     const { round, isLast, skip = 0 } = destination;
     const last = lastIndexBy(history.events, round);
-    return moveTo(navigation, history, isLast ? last : Math.min(last, indexOfRound(history, round) + skip));
+    return moveTo(
+      navigation,
+      history,
+      isLast ? indexOfFailure(history, round) : Math.min(last, indexOfRound(history, round) + skip),
+    );
   }
   const index = indexOfJump(history, destination);
   if (index === -1) return notFound(navigation);
@@ -91,14 +131,19 @@ export function moveTo(navigation: Navigation, history: NodeHistory, index: numb
 
 export function step(navigation: Navigation, by: number): Navigation {
   const { at } = navigation;
-  return at === undefined ? navigation : moveTo(navigation, at.history, at.index + by);
+  if (at === undefined) return navigation;
+  const listed = listedIndexes(navigation);
+  const place = Math.max(0, Math.min(listed.length - 1, listed.indexOf(at.index) + by));
+  return moveTo(navigation, at.history, listed[place]!);
 }
 
 /** Moves to the next or previous event that changed any field, or the one at `path`. */
 export function stepToChange(navigation: Navigation, direction: 1 | -1, path?: string): Navigation {
   const { at } = navigation;
   if (at === undefined) return navigation;
-  const index = indexOfChange(at.history, at.index, direction, path);
+  const listed = new Set(listedIndexes(navigation));
+  let index = indexOfChange(at.history, at.index, direction, path);
+  while (index !== -1 && !listed.has(index)) index = indexOfChange(at.history, index, direction, path);
   if (index !== -1) return moveTo(navigation, at.history, index);
   return refuse(navigation, `no ${direction === 1 ? 'later' : 'earlier'} event changes ${path ?? 'a field'}`);
 }
@@ -129,10 +174,10 @@ export function goBack(navigation: Navigation): Navigation {
     : { ...moveTo(navigation, last.history, last.index), trail: trail.slice(0, -1) };
 }
 
-/** Cycles through the nodes of a failure, each at its last event. */
+/** Cycles through the nodes of a failure. */
 export function stepHistory(navigation: Navigation, direction: 1 | -1): Navigation {
   const { histories, at } = navigation;
   if (at === undefined) return navigation;
   const next = histories.at((histories.indexOf(at.history) + direction) % histories.length)!;
-  return moveTo(navigation, next, Infinity);
+  return moveTo(navigation, next, focusOf(next));
 }

@@ -5,12 +5,14 @@ import {
   goBack,
   goTo,
   goToLastChange,
+  narrow,
   step,
   stepHistory,
   stepRound,
   stepToChange,
   type Navigation,
 } from './navigation.ts';
+import { searchFilters, type Filter } from './filter.ts';
 
 export interface EventPage {
   readonly navigation: Navigation;
@@ -20,6 +22,8 @@ export interface EventPage {
   readonly cursor?: number | undefined;
   readonly showsFields?: boolean;
   readonly helpPage?: number | undefined;
+  /** Present while the learner chooses a filter: what they typed, and how many suggestions they passed over. */
+  readonly search?: { readonly text: string; readonly skipped: number } | undefined;
 }
 
 export interface Row {
@@ -35,6 +39,7 @@ export const EVENT_KEYS: readonly (readonly [keys: string, meaning: string])[] =
   ['enter', "follow the line's message or timer"],
   ['b', 'go back to where you followed it from'],
   ['f', 'show all fields; enter goes to the event that set one'],
+  ['/', 'show only one field, peer or message type; again to show all'],
   ['p n', 'previous or next change, of the selected field if there is one'],
   ['[ ]', 'previous or next round'],
   ['home end', 'first or last event'],
@@ -76,6 +81,7 @@ export function pressInEvents(page: EventPage, key: string): EventPage | undefin
   if (page.helpPage !== undefined) {
     return { ...page, helpPage: ['right', 'down', 'space'].includes(key) ? page.helpPage + 1 : undefined };
   }
+  if (page.search !== undefined) return pressInSearch(page, key);
   const calm = { ...page, navigation: { ...page.navigation, notice: undefined } };
   switch (key) {
     case 'q':
@@ -85,6 +91,9 @@ export function pressInEvents(page: EventPage, key: string): EventPage | undefin
     case '?':
     case 'h':
       return { ...calm, helpPage: 0 };
+    case '/':
+      if (page.navigation.filter === undefined) return { ...calm, search: { text: '', skipped: 0 } };
+      return { ...calm, navigation: narrow(calm.navigation, undefined) };
     case 'f':
       return { ...calm, showsFields: !page.showsFields, cursor: undefined };
     case 'down':
@@ -104,6 +113,34 @@ export function pressInEvents(page: EventPage, key: string): EventPage | undefin
       return { ...calm, navigation, cursor };
     }
   }
+}
+
+/** The filters that match the search, starting with the one that Enter applies. */
+export function suggestionsOf({ navigation: { at }, search }: EventPage): Filter[] {
+  if (at === undefined || search === undefined) return [];
+  const found = searchFilters(at.history, search.text);
+  const first = search.skipped % Math.max(1, found.length);
+  return [...found.slice(first), ...found.slice(0, first)];
+}
+
+function pressInSearch(page: EventPage, key: string): EventPage {
+  const { text, skipped } = page.search!;
+  const withText = (typed: string): EventPage => ({ ...page, search: { text: typed, skipped: 0 } });
+  if (key === 'escape') return { ...page, search: undefined };
+  if (key === 'return') {
+    return {
+      ...page,
+      search: undefined,
+      cursor: undefined,
+      navigation: narrow(page.navigation, suggestionsOf(page)[0]),
+    };
+  }
+  if (['tab', 'right', 'down'].includes(key)) return { ...page, search: { text, skipped: skipped + 1 } };
+  if (['shift-tab', 'left', 'up'].includes(key)) return { ...page, search: { text, skipped: skipped - 1 } };
+  // Terminals send either of these for Backspace.
+  if (key === '\x7f' || key === '\b') return withText(text.slice(0, -1));
+  if (key === 'space') return withText(`${text} `);
+  return key.length === 1 ? withText(text + key) : page;
 }
 
 function follow(page: EventPage): EventPage {

@@ -7,43 +7,58 @@ import { listenToKeys } from '../../terminal/keys.ts';
 import { painter } from '../../terminal/paint.ts';
 import { openScreen } from '../../terminal/screen.ts';
 import { drawEvents, plainEvents } from './draw.ts';
-import { currentEvent, refuse, withHistory, type Destination, type Navigation } from './navigation.ts';
+import { currentEvent, keepPlace, refuse, withHistory, type Destination, type Navigation } from './navigation.ts';
 import { pressInEvents, type EventPage } from './page.ts';
+import { withOutdatedMark, type FollowSaves } from '../follow-saves.ts';
+import { printable } from '../../terminal/printable.ts';
 
-export interface ShowEventsOptions {
-  readonly plain?: boolean;
+export interface RecordedEvents {
+  readonly navigation: Navigation;
   /** For a simulation: its size, and how to record another of its nodes. */
   readonly run?: { readonly nodes: number; readonly record: (destination: Destination) => Promise<NodeHistory> };
+}
+
+export interface EventUpdate extends RecordedEvents {
+  /** Whether the same test fails as before, so that the learner's place still means something. */
+  readonly isSameFailure: boolean;
+}
+
+export interface ShowEventsOptions extends Pick<RecordedEvents, 'run'> {
+  readonly plain?: boolean;
+  readonly follow?: FollowSaves<EventUpdate>;
 }
 
 /** Resolves when the learner leaves. `interrupted` means by Ctrl-C. */
 export async function showEvents(
   navigation: Navigation,
   io: Io,
-  { plain, run }: ShowEventsOptions = {},
+  { plain, run, follow }: ShowEventsOptions = {},
 ): Promise<{ readonly interrupted: boolean }> {
   if (!plain && io.stdout.isTTY && io.stdin.isTTY && !wantsPlain(io.env)) {
-    return { interrupted: await interact({ navigation, nodes: run?.nodes }, io, run?.record) };
+    return { interrupted: await interact({ navigation, run }, io, follow) };
   }
   const { pending } = navigation;
   const opened = pending && run ? withHistory(navigation, await run.record(pending)) : navigation;
   const round = run && currentEvent(opened)?.round;
   const lines = opened.histories.flatMap((history) => plainEvents(history, round, printsUtf8(io.env, io.platform)));
+  if (opened.expected !== undefined) lines.push(`expected ${printable(opened.expected)}`);
   if (opened.notice !== undefined) lines.unshift(opened.notice);
   io.stdout.write(`${lines.join('\n')}\n`);
   return { interrupted: false };
 }
 
-function interact(
-  first: EventPage,
-  io: Io,
-  record?: (destination: Destination) => Promise<NodeHistory>,
-): Promise<boolean> {
+function interact(first: RecordedEvents, io: Io, follow: ShowEventsOptions['follow']): Promise<boolean> {
   const { stdin, stdout, env, host, writeNow } = io;
   return new Promise((resolve) => {
-    let page = first;
+    let { run } = first;
+    let page: EventPage = { navigation: first.navigation, nodes: run?.nodes };
+    let outdated: string | undefined;
     let isRecording = false;
-    const draw = (): void => screen.draw(drawEvents(page, screen.size(), knowsUnicode(env, io.platform)));
+    const unicode = knowsUnicode(env, io.platform);
+    const draw = (): void => {
+      const size = screen.size();
+      screen.draw(withOutdatedMark(drawEvents(page, size, unicode), outdated, size.columns, unicode));
+    };
     const paint = painter(colourLevel(env, stdout));
     const screen = openScreen({
       output: stdout,
@@ -59,26 +74,46 @@ function interact(
       page = next;
       draw();
       const { pending } = page.navigation;
-      if (isOpen && pending !== undefined && !isRecording) void load(pending);
+      if (isOpen && pending !== undefined && !isRecording && outdated === undefined) void load(pending);
     }
 
     async function load(destination: Destination): Promise<void> {
       isRecording = true;
-      const navigation = await record!(destination).then(
-        (history) => withHistory(page.navigation, history),
-        (error: unknown) => refuse(page.navigation, sentenceOf(error)),
-      );
+      const recorded = run!;
+      const result = await recorded.record(destination).catch(sentenceOf);
       isRecording = false;
-      update({ ...page, navigation });
+      if (recorded !== run || outdated !== undefined) return update(page);
+      const { navigation } = page;
+      if (typeof result === 'string') update({ ...page, navigation: refuse(navigation, result) });
+      else update({ ...page, navigation: { ...withHistory(navigation, result), notice: navigation.notice } });
+    }
+
+    function close(interrupted = false): void {
+      isOpen = false;
+      stopFollowing?.();
+      screen.close();
+      resolve(interrupted);
     }
 
     const stopListening = listenToKeys(stdin, (key) => {
       const next = key === 'ctrl-c' || key === 'ctrl-d' ? undefined : pressInEvents(page, key);
-      if (next !== undefined) return update(next);
-      isOpen = false;
-      screen.close();
-      resolve(key === 'ctrl-c');
+      if (next === undefined) close(key === 'ctrl-c');
+      else update(next);
     });
-    update(first);
+    const stopFollowing = follow?.({
+      close,
+      markOutdated(reason) {
+        outdated = reason;
+        draw();
+      },
+      refresh(fresh) {
+        outdated = undefined;
+        run = fresh.run;
+        const placed = fresh.isSameFailure ? keepPlace(page.navigation, fresh.navigation) : fresh.navigation;
+        const navigation = { ...placed, notice: fresh.navigation.notice };
+        update({ ...page, navigation, nodes: run?.nodes, cursor: undefined });
+      },
+    });
+    update(page);
   });
 }

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Refutation, Recording, Frame } from '../../recording/recording.ts';
 import { isDown, lastTold, toldBy } from '../../recording/reading.ts';
+import { defaultSubject } from '../explain-belief.ts';
 
 /** Step 05 knows no more than alive and dead. */
 export function hasSuspects({ features }: Recording): boolean {
@@ -26,7 +27,9 @@ const MOST_VIEWS = 2;
 
 /** One node: what it is, whom it believes dead, and who says so of it. */
 export function believerWords(film: Recording, frame: Frame, node: NodeId): [string, string] {
-  const views = [...lastTold(film, node, frame.round)].flatMap(([subject, told]) => {
+  const first = defaultSubject(film, frame.round, node);
+  const beliefs = [...lastTold(film, node, frame.round)].sort(([a], [b]) => Number(b === first) - Number(a === first));
+  const views = beliefs.flatMap(([subject, told]) => {
     const belief = told.value;
     if (belief === 0 || subject === node || subject === -1) return [];
     return [`node ${subject} ${belief === 2 ? 'dead' : 'suspect'} (${told.from === undefined ? 'detected locally' : `heard from ${told.from}`}, round ${told.round})`];

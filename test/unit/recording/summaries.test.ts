@@ -168,3 +168,11 @@ test('a faulty node that is listed only as a recipient is not named', () => {
   expect(recording.faulty).toEqual([7]);
   expect(summary).not.toContain('node 7');
 });
+
+test('a faulty node that the scenario hides is not hinted at', () => {
+  const faults: Fault[] = [{ type: 'link', from: 'all', to: [17], latency: 600, at: 1 }];
+  const scenario = { ...standardScenario(ALL_STEPS[5]!), faults, rounds: 20, suspicionTimeout: 1500 };
+  const { summary, recording } = observe(6, 'beliefs', scenario);
+  expect(summary).toContain('False positives at the end');
+  expect(plainLines(recording).join()).not.toContain('faulty');
+});

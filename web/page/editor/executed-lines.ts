@@ -10,7 +10,10 @@ export const executedLines = StateField.define<DecorationSet>({
   update(marks, { effects, docChanged, state: { doc } }) {
     const lines = effects.findLast((effect) => effect.is(setExecutedLines))?.value as readonly number[] | undefined;
     if (lines === undefined) return docChanged ? Decoration.none : marks;
-    return Decoration.set(lines.filter((line) => line <= doc.lines).map((line) => MARK.range(doc.line(line).from)));
+    return Decoration.set(
+      lines.filter((line) => line <= doc.lines).map((line) => MARK.range(doc.line(line).from)),
+      true,
+    );
   },
   provide: (field) => EditorView.decorations.from(field),
 });

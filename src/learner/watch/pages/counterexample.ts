@@ -1,17 +1,15 @@
 /** A minimal counterexample as a sequence diagram, or how far the search got without finding one. */
-import { resolve } from 'node:path';
 import { MAX_STATES } from '../../../explore/hunt/find-counterexample.ts';
 import { coverageLines, failureLines } from '../../../explore/hunt/render.ts';
-import { huntInChild, type HuntOptions, type HuntResult } from '../../../explore/hunt/run-in-child.ts';
+import type { HuntResult } from '../../../explore/hunt/run-in-child.ts';
 import { isHuntable } from '../../../explore/hunt/scenarios.ts';
 import type { Counterexample } from '../../../explore/hunt/sequence-diagram.ts';
-import { ROOT } from '../../../platform/fs/root.ts';
-import { fillOpenGaps } from '../../../runner/playback/fill-open-gaps.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { textBlock } from '../layout.ts';
 import type { Page, Shortcut } from '../page.ts';
 import { diagramWidth } from '../picture.ts';
-import { showHistories } from '../show-events.ts';
+import { search } from '../search.ts';
+import { showCounterexampleEvents } from '../show-events.ts';
 import { isPassing, shownFailure, stepOf, type WatchState } from '../state.ts';
 
 export const counterexampleShortcut: Shortcut = {
@@ -38,13 +36,6 @@ export const counterexampleShortcut: Shortcut = {
   },
 };
 
-/** Searches the current step, with the reference solution in its unwritten gaps. */
-export function search(state: WatchState, states: number, options: HuntOptions): Promise<HuntResult> {
-  const step = stepOf(state);
-  const code = resolve(ROOT, state.code);
-  return huntInChild({ step: step.number, code: fillOpenGaps(code, step)?.folder ?? code, states }, options);
-}
-
 function pageFor(result: HuntResult, state: WatchState): Page {
   if ('fault' in result) return reportPage([line(result.fault.sentence)]);
   if (result.found !== undefined) return counterexamplePage(result.found);
@@ -59,7 +50,7 @@ function counterexamplePage(found: Counterexample): Page {
     menu: ['e events'],
     content: (_state, { columns }) => [textBlock(failureLines(found, diagramWidth(columns)))],
     onKey(key, session) {
-      if (key === 'e') showHistories(session, found.histories);
+      if (key === 'e') showCounterexampleEvents(session, found);
       return key === 'e';
     },
   };

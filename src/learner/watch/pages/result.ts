@@ -42,7 +42,8 @@ function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextB
     ...ownTestBlocks(state),
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
     { priority: 'normal', lines: comparisonLines(state) },
-    { priority: 'normal', lines: guessLines(state), minRows: 1 },
+    { priority: 'low', lines: guessLines(state).slice(0, -1) },
+    { priority: 'normal', lines: guessLines(state).slice(-1), minRows: 1 },
     { priority: 'low', lines: problemSummaryLines(state), minRows: 1 },
     { priority: 'high', lines: faultLines(state), minRows: 1 },
     printedBlock(outcome.printed, compact),
@@ -57,6 +58,7 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
   if (outcome === undefined) return [directionsBlock(state, viewport)];
   const { explained, counted } = verdictParts(outcome, telling);
   const isStarter = state.saved.files[state.progress.current - 1]?.file === 'starter';
+  const printed = printedFor(outcome, viewport.compact ? FEW_LINES : MOST_LINES);
   const directions = directionsBlock(state, viewport);
   return [
     ...(isStarter ? [directions] : []),
@@ -69,7 +71,7 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
     { priority: 'low', lines: counted },
     ...below,
     { priority: 'normal', lines: faultLines(state), minRows: 1 },
-    printedBlock(printedFor(outcome, viewport.compact ? FEW_LINES : MOST_LINES), viewport.compact),
+    { ...printedBlock(printed, viewport.compact), keepsFirstRow: true },
     ...(isStarter ? [] : [{ ...directions, priority: 'low' } as const]),
     ...ownTestBlocks(state),
   ];
@@ -118,7 +120,8 @@ export function statusBlock(state: WatchState): Block {
 }
 
 function printedBlock(printed: string, compact: boolean): TextBlock {
-  const [heading, first, ...rest] = tellPrinted(printed);
+  // In a low window, an object's fields share a line, so that its first row shows more than a brace.
+  const [heading, first, ...rest] = tellPrinted(compact ? printed.replaceAll(/\n(?: +|(?=[}\]]))/g, ' ') : printed);
   if (heading === undefined || first === undefined) return { priority: 'high', lines: [] };
   if (!compact) return { priority: 'high', lines: [heading, first, ...rest], minRows: 2 };
   const label = '  printed';

@@ -335,4 +335,10 @@ describe('the questions of a lesson', () => {
     expect(watch.after(tested(RED)).words()).not.toContain('So it is');
     expect(watch.after(tested(GREEN)).words()).toContain(sentence);
   });
+
+  test('the answer gets a row before its question does', () => {
+    const words = openSession({ lesson }).resize(81, 3).after(tested(GREEN)).words();
+    expect(words).toContain('So it is');
+    expect(words).not.toContain('And now?');
+  });
 });

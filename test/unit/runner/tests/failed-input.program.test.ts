@@ -67,3 +67,12 @@ test("a node's failure shows its own output, and a repeat records its events", a
     ['hot[rumor] removed', 'no effects', 'false'],
   ]);
 });
+
+test.each([
+  [5, 'if (message.seq === this.probe?.seq) this.probe', 'this.probe', /^ack from 1, seq: 1/],
+  [6, 'if (this.versionOf(peer) !== version) return [];', '', /^timer 'suspect 0 2'/],
+])('a failure of step %i is about the event in which the bug acted', async (step, original, replacement, title) => {
+  const env = { [INSPECT_VARIABLE]: firstFailure(await runWith(step, original, replacement))!.input!.inspect! };
+  const { events, focus } = historiesIn(await runWith(step, original, replacement, env)).at(-1)!;
+  expect(events[focus!]!.title).toMatch(title);
+});

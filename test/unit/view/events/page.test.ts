@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { textOf, widthOf } from '../../../../src/terminal/line.ts';
 import { drawEvents, plainEvents } from '../../../../src/view/events/draw.ts';
+import { currentEvent } from '../../../../src/view/events/navigation.ts';
 import { drawWhy } from '../../../../src/view/explain-belief.ts';
 import { advance, openViewer, type Viewer } from '../../../../src/view/viewer.ts';
 import { inspect, solutionWith } from '../../recording/events/load-source.ts';
@@ -93,4 +94,37 @@ test('the learner chooses which belief to trace', () => {
     ' How does node 4 know that 17 is dead?',
     ' How does node 4 know that 9 is dead?',
   ]);
+});
+
+test('an event shows its change without being selected', () => {
+  expect(open('4 --k 2', 22, 5).press('e').screen()).toMatch(/^ +r5 +feedback from 33.*unnecessary 1 -> 0$/m);
+});
+
+test.each([
+  ['beliefs', 'field beliefs', /^beliefs/m],
+  ['17', 'peer 17', /\b17\b/],
+  ['ack', 'message ack', /\back (from|to)/],
+])('typing /%s leaves only the events with %s', (typed, filter, pattern) => {
+  const driver = open('5 --rounds 20', 4, 20).press('e', '/', 'q', '\x7f', ...typed.split(''), 'return', 'home');
+  expect(driver.screen()).toContain(`with ${filter}`);
+  for (let count = 0; count < 5; count++) {
+    const { title, details } = currentEvent(driver.viewer().events!.navigation)!;
+    expect([title, ...details.map(({ text }) => text)].join('\n')).toMatch(pattern);
+    driver.press('right');
+  }
+  expect(driver.press('/', 'home').screen()).toMatch(/> r0 +created/);
+});
+
+test('after a save, the viewer shows the same event as the new code handles it', () => {
+  const driver = open('4 --k 2', 22, 5, solutionWith(4, 'rumor.unnecessary = 0;', 'void 0;')).press('e', 'right');
+  expect(driver.screen()).toContain('no fields changed');
+  const result = inspect('4 --k 2', solutionWith(4), 22);
+  let viewer = advance(driver.viewer(), { type: 'outdated', reason: 'testing' });
+  viewer = advance(viewer, { type: 'saved', notice: 'The tests pass' });
+  expect(advance(viewer, { type: 'refused', of: viewer.wanted!, sentence: 'no export' }).outdated).toBe('no export');
+  viewer = advance(viewer, { type: 'film', of: viewer.wanted!, film: result.film });
+  viewer = advance(viewer, { type: 'inspected', of: viewer.film, result });
+  expect(viewer.outdated).toBeUndefined();
+  const screen = drawEvents(viewer.events!, PANEL, false).map(textOf).join('\n');
+  expect(screen).toMatch(/> r5 +feedback from 33.*\n.*unnecessary 1 -> 0[^]*The tests pass/);
 });

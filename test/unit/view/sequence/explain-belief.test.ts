@@ -20,13 +20,14 @@ test('traces an update back to the client write', () => {
   for (const row of told) expect(row).toContain('- rumor=a -');
 });
 
-test('reports a node with no suspicion yet, and shows the end of the diagram on a small screen', () => {
+test('reports a node with no suspicion yet, and shows the start of the diagram on a small screen', () => {
   expect(whyLines(found, 1, 5).map(textOf)).toEqual(['Node 5 has not suspected node 17 as of round 1.']);
   const page = drawWhy(found, 15, 5, { columns: 60, rows: 10 }).map(textOf);
   expect(page).toHaveLength(9);
   expect(page[0]).toContain('How does node 5 know');
   expect(page.slice(1, 3).join()).toMatch(/node \d+ +node \d+/);
-  expect(page.at(-2)).toContain('round 9');
+  expect(page[2]).toContain('ping');
+  expect(page.at(-1)).toMatch(/scroll \(\d+ more\)/);
   for (const [columns, rows] of [
     [20, 6],
     [1, 1],
