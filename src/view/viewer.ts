@@ -163,10 +163,7 @@ function receiveHistory(viewer: Viewer, result: Inspected | string): Viewer {
     if (navigation.at === undefined) return { ...viewer, events: undefined, notice: result };
     return { ...viewer, events: { ...events, navigation: refuse(navigation, result) } };
   }
-  if (isSameRun(film, result.film)) {
-    const added = withHistory(navigation, result.history);
-    return { ...viewer, events: { ...events, navigation: { ...added, notice: added.notice ?? navigation.notice } } };
-  }
+  if (isSameRun(film, result.film)) return { ...viewer, events: { ...events, navigation: withHistory(navigation, result.history) } };
   // The code was saved meanwhile. The picture and the events must show the same run.
   const round = currentEvent(navigation)?.round ?? viewer.position;
   const fresh = withHistory(openRun({ node: result.history.node, round }), result.history);

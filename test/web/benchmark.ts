@@ -1,4 +1,4 @@
-/** Times edit to result in the page and in `vitest --watch`, alternating. Arguments: [step] [edits]. */
+/** Times edit to result in the page and in `vitest --watch`, and keystroke to frame. Arguments: [step] [edits]. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -18,7 +18,7 @@ const source = solutionOf(ROOT, step);
 const folder = join(ROOT, '.workshop', `web-bench-${process.pid}`);
 copyWorkshop(folder, join(ROOT, 'solutions'));
 const browser = await launch();
-const page = await browser.newPage();
+const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
 const vitest = openVitest(folder, step);
 await vitest.shows(VITEST_FINISHED);
 
@@ -41,6 +41,28 @@ async function timePage(): Promise<number> {
   return elapsed;
 }
 
+/** From the last keystroke, through the typing pause, until the first frame of the new run has been painted. */
+async function timeFirstFrame(): Promise<number> {
+  await page.click('[data-panel=simulation]');
+  await page.waitForSelector('#simulation[aria-busy=false]');
+  await page.focus('.cm-content');
+  await sleep(PAUSE_MS);
+  const timing = await page.evaluateHandle(() => ({
+    elapsed: new Promise<number>((resolve) => {
+      const simulation = document.getElementById('simulation')!;
+      let start = NaN;
+      addEventListener('keydown', ({ timeStamp }) => (start = timeStamp), { once: true, capture: true });
+      new MutationObserver((_, observer) => {
+        if (simulation.ariaBusy !== 'false') return;
+        observer.disconnect();
+        requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - start)));
+      }).observe(simulation, { attributeFilter: ['aria-busy'] });
+    }),
+  }));
+  await page.keyboard.press('Enter');
+  return timing.evaluate(({ elapsed }) => elapsed);
+}
+
 async function timeVitest(edit: number): Promise<number> {
   const result = vitest.shows(VITEST_FINISHED);
   const start = performance.now();
@@ -60,6 +82,11 @@ try {
   }
   await replaceCode(page, source);
   await page.waitForSelector('#status.good');
+  const frameTimes: number[] = [];
+  for (let edit = 0; edit < WARM_UPS + edits; edit++) frameTimes.push(await timeFirstFrame());
+  // The animation would compete with Vitest for the processor.
+  await page.click('[data-panel=lesson]');
+  await page.focus('.cm-content');
   const pageTimes: number[] = [];
   const vitestTimes: number[] = [];
   for (let edit = 0; edit < WARM_UPS + edits; edit++) {
@@ -71,6 +98,7 @@ try {
   const [ours, theirs] = [median(pageTimes), median(vitestTimes)];
   console.log(`Step ${step.number}, median of ${edits} edits:`);
   console.log(`page ${ours.toFixed(0)} ms, vitest --watch ${theirs.toFixed(0)} ms, ${(theirs / ours).toFixed(1)}x`);
+  console.log(`last keystroke to first frame ${median(frameTimes).toFixed(0)} ms, including the typing pause`);
 } finally {
   await vitest.close();
   await browser.close();

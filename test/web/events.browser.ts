@@ -2,6 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { fillGaps } from '../../src/course/content/gaps.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { removeFolder } from '../../src/platform/fs/remove.js';
@@ -24,7 +25,7 @@ afterAll(async () => {
 
 const SOLUTION = solutionOf(ROOT, ALL_STEPS[3]!);
 const NO_RESET = SOLUTION.replace('rumor.unnecessary = 0;', "console.log('<i>useful</i>');");
-const CURRENT = '.dock:not([hidden]) li[aria-current]';
+const CURRENT = '.dock:visible li[aria-current]';
 const markedLines = async () => (await page.locator('.cm-executed').allTextContents()).join('\n');
 
 test('a failing test opens at its last event, and the editor marks the lines that ran', async () => {
@@ -37,7 +38,9 @@ test('a failing test opens at its last event, and the editor marks the lines tha
   await page.click('text=Show events');
   await expectText(page, CURRENT, 'hot[rumor] removed');
   await expect.poll(markedLines).toContain('else if (this.losesInterest(rumor))');
-  await page.press('#failure-events ol', 'ArrowUp');
+  await expectText(page, '#failure-events .expected', 'Expected');
+  await page.keyboard.press('ArrowUp');
+  await expectText(page, '#failure-events ol', 'hot[rumor] removed');
   await expectText(page, CURRENT, 'printed: <i>useful</i>');
   expect(await markedLines()).toContain('if (feedback.news)');
   expect(await markedLines()).not.toContain('else if');
@@ -45,7 +48,17 @@ test('a failing test opens at its last event, and the editor marks the lines tha
   expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
 });
 
-test('so does a counterexample', async () => {
+test('an edit keeps the event and the filter, and marks the events as old until the code runs', async () => {
+  await page.selectOption('#failure-events select', 'message feedback');
+  await replaceCode(page, `${NO_RESET}(`);
+  await expectText(page, '#status', 'cannot run');
+  expect(await page.isVisible('#failure-events.outdated')).toBe(true);
+  await replaceCode(page, NO_RESET.replace('useful</i>', 'again</i>'));
+  await expectText(page, CURRENT, 'printed: <i>again</i>');
+  expect(await page.textContent('#failure-events ol')).not.toContain('created');
+});
+
+test('a counterexample has events too', async () => {
   await page.click('#tests .play:has-text("hunt")');
   await page.click('#lab-results >> text=Show events');
   await expectText(page, CURRENT, 'feedback from');
@@ -60,9 +73,8 @@ test('the inspector leaves the network and a whole gap in view, and follows a me
   const [network, inspector, editor] = await Promise.all(
     ['#simulation .network', '#inspector', '#editor'].map(async (each) => (await page.locator(each).boundingBox())!),
   );
-  expect(network!.x + network!.width).toBeLessThanOrEqual(inspector!.x);
-  expect(network!.y + network!.height).toBeLessThanOrEqual(650);
-  expect(editor!.height).toBeGreaterThan(200);
+  expect(network!.y + network!.height).toBeLessThanOrEqual(inspector!.y);
+  expect(editor!.height).toBeGreaterThan(350);
   await page.click('text=Go to sender');
   await expectText(page, '#node-title', 'Node 33');
   await expectText(page, CURRENT, 'push from 22');
@@ -79,6 +91,23 @@ test('an edit keeps the node and the event, even through code that does not comp
   await expectText(page, CURRENT, 'hot[rumor].unnecessary 1 → 0');
   await page.click('#deselect');
   expect(await markedLines()).toBe('');
+});
+
+test('an unwritten gap is not marked as run', async () => {
+  const todo = "throw new Error('TODO step 04: handle feedback');";
+  const source = fillGaps(SOLUTION, ({ lines }) => (lines.join().includes('feedback.news') ? [todo] : [...lines]));
+  await replaceCode(page, source);
+  await page.goto(`${url}#4?play=4 --k 2 --round 5 --node 22`);
+  await expectText(page, '#simulation .author', 'open gaps');
+  await page.selectOption('#inspector select', 'message feedback');
+  await page.click('#inspector li:has-text("feedback from 33")');
+  const ranges = await page.locator(`${CURRENT} [aria-label^="Show line"]`).allTextContents();
+  const executed = ranges.flatMap((range) => {
+    const [first, last = first] = range.split('–').map(Number);
+    return source.split('\n').slice(first! - 1, last);
+  });
+  expect(executed.join()).toContain('this.judge(');
+  expect(executed.join()).not.toContain('TODO');
 });
 
 test('reference code is never stopped by the clock', async () => {

@@ -64,6 +64,7 @@ test('a newcomer starts, and always knows whose code runs', async () => {
   await page.click('[data-panel=simulation]');
   await expectText(page, '#simulation .author', 'The goal');
   await expectText(page, '#author [aria-pressed=true]', 'Reference');
+  await page.click('[data-panel=lesson]');
   await page.click('figure.run figcaption button');
   await expectText(page, '#simulation .author', 'The reference solution');
   await replaceCode(page, 'export function selectPeers() { console.log("<b>seen"); return []; }');
@@ -158,6 +159,7 @@ test('direct manipulation edits a command that the terminal and a link reproduce
 });
 
 test('Back and a new visit return to the same place', async () => {
+  await page.click('[data-panel=lesson]');
   await page.locator('#lesson').evaluate((lesson) => (lesson.scrollTop = 900));
   await page.waitForFunction(() => localStorage['rumor-has-it:scroll:5']?.includes('900'));
   await page.click('nav [href="#2"]');
@@ -211,6 +213,7 @@ test('step 09 works without its solution, which the page does not contain', asyn
   await expectText(page, '#tests', 'Step 9 is done');
   await run('9 --level 2');
   await expectText(page, '#simulation .caption', '16 of 16');
+  await page.click('[data-panel=lesson]');
   await page.click('#lesson button:text-is("▶ scorecard")');
   await expectText(page, '#lab-results', 'Levels passed5 of 5');
 });
@@ -228,6 +231,7 @@ test("the cluster lesson's links keep the faults that the learner has added", as
   await page.click('#lesson .link:text-is("Crash")');
   await page.click('#node-actions :text("Crash")');
   await expectCommand('--kill 0@');
+  await page.click('[data-panel=lesson]');
   await page.click('#lesson .link:text-is("Restart")');
   expect(await page.inputValue('#flags')).toContain('--kill 0@');
 });

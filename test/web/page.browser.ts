@@ -361,6 +361,7 @@ test('the simulation, the lab and a figure name the line of a syntax error', asy
   await replaceCode(page, 'export const createNode = (setup) => {\n  const a = 1;\n  return [a, a;\n};');
   await page.click('[data-panel=simulation]');
   await expectText(page, '#simulation .notice', 'push.ts:3');
+  await page.click('[data-panel=lesson]');
   await page.locator('figure.run').first().scrollIntoViewIfNeeded();
   await expectText(page, 'figure.run .notice', 'push.ts:3');
   await page.click('[data-panel=lab]');

@@ -15,10 +15,10 @@ export function closeDialog(): void {
   byId<HTMLDialogElement>('dialog').close();
 }
 
-/** Marks the button whose `data-NAME` attribute has this value as pressed, and the others as not. */
-export function press(name: string, value: string): void {
+/** Marks the buttons whose `data-NAME` attribute has one of these values as pressed, and the others as not. */
+export function press(name: string, ...values: string[]): void {
   for (const each of document.querySelectorAll(`button[data-${name}]`)) {
-    each.setAttribute('aria-pressed', String(each.getAttribute(`data-${name}`) === value));
+    each.setAttribute('aria-pressed', String(values.includes(each.getAttribute(`data-${name}`)!)));
   }
 }
 

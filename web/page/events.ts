@@ -7,10 +7,12 @@ interface Events {
   workReplaced: [];
   /** The learner typed in the editor. */
   edited: [];
+  /** Typing has paused, and the open step's tests have started. */
+  testsStarted: [];
   /** A step was tested. `standingOf` in testing.ts is now up to date for it. */
   resultsChanged: [lesson: Lesson, outcome: StepOutcome, gap: string | undefined];
   /** The open step was tested, and its result is on screen. */
-  codeSettled: [];
+  codeSettled: [outcome: StepOutcome];
   /** An inspector was opened, closed or hidden. */
   dockChanged: [];
   panelShown: [name: string];

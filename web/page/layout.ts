@@ -1,91 +1,104 @@
-/** Panes, panels and splitters. On a small screen, the style sheet shows only the current pane. */
+/** The lesson, the simulation and a failure's events share the column beside the code. A small screen has one pane. */
 import { byId, onPress, press } from './dom.ts';
 import { emit } from './events.ts';
 import { load, save } from './store.ts';
 import { updateHistory } from './route.ts';
 
-type Pane = 'lesson' | 'code' | 'result';
+const SIDE_PANELS = ['lesson', 'simulation', 'events'] as const;
+
+type SidePanel = (typeof SIDE_PANELS)[number];
+type Pane = SidePanel | 'code' | 'result';
 
 /** What is in front. It is kept in the history entry, so that a reload and Back return to it. */
 export interface Place {
   readonly pane: Pane;
   readonly panel: string;
+  /** Missing in entries from earlier versions, where the simulation was a panel of the result. */
+  readonly side?: SidePanel;
 }
 
-/** Default sizes, as a percentage of the parent. Panels with pictures get more room than panels with text. */
-const SIZES = { lesson: 36, text: 38, picture: 74, docked: 55 };
-const PICTURE_PANELS = ['simulation', 'lab'];
+/** Default sizes, as a percentage of the parent. Beside a run, the result leaves more room for the code. */
+const SIZES = { lesson: 42, text: 38, picture: 74, besideRun: 28 };
 const MIN_SIZE = 15;
 const MAX_SIZE = 85;
 const KEY_STEP = 3;
 
 const workshop = byId('workshop');
-/** The inspector that each panel has open. */
-const docks = new Map<string, HTMLElement | undefined>();
-let currentPanel = '';
-let resultSize: keyof typeof SIZES = 'text';
+let side: SidePanel = 'lesson';
+let resultPanel = 'tests';
 
 export function setUpLayout(): void {
-  onPress('pane', (pane) => showPane(pane as Pane));
+  onPress('pane', (pane) => (isSidePanel(pane) ? revealPanel(pane) : showPane(pane as Pane)));
   onPress('panel', revealPanel);
-  byId('maximize').onclick = () => maximize(!workshop.classList.contains('maximized'));
-  byId('result').addEventListener('keydown', ({ key }) => {
-    if (key === 'Escape') maximize(false);
-  });
+  for (const [name, id] of Object.entries({ result: 'maximize', run: 'maximize-run' })) {
+    byId(id).onclick = () => maximize(workshop.dataset.maximized === name ? undefined : name);
+    byId(name).addEventListener('keydown', ({ key }) => {
+      if (key === 'Escape') maximize(undefined);
+    });
+  }
   setUpSplitter(byId('split-lesson'), () => 'lesson');
-  setUpSplitter(byId('split-result'), () => resultSize);
+  setUpSplitter(byId('split-result'), resultSize);
   applySizes();
 }
 
+function isSidePanel(name: string | undefined): name is SidePanel {
+  return SIDE_PANELS.includes(name as SidePanel);
+}
+
+export function sidePanel(): SidePanel {
+  return side;
+}
+
 export function showPane(pane: Pane): void {
+  if (pane !== workshop.dataset.pane) maximize(undefined);
   workshop.dataset.pane = pane;
   press('pane', pane);
   updateHistory({ pane });
-  if (pane !== 'result') maximize(false);
 }
 
-/** Selects a panel of the result pane, without leaving the current pane. */
+/** Brings a panel to the front of its column. On a small screen, that column may be out of view. */
 export function selectPanel(name: string): void {
-  press('panel', name);
-  updateHistory({ panel: name });
-  for (const panel of byId('result').querySelectorAll<HTMLElement>(':scope > section')) {
-    panel.hidden = panel.id !== name;
+  if (isSidePanel(name)) {
+    side = name;
+    if (isSidePanel(workshop.dataset.pane)) showPane(name);
+  } else {
+    resultPanel = name;
   }
-  currentPanel = name;
-  showDock();
-}
-
-/** Opens or closes a panel's inspector. While one is open, the editor gets enough room for a whole gap. */
-export function setDock(panel: string, dock: HTMLElement | undefined): void {
-  if (docks.get(panel) === dock) return;
-  docks.set(panel, dock);
-  showDock();
-}
-
-function showDock(): void {
-  const shown = docks.get(currentPanel);
-  for (const dock of byId('result').querySelectorAll<HTMLElement>('.dock')) dock.hidden = dock !== shown;
-  workshop.classList.toggle('docked', shown !== undefined);
-  resultSize = PICTURE_PANELS.includes(currentPanel) ? 'picture' : 'text';
-  if (shown !== undefined) resultSize = 'docked';
+  workshop.dataset.side = side;
+  press('panel', side, resultPanel);
+  updateHistory({ panel: resultPanel, side });
+  for (const panel of byId('result').querySelectorAll<HTMLElement>(':scope > section')) {
+    panel.hidden = panel.id !== resultPanel;
+  }
   applySizes();
   emit('dockChanged');
 }
 
 export function revealPanel(name: string): void {
+  const focused = document.activeElement as HTMLElement;
   selectPanel(name);
-  showPane('result');
+  showPane(isSidePanel(name) ? name : 'result');
+  // A button in the lesson disappears with it, which would leave the keyboard at the top of the page.
+  if (name === 'simulation' && byId('lesson').contains(focused) && focused.offsetParent === null) byId(name).focus();
   emit('panelShown', name);
 }
 
-export function returnTo({ pane, panel }: Place): void {
+export function returnTo({ pane, panel, side: saved = 'lesson' }: Place): void {
+  // Events are recorded on request, so a reload has none.
+  revealPanel(saved === 'events' ? 'lesson' : saved);
   revealPanel(panel);
-  showPane(pane);
+  if (!isSidePanel(panel)) showPane(isSidePanel(pane) ? side : pane);
 }
 
-function maximize(isMaximized: boolean): void {
-  workshop.classList.toggle('maximized', isMaximized);
-  byId('maximize').textContent = isMaximized ? 'Restore' : 'Maximize';
+function maximize(name: string | undefined): void {
+  if (name === undefined) delete workshop.dataset.maximized;
+  else workshop.dataset.maximized = name;
+  for (const id of ['maximize', 'maximize-run']) byId(id).textContent = name === undefined ? 'Maximize' : 'Restore';
+}
+
+function resultSize(): keyof typeof SIZES {
+  if (resultPanel === 'lab' && side !== 'events') return 'picture';
+  return resultPanel === 'tests' && side === 'simulation' ? 'besideRun' : 'text';
 }
 
 function sizeOf(name: keyof typeof SIZES): number {
@@ -94,9 +107,9 @@ function sizeOf(name: keyof typeof SIZES): number {
 
 function applySizes(): void {
   workshop.style.setProperty('--lesson', `${sizeOf('lesson')}%`);
-  workshop.style.setProperty('--result', `${sizeOf(resultSize)}%`);
+  workshop.style.setProperty('--result', `${sizeOf(resultSize())}%`);
   byId('split-lesson').ariaValueNow = String(sizeOf('lesson'));
-  byId('split-result').ariaValueNow = String(sizeOf(resultSize));
+  byId('split-result').ariaValueNow = String(sizeOf(resultSize()));
 }
 
 function setUpSplitter(splitter: HTMLElement, name: () => keyof typeof SIZES): void {

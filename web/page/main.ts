@@ -55,10 +55,9 @@ function openRoute(): void {
   openPage(step, article);
   if (article) {
     lesson = undefined;
-    selectPanel('simulation');
     if (route.run) play(route.run);
     else emit('panelShown', 'simulation');
-    if (place) showPane(place.pane === 'result' ? 'result' : 'lesson');
+    if (place) selectPanel(place.pane === 'lesson' ? 'lesson' : 'simulation');
     return;
   }
   openStep(step);
@@ -76,8 +75,9 @@ function openPage(step: Lesson, article: Article | undefined): void {
   save('article', article?.id ?? '');
   document.title = `${(article ?? step).title} · Rumor Has It`;
   byId('page-title').textContent = (article ?? step).title;
-  showPane('lesson');
   closeFailureEvents();
+  selectPanel('lesson');
+  showPane('lesson');
   resetSimulation(step, article);
   reader.replaceChildren(article ? renderArticle(article, step) : renderLesson(step));
   reader.scrollTop = load(`scroll:${page}`, 0);

@@ -7,9 +7,9 @@ import { isHuntable } from '../../src/explore/hunt/scenarios.ts';
 import { printedFor } from '../../src/runner/tests/failed-input.ts';
 import { holds, isDone, isWaiting, required } from '../../src/runner/tests/outcome.ts';
 import type { Lesson, TestReport } from '../protocol.ts';
-import { refreshTestEvents } from './debugger/failure-events.ts';
 import { byId, withInlineCode } from './dom.ts';
 import { focusEditor } from './editor/editor.ts';
+import { revealPanel } from './layout.ts';
 import { commandButton } from './lesson/commands.ts';
 import { explainAnswer } from './lesson/lesson.ts';
 import { renderMarkdown } from './lesson/markdown.ts';
@@ -67,7 +67,6 @@ export function showReport(lesson: Lesson, report: TestReport): void {
     else if (!outcome.trouble && isHuntable(lesson)) panel.append(renderHuntOffer(lesson));
   }
   if (outcome.printed) panel.append(el('h2', {}, 'Console output'), el('pre', {}, printedFor(outcome)));
-  refreshTestEvents(outcome);
   showComparison(lesson, isDone(outcome));
 }
 
@@ -86,7 +85,13 @@ function renderSuccess(lesson: Lesson): HTMLElement {
     {},
     el('h2', { class: 'good' }, `Step ${lesson.number} ${workOn(lesson).caughtUp ? 'was caught up' : 'is done'}`),
     guess && el('p', {}, `You guessed ${guess}). ${explainAnswer(lesson.questions.guess, guess)}`),
-    el('p', { class: 'row wrap' }, commandButton(`node rumor play ${lesson.number}`)!, onward),
+    el(
+      'p',
+      { class: 'row wrap' },
+      commandButton(`node rumor play ${lesson.number}`)!,
+      button('Finish the lesson', () => revealPanel('lesson'), 'link'),
+      onward,
+    ),
   );
 }
 

@@ -38,13 +38,14 @@ export async function runTests(lesson: Lesson): Promise<void> {
   cancelTests();
   const run = latestRun;
   showStatus('Testing…', 'dim');
+  emit('testsStarted');
   try {
     const files = currentFiles();
     const report = await testStep(lesson, files, runner);
     if (run !== latestRun) return;
     showReport(lesson, report);
     offerHints({ lesson, guess: report, locate: () => runner.call('locate', files, report.outcome) });
-    emit('codeSettled');
+    emit('codeSettled', report.outcome);
     await addNotices(lesson, report, () => run === latestRun);
   } catch (error) {
     if (!(error instanceof CancelledError)) throw error;

@@ -1,7 +1,7 @@
 /** Lays out the shared wording of a test result. Everything that comes from learner code is inserted as text. */
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { explanationIn, type Explanation } from '../../src/runner/tests/explanation.ts';
-import { hasEvents, replayOfFailure } from '../../src/runner/tests/failed-input.ts';
+import { expectedBy, hasEvents, replayOfFailure } from '../../src/runner/tests/failed-input.ts';
 import { isWaiting, required, type TestOutcome } from '../../src/runner/tests/outcome.ts';
 import { textOf, type Line } from '../../src/terminal/line.ts';
 import type { Files, Lesson, TestReport } from '../protocol.ts';
@@ -26,13 +26,15 @@ export function renderResult(lesson: Lesson, { outcome, lines, replays }: TestRe
   const location = paragraphs(lines.slice(1 + message.split('\n').length, end));
   const body = explanation ? renderExplanation(explanation, replays) : el('p', {}, message);
   const events = hasEvents(failed) ? [eventsButton(lesson, failed, replays)] : [];
-  return [card(title, body, ...location, ...events), el('div', { class: 'dim' }, ...paragraphs(lines.slice(end)))];
+  const failure = card(title, body, ...location);
+  failure.prepend(...events);
+  return [failure, el('div', { class: 'dim' }, ...paragraphs(lines.slice(end)))];
 }
 
 function eventsButton({ number }: Lesson, failed: TestOutcome, replays: Files): HTMLElement {
   const replay = replayOfFailure(failed);
   const open = (): unknown =>
-    replay === undefined ? openTestEvents(number, failed.input!.inspect!) : openReplayEvents(replay, replays);
+    replay === undefined ? openTestEvents(number, failed) : openReplayEvents(replay, replays, expectedBy(failed));
   return button('Show events', open, 'show-events');
 }
 

@@ -203,10 +203,12 @@ class WatchMode implements Host {
 
   takeTerminal(show: (io: Io) => Promise<{ readonly interrupted: boolean }>): void {
     if (this.#surface.lent !== undefined) return;
-    this.#surface.lend('viewer', () => show(this.#io)).then(
-      ({ interrupted }) => interrupted && this.quit(),
-      (error: unknown) => this.#session.notify(error instanceof Error ? error.message : String(error)),
-    );
+    this.#surface
+      .lend('viewer', () => show(this.#io))
+      .then(
+        ({ interrupted }) => interrupted && this.quit(),
+        (error: unknown) => this.#session.notify(error instanceof Error ? error.message : String(error)),
+      );
   }
 
   /** Runs the learner's nodes as processes, until the learner quits the cluster or saves a file. */

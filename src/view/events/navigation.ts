@@ -62,7 +62,8 @@ function focusOf({ focus, events }: NodeHistory): number {
 /** Carries the learner's place and filter over to `fresh`, a recording of the same run or test with newer code. */
 export function keepPlace(old: Navigation, fresh: Navigation): Navigation {
   const filtered = { ...fresh, filter: old.filter };
-  if (old.at === undefined) return filtered;
+  // After two quick saves, the place from before the first is still waiting for its recording.
+  if (old.at === undefined) return { ...filtered, pending: fresh.pending && (old.pending ?? fresh.pending) };
   const { history, index } = old.at;
   // A learner who is looking at the failure wants to see it wherever it is now.
   if (!old.canRecord && history === old.histories.at(-1) && index === focusOf(history)) return filtered;
@@ -121,7 +122,9 @@ export function refuse(navigation: Navigation, notice: string): Navigation {
 
 export function withHistory(navigation: Navigation, history: NodeHistory): Navigation {
   const added = { ...navigation, histories: [...navigation.histories, history] };
-  return navigation.pending === undefined ? added : goTo(added, navigation.pending);
+  if (navigation.pending === undefined) return added;
+  const moved = goTo(added, navigation.pending);
+  return { ...moved, notice: moved.notice ?? navigation.notice };
 }
 
 export function moveTo(navigation: Navigation, history: NodeHistory, index: number): Navigation {

@@ -85,7 +85,7 @@ function interact(first: RecordedEvents, io: Io, follow: ShowEventsOptions['foll
       if (recorded !== run || outdated !== undefined) return update(page);
       const { navigation } = page;
       if (typeof result === 'string') update({ ...page, navigation: refuse(navigation, result) });
-      else update({ ...page, navigation: { ...withHistory(navigation, result), notice: navigation.notice } });
+      else update({ ...page, navigation: withHistory(navigation, result) });
     }
 
     function close(interrupted = false): void {

@@ -43,12 +43,12 @@ await expectText('#tests', 'Step 1 is done');
 
 // Each switch is recorded in the history entry, which WebKit allows only 100 times in a row.
 await run(`for (let i = 0; i < 60; i++) {
-  for (const name of ['tests', 'simulation']) document.querySelector('[data-panel=' + name + ']').click();
+  for (const name of ['lesson', 'simulation']) document.querySelector('[data-panel=' + name + ']').click();
 }`);
 await expectText('#simulation .author', 'Your code');
 await expectText('#simulation .round', 'of 20');
 assert.equal(await run('return document.body.dataset.errors'), '');
-await eventually(async () => assert.equal(await run('return history.state.panel'), 'simulation'));
+await eventually(async () => assert.equal(await run('return history.state.side'), 'simulation'));
 
 await driver('Refresh');
 await eventually(async () => assert.equal(await run('return "errors" in document.body.dataset'), false));
@@ -56,9 +56,9 @@ await expectText('#tests', 'Step 1 is done');
 await expectText('#simulation .round', 'of 20');
 
 // A link opens its run, even though WebKit keeps the state of the history entry that it replaces.
-await click('[data-panel=tests]');
+await click('[data-panel=lesson]');
 await run('location.replace("#2?play=2")');
 await expectText('#filename', '02-push');
-assert.equal(await run('return document.querySelector("#simulation").hidden'), false);
+assert.equal(await run('return document.querySelector("#simulation").offsetParent === null'), false);
 console.log('The journey is complete.');
 process.exit(0);

@@ -1,13 +1,17 @@
 /** A node's events, with the selected one expanded. Everything that comes from learner code is inserted as text. */
 import { button, el, setText } from '../../../src/canvas/draw/controls.ts';
+import { gapsIn, todoIn } from '../../../src/course/content/gaps.ts';
 import { sentenceOf } from '../../../src/platform/text/brief.ts';
-import { timeOf, type NodeEvent, type NodeHistory } from '../../../src/recording/events/history.ts';
+import { changeSummary, timeOf, type NodeEvent, type NodeHistory } from '../../../src/recording/events/history.ts';
+import { filtersOf, type Filter } from '../../../src/view/events/filter.ts';
 import {
   currentEvent,
   goBack,
   goTo,
   goToLastChange,
+  listedIndexes,
   moveTo,
+  narrow,
   refuse,
   step,
   stepToChange,
@@ -17,7 +21,7 @@ import {
 } from '../../../src/view/events/navigation.ts';
 import { eventRows, fieldRows, type Row } from '../../../src/view/events/page.ts';
 import type { Files } from '../../protocol.ts';
-import { asSentence, byId } from '../dom.ts';
+import { asSentence, byId, withInlineCode } from '../dom.ts';
 import { markExecuted, revealLine } from '../editor/editor.ts';
 import { on } from '../events.ts';
 
@@ -34,17 +38,23 @@ export class EventList {
   readonly element: HTMLElement;
   navigation: Navigation | undefined;
   readonly #onMove: () => void;
+  readonly #isInFront: () => boolean;
   readonly #position = el('span', { class: 'position', role: 'status' });
   readonly #list = el('ol', { tabindex: '0', 'aria-label': 'Events. The up and down arrow keys select one.' });
   readonly #notes = el('p', { class: 'notes', role: 'status' });
   readonly #back = button('Return', () => this.#move(goBack), '', 'Return to the previous event you followed');
   readonly #fields = button('Fields', () => this.#toggleFields());
+  readonly #filter = el('select', { 'aria-label': 'Show only one field, message type or peer' });
+  readonly #expected = el('p', { class: 'expected', tabindex: '0' });
+  /** The history whose filters are offered. */
+  #filtered: NodeHistory | undefined;
   #source: EventSource = { files: {} };
   #recordingFor: EventSource | undefined;
   #showsFields = false;
 
   /** `onMove` is called when the learner selects another event. */
-  constructor(onMove: () => void = () => {}) {
+  constructor(onMove: () => void, isInFront: () => boolean) {
+    this.#isInFront = isInFront;
     this.#onMove = onMove;
     const stepper = (label: string, name: string, move: (navigation: Navigation) => Navigation): HTMLElement =>
       Object.assign(
@@ -60,9 +70,12 @@ export class EventList {
       stepper('»', 'Next change', (navigation) => stepToChange(navigation, 1)),
       this.#position,
       this.#back,
+      this.#filter,
       this.#fields,
     );
-    this.element = el('div', { class: 'events' }, toolbar, this.#list, this.#notes);
+    this.element = el('div', { class: 'events' }, this.#expected, toolbar, this.#list, this.#notes);
+    this.#filter.onchange = () =>
+      this.#move((navigation) => narrow(navigation, (this.#filter.value as Filter | '') || undefined));
     this.#list.onkeydown = (event) => {
       const by = { ArrowUp: -1, ArrowDown: 1, Home: -Infinity, End: Infinity }[event.key];
       if (by === undefined) return;
@@ -72,11 +85,19 @@ export class EventList {
     on('dockChanged', () => this.#markLines(false));
   }
 
-  /** Replaces the run. Without a navigation, the list is empty and says `why`. */
-  open(navigation: Navigation | undefined, source: EventSource, why = 'Recording…'): void {
+  /** Replaces the run. Without a navigation, the list is empty and says `why`. `reportsMove` calls `onMove`. */
+  open(
+    navigation: Navigation | undefined,
+    source: EventSource,
+    { why = 'Recording…', reportsMove = false } = {},
+  ): void {
     this.#source = source;
-    this.#update(navigation, false);
+    this.#update(navigation, reportsMove);
     if (navigation === undefined) setText(this.#notes, why);
+  }
+
+  focus(): void {
+    this.#list.focus({ preventScroll: true });
   }
 
   /** Moves without calling `onMove`. */
@@ -117,14 +138,17 @@ export class EventList {
   }
 
   #markLines(reveals: boolean): void {
-    if (this.element.offsetParent === null) return;
+    // On a small screen, the marks are for when the learner switches to the code.
+    if (!this.#isInFront()) return;
     const event = this.navigation?.pending ? undefined : this.navigation && currentEvent(this.navigation);
-    markExecuted(event?.lines ?? {}, this.#source.files, reveals);
+    markExecuted(event ? writtenLines(event, this.#source.files) : {}, this.#source.files, reveals);
   }
 
   #render(): void {
-    const { at, pending, notice, trail = [] } = this.navigation ?? {};
+    const { at, pending, notice, expected, trail = [] } = this.navigation ?? {};
     const hadFocus = this.#list.contains(document.activeElement) || document.activeElement === this.#back;
+    this.#expected.hidden = expected === undefined;
+    this.#expected.replaceChildren(el('b', {}, 'Expected '), ...withInlineCode(expected ?? ''));
     this.#back.hidden = trail.length === 0;
     this.#fields.ariaPressed = String(this.#showsFields);
     const notes = pending ? ['Recording…'] : [...(notice ? [asSentence(notice)] : []), ...(at?.history.notes ?? [])];
@@ -135,16 +159,29 @@ export class EventList {
     } else {
       const { history, index } = at;
       setText(this.#position, `Event ${index + 1} of ${history.events.length}`);
-      const first = this.#showsFields ? index : Math.max(0, index - NEIGHBORS);
-      const shown = history.events.slice(first, index + 1 + (this.#showsFields ? 0 : NEIGHBORS));
-      const items = shown.map((event, offset) =>
-        first + offset === index ? this.#expanded(event) : this.#collapsed(history, first + offset),
+      this.#showFilters(history);
+      const listed = this.#showsFields ? [index] : listedIndexes(this.navigation!);
+      const place = listed.indexOf(index);
+      const shown = listed.slice(Math.max(0, place - NEIGHBORS), place + NEIGHBORS + 1);
+      const items = shown.map((each) =>
+        each === index ? this.#expanded(history.events[each]!) : this.#collapsed(history, each),
       );
       const { scrollTop } = this.#list;
       this.#list.replaceChildren(...items);
-      this.#list.scrollTop = this.#showsFields ? scrollTop : this.#topFor(items[index - first]!);
+      this.#list.scrollTop = this.#showsFields ? scrollTop : this.#topFor(items[shown.indexOf(index)]!);
     }
     if (hadFocus) this.#list.focus({ preventScroll: true });
+  }
+
+  #showFilters(history: NodeHistory): void {
+    const { filter } = this.navigation!;
+    if (history !== this.#filtered) {
+      this.#filtered = history;
+      const filters = new Set([...filtersOf(history), ...(filter === undefined ? [] : [filter])]);
+      const options = [...filters].map((value) => el('option', { value }, value));
+      this.#filter.replaceChildren(el('option', { value: '' }, 'All events'), ...options);
+    }
+    this.#filter.value = filter ?? '';
   }
 
   /** Centers the selected event, or starts at its title if it is too tall for that. */
@@ -153,9 +190,15 @@ export class EventList {
   }
 
   #collapsed(history: NodeHistory, index: number): HTMLElement {
-    const { round, title, details } = history.events[index]!;
-    const hasChange = details.some(({ path }) => path !== undefined);
-    const item = el('li', { class: hasChange ? 'changes' : '' }, el('span', { class: 'when' }, `r${round}`), title);
+    const { round, title } = history.events[index]!;
+    const summary = changeSummary(history.events[index]!);
+    const item = el(
+      'li',
+      { class: summary === '' ? '' : 'changes' },
+      el('span', { class: 'when' }, `r${round}`),
+      title,
+    );
+    if (summary !== '') item.append(el('span', { class: 'change summary' }, summary));
     item.onclick = () => this.#move((navigation) => moveTo(navigation, history, index));
     return item;
   }
@@ -186,7 +229,8 @@ export class EventList {
   }
 
   /** Reference code has no editor, so only the learner's files are listed. */
-  #lineLinks({ lines }: NodeEvent): (string | Node)[] {
+  #lineLinks(event: NodeEvent): (string | Node)[] {
+    const lines = writtenLines(event, this.#source.files);
     const openPath = byId('filename').textContent;
     const links = rangesIn(lines[openPath] ?? []).flatMap(([first, last]) => {
       const label = first === last ? String(first) : `${first}–${last}`;
@@ -200,9 +244,21 @@ export class EventList {
   }
 }
 
+/** The reference solution runs in place of an unwritten gap, whose TODO must not look as if it ran. */
+function writtenLines(event: NodeEvent, files: Files): NodeEvent['lines'] {
+  const entries = Object.entries(event.lines).map(([path, numbers]): [string, number[]] => {
+    const open = gapsIn(files[path] ?? '').filter((gap) => todoIn(gap) !== undefined);
+    return [
+      path,
+      numbers.filter((line) => !open.some(({ from, lines }) => line >= from && line < from + lines.length)),
+    ];
+  });
+  return Object.fromEntries(entries);
+}
+
 function rangesIn(numbers: readonly number[]): [first: number, last: number][] {
   const ranges: [number, number][] = [];
-  for (const number of numbers) {
+  for (const number of numbers.toSorted((a, b) => a - b)) {
     const last = ranges.at(-1);
     if (last?.[1] === number - 1) last[1] = number;
     else ranges.push([number, number]);

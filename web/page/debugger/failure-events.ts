@@ -1,13 +1,14 @@
-/** The events of a failing test or a counterexample, docked beside its message. */
+/** The events of a failing test or a counterexample, beside the code and the failure's message. */
 import { workers } from 'generated:page';
 import { button } from '../../../src/canvas/draw/controls.ts';
 import type { NodeHistory } from '../../../src/recording/events/history.ts';
-import { isWaiting, required, type StepOutcome } from '../../../src/runner/tests/outcome.ts';
-import { hasEvents } from '../../../src/runner/tests/failed-input.ts';
-import { moveTo, openFailure } from '../../../src/view/events/navigation.ts';
+import { isDone, isWaiting, required, type StepOutcome, type TestOutcome } from '../../../src/runner/tests/outcome.ts';
+import { expectedBy, hasEvents, replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
+import { keepPlace, moveTo, openFailure } from '../../../src/view/events/navigation.ts';
 import type { Files, RunnerApi } from '../../protocol.ts';
 import { byId } from '../dom.ts';
-import { setDock } from '../layout.ts';
+import { emit, on } from '../events.ts';
+import { revealPanel, selectPanel, showPane, sidePanel } from '../layout.ts';
 import { currentFiles } from '../store.ts';
 import { describeError } from '../syntax-error.ts';
 import { WorkerClient } from '../worker-client.ts';
@@ -15,57 +16,101 @@ import { EventList } from './event-list.ts';
 
 const worker = new WorkerClient<RunnerApi>(workers.runner, 30_000);
 const dock = byId('failure-events');
-const list = new EventList(showNodes);
-/** The panel whose failure is open. */
-let owner: 'tests' | 'lab' | undefined;
+const list = new EventList(showNodes, () => sidePanel() === 'events');
 
-dock.append(list.element);
-byId('close-failure').onclick = () => {
-  byId(owner!).focus();
-  closeFailureEvents();
-};
-
-export function closeFailureEvents(panel = owner): void {
-  if (panel === undefined || panel !== owner) return;
-  worker.cancel();
-  setDock(panel, undefined);
-  owner = undefined;
+interface Failure {
+  /** The panel that reports it. */
+  readonly owner: 'tests' | 'lab';
+  readonly title: string;
+  readonly expected?: string | undefined;
+  readonly record: (files: Files) => Promise<readonly NodeHistory[]>;
 }
 
-export function openTestEvents(step: number, inspect: string): Promise<void> {
-  return open('tests', (files) => worker.call('inspectTest', files, step, inspect));
+let shown: Failure | undefined;
+
+dock.append(list.element);
+byId('close-failure').onclick = leave;
+dock.onkeydown = ({ key }) => {
+  if (key === 'Escape') leave();
+};
+on('edited', markOutdated);
+on('workReplaced', markOutdated);
+on('codeSettled', refresh);
+
+function leave(): void {
+  const { owner } = shown!;
+  closeFailureEvents();
+  showPane('result');
+  byId(owner).focus();
+}
+
+export function closeFailureEvents(owner = shown?.owner): void {
+  if (shown === undefined || owner !== shown.owner) return;
+  worker.cancel();
+  shown = undefined;
+  byId('events-tab').hidden = true;
+  if (sidePanel() === 'events') selectPanel('lesson');
+}
+
+export function openTestEvents(step: number, test: TestOutcome): Promise<void> {
+  return open(failureOf(step, test));
 }
 
 export function openHuntEvents(command: string): Promise<void> {
-  return open('lab', (files) => worker.call('inspectHunt', files, command));
+  return open({ owner: 'lab', title: command, record: (files) => worker.call('inspectHunt', files, command) });
 }
 
-/** Keeps open events up to date as the learner edits. Code that does not compile yet leaves them as they are. */
-export function refreshTestEvents(outcome: StepOutcome): void {
-  if (owner !== 'tests' || outcome.trouble) return;
-  const failed = required(outcome).find((test) => !test.passed && !isWaiting(outcome.gaps, test));
-  const inspect = failed && hasEvents(failed) ? failed.input?.inspect : undefined;
-  if (inspect === undefined) closeFailureEvents();
-  else void openTestEvents(outcome.step, inspect);
+function failureOf(step: number, test: TestOutcome): Failure {
+  const record: Failure['record'] = (files) => worker.call('inspectTest', files, step, test.input!.inspect!);
+  return { owner: 'tests', title: test.title, expected: expectedBy(test), record };
 }
 
-async function open(panel: 'tests' | 'lab', record: (files: Files) => Promise<readonly NodeHistory[]>): Promise<void> {
-  if (owner !== panel) closeFailureEvents();
+function open(failure: Failure): Promise<void> {
+  byId('events-tab').hidden = false;
+  revealPanel('events');
+  dock.classList.remove('outdated');
+  list.open(undefined, { files: {} });
+  list.focus();
+  showNodes();
+  return show(failure);
+}
+
+function markOutdated(): void {
   worker.cancel();
-  owner = panel;
+  dock.classList.add('outdated');
+}
+
+/** Code that does not compile yet leaves the events in place, marked as outdated. */
+function refresh(outcome: StepOutcome): void {
+  if (shown === undefined || outcome.trouble) return;
+  if (shown.owner === 'lab') return void show(shown);
+  const failed = required(outcome).find((test) => !test.passed && !isWaiting(outcome.gaps, test));
+  if (failed && hasEvents(failed) && replayOfFailure(failed) === undefined)
+    return void show(failureOf(outcome.step, failed));
+  if (isDone(outcome) && sidePanel() === 'events') {
+    selectPanel('simulation');
+    emit('panelShown', 'simulation');
+  }
+  closeFailureEvents();
+}
+
+async function show(failure: Failure): Promise<void> {
+  worker.cancel();
+  const previous = failure.title === shown?.title ? list.navigation : undefined;
+  shown = failure;
   const { signal } = worker;
   const files = currentFiles();
-  setDock(panel, dock);
-  list.open(undefined, { files });
-  showNodes();
   try {
-    const histories = await record(files);
-    const navigation = histories.length === 0 ? undefined : openFailure(histories);
-    list.open(navigation, { files }, 'The failure did not happen again. Has the code changed?');
+    const histories = await failure.record(files);
+    const fresh = histories.length === 0 ? undefined : openFailure(histories, failure.expected);
+    const navigation = previous && fresh ? keepPlace(previous, fresh) : fresh;
+    list.open(navigation, { files }, { why: 'Your current code does not fail in this way.' });
   } catch (error) {
-    const message = await describeError(error);
-    if (!signal.aborted) list.open(undefined, { files }, message);
+    const why = await describeError(error);
+    if (signal.aborted) return;
+    list.open(undefined, { files }, { why });
   }
+  dock.classList.remove('outdated');
   showNodes();
 }
 
@@ -74,7 +119,7 @@ function showNodes(): void {
   const hadFocus = byId('failure-nodes').contains(document.activeElement);
   const buttons = (navigation?.histories ?? []).map((history) => {
     const choice = button(`Node ${history.node}`, () => {
-      list.show(moveTo(list.navigation!, history, Infinity));
+      list.show(moveTo(list.navigation!, history, history.focus ?? Infinity));
       showNodes();
     });
     choice.ariaPressed = String(history === navigation!.at?.history);

@@ -143,5 +143,5 @@ function scrollToCursor(): void {
 // The inspector that is now in front, if any, sets its own marks afterward.
 on('dockChanged', () => view.dispatch({ effects: setExecutedLines.of([]) }));
 
-// The editor shrinks when a picture is shown, and has no size while another pane is in front.
+// The editor shrinks for the lab, and has no size while another pane is in front.
 new ResizeObserver(scrollToCursor).observe(byId('editor'));

@@ -44,8 +44,8 @@ export function commandButton(text: string, replays: Files = {}): HTMLElement | 
 }
 
 /** Opens the events of a failure's `replay` command. */
-export function openReplayEvents(replay: string, replays: Files): void {
-  playFailure(withReplayFile(runOf(commandIn(replay))!, replays));
+export function openReplayEvents(replay: string, replays: Files, expected: string | undefined): void {
+  playFailure(withReplayFile(runOf(commandIn(replay))!, replays), expected);
 }
 
 function withReplayFile(run: PlayCommand, replays: Files): PlayCommand {

@@ -1,4 +1,4 @@
-/** The selected node, docked beside the network: its beliefs, its events, and what can be done to it. */
+/** The selected node, docked below the network: its beliefs, its events, and what can be done to it. */
 import { button, el, setText } from '../../../src/canvas/draw/controls.ts';
 import { chainTo } from '../../../src/canvas/model/causal-chain.ts';
 import { clientWrite, restartNode } from '../../../src/canvas/model/play-command.ts';
@@ -14,7 +14,8 @@ import { traceBelief } from '../../../src/view/sequence/trace-belief.ts';
 import type { CaptionedRow, PageRecording } from '../../protocol.ts';
 import { EventList, type EventSource } from '../debugger/event-list.ts';
 import { asSentence, byId, showDialog } from '../dom.ts';
-import { setDock } from '../layout.ts';
+import { emit } from '../events.ts';
+import { sidePanel } from '../layout.ts';
 import { renderSequence } from '../sequence.ts';
 import { stateRows, type StateRow } from './node-state.ts';
 import type { Stage } from './stage.ts';
@@ -28,13 +29,16 @@ type NodeChange = (scenario: Scenario, node: NodeId, round: number) => Change;
 export class Inspector {
   /** What is being inspected. It outlasts code that does not compile, so that the page stays still during an edit. */
   spot: { readonly node: NodeId; readonly round: number } | undefined;
-  /** Opens the next run at the last event of its round, where a test failed, instead of the first. */
-  opensAtLastEvent = false;
+  /** Set while the run is a failing test's. Its events open where the test failed, and take the focus. */
+  failure: { readonly expected: string | undefined; isOpen: boolean } | undefined;
   readonly #stage: Stage;
   readonly #sourceOf: (recording: PageRecording) => EventSource;
   readonly #dock = byId('inspector');
   readonly #field = byId<HTMLInputElement>('node');
-  readonly #events = new EventList(() => this.#followEvent());
+  readonly #events = new EventList(
+    () => this.#followEvent(),
+    () => !this.#dock.hidden && sidePanel() === 'simulation',
+  );
   readonly #write: HTMLButtonElement;
   readonly #crash: HTMLButtonElement;
   #recording: PageRecording | undefined;
@@ -57,8 +61,8 @@ export class Inspector {
     byId('node-diagram').onclick = () => this.#showDiagram();
     byId('deselect').onclick = () => this.close();
     addEventListener('keydown', ({ key, target }) => {
-      const isNearby = target === document.body || byId('result').contains(target as Node);
-      if (key === 'Escape' && isNearby && !this.#dock.hidden) this.close();
+      const isNearby = target === document.body || byId('run').contains(target as Node);
+      if (key === 'Escape' && isNearby && this.#dock.offsetParent !== null) this.close();
     });
     this.#field.oninput = () => {
       const isNode = this.#field.value !== '' && this.#field.validity.valid;
@@ -74,7 +78,7 @@ export class Inspector {
     const { chosen: node, now } = run;
     this.spot = node === undefined ? undefined : { node, round: now.round };
     this.#subject = undefined;
-    setDock('simulation', node === undefined ? undefined : this.#dock);
+    this.#setOpen(node !== undefined);
     if (node !== undefined || document.activeElement !== this.#field) this.#field.value = String(node ?? '');
     this.#field.max = String(recording.scenario.nodes - 1);
     if (node === undefined) return;
@@ -91,8 +95,15 @@ export class Inspector {
   close(): void {
     if (this.#dock.contains(document.activeElement)) byId('more').focus({ preventScroll: true });
     this.spot = undefined;
-    setDock('simulation', undefined);
+    this.failure = undefined;
+    this.#setOpen(false);
     this.#stage.select(undefined);
+  }
+
+  #setOpen(isOpen: boolean): void {
+    if (this.#dock.hidden !== isOpen) return;
+    this.#dock.hidden = !isOpen;
+    emit('dockChanged');
   }
 
   /** Events are not in the recording, so the worker repeats the run once for each node. */
@@ -102,8 +113,16 @@ export class Inspector {
       this.#recording = recording;
       const previous = navigation?.at?.history.node === node ? navigation.at : undefined;
       const skip = previous?.history.events.slice(0, previous.index).filter((event) => event.round === round).length;
-      this.#events.open(openRun({ node, round, skip, isLast: this.opensAtLastEvent }), this.#sourceOf(recording));
-      this.opensAtLastEvent = false;
+      const { failure } = this;
+      const isLast = failure?.isOpen === false;
+      const filter = previous && !isLast ? navigation?.filter : undefined;
+      const fresh = { ...openRun({ node, round, skip, isLast }), filter, expected: failure?.expected };
+      // The failure may be about an earlier round, to which the picture then moves.
+      this.#events.open(fresh, this.#sourceOf(recording), { reportsMove: isLast });
+      if (isLast) {
+        failure.isOpen = true;
+        this.#events.focus();
+      }
     } else if (
       navigation.pending ||
       navigation.at?.history.node !== node ||

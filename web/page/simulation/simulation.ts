@@ -21,7 +21,7 @@ import type { Author, Files, Lesson, Article, PageRecording } from '../../protoc
 import type { EventSource } from '../debugger/event-list.ts';
 import { asSentence, byId, closeDialog, onPress, press, saveFile, showDialog } from '../dom.ts';
 import { on } from '../events.ts';
-import { revealPanel } from '../layout.ts';
+import { revealPanel, selectPanel, sidePanel } from '../layout.ts';
 import { linkTo, updateHistory, type LinkedRun } from '../route.ts';
 import { Inspector } from './inspector.ts';
 import { createRecorder, filesFor } from './recorder.ts';
@@ -32,6 +32,7 @@ import { isApplication } from '../../../src/sim/clients/workloads.ts';
 import { Incident } from './incident.ts';
 import { describeError } from '../syntax-error.ts';
 import type { Knob } from '../../../src/canvas/draw/knobs.ts';
+import { isDone, type StepOutcome } from '../../../src/runner/tests/outcome.ts';
 
 const FROM_THE_START: Playhead = { position: 0, playing: true };
 
@@ -62,6 +63,8 @@ let sliders: { step: number; controls: KnobControl[] } | undefined;
 /** The command or the code has changed since the picture was recorded. */
 let isStale = true;
 let isRecording = false;
+/** A pass starts the run once per visit, after an edit. More often, it would keep taking the lesson away. */
+let autoplay: 'unedited' | 'due' | 'played' = 'unedited';
 
 export function setUpSimulation(): void {
   byId('stage').append(stage.element);
@@ -87,7 +90,11 @@ export function setUpSimulation(): void {
   });
   on('edited', returnToOwnCode);
   on('workReplaced', returnToOwnCode);
-  on('codeSettled', refreshIfShown);
+  on('edited', () => {
+    if (autoplay === 'unedited') autoplay = 'due';
+  });
+  on('testsStarted', refreshIfShown);
+  on('codeSettled', playOnPass);
   on('panelShown', refreshIfShown);
 }
 
@@ -116,6 +123,7 @@ export function resetSimulation(lesson: Lesson, article?: Article): void {
   recorder.cancel();
   inspector.close();
   openLesson = lesson;
+  autoplay = 'unedited';
   incident = article && new Incident(article, lesson);
   command = quotedRun(incident?.symptom ?? { args: String(lesson.number) });
   view = undefined;
@@ -128,17 +136,18 @@ export function resetSimulation(lesson: Lesson, article?: Article): void {
 export function play({ view: wanted, ...wantedCommand }: LinkedRun): void {
   closeDialog();
   view = wanted as ViewName | undefined;
+  inspector.failure = undefined;
   stage.showLoading();
   void rerun(quotedRun(wantedCommand));
   revealPanel('simulation');
 }
 
 /** Opens the last events of a test's run: those of the node that it names, or else of the one that failed. */
-export function playFailure(run: PlayCommand): void {
+export function playFailure(run: PlayCommand, expected: string | undefined): void {
   closeDialog();
   view = undefined;
   stage.showLoading();
-  inspector.opensAtLastEvent = true;
+  inspector.failure = { expected, isOpen: false };
   void rerun(run, undefined, { isFailure: true });
   revealPanel('simulation');
 }
@@ -164,7 +173,18 @@ function returnToOwnCode(): void {
 }
 
 function refreshIfShown(): void {
-  if (isStale && !byId('simulation').hidden) void rerun(command, undefined, { spot: inspector.spot });
+  const isShown = incident !== undefined || sidePanel() === 'simulation';
+  if (isStale && isShown) void rerun(command, undefined, { spot: inspector.spot });
+}
+
+function playOnPass(outcome: StepOutcome): void {
+  if (autoplay !== 'due' || !isDone(outcome)) return;
+  autoplay = 'played';
+  // The learner has gone back to reading.
+  if (byId('lesson').contains(document.activeElement)) return;
+  if (sidePanel() !== 'simulation') inspector.close();
+  selectPanel('simulation');
+  refreshIfShown();
 }
 
 /** The finished run stays finished, so that a change shows its effect on the outcome. */

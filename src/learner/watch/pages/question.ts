@@ -84,11 +84,7 @@ export function guessLines(state: WatchState): Line[] {
   if (question === undefined || question.answers.length === 0 || !isPassing(state)) return [];
   const option = (letter: string): string => `${letter}) ${question.answers[LETTERS.indexOf(letter)]}`;
   const answer = `The answer is ${question.right}. ${question.because}`;
-  if (guess === undefined)
-    return [
-      line(`  The lesson asked: ${question.text}`),
-      line(`  ${answer}`),
-    ];
+  if (guess === undefined) return [line(`  The lesson asked: ${question.text}`), line(`  ${answer}`)];
   if (guess === question.right) return [line(`  You guessed ${guess}, which is correct. ${question.because}`)];
   // Earlier versions saved a guess as a sentence.
   return [line(`  You guessed ${LETTERS.includes(guess) ? option(guess) : `"${guess}"`}. ${answer}`)];

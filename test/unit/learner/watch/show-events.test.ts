@@ -52,7 +52,9 @@ test.each(['step', 'own'])('the events of a failing %s test follow each save, an
   const world = new FakeWorld();
   world.env = { NO_COLOR: '1' };
   const driver = openSession();
-  const closed = new Promise((resolve) => driver.host.takeTerminal.mockImplementation((show) => resolve(show(world.io))));
+  const closed = new Promise((resolve) =>
+    driver.host.takeTerminal.mockImplementation((show) => resolve(show(world.io))),
+  );
   const ownTests = { files: [], printed: '', tests: [] };
   function fail(version: string): void {
     const histories = historiesOf(version);

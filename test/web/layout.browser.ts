@@ -1,0 +1,82 @@
+import { afterAll, expect, inject, test } from 'vitest';
+import { solutionOf } from '../../src/course/content/material.ts';
+import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { ROOT } from '../../src/platform/fs/root.ts';
+import { articlesIn } from '../../web/build/content.ts';
+import { expectText } from './expect-text.ts';
+import { launch, replaceCode } from './support.ts';
+
+const LAPTOP = { width: 1366, height: 650 };
+/** At 200% zoom, the same window has half as many CSS pixels each way. */
+const ZOOMED = { width: 683, height: 325 };
+const url = inject('page');
+const browser = await launch();
+const page = await browser.newPage({ viewport: LAPTOP, reducedMotion: 'reduce' });
+afterAll(() => browser.close());
+
+/** Runs in the page. Lists the parts that overlap a sibling, or whose content does not fit and cannot be scrolled to. */
+function layoutFaults(): string[] {
+  const faults: string[] = [];
+  const groups = 'body, header, #run, #run :is(.stage, .key, .legend, .transport, .dock, .events, .row)';
+  for (const group of document.querySelectorAll(groups)) {
+    const parts = [...group.children].filter((part) => part.checkVisibility());
+    for (const [index, part] of parts.entries()) {
+      const name = part.id || part.className || part.tagName;
+      const box = part.getBoundingClientRect();
+      const scrolls = getComputedStyle(part).overflowY === 'auto';
+      const spills = part.scrollWidth > part.clientWidth + 1 || (!scrolls && part.scrollHeight > part.clientHeight + 1);
+      // The nodes' numbers are in the network's margin.
+      if ((spills && name !== 'network') || box.right > innerWidth + 1) faults.push(`${name} is clipped`);
+      for (const other of parts.slice(index + 1)) {
+        const { left, right, top, bottom } = other.getBoundingClientRect();
+        const width = Math.min(right, box.right) - Math.max(left, box.left);
+        const height = Math.min(bottom, box.bottom) - Math.max(top, box.top);
+        if (width > 1 && height > 1) faults.push(`${name} overlaps ${other.id || other.className}`);
+      }
+    }
+  }
+  const network = document.querySelector('#simulation .network')!.getBoundingClientRect();
+  const panel = document.getElementById('simulation')!.getBoundingClientRect();
+  const visible = Math.min(network.width, Math.min(network.bottom, panel.bottom) - network.top);
+  if (visible < 0.38 * innerHeight) faults.push(`only ${visible} pixels of the network are visible`);
+  return faults;
+}
+
+const pages = [...ALL_STEPS.map(({ number, title }) => ({ id: String(number), title })), ...articlesIn(ROOT)];
+
+test.each(pages)('nothing overlaps or is clipped in $id', async ({ id, title }) => {
+  await page.setViewportSize(ZOOMED);
+  await page.goto(`${url}#${id}`);
+  await expectText(page, '#page-title', title);
+  await page.click('button[data-pane=simulation]');
+  await page.waitForSelector('#simulation[aria-busy=false] .stage:not(.empty)');
+  for (const node of ['', '1']) {
+    await page.locator('#node').evaluate((field: HTMLInputElement, value) => {
+      field.value = value;
+      field.dispatchEvent(new Event('input'));
+    }, node);
+    if (node !== '') await page.waitForSelector('#inspector li[aria-current]');
+    for (const size of [LAPTOP, ZOOMED]) {
+      await page.setViewportSize(size);
+      await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+      expect.soft(await page.evaluate(layoutFaults), `node "${node}" at ${size.width}`).toEqual([]);
+    }
+  }
+});
+
+test.each([
+  ['no-preference', 'Pause'],
+  ['reduce', 'Play'],
+] as const)('a pass shows its run beside 18 lines of code, with motion set to %s', async (reducedMotion, toggle) => {
+  const fresh = await browser.newPage({ viewport: LAPTOP, reducedMotion });
+  await fresh.goto(`${url}#1`);
+  await replaceCode(fresh, solutionOf(ROOT, ALL_STEPS[0]!));
+  await fresh.waitForSelector('#simulation .author.learner');
+  expect(await fresh.textContent('#simulation .toggle')).toBe(toggle);
+  expect(await fresh.isVisible('.cm-content:focus')).toBe(true);
+  const lines = await fresh
+    .locator('.cm-scroller')
+    .evaluate((editor) => editor.clientHeight / parseFloat(getComputedStyle(editor).lineHeight));
+  expect(lines).toBeGreaterThanOrEqual(18);
+  await fresh.close();
+});
