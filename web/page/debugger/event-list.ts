@@ -82,6 +82,11 @@ export class EventList {
       event.preventDefault();
       this.#move((navigation) => step(navigation, by));
     };
+    // A hidden list has no height, and loses its scroll position.
+    new ResizeObserver(() => {
+      const selected = this.#list.querySelector<HTMLElement>('[aria-current]');
+      if (selected !== null) this.#list.scrollTop = this.#topFor(selected);
+    }).observe(this.#list);
     on('dockChanged', () => this.#markLines(false));
   }
 
