@@ -1,13 +1,15 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
+import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
+import { readRoomLink, writeRoomLink } from '../../src/learner/watch/help-request.ts';
 import { buildHtml } from '../../web/build/build.ts';
 import { Workshop } from '../journeys/workshop.ts';
-import { launch } from './support.ts';
+import { launch, replaceCode } from './support.ts';
 
 function start({ root }: Workshop, ...args: string[]): ChildProcess {
   const child = spawn(process.execPath, ['rumor.js', 'room', ...args], { cwd: root });
@@ -44,7 +46,7 @@ function solved(...numbers: number[]): Record<string, string> {
   return items;
 }
 
-test('a terminal learner, a browser learner and a phone come back after the room restarts', async () => {
+test('a terminal learner, a browser learner and a phone get help, outlast a restart, and go home', async () => {
   const workshop = Workshop.fresh();
   workshop.write('dist/workshop.html', await buildHtml({ releasedThrough: 0 }));
   const first = await openRoom(workshop, '--port', String((await freePort()) - 1));
@@ -84,10 +86,32 @@ test('a terminal learner, a browser learner and a phone come back after the room
   const overflow = await projector.evaluate('document.querySelector("footer").getBoundingClientRect().bottom - 720');
   expect(overflow).toBeLessThan(0);
 
+  const terminal = () => readRoomLink(workshop.root, 'steps')!;
+  writeRoomLink({ ...terminal(), wantsHelp: true });
+  await learner.getByRole('button', { name: 'I need help' }).click();
+  await board.locator('#summary', { hasText: '2 asked for help' }).waitFor();
+  for (const name of ['Tess', 'Bea']) await board.getByRole('button', { name: `Clear request: ${name}` }).click();
+  await learner.getByRole('button', { name: 'I need help', pressed: false }).waitFor();
+  await expect.poll(() => terminal().wantsHelp, { timeout: 120_000 }).toBe(false);
+
   first.child.kill('SIGKILL');
   await learner.locator('#room button', { hasText: 'Download' }).waitFor();
   await projector.locator('body.closed').waitFor();
   expect((await openRoom(workshop)).addresses).toEqual(first.addresses);
   await everyoneIsShown();
   await learner.locator('#room', { hasText: 'You are in the class as Bea' }).waitFor();
+
+  await replaceCode(learner, '// in class </script><!--');
+  await learner.context().setOffline(true);
+  const download = learner.waitForEvent('download');
+  await learner.getByRole('button', { name: 'Save for home' }).click();
+  const file = `${workshop.root}/home.html`;
+  await (await download).saveAs(file);
+  const home = await open(pathToFileURL(file).href);
+  await home.locator('.cm-content', { hasText: '// in class </script><!--' }).waitFor();
+  await replaceCode(home, solutionOf(ROOT, ALL_STEPS[0]!));
+  await home.locator('#steps a.done[href="#1"]').waitFor();
+  await home.reload();
+  await home.locator('#steps a.done[href="#1"]').waitFor();
+  expect(await home.locator('#dialog').isVisible()).toBe(false);
 }, 300_000);

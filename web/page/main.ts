@@ -1,4 +1,6 @@
 /** Starts the page, and opens whatever its address names. */
+// This import comes first, because it copies the document before other modules change it.
+import { restoreSavedWork } from './saved-page.ts';
 import { articles, lessons } from 'generated:page';
 import { el } from '../../src/canvas/draw/controls.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
@@ -153,6 +155,7 @@ addEventListener('storage', ({ key }) => {
 addEventListener('beforeunload', (event) => {
   if (hasUnsavedWork()) event.preventDefault();
 });
+restoreSavedWork();
 adoptImportedSteps();
 setUpTheme();
 setUpLayout();

@@ -6,12 +6,13 @@ import { SHARING_NOTICE } from '../../src/classroom/live/board/sharing-notice.ts
 import { pollSeat, randomSeat, SEAT_PATH } from '../../src/classroom/live/hosted-client.ts';
 import type { SeatAnswer, SeatRequest } from '../../src/classroom/live/hosted-client.ts';
 import type { Question } from '../../src/classroom/live/notice.ts';
-import type { StepStatus } from '../../src/course/content/step-status.ts';
-import { isDone, isWaiting, required, type StepOutcome } from '../../src/runner/tests/outcome.ts';
+import type { StepOutcome } from '../../src/runner/tests/outcome.ts';
+import { statusAt, StatusTracker, type TrackedStatus } from '../../src/runner/tests/status-tracker.ts';
 import type { Lesson } from '../protocol.ts';
 import { byId } from './dom.ts';
 import { on } from './events.ts';
-import { load, save } from './store.ts';
+import { savePage } from './saved-page.ts';
+import { isStarter, load, save, workOn } from './store.ts';
 import { standingOf } from './testing.ts';
 import { download } from './transfer.ts';
 
@@ -20,10 +21,11 @@ const FAILURES_UNTIL_LOST = 3;
 const NAME_KEY = `room-name:${location.search}`;
 
 let badge: Badge = { name: '' };
-let status: Omit<StepStatus, 'idleSeconds'> | undefined;
-let best = { step: 0, openGaps: 0, passed: 0, at: 0 };
+const tracker = new StatusTracker();
+let status: TrackedStatus | undefined;
 let failures = 0;
 let shown = '';
+const helpButton = button('I need help', () => setHelp(!badge.help));
 
 export function setUpRoom(openLesson: () => Lesson | undefined): void {
   if (location.pathname !== '/workshop') return;
@@ -40,28 +42,18 @@ export function setUpRoom(openLesson: () => Lesson | undefined): void {
 function request(seat: string): SeatRequest {
   if (badge.name === '') return { seat: '', badge };
   const steps = lessons.filter((lesson) => standingOf(lesson) === 'done').map(({ number }) => number);
-  const idleSeconds = Math.max(0, Math.round((Date.now() - best.at) / 1000));
   return {
     seat,
     badge: { ...badge, ...encodeSolved(steps) },
-    progress: { status: status && { ...status, idleSeconds } },
+    progress: { status: status && statusAt(status, Date.now()) },
   };
 }
 
-/** As in watch mode, only a new best counts as progress. */
 function track(lesson: Lesson, outcome: StepOutcome, gap: string | undefined): void {
-  const { step, gaps, trouble } = outcome;
-  const tests = required(outcome);
-  const passed = tests.filter((test) => test.passed).length;
-  const failure = tests.find((test) => !test.passed && !isWaiting(gaps, test))?.title;
-  const openGaps = trouble === undefined ? (gaps?.open.length ?? 0) : Infinity;
-  const isBetter = openGaps < best.openGaps || (openGaps === best.openGaps && passed > best.passed);
-  if (step !== best.step || isBetter) best = { step, openGaps, passed, at: Date.now() };
-
-  let state: StepStatus['state'] = failure === undefined ? 'writing' : 'failing';
-  if (trouble !== undefined) state = 'broken';
-  else if (isDone(outcome)) state = standingOf(lesson) === 'caught-up' ? 'caught-up' : 'done';
-  status = { step, state, gap: isDone(outcome) ? undefined : gap, passed, total: tests.length, failure };
+  const { source } = workOn(lesson);
+  const isCaughtUp = standingOf(lesson) === 'caught-up';
+  const tested = { outcome, gap, revision: source, isStarter: isStarter(lesson, source), isCaughtUp };
+  status = tracker.track(tested, Date.now());
 }
 
 function show(answer: SeatAnswer): void {
@@ -73,20 +65,25 @@ function show(answer: SeatAnswer): void {
   } else if (answer === 'refused') {
     render('refused', () => ['To join the class, open the address that the projector shows now.']);
   } else {
+    if (answer.isHelpCleared === true) setHelp(false);
     render(`joined ${answer.question?.number}`, () => controls(answer.question));
   }
 }
 
 /** Redraws only on a change, so that typing and focus survive each poll. */
 function render(key: string, content: () => (Node | string)[]): void {
-  if (key !== shown) byId('room').replaceChildren(...content());
+  if (key !== shown) byId('room').replaceChildren(...content(), ' ', takeHomeNotice());
   shown = key;
+}
+
+function takeHomeNotice(): HTMLElement {
+  const text = 'Your work is stored under this address, which stops working after class. ';
+  return el('span', {}, text, button('Save for home', savePage));
 }
 
 function lostNotice(): (Node | string)[] {
   const text =
-    'The room is not responding, but you can keep working. Your work is stored for this address only, so keep a ' +
-    'copy in case the address changes. ';
+    'The room is not responding. You can keep working, but save a copy before you close or reload this tab. ';
   return [el('span', { role: 'alert' }, text), button('Download', download, 'primary')];
 }
 
@@ -117,12 +114,13 @@ function setName(name: string): void {
   save(NAME_KEY, name);
 }
 
+function setHelp(help: boolean): void {
+  badge = { ...badge, help };
+  helpButton.setAttribute('aria-pressed', String(help));
+}
+
 function controls(question: Question | undefined): (Node | string)[] {
-  const help = button('I need help', () => {
-    badge = { ...badge, help: !badge.help };
-    help.setAttribute('aria-pressed', String(badge.help));
-  });
-  help.setAttribute('aria-pressed', String(badge.help === true));
+  setHelp(badge.help === true);
   const answers: HTMLElement[] = (question?.answers ?? []).map((answer, i) =>
     button(answer, () => {
       badge = { ...badge, guess: `${question!.number}${'abc'[i]}` };
@@ -130,5 +128,5 @@ function controls(question: Question | undefined): (Node | string)[] {
     }),
   );
   const leave = button('Leave', () => setName(''));
-  return [`You are in the class as ${badge.name}. `, help, ' ', leave, ` ${question?.text ?? ''} `, ...answers];
+  return [`You are in the class as ${badge.name}. `, helpButton, ' ', leave, ` ${question?.text ?? ''} `, ...answers];
 }

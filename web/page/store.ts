@@ -58,6 +58,19 @@ export function save(key: string, value: unknown): void {
   updateWarning();
 }
 
+/** Every readable item, by key. */
+export function allItems(): Record<string, unknown> {
+  const keys = [...unsaved.keys()];
+  try {
+    const ours = Object.keys(localStorage).filter((key) => key.startsWith(PREFIX));
+    keys.push(...ours.map((key) => key.slice(PREFIX.length)));
+  } catch {
+    // Without storage, every item is among the unsaved ones.
+  }
+  const items = keys.map((key) => [key, load<unknown>(key, undefined, () => true)] as const);
+  return Object.fromEntries(items.filter(([key]) => unsaved.has(key) || !unreadable.has(key)));
+}
+
 function updateWarning(): void {
   const cause =
     unreadable.size > 0

@@ -10,6 +10,7 @@ import { asSentence, closeDialog, saveFile, showDialog, table } from './dom.ts';
 import { isSubmitted, lessonAt, otherFiles, unreadableSteps, workOn, type Work } from './store.ts';
 import { lastPassing, testStep } from './testing.ts';
 import { WorkerClient } from './worker-client.ts';
+import { savePage } from './saved-page.ts';
 import { scoreOf, type Score } from './score-preview.ts';
 import { explainTests } from '../../src/grade/report/explain-score.ts';
 import { POINTS, sum } from '../../src/grade/result.ts';
@@ -45,6 +46,7 @@ export function download(): void {
     uses,
     command,
     form,
+    el('p', { class: 'row' }, button('Save for home', savePage), 'One offline file with this page and your work.'),
   );
   void preview(results, warnings, total);
 }

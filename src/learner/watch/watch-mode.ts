@@ -27,6 +27,7 @@ import { catchUp, reset, type Change } from '../progress/replace-files.ts';
 import { lookAt } from '../progress/standing.ts';
 import { choosingEditor } from '../progress/store.ts';
 import { outdated, tellLeft, tellSpared, update, type Updated } from '../progress/update.ts';
+import { followRoom } from './ask-instructor.ts';
 import { BackgroundWork } from './background-work.ts';
 import { followInViewer } from './live-views.ts';
 import { openInEditor } from './open-in-editor.ts';
@@ -122,6 +123,7 @@ class WatchMode implements Host {
     }
     this.#enter(this.#options.step ?? stepOf(this.#session.state));
     this.#session.notify(this.#progress.loaded.notice);
+    followRoom(ROOT, this.#session);
     if (this.#options.code === 'steps') this.#watchSolutions();
   }
 
