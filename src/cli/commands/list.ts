@@ -4,7 +4,7 @@ import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { STATE_FILE } from '../../learner/progress/store.ts';
 import { describeOffer, lookAt, offeredSteps, type Tested } from '../../learner/progress/standing.ts';
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
-import { reusableResults, saveResults } from '../../learner/progress/listed-results.ts';
+import { isRepeatable, reusableResults, saveResults } from '../../learner/progress/listed-results.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { announceRenumbering } from '../../learner/progress/renumbered-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -30,8 +30,7 @@ export const list: Command = {
     const unreadable = new Set<string>();
     for await (const { step, far, outcome } of lookThrough(ROOT, folder, files, createSandboxCheck(folder), results)) {
       if (outcome !== undefined) tested[step.number] = { of: files[ALL_STEPS.indexOf(step)]!.fingerprint, passed: isDone(outcome) };
-      // If the tests could not run, the cause may be outside the files.
-      if (outcome !== undefined && outcome.trouble === undefined) results.set(step.number, { ...tested[step.number]!, summary: far });
+      if (outcome !== undefined && isRepeatable(outcome)) results.set(step.number, { ...tested[step.number]!, summary: far });
       // The file that cannot be read may be a helper or a test, so the row does not name the step's own.
       const trouble = outcome?.trouble;
       const kind = trouble?.diagnosis && rootCause(trouble.diagnosis).kind;
@@ -43,6 +42,12 @@ export const list: Command = {
     for (const sentence of unreadable) process.stdout.write(`\n${sentence}\n`);
     const offers = offeredSteps(files).map(describeOffer);
     if (offers.length > 0) process.stdout.write(`\n${offers.join('\n')}\n`);
+    // If a file was saved during the tests, a result may belong to either version.
+    for (const [index, { fingerprint }] of lookAt(ROOT, folder).entries()) {
+      if (fingerprint === files[index]!.fingerprint) continue;
+      results.delete(index + 1);
+      delete tested[index + 1];
+    }
     if (code === 'steps' && results.size > 0) saveResults(ROOT, results);
     if (code === 'steps') remember(tested);
     return 0;

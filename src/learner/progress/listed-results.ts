@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { required, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { standingOf, type Tested, type Written } from './standing.ts';
 
 /** Apart from the saved progress, which `list` must not create: its absence marks a first start. */
@@ -11,6 +12,12 @@ const RESULTS_FILE = '.workshop/list.json';
 export interface ListedResult extends Tested {
   /** Such as `5 of 9 tests pass`. */
   readonly summary: string;
+}
+
+/** If the tests could not run, or ran out of time, the cause may be the machine instead of the files. */
+export function isRepeatable(outcome: StepOutcome): boolean {
+  const hasTimedOut = required(outcome).some(({ message = '' }) => /\bCPU\s+time\b/.test(message));
+  return outcome.trouble === undefined && !hasTimedOut;
 }
 
 /** The results that still apply to `files`, by step: those of an earlier `list`, and watch mode's passes. */

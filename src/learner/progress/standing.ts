@@ -80,7 +80,7 @@ export function lookAt(root: string, code: string): Written[] {
 }
 
 /** The code that all step tests share. It changes with an upgrade or a `git pull`, so it is read once per process. */
-const SHARED_BY_TESTS = ['test/support', 'test/setup', 'src/sim', 'src/sim/clients', 'src/host/node', 'src/course/challenge'];
+const SHARED_BY_TESTS = ['test/support', 'test/support/simulation', 'test/setup', 'src/gossip', 'src/sim', 'src/sim/clients', 'src/host/node', 'src/course/challenge'];
 const environments = new Map<string, string>();
 
 function testEnvironment(root: string): string {

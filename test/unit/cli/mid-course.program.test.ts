@@ -29,10 +29,30 @@ test('list tests a step again only when its imports or its tests change', async 
   writeFileSync(helper, solutionOf(ROOT, STEPS[0]!));
   expect(await list()).toEqual(['done', 1]);
   expect(await list()).toEqual(['done', 0]);
-  appendFileSync(join(root, 'test/support/seed.ts'), '// changed');
+  appendFileSync(join(root, 'test/support/simulation/seeds.ts'), '// changed');
   expect(await list()).toEqual(['done', 1]);
   writeFileSync(join(root, '.workshop/list.json'), '{"1":');
   expect(await list()).toEqual(['done', 1]);
+});
+
+test('list does not remember a result if the step was saved during its tests', async () => {
+  const root = workshopCopy();
+  const [file, saved] = [join(root, 'steps', fileOf(STEPS[0]!)), join(root, 'saved.ts')];
+  const helper = join(file, '..', 'helper.ts');
+  const wrong = 'export const selectPeers = () => [];';
+  moveTo(join(root, STATE_FILE), 1);
+  writeFileSync(file, "export { selectPeers } from './helper.ts';");
+  appendFileSync(
+    join(root, 'test/setup/loading.ts'),
+    `process.getBuiltinModule('fs').copyFileSync(...${JSON.stringify([saved, helper])});`,
+  );
+  const listWhileSaving = async (source: string) => {
+    writeFileSync(helper, wrong);
+    writeFileSync(saved, source);
+    return (await rumor(['list'], {}, root)).stdout;
+  };
+  expect(await listWhileSaving(solutionOf(ROOT, STEPS[0]!))).toMatch(/selection +done/);
+  expect(await listWhileSaving(wrong)).toMatch(/selection +\d+ of/);
 });
 
 test.each([['hint', '--again'], ['step'], ['play', '--code', 'solutions']])(
