@@ -14,7 +14,7 @@ const browser = await launch();
 const page = await browser.newPage({ viewport: LAPTOP, reducedMotion: 'reduce' });
 afterAll(() => browser.close());
 
-/** Runs in the page. Lists the parts that overlap a sibling, or whose content does not fit and cannot be scrolled to. */
+/** Runs in the page. Lists parts that overlap a sibling, or whose content does not fit and cannot be scrolled to. */
 function layoutFaults(): string[] {
   const faults: string[] = [];
   const groups = 'body, header, #run, #run :is(.stage, .key, .legend, .transport, .dock, .events, .row)';
