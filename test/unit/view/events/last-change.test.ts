@@ -6,8 +6,8 @@ test('the last change of a field may be the current event, but never a later one
   const increments = [1, 0, 1, 1, 0];
   class Counter {
     count = 0;
-    handle(_event: object) {
-      this.count += increments.shift()!;
+    handle(event: { type: string }) {
+      if (event.type === 'round') this.count += increments.shift()!;
       return [];
     }
     write() {}
