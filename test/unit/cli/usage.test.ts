@@ -10,7 +10,7 @@ import { ALL_STEPS, STEPS } from '../../../src/course/content/steps.ts';
 
 describe('what makes no sense gets one sentence that says what is allowed', () => {
   test.each([
-    [['reset'], `missing step number; expected a step from 1 to ${ALL_STEPS.length}`],
+    [['catch-up'], `missing step number; expected a step from 1 to ${ALL_STEPS.length}`],
     [['play', `${ALL_STEPS.length + 1}`], `there is no step "${ALL_STEPS.length + 1}"; expected a step from 1 to ${ALL_STEPS.length}`],
     [['hunt', '9'], `this command does not support step 9; expected a step from 1 to ${STEPS.length}`],
     [['play', '3', '--level', '1'], '--level applies only to step 9'],

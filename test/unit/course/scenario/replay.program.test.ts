@@ -129,9 +129,9 @@ test('step 04, a residue that is off: the run in the middle, at its end', async 
   expect(spot).toEqual({ round: last });
 });
 
-test('step 05, somebody living who is believed dead: that node, in that round', async () => {
+test('step 05, a false positive: the node that declares it, in that round', async () => {
   const { message, recording, spot } = await replayOf(DETECTION, mistakeSource(DETECTION, 'The ack goes straight to the origin'), /one broken link/);
-  expect(message).toContain(`node ${spot.node} was wrongly declared dead, first by node`);
+  expect(message).toContain(`was wrongly declared dead, first by node ${spot.node} in round ${spot.round}`);
   expect(recording.film!.frames[spot.round!]!.everFalselyDead).toBeGreaterThan(0);
   expect(recording.film!.frames[spot.round! - 1]!.everFalselyDead).toBe(0);
 });
