@@ -58,11 +58,11 @@ export function openWatchMode(root: string, step: Step): WatchMode {
   };
 }
 
-/** Starts Vitest on one step, as a learner would. Patterns are matched against what it prints after the call. */
+/** Starts Vitest on a step's graded tests only. Patterns are matched against what it prints after the call. */
 export function openVitest(root: string, step: Step): Program {
   const program = join(dirname(createRequire(import.meta.url).resolve('vitest/package.json')), 'vitest.mjs');
   const env = { ...process.env, NO_COLOR: '1', CI: '' };
-  const child = spawn(process.execPath, [program, '--watch', step.folder], { cwd: root, env });
+  const child = spawn(process.execPath, [program, '--watch', `test/${step.folder}`], { cwd: root, env });
   let printed = '';
   const shows = follow(child, 'vitest --watch', (output) => (printed += output));
   return {
