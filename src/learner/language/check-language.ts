@@ -6,7 +6,7 @@ import { isStepCode, type Problem } from '../../course/language/problem.ts';
 import { describeTypeError } from '../../course/language/type-errors.ts';
 import { findCompiler } from '../../course/source/compiler.ts';
 import { isFile } from '../../course/source/imported-files.ts';
-import { runJob } from '../../runner/jobs/run-job.ts';
+import { runJob, type JobOptions } from '../../runner/jobs/run-job.ts';
 import type { LanguageJob } from './child.ts';
 
 const PROGRAM = join(import.meta.dirname, 'child.ts');
@@ -17,7 +17,11 @@ const API_TIMEOUT_MS = 30_000;
  * The language mistakes and type errors in a step and the steps that it imports. If the compiler's API fails, its
  * command line still supplies the type errors. This never rejects: the tests can do without either.
  */
-export async function checkLanguage(root: string, step: Step, signal?: AbortSignal): Promise<Problem[]> {
+export async function checkLanguage(
+  root: string,
+  step: Step,
+  { signal, isBackground }: Pick<JobOptions<LanguageJob>, 'signal' | 'isBackground'> = {},
+): Promise<Problem[]> {
   const code = join(root, 'steps');
   const tsconfig = join(code, step.folder, 'tsconfig.json');
   // Without our settings, the compiler finds errors in correct code.
@@ -26,7 +30,8 @@ export async function checkLanguage(root: string, step: Step, signal?: AbortSign
   const timer = setTimeout(() => timeout.abort(), API_TIMEOUT_MS);
   try {
     const limited = signal === undefined ? timeout.signal : AbortSignal.any([signal, timeout.signal]);
-    const outcome = await runJob<LanguageJob>(PROGRAM, { root, tsconfig }, { step, code, signal: limited });
+    const options = { step, code, signal: limited, isBackground, loadsStepCode: false };
+    const outcome = await runJob<LanguageJob>(PROGRAM, { root, tsconfig }, options);
     signal?.throwIfAborted();
     return outcome.ok ? outcome.result : errorsIn(await runCompiler(root, tsconfig, signal));
   } catch {

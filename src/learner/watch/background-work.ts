@@ -178,7 +178,8 @@ export class BackgroundWork {
   async #checkLanguage(step: Step, signal: AbortSignal): Promise<void> {
     const { code, findings } = this.#session.state;
     if (code !== 'steps' || findings.problems !== undefined) return;
-    this.#dispatch({ type: 'found', findings: { problems: await checkLanguage(ROOT, step, signal) } }, signal);
+    const problems = await checkLanguage(ROOT, step, { signal, isBackground: !isFailing(this.#session.state) });
+    this.#dispatch({ type: 'found', findings: { problems } }, signal);
   }
 
   /** The same run through the previous step shows what this one improves. */
