@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
+import { isOwnTest } from '../../course/source/imported-files.ts';
 import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';
@@ -69,9 +70,13 @@ export class BackgroundWork {
       if (isFailing(this.#session.state)) await this.#checkLanguage(step, signal);
     });
     this.#scheduler.schedule('background', (signal) => this.#checkLanguage(step, signal));
-    this.#scheduler.schedule('background', (signal) => this.#runOwnTests(step, signal));
+    // The learner's tests need a new Vitest process, so they go after the quicker tasks unless one was just saved.
+    const isTestSaved = changed.some(isOwnTest);
+    const runOwnTests: Task = (signal) => this.#runOwnTests(step, signal);
+    if (isTestSaved) this.#scheduler.schedule('background', runOwnTests);
     this.#scheduler.schedule('background', (signal) => this.#compare(step, signal));
     this.#scheduler.schedule('background', (signal) => this.#search(step, signal));
+    if (!isTestSaved) this.#scheduler.schedule('background', runOwnTests);
     this.#scheduler.schedule('background', (signal) => this.#testOtherSteps(signal));
   }
 
@@ -178,7 +183,8 @@ export class BackgroundWork {
   async #checkLanguage(step: Step, signal: AbortSignal): Promise<void> {
     const { code, findings } = this.#session.state;
     if (code !== 'steps' || findings.problems !== undefined) return;
-    const problems = await checkLanguage(ROOT, step, { signal, isBackground: !isFailing(this.#session.state) });
+    // With few cores, the spare process for the next save goes first.
+    const problems = await checkLanguage(ROOT, step, { signal, isBackground: true });
     this.#dispatch({ type: 'found', findings: { problems } }, signal);
   }
 

@@ -75,6 +75,12 @@ export class GuardedWorker extends EventEmitter implements PoolWorker {
     this.#child?.kill();
   }
 
+  /** Ends the run without waiting for the exit, which is slow for a child with a low priority. */
+  cancel(): void {
+    void this.stop();
+    this.reply('testfileFinished', new Error('The run was cancelled.'));
+  }
+
   /** Replies to Vitest on the child's behalf. */
   protected reply(type: 'started' | 'stopped' | 'testfileFinished', error?: Error): void {
     this.emit('message', { __vitest_worker_response__: true, type, error });

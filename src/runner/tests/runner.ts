@@ -273,7 +273,7 @@ export class TestRunner {
   cancel(): void {
     if (this.#current === undefined) return;
     this.#current.isCancelled = true;
-    void this.#current.worker?.stop();
+    this.#current.worker?.cancel();
   }
 
   /** Starts a spare process for the next run, unless there is one. */

@@ -41,5 +41,5 @@ async function warmUp() {
   }
 }
 
-// If a module cannot be loaded, the test that needs it reports why.
-warmUp().catch(() => undefined);
+// Only a spare has time for this. If a module cannot be loaded, the test that needs it reports why.
+if (process.argv.at(-1) === '--spare') warmUp().catch(() => undefined);
