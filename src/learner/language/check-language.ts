@@ -6,40 +6,64 @@ import { isStepCode, type Problem } from '../../course/language/problem.ts';
 import { describeTypeError } from '../../course/language/type-errors.ts';
 import { findCompiler } from '../../course/source/compiler.ts';
 import { isFile } from '../../course/source/imported-files.ts';
-import { runJob, type JobOptions } from '../../runner/jobs/run-job.ts';
-import type { LanguageJob } from './child.ts';
+import { superviseProgram } from '../../runner/jobs/run-job.ts';
+import type { LanguageRequest } from './child.ts';
 
 const PROGRAM = join(import.meta.dirname, 'child.ts');
 /** Only for an API that hangs. A check normally takes less than a second. */
 const API_TIMEOUT_MS = 30_000;
 
-/**
- * The language mistakes and type errors in a step and the steps that it imports. If the compiler's API fails, its
- * command line still supplies the type errors. This never rejects: the tests can do without either.
- */
-export async function checkLanguage(
-  root: string,
-  step: Step,
-  { signal, isBackground }: Pick<JobOptions<LanguageJob>, 'signal' | 'isBackground'> = {},
-): Promise<Problem[]> {
-  const code = join(root, 'steps');
-  const tsconfig = join(code, step.folder, 'tsconfig.json');
-  // Without our settings, the compiler finds errors in correct code.
-  if (!isFile(join(code, 'tsconfig.json')) || !isFile(tsconfig)) return [];
-  const timeout = new AbortController();
-  const timer = setTimeout(() => timeout.abort(), API_TIMEOUT_MS);
-  try {
-    const limited = signal === undefined ? timeout.signal : AbortSignal.any([signal, timeout.signal]);
-    const options = { step, code, signal: limited, isBackground, loadsStepCode: false };
-    const outcome = await runJob<LanguageJob>(PROGRAM, { root, tsconfig }, options);
-    signal?.throwIfAborted();
-    return outcome.ok ? outcome.result : errorsIn(await runCompiler(root, tsconfig, signal));
-  } catch {
-    // The check was aborted, or security software blocks the compiler.
-    return [];
-  } finally {
-    clearTimeout(timer);
+/** Reuses one process, because starting it takes longer than a check. That process never runs step code. */
+export class LanguageChecker {
+  readonly #root: string;
+  readonly #supervisor = superviseProgram(PROGRAM, { args: ['--no-step-code'], nodeFlags: [] });
+  #lastCheck: Promise<Problem[]> = Promise.resolve([]);
+
+  constructor(root: string) {
+    this.#root = root;
   }
+
+  /**
+   * The language mistakes and type errors in a step and the steps that it imports. If the compiler's API fails, its
+   * command line still supplies the type errors. This never rejects: the tests can do without either.
+   */
+  check(step: Step, signal?: AbortSignal): Promise<Problem[]> {
+    // A check fails if it is aborted, or if security software blocks the compiler.
+    this.#lastCheck = this.#lastCheck.then(() => this.#run(step, signal)).catch(() => []);
+    return this.#lastCheck;
+  }
+
+  close(): void {
+    this.#supervisor.close();
+  }
+
+  async #run(step: Step, signal: AbortSignal | undefined): Promise<Problem[]> {
+    signal?.throwIfAborted();
+    const root = this.#root;
+    const tsconfig = join(root, 'steps', step.folder, 'tsconfig.json');
+    // Without our settings, the compiler finds errors in correct code.
+    if (!isFile(join(root, 'steps', 'tsconfig.json')) || !isFile(tsconfig)) return [];
+    return (await this.#askApi({ root, tsconfig })) ?? errorsIn(await runCompiler(root, tsconfig, signal));
+  }
+
+  /** Resolves with undefined if the API fails. An abort does not interrupt it, so that the process stays warm. */
+  async #askApi(request: LanguageRequest): Promise<Problem[] | undefined> {
+    const child = this.#supervisor.take();
+    const timer = setTimeout(() => child.kill(), API_TIMEOUT_MS);
+    const problems = await new Promise<Problem[] | undefined>((resolve) => {
+      child.watch({ onMessage: (found: Problem[]) => resolve(found), onExit: () => resolve(undefined) });
+      child.send(request);
+    });
+    clearTimeout(timer);
+    if (problems !== undefined) this.#supervisor.reuse(child);
+    return problems;
+  }
+}
+
+/** For a command that checks only once. */
+export function checkLanguage(root: string, step: Step): Promise<Problem[]> {
+  const checker = new LanguageChecker(root);
+  return checker.check(step).finally(() => checker.close());
 }
 
 async function runCompiler(root: string, tsconfig: string, signal: AbortSignal | undefined): Promise<string> {

@@ -1,11 +1,12 @@
-import { isStepCode, type Problem } from '../../course/language/problem.ts';
-import type { Job } from '../../runner/jobs/job.ts';
-import { serveJob } from '../../runner/jobs/serve-job.ts';
+/** Answers each request with its problems. An error ends the process, which tells the parent that the API failed. */
+import { isStepCode } from '../../course/language/problem.ts';
 import { inspectProject } from './inspect-project.ts';
 
-export interface LanguageJob extends Job {
-  readonly request: { readonly root: string; readonly tsconfig: string };
-  readonly result: Problem[];
+export interface LanguageRequest {
+  readonly root: string;
+  readonly tsconfig: string;
 }
 
-serveJob<LanguageJob>(async ({ root, tsconfig }) => inspectProject(root, tsconfig, isStepCode), { watchdog: false });
+process.on('message', ({ root, tsconfig }: LanguageRequest) => {
+  process.send!(inspectProject(root, tsconfig, isStepCode));
+});

@@ -13,7 +13,7 @@ import { keepSpareRecorder } from '../../runner/playback/spare-recorder.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
 import { INSPECT_VARIABLE, type StepOutcome } from '../../runner/tests/outcome.ts';
 import type { RunOptions, TestRunner } from '../../runner/tests/runner.ts';
-import { checkLanguage } from '../language/check-language.ts';
+import { LanguageChecker } from '../language/check-language.ts';
 import { syncHistory } from '../progress/catch-up-history.ts';
 import { standingsOf } from '../progress/standing.ts';
 import type { Session } from './page.ts';
@@ -44,6 +44,7 @@ export class BackgroundWork {
   readonly #scheduler = new Scheduler((error) => this.#report(error));
   readonly #lifetime = new AbortController();
   readonly #recordings = new Recordings();
+  readonly #language = new LanguageChecker(ROOT);
   /** The names of the requests that are running. */
   #requests = new Set<string>();
   /** The runner handles one run at a time, and a cancelled run takes a moment to end. */
@@ -118,6 +119,7 @@ export class BackgroundWork {
   abandon(): void {
     this.#scheduler.cancel();
     this.#lifetime.abort();
+    this.#language.close();
     this.#runner.abandon();
   }
 
@@ -183,9 +185,7 @@ export class BackgroundWork {
   async #checkLanguage(step: Step, signal: AbortSignal): Promise<void> {
     const { code, findings } = this.#session.state;
     if (code !== 'steps' || findings.problems !== undefined) return;
-    // With few cores, the spare process for the next save goes first.
-    const problems = await checkLanguage(ROOT, step, { signal, isBackground: true });
-    this.#dispatch({ type: 'found', findings: { problems } }, signal);
+    this.#dispatch({ type: 'found', findings: { problems: await this.#language.check(step, signal) } }, signal);
   }
 
   /** The same run through the previous step shows what this one improves. */

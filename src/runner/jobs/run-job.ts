@@ -20,8 +20,6 @@ export interface JobOptions<J extends Job> extends Pick<Program, 'stdout' | 'hea
   readonly onBusy?: () => void;
   /** The result is not urgent, so the job gets a low priority. */
   readonly isBackground?: boolean;
-  /** False if the job never imports step code. It then starts sooner, without esbuild and the module hooks. */
-  readonly loadsStepCode?: boolean;
   /** Aborting kills the child. */
   readonly signal?: AbortSignal;
 }
@@ -62,8 +60,7 @@ export function runJob<J extends Job>(
   const { stdout, heapMegabytes, nodeFlags, signal } = options;
   const isStandard = stdout !== 'inherit' && heapMegabytes === undefined && nodeFlags === undefined;
   const standing = isStandard ? withSpares.get(program) : undefined;
-  const args = options.loadsStepCode === false ? ['--no-step-code'] : [];
-  const child = (standing ?? superviseProgram(program, { ...options, args })).take(options.isBackground);
+  const child = (standing ?? superviseProgram(program, options)).take(options.isBackground);
   const kill = (): void => child.kill();
   let last: JobMessage<J> | undefined;
   let stuck: ProcessFailure | undefined;

@@ -1,9 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { expect, test } from 'vitest';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { findCompiler } from '../../../../src/course/source/compiler.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
-import { checkLanguage, errorsIn } from '../../../../src/learner/language/check-language.ts';
+import { checkLanguage, errorsIn, LanguageChecker } from '../../../../src/learner/language/check-language.ts';
+import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
+import { temporaryFolder } from '../../support/code-folder.ts';
 
 test("the compiler's output is read with Windows paths and line ends, and with its details", () => {
   const output = [
@@ -36,3 +39,27 @@ test('a compiler that cannot be started finds no errors, and ends nothing', asyn
   // With such a folder spawn throws at once, as it does for a program that is blocked.
   expect(await checkLanguage('\0', STEPS[0]!)).toEqual([]);
 });
+
+test('a reused checker reports on the current file, even after an aborted check', async () => {
+  const root = temporaryFolder();
+  const step = STEPS[0]!;
+  const save = (name: string, text: string) => replaceFile(join(root, 'steps', step.folder, name), text);
+  save('../tsconfig.json', '{}');
+  save('tsconfig.json', '{}');
+  const checker = new LanguageChecker(root);
+  onTestFinished(() => checker.close());
+  const mistake = 'export const has = (ids: number[]) => 3 in ids;';
+
+  save(step.file, mistake);
+  expect(await checker.check(step)).toMatchObject([{ line: 1, message: expect.stringContaining('includes') }]);
+
+  const outdated = new AbortController();
+  void checker.check(step, outdated.signal);
+  await new Promise(setImmediate);
+  outdated.abort();
+  save(step.file, `\n${mistake}`);
+  expect(await checker.check(step)).toMatchObject([{ line: 2 }]);
+
+  save(step.file, 'export const has = (ids: number[]) => ids.includes(3);');
+  expect(await checker.check(step)).toEqual([]);
+}, 60_000);
