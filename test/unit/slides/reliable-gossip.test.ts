@@ -73,6 +73,10 @@ test('merge, isNewer and decay are those of rumor-mongering.ts', () => {
   expect(SOURCE).toContain(shared);
 });
 
+test('only the UDP driver uses a clock or global randomness', () => {
+  expect(withoutDriver(SOURCE)).not.toMatch(/\b(Date|performance|crypto|setTimeout|setInterval|Math\.random)\b/);
+});
+
 test('students get the file with the solution for step 07', () => {
   expect([0, 6, 7].map((released) => isForStudents(RELIABLE.file, released))).toEqual([false, false, true]);
 });
