@@ -1,6 +1,7 @@
 import { existsSync, lstatSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { filesIn, readText } from '../../course/content/material.ts';
+import { findImports } from '../../course/source/imports.ts';
 
 /** A file of code, as far as others can see it. */
 export interface Module {
@@ -27,10 +28,6 @@ export interface Export {
 }
 
 const CODE = /(?<!\.d)\.(ts|js)$/;
-/** `import …` and `export … from` at the start of a line; `import('…')` anywhere. */
-const FROM = /^(?:import|export)\s+(type\s+)?([^;'"]*?)\s*from\s+'([^']+)'/gm;
-const BARE = /^import\s+'([^']+)'/gm;
-const LATE = /\bimport\('([^']+)'\)/g;
 /** A file that is loaded by its address: `new URL('at-once.js', import.meta.url)`, `join(import.meta.dirname, 'child.ts')` … */
 const BY_ADDRESS = /(?:new URL\(|join\((import\.meta\.dirname|HERE|ROOT), )((?:'[\w-]+', )*'[\w./-]+\.(?:ts|js)')/g;
 const EXPORT = /^export\s+(?:async\s+)?(function\*?|const|let|class|interface|type|enum)\s+(\w+)/gm;
@@ -43,23 +40,19 @@ export function modulesIn(root: string, folders: readonly string[]): Module[] {
 function moduleOf(where: string, text: string): Module {
   const code = withoutComments(text);
   const lineAt = (index: number): number => code.slice(0, index).split('\n').length;
-  const import_ = (path: string, names: readonly string[] | undefined, index: number): Import => ({ target: targetOf(where, path), names, line: lineAt(index) });
   return {
     where,
     text: code,
     imports: [
-      ...[...code.matchAll(FROM)].map((match) => import_(match[3]!, namesIn(match[2]!), match.index)),
-      ...[...code.matchAll(BARE), ...code.matchAll(LATE)].map((match) => import_(match[1]!, undefined, match.index)),
+      ...findImports(text).flatMap(({ specifier, bindings, line }) => {
+        const names = bindings.map(({ imported }) => imported);
+        const takesAll = names.length === 0 || names.includes('*') || names.includes('default');
+        return specifier === undefined ? [] : [{ target: targetOf(where, specifier), names: takesAll ? undefined : names, line }];
+      }),
       ...[...code.matchAll(BY_ADDRESS)].map((match) => ({ target: addressOf(where, match[1], match[2]!), names: undefined, line: lineAt(match.index) })),
     ],
     exports: [...code.matchAll(EXPORT)].map((match) => ({ name: match[2]!, type: ['interface', 'type'].includes(match[1]!), line: lineAt(match.index) })),
   };
-}
-
-/** `{ a, type B, c as d }` takes a, B and c. Anything else may take all. */
-function namesIn(clause: string): readonly string[] | undefined {
-  const braces = /^\{([\s\S]*)\}$/.exec(clause.trim());
-  return braces?.[1]!.split(',').map((each) => each.trim().replace(/^type\s+/, '').replace(/\s+as\s+\w+$/, '')).filter((name) => name !== '');
 }
 
 /** … `'cell', 'cell.ts'` from the file itself, or from the root. */

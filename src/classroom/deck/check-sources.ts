@@ -1,16 +1,15 @@
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, extname, join } from 'node:path';
 import { transform, type TransformFailure } from 'esbuild';
 import { readText } from '../../course/content/material.ts';
 import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { DeckError, visibleFilesIn, type Warn } from './deck-files.ts';
 import { diagnoseSlideSource } from '../../course/source/diagnose.ts';
 import { describeDiagnosis } from '../../course/source/diagnosis.ts';
+import { importedPaths } from '../../course/source/imports.ts';
 
 const FOLDERS = ['slides', 'slides/element', 'slides/model', 'slides/stage'];
 const REQUIRED_FILES = ['slides/index.html', 'slides/main.ts', 'slides/sections.ts'];
-/** Matches only imports from the same folder or a subfolder. Other imports are not part of the deck. */
-const IMPORT = /^import (?:.* from )?['"](\.\/[^'"?]+\.\w+)['"]/gm;
 
 /** Throws a DeckError if a script or stylesheet of the deck is missing or unreadable. */
 export async function checkSources(root: string, warn: Warn): Promise<void> {
@@ -35,7 +34,11 @@ async function checkSource(root: string, file: string, warn: Warn): Promise<void
 
 async function checkCode(root: string, file: string, text: string): Promise<void> {
   const { code } = await transform(text, { loader: 'ts' });
-  for (const [, imported] of code.matchAll(IMPORT)) requireFile(root, join(dirname(file), imported!));
+  // Imports from outside the file's folder are not part of the deck, and those with a query are resolved by Vite.
+  const paths = importedPaths(code).filter(
+    (path) => path.startsWith('./') && extname(path) !== '' && !path.includes('?'),
+  );
+  for (const path of paths) requireFile(root, join(dirname(file), path));
 }
 
 /** Only warns, because browsers tolerate most CSS errors. If the build fails on one, it gives no line number. */

@@ -1,7 +1,9 @@
 /** Tells an instructor or a student which steps are tested differently after an upgrade. */
 import { join } from 'node:path';
 import { ALL_STEPS, labelOf, type Step } from '../../course/content/steps.ts';
-import { readerOf, testSources, type FileReader } from '../../course/content/test-files.ts';
+import { readerOf, testSources } from '../../course/content/test-files.ts';
+import { withoutComments } from '../../course/content/without-comments.ts';
+import type { FileReader } from '../../course/source/imported-files.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { gitOutput } from '../kit/repository-files.ts';
@@ -33,7 +35,7 @@ export function takeTestChanges(root: string): string[] {
 
 /** Without git, this reads the current files. */
 function firstCheckout(root: string): FileReader {
-  const diff = ['diff', '--name-only', '--no-renames', '--relative', '-z', FIRST_CHECKOUT, '--', 'test'];
+  const diff = ['diff', '--name-only', '--no-renames', '--relative', '-z', FIRST_CHECKOUT, '--', 'test', 'src'];
   const changed = new Set(gitOutput(root, diff)?.split('\0'));
   const texts = new Map<string, string | undefined>();
   return (name) => {
@@ -45,11 +47,11 @@ function firstCheckout(root: string): FileReader {
 
 /** Comments and layout do not change a score. */
 function checksumsOf(read: FileReader): Checksums {
-  const sumOf = (code: string): string => checksum(Buffer.from(code.replace(/\s/g, '')));
+  const sumOf = (code: string): string => checksum(Buffer.from(withoutComments(code).replace(/\s/g, '')));
   return Object.fromEntries(
     ALL_STEPS.map((step) => {
       const [own, ...shared] = testSources(read, step).values();
-      return [step.folder, own === undefined ? undefined : { own: sumOf(own), shared: sumOf(shared.join('')) }];
+      return [step.folder, own === undefined ? undefined : { own: sumOf(own), shared: sumOf(shared.join('\n')) }];
     }),
   );
 }

@@ -31,9 +31,10 @@ export function validateHelpers(root: string, published: readonly string[]): voi
 /** The steps whose tests, solutions or rubric the instructor has changed. The others are known to be gradable. */
 export function editedSteps(root: string): Step[] {
   const shipped = releaseFiles(root);
+  const read = readerOf(root);
   return ALL_STEPS.filter((step) => {
     const solutions = [...dependenciesOf(step), step].map((each) => `solutions/${fileOf(each)}`);
-    const names = [...solutions, ...testSources(readerOf(root), step).keys(), 'src/grade/scoring/rubrics.ts'];
+    const names = [...solutions, ...testSources(read, step).keys(), 'src/grade/scoring/rubrics.ts'];
     return names.some((name) => checksumOf(root, name) !== shipped.get(name));
   });
 }

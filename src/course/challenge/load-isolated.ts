@@ -10,6 +10,7 @@ import { WRAPPED } from '../../host/node/wrapped.ts';
 import { REPLICA_METHODS, type CreateReplica } from './json-node.ts';
 import { withPrivateModules, type Factory, type ModuleHost } from './private-modules.ts';
 import { APPLICATION_METHODS } from '../../sim/clients/applications.ts';
+import { importedPaths } from '../source/imports.ts';
 
 export interface CompiledModule {
   /** What stack traces call the module, until `mapStack` has rewritten them. */
@@ -90,7 +91,7 @@ export function compileModule(
     logLevel: 'silent',
   });
   const imports = new Map<string, string>();
-  for (const [, path = ''] of code.matchAll(/\brequire\("([^"]*)"\)/g)) {
+  for (const path of importedPaths(code)) {
     const target = locate(path);
     if (target !== undefined) imports.set(path, target);
   }

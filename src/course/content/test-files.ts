@@ -1,44 +1,48 @@
 /** The files that make up a step's tests, and what in them the grader cannot run. */
-import { join, posix } from 'node:path';
+import { join } from 'node:path';
 import { readIfThere } from '../../platform/fs/files.ts';
 import type { Problem } from './step-problems.ts';
-import type { Step } from './steps.ts';
+import { isIsolated, type Step } from './steps.ts';
 import { withoutComments, withoutText } from './without-comments.ts';
+import { importGraph, type FileReader } from '../source/imported-files.ts';
+import { findImports } from '../source/imports.ts';
 
-/** Reads a file of one version of the workshop. Returns undefined if there is none. */
-export type FileReader = (name: string) => string | undefined;
+/** Vitest loads these before each test file. */
+export const SETUP_FILES = ['test/setup/loading.ts', 'test/setup/early-pass.ts', 'test/setup/rejections.ts'];
+/** Stands between the tests and the code of a step whose nodes share no module state. */
+export const ISOLATING_LOADER = 'src/course/challenge/load-isolated.ts';
 
-const VITEST_IMPORT = /import\s*\{([^}]*)\}\s*from\s*['"]vitest['"]/g;
 const TEST_TITLE = /\b(?:test|it|further)\(\s*(['"`])(.*?)\1/g;
 
+/** Reads each file once, because the steps' tests share most of theirs. */
 export function readerOf(root: string): FileReader {
-  return (name) => readIfThere(join(root, name));
+  const texts = new Map<string, string | undefined>();
+  return (name) => {
+    if (!texts.has(name)) texts.set(name, readIfThere(join(root, name)));
+    return texts.get(name);
+  };
 }
 
-/** The step's test file, then what it imports from `test/`, directly or not. Comments are removed. */
-export function testSources(read: FileReader, { folder }: Step): Map<string, string> {
-  const sources = new Map<string, string>();
-  const names = new Set([`test/${folder}.test.ts`]);
-  for (const name of names) {
-    const source = read(name);
-    if (source === undefined) continue;
-    const code = withoutComments(source);
-    sources.set(name, code);
-    for (const [, path] of code.matchAll(/from\s*['"](\.[^'"]+\.[tj]s)['"]/g)) {
-      const imported = posix.join(name, '..', path!);
-      if (imported.startsWith('test/')) names.add(imported);
-    }
-  }
-  return sources;
+/**
+ * The step's test file, then every other file that its tests load, except step code. This is the one definition of
+ * "a step's tests" for deciding whether they have changed. Empty if the step has no test file.
+ */
+export function testSources(read: FileReader, step: Step): Map<string, string> {
+  const entries = [`test/${step.folder}.test.ts`, ...SETUP_FILES, ...(isIsolated(step) ? [ISOLATING_LOADER] : [])];
+  const { files } = importGraph(entries, read, (name) => !name.startsWith('steps/'));
+  if (files.get(entries[0]!) === undefined) return new Map();
+  return new Map([...files].flatMap(([name, text]) => (text === undefined ? [] : [[name, text]])));
 }
 
 /** Of Vitest, the grader and the browser edition provide only `test`. Reports the first use of each other import. */
 export function testProblems(root: string, step: Step): Problem[] {
-  return [...testSources(readerOf(root), step)].flatMap(([file, code]) => {
-    const specifiers = [...code.matchAll(VITEST_IMPORT)].flatMap(([, list]) => list!.split(','));
-    return specifiers.flatMap((specifier) => {
-      const [, name, local = name] = /^\s*(\w+)(?:\s+as\s+(\w+))?\s*$/.exec(specifier) ?? [];
-      if (name === undefined || name === 'test') return [];
+  const sources = [...testSources(readerOf(root), step)];
+  return sources.flatMap(([file, source]) => {
+    if (!file.startsWith('test/') || SETUP_FILES.includes(file)) return [];
+    const code = withoutComments(source);
+    const bindings = findImports(code).flatMap((found) => (found.specifier === 'vitest' ? found.bindings : []));
+    return bindings.flatMap(({ imported: name, local, isType }) => {
+      if (isType || name === 'test' || name === '*') return [];
       const use = new RegExp(`(?<![\\w.])${local}[(.]`);
       const line =
         1 +

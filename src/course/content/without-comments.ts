@@ -9,3 +9,8 @@ export function withoutComments(code: string): string {
 export function withoutText(code: string): string {
   return code.replace(STRING_OR_COMMENT, (text) => text.replace(/.+/g, ''));
 }
+
+/** Replaces comments with spaces, so that every offset stays the same. */
+export function blankComments(code: string): string {
+  return code.replace(STRING_OR_COMMENT, (text, string: string | undefined) => string ?? text.replace(/./g, ' '));
+}

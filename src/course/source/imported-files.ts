@@ -1,10 +1,10 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { dirname, relative, resolve, sep } from 'node:path';
+import { posix, relative, resolve, sep } from 'node:path';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { importCandidates } from './import-candidates.ts';
 import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
-import { withoutComments } from '../content/without-comments.ts';
+import { findImports } from './imports.ts';
 
 /** Files in `steps/` that ship with the workshop. */
 export const PROVIDED_FILES = /^((README|hints)\.md|tsconfig\.json|console\.d\.ts)$/;
@@ -14,29 +14,51 @@ export function isOwnTest(name: string): boolean {
   return name.endsWith('.test.ts');
 }
 
-const STATEMENT = /^[ \t]*(?:import(?=[\s{*'"])|export(?= ?[{*]))(?! type )[^;'"]*/;
-const IMPORT = new RegExp(String.raw`(?:${STATEMENT.source}|\bawait import\(\s*)['"](\.\.?/[^'"]+)['"]`, 'gm');
+/** Returns a file's text, or undefined if there is no such file. Names use forward slashes. */
+export type FileReader = (name: string) => string | undefined;
+
+export interface ImportGraph {
+  /** The entries, then the files that they load, directly or not. The text of a missing file is undefined. */
+  readonly files: ReadonlyMap<string, string | undefined>;
+  /** False if a file computes the name of an import or gives an absolute one, and so may load any other file. */
+  readonly isComplete: boolean;
+}
+
+/** Follows relative imports to the files that `isFollowed` accepts. Imports of types load nothing. */
+export function importGraph(
+  entries: readonly string[],
+  read: FileReader,
+  isFollowed: (name: string) => boolean,
+): ImportGraph {
+  const files = new Map(entries.map((name) => [name, read(name)]));
+  let isComplete = true;
+  for (const [importer, text] of files) {
+    for (const { specifier, isTypeOnly } of findImports(text ?? '')) {
+      if (specifier === undefined || /^(\/|file:)/.test(specifier)) isComplete = false;
+      if (isTypeOnly || !specifier?.startsWith('.')) continue;
+      // A query such as `?raw` is for Vite. The leading slashes of a Windows network path must stay.
+      const path = (importer.startsWith('//') ? '/' : '') + posix.join(importer, '..', specifier.replace(/\?.*/, ''));
+      const candidates = importCandidates(path);
+      const name = candidates.find((each) => files.has(each) || read(each) !== undefined) ?? candidates[0];
+      if (!files.has(name) && isFollowed(name)) files.set(name, read(name));
+    }
+  }
+  return { files, isComplete };
+}
+
+/** A `FileReader` for absolute paths, in whichever encoding the learner's editor saved. */
+export function readSource(path: string): string | undefined {
+  return isFile(path) ? decode(readFileSync(path)) : undefined;
+}
 
 /** The learner's helper files that a step imports, directly or transitively. They may not exist. */
 export function helpersOf(folder: string, step: Step, within = folder): string[] {
   const stepFiles = ALL_STEPS.map((each) => resolve(folder, fileOf(each)));
-  return importsOf(
-    resolve(folder, fileOf(step)),
-    (path) => path.startsWith(resolve(within) + sep) && !stepFiles.includes(path),
+  const isHelper = (path: string): boolean => path.startsWith(resolve(within) + sep) && !stepFiles.includes(path);
+  const { files } = importGraph([slashed(resolve(folder, fileOf(step)))], readSource, (name) =>
+    isHelper(resolve(name)),
   );
-}
-
-/** The files that `entry` imports, directly or through files that `isFollowed` accepts. */
-export function importsOf(entry: string, isFollowed: (path: string) => boolean): string[] {
-  const files = new Set([entry]);
-  for (const file of files) {
-    if (!isFile(file)) continue;
-    for (const [, name = ''] of withoutComments(decode(readFileSync(file))).matchAll(IMPORT)) {
-      const path = resolveImport(resolve(dirname(file), name));
-      if (isFollowed(path)) files.add(path);
-    }
-  }
-  return [...files].slice(1);
+  return [...files.keys()].slice(1).map((name) => resolve(name));
 }
 
 /** The helper files that these steps' reference solutions import, by names such as `02-push/helpers.ts`. */

@@ -1,6 +1,7 @@
 import { solutionIfGiven } from '../content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, fileOf } from '../content/steps.ts';
+import { findImports } from './imports.ts';
 
 /**
  * "Organise imports" on save takes away the imports that a starter does not use yet. Then right code
@@ -10,6 +11,7 @@ export function lostImport(message: string, file: string | undefined): string[] 
   const name = /ReferenceError: (\w+) is not defined/.exec(message)?.[1];
   const step = ALL_STEPS.find((each) => file?.endsWith(fileOf(each)));
   if (name === undefined || step === undefined) return [];
-  const line = solutionIfGiven(ROOT, step)?.split('\n').find((each) => each.startsWith('import ') && new RegExp(`\\b${name}\\b`).test(each));
-  return line === undefined ? [] : [`Your editor may have removed this import on save. Add it back: ${line}`];
+  const solution = solutionIfGiven(ROOT, step) ?? '';
+  const lost = findImports(solution).find(({ bindings }) => bindings.some(({ local }) => local === name));
+  return lost === undefined ? [] : [`Your editor may have removed this import on save. Add it back: ${solution.slice(lost.start, lost.end)};`];
 }

@@ -7,8 +7,8 @@ import { fileOf, type Step } from '../content/steps.ts';
 import { withoutComments } from '../content/without-comments.ts';
 import { knownStarters } from './edition.ts';
 import { originOf } from './starter-origin.ts';
+import { findImports } from './imports.ts';
 
-const IMPORT = /^import \{([^}]+)\} from ('[^']+');/gm;
 /** A name with no dot before it: `push(…)` and `...push(…)`, but not `list.push(…)`. */
 const NO_PROPERTY = /(?<![\w$]|[^.]\.)[\w$]+/g;
 const STRING = /'[^'\n]*'|"[^"\n]*"/g;
@@ -25,14 +25,12 @@ export interface FallbackNeeds {
 function fallbackNeeds(fallbacks: string, open: readonly string[], source: string, starter: string): FallbackNeeds {
   const needed = wordsIn(fallbacks);
   const free = wordsIn(source, NO_PROPERTY);
-  const imports = [...starter.matchAll(IMPORT)].flatMap(([, names = '', from]) => {
-    const lost = names
-      .split(',')
-      .map((name) => name.trim())
-      .filter((name) => needed.has(name) && !free.has(name));
-    return lost.length === 0 ? [] : [`import { ${lost.join(', ')} } from ${from};`];
+  const starterImports = findImports(starter);
+  const imports = starterImports.flatMap(({ specifier, bindings }) => {
+    const lost = bindings.filter(({ local, isType }) => !isType && needed.has(local) && !free.has(local));
+    return lost.length === 0 ? [] : [`import { ${lost.map(({ text }) => text).join(', ')} } from '${specifier}';`];
   });
-  const imported = wordsIn(starter.match(/(?<=^import .*)\{.*\}/gm)?.join('\n') ?? '');
+  const imported = wordsIn(starterImports.flatMap(({ bindings }) => bindings.map(({ text }) => text)).join(' '));
   const losesName = (before: string, now: string): boolean => {
     const [given, present] = [wordsIn(before), wordsIn(now)];
     return [...needed].some((name) => given.has(name) && !present.has(name) && !imported.has(name));

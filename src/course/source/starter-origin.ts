@@ -1,12 +1,12 @@
 import { fillGaps, withoutMarks } from '../content/gaps.ts';
 import { withoutComments } from '../content/without-comments.ts';
+import { findImports, replaceImports } from './imports.ts';
 
 /** Code is compared as word n-grams, because single words also occur in the learner's own helpers. */
 const NGRAM_SIZE = 3;
 /** If a file has all the comments of an old version, each line reworded since then counts as this many n-grams. */
 const COMMENT_WEIGHT = 10;
 const COMMENT = /\/\/.*\r?\n|\/\*(?:[^*]|\*(?!\/))*\*\//g;
-const IMPORT = new RegExp(String.raw`^(import\s(?:${COMMENT.source}|[^;'"/])*\bfrom\s)(.*)`, 'gm');
 
 /**
  * Finds the starter version that a learner's file began as, by comparing code and comments. Ties go to the first
@@ -28,8 +28,8 @@ export function originOf(source: string, versions: readonly string[]): string {
     const codeDistance = missingIn(source, version, NGRAM_SIZE) + 2 * missingIn(version, source, NGRAM_SIZE);
     const distance = codeDistance + COMMENT_WEIGHT * (later - dated);
     // A correction may change only an operator, which the n-grams do not contain.
-    const lines = withoutComments(fillGaps(version, () => [])).split('\n');
-    const changed = lines.filter((line) => !line.startsWith('import ') && !compacted.includes(compact(line))).length;
+    const lines = withoutComments(fillGaps(withoutImports(version), () => [])).split('\n');
+    const changed = lines.filter((line) => !compacted.includes(compact(line))).length;
     return { version, distance, found, changed, lacks: Number(found < comments.length) };
   });
   fits.sort((a, b) => a.distance - b.distance || b.found - a.found || a.lacks - b.lacks || a.changed - b.changed);
@@ -57,7 +57,7 @@ export function missingIn(source: string, given: string, size = 1): number {
 
 /** Counts the n-grams outside the gaps. Ignores formatting, comments and imports, which learners change freely. */
 function countNgrams(code: string, size: number): Map<string, number> {
-  const given = withoutComments(fillGaps(withPlainImports(code), () => [])).replace(/^import .*$/gm, '');
+  const given = withoutComments(fillGaps(withoutImports(code), () => []));
   const words = new Map<string, number>();
   const all = given.match(/[\p{L}\p{N}_$]+/gu) ?? [];
   for (const key of all.map((_, i) => all.slice(i, i + size).join(' '))) words.set(key, (words.get(key) ?? 0) + 1);
@@ -66,10 +66,18 @@ function countNgrams(code: string, size: number): Map<string, number> {
 
 /** Unwraps each import onto one line, since editors wrap them differently. Comments inside it move to the end. */
 export function withPlainImports(code: string): string {
-  return code.replace(IMPORT, (_, head: string, rest: string) => {
+  const statements = findImports(code).filter(({ kind, bindings }) => kind === 'import' && bindings.length > 0);
+  return statements.reduceRight((text, { start, specifierStart }) => {
+    const head = text.slice(start, specifierStart);
     const comments = head.match(COMMENT)?.map((comment) => ` ${comment.replace(/\s+/g, ' ').trim()}`) ?? [];
-    return head.replace(COMMENT, ' ').replace(/\s+/g, ' ').replace(', }', ' }') + rest + comments.join('');
-  });
+    const rest = text.slice(specifierStart).replace(/.*/, (line) => line + comments.join(''));
+    return text.slice(0, start) + head.replace(COMMENT, ' ').replace(/\s+/g, ' ').replace(', }', ' }') + rest;
+  }, code);
+}
+
+/** Removes the import statements, except for their semicolons. */
+export function withoutImports(code: string): string {
+  return replaceImports(code, (text, { kind }) => (kind === 'import' ? '' : text));
 }
 
 /** Is this one of the solutions, word for word with its comments, even if an editor has formatted it on saving? */

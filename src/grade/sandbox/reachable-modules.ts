@@ -1,9 +1,7 @@
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { finderAmong, pathOfImport } from './guest/imports.ts';
 import type { Compiled } from './compile.ts';
-
-/** What an import has become after compiling. */
-export const REQUIRE = /\brequire\("([^"\\]*)"\)/g;
+import { importedPaths } from '../../course/source/imports.ts';
 
 /**
  * The modules that the tests of a step can reach. Whatever else is there does not change what they say: so what
@@ -15,12 +13,12 @@ export const REQUIRE = /\brequire\("([^"\\]*)"\)/g;
 export function withinReach(tests: string, modules: ReadonlyMap<string, Compiled>): ReadonlyMap<string, Compiled> {
   const reached = new Map<string, Compiled>();
   const findFile = finderAmong(modules.keys());
-  const waiting = importsIn(tests).map((path) => path.replace(/^steps\//, ''));
+  const waiting = importedPaths(tests).map((path) => path.replace(/^steps\//, ''));
   for (let name = waiting.pop(); name !== undefined; name = waiting.pop()) {
     const module = modules.get(name);
     if (module === undefined || reached.has(name)) continue;
     reached.set(name, module);
-    for (const path of importsIn(module.code)) {
+    for (const path of importedPaths(module.code)) {
       const file = findFile(pathOfImport(name, path));
       if (file !== undefined) waiting.push(file);
     }
@@ -32,10 +30,6 @@ export function withinReach(tests: string, modules: ReadonlyMap<string, Compiled
 export function importsSolution(file: string, modules: ReadonlyMap<string, Compiled>): boolean {
   const own = new Map([...modules].filter(([name]) => name === file || !ALL_STEPS.some((step) => fileOf(step) === name)));
   return [...withinReach(`require("${file}")`, own)].some(([name, { code }]) =>
-    importsIn(code).some((path) => /^solutions\//i.test(pathOfImport(name, path))),
+    importedPaths(code).some((path) => /^solutions\//i.test(pathOfImport(name, path))),
   );
-}
-
-function importsIn(code: string): string[] {
-  return [...code.matchAll(REQUIRE)].map(([, path]) => path!);
 }

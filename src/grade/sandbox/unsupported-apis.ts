@@ -1,4 +1,5 @@
 import { withoutComments } from '../../course/content/without-comments.ts';
+import { findImports } from '../../course/source/imports.ts';
 
 /** Globals that behave the same in Node and in the sandbox. */
 const SAFE_GLOBALS = new Set([
@@ -17,7 +18,7 @@ const RISKY_FEATURES = new RegExp(
     `(?<!\\w\\.)\\b(${OTHER_GLOBALS.join('|')})\\b`,
     /\b(await|async|using|require|module|exports|__\w+|encodeInto|ignoreBOM)\b/.source,
     /\bconsole\b(?!\.(log|info|debug|error|warn|table|dir|trace|assert|count|group|groupEnd)\()/.source,
-    /\bimport\s*[.(']|\bfrom\s*'[^'\n]*'|\bTextDecoder\((?!\)|'utf-?8')|\.buffer\b/.source,
+    /\bimport\s*\.|\bTextDecoder\((?!\)|'utf-?8')|\.buffer\b/.source,
     // Code that may modify a built-in object.
     /\b(prototype|Object\.(assign(?!\(\{)|create|define\w+|\w+PrototypeOf))\b/.source,
     /\b[A-Z]\w*( as\b|\.\w+\s*[?|]*=(?!=))/.source,
@@ -43,6 +44,10 @@ export function findRiskyFeatures(source: string, solution: string, earlier: rea
 function countFeatures(source: string): Map<string, number> {
   const code = withoutComments(source).replaceAll('"', "'");
   const counts = new Map<string, number>();
-  for (const [feature] of code.matchAll(RISKY_FEATURES)) counts.set(feature, (counts.get(feature) ?? 0) + 1);
+  const imports = findImports(source).map(({ kind, specifier }) =>
+    kind === 'call' ? 'import(' : `from '${specifier}'`,
+  );
+  for (const feature of [...(code.match(RISKY_FEATURES) ?? []), ...imports])
+    counts.set(feature, (counts.get(feature) ?? 0) + 1);
   return counts;
 }

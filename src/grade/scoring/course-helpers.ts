@@ -8,7 +8,7 @@ import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { isFile, solutionHelpers } from '../../course/source/imported-files.ts';
 import type { Compiled } from '../sandbox/compile.ts';
 import { finderAmong, pathOfImport } from '../sandbox/guest/imports.ts';
-import { REQUIRE } from '../sandbox/reachable-modules.ts';
+import { importedPaths, replaceImports } from '../../course/source/imports.ts';
 import type { Submission } from '../submissions/take-in.ts';
 
 type Modules = ReadonlyMap<string, Compiled>;
@@ -30,7 +30,7 @@ export function withReference(own: Modules, reference: Modules, replaced: readon
   const helpers = [...reference.keys()].filter((name) => !ALL_STEPS.some((step) => fileOf(step) === name));
   const findHelper = finderAmong(helpers);
   const helpersImportedBy = (name: string): string[] =>
-    [...reference.get(name)!.code.matchAll(REQUIRE)].flatMap(([, path]) => findHelper(pathOfImport(name, path!)) ?? []);
+    importedPaths(reference.get(name)!.code).flatMap((path) => findHelper(pathOfImport(name, path)) ?? []);
 
   // Identical helpers stay shared, so that a class in one is the same class in every step.
   const differing = new Set(helpers.filter((name) => own.get(name)?.code !== reference.get(name)!.code));
@@ -42,8 +42,8 @@ export function withReference(own: Modules, reference: Modules, replaced: readon
   const needed = new Set(replaced.filter((name) => reference.has(name)));
   for (const name of needed) {
     const module = reference.get(name)!;
-    const code = module.code.replace(REQUIRE, (call, path: string) => {
-      const helper = findHelper(pathOfImport(name, path));
+    const code = replaceImports(module.code, (call, { specifier }) => {
+      const helper = specifier === undefined ? undefined : findHelper(pathOfImport(name, specifier));
       if (helper === undefined || !differing.has(helper)) return call;
       needed.add(helper);
       return `require("./${posix.relative(`/${posix.dirname(name)}`, `/${referenceName(helper)}`)}")`;

@@ -8,10 +8,11 @@ import { MOST_FILES } from '../archives/limits.ts';
 import { isDoneHere, type StepResult } from '../result.ts';
 import { compileAll } from '../sandbox/compile.ts';
 import { finderAmong, pathOfImport } from '../sandbox/guest/imports.ts';
-import { importsIn, type OtherFile } from '../submissions/read-steps.ts';
+import type { OtherFile } from '../submissions/read-steps.ts';
 import { onOneLine, type Submission } from '../submissions/take-in.ts';
 import { normalised } from './same-files.ts';
 import { isCopyOf } from '../../course/source/starter-origin.ts';
+import { importedPaths } from '../../course/source/imports.ts';
 
 /** Files that are uploaded one by one lose their folders. This puts each helper where a step imports it from. */
 export function withLooseHelpers(submission: Submission): Submission {
@@ -23,7 +24,7 @@ export function withLooseHelpers(submission: Submission): Submission {
   const remaining = new Set(others);
   // The loop also visits helpers added here, so their imports are resolved too.
   for (const [importer, text] of files) {
-    const missing = importsIn(text)
+    const missing = importedPaths(text)
       .map((path) => pathOfImport(importer, path))
       .filter((path) => path.startsWith('steps/') && findFile(path) === undefined);
     for (const path of missing.flatMap(importCandidates)) {

@@ -5,6 +5,7 @@ import { importCandidates } from '../../course/source/import-candidates.ts';
 import { pathOfImport } from '../sandbox/guest/imports.ts';
 import type { Part, StepFile } from './part.ts';
 import { parseRecord, RECORD_FILE, solutionsIn, type SubmissionRecord } from '../../course/content/submission-record.ts';
+import { importedPaths } from '../../course/source/imports.ts';
 
 /** What one person wrote. */
 export interface Steps {
@@ -96,17 +97,12 @@ function besideThem(root: string, known: Set<string>, other: Found['other']): (i
     return entry === undefined ? [] : [{ name, entry }];
   };
   return (importer, text) =>
-    importsIn(text).flatMap((path) => {
+    importedPaths(text).flatMap((path) => {
       const meant = importCandidates(pathOfImport(importer, path)).filter((file) => file.startsWith('steps/'));
       const first = meant.flatMap((file) => find(file.slice('steps/'.length))).slice(0, 1);
       for (const { name } of first) known.add(name);
       return first;
     });
-}
-
-/** What a text seems to import. A comment may say so too, and then a file is read for nothing. */
-export function importsIn(text: string): string[] {
-  return [...text.matchAll(/\b(?:from|import)\b[\s(]*["']([^"'\n]+)["']/g)].map(([, path]) => path!);
 }
 
 /** Where the two differ, nobody can tell which one was meant. */

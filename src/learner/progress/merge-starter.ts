@@ -1,7 +1,8 @@
 import { diff3Merge, diffIndices } from 'node-diff3';
 import { fillGaps, gapsIn, withCurrentTasks, withoutMarks, hasTodo, type Gap } from '../../course/content/gaps.ts';
-import { withPlainImports, missingIn } from '../../course/source/starter-origin.ts';
+import { withoutImports, withPlainImports, missingIn } from '../../course/source/starter-origin.ts';
 import type { Step } from '../../course/content/steps.ts';
+import { findImports, type Binding } from '../../course/source/imports.ts';
 
 type Lines = readonly string[];
 
@@ -131,7 +132,7 @@ function mergeLines(mine: string, before: string, now: string): Merged {
   const isKept = (gap: Gap): boolean => refilled.includes(gap.lines.join('\n'));
   const left: DisplacedLines[] = gapsIn(mine).filter((gap) => gap.closed && !isOpen(gap) && !isKept(gap));
   // Gaps and named imports are put back on their own.
-  const around = new Set(linesOf(fillGaps(mine, () => [])).map((line) => line.replace(IMPORT, '')));
+  const around = new Set(linesOf(fillGaps(mine, () => [])).map((line) => (isNamedImport(line) ? '' : line)));
   const lost = regions.flatMap(({ conflict }) => (conflict ? lostIn(conflict) : []));
   const lines = lost.filter((line) => around.has(line));
   if (lines.length > 0) left.push({ lines });
@@ -156,36 +157,32 @@ function matchingGap({ task }: Gap, index: number, mine: string): Gap | undefine
   return filled.find((gap) => gap.task === task) ?? filled.find((gap) => gap === gaps[index]);
 }
 
-const IMPORT = /^import (type )?\{([^}]*)\} from (.*)$/gm;
+function isNamedImport(line: string): boolean {
+  const [found] = findImports(line);
+  return found?.kind === 'import' && found.start === 0 && found.bindings.length > 0 && found.bindings.every(isNamed);
+}
+
+function isNamed({ imported }: Binding): boolean {
+  return imported !== '*' && imported !== 'default';
+}
 
 /** Restores the learner's imports that the merged `text` still uses but no longer has. */
 function withImportsOf(mine: string, text: string): string {
-  const given = new Set([...text.matchAll(IMPORT)].flatMap(([, , names]) => namesIn(names!)));
-  const body = text.replace(/^import .*$/gm, '');
+  const present = findImports(text).filter(({ kind }) => kind === 'import');
+  const given = new Set(present.flatMap(({ bindings }) => bindings.map(({ local }) => local)));
+  const body = withoutImports(text);
   const isUsed = (name: string): boolean =>
     new RegExp(`(?<![\\p{L}\\p{N}_$.])${name.replaceAll('$', '\\$')}(?![\\p{L}\\p{N}_$])`, 'u').test(body);
-  const isMissing = (imported: string): boolean => !given.has(nameOf(imported)) && isUsed(nameOf(imported));
-  const added = [...withPlainImports(mine).matchAll(IMPORT)].flatMap(([, type = '', names, from]) => {
-    const missing = names!
-      .split(',')
-      .map((name) => name.trim())
-      .filter((name) => name !== '' && isMissing(name));
-    return missing.length === 0 ? [] : [`import ${type}{ ${missing.join(', ')} } from ${from}\n`];
+  const plain = withPlainImports(mine);
+  const added = findImports(plain).flatMap(({ kind, isTypeOnly, bindings, specifierStart }) => {
+    const named = bindings.filter(isNamed);
+    const missing = named.filter(({ local }) => !given.has(local) && isUsed(local)).map((binding) => binding.text);
+    if (kind !== 'import' || missing.length === 0) return [];
+    const [restOfLine] = plain.slice(specifierStart - 1).split(/\r?\n/, 1);
+    return [`import ${isTypeOnly ? 'type ' : ''}{ ${missing.join(', ')} } from ${restOfLine}\n`];
   });
-  const at = text.search(/^import /m);
-  return text.slice(0, Math.max(0, at)) + added.join('') + text.slice(Math.max(0, at));
-}
-
-function namesIn(list: string): string[] {
-  return list.split(',').map(nameOf);
-}
-
-/** The local name of an import: `C` for `type B as C`. */
-function nameOf(imported: string): string {
-  return imported
-    .trim()
-    .replace(/^type /, '')
-    .replace(/^.* as /, '');
+  const at = present[0]?.start ?? 0;
+  return text.slice(0, at) + added.join('') + text.slice(at);
 }
 
 function asComment({ task, lines }: DisplacedLines): string {

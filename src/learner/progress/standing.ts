@@ -1,11 +1,14 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { knownStarters } from '../../course/source/edition.ts';
-import { importsOf } from '../../course/source/imported-files.ts';
-import { earlierSolutionsOf, filesIn } from '../../course/content/material.ts';
+import { importGraph, readSource, type FileReader } from '../../course/source/imported-files.ts';
+import { earlierSolutionsOf } from '../../course/content/material.ts';
 import { isCopyOf } from '../../course/source/starter-origin.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ALL_STEPS, fileOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
+import { readerOf, testSources } from '../../course/content/test-files.ts';
+import { filesBelow } from '../../platform/fs/copy-folder.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
 
 /** How far a step is. `unknown`: its tests have not been run on the files as they are now. */
 export type Standing = 'done' | 'caught up' | 'open' | 'unknown';
@@ -63,36 +66,47 @@ export function standingsOf(files: readonly Written[], tested: Readonly<Record<n
 
 /** Reads the files of all steps in the folder `code`. */
 export function lookAt(root: string, code: string): Written[] {
-  const hash = createHash('sha256').update(testEnvironment(root));
+  // Code that needs a newer Node passes only there.
+  const hash = createHash('sha256').update(process.versions.node.split('.')[0]!);
   const hashed = new Set<string>();
+  const readTestFile = readerOf(root);
   let allReference = true;
   return ALL_STEPS.map((step) => {
     const path = resolve(root, code, fileOf(step));
-    const text = read(path);
-    const { file, isReference } = classify(root, step, text);
+    const { file, isReference } = classify(root, step, read(path));
     allReference &&= isReference;
-    hash.update(`${text ?? ''}\0`);
-    hashed.add(path);
-    for (const imported of importsOf(path, (each) => !hashed.has(each))) hash.update(`${read(imported) ?? ''}\0`);
-    const tests = read(resolve(root, 'test', `${step.folder}.test.ts`)) ?? '';
+    const { files, isComplete } = importGraph([slashed(path)], readUnlessLocked, (name) => !hashed.has(name));
+    const others = isComplete ? [] : filesBelow(resolve(root, code)).map((name) => read(resolve(root, code, name)));
+    for (const name of files.keys()) hashed.add(name);
+    hash.update(joinTexts([...files.values(), ...others]));
+    const tests = testsChecksum(root, step, readTestFile);
     return { fingerprint: hash.copy().update(tests).digest('hex').slice(0, 16), file, allReference };
   });
 }
 
-/** The code that all step tests share. It changes with an upgrade or a `git pull`, so it is read once per process. */
-const SHARED_BY_TESTS = ['test/support', 'test/support/simulation', 'test/setup', 'src/gossip', 'src/sim', 'src/sim/clients', 'src/host/node', 'src/course/challenge'];
-const environments = new Map<string, string>();
+const testsChecksums = new Map<string, { readonly testFile: string | undefined; readonly checksum: string }>();
 
-function testEnvironment(root: string): string {
-  if (!environments.has(root)) {
-    // Code that needs a newer Node passes only there.
-    const hash = createHash('sha256').update(process.versions.node.split('.')[0]!);
-    for (const folder of SHARED_BY_TESTS) {
-      for (const name of filesIn(root, folder)) hash.update(read(resolve(root, folder, name)) ?? '');
-    }
-    environments.set(root, hash.digest('hex'));
+/** The files that tests import change only with an upgrade or a `git pull`, so a save does not read them again. */
+function testsChecksum(root: string, step: Step, readTestFile: FileReader): string {
+  const name = `test/${step.folder}.test.ts`;
+  const [key, testFile] = [resolve(root, name), readTestFile(name)];
+  const known = testsChecksums.get(key);
+  if (known !== undefined && known.testFile === testFile) return known.checksum;
+  const checksum = createHash('sha256').update(joinTexts([...testSources(readTestFile, step).values()])).digest('hex');
+  testsChecksums.set(key, { testFile, checksum });
+  return checksum;
+}
+
+function joinTexts(texts: readonly (string | undefined)[]): string {
+  return texts.map((text) => `${text?.replaceAll('\r\n', '\n')}\0`).join('');
+}
+
+function readUnlessLocked(path: string): string | undefined {
+  try {
+    return readSource(path);
+  } catch {
+    return undefined;
   }
-  return environments.get(root)!;
 }
 
 interface Classified {

@@ -25,6 +25,7 @@ import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
 import { conflictIn, hasConflictInCode } from '../../course/source/conflict-markers.ts';
 import { DAMAGED } from '../../course/source/diagnosis.ts';
 import { isDamaged, isUtf16, misnamedIn } from '../../course/source/diagnose.ts';
+import { findImports } from '../../course/source/imports.ts';
 
 export { tellLeft } from './merge-starter.ts';
 
@@ -45,8 +46,7 @@ function declaredTwice(code: string): string[] {
 /** esbuild lets this pass in TypeScript, and the declaration wins. */
 function importedAndDeclared(code: string): string[] {
   const bare = withoutComments(code);
-  const imported = (bare.match(/^import\s[^;'"]*\sfrom\s/gm) ?? []).join(' ').replace(/[\w$]+\s+as\s/g, '');
-  const names: readonly string[] = imported.match(/[\w$]+/g) ?? [];
+  const names = findImports(code).flatMap(({ kind, bindings }) => (kind === 'import' ? bindings.map(({ local }) => local) : []));
   return (bare.match(DECLARED) ?? []).filter((name) => names.includes(name));
 }
 

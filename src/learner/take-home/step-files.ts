@@ -8,6 +8,7 @@ import { filesIn } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf, STEPS, kindOf, type Step } from '../../course/content/steps.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
 import { Refusal } from '../../platform/refusal.ts';
+import { importedPaths, replaceImports } from '../../course/source/imports.ts';
 
 /** File contents by slash-separated path in the new repository. */
 export type Contents = ReadonlyMap<string, string | Uint8Array>;
@@ -16,9 +17,6 @@ class ImportError extends Refusal {}
 
 /** The optional step whose applications run on the library. */
 export const APPLICATIONS_STEP: Step = ALL_STEPS.find((step) => kindOf(step).hasApplications)!;
-
-/** The path in an import. */
-const IMPORTED = /(?<=\b(?:from|import)\s*['"])[^'"\n]+(?=['"])/g;
 
 /**
  * The learner's code for the steps in `own`, and the reference for the rest. Files are copied byte for byte, except
@@ -37,13 +35,21 @@ export function stepFiles(root: string, own: ReadonlySet<number>, steps: readonl
   for (const name of used) {
     const bytes = files.get(name) ?? readFileSync(join(root, name));
     refusePackages(name, decode(bytes));
-    const text = bytes.toString('latin1').replace(IMPORTED, (path) => {
-      const endings = path.startsWith('.') ? importCandidates(Buffer.from(path, 'latin1').toString()) : [];
-      const found = endings.find((each) => isFile(join(root, name, '..', each)));
-      const target = found && posix.join(name, '..', found);
-      if (target?.startsWith('steps/')) used.add(target);
-      return found === undefined ? path : Buffer.from(found).toString('latin1');
-    });
+    const text = replaceImports(
+      bytes.toString('latin1'),
+      (statement, { specifier = '', start, specifierStart, specifierEnd }) => {
+        const endings = specifier.startsWith('.') ? importCandidates(Buffer.from(specifier, 'latin1').toString()) : [];
+        const found = endings.find((each) => isFile(join(root, name, '..', each)));
+        if (found === undefined) return statement;
+        const target = posix.join(name, '..', found);
+        if (target.startsWith('steps/')) used.add(target);
+        return (
+          statement.slice(0, specifierStart - start) +
+          Buffer.from(found).toString('latin1') +
+          statement.slice(specifierEnd - start)
+        );
+      },
+    );
     files.set(name, Buffer.from(text, 'latin1'));
   }
   // An unused draft that does not compile would break the library's build.
@@ -53,7 +59,7 @@ export function stepFiles(root: string, own: ReadonlySet<number>, steps: readonl
 
 /** The library has neither Vitest nor the simulator. */
 function isTestHelper(source: string): boolean {
-  return (source.match(IMPORTED) ?? []).some((path) => path === 'vitest' || path.includes('/test/support/'));
+  return importedPaths(source).some((path) => path === 'vitest' || path.includes('/test/support/'));
 }
 
 function compiles(source: string): boolean {
@@ -67,6 +73,6 @@ function refusePackages(name: string, source: string): void {
 }
 
 function importsAtRunTime(source: string): string[] {
-  // The step is done, so a file that does not compile is only named in a comment.
-  return tryTransform(source, { format: 'cjs' }).code?.match(/(?<=\brequire\(")[^"]+/g) ?? [];
+  // Compiling drops the imports that are used only as types.
+  return importedPaths(tryTransform(source).code ?? '');
 }

@@ -5,6 +5,7 @@ import { STEP_TAG } from '../../course/source/own-test-files.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { LOADING_BEGINS, LOADING_ENDS } from './heartbeat.ts';
 import { ALL_STEPS, fileOf, exportsOf, isIsolated, type Step } from '../../course/content/steps.ts';
+import { ISOLATING_LOADER } from '../../course/content/test-files.ts';
 
 /** Prefixes the module that tests get when they import a replica step: its nodes share no module state. */
 const ISOLATED = '\0isolated-';
@@ -60,7 +61,7 @@ function tagFor({ number }: Step): string {
 
 /** Importing the source from the step's own module lets Vite track changes and report load errors as usual. */
 function isolatingModule(root: string, file: string, names: readonly string[]): string {
-  const loader = slashed(join(root, 'src/course/challenge/load-isolated.ts'));
+  const loader = slashed(join(root, ISOLATING_LOADER));
   return [
     `import { loadIsolated } from ${JSON.stringify(loader)};`,
     `import { __source } from ${JSON.stringify(file)};`,

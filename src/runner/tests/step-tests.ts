@@ -1,10 +1,12 @@
+import { SETUP_FILES } from '../../course/content/test-files.ts';
+
 /** How Vitest runs the tests that learners read, whoever starts it. */
 export const stepTests = {
   // Vitest 5 would keep modules on disk, and test the file in place of the source that stands in for it.
   fsModuleCache: false,
   include: ['test/[0-9][0-9]-*.test.ts'],
   // What is looked at after each test, the last one first.
-  setupFiles: ['test/setup/loading.ts', 'test/setup/early-pass.ts', 'test/setup/rejections.ts'],
+  setupFiles: SETUP_FILES,
   // They stop themselves, in words of their own.
   testTimeout: 600_000,
 };

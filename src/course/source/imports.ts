@@ -1,0 +1,126 @@
+/** The only code that finds imports in source text. It needs no file system, so the browser edition uses it too. */
+import { parse, type ImportSpecifier } from 'es-module-lexer/js';
+import { blankComments } from '../content/without-comments.ts';
+
+export interface Import {
+  /** The path or package name. Undefined if it is computed at run time. */
+  readonly specifier: string | undefined;
+  /** A `call` is `import(…)`, `import.meta.glob(…)` or `require(…)`. */
+  readonly kind: 'import' | 'export' | 'call';
+  /** The statement begins with `import type` or `export type`, so it loads nothing. */
+  readonly isTypeOnly: boolean;
+  readonly bindings: readonly Binding[];
+  readonly line: number;
+  /** Offsets in the source. The statement's range excludes its semicolon, and the specifier's excludes its quotes. */
+  readonly start: number;
+  readonly end: number;
+  readonly specifierStart: number;
+  readonly specifierEnd: number;
+}
+
+export interface Binding {
+  /** The exported name, `default`, or `*` for the whole module. */
+  readonly imported: string;
+  readonly local: string;
+  readonly isType: boolean;
+  /** As written, such as `type A as B`. */
+  readonly text: string;
+}
+
+/** From a keyword to the end of the next string, with the closing parenthesis of a call. */
+const STATEMENT = /(?<![\w$.])(?:import|export)\b(?=([^'"`;]{0,2000}(['"`])[^'"`\n]*\2(?:\s*[),])?))/g;
+
+export function findImports(source: string): Import[] {
+  const code = asJavaScript(source);
+  try {
+    return lex(code, source, 0);
+  } catch {
+    // The lexer rejects a whole file for one unclosed bracket or string, so give it each statement separately.
+    return [...blankComments(code).matchAll(STATEMENT)].flatMap(({ 1: statement = '', 0: keyword, index }) => {
+      try {
+        return lex(keyword + statement.replace(/,$/, ')'), source, index).filter(({ start }) => start === index);
+      } catch {
+        return [];
+      }
+    });
+  }
+}
+
+/** The specifiers of all imports that have a literal one, including imports of types. */
+export function importedPaths(source: string): string[] {
+  return findImports(source).flatMap(({ specifier }) => specifier ?? []);
+}
+
+/** The names that a module exports at run time. Undefined if they cannot be told from its text. */
+export function exportedNames(source: string): string[] | undefined {
+  if (findImports(source).some(({ kind, bindings }) => kind === 'export' && bindings[0]?.local === '*'))
+    return undefined;
+  try {
+    return parse(asJavaScript(source))[1].map(({ n }) => n);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Replaces each import with the result of `replacement`, which receives its text. */
+export function replaceImports(source: string, replacement: (text: string, found: Import) => string): string {
+  let result = '';
+  let position = 0;
+  for (const found of findImports(source)) {
+    if (found.start < position) continue;
+    result += source.slice(position, found.start) + replacement(source.slice(found.start, found.end), found);
+    position = found.end;
+  }
+  return result + source.slice(position);
+}
+
+/** Rewrites what the lexer would misread or skip. Every offset stays the same. */
+function asJavaScript(source: string): string {
+  return source
+    .replace(/^\uFEFF/, ' ')
+    .replace(/(?<=[\w)\]])!(?=\s*\/)/g, ' ')
+    .replace(/(\bexport\s+)type(?=\s*[{*])/g, '$1    ')
+    .replace(/\brequire\(/g, 'import (')
+    .replace(/\bimport\.meta\.glob\b/g, 'import(glob)    ');
+}
+
+function lex(code: string, source: string, offset: number): Import[] {
+  const IMPORT_META = -2;
+  return parse(code)[0]
+    .filter(({ d }) => d !== IMPORT_META)
+    .map((found) => describe(found, source, offset));
+}
+
+function describe({ n, d, s, e, ss, se }: ImportSpecifier, source: string, offset: number): Import {
+  const isCall = d >= 0;
+  const head = blankComments(source.slice(offset + ss, offset + s - 1));
+  const clause = isCall ? '' : head.slice('import'.length).replace(/\bfrom\s*$/, '');
+  const isTypeOnly = /^\s*type\b\s*[^\s,]/.test(clause);
+  const quoteLength = isCall ? 1 : 0;
+  const keyword = head.startsWith('export') ? 'export' : 'import';
+  return {
+    specifier: n,
+    kind: isCall ? 'call' : keyword,
+    isTypeOnly,
+    bindings: bindingsIn(isTypeOnly ? clause.replace('type', '') : clause, isTypeOnly),
+    get line() {
+      return source.slice(0, offset + ss).split('\n').length;
+    },
+    start: offset + ss,
+    end: offset + se,
+    specifierStart: offset + s + quoteLength,
+    specifierEnd: offset + e - quoteLength,
+  };
+}
+
+function bindingsIn(clause: string, isTypeOnly: boolean): Binding[] {
+  const [outside = '', inBraces = ''] = clause.split(/[{}]/);
+  const parseList = (list: string, isNamed: boolean): Binding[] =>
+    list.split(',').flatMap((item) => {
+      const text = item.trim().replace(/\s+/g, ' ');
+      const [name = '', local = name] = text.replace(/^type (?!as \S+$)/, '').split(/(?: |(?<=\*))as /);
+      const imported = isNamed || name === '*' ? name : 'default';
+      return text === '' ? [] : [{ imported, local, isType: isTypeOnly || !text.startsWith(name), text }];
+    });
+  return [...parseList(outside, false), ...parseList(inBraces, true)];
+}
