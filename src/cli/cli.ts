@@ -1,7 +1,7 @@
 import { fileTrouble } from '../platform/fs/file-errors.ts';
 import { Refusal } from '../platform/refusal.ts';
 import { endWithReader } from '../terminal/signals.ts';
-import { helpOf, parse, UsageError, type Commands } from '../terminal/usage.ts';
+import { describeUnused, helpOf, parse, UsageError, type Commands } from '../terminal/usage.ts';
 import { refuseLostFlags, withoutStrayQuote, withPlainDashes } from './arguments/shell-repairs.ts';
 import { overview } from './overview.ts';
 
@@ -74,6 +74,8 @@ export async function run([name = 'start', ...rest]: readonly string[]): Promise
   const argv = rest.flatMap(withoutStrayQuote).filter((word) => word !== '--').map(withPlainDashes);
   if (['help', '--help', '-h'].includes(name)) {
     if (Object.hasOwn(COMMANDS, argv[0] ?? '')) return run([argv[0]!, '--help']);
+    const topic = argv.find((word) => !word.startsWith('-'));
+    if (topic !== undefined) process.stderr.write(`Warning: there is no help page for ${JSON.stringify(topic)}${meant(topic)}\n`);
     process.stdout.write(overview());
     return 0;
   }
@@ -90,5 +92,8 @@ export async function run([name = 'start', ...rest]: readonly string[]): Promise
   // The README offers --plain for every command.
   const isAsked = !('plain' in command.flags) && argv.includes('--plain');
   if (isAsked) process.env.ACCESSIBLE = '1';
-  return command.run(parse(command, isAsked ? argv.filter((word) => word !== '--plain') : argv), COMMANDS);
+  const args = parse(command, isAsked ? argv.filter((word) => word !== '--plain') : argv);
+  const warning = describeUnused(command, args);
+  if (warning !== undefined) process.stderr.write(`${warning}\n`);
+  return command.run(args, COMMANDS);
 }

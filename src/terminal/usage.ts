@@ -26,6 +26,8 @@ export interface Command {
   readonly flags: Flags;
   /** Lines at the end of the help. */
   readonly examples?: readonly string[];
+  /** The arguments that have no effect. The default is every positional one, if `usage` shows none. */
+  unused?(args: Arguments): readonly string[];
   /** Answers with the exit code. `commands` are all there are, this one among them. */
   run(args: Arguments, commands: Commands): Promise<number>;
 }
@@ -39,6 +41,8 @@ export type Grammar = Pick<Command, 'name' | 'flags'>;
 /** What stood on the command line. */
 export interface Arguments {
   readonly positionals: readonly string[];
+  /** Flags whose value was replaced by a later one, such as `--seed 1` in `--seed 1 --seed 2`. */
+  readonly overridden?: readonly string[];
   text(flag: string): string | undefined;
   texts(flag: string): readonly string[];
   on(flag: string): boolean;
@@ -54,15 +58,27 @@ export function parse(command: Grammar, argv: readonly string[]): Arguments {
   for (const [name, { type, short, multiple }] of Object.entries(command.flags)) {
     options[name] = { type, ...(short === undefined ? {} : { short }), ...(multiple === undefined ? {} : { multiple }) };
   }
-  const { values, positionals } = parseStrictly(command, argv, options);
+  const { values, positionals, tokens } = parseStrictly(command, argv, options);
+  const given = tokens.filter((token) => token.kind === 'option');
+  const overridden = given.filter(({ name, value }) => typeof values[name] === 'string' && values[name] !== value);
   return {
     positionals,
+    overridden: overridden.map(({ name, value }) => `--${name} ${value}`),
     text: (flag) => values[flag] as string | undefined,
     texts: (flag) => (values[flag] as string[] | undefined) ?? [],
     on: (flag) => values[flag] === true,
     wholeNumber: (flag, least, most) => (values[flag] === undefined ? undefined : wholeNumberOf(flag, values[flag] as string, least, most)),
     wholeNumbers: (flag, least, most) => ((values[flag] as string[] | undefined) ?? []).map((text) => wholeNumberOf(flag, text, least, most)),
   };
+}
+
+/** A warning that names the arguments which have no effect, if there are any. */
+export function describeUnused(command: Command, args: Arguments): string | undefined {
+  const takesPositionals = command.usage.replace('[flags]', '').trim() !== '';
+  const unused = [...(command.unused?.(args) ?? (takesPositionals ? [] : args.positionals)), ...(args.overridden ?? [])];
+  if (unused.length === 0) return undefined;
+  const names = unused.map((word) => JSON.stringify(word)).join(', ');
+  return `Warning: ${command.name} ignores ${names}; see node rumor ${command.name} --help`;
 }
 
 function wholeNumberOf(flag: string, text: string, least: number, most: number): number {
@@ -73,7 +89,7 @@ function wholeNumberOf(flag: string, text: string, least: number, most: number):
 
 function parseStrictly(command: Grammar, argv: readonly string[], options: NonNullable<ParseArgsConfig['options']>) {
   try {
-    return parseArgs({ args: [...argv], options, allowPositionals: true, strict: true });
+    return parseArgs({ args: [...argv], options, allowPositionals: true, strict: true, tokens: true });
   } catch (error) {
     const code = (error as { code?: string }).code ?? '';
     if (!code.startsWith('ERR_PARSE_ARGS')) throw error;

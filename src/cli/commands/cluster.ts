@@ -41,6 +41,8 @@ export const cluster: Command = {
   name: 'cluster',
   summary: 'Run step 08 as real processes that gossip over UDP, on one machine or several.',
   usage: '[flags]',
+  // A positional argument is an error here, which the settings report.
+  unused: () => [],
   flags: {
     code: codeFlag,
     with: { type: 'string', value: 'FOLDER:N', help: 'run the code in FOLDER on the last N members, for example solutions:4' },
