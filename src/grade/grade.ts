@@ -5,7 +5,7 @@ import { findPeople, type Found, type Submission } from './submissions/take-in.t
 import { judge, openBench, type Bench } from './scoring/judge.ts';
 import { inLanes } from './scoring/lanes.ts';
 import type { Report, Shard } from './report/report.ts';
-import type { SubmissionResult } from './result.ts';
+import { noteFields, type SubmissionResult } from './result.ts';
 import type { Store } from './scoring/result-cache.ts';
 import { findTwins } from './scoring/same-files.ts';
 import { findPossibleDuplicates } from './submissions/possible-duplicates.ts';
@@ -41,8 +41,10 @@ export async function grade({ handed, steps = REQUIRED_STEPS, jobs, store, shard
   const named = withOwnNames(inOrder(rows));
   const doubts = findPossibleDuplicates(named);
   const results = named.flatMap(({ name, graded }, row) => {
-    const note = [doubts.get(name), graded?.note].filter(Boolean).join('; ') || undefined;
-    return graded === undefined ? [] : [{ ...graded, name, note, row }];
+    if (graded === undefined) return [];
+    const doubt = doubts.get(name);
+    const notes = [...(doubt === undefined ? [] : [{ text: doubt }]), ...(graded.notes ?? [])];
+    return [{ ...graded, name, ...noteFields(notes), row }];
   });
   return { steps, results, passedOver: passedOver.sort(), twins: findTwins(steps, results, bench.solutions), ...(shard.of === 1 ? {} : { shard }) };
 }

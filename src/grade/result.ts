@@ -60,6 +60,16 @@ export interface StepResult {
   readonly reference: Marked;
 }
 
+/** A remark about a submission. The instructor's reports and the student's feedback are both made from these. */
+export interface Note {
+  /** For the instructor. */
+  readonly text: string;
+  /** The same fact, addressed to the student. Absent if it concerns other students, or the feedback states it anyway. */
+  readonly feedback?: string;
+  /** The steps that it is about. Absent if it is about the whole submission. */
+  readonly steps?: readonly number[];
+}
+
 export interface SubmissionResult {
   readonly name: string;
   readonly path: string;
@@ -70,8 +80,10 @@ export interface SubmissionResult {
   readonly time?: string;
   /** Why it could not be graded at all. */
   readonly problem?: string;
-  /** What whoever reads the row should know. */
+  /** The text of all notes, joined. */
   readonly note?: string;
+  /** Reports from earlier releases have only `note`. */
+  readonly notes?: readonly Note[];
   readonly steps: readonly StepResult[];
   readonly points: { readonly own: number; readonly reference: number };
   /**
@@ -84,6 +96,11 @@ export interface SubmissionResult {
   readonly row?: number;
   /** What their files say, without comments and white space, as a few letters by step folder: for who handed in the same. */
   readonly fingerprints?: Readonly<Record<string, string>>;
+}
+
+/** The two fields of a result that hold its notes. */
+export function noteFields(notes: readonly Note[]): Pick<SubmissionResult, 'note' | 'notes'> {
+  return notes.length === 0 ? { note: undefined } : { note: notes.map(({ text }) => text).join('; '), notes };
 }
 
 /** What a step is worth. */

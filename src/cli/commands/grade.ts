@@ -12,14 +12,13 @@ import { mergeShards } from '../../grade/report/merge-shards.ts';
 import { renderCsv } from '../../grade/report/csv.ts';
 import { feedbackFiles, renderFeedback } from '../../grade/report/feedback.ts';
 import type { SubmissionResult } from '../../grade/result.ts';
-import { zip } from '../../platform/fs/zip-writer.ts';
-import { plural } from '../../terminal/line.ts';
+import { describeUndelivered, writeFeedback, ZIP } from '../../grade/report/deliver-feedback.ts';
 import { renderHtml } from '../../grade/report/html.ts';
 import { renderJson } from '../../grade/report/json.ts';
 import { renderJunit } from '../../grade/report/junit.ts';
 import { mostPoints, type Report, type Shard } from '../../grade/report/report.ts';
 import { renderTable } from '../../grade/report/table.ts';
-import { fill, describeFillResult } from '../../grade/gradebook/fill-gradebook.ts';
+import { fill, describeFillResult, scaleGrade, type FillResult, type Grade, type GradebookRow } from '../../grade/gradebook/fill-gradebook.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
 import { checkWalls, endCells, isNetworkClosed, limitCellMemory } from '../../grade/sandbox/isolation.ts';
 import { formatStepRanges, parseStepRanges } from '../../grade/step-ranges.ts';
@@ -41,12 +40,13 @@ export const grade: Command = {
     steps: { type: 'string', value: 'LIST', help: `steps to grade, such as 1-5 (default: ${formatStepRanges(REQUIRED_STEPS)}, the required steps)` },
     into: { type: 'string', value: 'FILE', help: 'write the scores into a gradebook exported from Moodle or Canvas' },
     column: { type: 'string', value: 'NAME', help: 'with --into: the start of the column name, if there are several columns' },
-    'out-of': { type: 'string', value: 'N', help: "with --into: scale to this maximum instead of the gradebook's" },
+    'out-of': { type: 'string', value: 'N', help: "with --into or --feedback: scale to this maximum instead of the gradebook's" },
     feedback: {
       type: 'string',
       value: 'PATH',
       help: "write a file per student to a folder or .zip; with --into, also fill Moodle's comments",
     },
+    tests: { type: 'boolean', help: 'list every test, and whether it counts toward the points' },
     html: { type: 'string', value: 'FILE', help: 'write an HTML report that shows where learners are stuck' },
     csv: { type: 'string', value: 'FILE', help: 'write a CSV file with one row per submission' },
     junit: { type: 'string', value: 'FILE', help: 'write JUnit XML for CI servers' },
@@ -59,6 +59,10 @@ export const grade: Command = {
     fresh: { type: 'boolean', help: 'ignore cached results' },
   },
   examples: ['node rumor grade submissions --steps 1-5', 'node rumor grade export.zip --steps 1-5 --into grades.csv', 'node rumor grade --merge part-*.json --html class.html'],
+  unused: (args) => [
+    ...(args.on('merge') ? ['steps', 'jobs', 'shard', 'fresh'] : []),
+    ...(args.on('json') ? ['tests'] : []),
+  ].filter((flag) => args.on(flag) || args.text(flag) !== undefined).map((flag) => `--${flag}`),
   async run(args) {
     const { sheet, threshold, report } = await withGradescopeFallback(args, async () => {
       validateCourse(ROOT);
@@ -73,9 +77,10 @@ export const grade: Command = {
     writeReport(args, 'junit', () => renderJunit(report));
     writeReport(args, 'html', () => renderHtml(report));
     if (args.on('json')) process.stdout.write(renderJson(report));
-    else displayOf({ plain: true }).print(renderTable(report));
-    writeFeedback(args, report);
-    const isEntered = sheet === undefined || fillGradebook(args, sheet.file, sheet.bytes, report);
+    else displayOf({ plain: true }).print(renderTable(report, args.on('tests')));
+    const gradebook = sheet && fillGradebook(args, sheet.file, sheet.bytes, report);
+    deliverFeedback(args, report, gradebook);
+    const isEntered = gradebook === undefined || gradebook.count > 0;
     const isPassed = threshold === undefined || meetsThreshold(report, threshold);
     return isEntered && isPassed && report.results.every(({ problem }) => problem === undefined) ? 0 : 1;
   },
@@ -100,8 +105,6 @@ function writeGradescope(args: Arguments, text: () => string): void {
   if (file !== undefined) replaceFile(file, text());
 }
 
-const ZIP = /\.zip$/i;
-
 function checkFeedbackPath(args: Arguments): void {
   const path = args.text('feedback');
   if (path === undefined) return;
@@ -116,18 +119,16 @@ function checkFeedbackPath(args: Arguments): void {
   }
 }
 
-/** Earlier files are backed up, because the instructor may have added comments to them. */
-function writeFeedback(args: Arguments, report: Report): void {
+function deliverFeedback(args: Arguments, report: Report, gradebook?: FillResult): void {
   const path = args.text('feedback');
   if (path === undefined) return;
-  const files = feedbackFiles(report);
-  const written = writing('--feedback', () => {
-    if (ZIP.test(path)) return [writeWithBackup(path, Buffer.concat([...zip(files)]))];
-    return files.map(({ name, bytes }) => writeWithBackup(join(path, name), Buffer.from(bytes)));
-  });
-  process.stderr.write(`\n${path}: wrote ${plural(files.length, 'feedback file')}.\n`);
-  const backups = written.filter((backup) => backup !== undefined);
-  if (backups.length > 0) process.stderr.write(`The previous feedback was saved as ${backups.join('; ')}.\n`);
+  const outOf = pointsFlag(args, 'out-of') ?? gradebook?.outOf;
+  // The instructor enters an unmatched submission by hand, on the same scale.
+  const rowOf = (result: SubmissionResult): GradebookRow | undefined =>
+    gradebook?.rows.get(result) ?? (outOf === undefined || result.total === null ? undefined : { grade: scaleGrade(result.total, mostPoints(report), outOf) });
+  const files = feedbackFiles(report, rowOf);
+  const lines = [...writing('--feedback', () => writeFeedback(path, files)), ...describeUndelivered(files, gradebook)];
+  process.stderr.write(`\n${lines.join('\n')}\n`);
 }
 
 function describeComments(column: string | undefined): string {
@@ -135,16 +136,15 @@ function describeComments(column: string | undefined): string {
   return 'The gradebook has no Moodle "Feedback comments" column, so the feedback is only in the files.';
 }
 
-/** Returns whether any row was filled in. */
-function fillGradebook(args: Arguments, file: string, bytes: Buffer, report: Report): boolean {
+function fillGradebook(args: Arguments, file: string, bytes: Buffer, report: Report): FillResult {
   const most = mostPoints(report);
   const wantsFeedback = args.text('feedback') !== undefined;
-  const feedbackOf = wantsFeedback ? (result: SubmissionResult): string => renderFeedback(result, report) : undefined;
+  const feedbackOf = wantsFeedback ? (result: SubmissionResult, grade: Grade): string => renderFeedback(result, report, grade) : undefined;
   const filled = fill(bytes, report.results, most, args.text('column'), pointsFlag(args, 'out-of'), feedbackOf);
   const earlier = filled.count === 0 ? undefined : writing('--into', () => writeWithBackup(file, filled.bytes));
   process.stderr.write(`${describeFillResult(filled, file, earlier, most).join('\n')}\n`);
   if (wantsFeedback && filled.count > 0) process.stderr.write(`${describeComments(filled.feedbackColumn)}\n`);
-  return filled.count > 0;
+  return filled;
 }
 
 function meetsThreshold({ results }: Report, threshold: number): boolean {
@@ -216,7 +216,7 @@ function sheetOf(args: Arguments): { readonly file: string; readonly bytes: Buff
   const file = args.text('into');
   if (file === undefined) {
     if (args.text('column') !== undefined) throw new UsageError('--column needs --into FILE');
-    if (args.text('out-of') !== undefined) throw new UsageError('--out-of needs --into FILE');
+    if (pointsFlag(args, 'out-of') !== undefined && args.text('feedback') === undefined) throw new UsageError('--out-of needs --into FILE or --feedback PATH');
     return undefined;
   }
   if (args.text('shard') !== undefined) throw new UsageError('--into needs results for the whole class; use it with --merge, not --shard');

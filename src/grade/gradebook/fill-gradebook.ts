@@ -9,10 +9,26 @@ import { matchRows } from './match-rows.ts';
 import { withFeedback } from './moodle-comment.ts';
 import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
 
+/** A total as the gradebook shows it. */
+export interface Grade {
+  readonly score: string;
+  readonly outOf: number;
+}
+
+/** What the gradebook has for a submission that matches one of its rows. */
+export interface GradebookRow {
+  /** Absent if the cell was left unchanged. */
+  readonly grade?: Grade;
+  /** The participant number, if this is a Moodle worksheet and the submission is one participant's. */
+  readonly moodleId?: string;
+}
+
 /** The updated gradebook, and the learners whose points could not be entered. */
 export interface FillResult {
   readonly bytes: Buffer;
   readonly count: number;
+  readonly rows: ReadonlyMap<SubmissionResult, GradebookRow>;
+  readonly isMoodle: boolean;
   /** The title of the column that received the points. */
   readonly column: string;
   /** The title of the column that received the feedback, if any did. */
@@ -56,7 +72,7 @@ export function fill(
   maxPoints: number,
   columnPrefix?: string,
   maximum?: number,
-  feedbackOf?: (result: SubmissionResult) => string,
+  feedbackOf?: (result: SubmissionResult, grade: Grade) => string,
 ): FillResult {
   if (WORKBOOK_SIGNATURES.includes(bytes.toString('hex', 0, 4)))
     throw new UsageError('--into: workbooks and archives are not supported; save the gradebook as CSV');
@@ -76,6 +92,7 @@ export function fill(
   const texts = new Map<Cell, string>();
   const comments = new Map<Cell, string>();
   const [absent, skipped, replaced]: [string[], string[], string[]] = [[], [], []];
+  const grades = new Map<SubmissionResult, Grade>();
   let outOf: number | undefined;
   for (const row of rows) {
     const result = matches.rows.get(row);
@@ -91,14 +108,25 @@ export function fill(
       skipped.push(`${name} (the gradebook says ${previous})`);
     else {
       if (rowMaximum !== maxPoints) outOf = rowMaximum;
-      texts.set(cell, formatPoints((result.total / maxPoints) * rowMaximum, usesDecimalComma));
-      const isChanged = !NO_SCORE.test(previous) && !isSameScore(previous, texts.get(cell)!);
+      const grade = scaleGrade(result.total, maxPoints, rowMaximum, usesDecimalComma);
+      texts.set(cell, grade.score);
+      grades.set(result, grade);
+      const isChanged = !NO_SCORE.test(previous) && !isSameScore(previous, grade.score);
       if (isChanged) replaced.push(`${name} (${cell.text})`);
       const comment = feedback === undefined ? undefined : row[feedback];
-      if (comment && feedbackOf) comments.set(comment, withFeedback(comment.text, feedbackOf(result)));
+      if (comment && feedbackOf) comments.set(comment, withFeedback(comment.text, feedbackOf(result, grade)));
     }
   }
+  const idColumn = columns.internal?.system === 'moodle' ? columns.internal.column : undefined;
+  const matched = new Map<SubmissionResult, GradebookRow>();
+  for (const [row, result] of matches.rows) {
+    // A group's submission matches several rows, and one file name cannot address them all.
+    const id = idColumn === undefined || matched.has(result) ? undefined : /\d+/.exec(row[idColumn]?.text ?? '')?.[0];
+    matched.set(result, { grade: grades.get(result), moodleId: id });
+  }
   return {
+    rows: matched,
+    isMoodle: idColumn !== undefined,
     bytes: table.replaceCells(new Map([...texts, ...comments])),
     count: texts.size,
     column: columns.title,
@@ -152,9 +180,9 @@ function parsePositive(text: string | undefined): number | undefined {
 }
 
 /** Rounds to two decimals, the precision that an LMS keeps. */
-function formatPoints(points: number, usesDecimalComma: boolean): string {
-  const text = String(Math.round(100 * points) / 100);
-  return usesDecimalComma ? text.replace('.', ',') : text;
+export function scaleGrade(total: number, maxPoints: number, outOf: number, usesDecimalComma = false): Grade {
+  const score = String(Math.round(100 * ((total / maxPoints) * outOf)) / 100);
+  return { score: usesDecimalComma ? score.replace('.', ',') : score, outOf };
 }
 
 /** The summary for the instructor to read before uploading the gradebook. */

@@ -3,7 +3,7 @@ import { ALL_STEPS, dependenciesOf, fileOf, labelOf, type Step } from '../../cou
 import { testProblems } from '../../course/content/test-files.ts';
 import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { BASELINE_RULE, explainTests, listTests } from '../report/explain-score.ts';
+import { explainTests, listTests, POINTS_RULE } from '../report/explain-score.ts';
 import { countedRun, isDoneHere, POINTS, pointsOf, sum, type StepResult, type SubmissionResult } from '../result.ts';
 import { addBaselines, judge, setUp } from '../scoring/judge.ts';
 import type { Store } from '../scoring/result-cache.ts';
@@ -60,7 +60,7 @@ export async function previewScore(
   lines.push('', `Total: ${total}. Your instructor decides which steps count.`);
   if (isBlocked)
     lines.push('Your instructor also tests each step on the reference solutions, so a correct step earns full points.');
-  if (isPartial) lines.push(BASELINE_RULE);
+  if (isPartial) lines.push(POINTS_RULE);
   if (isPartial && !showTests) lines.push('To see which tests count, add --tests.');
   if (note !== undefined) lines.push('', `Your instructor will see this note: ${note}.`);
   return lines;

@@ -1,23 +1,31 @@
-/** How a step's tests become its points, in the same words for the learner's preview and every report. */
+/** How a step's tests become its points. */
 import { countedRun, POINTS, type Marked, type StepResult, type TestResult } from '../result.ts';
 import type { Report } from './report.ts';
 
 export const BASELINE_RULE =
   'Baseline tests also pass for code that does nothing, so points start once you pass more tests than that.';
 
-/** For example, `9 of 15 tests pass; beyond the baseline of 5, that is 4 of 10`. */
-export function explainTests({ required, tests, criteria }: Marked): string {
-  const { passed, of, baseline } = criteria ?? { ...required, baseline: tests.filter((test) => test.baseline).length };
-  let summary = `${required.passed} of ${required.of} tests pass`;
-  if (of !== required.of) summary += `, which meets ${passed} of ${of} criteria`;
-  if (baseline === 0 || passed === of) return summary;
-  const earned = Math.max(0, passed - baseline);
-  return `${summary}; beyond the baseline of ${baseline}, that is ${earned} of ${of - baseline}`;
+/** For students, who need the reason but not the arithmetic. */
+export const POINTS_RULE = 'Some tests pass even for code that does nothing, so not every passing test earns points.';
+
+/** For example, `9 of 15 tests pass`. */
+export function explainTests({ required }: Marked): string {
+  return `${required.passed} of ${required.of} tests pass`;
 }
 
+/** For the instructor's reports: `9 of 15 tests pass; beyond the baseline of 5, that is 4 of 10: 4 of 10 points`. */
 export function explainScore(step: StepResult): string {
   const run = countedRun(step);
-  return `${explainTests(run)}: ${run.points} of ${POINTS} points`;
+  const { passed, of, baseline } = run.criteria ?? {
+    ...run.required,
+    baseline: run.tests.filter((test) => test.baseline).length,
+  };
+  let summary = explainTests(run);
+  if (of !== run.required.of) summary += `, which meets ${passed} of ${of} criteria`;
+  if (baseline > 0 && passed < of) {
+    summary += `; beyond the baseline of ${baseline}, that is ${Math.max(0, passed - baseline)} of ${of - baseline}`;
+  }
+  return `${summary}: ${run.points} of ${POINTS} points`;
 }
 
 function roleOf({ further, baseline, unscored }: TestResult): 'bonus' | 'unscored' | 'baseline' | 'counts' {

@@ -1,13 +1,17 @@
-/**
- * Feedback for one student. It leaves out the report's notes, problems and paths, which are written for the instructor
- * and can name other students.
- */
+/** Feedback for one student: what the instructor's table says about their work, and nothing about other students. */
 import { labelOf } from '../../course/content/steps.ts';
 import type { ZipEntry } from '../../platform/fs/zip-writer.ts';
-import { countedRun, POINTS, pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
-import { BASELINE_RULE, explainTests, isPartial } from './explain-score.ts';
-import { failureOf, mostPoints, type Report } from './report.ts';
+import { wrap } from '../../terminal/wrap.ts';
+import type { Grade, GradebookRow } from '../gradebook/fill-gradebook.ts';
+import { countedRun, POINTS, pointsOf, type Marked, type StepResult, type SubmissionResult } from '../result.ts';
+import { explainTests, isPartial, POINTS_RULE } from './explain-score.ts';
+import { failureOf, mostPoints, submittedAt, type Report } from './report.ts';
 
+/** Every feedback file begins with this, which tells it from the instructor's own files. */
+export const FEEDBACK_TITLE = 'Rumor Has It: feedback for ';
+
+/** Moodle shows the comment as preformatted text, which does not wrap by itself. */
+const NOTE_COLUMNS = 90;
 const MANUAL = 'needs grading by your instructor';
 /** At four bytes per character, a file name stays below the usual limit of 255 bytes. */
 const MAX_NAME_LENGTH = 48;
@@ -17,52 +21,111 @@ const NOT_ATTEMPTED: Partial<Record<StepResult['state'], string>> = {
   'caught-up': 'You caught up with the reference solution, which earns no points.',
 };
 
-/** Plain text, without the student's name. */
-export function renderFeedback({ total, problem, steps }: SubmissionResult, report: Pick<Report, 'steps'>): string {
-  if (problem !== undefined) return 'Your submission could not be graded automatically. Please ask your instructor.';
-  const paragraphs = [`Total: ${total === null ? MANUAL : `${total} of ${mostPoints(report)} points`}`];
+/** Plain text, without the student's name. `grade` is the total as the gradebook shows it. */
+export function renderFeedback(result: SubmissionResult, report: Pick<Report, 'steps'>, grade?: Grade): string {
+  const { problem, steps } = result;
+  const time = submittedAt(result);
+  const about = [...(time === '' ? [] : [`Submitted: ${time}`]), ...notesOn(result)];
+  if (problem !== undefined) {
+    return [`Your submission could not be graded: ${problem}.`, 'Please ask your instructor.', ...about].join('\n');
+  }
+  const paragraphs = [[describeTotal(result, mostPoints(report), grade), ...about].join('\n')];
   for (const [index, step] of steps.entries()) {
     const points = pointsOf(step);
-    const title = `Step ${labelOf(step.step)}, ${report.steps[index]!.title}`;
-    if (points === null) paragraphs.push(`${title}: ${MANUAL}`);
-    else paragraphs.push(`${title}: ${points} of ${POINTS} points\n${indent(detailsOf(step).join('\n'))}`);
+    const score = points === null ? MANUAL : `${points} of ${POINTS} points`;
+    const title = `Step ${labelOf(step.step)}, ${report.steps[index]!.title}: ${score}`;
+    paragraphs.push([title, ...stepFeedback(result, step).map(indent)].join('\n'));
   }
-  if (steps.some(isPartial)) paragraphs.push(BASELINE_RULE);
+  if (steps.some(isPartial)) paragraphs.push(POINTS_RULE);
   return paragraphs.join('\n\n');
 }
 
+/** The steps that a feedback text is about, which identify its assignment. */
+export function stepsIn(feedback: string): string {
+  return (feedback.match(/^Step \d\d(?=, )/gm) ?? []).join();
+}
+
+function describeTotal({ total }: SubmissionResult, most: number, grade?: Grade): string {
+  if (total === null) return `Total: ${MANUAL}`;
+  const points = `${total} of ${most} points`;
+  if (grade === undefined || grade.outOf === most) return `Total: ${points}`;
+  return `Grade: ${grade.score} out of ${grade.outOf} (${points})`;
+}
+
+/** The student's notes on one step, or else on the whole submission. */
+export function notesOn({ notes = [] }: SubmissionResult, step?: StepResult): string[] {
+  return notes
+    .filter(({ steps }) => (step === undefined ? steps === undefined : steps?.includes(step.step)))
+    .flatMap(({ feedback }) => (feedback === undefined ? [] : wrap(feedback, NOTE_COLUMNS)));
+}
+
+/** Why a step earned its points. The notes come first, because they can say which code the rest is about. */
+export function stepFeedback(result: SubmissionResult, step: StepResult): string[] {
+  return [...notesOn(result, step), ...detailsOf(step)];
+}
+
 function detailsOf(step: StepResult): string[] {
+  const run = countedRun(step);
+  if (step.state === 'unread') return [`${run.trouble?.message ?? 'The file cannot be read'}.`];
   const reason = NOT_ATTEMPTED[step.state];
   if (reason !== undefined) return [reason];
-  const run = countedRun(step);
-  if (run.refusal !== undefined) return [`The grader rejected this code: ${run.refusal}`];
-  const lines = [`${explainTests(run)}.`];
-  const isOnReference = run !== step.own;
-  if (isOnReference) lines.push('This step was graded on the solutions of the earlier steps, where it scores higher.');
+  const refusal = step.own.refusal ?? step.reference.refusal;
+  const lines = refusal === undefined ? [] : [`The grader rejected this code: ${refusal}`];
+  if (run.refusal !== undefined) return lines;
+  const { passed, of } = run.further;
+  const bonusPassed = Math.max(passed, step.own.further.passed, step.reference.further.passed);
+  lines.push(
+    `${explainTests(run)}.${bonusPassed > 0 ? ` Bonus tests, which earn no points: ${bonusPassed} of ${of}.` : ''}`,
+  );
+  if (run === step.own) return [...lines, ...describeFailure('First failure', run, '')];
+  return [
+    ...lines,
+    // A line number in a reference solution would point to the wrong line of the student's file.
+    ...describeFailure('First failure', run, step.folder),
+    'This step was graded on the solutions of the earlier steps, where it scores higher.',
+    ...(failureOf(step.own)?.text === failureOf(run)?.text
+      ? []
+      : describeFailure('On your own earlier steps, it fails', step.own, '')),
+  ];
+}
+
+/** The failure's location is given only if it is in `folder`. */
+function describeFailure(label: string, run: Marked, folder: string): string[] {
   const failure = failureOf(run);
-  if (failure === undefined) return lines;
+  if (failure === undefined) return [];
   const [title, ...explanation] = failure.text.split('\n');
-  lines.push(`First failure: ${title}`, ...explanation.map(indent));
-  // A line number in a reference solution would point to the wrong line of the student's file.
-  const { place } = failure;
-  if (place !== undefined && (!isOnReference || place.startsWith(step.folder))) lines.push(indent(`at steps/${place}`));
-  return lines;
+  if (failure.place?.startsWith(folder)) explanation.push(`at steps/${failure.place}`);
+  return [`${label}: ${title}`, ...explanation.map(indent)];
 }
 
 function indent(text: string): string {
   return text.replace(/^(?=.)/gm, '  ');
 }
 
+export interface FeedbackFile extends ZipEntry {
+  readonly result: SubmissionResult;
+  /** Whether Moodle's upload can tell from the file's name whom it is for. */
+  readonly hasMoodleId: boolean;
+}
+
 /** One file per submission, with names that differ even where the file system ignores letter case. */
-export function feedbackFiles(report: Pick<Report, 'steps' | 'results'>): ZipEntry[] {
+export function feedbackFiles(
+  report: Pick<Report, 'steps' | 'results'>,
+  rowOf: (result: SubmissionResult) => GradebookRow | undefined = () => undefined,
+): FeedbackFile[] {
   const taken = new Set<string>();
   return report.results.map((result) => {
-    const stem = fileStem(result);
+    const row = rowOf(result);
+    // Work that came by email has no ID of its own, but the worksheet has the student's.
+    const id = result.system === 'moodle' && /^\d+$/.test(result.id ?? '') ? result.id : row?.moodleId;
+    // Beside other inputs, the report puts the export's name before the student's.
+    const student = result.system === undefined ? result.name : result.name.split('/').at(-1)!;
+    const stem = fileStem(student, id);
     let name = `${stem}.txt`;
     for (let count = 2; taken.has(name.toLowerCase()); count++) name = `${stem}-${count}.txt`;
     taken.add(name.toLowerCase());
-    const text = `Rumor Has It: feedback for ${result.name}\n\n${renderFeedback(result, report)}\n`;
-    return { name, bytes: Buffer.from(text) };
+    const text = `${FEEDBACK_TITLE}${student}\n\n${renderFeedback(result, report, row?.grade)}\n`;
+    return { name, bytes: Buffer.from(text), result, hasMoodleId: id !== undefined };
   });
 }
 
@@ -70,9 +133,8 @@ export function feedbackFiles(report: Pick<Report, 'steps' | 'results'>): ZipEnt
  * Moodle splits a file name at its underscores, and delivers the file to the ID in the second part. The student's name
  * must therefore have no underscore. It also skips names that start with a period or a tilde.
  */
-function fileStem({ name, system, id }: SubmissionResult): string {
+function fileStem(name: string, moodleId?: string): string {
   const words = name.normalize('NFC').replace(/[^\p{L}\p{M}\p{N}()-]+/gu, ' ');
   const safeName = Array.from(words).slice(0, MAX_NAME_LENGTH).join('').trim() || 'student';
-  const isFromMoodle = system === 'moodle' && /^\d+$/.test(id ?? '');
-  return isFromMoodle ? `${safeName}_${id}_assignsubmission_file_feedback` : `${safeName}-feedback`;
+  return moodleId === undefined ? `${safeName}-feedback` : `${safeName}_${moodleId}_assignsubmission_file_feedback`;
 }

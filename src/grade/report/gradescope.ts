@@ -1,7 +1,8 @@
 import { UsageError } from '../../terminal/usage.ts';
-import { countedRun, POINTS, pointsOf, sum, type StepResult } from '../result.ts';
-import { BASELINE_RULE, explainScore, listTests } from './explain-score.ts';
-import { notesOf, type Report } from './report.ts';
+import { countedRun, POINTS, pointsOf, sum, type StepResult, type SubmissionResult } from '../result.ts';
+import { isPartial, listTests, POINTS_RULE } from './explain-score.ts';
+import { notesOn, stepFeedback } from './feedback.ts';
+import type { Report } from './report.ts';
 
 /** Gradescope's `results.json` for one submission, with one test per step. Output is shown as plain text. */
 export function renderGradescope({ results, steps }: Report): string {
@@ -14,13 +15,13 @@ export function renderGradescope({ results, steps }: Report): string {
     name: steps[i]!.title,
     score: pointsOf(step) ?? 0,
     max_score: POINTS,
-    output: feedbackFor(step),
+    output: feedbackFor(result, step),
     output_format: 'text',
   }));
   const report = {
     score: sum(tests.map(({ score }) => score)),
     execution_time: Math.ceil(result.seconds),
-    output: [result.problem ?? [], notesOf(result), BASELINE_RULE].flat().join('\n'),
+    output: [result.problem ?? [], notesOn(result), result.steps.some(isPartial) ? POINTS_RULE : []].flat().join('\n'),
     output_format: 'text',
     tests,
   };
@@ -33,12 +34,8 @@ export function renderGradescopeFailure(reason: string): string {
   return `${JSON.stringify({ score: 0, output, output_format: 'text', tests: [] }, null, 2)}\n`;
 }
 
-function feedbackFor(step: StepResult): string {
-  const { tests, refusal, trouble } = countedRun(step);
-  const failure = tests.find(({ passed, further }) => !passed && !further);
-  const summary = pointsOf(step) === null ? 'This step needs manual grading.' : `${explainScore(step)}.`;
-  const reason =
-    refusal ?? trouble?.message ?? (failure && `First failure: ${failure.title}\n${failure.message ?? ''}`);
+function feedbackFor(result: SubmissionResult, step: StepResult): string {
+  const summary = pointsOf(step) === null ? ['This step needs manual grading.'] : [];
   const list = step.state === 'graded' ? ['', ...listTests(countedRun(step))] : [];
-  return [summary, reason ?? [], list].flat().join('\n');
+  return [...summary, ...stepFeedback(result, step), ...list].join('\n');
 }

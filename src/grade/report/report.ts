@@ -54,6 +54,11 @@ export function failureOf({ trouble, tests }: Marked): { readonly text: string; 
   return { text: [test.title, ...(test.message === undefined ? [] : [test.message])].join('\n'), place: test.place };
 }
 
+/** Only an LMS knows when work was submitted. */
+export function submittedAt({ system, time }: SubmissionResult): string {
+  return system === undefined ? '' : (time ?? '');
+}
+
 /** The further tasks that are their own. */
 export function furtherOf({ steps }: SubmissionResult): Share {
   const shares = steps.map(({ state, own, reference }) => ({ of: own.further.of, passed: state === 'caught-up' ? 0 : Math.max(own.further.passed, reference.further.passed) }));
@@ -61,11 +66,11 @@ export function furtherOf({ steps }: SubmissionResult): Share {
 }
 
 /** What whoever enters the points should know of this row first. */
-export function notesOf({ note, problem, steps }: SubmissionResult): string[] {
+export function notesOf({ note, notes, problem, steps }: SubmissionResult): string[] {
   const caughtUp = steps.filter(({ state }) => state === 'caught-up').map(({ folder }) => folder.slice(0, 2));
   const unread = problem === undefined ? steps.filter((step) => pointsOf(step) === null).map(({ folder }) => folder.slice(0, 2)) : [];
   return [
-    ...(note === undefined ? [] : [note]),
+    ...(notes?.map(({ text }) => text) ?? (note === undefined ? [] : [note])),
     ...(caughtUp.length === 0 ? [] : [`caught up in ${caughtUp.join(', ')}`]),
     ...(unread.length === 0 ? [] : [`${unread.join(', ')} cannot be read, so assign the points manually`]),
   ];

@@ -1,14 +1,14 @@
 import { line, type Line } from '../../terminal/line.ts';
 import { columnsOf, padTo } from '../../terminal/width.ts';
-import { pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
+import { countedRun, pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
 import type { Twins } from '../scoring/same-files.ts';
-import { BASELINE_RULE, baselineTests, partialScores } from './explain-score.ts';
-import { furtherOf, mostPoints, notesOf, worthTelling, type Report } from './report.ts';
+import { BASELINE_RULE, explainScore, isPartial, listTests } from './explain-score.ts';
+import { furtherOf, mostPoints, notesOf, submittedAt, worthTelling, type Report } from './report.ts';
 
 const MOST_LINES = 5;
 
-/** A row for each person, then the first failure of each, then who handed in the same. */
-export function renderTable(report: Report): Line[] {
+/** A row for each person, then the first failure of each, then who handed in the same. `showTests` adds every test. */
+export function renderTable(report: Report, showTests = false): Line[] {
   const { results, steps, passedOver = [] } = report;
   const areNamed = results.some(({ id }) => id !== undefined);
   const areTimed = areNamed && results.some((result) => submittedAt(result) !== '');
@@ -20,26 +20,42 @@ export function renderTable(report: Report): Line[] {
     line(row(head), 'bold'),
     ...rows.map((cells) => line(row(cells), cells.at(-1) === '' ? 'plain' : 'infective')),
     [],
-    line(`Points out of ${mostPoints(report)}. c caught up (reference solution); - missing; = unchanged starter; ! refused; ? cannot be read.`),
+    line(legend(report)),
     ...(passedOver.length === 0 ? [] : [line(`Skipped (not submissions): ${passedOver.map(listed).join(', ')}`)]),
     ...notes(report),
     ...failures(report),
     ...twins(report),
-    ...scoring(report),
+    ...(showTests ? allTests(report) : testCounts(report)),
   ];
 }
 
-function scoring(report: Report): Line[] {
-  const partial = report.results.flatMap(({ name, steps }) => partialScores(steps).map((score) => line(`  ${listed(name)}, ${score}`)));
-  if (partial.length === 0) return [];
-  const baseline = baselineTests(report).map((title) => line(`  ${title}`));
-  const rule = baseline.length === 0 ? [] : [[], line(BASELINE_RULE), ...baseline];
-  return [[], line('Partial scores:'), ...partial, ...rule];
+const MEANINGS = { c: 'caught up (reference solution)', '-': 'missing', '=': 'unchanged starter', '!': 'refused', '?': 'cannot be read' };
+
+/** Explains only the symbols that the table uses. */
+function legend(report: Report): string {
+  const cells = new Set(report.results.flatMap(cellsOf));
+  const used = Object.entries(MEANINGS).filter(([symbol]) => cells.has(symbol)).map((entry) => entry.join(' '));
+  return `Points out of ${mostPoints(report)}.${used.length === 0 ? '' : ` ${used.join('; ')}.`}`;
 }
 
-/** Only an LMS knows when work was submitted. */
-function submittedAt({ system, time }: SubmissionResult): string {
-  return system === undefined ? '' : (time ?? '');
+function testCounts({ results }: Report): Line[] {
+  const rows = results.flatMap(({ name, steps }) => {
+    const counts = steps.filter(isPartial).map((step) => {
+      const { passed, of } = countedRun(step).required;
+      return `${passed} of ${of} in ${step.folder.slice(0, 2)}`;
+    });
+    return counts.length === 0 ? [] : [line(`  ${listed(name)}: ${counts.join(', ')}`)];
+  });
+  return rows.length === 0 ? [] : [[], line('Tests passed in unfinished steps (--tests shows which ones earn points):'), ...rows];
+}
+
+function allTests({ results }: Report): Line[] {
+  const lists = results.flatMap(({ name, steps }) =>
+    steps
+      .filter(({ state }) => state === 'graded')
+      .flatMap((step) => [[], line(`${name}, ${step.folder}: ${explainScore(step)}`, 'bold'), ...listTests(countedRun(step)).map((test) => line(`  ${test}`))]),
+  );
+  return lists.length === 0 ? [] : [...lists, [], line(BASELINE_RULE)];
 }
 
 const SIGNS: Readonly<Partial<Record<StepResult['state'], string>>> = { missing: '-', untouched: '=', refused: '!', unread: '?', 'caught-up': 'c' };

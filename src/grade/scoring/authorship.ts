@@ -1,8 +1,9 @@
 /** Decides which code in a submission is the learner's own. Comments and formatting never affect the answer. */
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
 import { isCopyOf } from '../../course/source/starter-origin.ts';
 import { resumesAttempt } from '../../course/source/detect-resumed-attempt.ts';
 import { ROOT } from '../../platform/fs/root.ts';
+import type { Note } from '../result.ts';
 import type { Compiled } from '../sandbox/compile.ts';
 import type { Submission } from '../submissions/take-in.ts';
 import { normalised } from './same-files.ts';
@@ -19,14 +20,30 @@ interface KnownCode {
 export interface Authorship {
   /** What to grade: the submitted file, the attempt from before catching up, or nothing. */
   readonly graded: 'file' | 'attempt' | 'nothing';
-  /** What the instructor should know about the decision. */
-  readonly flags: readonly string[];
+  /** Explains the decision. */
+  readonly flags: readonly Note[];
 }
 
-const MATCHES_REFERENCE = 'counted, but matches the reference solution except for comments and formatting';
-const NO_RECORD = 'matches the reference solution and has no catch-up record, so it is treated as caught up';
-const ATTEMPT_GRADED = 'graded as it was before catching up';
-const EDITED = 'edits made after catching up are not graded (undo or reset the step to redo it)';
+const MATCHES_REFERENCE: Note = {
+  text: 'counted, but matches the reference solution except for comments and formatting',
+  feedback: 'Your code matches the reference solution except for comments and formatting. It was counted.',
+};
+const NO_RECORD: Note = {
+  text: 'matches the reference solution and has no catch-up record, so it is treated as caught up',
+  feedback:
+    'Your file matches the reference solution, and came without the record that hand-in adds, so it counts as ' +
+    'caught up. If you wrote it yourself, tell your instructor.',
+};
+const ATTEMPT_GRADED: Note = {
+  text: 'graded as it was before catching up',
+  feedback:
+    'You caught up on this step, so we graded your own attempt from before that, not the file that you have now. ' +
+    'To get the attempt back, see node rumor undo --list.',
+};
+const EDITED: Note = {
+  text: 'edits made after catching up are not graded (undo or reset the step to redo it)',
+  feedback: 'Edits that you made after catching up are not graded. To redo the step, undo or reset it first.',
+};
 
 export function authorshipOf(step: Step, submission: Submission, modules: Modules, known: KnownCode): Authorship {
   const file = fileOf(step);
@@ -72,10 +89,14 @@ export function beforeCatchUp(submission: Submission, known: KnownCode): Submiss
 }
 
 /** One note per flag, such as `01, 02: graded as it was before catching up`. */
-export function authorshipNotes(decisions: ReadonlyMap<Step, Authorship>): string[] {
-  const stepsByFlag = new Map<string, string[]>();
-  for (const [{ folder }, { flags }] of decisions) {
-    for (const flag of flags) stepsByFlag.set(flag, [...(stepsByFlag.get(flag) ?? []), folder.slice(0, 2)]);
+export function authorshipNotes(decisions: ReadonlyMap<Step, Authorship>): Note[] {
+  const stepsByFlag = new Map<Note, number[]>();
+  for (const [{ number }, { flags }] of decisions) {
+    for (const flag of flags) stepsByFlag.set(flag, [...(stepsByFlag.get(flag) ?? []), number]);
   }
-  return [...stepsByFlag].map(([flag, steps]) => `${steps.join(', ')}: ${flag}`);
+  return [...stepsByFlag].map(([flag, steps]) => ({
+    ...flag,
+    text: `${steps.map(labelOf).join(', ')}: ${flag.text}`,
+    steps,
+  }));
 }

@@ -13,7 +13,7 @@ import { compileKit, type Kit } from '../sandbox/bundle-tests.ts';
 import { inLanes } from './lanes.ts';
 import { mayBeMisplaced, withLooseHelpers, withMisplacedWork, ungradedFileNotes } from './misplaced-work.ts';
 import { importsSolution, withinReach } from '../sandbox/reachable-modules.ts';
-import { isDoneHere, mark, pointsOf, sum, type Marked, type RunResult, type StepResult, type SubmissionResult } from '../result.ts';
+import { isDoneHere, mark, noteFields, pointsOf, sum, type Marked, type Note, type RunResult, type StepResult, type SubmissionResult } from '../result.ts';
 import { Cell, type CellResult } from '../sandbox/run-cell.ts';
 import { keyOf, type Store } from './result-cache.ts';
 import { fingerprintsOf, fingerprintsOfSolutions, normalised } from './same-files.ts';
@@ -200,8 +200,14 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
   const flagged = judged.map((step, i): StepResult => (hadSolution[i] ? { ...step, hadSolution: true } : step));
   const steps = flagged.map((step, i): StepResult => (doubts[i] !== undefined || mayBeMisplaced(step, flagged, submission) ? { ...step, inDoubt: true } : step));
   const worth = steps.map(pointsOf);
-  const borrowed = bench.steps.map(fileOf).filter((file) => importsSolution(file, own)).map((file) => `${file} imports from solutions/, which counts as catching up`);
-  const notes = [submission.note ?? [], borrowed, doubts.flatMap((why) => why ?? []), authorshipNotes(authorship), releaseNotes(steps), ungradedFileNotes(steps, submission)].flat();
+  const notes = [
+    ...intakeNotes(submission),
+    ...bench.steps.filter((step) => importsSolution(fileOf(step), own)).map(borrowingNote),
+    ...doubts.flatMap((why, i) => (why === undefined ? [] : [{ text: why, feedback: `Step ${why}.`, steps: [steps[i]!.step] }])),
+    ...authorshipNotes(authorship),
+    ...releaseNotes(steps),
+    ...ungradedFileNotes(steps, submission),
+  ];
   return {
     name: submission.name,
     path: submission.path,
@@ -209,7 +215,7 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
     system: submission.system,
     time: submission.time,
     problem: submission.problem,
-    note: notes.length === 0 ? undefined : notes.join('; '),
+    ...noteFields(notes),
     steps,
     total: submission.problem !== undefined || worth.includes(null) ? null : sum(worth as number[]),
     points: { own: sum(steps.map(({ own: { points } }) => points)), reference: sum(steps.map(({ reference: { points } }) => points)) },
@@ -218,9 +224,23 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
   };
 }
 
-function releaseNotes(steps: readonly StepResult[]): string[] {
-  const labels = steps.filter(({ state, hadSolution }) => state === 'graded' && hadSolution).map(({ step }) => labelOf(step));
-  return labels.length === 0 ? [] : [`${labels.join(', ')}: submitted from an edition that already had the solution (points unchanged)`];
+function intakeNotes({ identityNote, note }: Submission): Note[] {
+  return [
+    ...(identityNote === undefined ? [] : [{ text: identityNote }]),
+    ...(note === undefined ? [] : [{ text: note, feedback: `Note: ${note}.` }]),
+  ];
+}
+
+function borrowingNote(step: Step): Note {
+  const text = `${fileOf(step)} imports from solutions/, which counts as catching up`;
+  return { text, feedback: `${text}.`, steps: [step.number] };
+}
+
+function releaseNotes(results: readonly StepResult[]): Note[] {
+  const steps = results.filter(({ state, hadSolution }) => state === 'graded' && hadSolution).map(({ step }) => step);
+  if (steps.length === 0) return [];
+  const text = `${steps.map(labelOf).join(', ')}: submitted from an edition that already had the solution (points unchanged)`;
+  return [{ text, feedback: "The solution was already released when you submitted; your points are unchanged.", steps }];
 }
 
 async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: Modules, step: Step, earlier: readonly StepResult[]): Promise<StepResult> {

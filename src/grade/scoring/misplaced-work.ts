@@ -5,7 +5,7 @@ import { importCandidates } from '../../course/source/import-candidates.ts';
 import { knownStarters } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { MOST_FILES } from '../archives/limits.ts';
-import { isDoneHere, type StepResult } from '../result.ts';
+import { isDoneHere, type Note, type StepResult } from '../result.ts';
 import { compileAll } from '../sandbox/compile.ts';
 import { finderAmong, pathOfImport } from '../sandbox/guest/imports.ts';
 import type { OtherFile } from '../submissions/read-steps.ts';
@@ -113,7 +113,7 @@ export function mayBeMisplaced(step: StepResult, all: readonly StepResult[], { o
 const MAX_LISTED_FILES = 5;
 
 /** Lists the ungraded files that could affect the score. */
-export function ungradedFileNotes(steps: readonly StepResult[], { files, others = [] }: Submission): string[] {
+export function ungradedFileNotes(steps: readonly StepResult[], { files, others = [] }: Submission): Note[] {
   const belongsTo = (results: readonly StepResult[], name: string): boolean =>
     results.some(({ folder }) => name.startsWith(`${folder}/`));
   const notBegun = steps.filter(isNotBegun);
@@ -132,5 +132,12 @@ export function ungradedFileNotes(steps: readonly StepResult[], { files, others 
   const names =
     all.length > MAX_LISTED_FILES ? [...all.slice(0, MAX_LISTED_FILES), `${all.length - MAX_LISTED_FILES} more`] : all;
   const [was, it] = all.length === 1 ? ['was', 'it'] : ['were', 'them'];
-  return all.length === 0 ? [] : [`${names.join(', ')} ${was} not graded, but the learner's work may be in ${it}`];
+  if (all.length === 0) return [];
+  const fact = `${names.join(', ')} ${was} not graded`;
+  return [
+    {
+      text: `${fact}, but the learner's work may be in ${it}`,
+      feedback: `${fact}. If your work is in ${it}, tell your instructor.`,
+    },
+  ];
 }

@@ -78,7 +78,7 @@ export function withGroupWarning(person: Person): Person {
   const below = path[path.indexOf(name) + 1];
   if (!below || hasSameOwner(normalizeName(below), normalizeName(name))) return person;
   const warning = `if ${name} is a group, these points belong to ${below}`;
-  return { ...person, note: person.note === undefined ? warning : `${person.note}; ${warning}` };
+  return { ...person, identityNote: [person.identityNote ?? [], warning].flat().join('; ') };
 }
 
 /** The common parent folder of the labels, if any. */

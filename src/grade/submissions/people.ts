@@ -184,7 +184,7 @@ const IN_CODE_PAGE = 'its name is not UTF-8, so it was decoded as code page 437,
 
 /** Only those whose own name is told it: the letters of others are what they were. */
 function withNote(person: Person, inside: string): Person {
-  return /^[\x20-\x7e]*$/.test(inside) ? person : { ...person, note: IN_CODE_PAGE };
+  return /^[\x20-\x7e]*$/.test(inside) ? person : { ...person, identityNote: IN_CODE_PAGE };
 }
 
 function* openPart(part: Part, files: FileAssignment['files'], nested: number, share: Share, listener: Listener): Generator<Person> {

@@ -24,8 +24,10 @@ export interface Person {
   readonly submitter?: Submitter;
   /** The modification time, if known. */
   readonly time?: string;
-  /** A note for the instructor, shown in the report. */
+  /** A note about the submission, for the instructor and the learner. */
   readonly note?: string;
+  /** A doubt about whose work this is. Only the instructor sees it, because it can name other learners. */
+  readonly identityNote?: string;
   /** Reads the step files. Throws if the submission cannot be read. */
   readonly read: () => Steps;
 }

@@ -20,6 +20,8 @@ export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'u
   readonly time?: string;
   /** What whoever reads the row should know. */
   readonly note?: string;
+  /** A doubt about whose work this is, for the instructor only. */
+  readonly identityNote?: string;
   /** Why nothing could be taken in. */
   readonly problem?: string;
 }
@@ -38,7 +40,7 @@ export interface Found extends Pick<Submission, 'name' | 'path' | 'id' | 'system
  */
 export function* findPeople(handed: Handed, among = false, listener: Listener = NOBODY_LISTENS): Generator<Found> {
   const outer = handed.only === undefined ? [withoutExtension(basename(handed.path))] : [];
-  for (const { label, inside, submitter: who, time, note, read } of peopleAt(handed, listener)) {
+  for (const { label, inside, submitter: who, time, note, identityNote, read } of peopleAt(handed, listener)) {
     const found = {
       name: onOneLine((label.length === 0 ? outer : among ? [...outer, ...label] : label).join('/')),
       path: onOneLine(join(handed.path, ...inside)),
@@ -53,7 +55,7 @@ export function* findPeople(handed: Handed, among = false, listener: Listener = 
       read: () => {
         const { notes = [], ...steps } = readAnyway(read);
         const all = [note, ...notes].filter((each) => each !== undefined);
-        return { ...found, note: all.length === 0 ? undefined : onOneLine(all.join('; ')), ...steps };
+        return { ...found, note: all.length === 0 ? undefined : onOneLine(all.join('; ')), identityNote: identityNote && onOneLine(identityNote), ...steps };
       },
     };
   }

@@ -1,13 +1,20 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { parseCsv } from '../../../../src/grade/gradebook/csv-editor.ts';
 import { fill } from '../../../../src/grade/gradebook/fill-gradebook.ts';
-import { feedbackFiles } from '../../../../src/grade/report/feedback.ts';
-import type { SubmissionResult } from '../../../../src/grade/result.ts';
+import { describeUndelivered, writeFeedback } from '../../../../src/grade/report/deliver-feedback.ts';
+import { feedbackFiles, renderFeedback, type FeedbackFile } from '../../../../src/grade/report/feedback.ts';
+import { renderTable } from '../../../../src/grade/report/table.ts';
+import { judge } from '../../../../src/grade/scoring/judge.ts';
+import { textOf } from '../../../../src/terminal/line.ts';
+import { starterOf } from '../../../../src/course/content/gaps.ts';
+import { solutionOf } from '../../../../src/course/content/material.ts';
+import { benchFor } from '../bench.ts';
+import { mark, type SubmissionResult } from '../../../../src/grade/result.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
-import { rumorHere } from '../../support/cli.ts';
+import { ROOT, rumorHere } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { unzip } from '../../classroom/unzip.ts';
 
@@ -67,7 +74,7 @@ test("a student's name cannot redirect a file, and the instructor's notes stay o
   const results = [
     resultOf('.x_102_assignsubmission_file', { system: 'moodle', id: '101' }),
     resultOf('../ann', { note: 'may be the same learner as Bob' }),
-    resultOf('Ann', { problem: 'it also contains Bob.zip', total: null }),
+    resultOf('Ann', { notes: [{ text: 'Ann and Bob may be the same person' }] }),
   ];
   const files = feedbackFiles({ steps: [], results });
   expect(files.map(({ name }) => name)).toEqual([
@@ -84,4 +91,66 @@ test.each([
 ])('--feedback %s is rejected before grading', async (path, message) => {
   const { code, stderr } = await rumorHere(['grade', 'export.zip', '--feedback', path]);
   expect([code, stderr]).toEqual([2, expect.stringContaining(message)]);
+});
+
+test('a student who caught up reads which code was graded, and the table fits a screen', async () => {
+  const bench = await benchFor(2);
+  const push = STEPS[1]!;
+  const solution = solutionOf(ROOT, push);
+  const result = await judge(bench, {
+    name: 'ann',
+    path: 'ann',
+    note: 'submitted late',
+    identityNote: 'if ann is a group, these points belong to bob',
+    files: new Map(bench.steps.map((step) => [fileOf(step), solutionOf(ROOT, step)])),
+    record: new Map([[fileOf(push), { caughtUp: true, attempt: starterOf(solution, push.number, 1) }]]),
+  });
+  const feedback = renderFeedback(result, bench);
+  expect(feedback).toMatch(/Step 01[^]*matches the reference solution[^]*Step 02.*\n +You caught up[^]*TODO step 02/);
+  expect(feedback).toContain('submitted late');
+  expect(feedback).not.toMatch(/bob|baseline/i);
+
+  const report = { steps: bench.steps, results: [result], twins: [] };
+  expect(renderTable(report).map(textOf).join()).toContain('belong to bob');
+  expect(renderTable(report).length).toBeLessThan(24);
+  expect(renderTable(report, true).map(textOf)).toContainEqual(expect.stringMatching(/^ {2}pass {2}baseline /));
+});
+
+test('a student reads why their submission could not be graded', () => {
+  const result = resultOf('Ann', { problem: 'steps.zip is encrypted', total: null });
+  expect(renderFeedback(result, { steps: [] })).toContain('could not be graded: steps.zip is encrypted');
+});
+
+test('emailed work gets the ID and scale of its worksheet row, and anyone whom Moodle would miss is named', () => {
+  const results = [resultOf('Ann Ash'), resultOf('Cy Cedar'), resultOf('theo')];
+  const gradebook = fill(Buffer.from(WORKSHEET), results, 10, undefined, undefined, () => 'text');
+  const steps = STEPS.slice(0, 1);
+  const files = feedbackFiles({ steps, results }, (result) => gradebook.rows.get(result));
+  expect(files[0]!.name).toBe('Ann Ash_101_assignsubmission_file_feedback.txt');
+  expect(files[0]!.bytes.toString()).toContain('Grade: 10 out of 20 (5 of 10 points)');
+  // Cy's grade is locked, so the gradebook will not show this one.
+  expect(files[1]!.bytes.toString()).toContain('Total: 5 of 10 points');
+  expect(describeUndelivered(files, gradebook)).toEqual([
+    expect.stringMatching(/^Cy Cedar has no comment/),
+    expect.stringMatching(/^theo will get no feedback.*theo-feedback.txt/),
+  ]);
+});
+
+test('a reused folder keeps only feedback on the same steps, and nothing is deleted', () => {
+  function filesFor(number: number, ...names: string[]): FeedbackFile[] {
+    const step = STEPS[number - 1]!;
+    const run = mark({ tests: [] }, { scored: [] });
+    const steps = [{ step: number, folder: step.folder, state: 'missing' as const, own: run, reference: run }];
+    return feedbackFiles({ steps: [step], results: names.map((name) => resultOf(name, { steps })) });
+  }
+  const folder = join(temporaryFolder(), 'notes');
+  writeFeedback(folder, filesFor(1, 'mira', 'theo'));
+  replaceFile(join(folder, 'bob-feedback.txt'), 'Written by the instructor');
+
+  const lines = writeFeedback(folder, filesFor(2, 'mira'));
+  expect(lines.slice(1)).toEqual([expect.stringContaining('Moved 2 files'), expect.stringContaining('bob-feedback')]);
+  expect(readdirSync(`${folder}-before-1`).sort()).toEqual(['mira-feedback.txt', 'theo-feedback.txt']);
+
+  expect(writeFeedback(folder, filesFor(2, 'ines'))[1]).toMatch(/^Kept .*: mira-feedback.txt$/);
+  expect(readdirSync(folder).sort()).toEqual(['bob-feedback.txt', 'ines-feedback.txt', 'mira-feedback.txt']);
 });

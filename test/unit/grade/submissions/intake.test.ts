@@ -108,7 +108,7 @@ describe('the steps of several people', () => {
   test('are named in a note where they may be alone in their group', () => {
     const alone = { ...stepsOf('cid', 'blue/cid/steps/'), ...stepsOf('dee', 'dee/rumor-main/steps/') };
     const notesOf = (tree: Tree) =>
-      rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip').flatMap(({ note }) => note ?? []);
+      rowsOf(written({ 'class.zip': zipOf(tree) }), 'class.zip').flatMap(({ identityNote }) => identityNote ?? []);
     expect(notesOf(alone)).toEqual([]);
     expect(notesOf({ ...alone, ...stepsOf('ann', 'red/ann/'), ...stepsOf('bob', 'red/bob/') })).toEqual([
       'if blue is a group, these points belong to cid',
@@ -280,7 +280,7 @@ describe('nobody is made one with somebody else', () => {
   test('by an archive from Windows, whose names are in a code page: they are read, and it is said', () => {
     const rows = rowsOf(written({ 'class.zip': inCodePage(zipOf({ ...stepsOf('1', 'M\x01ller/'), ...stepsOf('2', 'M\x02ller/steps/'), ...stepsOf('3', 'J\x01rgen/'), ...stepsOf('4', 'J\x02rgen/'), ...stepsOf('5', 'ann/') })) }), 'class.zip');
     expect(told(rows)).toEqual({ Müller: '1', Möller: '2', Jürgen: '3', Jörgen: '4', ann: '5' });
-    expect(rows.map(({ name, note }) => [name, note?.includes('code page 437')]).filter(([, said]) => said)).toHaveLength(4);
+    expect(rows.map(({ name, identityNote }) => [name, identityNote?.includes('code page 437')]).filter(([, said]) => said)).toHaveLength(4);
     expect(rows.find(({ name }) => name === 'ann')?.note).toBeUndefined();
   });
 
