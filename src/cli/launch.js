@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { describeMissingFile } from '../platform/fs/missing-file.js';
+import { describeManualConflicts } from '../platform/process/git-conflicts.js';
 import { describeBuildFailure } from './bootstrap/build-failure.js';
 import { tellWhatIsMissing } from './bootstrap/packages.js';
 import { refusePath, refuseTempFolder } from './bootstrap/folders.js';
@@ -40,7 +41,7 @@ Examples:
 const RUN_TESTS = ['hand-in', 'check', 'verify'];
 
 /** A student edition lacks the files that these commands need. */
-const NOT_FOR_STUDENTS = /^(test.*|check|verify|slides|publish)$/;
+const NOT_FOR_STUDENTS = /^(test.*|verify|slides|publish)$/;
 
 /** Learners run these all day, so each has a bundle. They import step code only in child processes. */
 const BUNDLED = ['start', 'step', 'list', 'play', 'hint'];
@@ -58,7 +59,8 @@ export async function launch(argv) {
   }
   const refusal = refusePath(ROOT) ?? refuseTempFolder();
   if (refusal !== undefined) return tell(refusal);
-  const spoiled = findConfigProblem(ROOT);
+  const conflicts = command === 'update' && !rest.includes('--help') ? describeManualConflicts(ROOT) : undefined;
+  const spoiled = conflicts ?? findConfigProblem(ROOT);
   if (spoiled !== undefined) return tell(spoiled, 2);
   if (NOT_FOR_STUDENTS.test(command) && existsSync(join(ROOT, 'edition', 'edition.json'))) {
     return tell(`${command} needs the instructor's copy, which has the solutions; to test your steps, run npm start.`, 2);

@@ -6,11 +6,13 @@ import { readdirSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { EDITION_FOLDER } from '../../course/source/edition.ts';
-import { helpersOf, isFile } from '../../course/source/imported-files.ts';
+import { helpersOf, isFile, isOwnTest } from '../../course/source/imported-files.ts';
+import { testFileBeside } from '../../learner/progress/import-work.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { removeFile, removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
+import { git } from '../../platform/process/git-conflicts.js';
 import { parseFields } from '../live/badge.ts';
 import { checksum, checksumOf, STEP_FILES } from './release-files.ts';
 
@@ -76,11 +78,30 @@ export function deliverHelpers(root: string): string[] {
     if (present === undefined || isSuperseded(name)) {
       replaceFile(join(root, name), text);
       sentences.push(`${present === undefined ? 'Added' : 'Updated'} ${name}.`);
-    } else if (earlier[name] !== undefined) {
+    } else if (earlier[name] === undefined || wasPulled(root, name, text)) {
+      continue;
+    } else if (isOwnTest(name)) {
+      sentences.push(...deliverTests(root, name, text));
+    } else {
       sentences.push(`Kept ${name}, which you changed. To get the course's version, delete it and update again.`);
     }
   }
   return sentences;
+}
+
+/** In a clone, git has merged the course's version into the student's. */
+function wasPulled(root: string, name: string, text: string): boolean {
+  const commit = git(root, 'merge-base', 'HEAD', '@{upstream}')?.trim();
+  return commit !== undefined && git(root, 'show', `${commit}:./${name}`) === text;
+}
+
+/** If the student's file lacks some of the course's lines, the course's version goes beside it. */
+function deliverTests(root: string, name: string, text: string): string[] {
+  const present = new Set(readIfThere(join(root, name))?.split(/\r?\n/));
+  const copy = testFileBeside(name, 'course', text);
+  if (text.split(/\r?\n/).every((line) => present.has(line)) || isFile(join(root, copy))) return [];
+  replaceFile(join(root, copy), text);
+  return [`Kept ${name}, which you changed, and added the course's version as ${copy}.`];
 }
 
 /** Removes the withdrawn files, unless the student has changed them or a step still imports them. */

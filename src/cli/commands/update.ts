@@ -16,7 +16,8 @@ import { stepsToKeep } from '../../learner/progress/steps-to-keep.ts';
 import { lookThrough, type Far } from '../../learner/progress/test-steps.ts';
 import { BEFORE_UTF8, tellLeft, tellSpared, update as putGivenCode } from '../../learner/progress/update.ts';
 import { tellChange } from '../../learner/progress/change-summary.ts';
-import type { Command } from '../../terminal/usage.ts';
+import { describeBlockedPull, finishPull } from '../../learner/progress/finish-pull.ts';
+import { UsageError, type Command } from '../../terminal/usage.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { COURSE_FILE, describeRelease, importCourse } from '../../classroom/publish/course.ts';
 import { changesLeftIn, isShipped } from '../../classroom/publish/release-files.ts';
@@ -30,32 +31,52 @@ import { importSession } from '../../classroom/live/session.ts';
 
 export const update: Command = {
   name: 'update',
-  summary: 'Update the starter code around your gaps, keeping the code you wrote.',
-  usage: '',
+  summary: 'Finish a git pull, and update the starter code around your gaps, keeping the code you wrote.',
+  usage: '[flags]',
   flags: { from: { type: 'string', value: 'FOLDER', help: 'first import your work from an older copy of the workshop, or a zip' } },
   examples: ['node rumor update --from ../old-folder'],
+  unused(args) {
+    const folder = args.text('from') === undefined ? args.positionals.findIndex(isFolder) : -1;
+    return args.positionals.filter((_, index) => index !== folder);
+  },
   async run(args) {
-    // A word that is no step can only be a folder, so --from may be left out.
-    const isFolder = (word: string): boolean => existsSync(join(word, 'steps')) || !/^(\d\d?(-[a-z-]+)?|all)$/.test(word);
     const from = args.text('from') ?? args.positionals.find(isFolder);
+    let isQuiet = true;
+    function report(sentences: readonly string[]): void {
+      isQuiet &&= sentences.length === 0;
+      print(sentences);
+    }
+    finishPull(ROOT, (sentence) => report([sentence]));
     // Helpers come first, because the merged steps are tested with them.
-    print([...deliverHelpers(ROOT), ...followRenumbering(ROOT)]);
+    report([...deliverHelpers(ROOT), ...followRenumbering(ROOT)]);
     const kept = from === undefined ? 0 : await importFrom(from);
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, ALL_STEPS, new Date());
-    for (const file of addMissingStarters(ROOT)) process.stdout.write(`Added ${file}.\n`);
-    print(removeWithdrawn(ROOT));
+    report(addMissingStarters(ROOT).map((file) => `Added ${file}.`));
+    report(removeWithdrawn(ROOT));
     if (readManifest(ROOT) !== undefined) syncHistory(ROOT);
-    for (const file of converted) process.stdout.write(`Converted ${file} to UTF-8; the original is in ${BEFORE_UTF8}.\n`);
+    report(converted.map((file) => `Converted ${file} to UTF-8; the original is in ${BEFORE_UTF8}.`));
+    if (change.changed.length > 0) tellChange(change, 'up to date around your gaps');
     const hasStarters = ALL_STEPS.every((step) => step.optional === true || knownStarters(ROOT, step).length > 0);
-    const wasUpToDate = from === undefined && spared.length + converted.length === 0 && hasStarters;
-    if (change.changed.length > 0 || wasUpToDate) tellChange(change, 'up to date around your gaps');
-    if (!hasStarters) process.stdout.write('This copy lacks some solutions, so those steps cannot be updated: ask your instructor for them.\n');
-    print([...spared.map(tellSpared), ...left.map(tellLeft)]);
-    if (from === undefined) print(takeTestChanges(ROOT));
-    else await tellFailing(from, kept);
+    if (!hasStarters) report(['This copy lacks some solutions, so those steps cannot be updated: ask your instructor for them.']);
+    report([...spared.map(tellSpared), ...left.map(tellLeft)]);
+    if (from !== undefined) {
+      await tellFailing(from, kept);
+      return 0;
+    }
+    report(takeTestChanges(ROOT));
+    const blocked = describeBlockedPull(ROOT);
+    if (blocked !== undefined) throw new UsageError(blocked);
+    if (spared.length > 0 || !hasStarters) print(['Some steps were not updated; see above.']);
+    else if (isQuiet && change.changed.length === 0) tellChange(change, 'up to date');
+    else print(['Update complete.']);
     return 0;
   },
 };
+
+/** A word that is no step can only be a folder, so --from may be left out. */
+function isFolder(word: string): boolean {
+  return existsSync(join(word, 'steps')) || !/^(\d\d?(-[a-z-]+)?|all)$/.test(word);
+}
 
 function print(sentences: readonly string[]): void {
   for (const sentence of sentences) process.stdout.write(`${sentence}\n`);

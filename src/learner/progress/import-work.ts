@@ -80,7 +80,7 @@ export function importWork(
     // Both folders have the examples. An edited version wins, and two edited versions are both kept.
     if (clashes.includes(name) && isShipped(from, `steps/${name}`)) continue;
     const keepsBoth = clashes.includes(name) && !isShipped(root, `steps/${name}`);
-    replaceFile(join(target, keepsBoth ? importedName(name, read(name)) : name), read(name));
+    replaceFile(join(target, keepsBoth ? testFileBeside(name, 'imported', read(name)) : name), read(name));
   }
   backUpAttempts(root, resolve(from), begun, now);
   const { backup } = replace(root, begun, (step) => read(fileOf(step)), now, { why: 'update' });
@@ -94,10 +94,10 @@ export function importWork(
   return undefined;
 }
 
-/** The name depends on the contents, so that importing twice adds only one file. */
-function importedName(test: string, contents: Buffer): string {
+/** Names a second version of a test file. The name depends on the contents, so that a repeat adds no further file. */
+export function testFileBeside(test: string, label: string, contents: Buffer | string): string {
   const hash = createHash('sha256').update(contents).digest('hex').slice(0, 6);
-  return test.replace(/\.test\.ts$/, `-imported-${hash}.test.ts`);
+  return test.replace(/\.test\.ts$/, `-${label}-${hash}.test.ts`);
 }
 
 /** If neither folder knows the step's starter, a file whose gaps all hold their TODO is taken for one. */

@@ -112,6 +112,14 @@ test.each([
   expect(readText(root, HELPER)).toBe(expected);
 });
 
+test("the template update puts new examples beside the student's, once", () => {
+  const name = 'steps/03-merge/examples.test.ts';
+  const root = templateCopy([{ [name]: 'a();' }, { [name]: 'a();\nb();' }], { [name]: 'a();\nmine();' });
+  const [copy] = /steps\S+-course-\w+\.test\.ts/.exec(deliverHelpers(root).join())!;
+  expect([name, copy].map((each) => readText(root, each))).toEqual(['a();\nmine();', 'a();\nb();']);
+  expect(deliverHelpers(root)).toEqual([]);
+});
+
 test('the template update removes withdrawn files, unless they were changed or are imported', () => {
   const first = { 'exam/a.md': 'first', 'docs/b.md': 'first', 'docs/back.md': 'first', [HELPER]: 'first' };
   const editions: Record<string, string>[] = [
