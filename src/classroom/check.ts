@@ -12,6 +12,8 @@ import { checkSections } from './deck/check-sections.ts';
 import { DeckError } from './deck/deck-files.ts';
 import { findBrokenSimulations } from './deck/broken-simulations.ts';
 import { buildEdition } from './browser/edition.ts';
+import { isShipped } from './publish/release-files.ts';
+import { knownStarters } from '../course/source/edition.ts';
 
 /** What was looked at in a step, and what is wrong with it. */
 export interface StepCheck {
@@ -90,7 +92,16 @@ async function checkStep(runner: TestRunner, step: Step): Promise<StepCheck> {
 function checkHandout(step: Step, starter: string): string[] {
   const problems: string[] = [];
   const read = (path: string): string | undefined => (existsSync(join(ROOT, path)) ? readFileSync(join(ROOT, path), 'utf8').replaceAll('\r\n', '\n') : undefined);
-  if (read(`steps/${fileOf(step)}`) !== starter) problems.push(`steps/${fileOf(step)} differs from the starter; before distributing it, run: node rumor reset ${step.number}`);
+  const name = `steps/${fileOf(step)}`;
+  const text = read(name);
+  if (text !== starter) {
+    // Only a file that certainly holds no one's work may be reset.
+    const isUnedited = text === undefined || isShipped(ROOT, name) || knownStarters(ROOT, step).includes(text);
+    const advice = isUnedited
+      ? `differs from the starter; before distributing it, run: node rumor reset ${step.number}`
+      : `has been edited, so a clone or package of this folder would include that work. To test it, run: node rumor check ${step.number}`;
+    problems.push(`${name} ${advice}`);
+  }
   for (const page of ['README.md', 'hints.md']) {
     const file = join(ROOT, 'steps', step.folder, page);
     if (!existsSync(file)) problems.push(describeMissingFile(ROOT, file));

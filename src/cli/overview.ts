@@ -36,7 +36,7 @@ const GROUPS: readonly Group[] = [
   {
     title: 'For instructors (see WORKSHOP.md)',
     wishes: [
-      ['check', 'check the course material before class'],
+      ['check ann.zip', "test a learner's work; alone, check the course material"],
       ['slides, room', 'show the slides; run the whole class as one cluster'],
       ['kit, web', 'build an offline kit; serve the browser edition'],
       ['publish, grade', 'write a copy without solutions; grade submissions'],

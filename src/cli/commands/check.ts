@@ -1,52 +1,100 @@
+import { join } from 'node:path';
 import { checkAll, checkPage, problemOfSlides, type StepCheck } from '../../classroom/check.ts';
 import { displayOf } from '../../terminal/display.ts';
-import { join, line, type Line } from '../../terminal/line.ts';
-import type { Command } from '../../terminal/usage.ts';
+import { join as joinLines, line, type Line } from '../../terminal/line.ts';
+import { parse, UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { lacksCloneAddress } from '../../classroom/deck/repository.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { courseWarnings, leaksInHandouts } from '../../classroom/publish/check-handout-leaks.ts';
 import { readCourse } from '../../classroom/publish/course.ts';
 import { validateCourse } from '../../classroom/publish/validate-course.ts';
+import { pickStep } from '../../course/content/pick-step.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
+import { readManifest } from '../../course/source/edition.ts';
+import { parseStepRanges } from '../../grade/step-ranges.ts';
 
 /** Raised when a reader of the old shape would misread the new one. */
 const VERSION = 1;
 const NO_CLONE_ADDRESS = 'the slides have no clone address; see "Set the clone address" in docs/slides.md';
+/** Several steps, such as `1-5` or `1,3`. */
+const RANGE = /^\d\d?([-,]\d\d?)+$/;
 
 export const check: Command = {
   name: 'check',
-  summary: 'Check the solutions, starters, lessons, slides and handouts before class.',
-  usage: '[flags]',
-  flags: { json: { type: 'boolean', help: 'print only the results, as JSON' } },
-  async run(args) {
-    validateCourse(ROOT);
-    const json = args.on('json');
-    const display = displayOf({ plain: true });
-    const say = (text: string): void => void (json || process.stdout.write(text));
-    say('Checking solutions, starters, lessons and demo runs:\n\n');
-    const checks = await checkAll((each) => void (json || display.print(rows(each))));
-    const bad = checks.filter(({ problems }) => problems.length > 0).length;
-    const slides = await problemOfSlides();
-    const course = readCourse(ROOT);
-    const page = await checkPage();
-    const handouts = [page.problem ?? [], course ? await leaksInHandouts(ROOT, course) : []].flat();
-    const ready = bad === 0 && slides === undefined && handouts.length === 0;
-    const warnings = [lacksCloneAddress(ROOT) ? NO_CLONE_ADDRESS : [], page.warning ?? [], course ? courseWarnings(ROOT, course) : []].flat();
-    const findings = { schema: 'rumor-has-it/check', version: VERSION, node: process.version, ready, steps: checks };
-    if (json) process.stdout.write(`${JSON.stringify({ ...findings, slides, handouts, warnings }, null, 2)}\n`);
-    if (slides !== undefined) say(`\nThe slides have a problem: ${slides}\n`);
-    for (const problem of handouts) say(`\nProblem: ${problem}\n`);
-    if (course !== undefined && handouts.length === 0) say('\nNo handout contains an unreleased solution.\n');
-    for (const warning of warnings) say(`\nWarning: ${warning}\n`);
-    if (bad > 0) say(`\nFound problems in ${bad} of ${checks.length} steps.\n`);
-    if (ready) say('\nAll checks passed. To check this machine, run node rumor doctor\n');
-    return ready ? 0 : 1;
+  summary: "Test a step or a learner's work. Without an argument, check the course material before class.",
+  usage: '[<step> | <zip or folder>] [flags]',
+  flags: {
+    steps: { type: 'string', value: 'LIST', help: 'steps to test, such as 1-5 (default for a zip or folder: the required steps)' },
+    tests: { type: 'boolean', help: 'list every test, and whether it counts toward the points' },
+    json: { type: 'boolean', help: 'print only the results, as JSON' },
+  },
+  examples: [
+    'node rumor check 4                      test your step 04, like node rumor step 4',
+    "node rumor check ann.zip --steps 1-3    score Ann's work, like node rumor grade",
+    'node rumor check                        check the solutions, starters, lessons, slides and handouts',
+  ],
+  unused: (args) => (isCourseCheck(args) && args.on('tests') ? ['--tests'] : []),
+  async run(args, commands) {
+    if (isCourseCheck(args)) return checkCourse(args.on('json'));
+    const runCommand = async (name: string, argv: readonly string[]): Promise<number> => {
+      const command = await commands[name]!();
+      return command.run(parse(command, argv), commands);
+    };
+    const work = args.positionals.filter((word) => !namesSteps(word));
+    const ranges = args.positionals.filter(namesSteps).map((word) => (RANGE.test(word) ? word : pickStep(word, ALL_STEPS).number));
+    const steps = [...ranges, args.text('steps') ?? []].flat().join(',');
+    const flags = ['tests', 'json'].filter((flag) => args.on(flag)).map((flag) => `--${flag}`);
+    // Only the grader has these two formats.
+    if (work.length > 0 || flags.length > 0) {
+      const paths = work.length > 0 ? work : [join(ROOT, 'steps')];
+      return runCommand('grade', [...paths, ...(steps === '' ? [] : [`--steps=${steps}`]), ...flags]);
+    }
+    let exitCode = 0;
+    for (const { number } of parseStepRanges(steps)) exitCode = Math.max(exitCode, await runCommand('step', [String(number)]));
+    return exitCode;
   },
 };
+
+function isCourseCheck(args: Arguments): boolean {
+  return args.positionals.length === 0 && args.text('steps') === undefined;
+}
+
+/** A folder that is named like a step can be passed as `./4`. */
+function namesSteps(word: string): boolean {
+  return /^\d\d?$/.test(word) || RANGE.test(word) || ALL_STEPS.some(({ folder }) => folder === word);
+}
+
+async function checkCourse(json: boolean): Promise<number> {
+  if (readManifest(ROOT) !== undefined) {
+    throw new UsageError('name the step or the work to check, for example: node rumor check 3');
+  }
+  validateCourse(ROOT);
+  const display = displayOf({ plain: true });
+  const say = (text: string): void => void (json || process.stdout.write(text));
+  say('Checking solutions, starters, lessons and demo runs:\n\n');
+  const checks = await checkAll((each) => void (json || display.print(rows(each))));
+  const bad = checks.filter(({ problems }) => problems.length > 0).length;
+  const slides = await problemOfSlides();
+  const course = readCourse(ROOT);
+  const page = await checkPage();
+  const handouts = [page.problem ?? [], course ? await leaksInHandouts(ROOT, course) : []].flat();
+  const ready = bad === 0 && slides === undefined && handouts.length === 0;
+  const warnings = [lacksCloneAddress(ROOT) ? NO_CLONE_ADDRESS : [], page.warning ?? [], course ? courseWarnings(ROOT, course) : []].flat();
+  const findings = { schema: 'rumor-has-it/check', version: VERSION, node: process.version, ready, steps: checks };
+  if (json) process.stdout.write(`${JSON.stringify({ ...findings, slides, handouts, warnings }, null, 2)}\n`);
+  if (slides !== undefined) say(`\nThe slides have a problem: ${slides}\n`);
+  for (const problem of handouts) say(`\nProblem: ${problem}\n`);
+  if (course !== undefined && handouts.length === 0) say('\nNo handout contains an unreleased solution.\n');
+  for (const warning of warnings) say(`\nWarning: ${warning}\n`);
+  if (bad > 0) say(`\nFound problems in ${bad} of ${checks.length} steps.\n`);
+  if (ready) say('\nAll checks passed. To check this machine, run node rumor doctor\n');
+  return ready ? 0 : 1;
+}
 
 function rows({ folder, seconds, passed, tests, problems }: StepCheck): Line[] {
   const sign = problems.length === 0 ? line('ok') : line('NO', 'bad');
   return [
-    join(line(' '), sign, line(`  ${folder.padEnd(22)} ${String(passed).padStart(3)} of ${tests} tests, ${seconds.toFixed(1)} s`)),
+    joinLines(line(' '), sign, line(`  ${folder.padEnd(22)} ${String(passed).padStart(3)} of ${tests} tests, ${seconds.toFixed(1)} s`)),
     ...problems.flatMap((problem) => problem.split('\n').map((each) => line(`     ${each}`))),
   ];
 }

@@ -1,10 +1,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { STEPS } from '../../../src/course/content/steps.ts';
+import { check as checkCommand } from '../../../src/cli/commands/check.ts';
+import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
+import { currentStarter } from '../../../src/course/source/edition.ts';
+import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
+import { parse, type Arguments, type Command } from '../../../src/terminal/usage.ts';
 import { change, treeWith } from '../authoring/verify/copied-tree.ts';
-import { rumor } from '../support/cli.ts';
-import { keepSteps } from '../support/code-folder.ts';
+import { ROOT, rumor, rumorHere } from '../support/cli.ts';
+import { keepSteps, temporaryFolder } from '../support/code-folder.ts';
 
 interface Checked {
   readonly schema: string;
@@ -35,7 +39,8 @@ test('check says for programs that nothing is wrong, and where a solution or a s
   const [first, second] = said.steps;
   expect(first!.passed).toBeLessThan(first!.tests);
   expect(first!.problems[0]).toMatch(/^the solution fails ".+": your code /);
-  expect(second!.problems).toContain('steps/02-push/push.ts differs from the starter; before distributing it, run: node rumor reset 2');
+  expect(second!.problems).toContainEqual(expect.stringMatching(/^steps.02-push.push.ts has been edited.*node rumor check 2$/));
+  expect(second!.problems.join()).not.toContain('reset');
 });
 
 test('check is not ready while the slides cannot be shown', async () => {
@@ -45,4 +50,23 @@ test('check is not ready while the slides cannot be shown', async () => {
   writeFileSync(join(root, 'slides', 'index.html'), '');
   const slides = expect.stringContaining('slides/main.ts is missing');
   expect(await check(root)).toMatchObject({ code: 1, said: { ready: false, slides } });
+});
+
+test('check grades the folder that it is given, not the reference', async () => {
+  const folder = join(temporaryFolder(), 'mira');
+  replaceFile(join(folder, 'steps', fileOf(STEPS[0]!)), currentStarter(ROOT, STEPS[0]!));
+  const { stdout } = await rumorHere(['check', folder, '1', '--json']);
+  expect(JSON.parse(stdout).submissions).toMatchObject([{ name: 'mira', total: 0, steps: [{ state: 'untouched' }] }]);
+});
+
+test.each([
+  [['4'], [['4']]],
+  [['03-merge'], [['3']]],
+  [['1-2'], [['1'], ['2']]],
+])('check %j runs the step command', async (argv, expected) => {
+  const calls: (readonly string[])[] = [];
+  const run = async ({ positionals }: Arguments): Promise<number> => (calls.push(positionals) === 1 ? 1 : 0);
+  const step = async (): Promise<Command> => ({ name: 'step', summary: '', usage: '', flags: {}, run });
+  expect(await checkCommand.run(parse(checkCommand, argv), { step })).toBe(1);
+  expect(calls).toEqual(expected);
 });
