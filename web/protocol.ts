@@ -1,4 +1,5 @@
 /** The data that passes between the build, the page and its workers. */
+import type { Conclusion, Experiment } from '../src/course/content/experiments.ts';
 import type { Hint } from '../src/course/content/hints.ts';
 import type { Questions } from '../src/course/content/questions.ts';
 import type { Step } from '../src/course/content/steps.ts';
@@ -24,6 +25,8 @@ export interface Lesson extends Step {
   readonly path: string;
   readonly markdown: string;
   readonly questions: Questions;
+  /** `markdown` has an empty `.experiment` element in place of each. */
+  readonly experiments: readonly Experiment[];
   readonly walkthrough: Walkthrough | undefined;
   readonly starter: string;
   /** Every version of the starter that saved work may have begun as. */
@@ -109,6 +112,8 @@ export interface RunnerApi {
   /** Finds the gap that caused `outcome`, by swapping in one reference function at a time. */
   locate: (files: Files, outcome: StepOutcome) => Promise<GapHints>;
   play: (files: Files, args: string, view?: ViewName) => Promise<PageRecording>;
+  /** Repeats an experiment's run to measure it. */
+  conclude: (files: Files, experiment: Experiment, prediction: string) => Promise<Conclusion>;
   /** These three repeat a run, a failing test or a search, and record events with the lines that ran. */
   inspect: (files: Files, args: string, view: ViewName, inspection: Inspection) => Promise<NodeHistory>;
   inspectTest: (files: Files, step: number, inspect: string) => Promise<readonly NodeHistory[]>;

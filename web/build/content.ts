@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { traceWalkthrough, walkthroughIn, type Row } from '../../src/canvas/model/walkthrough.ts';
+import { EXPERIMENT, parseExperiments } from '../../src/course/content/experiments.ts';
 import { filesIn, readText } from '../../src/course/content/material.ts';
 import { questionsOf } from '../../src/course/content/questions.ts';
 import { fileOf, ALL_STEPS, type Step } from '../../src/course/content/steps.ts';
@@ -23,11 +24,13 @@ export async function lessonOf(step: Step, reference: Reference): Promise<Lesson
   const course = readCourse(ROOT);
   const released = ALL_STEPS.filter((each) => reference.solution(each) !== undefined).length;
   const walkthrough = await walkthroughOf(step, reference);
+  const markdown = readText(ROOT, `steps/${step.folder}/README.md`);
   return {
     ...step,
     path: `steps/${fileOf(step)}`,
-    markdown: withDiagram(readText(ROOT, `steps/${step.folder}/README.md`), walkthrough !== undefined),
+    markdown: withDiagram(markdown, walkthrough !== undefined).replace(EXPERIMENT, '<div class="experiment"></div>'),
     questions: questionsOf(ROOT, step),
+    experiments: parseExperiments(markdown),
     walkthrough,
     starter: reference.starter(step),
     starters: startersToPublish(step, leakFinder(ROOT, released), course && readManifest(course.folder)),

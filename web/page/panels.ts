@@ -11,6 +11,7 @@ import { byId, withInlineCode } from './dom.ts';
 import { focusEditor } from './editor/editor.ts';
 import { revealPanel } from './layout.ts';
 import { commandButton } from './lesson/commands.ts';
+import { experimentButton } from './lesson/experiment.ts';
 import { explainAnswer } from './lesson/lesson.ts';
 import { renderMarkdown } from './lesson/markdown.ts';
 import { load, workOn } from './store.ts';
@@ -84,14 +85,15 @@ function renderSuccess(lesson: Lesson): HTMLElement {
     'div',
     {},
     el('h2', { class: 'good' }, `Step ${lesson.number} ${workOn(lesson).caughtUp ? 'was caught up' : 'is done'}`),
-    guess && el('p', {}, `You guessed ${guess}). ${explainAnswer(lesson.questions.guess, guess)}`),
     el(
       'p',
       { class: 'row wrap' },
+      ...lesson.experiments.slice(0, 1).map(experimentButton),
       commandButton(`node rumor play ${lesson.number}`)!,
       button('Finish the lesson', () => revealPanel('lesson'), 'link'),
       onward,
     ),
+    guess && el('p', {}, `You guessed ${guess}). ${explainAnswer(lesson.questions.guess, guess)}`),
   );
 }
 

@@ -1,13 +1,8 @@
 /** Runs an incident on the reference solution when the learner's code does not do what its page says. */
-import { isMet, measureRun } from '../../src/course/claims/claims.ts';
+import { isMet } from '../../src/course/claims/claims.ts';
 import { fallbackNote, parseIncident, type IncidentRun } from '../../src/course/content/incidents.ts';
-import { ALL_STEPS } from '../../src/course/content/steps.ts';
-import { runForArguments } from '../../src/course/scenario/wanted-run.ts';
-import { guarded, loadGuarded } from '../../src/runner/jobs/guard.ts';
 import { readText } from '../platform/files.ts';
-import { beat } from '../platform/heartbeat.ts';
-import { trustIfReference } from './choose-code.ts';
-import { inspect, record } from './record.ts';
+import { inspect, measure, record } from './record.ts';
 
 const REFERENCE = ' --code solutions';
 
@@ -41,14 +36,6 @@ async function noteFor(text: string): Promise<string | undefined> {
 }
 
 async function holds({ run, conditions }: IncidentRun): Promise<boolean> {
-  const { request } = runForArguments(run, 'steps');
-  const { scenario } = request;
-  const step = ALL_STEPS[request.step - 1]!;
-  trustIfReference(step);
-  const createNode = await loadGuarded(request.code, step, scenario.nodes);
-  const figures = measureRun({ step, scenario, conditions }, createNode, (work) => {
-    beat('round');
-    return guarded({ nodes: scenario.nodes, step: step.number }, work);
-  });
+  const figures = await measure(run.join(' '), conditions);
   return conditions.every((condition, index) => isMet(condition, figures[index]!));
 }

@@ -1,17 +1,20 @@
 /** The `play` command: chooses whose code to run, and limits the recording to what the page can draw. */
+import { measureRun, type Reading } from '../../src/course/claims/claims.ts';
+import type { Figure } from '../../src/course/claims/measures.ts';
 import type { NodeHistory } from '../../src/recording/events/history.ts';
 import type { Inspection } from '../../src/recording/session.ts';
 import type { Flight, Frame, ViewName } from '../../src/recording/recording.ts';
 import { ALL_STEPS, viewsOf, kindOf, type Step } from '../../src/course/content/steps.ts';
 import type { Spot } from '../../src/course/scenario/replay.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../src/course/scenario/wanted-run.ts';
+import { guarded } from '../../src/runner/jobs/guard.ts';
 import { parse, UsageError } from '../../src/terminal/usage.ts';
 import { beat } from '../platform/heartbeat.ts';
 import type { Author, PageRecording } from '../protocol.ts';
 import { chooseCode } from './choose-code.ts';
 import { hasDemo, loadDemo } from './demos.ts';
 import { captureConsole } from './learner-code.ts';
-import { recordRun, type RecordOptions, type RunRecording } from '../../src/runner/playback/record-run.ts';
+import { loadRun, recordRun, type RecordOptions, type RunRecording } from '../../src/runner/playback/record-run.ts';
 
 /** A recording is copied to the page, which must stay responsive. */
 const MAX_MESSAGES = 100_000;
@@ -57,6 +60,17 @@ export async function inspect(text: string, view: ViewName, inspection: Inspecti
   const { history, fault } = await recordWithinLimits({ ...plan, request }, { view });
   if (history === undefined) throw new Error(fault?.sentence);
   return history;
+}
+
+/** Repeats the run on the same code, and takes each reading. */
+export async function measure(text: string, readings: readonly Reading[]): Promise<Figure[]> {
+  const { step, request, loadDemo: demo } = planOf(text);
+  const { scenario } = request;
+  const { createNode } = await loadRun(step, request, demo);
+  return measureRun({ step, scenario, conditions: readings }, createNode, (work) => {
+    beat('round');
+    return guarded({ nodes: scenario.nodes, step: step.number }, work);
+  });
 }
 
 function planOf(text: string): Plan {

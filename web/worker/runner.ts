@@ -1,4 +1,5 @@
 /** The only place where learner code runs. */
+import { conclude, type Conclusion, type Experiment } from '../../src/course/content/experiments.ts';
 import { hintsOf } from '../../src/course/content/hints.ts';
 import { ALL_STEPS, fileOf, kindOf } from '../../src/course/content/steps.ts';
 import { orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints.ts';
@@ -22,6 +23,7 @@ import { fillOpenGaps, trustIfReference } from './choose-code.ts';
 import { explore, inspectHunt } from './explore.ts';
 import { inspectWithFallback, recordWithFallback } from './incident-fallback.ts';
 import { captureConsole, rejectingSyntaxErrors, setLineMarks } from './learner-code.ts';
+import { measure } from './record.ts';
 import { serve, CompileError } from './serve.ts';
 import { createTestLoader, skipRemainingTests } from './test-loader.ts';
 
@@ -32,6 +34,7 @@ serve<RunnerApi>(
     test,
     locate,
     play: withFiles(recordWithFallback),
+    conclude: withFiles(concludeExperiment),
     inspect: withFiles(inspectWithFallback, { marksLines: true }),
     inspectTest: withFiles(inspectTest, { marksLines: true }),
     inspectHunt: withFiles(inspectHunt, { marksLines: true }),
@@ -39,6 +42,10 @@ serve<RunnerApi>(
   },
   cancel,
 );
+
+async function concludeExperiment(experiment: Experiment, prediction: string): Promise<Conclusion> {
+  return conclude(experiment, prediction, await measure(experiment.run.join(' '), experiment.readings));
+}
 
 function cancel(): void {
   isCancelled = true;

@@ -1,5 +1,7 @@
+import { parseExperiments } from '../../course/content/experiments.ts';
 import { WHY } from '../../course/content/hints.ts';
 import type { Document } from '../../course/content/markdown.ts';
+import { readText } from '../../course/content/material.ts';
 import { PLACES, questionIn } from '../../course/content/questions.ts';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import type { Finding } from './finding.ts';
@@ -27,6 +29,16 @@ export function checkLesson(step: Step, lesson: Document): Finding[] {
     ...checkParts(step, lesson),
     ...checkQuestions(step, lesson),
   ];
+}
+
+/** The claims of an experiment are checked with the lesson's others. */
+export function checkExperiments(root: string, { where }: Document): Finding[] {
+  try {
+    parseExperiments(readText(root, where));
+    return [];
+  } catch (error) {
+    return [{ where, problem: `has an experiment that cannot be offered: ${(error as Error).message}` }];
+  }
 }
 
 function checkParts(step: Step, { where, headings }: Document): Finding[] {

@@ -10,7 +10,7 @@ import { checkArchive, archiveSolution } from './solution-archive.ts';
 import type { Finding } from './finding.ts';
 import { checkHintShare, describeHintShare } from './hint-accuracy.ts';
 import { checkDiagram } from './lesson-diagrams.ts';
-import { checkHints, checkLesson } from './lessons.ts';
+import { checkExperiments, checkHints, checkLesson } from './lessons.ts';
 import { checkLinks, countLinks } from './links.ts';
 import { updateMessages } from './mistake-messages.ts';
 import { checkPicture, updateSnapshots } from './golden-files.ts';
@@ -162,6 +162,7 @@ async function verifyLesson(step: Step, { printer }: Staff, { root, quotes, comm
   const snippets = documents.flatMap((document) => snippetsIn(step, document));
   const findings = await Promise.all([
     ...documents.map((document) => (document.where.endsWith('hints.md') ? checkHints(step, document) : checkLesson(step, document))),
+    ...documents.map((document) => checkExperiments(root, document)),
     ...documents.map((document) => checkLinks(root, document, commands)),
     checkTypes(root, [step], snippets),
     ...(quotes ? documents.map((document) => checkQuotes(document, printer)) : []),

@@ -9,11 +9,15 @@ import { kindOf, type Step } from '../content/steps.ts';
 import { MeasuredRun, MEASURES, type Figure, type Measure } from './measures.ts';
 import type { Workload } from '../../sim/clients/workloads.ts';
 
-export interface Condition {
-  readonly text: string;
+/** A measure, and when to take it. */
+export interface Reading {
   readonly measure: Measure;
   /** Undefined for the end of the run. */
   readonly round: number | undefined;
+}
+
+export interface Condition extends Reading {
+  readonly text: string;
   /** It applies to the median over all seeds, instead of to each seed. */
   readonly isMedian: boolean;
   /** A value, or an inclusive range that may be open at one end. */
@@ -28,6 +32,7 @@ export interface Claim {
 
 const CLAIM = /^<!-- claim(?: play (.+?))?: (.+) -->\s*$/;
 const CONDITION = /^(median )?(\w+)(?:@([1-9]\d*))? = (.+)$/;
+const READING = /^(\w+)(?:@([1-9]\d*))?$/;
 const RANGE = /^(?=.*\d)(\d*)\.\.(\d*)$/;
 
 /** Returns undefined for a line that is not a claim, and throws for a malformed one. */
@@ -48,6 +53,15 @@ function parseCondition(text: string): Condition {
   return { text, measure: measure as Measure, round: round ? Number(round) : undefined, isMedian, expected };
 }
 
+/** Parses `missed` or `missed@50`. */
+export function parseReading(text: string): Reading {
+  const [, measure = '', round] = READING.exec(text) ?? [];
+  if (!Object.hasOwn(MEASURES, measure)) {
+    throw new UsageError(`"${text}" is not a measure; expected one of ${Object.keys(MEASURES).join(', ')}`);
+  }
+  return { measure: measure as Measure, round: round ? Number(round) : undefined };
+}
+
 export function isMet({ expected }: Condition, figure: Figure): boolean {
   const range = RANGE.exec(expected);
   if (range === null) return String(figure) === expected;
@@ -59,7 +73,7 @@ export function isMet({ expected }: Condition, figure: Figure): boolean {
  * an outcome lasts. `guard` wraps every call into the step's code.
  */
 export function measureRun(
-  { step, scenario, conditions }: { step: Step; scenario: Scenario; conditions: readonly Condition[] },
+  { step, scenario, conditions }: { step: Step; scenario: Scenario; conditions: readonly Reading[] },
   createNode: CreateNode,
   guard: <T>(work: () => T) => T = (work) => work(),
   workload?: Workload<unknown>,

@@ -19,6 +19,9 @@ export const MEASURES = {
   missed: (run) => run.values.filter((value) => value === NONE).length,
   /** Nodes that do not hold the value of the scenario's last write. */
   staleReads: (run) => run.values.filter((value) => value !== run.lastWritten).length,
+  /** Nodes that hold the value of the scenario's first write, and of its last. */
+  firstWriteHolders: (run) => run.values.filter((value) => value === run.firstWritten).length,
+  lastWriteHolders: (run) => run.values.filter((value) => value === run.lastWritten).length,
   /** Nodes that are still spreading the value. */
   hot: (run) => run.live.filter((node) => node.isHot(run.key)).length,
   /** The last round in which a node's value changed. */
@@ -58,6 +61,7 @@ export class MeasuredRun {
   readonly simulation: Simulation<Message>;
   readonly clients: Clients<unknown> | undefined;
   readonly key: string;
+  readonly firstWritten: string;
   readonly lastWritten: string;
   readonly picks: number[];
   readonly down = new Set<NodeId>();
@@ -76,6 +80,7 @@ export class MeasuredRun {
   constructor(scenario: Scenario, createNode: CreateNode, isReplica: boolean, workload?: Workload<unknown>) {
     this.clients = workload && new Clients(scenario, workload);
     this.key = scenario.writes[0]?.key ?? '';
+    this.firstWritten = scenario.writes[0]?.value || NONE;
     this.lastWritten = scenario.writes.findLast(({ key }) => key === this.key)?.value || NONE;
     this.picks = Array.from({ length: scenario.nodes }, () => 0);
     const groups = scenario.faults.flatMap((fault) => (fault.type === 'link' ? [fault.from, fault.to] : []));

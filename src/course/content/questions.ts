@@ -19,6 +19,8 @@ export interface Questions {
   readonly guess: Question;
 }
 
+export const LETTERS: readonly string[] = ['a', 'b', 'c'];
+
 /** The heading above each question, and the `<summary>` that reveals its answer. */
 export const PLACES = {
   last: { heading: 'From last time', summary: 'The answer' },
@@ -40,16 +42,25 @@ export function questionsOf(root: string, { folder }: Pick<Step, 'folder'>): Que
 /** Undefined if the question, one of its three answers or the right one is missing. */
 export function questionIn(lesson: Document, place: keyof typeof PLACES): Question | undefined {
   const { heading, summary } = PLACES[place];
-  const lines = linesUnder(lesson, heading);
+  return parseQuestion(linesUnder(lesson, heading), detailsText(lesson, summary));
+}
+
+/** `lines` hold the question and its options. `answer` starts with the correct letter, as in `**c)** Round 6`. */
+export function parseQuestion(lines: readonly string[], answer: string): Question | undefined {
   const first = lines.findIndex((line) => line.startsWith('a) '));
   const text = plain(lines.slice(0, Math.max(first, 0)));
   const answers = ['a) ', 'b) ', 'c) '].flatMap((letter, i) => {
     const line = lines[first + i];
     return first !== -1 && line?.startsWith(letter) ? [plain([line.slice(letter.length)])] : [];
   });
-  const [, right, because] = /^\*\*([abc])\)\*\* (.+)$/s.exec(detailsText(lesson, summary)) ?? [];
+  const [, right, because] = /^\*\*([abc])\)\*\* (.+)$/s.exec(answer) ?? [];
   if (text === '' || answers.length < 3 || because === undefined) return undefined;
   return { text, answers, right: right as Question['right'], because: plain([because]) };
+}
+
+/** For example, `b) about 200`. */
+export function labeledAnswer({ answers }: Question, letter: string): string {
+  return `${letter}) ${answers[LETTERS.indexOf(letter)]}`;
 }
 
 function linesUnder({ headings, prose }: Document, title: string): string[] {

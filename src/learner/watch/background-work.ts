@@ -21,7 +21,7 @@ import { search } from './search.ts';
 import { Recordings } from './recordings.ts';
 import type { WatchEvent } from './reduce.ts';
 import { Scheduler, type Task } from './scheduler.ts';
-import { isFailing, isPassing, shownFailure, stepOf } from './state.ts';
+import { isFailing, isPassing, shownFailure, stepOf, type Findings } from './state.ts';
 import { compareRecordings, runBefore } from './step-comparison.ts';
 import { standardRun } from './view-run.ts';
 
@@ -169,16 +169,17 @@ export class BackgroundWork {
     // The next save needs a test process. Starting it would delay a quick simulation, but must not wait for a slow one.
     const prepare = (): void => void setImmediate(() => this.#runner.prepare());
     Promise.race([recorded, sleep(SPARE_DELAY_MS)]).then(prepare, prepare);
-    const run = await recorded;
-    const recording = filmWorthShowing(run);
-    this.#dispatch({ type: 'found', findings: { simulation: { recording, fault: run.fault } } }, signal);
-    if (recording !== undefined && !this.#session.host.plain) void this.#play(recording.frames.length, signal);
+    void this.play(await recorded, (findings) => this.#dispatch({ type: 'found', findings }, signal), signal);
   }
 
-  async #play(frames: number, signal: AbortSignal): Promise<void> {
-    for (let frame = 1; frame < frames && !signal.aborted; frame++) {
+  /** Reports a run, and then each of its frames in turn. Resolves after the last one. */
+  async play(run: RecordedRun, report: (findings: Findings) => void, signal: AbortSignal): Promise<void> {
+    const recording = filmWorthShowing(run);
+    report({ simulation: { recording, fault: run.fault } });
+    if (recording === undefined || this.#session.host.plain) return;
+    for (let frame = 1; frame < recording.frames.length && !signal.aborted; frame++) {
       await sleep(FRAME_MS);
-      this.#dispatch({ type: 'found', findings: { frame } }, signal);
+      report({ frame });
     }
   }
 

@@ -1,12 +1,16 @@
 /** What a page implements, and what it may use. To add a page, register its shortcut in `shortcuts.ts`. */
+import type { Reading } from '../../course/claims/claims.ts';
 import type { Step } from '../../course/content/steps.ts';
+import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import type { Recording } from '../../recording/recording.ts';
+import type { Measurement } from '../../runner/claims/child.ts';
+import type { RecordedRun } from '../../runner/playback/record.ts';
 import type { StepOutcome } from '../../runner/tests/outcome.ts';
 import type { Io } from '../../terminal/io.ts';
 import type { Block } from './layout.ts';
 import type { WatchEvent } from './reduce.ts';
 import type { Task } from './scheduler.ts';
-import type { WatchState } from './state.ts';
+import type { Findings, WatchState } from './state.ts';
 import type { RunToView } from './view-run.ts';
 
 export interface Viewport {
@@ -79,13 +83,18 @@ export interface Host {
   /** Runs work that the learner is waiting for. The next save aborts it. A `name` prevents duplicates. */
   request(task: Task, name?: string): void;
   runTests(): void;
-  goTo(step: Step): void;
+  goTo(step: Step, options?: { readonly opensEditor: boolean }): void;
   reset(): void;
   catchUp(step: Step): void;
   updateStarters(): void;
   findFaultyGap(signal: AbortSignal): Promise<string | undefined>;
   /** Records a run and opens the viewer on it. Resolves when the viewer closes, with nothing if it never opened. */
   view(choose: () => RunToView | Promise<RunToView>, name: string): Promise<Recording | undefined>;
+  /** The same request is recorded only once per save. */
+  record(request: RunRequest, signal: AbortSignal): Promise<RecordedRun>;
+  /** Reports a run, and then each of its frames in turn. Resolves after the last one. */
+  play(run: RecordedRun, report: (findings: Findings) => void, signal: AbortSignal): Promise<void>;
+  measure(request: RunRequest, readings: readonly Reading[], signal: AbortSignal): Promise<Measurement>;
   /** Runs the tests again, and records the events that a failure's `input.inspect` names. */
   inspectTest(inspect: string, signal: AbortSignal): Promise<StepOutcome>;
   /** Gives the terminal to `show` until it resolves. If the learner left it with Ctrl-C, watch mode quits. */

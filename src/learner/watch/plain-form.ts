@@ -8,6 +8,7 @@ import { wrapLine } from '../../terminal/wrap.ts';
 import { plainStory } from '../../view/plain.ts';
 import { allLines } from '../language/problem-lines.ts';
 import type { Page } from './page.ts';
+import { experimentOfferLines, experimentShortcut } from './pages/experiment.ts';
 import { ownTestBlocks } from './pages/own-tests.ts';
 import { guessLines } from './pages/question.ts';
 import { brokenEarlierLines, comparisonLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from './pages/result.ts';
@@ -76,10 +77,11 @@ function resultLines(state: WatchState, columns: number): Line[] {
   const done = isLastStep(state)
     ? 'This step is done, and it was the last one. Press l to list all steps.'
     : 'This step is done. Press n for the next one.';
-  const offers = shortcutsIn(state).filter(({ isHighlighted }) => isHighlighted === true);
+  const offers = shortcutsIn(state).filter((each) => each.isHighlighted === true && each !== experimentShortcut);
   return [
     [],
     ...verdictLines(outcome, { width: columns, keys: true }),
+    ...experimentOfferLines(state),
     ...(isPassing(state) ? [line(done, 'good')] : []),
     ...offers.map(({ key, label }) => line(`Another key: ${key} ${label(state)}.`)),
     ...guessLines(state),

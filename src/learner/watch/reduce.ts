@@ -17,6 +17,8 @@ export type WatchEvent =
   | { readonly type: 'surveyed'; readonly fingerprint: string; readonly outcome: StepOutcome }
   | { readonly type: 'found'; readonly findings: Findings }
   | { readonly type: 'located'; readonly gap: string | undefined }
+  /** An experiment starts. */
+  | { readonly type: 'predicted' }
   | { readonly type: 'progress'; readonly changes: Partial<Progress> };
 
 export function initialState(progress: Progress, code: string): WatchState {
@@ -57,6 +59,8 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
       return withFindings(state, event.findings);
     case 'located':
       return { ...state, located: { test: hintedTest(state) ?? '', source: saved.source, gap: event.gap } };
+    case 'predicted':
+      return { ...withFindings(state, { experiment: {} }), experimentsTried: (state.experimentsTried ?? 0) + 1 };
     case 'progress':
       return { ...state, progress: { ...progress, ...event.changes } };
   }

@@ -3,6 +3,7 @@ import type { Shortcut } from './page.ts';
 import { compareShortcut } from './pages/compare.ts';
 import { counterexampleShortcut } from './pages/counterexample.ts';
 import { finishShortcut } from './pages/end.ts';
+import { experimentShortcut, repeatExperimentShortcut } from './pages/experiment.ts';
 import { helpShortcut } from './pages/help.ts';
 import { hintShortcut, notesShortcut } from './pages/hint.ts';
 import { incidentsShortcut } from './pages/incidents.ts';
@@ -18,6 +19,7 @@ import * as actions from './step-actions.ts';
 
 /** In menu order: a narrow window drops the last ones. If several for one key are available, the first one wins. */
 const SHORTCUTS: readonly Shortcut[] = [
+  experimentShortcut,
   finishShortcut,
   actions.next,
   paperShortcut,
@@ -33,6 +35,7 @@ const SHORTCUTS: readonly Shortcut[] = [
   ownTestsShortcut,
   counterexampleShortcut,
   guessShortcut,
+  repeatExperimentShortcut,
   compareShortcut,
   stepsShortcut,
   actions.reset,

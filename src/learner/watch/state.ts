@@ -1,4 +1,5 @@
 /** What watch mode knows about the learner's code. What is on the screen belongs to the session and its pages. */
+import type { Experiment } from '../../course/content/experiments.ts';
 import type { Hint } from '../../course/content/hints.ts';
 import type { Questions } from '../../course/content/questions.ts';
 import { ALL_STEPS, fileOf, nextStep, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
@@ -29,6 +30,8 @@ export interface WatchState {
   readonly room?: RoomLink;
   /** The index of the gap that was edited last, since the step was opened. */
   readonly editedGap?: number;
+  /** How many predictions the learner has made, since the step was opened. */
+  readonly experimentsTried?: number;
   /** The gap that made `test` fail, found by swapping reference functions into `source`. */
   readonly located?: { readonly test: string; readonly source: string; readonly gap?: string };
 }
@@ -41,6 +44,7 @@ export interface Lesson {
   /** Notes on the solution, shown once the step passes. */
   readonly notes?: string;
   readonly questions?: Questions;
+  readonly experiments?: readonly Experiment[];
 }
 
 /** The files as of the last save. */
@@ -72,6 +76,8 @@ export interface Findings {
   readonly problems?: readonly Problem[];
   readonly comparison?: StepComparison;
   readonly counterexample?: Counterexample;
+  /** The run of the latest experiment, and how far it has played. */
+  readonly experiment?: Findings;
   readonly ownTests?: OwnResults;
 }
 

@@ -2,11 +2,14 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
+import type { Reading } from '../../course/claims/claims.ts';
+import { experimentsOf } from '../../course/content/experiments.ts';
 import { openGap } from '../../course/content/gaps.ts';
 import { hintsOf, whyOf } from '../../course/content/hints.ts';
 import { questionsOf } from '../../course/content/questions.ts';
 import { ALL_STEPS, fileOf, nextStep, type Step } from '../../course/content/steps.ts';
 import { styledSolution } from '../../course/content/variants.ts';
+import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { helpersOf } from '../../course/source/imported-files.ts';
 import { ownTestSources } from '../../course/source/own-test-files.ts';
 import { shuffledGaps } from '../../course/source/shuffled-hints.ts';
@@ -15,6 +18,9 @@ import { fileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Recording } from '../../recording/recording.ts';
+import type { Measurement } from '../../runner/claims/child.ts';
+import { measureRuns } from '../../runner/claims/measure-runs.ts';
+import type { RecordedRun } from '../../runner/playback/record.ts';
 import { filmWorthShowing, showRun } from '../../runner/playback/show-run.ts';
 import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
@@ -29,6 +35,7 @@ import { choosingEditor } from '../progress/store.ts';
 import { outdated, tellLeft, tellSpared, update, type Updated } from '../progress/update.ts';
 import { followRoom } from './ask-instructor.ts';
 import { BackgroundWork } from './background-work.ts';
+import { followLearner } from './follow-learner.ts';
 import { followInViewer } from './live-views.ts';
 import { openInEditor } from './open-in-editor.ts';
 import type { Host } from './page.ts';
@@ -36,7 +43,7 @@ import { ProgressFile } from './progress-file.ts';
 import { initialState } from './reduce.ts';
 import type { Task } from './scheduler.ts';
 import { WatchSession } from './session.ts';
-import { stepOf, type SavedCode, type TestRun } from './state.ts';
+import { isPassing, stepOf, type Findings, type SavedCode, type TestRun } from './state.ts';
 import { StatusWriter } from './status-file.ts';
 import { offerUpdate } from './step-actions.ts';
 import { Surface } from './surface.ts';
@@ -135,10 +142,10 @@ class WatchMode implements Host {
     this.#test([]);
   }
 
-  goTo(step: Step): void {
+  goTo(step: Step, { opensEditor } = { opensEditor: true }): void {
     this.#isSkippingAhead = false;
     this.#enter(step);
-    if (this.#options.open && this.#session.state.progress.openEditor)
+    if (opensEditor && this.#options.open && this.#session.state.progress.openEditor)
       void openInEditor(this.#session, this.#surface, this.#io);
   }
 
@@ -197,6 +204,20 @@ class WatchMode implements Host {
         }
       });
     });
+  }
+
+  record(request: RunRequest, signal: AbortSignal): Promise<RecordedRun> {
+    return this.#work.record(request, () => undefined, signal);
+  }
+
+  play(run: RecordedRun, report: (findings: Findings) => void, signal: AbortSignal): Promise<void> {
+    return this.#work.play(run, report, signal);
+  }
+
+  async measure(request: RunRequest, readings: readonly Reading[], signal: AbortSignal): Promise<Measurement> {
+    const run = { ...request, step: ALL_STEPS[request.step - 1]!, conditions: readings };
+    const [measurement] = await measureRuns(request.code, [run], signal);
+    return measurement!;
   }
 
   inspectTest(inspect: string, signal: AbortSignal): Promise<StepOutcome> {
@@ -268,6 +289,7 @@ class WatchMode implements Host {
       shuffled: shuffledGaps(styledSolution(ROOT, step, 'plain') ?? ''),
       notes: whyOf(ROOT, step),
       questions: questionsOf(ROOT, step),
+      experiments: experimentsOf(ROOT, step),
     };
     this.#session.dispatch({ type: 'entered', step: step.number, lesson, saved: this.#read(step) });
     this.#work.restart(changed);
@@ -312,8 +334,11 @@ class WatchMode implements Host {
     const hasNewHelper = this.#stepFiles().some((file) => !this.#watched.includes(file));
     const files = hasNewHelper ? this.#watchSteps(stepOf(this.#session.state)) : changed;
     const movedTo = this.#progress.movedElsewhere();
-    if (movedTo === undefined) this.#test(files);
-    else this.goTo(movedTo);
+    if (movedTo !== undefined) return this.goTo(movedTo);
+    const { state } = this.#session;
+    const saved = ALL_STEPS.filter((step) => changed.includes(resolve(ROOT, this.#options.code, fileOf(step))));
+    this.#test(files);
+    followLearner(this.#session, saved, isPassing(state) && !state.tests.isRunning);
   }
 
   /** A solution has the same file name as its step, so it is easy to open and edit by mistake. */

@@ -1,5 +1,5 @@
 /** Measures runs in a child process, where an infinite loop can be stopped. */
-import { measureRun, type Condition } from '../../course/claims/claims.ts';
+import { measureRun, type Condition, type Reading } from '../../course/claims/claims.ts';
 import type { Figure } from '../../course/claims/measures.ts';
 import type { Step } from '../../course/content/steps.ts';
 import type { Scenario } from '../../sim/scenario.ts';
@@ -11,9 +11,13 @@ import { loadRun } from '../playback/record-run.ts';
 import { OBVIOUS_DESIGNS } from '../../sim/clients/obvious.ts';
 import { isApplication, WORKLOADS } from '../../sim/clients/workloads.ts';
 
-export interface ClaimedRun extends Pick<RunRequest, 'app' | 'isObvious'> {
+export interface RunToMeasure extends Pick<RunRequest, 'app' | 'isObvious'> {
   readonly step: Step;
   readonly scenario: Scenario;
+  readonly conditions: readonly Reading[];
+}
+
+export interface ClaimedRun extends RunToMeasure {
   readonly conditions: readonly Condition[];
 }
 
@@ -21,7 +25,7 @@ export interface ClaimedRun extends Pick<RunRequest, 'app' | 'isObvious'> {
 export type Measurement = { readonly figures: readonly Figure[] } | { readonly fault: string };
 
 export interface ClaimJob {
-  readonly request: { readonly code: string; readonly runs: readonly ClaimedRun[] };
+  readonly request: { readonly code: string; readonly runs: readonly RunToMeasure[] };
   readonly progress: RoundProgress;
   readonly result: readonly Measurement[];
 }
@@ -38,7 +42,7 @@ serveJob<ClaimJob>(async ({ code, runs }) => {
   return measurements;
 });
 
-async function measure(code: string, run: ClaimedRun): Promise<Measurement> {
+async function measure(code: string, run: RunToMeasure): Promise<Measurement> {
   const { nodes, fanout } = run.scenario;
   let round = 0;
   try {

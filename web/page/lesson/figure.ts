@@ -37,10 +37,15 @@ byId('lesson').addEventListener(
 );
 
 export function renderFigure(command: PlayCommand, caption: string): HTMLElement {
-  const figure = new Figure(quotedRun(command), caption);
+  return addFigure(command, caption).element;
+}
+
+/** `onEnd` is called once for each recording, when the picture reaches its last round. */
+export function addFigure(command: PlayCommand, caption: string, onEnd?: () => void): Figure {
+  const figure = new Figure(quotedRun(command), caption, onEnd);
   figures.set(figure.stage.element, figure);
   observer.observe(figure.stage.element);
-  return figure.element;
+  return figure;
 }
 
 /** Call this before the lesson is replaced. */
@@ -50,8 +55,9 @@ export function discardFigures(): void {
   figures.clear();
 }
 
-class Figure {
+export class Figure {
   readonly element: HTMLElement;
+  readonly caption: HTMLElement;
   #command: PlayCommand;
   readonly stage: Stage;
   #view: ViewName | undefined;
@@ -59,11 +65,19 @@ class Figure {
   /** The inputs of the run on screen. */
   #recorded = '';
 
-  constructor(command: PlayCommand, caption: string) {
+  constructor(command: PlayCommand, caption: string, onEnd?: () => void) {
     const sentence = el('span', {}, caption);
+    let ended: Stage['run'];
+    this.caption = sentence;
     this.#command = command;
     this.stage = new Stage({
       node: (node) => this.explore(node),
+      moved: () => {
+        const { run } = this.stage;
+        if (run === undefined || run === ended || run.now.round < run.end) return;
+        ended = run;
+        onEnd?.();
+      },
       changeView: (view) => {
         if (isApplication(view)) {
           this.#command = withFlag(command, 'app', view);

@@ -4,6 +4,7 @@ import type { Article, Lesson, Walkthrough } from '../../protocol.ts';
 import { renderSequence } from '../sequence.ts';
 import { load, save } from '../store.ts';
 import { adaptCode } from './commands.ts';
+import { renderExperiment } from './experiment.ts';
 import { renderMarkdown } from './markdown.ts';
 
 /** `lesson` is the step that is open beside the article. */
@@ -19,6 +20,9 @@ export function renderLesson(lesson: Lesson): HTMLElement {
   const { last, guess } = lesson.questions;
   if (last) choices.shift()?.replaceWith(renderChoices(last, `review:${lesson.number}`, true));
   choices.shift()?.replaceWith(renderChoices(guess, `guess:${lesson.number}`, false));
+  for (const [index, place] of root.querySelectorAll('.experiment').entries()) {
+    place.append(...renderExperiment(lesson.experiments[index]!));
+  }
   const headings = [...root.querySelectorAll('h2')];
   const idea = headings.findIndex(({ textContent }) => textContent === 'The idea');
   if (lesson.walkthrough && idea !== -1) headings[idea + 1]?.before(renderWalkthrough(lesson.walkthrough));

@@ -165,6 +165,11 @@ export class Stage {
     if (this.run?.head.playing) this.#move((run) => run.pause());
   }
 
+  /** Pauses at the end of `round`, or of the run if that comes first. */
+  showRound(round: number): void {
+    this.#move((run) => run.seek(Math.min(round, run.end)));
+  }
+
   stepRound(direction: 1 | -1): void {
     this.#move((run) => run.step(direction));
   }

@@ -17,7 +17,7 @@ export const paperShortcut: Shortcut = {
   key: 'g',
   help: 'compare your results with the paper',
   isAvailable: (state) => stepOf(state).reward === 'paper' && isPassing(state),
-  label: () => 'compare with the paper',
+  label: () => 'compare with paper',
   isHighlighted: true,
   run: (session) => session.host.request((signal) => measure(session, signal), 'paper'),
 };

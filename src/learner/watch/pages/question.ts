@@ -1,5 +1,5 @@
 /** The lesson's questions: a review of the previous step, then a guess that is revealed once the step passes. */
-import type { Question } from '../../../course/content/questions.ts';
+import { labeledAnswer, LETTERS, type Question } from '../../../course/content/questions.ts';
 import { verdictParts } from '../../../runner/tests/render-outcome.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { wrap } from '../../../terminal/wrap.ts';
@@ -7,8 +7,6 @@ import { directionsBlock } from '../header.ts';
 import type { Block } from '../layout.ts';
 import type { Page, Session, Shortcut } from '../page.ts';
 import { isPassing, isUntouched, type WatchState } from '../state.ts';
-
-const LETTERS = ['a', 'b', 'c'];
 
 export const guessShortcut: Shortcut = {
   key: 'p',
@@ -53,7 +51,6 @@ function questionPage(
     menu: ['a/b/c answer', 'enter skip'],
     content(state, viewport): Block[] {
       const { columns, plain } = viewport;
-      const options = question.answers.flatMap((answer, i) => wrap(`    ${LETTERS[i]}  ${answer}`, columns, 3));
       const { outcome } = state.tests;
       const task =
         plain || outcome === undefined ? [] : verdictParts(outcome, { width: columns, keys: true }).explained;
@@ -64,7 +61,7 @@ function questionPage(
           : { priority: 'high', lines: feedback, minRows: 1 },
         { priority: 'low', lines: plain ? [] : [[]] },
         { priority: 'essential', lines: [line(`  ${heading}: ${question.text}`, 'bold')], minRows: 1 },
-        { priority: 'essential', lines: options.map((text) => line(text)) },
+        { priority: 'essential', lines: optionLines(question, columns) },
         { priority: 'low', lines: viewport.compact || task.length === 0 ? [] : [[], ...task.slice(0, -1)] },
       ];
     },
@@ -77,15 +74,18 @@ function questionPage(
   };
 }
 
+export function optionLines({ answers }: Question, columns: number): Line[] {
+  return answers.flatMap((answer, i) => wrap(`    ${LETTERS[i]}  ${answer}`, columns, 3)).map((text) => line(text));
+}
+
 /** The answer to the lesson's question, once the step passes. It is the last line. */
 export function guessLines(state: WatchState): Line[] {
   const guess = state.progress.guesses[state.progress.current];
   const question = state.lesson.questions?.guess;
   if (question === undefined || question.answers.length === 0 || !isPassing(state)) return [];
-  const option = (letter: string): string => `${letter}) ${question.answers[LETTERS.indexOf(letter)]}`;
   const answer = `The answer is ${question.right}. ${question.because}`;
   if (guess === undefined) return [line(`  The lesson asked: ${question.text}`), line(`  ${answer}`)];
   if (guess === question.right) return [line(`  You guessed ${guess}, which is correct. ${question.because}`)];
   // Earlier versions saved a guess as a sentence.
-  return [line(`  You guessed ${LETTERS.includes(guess) ? option(guess) : `"${guess}"`}. ${answer}`)];
+  return [line(`  You guessed ${LETTERS.includes(guess) ? labeledAnswer(question, guess) : `"${guess}"`}. ${answer}`)];
 }

@@ -17,6 +17,7 @@ import type { Block, Priority, TextBlock } from '../layout.ts';
 import type { Page, Viewport } from '../page.ts';
 import { pictureBlock } from '../picture.ts';
 import { isFailing, isPassing, problemsOf, shownFailure, stepOf, type WatchState } from '../state.ts';
+import { experimentOfferLines } from './experiment.ts';
 import { ownTestBlocks } from './own-tests.ts';
 import { guessLines } from './question.ts';
 
@@ -37,13 +38,17 @@ export const resultPage: Page = {
 
 function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextBlock[] {
   const outcome = state.tests.outcome!;
+  const offer = experimentOfferLines(state);
+  // Beside the offer, a low window has one row left, and a learner who guessed is waiting for the answer.
+  const isAnswerFirst = offer.length > 0 && state.progress.guesses[state.progress.current] !== undefined;
   return [
     { priority: 'low', lines: verdictParts(outcome, { width: columns, keys: true }).counted, minRows: 1 },
     ...ownTestBlocks(state),
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
-    { priority: 'normal', lines: comparisonLines(state) },
+    { priority: isAnswerFirst ? 'low' : 'normal', lines: comparisonLines(state) },
     { priority: 'low', lines: guessLines(state).slice(0, -1) },
     { priority: 'normal', lines: guessLines(state).slice(-1), minRows: 1 },
+    { priority: 'high', lines: offer },
     { priority: 'low', lines: problemSummaryLines(state), minRows: 1 },
     { priority: 'high', lines: faultLines(state), minRows: 1 },
     printedBlock(outcome.printed, compact),

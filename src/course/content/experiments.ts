@@ -1,0 +1,99 @@
+/**
+ * A lesson's experiments: a fault, a prediction, a run of the learner's code, and an explanation. Both editions offer
+ * them once the step passes. See docs/authoring.md for the Markdown.
+ */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { UsageError } from '../../terminal/usage.ts';
+import { isMet, parseClaim, parseReading, type Condition, type Reading } from '../claims/claims.ts';
+import type { Figure } from '../claims/measures.ts';
+import { readText } from './material.ts';
+import { labeledAnswer, parseQuestion, type Question } from './questions.ts';
+import type { Step } from './steps.ts';
+
+export interface Experiment {
+  /** What it does, such as `drop packets`. */
+  readonly title: string;
+  readonly question: Question;
+  /** The arguments of its `play` command. */
+  readonly run: readonly string[];
+  /** What happened, with a `{measure}` for each figure of the run. */
+  readonly caption: string;
+  /** The round of the caption's first figure, on which the picture rests. Undefined for the end of the run. */
+  readonly round: number | undefined;
+  /** The lesson's answer is correct for a run that meets these. */
+  readonly conditions: readonly Condition[];
+  /** What to measure: the conditions, followed by the caption's figures. */
+  readonly readings: readonly Reading[];
+}
+
+/** What a learner is told after the run. */
+export interface Conclusion {
+  /** The caption, with this run's figures. */
+  readonly result: string;
+  /** How the prediction compares with the run. */
+  readonly verdict: string;
+  readonly explanation: string;
+}
+
+/** Matches one experiment. The groups are its title, its question with the options, and its collapsed part. */
+export const EXPERIMENT = /^\*\*Experiment: (.+?)\.\*\* ([^]*?)^<details>$([^]*?)^<\/details>$/gm;
+const PLACEHOLDER = /\{(.*?)\}/g;
+
+/** A lesson that the learner has deleted or damaged has no experiments. */
+export function experimentsOf(root: string, { folder }: Pick<Step, 'folder'>): Experiment[] {
+  const page = `steps/${folder}/README.md`;
+  if (!existsSync(join(root, page))) return [];
+  try {
+    return parseExperiments(readText(root, page));
+  } catch (error) {
+    if (error instanceof UsageError) return [];
+    throw error;
+  }
+}
+
+/** Throws a UsageError that names the missing part of an incomplete experiment. */
+export function parseExperiments(markdown: string): Experiment[] {
+  const matches = [...markdown.matchAll(EXPERIMENT)];
+  if (matches.length !== (markdown.match(/^\*\*Experiment\b/gm)?.length ?? 0)) {
+    throw new UsageError('each experiment must start with "**Experiment: title.**", and end with a <details> element');
+  }
+  return matches.map(([, title, prompt, details]) => parseExperiment(title!, prompt!, details!));
+}
+
+function parseExperiment(title: string, prompt: string, details: string): Experiment {
+  const missing = (part: string): UsageError => new UsageError(`the experiment "${title}" needs ${part}`);
+  const question = parseQuestion(prompt.split('\n'), /^\*\*[abc]\)\*\* .+/m.exec(details)?.[0] ?? '');
+  if (question === undefined) throw missing('the options a) to c), and an answer that starts like "**c)**"');
+  const words = /^(?:\$ )?node rumor play (.+)$/m.exec(details)?.[1]?.match(/\S+/g);
+  if (!words) throw missing('a play command');
+  const caption = /^<!-- caption: (.+) -->/m.exec(details)?.[1] ?? '';
+  const figures = [...caption.matchAll(PLACEHOLDER)].map(([, name]) => parseReading(name!));
+  if (figures.length === 0) throw missing('a caption with a figure of the run, such as {missed}');
+  const claims = details.split('\n').flatMap((line) => parseClaim(line) ?? []);
+  const conditions = claims
+    .filter(({ play }) => play === undefined)
+    .flatMap((claim) => claim.conditions)
+    .filter(({ isMedian }) => !isMedian);
+  if (conditions.length === 0) throw missing('a claim that holds on every seed');
+  const run = words.filter((word) => word !== '--plain');
+  return { title, question, run, caption, round: figures[0]!.round, conditions, readings: [...conditions, ...figures] };
+}
+
+/**
+ * `figures` has one entry for each of the experiment's readings. Code that passes its tests can still behave
+ * differently from the lesson, and then the prediction is not judged.
+ */
+export function conclude(experiment: Experiment, prediction: string, figures: readonly Figure[]): Conclusion {
+  const { question, caption, conditions } = experiment;
+  const remaining = figures.slice(conditions.length);
+  const result = caption.replace(PLACEHOLDER, () => String(remaining.shift()));
+  const predicted = `You predicted ${labeledAnswer(question, prediction)}.`;
+  const answer = labeledAnswer(question, question.right);
+  const explanation = question.because;
+  if (!conditions.every((condition, index) => isMet(condition, figures[index]!))) {
+    return { result, verdict: `This run is unusual. With most solutions, the answer is ${answer}.`, explanation };
+  }
+  const verdict = prediction === question.right ? `${predicted} Correct.` : `${predicted} The answer is ${answer}.`;
+  return { result, verdict, explanation };
+}

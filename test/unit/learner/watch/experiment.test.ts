@@ -1,0 +1,132 @@
+import { join } from 'node:path';
+import { setImmediate as settled } from 'node:timers/promises';
+import { describe, expect, test } from 'vitest';
+import { measureRun } from '../../../../src/course/claims/claims.ts';
+import { experimentsOf } from '../../../../src/course/content/experiments.ts';
+import { questionsOf } from '../../../../src/course/content/questions.ts';
+import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { loadCode } from '../../../../src/course/source/load-code.ts';
+import { describeChanges } from '../../../../src/learner/watch/plain-form.ts';
+import { textOf } from '../../../../src/terminal/line.ts';
+import { ROOT } from '../../support/cli.ts';
+import { found, GREEN, openSession, recording, RED, tested, type Setup } from './fake-session.ts';
+
+const PICTURE = 'Peer selection';
+const simulation = { recording: recording() };
+
+/** A passing step in an editor's panel. Every run shows the same picture, but is measured on the reference. */
+function passingStep(number: number, setup: Setup = {}) {
+  const step = ALL_STEPS[number - 1]!;
+  const lesson = { experiments: experimentsOf(ROOT, step), questions: questionsOf(ROOT, step) };
+  const watch = openSession({ step: number, files: ALL_STEPS.map(() => 'own'), lesson, ...setup }).resize(81, 10);
+  watch.host.play.mockImplementation(async (_run, report) => report({ simulation }));
+  watch.host.measure.mockImplementation(async ({ scenario }, conditions) => {
+    const createNode = await loadCode(join(ROOT, 'solutions'), step);
+    return { figures: measureRun({ step, scenario, conditions }, createNode) };
+  });
+  watch.after(tested({ ...GREEN, step: number }), found({ simulation }));
+  const finish = async (): Promise<void> => {
+    await settled();
+    await watch.host.measure.mock.results.at(-1)?.value;
+    await settled();
+  };
+  return { ...watch, finish, experiments: lesson.experiments };
+}
+
+/** Makes the run play until it is stopped. */
+function playEndlessly({ host }: ReturnType<typeof passingStep>): void {
+  host.play.mockImplementation((_run, report, signal) => {
+    report({ simulation });
+    return new Promise((resolve) => signal.addEventListener('abort', () => resolve()));
+  });
+}
+
+test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every page fits 81x10', async (number) => {
+  const watch = passingStep(number);
+  expect(watch.experiments).toHaveLength(number === 7 ? 2 : 1);
+  expect(watch.screen()).toContain(`Now break it: press b to ${watch.experiments[0]!.title}.`);
+  expect(watch.screen()).toMatch(/b break it {2}n next step/);
+  for (const { question } of watch.experiments) {
+    watch.after('b');
+    for (const text of [question.text, ...question.answers]) expect(watch.words()).toContain(text);
+    watch.after(question.right);
+    await watch.finish();
+    expect(watch.screen()).toContain(PICTURE);
+    expect(watch.screen()).not.toMatch(/more line|[{}]|undefined|Correct/);
+    watch.after('return');
+    expect(watch.words()).toContain(`Correct. ${question.because}`);
+    expect(watch.screen()).not.toContain('more line');
+  }
+  expect(watch.after('q').screen()).not.toContain('Now break it');
+  expect(watch.after('b').words()).toContain(watch.experiments[0]!.question.text);
+});
+
+test('the offer leaves room for the answer to the guess, and for the comparison with the paper', () => {
+  const comparison = { what: 'messages', before: 9, now: 1 };
+  const watch = passingStep(4, { progress: { guesses: { 4: 'b' } } }).after(found({ comparison }));
+  expect(watch.screen()).toMatch(/You guessed b[^]*Now break it[^]*g compare with paper/);
+});
+
+describe('an experiment', () => {
+  test("closes with the run's own figures, and opens the viewer on the round that it asked about", async () => {
+    const watch = passingStep(3);
+    watch.after('b', 'a');
+    await watch.finish();
+    expect(watch.words()).toContain('21 of 40 replicas still returned the old value');
+    watch.after('v');
+    const { request, spot } = await watch.host.view.mock.lastCall![0]();
+    expect(request).toMatchObject({ code: join(ROOT, 'steps'), scenario: { faults: [{ at: 14, until: 30 }] } });
+    expect(spot).toEqual({ round: 29 });
+  });
+
+  test('is not offered while the step fails', () => {
+    const watch = passingStep(2).after(tested(RED), 'b');
+    expect(watch.screen()).not.toMatch(/break it|Experiment/);
+  });
+
+  test.each([[['b']], [['b', 'a']]])('lets n move on after the keys %j, and changes no progress', (keys) => {
+    const watch = passingStep(2);
+    const { progress } = watch.session.state;
+    watch.after(...keys, 'n');
+    expect(watch.host.goTo).toHaveBeenCalledWith(ALL_STEPS[2]);
+    expect(watch.session.state.progress).toBe(progress);
+  });
+
+  test('ignores a repeated answer while it plays, and skips to its result on enter', async () => {
+    const watch = passingStep(2);
+    playEndlessly(watch);
+    watch.after('b', 'c', 'c', 'b');
+    await watch.finish();
+    expect(watch.screen()).toMatch(/You predicted c[^]*enter skip/);
+    watch.after('return');
+    await watch.finish();
+    expect(watch.words()).toContain('reached 40 of 40 nodes');
+  });
+
+  test.each(['q', 'save'])('does not come back after %s', async (action) => {
+    const watch = passingStep(2);
+    watch.after('b', 'a');
+    if (action === 'save') watch.save();
+    else watch.after(action);
+    await watch.finish();
+    expect(watch.session.page).toBeUndefined();
+  });
+
+  test('says where the code failed, instead of judging the prediction', async () => {
+    const watch = passingStep(2);
+    const fault = { sentence: 'node 3 threw', round: 4, place: 'push.ts:9' };
+    watch.host.record.mockResolvedValue({ printed: '', fault });
+    watch.after('b', 'a');
+    await watch.finish();
+    expect(watch.words()).toContain('failed in this experiment: node 3 threw at push.ts:9');
+  });
+
+  test('prints the run, the result and the explanation in plain mode', async () => {
+    const watch = passingStep(2, { plain: true });
+    const printed = () => describeChanges(undefined, watch.session.view).map(textOf).join('\n');
+    expect(printed()).toMatch(/Now break it[^]*Press n for the next one/);
+    watch.after('b', 'b');
+    await watch.finish();
+    expect(printed()).toMatch(/round 3[^]*round 3[^]*reached 40 of 40[^]*The answer is a\) none[^]*A later push/);
+  });
+});

@@ -1,0 +1,38 @@
+import { afterAll, expect, inject, test } from 'vitest';
+import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { styledSolution } from '../../src/course/content/variants.ts';
+import { ROOT } from '../../src/platform/fs/root.ts';
+import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
+import { expectText } from './expect-text.ts';
+import { launch, replaceCode } from './support.ts';
+
+const browser = await launch();
+const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
+afterAll(() => browser.close());
+
+test("a pass offers the lesson's experiment, which reports on the learner's code", async () => {
+  const source = styledSolution(ROOT, ALL_STEPS[2]!, 'plain')!;
+  await page.goto(`${inject('page')}#3`);
+  await page.click('#catch-up');
+  await page.click('text=Use the solutions');
+  await replaceCode(page, source);
+  await page.click('#tests button:has-text("Now break it")');
+  expect(await page.innerText('#lesson')).not.toContain('That is a stale read');
+
+  await page.click('.experiment button:has-text("b) an error")');
+  await expectText(page, '.experiment .author', 'Your code');
+  await page.click('text=Skip to the result');
+  await expectText(page, '.experiment figcaption', '21 of 40 replicas still returned the old value');
+  await expectText(page, '.experiment .round', 'Round 29 of');
+  await expectText(page, '.experiment', 'You predicted b) an error. The answer is c) the old value.');
+  await axeIn(page);
+  expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
+
+  // A node that keeps its first value never receives the overwrite.
+  await replaceCode(page, source.replace('if (isNewer(update, known.get(update.key)))', 'if (!known.has(update.key))'));
+  await expectText(page, '.experiment', 'This run is unusual');
+  await expectText(page, '.experiment figcaption', '40 of 40 replicas');
+
+  await page.click('.experiment figcaption button');
+  await expect.poll(() => page.inputValue('#flags')).toContain('--partition 20@14-30');
+});

@@ -1,0 +1,62 @@
+/** A lesson's experiment: a prediction, then the run, and at its end what happened and why. */
+import { button, el } from '../../../src/canvas/draw/controls.ts';
+import type { Experiment } from '../../../src/course/content/experiments.ts';
+import { byId } from '../dom.ts';
+import { revealPanel } from '../layout.ts';
+import { createRecorder } from '../simulation/recorder.ts';
+import { currentFiles } from '../store.ts';
+import { describeError } from '../syntax-error.ts';
+import { addFigure } from './figure.ts';
+
+const recorder = createRecorder();
+
+/** Goes to the first experiment of the open lesson. */
+export function experimentButton({ title }: Experiment): HTMLElement {
+  const open = (): void => {
+    revealPanel('lesson');
+    const experiment = byId('lesson').querySelector('.experiment')!;
+    experiment.scrollIntoView();
+    experiment.querySelector('button')?.focus({ preventScroll: true });
+  };
+  return button(`Now break it: ${title}`, open, 'primary');
+}
+
+export function renderExperiment(experiment: Experiment): HTMLElement[] {
+  const { title, question } = experiment;
+  const answers = el('div', { class: 'answers', role: 'group', 'aria-label': question.text });
+  for (const [index, answer] of question.answers.entries()) {
+    const letter = 'abc'[index]!;
+    const label = `${letter}) ${answer}`;
+    answers.append(button(label, () => startRun(experiment, letter, `You predicted ${label}.`, answers)));
+  }
+  return [el('p', {}, el('strong', {}, `Experiment: ${title}.`), ` ${question.text}`), answers];
+}
+
+function startRun(experiment: Experiment, prediction: string, predicted: string, answers: HTMLElement): void {
+  const args = experiment.run.join(' ');
+  const skip = button('Skip to the result', () => figure.stage.showRound(Infinity), 'link');
+  const outcome = el('p', { role: 'status', tabindex: '-1' }, skip);
+  const showOutcome = async (): Promise<void> => {
+    const { recording } = figure.stage;
+    const hadFocus = outcome.contains(document.activeElement);
+    figure.caption.textContent = predicted;
+    outcome.replaceChildren();
+    if (hadFocus) outcome.focus({ preventScroll: true });
+    // The picture already says where the code failed.
+    if (recording?.fault !== undefined) return;
+    try {
+      const { result, verdict, explanation } = await recorder.call('conclude', currentFiles(), experiment, prediction);
+      if (figure.stage.recording !== recording) return;
+      figure.stage.showRound(experiment.round ?? Infinity);
+      figure.caption.textContent = result;
+      outcome.replaceChildren(el('strong', {}, verdict), ` ${explanation}`);
+    } catch (error) {
+      outcome.replaceChildren(await describeError(error));
+    }
+  };
+  // After an edit, the figure records the run again, and reaches its end at once.
+  const figure = addFigure({ args }, predicted, () => void showOutcome());
+  answers.replaceWith(figure.element, outcome);
+  figure.element.scrollIntoView();
+  skip.focus({ preventScroll: true });
+}
