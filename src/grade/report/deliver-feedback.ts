@@ -87,7 +87,7 @@ function listFiles(names: readonly string[]): string {
 /** Names each student whose feedback an upload would not deliver. */
 export function describeUndelivered(files: readonly FeedbackFile[], gradebook?: FillResult): string[] {
   const isMoodle = gradebook?.isMoodle === true || files.some(({ result }) => result.system === 'moodle');
-  if (!isMoodle) return ['No LMS imports these files, so send each student their own.'];
+  if (!isMoodle) return ['The files are not named for an LMS upload, so send each student theirs.'];
   const hasComment = ({ result }: FeedbackFile): boolean =>
     gradebook?.feedbackColumn !== undefined && gradebook.rows.get(result)?.grade !== undefined;
   const lines: string[] = [];

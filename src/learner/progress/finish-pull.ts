@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { diff3Merge } from 'node-diff3';
 import { tryTransform } from '../../course/source/esbuild.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { writeWithBackup } from '../../platform/fs/write-with-backup.ts';
+import { testFileBeside, writeWithBackup } from '../../platform/fs/write-with-backup.ts';
 import {
   describeManualConflicts,
   git,
@@ -16,7 +16,6 @@ import {
   type UnmergedFile,
 } from '../../platform/process/git-conflicts.js';
 import { UsageError } from '../../terminal/usage.ts';
-import { testFileBeside } from './import-work.ts';
 
 /** Holds each file as git left it, in case the learner had begun to resolve the conflict. */
 const CONFLICT_BACKUPS = '.workshop/conflicts';

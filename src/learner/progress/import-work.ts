@@ -2,13 +2,13 @@
  * Implements `update --from`, which copies the learner's work into a newer workshop folder. This works the same for a
  * clone, a zip and a package, and leaves the old folder usable.
  */
-import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, posix, relative, resolve } from 'node:path';
 import { copyFolder, filesBelow } from '../../platform/fs/copy-folder.ts';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { helpersOf, isFile, isOwnTest, PROVIDED_FILES } from '../../course/source/imported-files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { testFileBeside } from '../../platform/fs/write-with-backup.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { gapsIn, todoIn } from '../../course/content/gaps.ts';
 import { knownStarters } from '../../course/source/edition.ts';
@@ -92,12 +92,6 @@ export function importWork(
   if (backup !== undefined) dropBackup(root, backup);
   if (existsSync(resolve(from, BACKUPS))) copyFolder(resolve(from, BACKUPS), join(root, BACKUPS));
   return undefined;
-}
-
-/** Names a second version of a test file. The name depends on the contents, so that a repeat adds no further file. */
-export function testFileBeside(test: string, label: string, contents: Buffer | string): string {
-  const hash = createHash('sha256').update(contents).digest('hex').slice(0, 6);
-  return test.replace(/\.test\.ts$/, `-${label}-${hash}.test.ts`);
 }
 
 /** If neither folder knows the step's starter, a file whose gaps all hold their TODO is taken for one. */

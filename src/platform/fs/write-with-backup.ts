@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, parse } from 'node:path';
 import { moveFile, replaceFile } from './replace-file.ts';
@@ -8,6 +9,12 @@ export function writeWithBackup(file: string, bytes: Buffer): string | undefined
   if (backup !== undefined) moveFile(file, backup);
   replaceFile(file, bytes);
   return backup;
+}
+
+/** Names a second version of a test file. The name depends on the contents, so that a repeat adds no further file. */
+export function testFileBeside(test: string, label: string, contents: Buffer | string): string {
+  const hash = createHash('sha256').update(contents).digest('hex').slice(0, 6);
+  return test.replace(/\.test\.ts$/, `-${label}-${hash}.test.ts`);
 }
 
 function isSame(file: string, bytes: Buffer): boolean {
