@@ -12,6 +12,7 @@ interface ArgsConfig {
 export function parseArgs({ args, options }: ArgsConfig): object {
   const values: Record<string, string | string[]> = {};
   const positionals: string[] = [];
+  const tokens: { kind: 'option'; name: string; value: string }[] = [];
   const remaining = [...args];
   while (remaining.length > 0) {
     const word = remaining.shift()!;
@@ -23,9 +24,10 @@ export function parseArgs({ args, options }: ArgsConfig): object {
     if (!Object.hasOwn(options, name)) throw new Error(`unknown flag --${name}`);
     const value = inline ?? remaining.shift();
     if (value === undefined) throw new Error(`--${name} needs a value`);
+    tokens.push({ kind: 'option', name, value });
     values[name] = options[name]!.multiple ? [values[name] ?? [], value].flat() : value;
   }
-  return { values, positionals };
+  return { values, positionals, tokens };
 }
 
 /** Only names replay files, so FNV-1a is enough. Web Crypto has no synchronous hash. */
