@@ -14,3 +14,8 @@ export function withoutText(code: string): string {
 export function blankComments(code: string): string {
   return code.replace(STRING_OR_COMMENT, (text, string: string | undefined) => string ?? text.replace(/./g, ' '));
 }
+
+/** Replaces both comments and strings with spaces. */
+export function blankText(code: string): string {
+  return code.replace(STRING_OR_COMMENT, (text) => text.replace(/./g, ' '));
+}

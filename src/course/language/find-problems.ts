@@ -1,5 +1,5 @@
 /** Combines the rules with the compiler's errors. Nothing here does I/O, so both editions share it. */
-import { withoutText } from '../content/without-comments.ts';
+import { blankText } from '../content/without-comments.ts';
 import { translateSyntax } from './foreign-names.ts';
 import type { Problem } from './problem.ts';
 import { ARRAY_RULES } from './rules/arrays.ts';
@@ -10,7 +10,7 @@ import type { Rule } from './rules/rule.ts';
 import { STATEMENT_RULES } from './rules/statements.ts';
 import { VALUE_RULES } from './rules/values.ts';
 import { Syntax, type Compiler, type CompilerNode } from './syntax.ts';
-import { describeTypeError } from './type-errors.ts';
+import { describeTypeError, type ErrorContext } from './type-errors.ts';
 
 export const RULES: readonly Rule[] = [
   ...COLLECTION_RULES,
@@ -42,6 +42,8 @@ export interface CompiledFile {
 export interface LocatedProblem extends Problem, Span {
   /** The problem stops the code from running. */
   readonly isSyntax: boolean;
+  /** The index in `RULES` of the rule that found it, if one did. */
+  readonly rule?: number;
 }
 
 type Finding = Omit<LocatedProblem, 'file' | 'line'>;
@@ -49,34 +51,50 @@ type Finding = Omit<LocatedProblem, 'file' | 'line'>;
 // TypeScript reports some of JavaScript's syntax errors only with its type errors.
 const FIRST_TYPE_ERROR_CODE = 2000;
 const REDECLARATION_CODES = [2300, 2451];
+const MISSING_MEMBER_CODES = [2339, 2353, 2551, 2561];
+const TYPE_AS_VALUE_CODE = 2693;
 
 export function findProblems(
   compiler: Compiler,
   { file, tree, syntaxErrors, typeErrors }: CompiledFile,
 ): LocatedProblem[] {
-  const lines = withoutText(tree.text).split('\n');
+  const lines = blankText(tree.text).split('\n');
   const lineOf = ({ from }: Span): number => tree.text.slice(0, from).split('\n').length;
   const locate = (finding: Finding): LocatedProblem => ({ ...finding, file, line: lineOf(finding) });
 
   // After one syntax error, the tree and all other errors are guesswork.
   const [broken] = syntaxErrors;
-  if (broken !== undefined) return [locate(explainSyntaxError(broken, lines.slice(0, lineOf(broken))))];
+  if (broken !== undefined) return [locate(explainSyntaxError(broken, lines.slice(0, lineOf(broken)), tree.text))];
 
-  const advice = applyRules(new Syntax(compiler, tree));
+  const root = new Syntax(compiler, tree);
+  const advice = applyRules(root);
   const errors = typeErrors.map(({ from, to, code, text }): Finding => {
     const isSyntax = code < FIRST_TYPE_ERROR_CODE || REDECLARATION_CODES.includes(code);
-    return { from, to, isSyntax, ...describeTypeError(text, lines[lineOf({ from, to }) - 1]) };
+    const context = { code: lines[lineOf({ from, to }) - 1], ...typeDetails(root, { from, to }, code) };
+    return { from, to, isSyntax, ...describeTypeError(text, context) };
   });
   const unexplained = errors.filter((error) => error.isSyntax || !advice.some((each) => contains(each, error)));
   const problems = [...advice, ...unexplained].map(locate);
   return [...new Map(problems.map((problem) => [`${problem.line} ${problem.message}`, problem])).values()];
 }
 
+/** What the compiler knows about the type in an error, but leaves out of its message. */
+function typeDetails(root: Syntax, { from, to }: Span, code: number): ErrorContext {
+  if (code !== TYPE_AS_VALUE_CODE && !MISSING_MEMBER_CODES.includes(code)) return {};
+  const name = root.descendants.findLast((node) => node.to === to && node.from === from);
+  if (name === undefined) return {};
+  if (code === TYPE_AS_VALUE_CODE) return { values: attempt(() => name.exampleValues) };
+  // Otherwise the name is in a destructuring pattern or an object literal.
+  const owner = name.parent.is('PropertyAccessExpression') ? name.parent.get('expression') : name.parent.parent;
+  return { members: attempt(() => owner.members) };
+}
+
 /** `lines` end with the line of the error. */
-function explainSyntaxError({ from, to, text }: CompilerError, lines: readonly string[]): Finding {
+function explainSyntaxError({ from, to, text }: CompilerError, lines: readonly string[], source: string): Finding {
+  const column = from - (source.lastIndexOf('\n', from - 1) + 1);
   // An object that was taken for a block is noticed only at its second field.
   const openBlock = /=>\s*\{\s*\w+:[^;]*$/.exec(lines.slice(-4).join(' '))?.[0] ?? '';
-  const advice = translateSyntax(lines.at(-1) ?? '') ?? translateSyntax(openBlock);
+  const advice = translateSyntax(lines.at(-1) ?? '', column) ?? translateSyntax(openBlock, 0);
   return { from, to, isSyntax: true, kind: advice === undefined ? 'syntax' : 'mistake', message: advice ?? text };
 }
 
@@ -84,18 +102,20 @@ function applyRules(root: Syntax): Finding[] {
   return root.descendants.flatMap((node): Finding[] => {
     // The expression inside has the same parent, and gets the advice.
     if (node.is('ParenthesizedExpression')) return [];
-    const message = RULES.map((rule) => tryRule(rule, node)).find((each) => each !== undefined);
+    const messages = RULES.map((rule) => attempt(() => rule.advise(node)?.join('; ')));
+    const rule = messages.findIndex((each) => each !== undefined);
+    const message = messages[rule];
     if (message === undefined) return [];
     // Only the first line of a loop or a `case` is marked.
     const to = node.from + node.text.search(/\r?\n|$/);
-    return [{ from: node.from, to, kind: 'mistake', message, isSyntax: false }];
+    return [{ from: node.from, to, kind: 'mistake', message, isSyntax: false, rule }];
   });
 }
 
 /** Half-written code can have any shape, and a rule that fails on it must not take the type errors with it. */
-function tryRule(rule: Rule, node: Syntax): string | undefined {
+function attempt<T>(inspect: () => T): T | undefined {
   try {
-    return rule.advise(node)?.join('; ');
+    return inspect();
   } catch {
     return undefined;
   }

@@ -46,7 +46,9 @@ const MEMBERS: Partial<Record<Category, Translations>> = {
     'contains has': '`.includes(item)`',
     index: '`.indexOf(item)`',
     position: '`.findIndex((x) => ...)`',
-    'get first last': '`.at(index)`',
+    get: '`list[index]`',
+    first: '`list[0]`',
+    last: '`.at(-1)`',
     'remove delete swap_remove': '`.splice(index, 1)`',
     'retain removeIf': '`list = list.filter((x) => ...)`',
     'copy clone to_vec': '`.slice()`',
@@ -61,10 +63,16 @@ const MEMBERS: Partial<Record<Category, Translations>> = {
     'put insert add': '`.set(key, value)`',
     'items entrySet': '`.entries()`',
     keySet: '`.keys()`',
+    'clone copy': '`new Map(map)`',
     getOrDefault: '`.get(key) ?? fallback`',
     'map filter': '`[...map.values()]` to get an array',
   },
-  Set: { ...MAP_OR_SET, 'insert push append': '`.add(item)`', 'map filter': '`[...set]` to get an array' },
+  Set: {
+    ...MAP_OR_SET,
+    'insert push append': '`.add(item)`',
+    'clone copy': '`new Set(set)`',
+    'map filter': '`[...set]` to get an array',
+  },
   iterator: { 'length collect slice includes': '`[...iterator]` to get an array' },
   string: {
     equals: '`===`',
@@ -74,11 +82,11 @@ const MEMBERS: Partial<Record<Category, Translations>> = {
     format: 'backticks, with `${value}` inside',
   },
   number: { min: '`Math.min(a, b)`', max: '`Math.max(a, b)`', equals: '`===`', 'compareTo cmp': '`<` and `>`' },
+  object: { 'clone copy': '`{ ...value }`' },
   bytes: { decode: '`new TextDecoder().decode(bytes)`' },
 };
 
 const ANY_MEMBER: Translations = {
-  'clone copy': '`{ ...value }`',
   equals: '`===` on each field',
   'is_none is_some isPresent unwrap': 'a comparison with `undefined`',
   'unwrap_or orElse': '`value ?? fallback`',
@@ -97,31 +105,38 @@ export function translateMember(category: Category, name: string): string | unde
 }
 
 const SYNTAX: readonly (readonly [RegExp, string])[] = [
+  [
+    /\b((if|while) +)?let +[A-Z]\w* *\(.*/,
+    'there is no pattern matching; assign the value, then compare it with `undefined`',
+  ],
+  [/([=(,:[]|=>|return) *[A-Z][\w.]* *\{/, 'an object has no type name before it; write only `{ field: value }`'],
   [/\[.+\bfor\b.+\bin\b/, 'there are no comprehensions; use `list.filter((x) => ...).map((x) => ...)`'],
-  [/\bfor\s+\w|\bfor\s*\([\w\s<>]+:[^=]*$/, 'a loop is written `for (const item of list) { ... }`'],
+  [/\bfor\s+(?!await\b)\w|\bfor\s*\([\w\s<>]+:[^=]*$/, 'a loop is written `for (const item of list) { ... }`'],
   [
     /:=|\blet mut\b|(^\s*|\()(int|long|boolean|final|[A-Z][\w<>, ]*(\[\])?) \w+ =/,
     'declare a variable with `const x = ...`, or with `let` if it changes',
   ],
-  [/\belif\b/, 'write `else if` instead of `elif`'],
-  [/\bexcept\b|\bcatch\s*\(\w+ \w+/, 'catch every error with `try { ... } catch { ... }`'],
+  [/\belif\b.*/, 'write `else if` instead of `elif`'],
+  [/\bexcept\b.*|\bcatch\s*\(\w+ \w+/, 'catch every error with `try { ... } catch { ... }`'],
   [/\w is (not |None|undefined|null)/, 'compare with `=== undefined` or `!== undefined`'],
   [/\bnot in\b/, 'there is no `not in`; use `!list.includes(item)` or `!map.has(key)`'],
   [/\b(and|or|not) /, 'write `&&`, `||` and `!` instead of `and`, `or` and `not`'],
-  [/(=|return) (.+ )?if\b.+\belse\b/, '`if` is not an expression; use `condition ? a : b`'],
+  [/(=|return) ([^;{}]+ )?if\b.+\belse\b/, '`if` is not an expression; use `condition ? a : b`'],
   [/\b(if|while|switch) +[^( ]/, 'a condition needs parentheses: `if (condition) { ... }`'],
   [
     /\bmatch .+\{|\bcase .+[-=]>/,
     'write `switch (value) { case ...: ... }`, and end each case with `break` or `return`',
   ],
-  [/->|\blambda\b|\bfunc\s*\(|[(,]\s*\|[\w, &]*\|/, 'a function value is written `(x) => ...`'],
+  [/(?<!-)->|\blambda\b|\bfunc\s*\(|[(,]\s*\|[\w, &]*\|/, 'a function value is written `(x) => ...`'],
   [/[\w)]\[[\w. +-]*(:|\.\.)[\w. +-]*\]/, 'there is no slice syntax; use `list.slice(start, end)`'],
   [/[\w)]\.\.\.\)|[[{(,]\s*(\*\*?|\.\.)\w/, 'to spread a value, put three dots before it: `...value`'],
-  [/=>\s*\{\s*(\w+\s*[:,]|\.\.\.)/, '`=> {` starts a block, not an object; add parentheses: `=> ({ ... })`'],
+  [/=>\s*\{\s*(\w+\s*[:,]|\.\.\.)[^;]*/, '`=> {` starts a block, not an object; add parentheses: `=> ({ ... })`'],
   [/^\s*# /, 'a comment starts with `//`'],
 ];
 
-/** Advice for code that has a syntax error, without its comments and strings. */
-export function translateSyntax(code: string): string | undefined {
-  return SYNTAX.find(([pattern]) => pattern.test(code))?.[1];
+/** Advice for a line without its comments and strings. Only what is right at the error's column can explain it. */
+export function translateSyntax(code: string, column: number): string | undefined {
+  const isAtError = ({ index, 0: text }: RegExpExecArray): boolean =>
+    index - 1 <= column && column <= index + text.length + 1;
+  return SYNTAX.find(([pattern]) => [...code.matchAll(new RegExp(pattern, 'g'))].some(isAtError))?.[1];
 }

@@ -3,6 +3,7 @@
  * kinds of nodes differently, so rules use the names, and read types as the compiler prints them.
  */
 import type { SyntaxKind } from 'typescript/unstable/ast';
+import { describeValues, membersOf, printType } from './type-shapes.ts';
 
 export type Kind = keyof typeof SyntaxKind;
 
@@ -14,7 +15,7 @@ export interface CompilerNode {
   forEachChild(visit: (child: CompilerNode) => undefined): unknown;
 }
 
-/** What the rules need from a compiler. Both versions have these members. */
+/** What the rules need from a compiler. Both versions' checkers have these methods. */
 export interface Compiler {
   readonly kinds: Readonly<Partial<Record<Kind, number>>>;
   readonly checker: {
@@ -22,7 +23,15 @@ export interface Compiler {
     getSignaturesOfType(type: unknown, kind: number): readonly unknown[];
     getReturnTypeOfSignature(signature: unknown): unknown;
     typeToString(type: unknown, enclosing: undefined, flags: number): string;
+    getApparentType(type: unknown): unknown;
+    getContextualType(node: CompilerNode): unknown;
+    getPropertiesOfType(type: unknown): readonly { readonly name: string }[];
+    getTypeOfSymbol(symbol: unknown): unknown;
   };
+  /** The variants of a union, or else the type itself. */
+  variantsOf(type: unknown): readonly unknown[];
+  /** The type that an identifier would refer to if it were used as one. */
+  typeNamedBy(identifier: CompilerNode): unknown;
 }
 
 type Field =
@@ -41,7 +50,6 @@ type Field =
   | 'thenStatement'
   | 'type';
 
-const NO_TRUNCATION = 1;
 const CALL_SIGNATURE = 0;
 const MAX_QUOTED = 32;
 
@@ -98,6 +106,34 @@ export class Syntax {
     if (text.length <= MAX_QUOTED) return text;
     const withoutArguments = text.replace(/\(.+\)/, '(...)');
     return withoutArguments.length <= MAX_QUOTED ? withoutArguments : '(...)';
+  }
+
+  /** The code, in parentheses unless it can go before `.` or beside any operator as it is. */
+  get operand(): string {
+    const isLoose = this.is('BinaryExpression', 'ConditionalExpression', 'AsExpression', 'ArrowFunction');
+    return isLoose && this.code !== '(...)' ? `(${this.code})` : this.code;
+  }
+
+  get isParenthesized(): boolean {
+    return this.#parent?.is('ParenthesizedExpression') === true;
+  }
+
+  /** Whether the expression is written to: by `=`, `+=`, `++` and the like, or as part of a destructuring pattern. */
+  get isTarget(): boolean {
+    const { parent } = this;
+    if (parent.isAssignment) return parent.child(0) === this || parent.get('left') === this;
+    if (parent.is('ForOfStatement', 'ForInStatement')) return parent.get('initializer') === this;
+    if (parent.is('PropertyAssignment')) return parent.get('initializer') === this && parent.parent.isTarget;
+    return parent.is('ArrayLiteralExpression', 'ObjectLiteralExpression', 'SpreadElement') && parent.isTarget;
+  }
+
+  get isAssignment(): boolean {
+    return /^(\+\+|--|([-+*/%&|^]|\*\*|&&|\|\||\?\?|<<|>>>?)?=)$/.test(this.operator);
+  }
+
+  /** A fix must not repeat such an expression, because it may have side effects. */
+  get hasCall(): boolean {
+    return this.descendants.some((each) => each.is('CallExpression', 'NewExpression') || each.isAssignment);
   }
 
   is(...kinds: readonly Kind[]): boolean {
@@ -167,6 +203,22 @@ export class Syntax {
     return this.#type;
   }
 
+  /** The members of this expression's type. For an object literal, those of the type that it should have. */
+  get members(): string[] {
+    if (this.#node === undefined) return [];
+    const { checker } = this.#compiler;
+    const isLiteral = this.is('ObjectLiteralExpression');
+    return membersOf(
+      this.#compiler,
+      isLiteral ? checker.getContextualType(this.#node) : checker.getTypeAtLocation(this.#node),
+    );
+  }
+
+  /** If this is the name of a type, what that type's values look like. */
+  get exampleValues(): string | undefined {
+    return this.#node && describeValues(this.#compiler, this.#compiler.typeNamedBy(this.#node));
+  }
+
   /** Empty unless this is a function, and cannot be undefined. */
   get returnType(): string {
     const { checker } = this.#compiler;
@@ -215,7 +267,7 @@ export class Syntax {
   }
 
   #print(type: unknown): string {
-    return type === undefined ? '' : this.#compiler.checker.typeToString(type, undefined, NO_TRUNCATION);
+    return printType(this.#compiler, type);
   }
 
   #orEmpty(node: Syntax | undefined): Syntax {

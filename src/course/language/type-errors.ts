@@ -2,11 +2,22 @@
 import { translateGlobal, translateMember } from './foreign-names.ts';
 import type { Problem } from './problem.ts';
 import { categoryOf } from './types.ts';
+import { nearestMembers } from './type-shapes.ts';
 
 type Wording = Pick<Problem, 'kind' | 'message'>;
 
 /** Gets the pattern's groups. Undefined leaves the error to the next pattern. */
-type Reword = (first: string, second: string) => string | undefined;
+type Reword = (first: string, second: string, context: ErrorContext) => string | undefined;
+
+/** What is known besides the compiler's message. Its command line supplies none of this. */
+export interface ErrorContext {
+  /** The line of code that the error is about. */
+  readonly code?: string;
+  /** For a missing member, those that the type has. */
+  readonly members?: readonly string[];
+  /** For a type that is used as a value, what its values look like. */
+  readonly values?: string;
+}
 
 const MAX_TYPE_LENGTH = 36;
 const COPY_FIRST = 'this array is shared and read-only; change a copy: `[...list]`';
@@ -23,6 +34,12 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
     (name) => `fields and methods need \`this\`; write \`this.${name}\``,
   ],
   ['mistake', /^(?:Cannot find name '|'(?=\w+' only refers to a type))(\w+)'/, describeForeignName],
+  [
+    'mistake',
+    /^'(\w+)' only refers to a type, but is being used as a value here\.$/,
+    (name, _, { values }) =>
+      `\`${name}\` is a type, which does not exist at run time${values ? `; its values look like ${values}` : ''}`,
+  ],
   ['type', HOST_API, (name) => `\`${name}\` is not available: protocol code cannot use Node or browser APIs`],
   [
     'type',
@@ -54,18 +71,15 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
   [
     'mistake',
     /(?:^Type|Argument of type|exist on type) '\[(?:string|number), \w+\](?:\[\])?'/,
-    () => 'iterating over a Map gives [key, value] pairs; use `map.values()` or `map.keys()`',
+    () => "this is a pair, as a Map's entries are; take it apart with `[key, value]`, or use `map.values()`",
   ],
   [
     'type',
     /[tT]ype '(\w*Iterator|Set|Map)<.*' is (?:not assignable to|missing) .*type '.*\[\]'/,
     (name) => `a ${name} is not an array; convert it with \`[...${name === 'Map' ? 'map.values()' : 'items'}]\``,
   ],
-  [
-    'type',
-    /^Property '(\w+)' does not exist on type .*\n\s*Property/,
-    (name) => `only some variants of this union have \`${name}\`; check the value's \`type\` first`,
-  ],
+  ['type', /^Property '(\w+)' does not exist on type '(.+?)'\./, describeMissingMember],
+  ['type', /known properties, (?:and|but) '(\w+)' does not exist in type '(.+?)'\./, describeMissingMember],
   [
     'mistake',
     /^Jump target cannot cross function|^A '(?:break|continue)' statement can only/,
@@ -113,24 +127,16 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
     /The type 'readonly (\w+)\[\]' is 'readonly' and cannot/,
     (name) => `this array is read-only; copy it with \`[...list]\`, or use the type \`readonly ${name}[]\``,
   ],
-  [
-    'annotation',
-    /^Fallthrough case in switch/,
-    () => 'this case continues into the next one; end it with `break` or `return`',
-  ],
 ];
 
-/**
- * @param text the compiler's message, with each detail on a line of its own
- * @param code the line of code that it is about, if known
- */
-export function describeTypeError(text: string, code = ''): Wording {
+/** `text` is the compiler's message, with each detail on a line of its own. */
+export function describeTypeError(text: string, context: ErrorContext = {}): Wording {
   if (/type' are incompatible.*\s+Type 'string' is not assignable/.test(text)) {
-    return { kind: 'annotation', message: describeWidenedTag(text, code) };
+    return { kind: 'annotation', message: describeWidenedTag(text, context.code ?? '') };
   }
   for (const [kind, pattern, reword] of REWORDINGS) {
     const match = pattern.exec(text);
-    const message = match && reword(match[1] ?? '', match[2] ?? '');
+    const message = match && reword(match[1] ?? '', match[2] ?? '', context);
     if (message) return { kind, message };
   }
   // The first line names two whole types, and the last one says how they differ.
@@ -155,6 +161,18 @@ function describeForeignName(name: string): string | undefined {
 function describeForeignMember(name: string, type: string): string | undefined {
   const fix = translateMember(categoryOf(type), name);
   return fix && `${abbreviate(`\`${type}\``)} has no \`${name}\`; use ${fix}`;
+}
+
+function describeMissingMember(name: string, type: string, { members = [] }: ErrorContext): string | undefined {
+  if (members.includes(name)) {
+    const advice = members.includes('type') ? "; check the value's `type` first" : '';
+    return `only some variants of this union have \`${name}\`${advice}`;
+  }
+  const nearest = nearestMembers(name, members);
+  if (nearest.length === 0) return undefined;
+  const list = nearest.map((member) => `\`${member}\``).join(', ');
+  const intro = nearest.length === members.length ? 'it has' : 'its nearest members:';
+  return `${abbreviate(`\`${type}\``)} has no \`${name}\`; ${intro} ${list}`;
 }
 
 /** Keeps both ends of a long type, because the end says whether it is an array or may be undefined. */

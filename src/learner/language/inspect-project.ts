@@ -1,9 +1,10 @@
 /** The only use of TypeScript's unstable API. It blocks, so it runs in a child process. */
 import { relative } from 'node:path';
-import { SyntaxKind } from 'typescript/unstable/ast';
-import { API, type Diagnostic } from 'typescript/unstable/sync';
+import { SyntaxKind, type Node } from 'typescript/unstable/ast';
+import { API, SymbolFlags, type Checker, type Diagnostic, type Type } from 'typescript/unstable/sync';
 import { findProblems, type CompilerError, type LocatedProblem } from '../../course/language/find-problems.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
+import type { Compiler } from '../../course/language/syntax.ts';
 
 /** The problems in those files of a project that `isWanted` accepts. It gets paths that are relative to `root`. */
 export function inspectProject(root: string, tsconfig: string, isWanted: (file: string) => boolean): LocatedProblem[] {
@@ -15,14 +16,23 @@ export function inspectProject(root: string, tsconfig: string, isWanted: (file: 
       if (!isWanted(file)) return [];
       const syntaxErrors = program.getSyntacticDiagnostics(name).map(toError);
       const typeErrors = program.getSemanticDiagnostics(name).map(toError);
-      return findProblems(
-        { kinds: SyntaxKind, checker },
-        { file, tree: program.getSourceFile(name)!, syntaxErrors, typeErrors },
-      );
+      return findProblems(compilerOf(checker), { file, tree: program.getSourceFile(name)!, syntaxErrors, typeErrors });
     });
   } finally {
     api.close();
   }
+}
+
+function compilerOf(checker: Checker): Compiler {
+  return {
+    kinds: SyntaxKind,
+    checker,
+    variantsOf: (type: Type) => (type.isUnionType() ? type.getTypes() : [type]),
+    typeNamedBy(identifier: Node) {
+      const symbol = checker.resolveName(identifier.getText(), SymbolFlags.Type, identifier);
+      return symbol && checker.getDeclaredTypeOfSymbol(symbol);
+    },
+  };
 }
 
 function toError(diagnostic: Diagnostic): CompilerError {

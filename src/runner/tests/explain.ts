@@ -1,3 +1,5 @@
+import { resolve } from 'node:path';
+import { readSource } from '../../course/source/imported-files.ts';
 import { brief } from '../../platform/text/brief.ts';
 import type { Ending } from './guarded-worker.ts';
 import type { EarlyFailure } from './heartbeat.ts';
@@ -44,15 +46,16 @@ function explain(error: VitestError): string {
 }
 
 /** `[PARSE_ERROR] Unexpected token`, and below it a box with the file, the line and a drawing of it. */
-const PARSE_ERROR = /\[PARSE_ERROR\] (.+)\n.*?\[ (.+?):(\d+):\d+ \]/;
+const PARSE_ERROR = /\[PARSE_ERROR\] (.+)\n.*?\[ (.+?):(\d+):(\d+) \]/;
 
 /** Code that does not parse. */
-export function doesNotParse({ message = '' }: VitestError): Trouble | undefined {
-  const [, what, file, line] = PARSE_ERROR.exec(printable(message)) ?? [];
+export function doesNotParse({ message = '' }: VitestError, root: string): Trouble | undefined {
+  const [, what, file, line, column] = PARSE_ERROR.exec(printable(message)) ?? [];
   if (what === undefined) return undefined;
   const place = { file: file!.replaceAll('\\', '/'), line: Number(line) };
   if (what.includes('diff marker')) return { message: `${place.file} ${CONFLICT}.`, place, diagnosis: { kind: 'merge-conflict', ...place } };
-  return { message: `Syntax error: ${what}`, place };
+  const text = readSource(resolve(root, place.file))?.split(/\r?\n/)[place.line - 1];
+  return { message: `Syntax error: ${what}`, place, excerpt: text === undefined ? undefined : { text, column: Number(column) - 1 } };
 }
 
 /** Why a child did not finish, in the words of who wrote the code in `file`. */

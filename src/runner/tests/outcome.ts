@@ -47,6 +47,8 @@ export interface FailedInput {
 export interface Trouble {
   readonly message: string;
   readonly place?: Place;
+  /** For a syntax error, the line of code and the index in it. */
+  readonly excerpt?: { readonly text: string; readonly column: number };
   /** Why a file could not be loaded, and the step it belongs to. */
   readonly diagnosis?: Diagnosis;
   readonly inStep?: number;

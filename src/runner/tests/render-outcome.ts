@@ -5,13 +5,17 @@ import type { Place } from '../../course/source/stack-location.ts';
 import { besideLabel, explanationIn, explanationText, partOf, type Explanation } from './explanation.ts';
 import { furtherTasks, isDone, isWaiting, openFurther, required, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
 import { printedFor } from './failed-input.ts';
-import { MOST_LINES, tellPrinted } from '../../terminal/printable.ts';
+import { MOST_LINES, printable, tellPrinted } from '../../terminal/printable.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import type { Failure } from '../../host/failure/failure.ts';
+import { columnsOf, firstColumns } from '../../terminal/width.ts';
 
 const BLANK: Line = [];
 /** Without this, a run that works before the code is written is a riddle. */
 const STANDS_IN = 'The reference solution fills in the other gaps until you write them.';
+const PRIMER = 'TypeScript in ten minutes: docs/typescript.md';
+const EXCERPT_WIDTH = 100;
+const MIN_EXCERPT = 20;
 
 /** How something is told. */
 export interface Telling {
@@ -88,9 +92,27 @@ function listed(names: readonly string[]): string {
 }
 
 /** Why the tests could not be run. */
-export function troubleLines(step: number, { message, place, reset, failure }: Trouble, telling: Telling = {}): Line[] {
+export function troubleLines(step: number, { message, place, reset, failure, excerpt }: Trouble, telling: Telling = {}): Line[] {
+  if (excerpt !== undefined && place !== undefined) {
+    const lines = (text: string, at?: Place): Line[] => explanation(text, at, telling).slice(0, -1);
+    const [heading, located] = [lines(message), lines(message, place)];
+    return [...heading, ...excerptLines(place.line, excerpt, telling.width), ...located.slice(heading.length), line(`    ${PRIMER}`, 'dim'), BLANK];
+  }
   const how = telling.keys === true ? 'Press x' : `Run node rumor reset ${step}`;
   return explanation(reset === true ? `${message}\n${how} to restore the starter.` : message, place, telling, failure);
+}
+
+/** A line of code with a caret below it. A long line is cut on either side of the caret, because it must not wrap. */
+function excerptLines(number: number, { text, column }: NonNullable<Trouble['excerpt']>, width = EXCERPT_WIDTH): Line[] {
+  const label = `    line ${number}: `;
+  const room = Math.max(MIN_EXCERPT, Math.min(width, EXCERPT_WIDTH) - label.length - 1);
+  const clean = (part: string): string => printable(part.replaceAll('\t', ' '));
+  let before = clean(text.slice(Math.max(0, column - EXCERPT_WIDTH), column)).trimStart();
+  let after = clean(text.slice(column)).trimEnd();
+  const roomBefore = room - Math.min(columnsOf(after), Math.floor(room / 3));
+  while (columnsOf(before) > roomBefore) before = `...${[...before].slice(4).join('')}`;
+  if (columnsOf(before + after) > room) after = `${firstColumns(after, room - columnsOf(before) - 3)}...`;
+  return [line(label + before + after), line(`${' '.repeat(label.length + columnsOf(before))}^`, 'bad')];
 }
 
 /** The test to look at first. */

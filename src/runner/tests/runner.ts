@@ -237,7 +237,7 @@ export class TestRunner {
     const suites = module === undefined ? [] : [module, ...module.children.allSuites()];
     const error = (suites.flatMap((suite) => suite.errors())[0] ?? unhandledErrors[0]) as VitestError | undefined;
     if (error !== undefined) {
-      const { message, place } = doesNotParse(error) ?? { ...classify(error), place: this.#placeOf(error) };
+      const { message, place } = doesNotParse(error, this.#root) ?? { ...classify(error), place: this.#placeOf(error) };
       return [{ ...broken, message, place }];
     }
     return [...(module?.children.allTests() ?? [])]
@@ -348,7 +348,7 @@ export class TestRunner {
     const error = (module?.errors()[0] ?? unhandledErrors[0]) as VitestError | undefined;
     if (error === undefined) return undefined;
     const unreadable = findUnreadableStep(this.#root, this.#code, step, this.#standIns);
-    const known = unreadable ?? unreadableTests(this.#root, step) ?? doesNotParse(error);
+    const known = unreadable ?? unreadableTests(this.#root, step) ?? doesNotParse(error, this.#root);
     if (known !== undefined) return known;
     const place = this.#placeOf(error);
     return { ...classify(error), place };

@@ -2,29 +2,31 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { runInNewContext } from 'node:vm';
+import { transformSync } from 'esbuild';
 import { beforeAll, expect, test } from 'vitest';
 import { starterOf } from '../../../src/course/content/gaps.ts';
 import { readDocument } from '../../../src/course/content/markdown.ts';
 import { readText, solutionOf } from '../../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../../src/course/content/steps.ts';
 import { alternativesOf } from '../../../src/course/content/variants.ts';
-import { RULES } from '../../../src/course/language/find-problems.ts';
-import type { Problem } from '../../../src/course/language/problem.ts';
+import { RULES, type LocatedProblem } from '../../../src/course/language/find-problems.ts';
 import { removeFolder } from '../../../src/platform/fs/remove.js';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { truePath } from '../../../src/platform/fs/true-path.js';
+import { applyFix, FIXES, mistakeIn } from './language-fixes.ts';
 
 /** A byte order mark, wide characters and Windows line ends must not shift a position. */
 const inMethod = (code: string) =>
   `\uFEFF// Überprüfung 😀 ${'日本語'.repeat(40)}
-import type { Effect, GossipEvent, Update, World } from '../../src/gossip/types.ts';
+import type { Effect, GossipEvent, NodeId, NodeSetup, Decay, Update, World } from '../../src/gossip/types.ts';
 declare let n: number, key: string, ids: number[], shared: readonly number[], items: { size: number }[], update: Update;
 declare let sizes: Map<string, number>, seen: Set<number>, record: Record<string, number>,
-  bytes: Uint8Array, world: World;
+  bytes: Uint8Array, world: World, peers: NodeId[], setup: NodeSetup;
 export class Example {
   count = 0; isFull() { return this.count > 0; } double(x: number) { return 2 * x; }
-  run(event: GossipEvent) {
+  grow() { this.count++; } sizeOf({ size }: { size: number }) { return size + this.count; } run(event: GossipEvent) {
 ${code}
   }
 }`.replaceAll('\n', '\r\n');
@@ -70,13 +72,66 @@ const WORDING_CASES = [
   'return ids.map(id -> id);',
   'return [id for id in ids];',
   "return ids.map((id) => { type: 'send', to: id });",
+  "const effect = Effect { type: 'timer', id: key, after: n };",
+  'let Some(size) = sizes.get(key) else { return; };',
+  'if let Some(size) = sizes.get(key) { return; }',
+  'for (let i = n; i-->0; ) ids.push(i;',
+  'return world.random.below(n);',
+  'return ids.last_index_of(n);',
+  'return ids.zzz;',
+  'return event.kind;',
+  'const { val } = update;',
+  'const copy: Update = { ...update, author: n };',
+  'return new Update(key);',
+  'return Effect.Send(n);',
+  'return Decay.Blind;',
+  'return NodeId(n);',
+  'return World;',
 ];
 
-function projectFiles() {
-  const files = new Map<string, string>();
-  for (const name of ['tsconfig.json', 'steps/tsconfig.json', 'steps/console.d.ts', 'src/gossip/types.ts']) {
-    files.set(name, readText(ROOT, name));
+/** Correct code that resembles a mistake. */
+const IDIOMS = [
+  "switch (key) { case 'a': n++; // and then\n case 'b': n++; }",
+  "switch (key) { case 'a': n++; case 'b': n++; break; default: n = 0; }",
+  'switch (n) { case 2: ids.pop(); case 1: ids.pop(); }',
+  'sizes.forEach((key, name) => console.log(key, name)); ids.map((i, peer) => i + peer);',
+  'const byWriter = update.writer - n; if (byWriter) return byWriter > 0;',
+  'const counts: number[] = []; for (const i in ids) counts[Number(i)] = 0;',
+  'const due: number[] = []; due[n] = 1; if (n in due) delete due[n];',
+  'let link: { next?: typeof link } | undefined = {}; while ((link = link.next)) n++;',
+  "return [sizes['size'], 'length' in ids];",
+  'const at = ids.indexOf(n); if (at < 0) return; if (at) ids.shift();',
+  'function push(list: number[]) { list.push(n); return list; } push(ids);',
+  'const entry = { ...update }; const list: Update[] = [entry]; return list.includes(entry) && list[0] === entry;',
+  'record[bytes.toString()] = 1;',
+];
+
+/** Runs the code in `inMethod`. A thrown error is a result like any other. */
+function resultOf(code: string): unknown {
+  const variables = `let n = 1, key = 'a', ids = [3, 1, 2], shared = [7, 8], peers = [0], seen = new Set([1]);
+    let items = [{ size: 2 }, { size: 1 }], sizes = new Map([['a', 1]]), update = { key, version: 4 }, timers = [];
+    let world = { after: (_, then) => timers.push(then), random: { next: () => 0.5, int: (below) => below >> 1 } };`;
+  const example = transformSync(inMethod(code).replace('export class', 'class'), { loader: 'ts' }).code;
+  const call = `const result = new Example().run();
+    for (const then of timers) then();
+    JSON.stringify([typeof result === 'function' ? result() : result]);`;
+  try {
+    const context = { TextDecoder, bytes: new TextEncoder().encode('{"a":1}') };
+    return JSON.parse(runInNewContext([variables, example, call].join('\n'), context))[0];
+  } catch (error) {
+    return String(error);
   }
+}
+
+function settings() {
+  const names = ['tsconfig.json', 'steps/tsconfig.json', 'steps/console.d.ts', 'src/gossip/types.ts'];
+  return new Map(names.map((name) => [name, readText(ROOT, name)]));
+}
+
+function projectFiles() {
+  const files = settings();
+  for (const [index, [code]] of FIXES.entries()) files.set(`steps/mistake/${index}.ts`, inMethod(mistakeIn(code)));
+  for (const [index, code] of IDIOMS.entries()) files.set(`steps/idiom/${index}.ts`, inMethod(code));
   for (const [index, { wrong, right }] of RULES.entries()) {
     files.set(`steps/wrong/${index}.ts`, inMethod(wrong)).set(`steps/right/${index}.ts`, inMethod(right));
   }
@@ -101,17 +156,48 @@ function projectFiles() {
 }
 
 /** `inspect` returns the problems in a project, with paths that are relative to its root. */
-export function testLanguageRules(inspect: (root: string, files: ReadonlyMap<string, string>) => Problem[]) {
-  let problems: Problem[];
+export function testLanguageRules(inspect: (root: string, files: ReadonlyMap<string, string>) => LocatedProblem[]) {
+  let problems: LocatedProblem[];
   const inFile = (name: string) => problems.filter(({ file }) => file === `steps/${name}.ts`);
   const adviceIn = (name: string) => inFile(name).filter(({ kind }) => kind === 'mistake');
 
-  beforeAll(() => {
+  const ruleAdvice = (index: number) => inFile(`mistake/${index}`).find(({ rule }) => rule !== undefined);
+  const fixed = (index: number) => applyFix(FIXES[index]![0], ruleAdvice(index)?.message ?? '');
+
+  function problemsIn(files: ReadonlyMap<string, string>): LocatedProblem[] {
     const root = truePath(mkdtempSync(join(tmpdir(), 'rumor-')));
-    const files = projectFiles();
-    for (const [name, text] of files) replaceFile(join(root, name), text);
-    problems = inspect(root, files);
-    return () => removeFolder(root);
+    try {
+      for (const [name, text] of files) replaceFile(join(root, name), text);
+      return inspect(root, files);
+    } finally {
+      removeFolder(root);
+    }
+  }
+
+  beforeAll(() => {
+    problems = problemsIn(projectFiles());
+    const files = settings();
+    for (const index of FIXES.keys()) files.set(`steps/fixed/${index}.ts`, inMethod(fixed(index)));
+    problems.push(...problemsIn(files));
+  });
+
+  test.each(FIXES.map(([code, meant], index) => ({ code, meant, index })))(
+    'the fix for $code compiles and does what was meant',
+    ({ code, meant, index }) => {
+      expect(ruleAdvice(index)).toBeDefined();
+      expect(resultOf(mistakeIn(code))).not.toEqual(meant);
+      expect(inFile(`fixed/${index}`), fixed(index)).toEqual([]);
+      expect(resultOf(fixed(index)), fixed(index)).toEqual(meant);
+    },
+  );
+
+  test('every rule has a tested fix', () => {
+    const tested = FIXES.map((_, index) => ruleAdvice(index)?.rule);
+    expect(RULES.filter((_, index) => !tested.includes(index)).map(({ wrong }) => wrong)).toEqual([]);
+  });
+
+  test.each([...IDIOMS.entries()])('idiom %i has no problem', (index, code) => {
+    expect(inFile(`idiom/${index}`), code).toEqual([]);
   });
 
   test.each([...RULES.entries()])('rule %i tells its wrong example from its right one', (index, { wrong, right }) => {

@@ -1,6 +1,7 @@
 import type { Syntax } from '../syntax.ts';
 import { categoryOf, elementType, isA } from '../types.ts';
 import type { Rule } from './rule.ts';
+import { canAssignTo } from '../declarations.ts';
 
 const COPIES = /^(filter|map|flatMap|flat|concat|slice|with|toSorted|toReversed|toSpliced)$/;
 const MUTATES = /^(push|pop|shift|unshift|splice|sort|reverse)$/;
@@ -9,9 +10,7 @@ const MUTATES = /^(push|pop|shift|unshift|splice|sort|reverse)$/;
 function hasSideEffect(call: Syntax): boolean {
   const callback = call.argument(0);
   if (/map/i.test(call.method) && !callback.get('body').is('ObjectLiteralExpression')) return true;
-  return callback.descendants.some(
-    (each) => /^([-+]?=|\+\+|--)$/.test(each.operator) || /^(push|set|add|delete|write)$/.test(each.method),
-  );
+  return callback.descendants.some((each) => each.isAssignment || /^(push|set|add|delete|write)$/.test(each.method));
 }
 
 export const ARRAY_RULES: readonly Rule[] = [
@@ -21,11 +20,11 @@ export const ARRAY_RULES: readonly Rule[] = [
     advise(node) {
       if (!COPIES.test(node.method) || !node.parent.is('ExpressionStatement')) return;
       if (!isA(node.receiver, 'array') || hasSideEffect(node)) return;
-      const list = node.receiver.code;
-      if (node.method === 'slice' && node.argument(1).text === '1') {
+      const list = node.receiver.operand;
+      if (node.method === 'slice' && node.argument(1).text === '1' && !node.receiver.type.startsWith('readonly ')) {
         return ['`slice` only copies', `to remove an element, use \`${list}.splice(${node.argument(0).code}, 1)\``];
       }
-      const isAssignable = node.receiver.is('Identifier', 'PropertyAccessExpression') && !/map/i.test(node.method);
+      const isAssignable = canAssignTo(node.receiver) && !/map|flat/i.test(node.method);
       const fix = isAssignable ? `write \`${list} = ${list}.${node.method}(...)\`` : 'return it or assign it';
       return [`\`${node.method}\` returns a new array, which is discarded here`, fix];
     },
@@ -37,7 +36,11 @@ export const ARRAY_RULES: readonly Rule[] = [
       if (!node.is('DeleteExpression') || !isA(node.receiver, 'array')) return;
       if (node.parent.next.text.includes(`${node.receiver.text}.filter(`)) return;
       const index = node.get('expression').get('argumentExpression');
-      return ['`delete` leaves a hole in an array', `use \`${node.receiver.code}.splice(${index.code}, 1)\``];
+      // In an array that is filled by index, removing an element would move the others to the wrong index.
+      const entries = node.closest('SourceFile').descendants.filter((each) => each.is('ElementAccessExpression'));
+      if (!index.exists || entries.some((each) => each.isTarget && each.get('expression').text === node.receiver.text))
+        return;
+      return ['`delete` leaves a hole in an array', `use \`${node.receiver.operand}.splice(${index.code}, 1)\``];
     },
   },
   {
@@ -45,8 +48,11 @@ export const ARRAY_RULES: readonly Rule[] = [
     right: 'return ids[ids.length - 1];',
     advise(node) {
       const index = node.get('argumentExpression');
-      if (!/^-\d+$/.test(index.text) || !isA(node.get('expression'), 'array', 'string')) return;
-      return ['a negative index gives undefined', `use \`${node.get('expression').code}.at(${index.code})\``];
+      const list = node.get('expression');
+      if (!/^-[1-9]\d*$/.test(index.text) || !isA(list, 'array', 'string')) return;
+      const effect = 'a negative index does not count from the end';
+      if (!list.hasCall) return [effect, `use \`${list.operand}[${list.operand}.length - ${index.text.slice(1)}]\``];
+      return [effect, node.isTarget ? 'subtract from the `length`' : `use \`${list.operand}.at(${index.code})!\``];
     },
   },
   {
@@ -54,10 +60,14 @@ export const ARRAY_RULES: readonly Rule[] = [
     right: "return 'ids: ' + ids;",
     advise(node) {
       const [left, right] = [node.get('left'), node.get('right')];
-      if (!/^[-+]=?$/.test(node.operator) || !isA(right, 'array', 'Set') || isA(left, 'string')) return;
+      if (!/^[-+]=?$/.test(node.operator) || !isA(right, 'array', 'Set') || !isA(left, 'array', 'Set')) return;
       if (node.operator.startsWith('-'))
         return ['`-` works only on numbers', 'to leave out elements, use `filter` on an array'];
-      const fix = node.operator === '+' ? `[...${left.code}, ...${right.code}]` : `${left.code}.push(...${right.code})`;
+      if (!isA(left, 'array')) return;
+      let fix = `[...${left.code}, ...${right.code}]`;
+      if (node.operator === '+=') {
+        fix = left.type.startsWith('readonly ') ? `${left.code} = ${fix}` : `${left.code}.push(...${right.code})`;
+      }
       return [`\`${node.operator}\` turns arrays into a string`, `use \`${fix}\``];
     },
   },
@@ -106,7 +116,7 @@ export const ARRAY_RULES: readonly Rule[] = [
       if (node.method !== 'pop' || !node.argument(0).exists || !isA(node.receiver, 'array')) return;
       return [
         '`pop` takes no index, and removes the last element',
-        `use \`${node.receiver.code}.splice(${node.argument(0).code}, 1)[0]\``,
+        `use \`${node.receiver.operand}.splice(${node.argument(0).code}, 1)[0]\``,
       ];
     },
   },
@@ -114,7 +124,8 @@ export const ARRAY_RULES: readonly Rule[] = [
     wrong: 'ids.push(shared);',
     right: 'ids.push(...shared); const rows: number[][] = []; rows.push(ids);',
     advise(node) {
-      if (node.method !== 'push' || !node.argument(0).type.endsWith('[]')) return;
+      if (node.method !== 'push' || node.list('arguments').length !== 1 || node.argument(0).is('SpreadElement')) return;
+      if (!node.argument(0).type.endsWith('[]')) return;
       if (!/^(number|string|Update|Effect<.*>)$/.test(elementType(node.receiver))) return;
       return ['this adds a whole array as one element', `spread it: \`push(...${node.argument(0).code})\``];
     },
@@ -123,10 +134,11 @@ export const ARRAY_RULES: readonly Rule[] = [
     wrong: 'items.sort((a, b) => a.size > b.size);',
     right: 'items.sort((a, b) => a.size - b.size); [key].sort();',
     advise(node) {
-      if (!/^(sort|toSorted)$/.test(node.method)) return;
+      if (!/^(sort|toSorted)$/.test(node.method) || !isA(node.receiver, 'array')) return;
       const compare = node.argument(0);
       const element = categoryOf(elementType(node.receiver));
-      const fix = `pass \`(a, b) => ${element === 'number' ? 'a - b' : 'a.field - b.field'}\``;
+      const difference = { number: 'a - b', string: 'a.localeCompare(b)' }[element as string] ?? 'a.field - b.field';
+      const fix = `for ascending order, pass \`(a, b) => ${difference}\``;
       if (!compare.exists && (element === 'number' || element === 'object'))
         return [`\`${node.method}()\` compares elements as strings`, fix];
       if (compare.returnType === 'boolean') return ['a comparator returns a number, not true or false', fix];
@@ -147,7 +159,7 @@ export const ARRAY_RULES: readonly Rule[] = [
         ];
       }
       const uses = node.parent.is('VariableDeclaration') ? node.parent.references : [];
-      const isFilled = uses.some(({ parent }) => parent.parent.operator === '=' || parent.parent.method === 'fill');
+      const isFilled = uses.some(({ parent }) => parent.isTarget || parent.parent.method === 'fill');
       if (isFilled || !uses.some(({ parent }) => parent.parent.method === 'push')) return;
       return [
         `\`${node.code}\` sets the length, not a capacity, so \`push\` adds after empty slots`,
@@ -164,10 +176,8 @@ export const ARRAY_RULES: readonly Rule[] = [
       const source = value.is('AsExpression') ? value.get('expression') : value;
       if (!source.is('Identifier', 'PropertyAccessExpression') || !source.type.startsWith('readonly ')) return;
       const uses = node.references.map(({ parent }) => parent);
-      if (uses.some((use) => use.operator === '=')) return;
-      const isAssigned = (use: Syntax): boolean => use.parent.operator === '=' && use.parent.get('left') === use;
-      const isChanged = (use: Syntax): boolean =>
-        MUTATES.test(use.get('name').text) || isAssigned(use) || isAssigned(use.parent);
+      if (node.references.some((use) => use.isTarget)) return;
+      const isChanged = (use: Syntax): boolean => MUTATES.test(use.get('name').text) || use.isTarget;
       if (!uses.some(isChanged)) return;
       return [
         `assignment does not copy an array, so changing \`${node.get('name').code}\` changes \`${source.code}\``,
@@ -180,7 +190,8 @@ export const ARRAY_RULES: readonly Rule[] = [
     right: 'return { ...items[0] };',
     advise(node) {
       const value = node.get('expression');
-      if (!node.is('SpreadAssignment') || !isA(value, 'array', 'Map')) return;
+      if (!node.is('SpreadAssignment') || node.parent.children.length > 1 || node.parent.isTarget) return;
+      if (!isA(value, 'array', 'Map')) return;
       const fix = isA(value, 'Map') ? `new Map(${value.code})` : `[...${value.code}]`;
       return ['spreading into `{ }` makes a plain object', `use \`${fix}\``];
     },

@@ -2,14 +2,10 @@
 import { FUNCTIONS, type Syntax } from '../syntax.ts';
 import { canBe, elementType, isA } from '../types.ts';
 import type { Rule } from './rule.ts';
+import { buildsLiteral, isNodeId } from '../declarations.ts';
 
 const EQUALITY = /^[!=]==?$/;
-/** The steps' functions that return a new object on every call. */
-const BUILDS_OBJECT = /^(statement|verdictOn)$/;
 const ORDER = /^[<>]=?$/;
-/** `NodeId` is only an alias of `number`, so a name has to tell a node from a count or a version. */
-const NODE_NAME = /(peer|target|member|partner|proxy|origin|writer|candidate|\bid|\bto|\bfrom)$/i;
-const NODE_SOURCE = /\b(nextTarget|selectPeers|memberIn|turns\.(pop|shift))\(/;
 
 /** Whether the node's value is converted to true or false. */
 function isCondition(node: Syntax): boolean {
@@ -46,9 +42,12 @@ export const CONDITION_RULES: readonly Rule[] = [
     right: 'const row = [ids][n]; if (!row || !ids || ids.length === 0) return shared || [];',
     advise(node) {
       if (!isCondition(node) || node.operator !== '' || !isA(node, 'array', 'Map', 'Set') || mayBeMissing(node)) return;
+      // In `list || other`, a comparison would change the result's type.
+      const whole = wholeCondition(node);
+      if (!isCondition(whole) && whole.operator !== '!') return;
       const size = isA(node, 'array') ? 'length' : 'size';
       // These are redundant checks for undefined, and do no harm.
-      const { text, parent } = wholeCondition(node);
+      const { text, parent } = whole;
       if (text.includes(`${node.text}.`) || node.parent.get('right').text === '[]') return;
       if (parent.next.get('expression').text.includes(`${node.text}.${size}`) && parent.next.is('IfStatement')) return;
       if (
@@ -57,18 +56,17 @@ export const CONDITION_RULES: readonly Rule[] = [
         parent.text.includes(`of ${text})`)
       )
         return;
-      const fix = `${node.code}.${size} ${node.parent.operator === '!' ? '===' : '>'} 0`;
+      const fix = `${node.operand}.${size} ${node.parent.operator === '!' ? '===' : '>'} 0`;
       return [`even an empty ${size === 'length' ? 'array' : 'collection'} counts as true`, `use \`${fix}\``];
     },
   },
   {
-    wrong: 'const peer = ids.pop(); if (!peer) return;',
-    right: 'const peer = ids.pop(); if (!sizes.get(key) || (!peer && peer !== 0)) return;',
+    wrong: 'const peer = peers.pop(); if (!peer) return;',
+    right: `const peer = peers.pop(), target = Math.min(n, peers.length), id = ids.pop();
+      if (!target || !id || !sizes.get(key) || (!peer && peer !== 0)) return;`,
     advise(node) {
       if (!isCondition(node) || node.operator !== '' || !canBe(node, 'number')) return;
-      const { origin } = node;
-      const isElement = origin.method === 'find' || (NODE_SOURCE.test(origin.text) && !origin.text.includes('.length'));
-      if (!isElement && !NODE_NAME.test(node.text)) return;
+      if (!isNodeId(node) || (!canBe(node, 'undefined') && !mayBeMissing(node))) return;
       if (
         node.parent.get('right').text === '0' ||
         wholeCondition(node)
@@ -83,11 +81,11 @@ export const CONDITION_RULES: readonly Rule[] = [
     },
   },
   {
-    wrong: 'return ids.filter(Boolean);',
-    right: 'return items.filter(Boolean);',
+    wrong: 'return [ids.pop()].filter(Boolean);',
+    right: 'return [items.filter(Boolean), ids.filter(Boolean)];',
     advise(node) {
       if (node.method !== 'filter' || !/^(Boolean|\(?(\w+)\)? => (!!)?\2)$/.test(node.argument(0).text)) return;
-      if (!/^\(?number\b/.test(elementType(node.receiver))) return;
+      if (elementType(node.receiver) !== '(number | undefined)') return;
       return ['0 counts as false, so this filter also drops 0', 'use `(x) => x !== undefined`'];
     },
   },
@@ -96,6 +94,10 @@ export const CONDITION_RULES: readonly Rule[] = [
     right: "const ranks = ['low', 'high'] as const; if (ids.indexOf(n) !== -1 || ranks.indexOf('low')) return;",
     advise(node) {
       if (!isCondition(node) || !/^(indexOf|findIndex)$/.test(node.origin.method)) return;
+      if (
+        node.declaration.references.some(({ parent }) => EQUALITY.test(parent.operator) || ORDER.test(parent.operator))
+      )
+        return;
       // A constant tuple accepts only its own elements, so there is always a match.
       if (node.origin.method === 'indexOf' && node.origin.receiver.type.startsWith('readonly [')) return;
       return [
@@ -109,19 +111,20 @@ export const CONDITION_RULES: readonly Rule[] = [
     right: 'const check = [this.isFull][n]; if (!check || !this.isFull()) return;',
     advise(node) {
       if (!isCondition(node) || node.returnType === '' || mayBeMissing(node)) return;
-      return [`\`${node.code}\` is a function, which always counts as true`, `call it: \`${node.code}(...)\``];
+      return [
+        `\`${node.code}\` is a function, which always counts as true`,
+        `call it: \`${node.code}(${node.type.startsWith('()') ? '' : '...'})\``,
+      ];
     },
   },
   {
     wrong: 'if (n = 1) return;',
     right: 'let item; while ((item = items.pop())) n++;',
     advise(node) {
-      if (
-        node.operator !== '=' ||
-        !isCondition(node) ||
-        node.get('right').is('CallExpression', 'ElementAccessExpression')
-      )
-        return;
+      if (node.operator !== '=' || !isCondition(node) || node.isParenthesized) return;
+      const value = node.get('right');
+      if (value.is('CallExpression', 'ElementAccessExpression') || /\| (undefined|null)/.test(value.type)) return;
+      if (node.get('left').is('ArrayLiteralExpression', 'ObjectLiteralExpression')) return;
       return ['`=` assigns', 'to compare, use `===`'];
     },
   },
@@ -147,13 +150,14 @@ export const CONDITION_RULES: readonly Rule[] = [
       const isLiteral = [left, right].some((side) => side.is('ArrayLiteralExpression', 'ObjectLiteralExpression'));
       const isNewArray = [left, right].every(
         (side) =>
-          side.origin.is('CallExpression', 'NewExpression', 'ArrayLiteralExpression') && isA(side, 'array', 'Set'),
+          (side.is('NewExpression') || /^(map|filter|slice|toSorted)$/.test(side.origin.method)) &&
+          isA(side, 'array', 'Set'),
       );
-      const isOtherType = isA(left, 'object') && isA(right, 'object') && left.type !== right.type;
-      const isNewObject = [left, right].some(({ callee }) => BUILDS_OBJECT.test(callee));
-      if (!isLiteral && !isNewObject && !isNewArray && !isOtherType) return;
+      if (!isLiteral && !isNewArray && ![left, right].some(buildsLiteral)) return;
       const fix =
-        right.text === '[]' ? `use \`${left.code}.length ${node.operator} 0\`` : 'compare their fields or elements';
+        right.text === '[]' && isA(left, 'array')
+          ? `use \`${left.operand}.length ${node.operator} 0\``
+          : 'compare their fields or elements';
       return [`\`${node.operator}\` compares arrays and objects by identity, not by content`, fix];
     },
   },
@@ -163,11 +167,11 @@ export const CONDITION_RULES: readonly Rule[] = [
     advise(node) {
       if (!ORDER.test(node.operator)) return;
       const left = node.get('left');
-      if (ORDER.test(left.operator))
-        return [
-          'comparisons do not chain',
-          `use \`${left.code} && ${left.get('right').code} ${node.operator} ${node.get('right').code}\``,
-        ];
+      if (ORDER.test(left.operator) && !left.isParenthesized) {
+        const middle = left.get('right');
+        const fix = `use \`${left.code} && ${middle.operand} ${node.operator} ${node.get('right').operand}\``;
+        return ['comparisons do not chain', middle.hasCall ? 'join two comparisons with `&&`' : fix];
+      }
       if (isA(left, 'array', 'object'))
         return [`\`${node.operator}\` compares arrays and objects as strings`, 'compare one number at a time'];
     },
@@ -184,10 +188,12 @@ export const CONDITION_RULES: readonly Rule[] = [
         !isCondition(node)
       )
         return;
-      return [
-        `\`${right.code}\` alone always counts as true`,
-        `use \`${left.get('left').code} ${left.operator} ${right.code}\``,
-      ];
+      const effect = `\`${right.code}\` alone always counts as true`;
+      const value = left.get('left');
+      if (node.parent.get('right').is('StringLiteral') || value.hasCall)
+        return [effect, 'compare with each string separately'];
+      const joiner = left.operator.startsWith('!') ? '&&' : '||';
+      return [effect, `use \`${left.code} ${joiner} ${value.operand} ${left.operator} ${right.code}\``];
     },
   },
   {
@@ -210,7 +216,7 @@ export const CONDITION_RULES: readonly Rule[] = [
       if (node.operator !== 'instanceof' || !/^(String|Number|Boolean)$/.test(wrapper)) return;
       return [
         '`instanceof` is false for primitive values',
-        `use \`typeof ${node.get('left').code} === '${wrapper.toLowerCase()}'\``,
+        `use \`typeof ${node.get('left').operand} === '${wrapper.toLowerCase()}'\``,
       ];
     },
   },

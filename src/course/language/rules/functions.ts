@@ -2,12 +2,11 @@
 import { FUNCTIONS, type Syntax } from '../syntax.ts';
 import { isA } from '../types.ts';
 import type { Rule } from './rule.ts';
+import { buildsLiteral, definitionOf } from '../declarations.ts';
 
 const NEEDS_RESULT = /^(map|flatMap|filter|find|findIndex|some|every|reduce|sort|toSorted)$/;
 /** The steps implement these with classes. Other objects may hold closures, which need no `this`. */
 const NODE_TYPE = /^(GossipNode|StoringNode|Detector)\b/;
-/** The steps' functions that are called only for their result. */
-const ONLY_RETURNS = /^(push|selectPeers|shuffled|statement|verdictOn|this\.(delta|pingOnce))$/;
 
 /** Whether nothing in its function runs after this statement. */
 function isLast(statement: Syntax): boolean {
@@ -23,8 +22,9 @@ export const FUNCTION_RULES: readonly Rule[] = [
     advise(node) {
       if (!node.is('ReturnStatement') || node.closest(...FUNCTIONS).parent.method !== 'forEach') return;
       const value = node.get('expression');
-      if (!value.exists || /^(void|undefined)$/.test(value.type) || /^(push|set|add|delete|after)$/.test(value.method))
-        return;
+      if (!value.exists || /^(void|undefined)$/.test(value.type)) return;
+      // `return doIt()` is a short way to act and skip the rest.
+      if (value.isAssignment || (value.is('CallExpression') && !value.type.startsWith('Effect<'))) return;
       return ['`return` leaves only the callback, and `forEach` discards its value', 'use a `for...of` loop'];
     },
   },
@@ -34,7 +34,9 @@ export const FUNCTION_RULES: readonly Rule[] = [
     advise(node) {
       if (node.method !== 'forEach' || !node.parent.is('ReturnStatement', 'VariableDeclaration', 'PropertyAssignment'))
         return;
-      if (node.parent.is('ReturnStatement') && node.closest(...FUNCTIONS).get('type').text === 'void') return;
+      const declared = node.closest(...FUNCTIONS).get('type').text;
+      const isVoid = declared === 'void' || (declared === '' && node.argument(0).returnType === 'void');
+      if (node.parent.is('ReturnStatement') && isVoid) return;
       return ['`forEach` returns undefined', 'to collect the results, use `map`'];
     },
   },
@@ -60,8 +62,14 @@ export const FUNCTION_RULES: readonly Rule[] = [
       const value = node.get('expression');
       const isDeclared = owner.get('type').exists || owner.parent.get('type').exists;
       const expected = isDeclared ? owner.get('type').text || owner.parent.get('name').returnType : 'void';
-      if (/^(void|any|unknown|undefined|)$/.test(expected) || /^(void|never)$/.test(value.type)) return;
-      if (/^([-+]?=|\+\+|--)$/.test(value.operator) || /^(push|set|add|delete|merge)$/.test(value.method)) return;
+      if (/^(void|any|unknown|undefined|)$/.test(expected) || /\b(void|never)$/.test(value.type)) return;
+      if (value.isAssignment || /^(push|set|add|delete|merge)$/.test(value.method)) return;
+      // A call of another type is there for its side effect, and returning it would not compile.
+      const isArrayResult =
+        expected.endsWith('[]') && (NEEDS_RESULT.test(value.method) || value.type.startsWith('Effect<'));
+      const printed = (owner.parent.get('type').exists ? owner.parent.get('name') : owner.get('name')).returnType;
+      if (value.is('CallExpression') && !isArrayResult && !(printed || expected).split(' | ').includes(value.type))
+        return;
       const fix = value.code === value.text ? `write \`return ${value.code}\`` : 'write `return` before it';
       return ['a function does not return its last expression', fix];
     },
@@ -70,12 +78,12 @@ export const FUNCTION_RULES: readonly Rule[] = [
     wrong: 'const shuffled = () => [...ids]; shuffled();',
     right: 'const push = () => ids.push(n); push();',
     advise(node) {
-      if (
-        !ONLY_RETURNS.test(node.callee) ||
-        !node.parent.is('ExpressionStatement') ||
-        (!isA(node, 'array', 'object') && !node.type.startsWith('Effect<'))
-      )
-        return;
+      if (!node.is('CallExpression') || !node.parent.is('ExpressionStatement')) return;
+      const callee = node.get('expression');
+      const isImported = callee.is('Identifier') && !definitionOf(callee).exists;
+      const isEffects = ({ type }: Syntax): boolean => type.startsWith('Effect<');
+      const buildsEffects = isImported && isEffects(node) && !node.list('arguments').some(isEffects);
+      if (!buildsEffects && callee.type !== 'SelectPeers' && !buildsLiteral(node)) return;
       return [`\`${node.callee}\` only returns a result, which is discarded here`, 'return it or assign it'];
     },
   },
@@ -111,7 +119,10 @@ export const FUNCTION_RULES: readonly Rule[] = [
       if (method.parent.text.includes(`${node.text} = `)) return;
       const parameters = method
         .list('parameters')
-        .map((each) => each.get('name').code)
+        .map((each, index) => {
+          const name = each.get('name').is('Identifier') ? each.get('name').text : `x${index + 1}`;
+          return each.child(0).is('DotDotDotToken') ? `...${name}` : name;
+        })
         .join(', ');
       return [
         'a method that is passed as a value loses `this`',
@@ -128,7 +139,9 @@ export const FUNCTION_RULES: readonly Rule[] = [
       if (!callback.is('PropertyAccessExpression') || node.argument(1).exists || callback.returnType === '') return;
       const owner = callback.get('expression');
       if (!isA(owner, 'array', 'Map', 'Set') && !NODE_TYPE.test(owner.type)) return;
-      return ['a method that is passed as a value loses `this`', `pass \`(x) => ${callback.code}(x)\``];
+      const fix =
+        callback.get('name').text === 'set' ? 'call it in an arrow function' : `pass \`(x) => ${callback.code}(x)\``;
+      return ['a method that is passed as a value loses `this`', fix];
     },
   },
   {
@@ -159,7 +172,10 @@ export const FUNCTION_RULES: readonly Rule[] = [
       const isUnused =
         parent.is('ExpressionStatement') || (parent.get('body') === node && parent.parent.method === 'after');
       if (!node.is('Identifier', 'PropertyAccessExpression') || !isUnused || node.returnType === '') return;
-      return ['this names a function without calling it', `write \`${node.code}()\``];
+      return [
+        'this names a function without calling it',
+        `write \`${node.code}(${node.type.startsWith('()') ? '' : '...'})\``,
+      ];
     },
   },
   {

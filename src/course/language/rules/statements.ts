@@ -1,6 +1,7 @@
 /** `switch`, blocks and variables. */
 import { FUNCTIONS, LOOPS, type Syntax } from '../syntax.ts';
 import type { Rule } from './rule.ts';
+import { canAssignTo } from '../declarations.ts';
 
 /** Whether execution can continue after this statement or clause. */
 function canComplete(node: Syntax): boolean {
@@ -22,6 +23,19 @@ function nextClause({ next }: Syntax): Syntax {
   return !next.exists || next.list('statements').length > 0 ? next : nextClause(next);
 }
 
+/** Whether a comment at the end of a clause, or a `break` elsewhere in the `switch`, shows that the author knows. */
+function isDeliberate(clause: Syntax): boolean {
+  const block = clause.parent;
+  const between = block.text.slice(clause.to - block.from, clause.next.from - block.from);
+  const isBreak = (node: Syntax): boolean => node.is('BreakStatement') && node.closest('CaseBlock', ...LOOPS) === block;
+  return between.trim() !== '' || /falls?[ -]?through/i.test(block.text) || block.descendants.some(isBreak);
+}
+
+/** The operands of a chain such as `'a', 'b', 'c'`. */
+function operandsOf(node: Syntax): Syntax[] {
+  return /^(,|\|\|?)$/.test(node.operator) ? [...operandsOf(node.get('left')), node.get('right')] : [node];
+}
+
 function columnOf(node: Syntax): number {
   const file = node.closest('SourceFile');
   return node.from - file.from - file.text.lastIndexOf('\n', node.from - file.from);
@@ -33,17 +47,17 @@ export const STATEMENT_RULES: readonly Rule[] = [
     right: "switch (key) { case 'a': case 'b': n++; /* falls through */ case 'c': n--; default: return []; }",
     advise(node) {
       if (!node.is('CaseClause') || node.list('statements').length === 0 || !canComplete(node)) return;
+      if (!node.get('expression').is('StringLiteral') || isDeliberate(node)) return;
       const next = nextClause(node);
       const code = next
         .list('statements')
         .map(({ text }) => text)
         .join('');
-      if (/^[{\s]*(break|return( \[\]| \w+)?)?[;\s}]*$/.test(code) || /falls?[ -]?through/i.test(node.parent.text))
-        return;
+      if (/^[{\s]*(break|return( \[\]| \w+)?)?[;\s}]*$/.test(code)) return;
       const label = next.is('CaseClause') ? `case ${next.get('expression').code}` : 'default';
       return [
         `\`case ${node.get('expression').code}\` falls through into \`${label}\``,
-        'end it with `break` or `return`',
+        'unless you mean that, end it with `break` or `return`',
       ];
     },
   },
@@ -51,9 +65,9 @@ export const STATEMENT_RULES: readonly Rule[] = [
     wrong: "switch (key) { case 'a', 'b': return; }",
     right: 'switch (true) { case n < 0 || n > 9: return; }',
     advise(node) {
-      if (!node.parent.is('CaseClause') || !/^(,|\|\|?)$/.test(node.operator) || !node.get('right').is('StringLiteral'))
-        return;
-      return ['a `case` matches one value', `write \`case ${node.get('left').code}: case ${node.get('right').code}:\``];
+      const values = node.parent.is('CaseClause') ? operandsOf(node) : [];
+      if (values.length < 2 || !values.every((value) => value.is('StringLiteral'))) return;
+      return ['a `case` matches one value', `write \`${values.map(({ code }) => `case ${code}:`).join(' ')}\``];
     },
   },
   {
@@ -108,9 +122,7 @@ export const STATEMENT_RULES: readonly Rule[] = [
           : !variable.is('Parameter', 'BindingElement')
       )
         return;
-      const fix = source.is('Identifier', 'PropertyAccessExpression')
-        ? `assign to \`${source.code}\``
-        : 'change the object or collection itself';
+      const fix = canAssignTo(source) ? `assign to \`${source.code}\`` : 'change the object or collection itself';
       return [`this changes only the local variable \`${node.child(0).code}\`, which is never read again`, fix];
     },
   },
@@ -142,7 +154,13 @@ export const STATEMENT_RULES: readonly Rule[] = [
       if (!node.is('VariableDeclaration') || !node.get('initializer').exists || node.parent.text.startsWith('var '))
         return;
       const name = node.get('name');
-      if (!name.is('Identifier') || node.closest('Block').parent.lookUp(name.text) === undefined) return;
+      const outer = name.is('Identifier') ? node.closest('Block').parent.lookUp(name.text) : undefined;
+      if (
+        outer === undefined ||
+        !canAssignTo(outer.get('name')) ||
+        outer.closest(...FUNCTIONS) !== node.closest(...FUNCTIONS)
+      )
+        return;
       if (node.references.some((use) => use.from >= node.to)) return;
       return [
         `this declares a second \`${name.code}\`, and leaves the outer one unchanged`,

@@ -3,7 +3,7 @@ import type { Syntax } from '../syntax.ts';
 import { isA } from '../types.ts';
 import type { Rule } from './rule.ts';
 
-/** Whether the value is used as an index, a bound or an incarnation, without being rounded first. */
+/** Whether the value is used as an index without being rounded first. */
 function mustBeInteger(node: Syntax): boolean {
   const { parent } = node;
   if (/^[-+*%]$/.test(parent.operator) || parent.is('AsExpression')) return mustBeInteger(parent);
@@ -11,7 +11,15 @@ function mustBeInteger(node: Syntax): boolean {
     const later = parent.references.filter((use) => use.from > parent.to);
     return !later.some((use) => use.parent.operator === '=') && later.some(mustBeInteger);
   }
-  return parent.get('argumentExpression') === node || parent.callee === 'statement';
+  return parent.get('argumentExpression') === node;
+}
+
+/** Whether the value goes into `JSON.parse`, directly or through a variable. */
+function isParsed(node: Syntax): boolean {
+  const { parent } = node;
+  if (node.callee === 'JSON.parse' || parent.callee === 'JSON.parse') return true;
+  if (parent.is('TemplateExpression')) return isParsed(parent);
+  return parent.is('VariableDeclaration') && parent.references.some((use) => use.parent.callee === 'JSON.parse');
 }
 
 export const VALUE_RULES: readonly Rule[] = [
@@ -28,11 +36,12 @@ export const VALUE_RULES: readonly Rule[] = [
     wrong: 'return ids[world.random.next() * n];',
     right: 'return ids[(world.random.next() * n) | 0];',
     advise(node) {
-      if (!node.callee.endsWith('random.next') || !mustBeInteger(node)) return;
-      return [
-        '`next()` returns a fraction, which is not rounded when used as an index',
-        `use \`${node.receiver.code}.int(n)\``,
-      ];
+      if (node.method !== 'next' || node.receiver.type !== 'Random' || !mustBeInteger(node)) return;
+      const { parent } = node;
+      const bound = parent.get(parent.get('left') === node ? 'right' : 'left');
+      const isProduct = parent.operator === '*' && parent.parent.operator !== '*';
+      const fix = isProduct ? `use \`${node.receiver.operand}.int(${bound.code})\`` : 'round it with `Math.floor`';
+      return ['`next()` returns a fraction, which is not rounded when used as an index', fix];
     },
   },
   {
@@ -45,7 +54,8 @@ export const VALUE_RULES: readonly Rule[] = [
       else if (node.is('TemplateSpan')) bytes = node.get('expression');
       else return;
       while (bytes.is('AsExpression')) bytes = bytes.get('expression');
-      if (!isA(bytes, 'bytes') || node.closest('CallExpression').callee.startsWith('console.')) return;
+      // A list of numbers is fine for a log or a key.
+      if (!isA(bytes, 'bytes') || !isParsed(node)) return;
       return [
         `as a string, bytes become a list of numbers ("123,34")`,
         `use \`new TextDecoder().decode(${bytes.code})\``,
@@ -58,6 +68,7 @@ export const VALUE_RULES: readonly Rule[] = [
     advise(node) {
       if (!node.is('StringLiteral', 'NoSubstitutionTemplateLiteral') || node.parent.callee.startsWith('console.'))
         return;
+      if (/\.replace(All)?\(/.test(node.closest('SourceFile').text)) return;
       const [, value, name] = /\{((\w+)[\w.]*)\}/.exec(node.text) ?? [];
       if (name === undefined || (name !== 'this' && node.lookUp(name) === undefined)) return;
       return [`this string does not insert \`${value}\``, `put it in backticks, and write \`\${${value}}\``];
