@@ -31,7 +31,10 @@ function afterStep3(): Workshop {
 test.runIf(HAS_TERMINAL)('watch mode runs a new test file, and opens its failure in the event view', async () => {
   const workshop = afterStep3();
   const terminal = workshop.terminal('start', '3');
-  await terminal.shows('Your tests: 3 passing');
+  await terminal.shows('tests pass');
+  terminal.press('m');
+  await terminal.shows('Example tests: 3 passing');
+  terminal.press('m');
   workshop.write(MINE, WRONG_TEST);
   expect(await terminal.shows('seed 3: press v')).toContain(`${MINE}:10`);
   terminal.press('e');
@@ -61,7 +64,7 @@ test('tests that fail, loop or do not compile affect nothing else, and are kept'
   const workshop = afterStep3();
   const before = packSteps(workshop.root);
   workshop.write(MINE, WRONG_TEST);
-  workshop.write('steps/03-merge/loop.test.ts', `${IMPORTS}test('loops', () => { for (;;); });`);
+  workshop.write('steps/03-merge/loop.spec.ts', `${IMPORTS}test('loops', () => { for (;;); });`);
   workshop.write('steps/03-merge/syntax.test.ts', 'test((');
 
   const { code, stdout } = await workshop.run('step', '3');
@@ -71,7 +74,7 @@ test('tests that fail, loop or do not compile affect nothing else, and are kept'
 
   expect(packSteps(workshop.root)).toEqual(before);
   expect(before.left).toEqual([]);
-  expect([...stepFiles(workshop.root, new Set([1, 2, 3])).keys()].join()).not.toContain('.test.ts');
+  expect([...stepFiles(workshop.root, new Set([1, 2, 3])).keys()].join()).not.toMatch(/\.(test|spec)\.ts/);
   for (const command of ['reset 3', 'catch-up 4', 'update'])
     expect((await workshop.run(...command.split(' '))).code).toBe(0);
   expect(workshop.read(MINE)).toBe(WRONG_TEST);

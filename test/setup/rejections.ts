@@ -16,10 +16,24 @@ const note = (reason: unknown): void => {
   if (reasons.length === 0) reasons.push(reason);
 };
 
+/** A learner's own tests may use promises and fake timers, so they keep Vitest's behavior. Only Vitest names the file. */
+const isOwnTest = ({ name = 'test/' }: { readonly name?: string }): boolean => !name.startsWith('test/');
+
+let isRestored = false;
+
+function restoreListeners(): void {
+  if (isRestored) return;
+  isRestored = true;
+  process.off(EVENT, note);
+  for (const listener of theirs) process.on(EVENT, listener);
+  for (const reason of reasons.splice(0)) theirs[0]?.(reason, Promise.resolve());
+}
+
 process.removeAllListeners(EVENT);
 process.on(EVENT, note);
 
 afterEach(async ({ task }) => {
+  if (isOwnTest(task.file)) return restoreListeners();
   // Node tells of a rejection when the test has returned, and before its next turn.
   await new Promise(setImmediate);
   if (reasons.length === 0) return;
@@ -34,7 +48,4 @@ afterEach(async ({ task }) => {
   throw error;
 });
 
-afterAll(() => {
-  process.off(EVENT, note);
-  for (const listener of theirs) process.on(EVENT, listener);
-});
+afterAll(restoreListeners);

@@ -1,4 +1,4 @@
-import { isOwnTest } from '../../course/source/imported-files.ts';
+import { isOwnTest } from '../../course/source/test-names.ts';
 import type { Finding } from './finding.ts';
 import { modulesIn, type Export, type Module } from './modules.ts';
 

@@ -13,7 +13,7 @@ type Content = readonly [folder: string, names: readonly string[]];
 export function findStray(root: string, step: Step, options: { readonly inSteps: boolean }): Finding[] {
   const imported = helpersOf(join(root, 'solutions'), step).filter((file) => basename(dirname(file)) === step.folder);
   const code = [step.file, ...imported.map((file) => basename(file))];
-  const inSteps: Content = [`steps/${step.folder}`, ['README.md', 'hints.md', ...code, 'tsconfig.json', ...ownTestsOf(join(root, 'steps'), step)]];
+  const inSteps: Content = [`steps/${step.folder}`, ['README.md', 'hints.md', ...code, 'tsconfig.json', ...new Set(ownTestsOf(join(root, 'steps'), step).map((name) => name.split('/')[0]!))]];
   const expected: readonly Content[] = [[`solutions/${step.folder}`, code], ...(options.inSteps ? [inSteps] : [])];
   const mutants = `test/mutants/${step.folder}`;
   const problem = `is not read: move this mistake into test/mistakes/${step.folder}.md (see docs/authoring.md)`;

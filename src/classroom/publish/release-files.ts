@@ -2,7 +2,6 @@
  * Tells an instructor's changes from the workshop's own files. A download has no Git history to compare with, so each
  * release lists its files with their checksums. `test/release/record-release.ts` writes that list.
  */
-import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
@@ -12,8 +11,9 @@ import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { repositoryFiles } from '../kit/repository-files.ts';
 import { COURSE_FILE } from './course.ts';
+import { checksum } from '../../platform/fs/checksum.ts';
+import { RELEASE_LIST } from '../../course/source/edition.ts';
 
-export const RELEASE_LIST = 'src/classroom/publish/release-files.txt';
 /** For the one release that could publish a course and had no list of its own. */
 const FIRST_LIST = 'src/classroom/publish/release-files-3aec7061.txt';
 /** That release told instructors to run its script, which put their own files on the list in their copy. */
@@ -22,10 +22,7 @@ const SECOND_SCRIPT = 'test/release/record-files.ts';
 const GENERATED = [COURSE_FILE, RELEASE_LIST, `steps/${RECORD_FILE}`];
 export const STEP_FILES: ReadonlySet<string> = new Set(ALL_STEPS.map((step) => `steps/${fileOf(step)}`));
 
-/** Git may convert line endings, which is not an edit. */
-export function checksum(bytes: Buffer): string {
-  return createHash('sha256').update(bytes.toString('latin1').replaceAll('\r\n', '\n')).digest('hex').slice(0, 16);
-}
+export { checksum, RELEASE_LIST };
 
 export function checksumOf(root: string, name: string): string | undefined {
   const file = join(root, name);

@@ -2,7 +2,13 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import { ALL_STEPS } from '../../course/content/steps.ts';
-import { EDITION_FOLDER, MANIFEST_FILE, readManifest, type Manifest } from '../../course/source/edition.ts';
+import {
+  CHECKSUMS_FILE,
+  EDITION_FOLDER,
+  MANIFEST_FILE,
+  readManifest,
+  type Manifest,
+} from '../../course/source/edition.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { removeFile } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
@@ -11,9 +17,6 @@ import { UsageError } from '../../terminal/usage.ts';
 import { parseFields } from '../live/badge.ts';
 import { recordHistory } from './file-history.ts';
 import { checksum, checksumOf, STEP_FILES } from './release-files.ts';
-
-/** The checksum of each file as it was last published. */
-const CHECKSUMS_FILE = `${EDITION_FOLDER}/checksums.json`;
 
 export interface Written {
   readonly changed: readonly string[];

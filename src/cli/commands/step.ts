@@ -22,6 +22,7 @@ import { renderOwnTests } from '../../runner/tests/render-own-tests.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { renderVerdict, tellBrokenEarlier } from '../../runner/tests/render-outcome.ts';
+import { hasOwnTests } from '../../course/source/own-test-files.ts';
 
 /** The language check usually ends before the tests. If it is later than this, its advice follows the result. */
 const ADVICE_WAIT_MS = 1000;
@@ -65,7 +66,8 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
     for (const each of [...late.above, ...late.below]) displayOf(options).print([each]);
   }
   const broken = done || outcome.trouble !== undefined ? undefined : await firstBroken(runner, folder, step, outcome);
-  const ownTests = outcome.trouble === undefined ? runner.runOwnTests(step) : undefined;
+  const runsOwnTests = outcome.trouble === undefined && hasOwnTests(ROOT, folder, step);
+  const ownTests = runsOwnTests ? runner.runOwnTests(step) : undefined;
   if (broken !== undefined) process.stdout.write(`  ${tellBrokenEarlier(broken.number)}\n`);
   const recorded = await recording;
   // The standard run has no faults, so it would converge right below a level that failed.

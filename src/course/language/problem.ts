@@ -1,4 +1,5 @@
 import { gapsIn } from '../content/gaps.ts';
+import { isOwnTest } from '../source/test-names.ts';
 
 /** A language mistake or a compiler error. It is advice, and never affects a test result or a score. */
 export interface Problem {
@@ -24,7 +25,7 @@ export interface Focus {
 
 /** A learner's own tests are not checked. */
 export function isStepCode(file: string): boolean {
-  return /^steps\/.+(?<!\.d|\.test)\.ts$/.test(file);
+  return /^steps\/.+(?<!\.d)\.ts$/.test(file) && !isOwnTest(file);
 }
 
 /** Whether the problem is in the step's file or a helper beside it, as opposed to an earlier step. */

@@ -12,6 +12,10 @@ import { fileOf, labelOf, ALL_STEPS, type Step } from '../content/steps.ts';
 
 export const EDITION_FOLDER = 'edition';
 export const MANIFEST_FILE = `${EDITION_FOLDER}/edition.json`;
+/** The checksum of each file as it was last published. */
+export const CHECKSUMS_FILE = `${EDITION_FOLDER}/checksums.json`;
+/** The checksum of each file in the release that this copy began as. */
+export const RELEASE_LIST = 'src/classroom/publish/release-files.txt';
 export const MANIFEST_SCHEMA = 'rumor-has-it/student-edition';
 export const MANIFEST_VERSION = 1;
 

@@ -9,11 +9,6 @@ import { findImports } from './imports.ts';
 /** Files in `steps/` that ship with the workshop. */
 export const PROVIDED_FILES = /^((README|hints)\.md|tsconfig\.json|console\.d\.ts)$/;
 
-/** Whether a file in `steps/` is a test, as opposed to protocol code. */
-export function isOwnTest(name: string): boolean {
-  return name.endsWith('.test.ts');
-}
-
 /** Returns a file's text, or undefined if there is no such file. Names use forward slashes. */
 export type FileReader = (name: string) => string | undefined;
 

@@ -1,19 +1,42 @@
-/** A learner's own tests are the `*.test.ts` files in a step's folder, including the examples. */
-import { resolve } from 'node:path';
+/** A learner's own tests are the test files in a step's folder and its subfolders, including the examples. */
+import { statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { filesIn } from '../content/material.ts';
 import type { Step } from '../content/steps.ts';
-import { helpersOf, isFile, isOwnTest } from './imported-files.ts';
+import { helpersOf, isFile } from './imported-files.ts';
+import { isOwnTest } from './test-names.ts';
+import { checksum } from '../../platform/fs/checksum.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { CHECKSUMS_FILE, RELEASE_LIST } from './edition.ts';
 
 export const EXAMPLES_FILE = 'examples.test.ts';
 
 /** Under Vitest, each step's `createNode` has its step number in the property `Symbol.for(STEP_TAG)`. */
 export const STEP_TAG = 'rumor-has-it:step';
 
-/** The names of a step's test files. `code` is a folder like `steps`. */
+/** The paths of a step's test files, from its folder. `code` is a folder like `steps`. */
 export function ownTestsOf(code: string, step: Step): string[] {
-  return filesIn(code, step.folder).filter(
-    (name) => isOwnTest(name) && !name.startsWith('.') && isFile(resolve(code, step.folder, name)),
-  );
+  return testsBelow(resolve(code, step.folder));
+}
+
+function testsBelow(folder: string): string[] {
+  return filesIn(folder, '.').flatMap((name) => {
+    const path = join(folder, name);
+    if (name.startsWith('.') || name === 'node_modules') return [];
+    const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+    if (isFolder) return testsBelow(path).map((file) => `${name}/${file}`);
+    return isOwnTest(name) && isFile(path) ? [name] : [];
+  });
+}
+
+/** Whether the learner has added a test file to the step, or changed its examples. */
+export function hasOwnTests(root: string, code: string, step: Step): boolean {
+  const folder = resolve(root, code);
+  return ownTestsOf(folder, step).some((name) => {
+    const sum = checksum(Buffer.from(readIfThere(join(folder, step.folder, name)) ?? ''));
+    const isListed = (line: string): boolean => line.includes(`steps/${step.folder}/${name}`) && line.includes(sum);
+    return ![RELEASE_LIST, CHECKSUMS_FILE].some((list) => readIfThere(join(root, list))?.split('\n').some(isListed));
+  });
 }
 
 /** The absolute paths of a step's test files, and of the helpers that they import. */

@@ -4,7 +4,7 @@ import type { Step } from '../../course/content/steps.ts';
 export interface Liar {
   /** The start of the mistake's heading in `test/mistakes`. */
   readonly mistake: string;
-  /** Applies to this liar and to no other in the same step. */
+  /** Applies to no other liar in the step. A test of exactly this sentence, in `liar-catchers.ts`, catches it. */
   readonly description: string;
   /** The simulation flags that make the bug visible. */
   readonly revealingFlags: string;
@@ -25,7 +25,7 @@ const LIARS: Readonly<Record<number, readonly Liar[]>> = {
     },
     {
       mistake: 'Draws `fanout` times',
-      description: 'It sometimes picks one peer too few.',
+      description: 'It sometimes picks too few peers.',
       revealingFlags: '--nodes 4 --rounds 100',
     },
     {
@@ -47,7 +47,7 @@ const LIARS: Readonly<Record<number, readonly Liar[]>> = {
     },
     {
       mistake: 'Pushes a rumor only five times',
-      description: 'It pushes a rumor five times, then stops.',
+      description: 'It pushes for five rounds, then stops.',
       revealingFlags: '--nodes 200',
     },
     {
@@ -74,12 +74,16 @@ const LIARS: Readonly<Record<number, readonly Liar[]>> = {
     },
     {
       mistake: 'Lets a higher writer ID beat a higher version',
-      description: 'The higher writer ID wins, regardless of version.',
+      description: 'An older version replaces a newer one, but only if its writer ID is higher.',
       revealingFlags: '--write 20=a@1 --write 0=b@4',
     },
   ],
   4: [
-    { mistake: 'Reports a rumor as news while it is hot', description: 'Its rumors never cool.', revealingFlags: '' },
+    {
+      mistake: 'Reports a rumor as news while it is hot',
+      description: 'It replies "news" to every push of a rumor that it is still spreading.',
+      revealingFlags: '',
+    },
     {
       mistake: 'Cools a rumor one push too late',
       description: 'It cools a rumor one redundant push too late.',
@@ -104,7 +108,7 @@ const LIARS: Readonly<Record<number, readonly Liar[]>> = {
     },
     {
       mistake: 'Probes a peer that has died since the shuffle',
-      description: 'It keeps probing peers that it has declared dead.',
+      description: 'After hearing that a peer is dead, it still probes that peer in the current pass.',
       revealingFlags: '',
     },
     {
@@ -126,7 +130,7 @@ const LIARS: Readonly<Record<number, readonly Liar[]>> = {
     },
     {
       mistake: 'Does not ping the suspect immediately',
-      description: 'It suspects peers without notifying them.',
+      description: 'It does not ping a peer right away when it starts to suspect it.',
       revealingFlags: '--kill 17@5',
     },
     {
@@ -143,7 +147,7 @@ const LIARS: Readonly<Record<number, readonly Liar[]>> = {
   7: [
     {
       mistake: 'Syncs only with peers it considers alive',
-      description: 'It syncs only with peers that it considers alive.',
+      description: 'It never starts a sync with a peer that it considers dead.',
       revealingFlags: '',
     },
     {
@@ -153,7 +157,7 @@ const LIARS: Readonly<Record<number, readonly Liar[]>> = {
     },
     {
       mistake: 'Compares only the keys in the digest',
-      description: "It never sends keys that are missing from the peer's digest.",
+      description: 'Its reply to a digest leaves out the keys that the digest does not list.',
       revealingFlags: '',
     },
     {

@@ -1,6 +1,7 @@
 import { decodeByLine } from '../../platform/fs/text-encoding.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
+import { isOwnTest } from '../../course/source/test-names.ts';
 
 /** A submission that is not taken in. The message says what was found and what is allowed. */
 export class IntakeError extends Refusal {
@@ -53,7 +54,7 @@ export function stepFileOf(path: string): { readonly root: string; readonly name
 export function anyStepFile(path: string): { readonly root: string; readonly name: string } | undefined {
   const parts = path.split('/').filter((part) => part !== '' && part !== '.');
   const at = parts.findIndex((part) => FOLDERS.has(part));
-  if (at === -1 || !parts.at(-1)!.endsWith('.ts') || /\.(d|test)\.ts$/.test(parts.at(-1)!)) return undefined;
+  if (at === -1 || !parts.at(-1)!.endsWith('.ts') || parts.at(-1)!.endsWith('.d.ts') || isOwnTest(parts.at(-1)!)) return undefined;
   return { root: parts.slice(0, at).join('/'), name: parts.slice(at).join('/') };
 }
 

@@ -1,7 +1,8 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { encodingOf } from '../../platform/fs/text-encoding.ts';
-import { isFile, isOwnTest, PROVIDED_FILES } from '../../course/source/imported-files.ts';
+import { isFile, PROVIDED_FILES } from '../../course/source/imported-files.ts';
+import { isOwnTest } from '../../course/source/test-names.ts';
 import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { truePath } from '../../platform/fs/true-path.js';

@@ -7,6 +7,7 @@ import { IntakeError, MOST_FILE, MOST_FILES, OF_THE_WORKSHOP } from '../archives
 import { intendedStepFile } from './misnamed-files.ts';
 import { itemOf, type Item } from './part.ts';
 import type { OtherFile, Steps } from './read-steps.ts';
+import { OWN_TEST_SUFFIX } from '../../course/source/test-names.ts';
 
 /** Code, documents, images, archives, and placeholders such as shortcuts or incomplete downloads. */
 export const MAY_BE_WORK = new RegExp(
@@ -16,7 +17,7 @@ export const MAY_BE_WORK = new RegExp(
 );
 const CODE = /\.([cm]?[jt]sx?|txt|bak|orig|old)$|^[^.]+$/i;
 const TEXT = /\.(md|html?|rtf)$/i;
-const PROVIDED_FILE = /^(README\.md|hints\.md)$|\.(d|test|spec)\.ts$/;
+const PROVIDED_FILE = new RegExp(`${/^(README\.md|hints\.md)$|\.d\.ts$/.source}|${OWN_TEST_SUFFIX.source}`);
 
 /** No file is named like a step file, although the work may still be in `others`. */
 export class NoStepsError extends IntakeError {

@@ -4,6 +4,7 @@ import { ALL_STEPS, dependenciesOf, type Step } from '../../course/content/steps
 import { ownTestsOf } from '../../course/source/own-test-files.ts';
 import { lookAt } from './standing.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
+import { OWN_TEST_GLOB } from '../../course/source/test-names.ts';
 
 /**
  * The test globs that a learner's Vitest command chooses from. Undefined if all projects should be available: the
@@ -26,7 +27,7 @@ export function learnerTestFiles(root: string, argv: readonly string[]): string[
 
 /** A pattern instead of a list, so that a running Vitest picks up new files. */
 export function ownTestPattern(folder: string): string {
-  return `steps/${folder}/[^.]*.test.ts`;
+  return `steps/${folder}/${OWN_TEST_GLOB}`;
 }
 
 /**

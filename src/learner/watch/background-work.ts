@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
-import { isOwnTest } from '../../course/source/imported-files.ts';
+import { isOwnTest } from '../../course/source/test-names.ts';
 import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';
@@ -24,6 +24,7 @@ import { Scheduler, type Task } from './scheduler.ts';
 import { isFailing, isPassing, shownFailure, stepOf, type Findings } from './state.ts';
 import { compareRecordings, runBefore } from './step-comparison.ts';
 import { standardRun } from './view-run.ts';
+import { hasOwnTests } from '../../course/source/own-test-files.ts';
 
 const FRAME_MS = 220;
 const SPARE_DELAY_MS = 250;
@@ -47,6 +48,8 @@ export class BackgroundWork {
   readonly #language = new LanguageChecker(ROOT);
   /** The names of the requests that are running. */
   #requests = new Set<string>();
+  /** The step whose examples the learner has asked to run. */
+  #examplesStep: Step | undefined;
   /** The runner handles one run at a time, and a cancelled run takes a moment to end. */
   #lastTestRun: Promise<unknown> = Promise.resolve();
 
@@ -115,6 +118,14 @@ export class BackgroundWork {
     return this.#runTests(stepOf(this.#session.state), { env: { [INSPECT_VARIABLE]: inspect } }, signal);
   }
 
+  /** The examples run only on request, and from then on after each save in that step. */
+  runExamples(): void {
+    const step = stepOf(this.#session.state);
+    if (this.#wantsOwnTests(step)) return;
+    this.#examplesStep = step;
+    this.#scheduler.schedule('foreground', (signal) => this.#runOwnTests(step, signal));
+  }
+
   /** Ends every child process at once. */
   abandon(): void {
     this.#scheduler.cancel();
@@ -152,9 +163,17 @@ export class BackgroundWork {
 
   async #runOwnTests(step: Step, signal: AbortSignal): Promise<void> {
     // They would only repeat that the step's file does not load.
-    if (this.#session.state.tests.outcome?.trouble !== undefined) return;
+    if (this.#session.state.tests.outcome?.trouble !== undefined || !this.#wantsOwnTests(step)) return;
     const ownTests = await this.#afterLastRun(() => this.#runner.runOwnTests(step, { isBackground: true, signal }));
     this.#dispatch({ type: 'found', findings: { ownTests } }, signal);
+  }
+
+  #wantsOwnTests(step: Step): boolean {
+    return (
+      this.#session.page?.key === 'm' ||
+      step === this.#examplesStep ||
+      hasOwnTests(ROOT, this.#session.state.code, step)
+    );
   }
 
   #afterLastRun<T>(start: () => Promise<T>): Promise<T> {

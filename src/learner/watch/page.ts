@@ -83,6 +83,8 @@ export interface Host {
   /** Runs work that the learner is waiting for. The next save aborts it. A `name` prevents duplicates. */
   request(task: Task, name?: string): void;
   runTests(): void;
+  /** Does nothing if the examples already run after each save. */
+  runExamples(): void;
   goTo(step: Step, options?: { readonly opensEditor: boolean }): void;
   reset(): void;
   catchUp(step: Step): void;

@@ -119,7 +119,9 @@ export function shownFailure({ tests: { early, outcome } }: WatchState): TestOut
 
 /** A failure of the learner's own tests is explained only once the step's tests pass. */
 export function shownOwnFailure(state: WatchState): OwnTest | undefined {
-  return isPassing(state) ? ownFailures(state.findings.ownTests)[0] : undefined;
+  return isPassing(state) && !state.findings.ownTests?.areExamples
+    ? ownFailures(state.findings.ownTests)[0]
+    : undefined;
 }
 
 /** The gap that the hints are about: the likely cause of the failure, or else the next one to write. */

@@ -220,6 +220,10 @@ class WatchMode implements Host {
     return measurement!;
   }
 
+  runExamples(): void {
+    this.#work.runExamples();
+  }
+
   inspectTest(inspect: string, signal: AbortSignal): Promise<StepOutcome> {
     return this.#work.inspectTest(inspect, signal);
   }

@@ -17,7 +17,7 @@ const SAFETY_NET = 2000;
 /**
  * Watches files by watching their folders, so that editors which save by rename are noticed, and
  * compares contents, so that a touch without a change is not. `poll` is for file systems without events.
- * `discover` lists further files, which may come and go in the same folders.
+ * `discover` lists further files, which may come and go. One in a new folder is found by the slow look.
  */
 export function watchFiles(
   files: readonly string[],
@@ -45,7 +45,7 @@ export function watchFiles(
     clearTimeout(timer);
     timer = setTimeout(checkAfterSave, SETTLE_WHEN_COMPLETE);
   };
-  const folders = new Set(files.map((file) => dirname(file)));
+  const folders = new Set([...contents].flatMap(([file, text]) => (files.includes(file) || text !== undefined ? dirname(file) : [])));
   const watchers = poll ? [] : [...folders].flatMap((folder) => watchFolder(folder, soon));
   const everywhere = watchers.length === folders.size;
   const interval = setInterval(look, everywhere ? SAFETY_NET : POLL);

@@ -14,7 +14,7 @@ export function writeWithBackup(file: string, bytes: Buffer): string | undefined
 /** Names a second version of a test file. The name depends on the contents, so that a repeat adds no further file. */
 export function testFileBeside(test: string, label: string, contents: Buffer | string): string {
   const hash = createHash('sha256').update(contents).digest('hex').slice(0, 6);
-  return test.replace(/\.test\.ts$/, `-${label}-${hash}.test.ts`);
+  return test.replace(/\.\w+\.\w+$/, `-${label}-${hash}$&`);
 }
 
 function isSame(file: string, bytes: Buffer): boolean {

@@ -77,7 +77,7 @@ export function describeManualConflicts(root) {
     ]);
   }
   const names = unmerged
-    .filter(({ name, hasMarkers }) => hasMarkers && !/^steps\/.+\.test\.ts$/.test(name))
+    .filter(({ name, hasMarkers }) => hasMarkers && !/^steps\/.+\.(test|spec)\.[cm]?[jt]sx?$/.test(name))
     .map(({ name }) => name);
   if (names.length === 0) return undefined;
   const [local, incoming] = operation === 'merge' ? ['--ours', '--theirs'] : ['--theirs', '--ours'];

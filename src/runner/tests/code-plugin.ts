@@ -1,6 +1,7 @@
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Plugin } from 'vitest/config';
-import { isOwnTest, resolveImport } from '../../course/source/imported-files.ts';
+import { resolveImport } from '../../course/source/imported-files.ts';
+import { isOwnTest } from '../../course/source/test-names.ts';
 import { STEP_TAG } from '../../course/source/own-test-files.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { LOADING_BEGINS, LOADING_ENDS } from './heartbeat.ts';

@@ -28,7 +28,8 @@ export interface OwnTest {
 }
 
 export interface OwnResults {
-  readonly files: readonly string[];
+  /** The learner has written no test yet, and asked to run the examples. */
+  readonly areExamples?: boolean;
   readonly tests: readonly OwnTest[];
   readonly printed: string;
 }

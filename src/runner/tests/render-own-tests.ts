@@ -13,7 +13,7 @@ export function ownCountLines(results: OwnResults | undefined, advice = ''): Lin
   if (count('failed') > 0) parts.push(`${count('failed')} failing`);
   if (count('waiting') > 0) parts.push(`${count('waiting')} waiting for a TODO`);
   if (count('broken') > 0) parts.push(`${plural(count('broken'), 'file')} with an error`);
-  const text = `  Your tests: ${parts.join(', ')}`;
+  const text = `  ${results?.areExamples ? 'Example tests' : 'Your tests'}: ${parts.join(', ')}`;
   return [ownFailures(results).length === 0 ? line(text, 'dim') : line(text + advice, 'suspect')];
 }
 

@@ -15,7 +15,7 @@ import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyPass } from './heartbe
 import type { Child, Supervisor } from '../supervisor.ts';
 import { printable } from '../../terminal/printable.ts';
 import { FURTHER, holds, isDone, isWaiting, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
-import { ownTestsOf, ownTestSources } from '../../course/source/own-test-files.ts';
+import { hasOwnTests, ownTestsOf, ownTestSources } from '../../course/source/own-test-files.ts';
 import { ownTestOf, type OwnResults, type OwnTest } from './own-tests.ts';
 import { partialOutcome } from './partial-outcome.ts';
 import { stepTests } from './step-tests.ts';
@@ -212,7 +212,7 @@ export class TestRunner {
     return { step: step.number, tests, printed, trouble };
   }
 
-  /** Runs the `*.test.ts` files in the step's folder. Each has its own process, so a loop in one spares the others. */
+  /** Runs the test files in the step's folder. Each has its own process, so a loop in one spares the others. */
   async runOwnTests(step: Step, options: Pick<RunOptions, 'source' | 'signal' | 'isBackground' | 'onBusy'> = {}): Promise<OwnResults> {
     const code = resolve(this.#root, this.#code);
     const partial = readPartialStep(this.#root, this.#code, step);
@@ -228,7 +228,7 @@ export class TestRunner {
       tests.push(...this.#ownTestsIn(printable(name), result));
       printed += result.printed;
     }
-    return { files, tests, printed };
+    return { tests, printed, areExamples: !hasOwnTests(this.#root, this.#code, step) };
   }
 
   #ownTestsIn(name: string, { module, unhandledErrors, ending }: FileResult): OwnTest[] {

@@ -14,12 +14,14 @@ import { CATCHERS } from './liar-catchers.ts';
 const IMPORTS = 'import { createCluster, createRandom, driveNode, forEachSeed, ofType }';
 
 test.each(ALL_STEPS.filter((step) => liarsOf(step).length > 0))(
-  '$folder: the examples pass on every correct solution, and leave liars that other tests can catch',
+  '$folder: the examples pass on every correct solution, and a test of each liar’s description catches it',
   async (step) => {
     // One file instead of two halves the number of processes.
     const file = `${step.folder}/examples.test.ts`;
     const examples = readText(ROOT, `steps/${file}`).replace(/import .*(?= from .*simulation)/, IMPORTS);
-    const catchers = (CATCHERS[step.number] ?? []).map((body) => `test('catcher', () => { ${body} });`);
+    const catchers = liarsOf(step).map(
+      ({ description }, index) => `test('catcher ${index}', () => { ${CATCHERS[description]} });`,
+    );
     const code = temporaryFolder();
     replaceFile(join(code, file), [examples, ...catchers].join('\n'));
     const correct = [solutionOf(ROOT, step), ...alternativesOf(ROOT, step).map(({ source }) => source!)];
@@ -32,7 +34,10 @@ test.each(ALL_STEPS.filter((step) => liarsOf(step).length > 0))(
       expect(tests.length - catchers.length).toBeOneOf([3, 4]);
     }
     const failures = runs.slice(correct.length).map((tests) => tests.filter(({ state }) => state === 'failed'));
-    expect(failures.filter((tests) => tests.some(({ title }) => title !== 'catcher')).length).toBeOneOf([1, 2, 3]);
-    if (step.number >= 3) expect(failures.map((tests) => tests.length > 0)).toEqual([true, true, true, true]);
+    expect(failures.filter((tests) => tests.some(({ title }) => !title.startsWith('catcher'))).length).toBeOneOf([
+      1, 2, 3,
+    ]);
+    const caught = failures.map((tests, index) => tests.some(({ title }) => title === `catcher ${index}`));
+    expect(caught).toEqual([true, true, true, true]);
   },
 );

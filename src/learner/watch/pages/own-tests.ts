@@ -1,5 +1,4 @@
 /** The learner's own tests. This page opens their failures even while the step's tests fail. */
-import { EXAMPLES_FILE } from '../../../course/source/own-test-files.ts';
 import { ownFailures, type OwnTest } from '../../../runner/tests/own-tests.ts';
 import { ownCountLines, ownFailureParts } from '../../../runner/tests/render-own-tests.ts';
 import { join, line, type Line } from '../../../terminal/line.ts';
@@ -20,16 +19,20 @@ const MARKS: Readonly<Record<OwnTest['state'], Line>> = {
 export const ownTestsShortcut: Shortcut = {
   key: 'm',
   help: 'list my own tests',
-  label: ({ findings }) => (ownFailures(findings.ownTests).length > 0 ? 'my tests' : undefined),
-  run: (session) => session.show(ownTestsPage(0)),
+  label: ({ findings: { ownTests } }) =>
+    ownFailures(ownTests).length > 0 && !ownTests?.areExamples ? 'my tests' : undefined,
+  run(session) {
+    session.host.runExamples();
+    session.show(ownTestsPage(0));
+  },
 };
 
 /** For the result page. Until the step passes, this is only a count, in a row that nothing else needs. */
 export function ownTestBlocks(state: WatchState): TextBlock[] {
+  if (state.findings.ownTests?.areExamples) return [];
   const count = ownCountLines(state.findings.ownTests, ' (press m)');
   const failure = shownOwnFailure(state);
-  const hasAddedTests = state.findings.ownTests?.files.some((file) => file !== EXAMPLES_FILE) === true;
-  if (failure === undefined) return [{ priority: hasAddedTests && isPassing(state) ? 'high' : 'low', lines: count }];
+  if (failure === undefined) return [{ priority: isPassing(state) ? 'high' : 'low', lines: count }];
   const { message, location } = ownFailureParts(failure, true);
   return [count, message, location].map((lines) => ({ priority: 'essential', lines, minRows: 2 }));
 }
@@ -62,7 +65,7 @@ function contentOf(state: WatchState, failure: OwnTest | undefined): TextBlock[]
   const { tests, findings } = state;
   const results = findings.ownTests;
   if (tests.outcome?.trouble !== undefined) return note('Your tests will run once the step does. Press q to see why.');
-  if (results === undefined || tests.isRunning) return note('Running your tests …');
+  if (results === undefined || tests.isRunning) return note('Running the tests …');
   if (results.tests.length === 0) {
     return note(`Add a *.test.ts file to ${state.code}/${stepOf(state).folder}. See docs/writing-tests.md.`);
   }

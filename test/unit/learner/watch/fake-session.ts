@@ -91,6 +91,7 @@ export function openSession({
     inspectTest: vi.fn<Host['inspectTest']>(async () => GREEN),
     takeTerminal: vi.fn<Host['takeTerminal']>(),
     runCluster: vi.fn(),
+    runExamples: vi.fn(),
     quit: vi.fn(),
   };
   const session = new WatchSession(initialState({ ...AT_THE_START, ...progress }, code), host, () => undefined);

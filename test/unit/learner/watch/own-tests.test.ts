@@ -8,7 +8,7 @@ function failure(title: string, seed: number): OwnTest {
 }
 
 const tests = [failure('my first', 7), failure('my second', 8)];
-const OWN = found({ ownTests: { files: ['mine.test.ts'], tests, printed: '' } });
+const OWN = found({ ownTests: { tests, printed: '' } });
 
 test("while the step fails, the learner's own failures are only counted", () => {
   const watch = openSession().resize(81, 7).after(tested(RED));
@@ -33,4 +33,12 @@ test('the list opens the run of any failure', async () => {
   const { host } = openSession({ code: 'solutions' }).after(tested(RED), OWN, 'm', 'f', 'v');
   const [choose] = host.view.mock.calls[0]!;
   expect(await choose()).toMatchObject({ request: { scenario: { seed: 8 } }, spot: { round: 4, node: 1 } });
+});
+
+test('the examples run on request, and appear only in the list', () => {
+  const watch = openSession().after(tested(GREEN), 'm');
+  expect(watch.host.runExamples).toHaveBeenCalledOnce();
+  watch.after(found({ ownTests: { tests, printed: '', areExamples: true } }));
+  expect(watch.screen()).toContain('Example tests: 0 passing, 2 failing');
+  expect(watch.after('m').screen()).not.toMatch(/failing|my first|my tests/);
 });

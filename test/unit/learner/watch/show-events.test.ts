@@ -55,7 +55,7 @@ test.each(['step', 'own'])('the events of a failing %s test follow each save, an
   const closed = new Promise((resolve) =>
     driver.host.takeTerminal.mockImplementation((show) => resolve(show(world.io))),
   );
-  const ownTests = { files: [], printed: '', tests: [] };
+  const ownTests = { printed: '', tests: [] };
   function fail(version: string): void {
     const histories = historiesOf(version);
     const own = { id: '1', title: 'mine', state: 'failed', run: { seed: 1, histories } } as const;
