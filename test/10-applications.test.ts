@@ -2,7 +2,8 @@
 // what users saw. Every replica gets a fresh copy of your file.
 import { createCart, createCounter, createProfile } from '../steps/10-applications/applications.ts';
 import { add, cartRules, counterRules, edit, like, profileRules, remove, view } from './support/application-rules.ts';
-import { ensureHistories, ensureShortHistories, oneKey, restart, sync } from './support/histories.ts';
+import { ensureHistories, ensureSeparateStores, ensureShortHistories } from './support/histories.ts';
+import { oneKey, restart, restartWithData, sync } from './support/histories.ts';
 import { exercises, test } from './support/step-test.ts';
 
 const counter = counterRules(createCounter);
@@ -102,7 +103,7 @@ test('profile: survives restarts, and keys that arrive in any order', () => {
   ]);
 });
 
-// These try every order of a few requests, a restart and partial deliveries. They come last, to delay no other failure.
+// These try every order of a few requests, a restart and partial deliveries. They come late, to delay no other failure.
 exercises('createCounter');
 
 test('counter: is right in every short history', () => {
@@ -119,4 +120,41 @@ exercises('createProfile');
 
 test('profile: is right in every short history', () => {
   ensureShortHistories(profile, [edit(0), view(0, 'friend')]);
+});
+
+// A real program creates an application after joining the cluster, and may have many stores. These tests earn no points.
+exercises('createCounter');
+
+test('library: the counter can be created on a store that has data', () => {
+  ensureHistories(counter, 2, [
+    [like(0), like(1), sync(0, 1), restartWithData(0, 1), like(0)],
+    [like(0), sync(0, 1), restartWithData(0), like(0)],
+  ]);
+});
+
+test('library: counters on two stores of one process are independent', () => {
+  ensureSeparateStores(counter, [[like(0), like(1), like(0)]]);
+});
+
+exercises('createCart');
+
+test('library: the cart can be created on a store that has data', () => {
+  ensureHistories(cart, 2, [
+    [add(0, 'milk'), remove(0, 'milk'), sync(0, 1), restartWithData(0, 0), add(0, 'tea')],
+    [add(0, 'milk'), sync(0, 1), restartWithData(0), add(0, 'tea'), remove(1, 'milk')],
+  ]);
+});
+
+test('library: carts on two stores of one process are independent', () => {
+  ensureSeparateStores(cart, [[add(0, 'milk'), add(1, 'tea'), remove(1, 'milk'), add(0, 'eggs')]]);
+});
+
+exercises('createProfile');
+
+test('library: the profile can be created on a store that has data', () => {
+  ensureHistories(profile, 2, [[edit(0), sync(0, 1), restartWithData(0), view(0, 'friend'), edit(0)]]);
+});
+
+test('library: profiles on two stores of one process are independent', () => {
+  ensureSeparateStores(profile, [[edit(0), view(1, 'friend'), edit(1), edit(1), view(0, 'owner')]]);
 });

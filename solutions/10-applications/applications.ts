@@ -2,7 +2,8 @@
  * Step 10: Converged is not correct
  *
  * Build three applications on a last-writer-wins store. You choose the keys and values. Each `create` function runs
- * once per replica, and again after a restart. Replicas share nothing but the store, not even top-level variables.
+ * once per store and process, and the store may already hold data. Keep your variables inside that function: replicas
+ * don't share top-level variables, and the stores of one process do.
  * `Math.random`, UUIDs and clocks are unavailable, so that runs are reproducible.
  */
 

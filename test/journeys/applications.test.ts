@@ -37,6 +37,13 @@ test.runIf(HAS_TERMINAL)('a learner writes only the counter, with no earlier ste
   expect(own.stdout).toContain('end: 201 likes given; 201 counted');
   expect((await workshop.run('play', '10', '--app', 'wallet')).code).toBe(2);
 
+  // A design that fails only on the library keeps its points.
+  const shared = `return {
+    like: () => store.set(store.process, String(++likes)),
+    count: () => store.keys('').reduce((sum, key) => sum + Number(store.get(key)), 0),
+  };`;
+  workshop.write(FILE, `${starter.replace(/throw new Error.*/, shared)}let likes = 0;`);
+  expect((await workshop.run('step', '10')).stdout).toContain('share your top-level variables');
   expect((await workshop.run('hand-in', 'ann', '--steps', '10')).stdout).toContain('3.3 of 10');
   const graded = await workshop.run('grade', 'ann.zip', '--steps', '10', '--min-points', '3');
   expect(graded.code, graded.stdout + graded.stderr).toBe(0);
@@ -48,6 +55,7 @@ test('the take-home library includes step 10 once its counter passes', async () 
   const folder = join(temporaryFolder(), 'likes');
   workshop.write(FILE, starter.replace(/throw new Error.*/, counterWith('store.node')));
   const refused = await workshop.run('take-home', folder);
+  expect(refused.stdout).toMatch(/your code[^]*one like is lost\s+expected.*\s+because/);
   expect([refused.code, refused.stdout]).toEqual([2, expect.stringContaining('left out, because its counter')]);
 
   workshop.write(FILE, starter.replace(/throw new Error.*/, counterWith('store.process')));

@@ -4,16 +4,29 @@ import { FunctionFault } from '../../src/host/node/node-fault.ts';
 import { stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
 import { patienceSeconds } from '../../src/runner/tests/heartbeat.ts';
 import type { Store } from '../../src/sim/clients/applications.ts';
-import { keyAt, randomHistories, type Arguments, type Event, type History, type Request } from './history-generator.ts';
+import {
+  keyAt,
+  randomHistories,
+  type Arguments,
+  type Event,
+  type History,
+  type Request,
+  type Subset,
+} from './history-generator.ts';
 import { shrink } from './history-shrinker.ts';
 import { describeDelivery, explainConflict, mainConflict, narrate, type StoryEvent } from './history-story.ts';
 import { seeded } from './seed.ts';
 import { shortHistories } from './short-histories.ts';
 import { explained, type Explanation } from './step-test.ts';
 import { StoreModel, type Write } from './store-model.ts';
+import { SAME_PROCESS } from '../../src/course/challenge/private-modules.ts';
 
 /** Starting the watchdog costs more than a short history, so it guards several at once. */
 const HISTORIES_PER_GUARD = 10;
+const EXISTING_DATA = "a store can already hold data when your application is created, even this node's earlier writes";
+const SHARED_VARIABLES =
+  'one process can have many stores, such as one per user. They share your top-level variables, ' +
+  'so keep state inside the create function';
 const USE_COUNTERS =
   'not available, because runs must be reproducible. ' +
   'For a unique ID, combine `store.process` with a counter. To order edits, number them';
@@ -29,6 +42,10 @@ export const oneKey = (from: number, at: number, index = 0): Event => ({
 });
 /** It is skipped unless other replicas have all its data, because no design can save a write that never left. */
 export const restart = (at: number): Event => ({ type: 'restart', at });
+/** As on the take-home library, data arrives before the application is created: every key, or the one at `index`. */
+export function restartWithData(at: number, index?: number): Event {
+  return { type: 'restart', at, findsData: index === undefined ? (keys) => keys : keyAt(index) };
+}
 
 export interface Replica<App, Change> {
   readonly name: string;
@@ -85,6 +102,58 @@ export function ensureShortHistories<App, Change>(rules: Rules<App, Change>, req
   );
 }
 
+/** Plays requests on several stores of one process, as the take-home library allows. A request's `at` is its store. */
+export function ensureSeparateStores<App, Change>(rules: Rules<App, Change>, scripted: readonly Request[][]): void {
+  const examples = scripted.map((events) => ({ replicas: 2, events }));
+  const generated = randomHistories(examples, rules.arguments, seeded(10));
+  ensureAll([examples, generated], (history) => playOnStores(rules, history));
+}
+
+function playOnStores<App, Change>(rules: Rules<App, Change>, history: History): Failure | undefined {
+  const process = {};
+  const stores = new Map<number, { judge: Judge<App, Change>; replica: Replica<App, Change>; model: StoreModel }>();
+  const story: StoryEvent[] = [];
+
+  function open(at: number) {
+    const [judge, model] = [rules.judge(history), new StoreModel(history)];
+    const name = `store ${String.fromCharCode('A'.charCodeAt(0) + stores.size)}`;
+    const app = judge.start(Object.defineProperty(model.start(0), SAME_PROCESS, { value: process }));
+    const replica = { name, app, has: () => true, received: new Set<Change>(), heardOf: new Set<Change>() };
+    stores.set(at, { judge, replica, model });
+    return { judge, replica, model };
+  }
+
+  try {
+    for (const event of history.events) {
+      if (event.type !== 'request') continue;
+      const { judge, replica, model } = stores.get(event.at) ?? open(event.at);
+      judge.serve(replica, event, (sentence, action) => record(story, model, { sentence }, action));
+      if (!history.isUnobserved) for (const each of stores.values()) each.judge.inspect(each.replica, false);
+    }
+    for (const { judge, replica } of stores.values()) judge.inspect(replica, true);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof Violation)) throw error;
+    const { did, expected, because } = error.explanation;
+    return () => ({
+      did: [...narrate(story, []), did].join('\n'),
+      expected,
+      because: stores.size > 1 ? SHARED_VARIABLES : because,
+    });
+  }
+}
+
+/** Adds an event to the story, with the writes that `action` made. Returns those writes. */
+function record(story: StoryEvent[], { writes }: StoreModel, event: StoryEvent, action: () => void): readonly Write[] {
+  const before = writes.length;
+  try {
+    action();
+  } finally {
+    story.push({ ...event, writes: writes.slice(before) });
+  }
+  return writes.slice(before);
+}
+
 /** Words a failure. Most are never shown, because shrinking finds a simpler one. */
 type Failure = () => Explanation;
 
@@ -126,6 +195,7 @@ class Cluster<App, Change> {
   /** For each of the model's conflicts, the index of the story event that resolved it. */
   readonly #conflictEvents: number[] = [];
   #initialWrites: readonly Write[] = [];
+  #hasFoundData = false;
 
   constructor(judge: Judge<App, Change>, history: History) {
     this.#judge = judge;
@@ -146,17 +216,35 @@ class Cluster<App, Change> {
       this.#settle();
       return undefined;
     } catch (error) {
-      if (error instanceof Violation) return () => ({ ...error.explanation, did: this.#narrate(error.message) });
+      if (error instanceof Violation) {
+        const because = this.#hasFoundData ? EXISTING_DATA : error.explanation.because;
+        return () => ({ ...error.explanation, did: this.#narrate(error.message), because });
+      }
       if (!(error instanceof FunctionFault)) throw error;
       const because = 'the store and the users rely on those types';
       return () => ({ did: this.#narrate(error.message), expected: 'the types declared in applications.ts', because });
     }
   }
 
-  #start(node: number): void {
-    const app = this.#judge.start(this.#model.start(node));
+  #start(node: number, findsData?: Subset): void {
+    const store = this.#model.start(node);
+    const known = { received: new Set<Change>(), heardOf: new Set<Change>() };
+    for (const [from, sender] of this.#replicas.entries()) {
+      if (findsData === undefined || from === node) continue;
+      const { arrived, delayed } = this.#model.deliver(from, node, findsData);
+      noteDelivery(sender, known, delayed.length === 0);
+      if (arrived.length === 0) continue;
+      this.#hasFoundData = true;
+      const keys = describeDelivery(arrived, delayed);
+      this.#tellDelivery(`replica ${node} receives ${keys} from ${sender.name} before your code runs`);
+    }
     const has = (write: Write): boolean => this.#model.hasReached(write, node);
-    this.#replicas[node] = { name: `replica ${node}`, app, has, received: new Set(), heardOf: new Set() };
+    const create = (): void => {
+      this.#replicas[node] = { name: `replica ${node}`, app: this.#judge.start(store), has, ...known };
+    };
+    if (findsData === undefined) create();
+    // The story mentions the creation only if it wrote something.
+    else if (this.#tell({ sentence: 'it starts', isStartUp: true }, create).length === 0) this.#story.pop();
   }
 
   #apply(event: Event): void {
@@ -171,7 +259,11 @@ class Cluster<App, Change> {
       const sentence = `${replica.name} receives ${describeDelivery(arrived, delayed)} from ${sender.name}`;
       this.#tellDelivery(sentence);
     } else if (this.#isBackedUp(replica)) {
-      this.#tell({ sentence: `${replica.name} restarts empty`, isStartUp: true }, () => this.#start(event.at));
+      const sentence = `${replica.name} restarts empty`;
+      if (event.findsData === undefined)
+        return void this.#tell({ sentence, isStartUp: true }, () => this.#start(event.at));
+      this.#story.push({ sentence });
+      this.#start(event.at, event.findsData);
     }
   }
 
@@ -181,14 +273,7 @@ class Cluster<App, Change> {
   }
 
   #tell(event: StoryEvent, action: () => void): readonly Write[] {
-    const { writes } = this.#model;
-    const before = writes.length;
-    try {
-      action();
-    } finally {
-      this.#story.push({ ...event, writes: writes.slice(before) });
-    }
-    return writes.slice(before);
+    return record(this.#story, this.#model, event, action);
   }
 
   #isBackedUp(replica: Replica<App, Change>): boolean {
@@ -229,7 +314,7 @@ class Cluster<App, Change> {
 
 function noteDelivery<App, Change>(
   sender: Replica<App, Change>,
-  recipient: Replica<App, Change>,
+  recipient: Pick<Replica<App, Change>, 'received' | 'heardOf'>,
   isComplete: boolean,
 ): void {
   for (const change of sender.heardOf) recipient.heardOf.add(change);

@@ -28,7 +28,8 @@ export type Subset = <T>(keys: T[]) => T[];
 export type Event =
   | Request
   | { readonly type: 'delivery'; readonly at: number; readonly from: number; readonly subset?: Subset }
-  | { readonly type: 'restart'; readonly at: number };
+  /** With `findsData`, those keys of the other replicas arrive before the application is created. */
+  | { readonly type: 'restart'; readonly at: number; readonly findsData?: Subset };
 
 export interface History extends StoreBehavior {
   readonly replicas: number;

@@ -13,11 +13,14 @@ import { commitAll, validateTarget, writeRepository, type ExportOptions } from '
 import { passesOnReference } from '../../learner/take-home/on-reference.ts';
 import { MeasurementError } from '../../learner/take-home/readme-results.ts';
 import { APPLICATIONS_STEP } from '../../learner/take-home/step-files.ts';
-import { required } from '../../runner/tests/outcome.ts';
+import { required, type TestOutcome } from '../../runner/tests/outcome.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
+import { failureLines } from '../../runner/tests/render-outcome.ts';
+import { displayOf } from '../../terminal/display.ts';
+import type { Line } from '../../terminal/line.ts';
 
 /** This many runs take about three seconds. */
 const TRIALS = 50;
@@ -108,19 +111,22 @@ async function checkApplications(): Promise<'own' | 'reference' | undefined> {
     return 'reference';
   }
   let passing: string[] = [];
+  let explanations: Line[] = [];
   for await (const [, outcome] of testSteps(ROOT, 'steps', [step])) {
+    if (outcome.trouble !== undefined) continue;
     // The reference stands in for open gaps during a test run, so their tests say nothing about the learner's code.
-    const open = outcome.gaps?.open.map(({ name }) => name) ?? [];
-    const failed = required(outcome).flatMap(({ passed, exercises }) => (passed ? [] : (exercises ?? exportsOf(step))));
-    if (outcome.trouble === undefined) passing = exportsOf(step).filter((name) => ![...open, ...failed].includes(name));
+    const written = exportsOf(step).filter((name) => !outcome.gaps?.open.some((gap) => gap.name === name));
+    const failureOf = (name: string): TestOutcome | undefined =>
+      required(outcome).find(({ passed, exercises }) => !passed && (exercises?.includes(name) ?? true));
+    passing = written.filter((name) => failureOf(name) === undefined);
+    explanations = [...new Set(written.flatMap((name) => failureOf(name) ?? []))].flatMap((test) => failureLines(test));
   }
-  if (!passing.includes('createCounter')) {
-    report('left out, because its counter does not pass');
-    return undefined;
-  }
+  const isExported = passing.includes('createCounter');
   const unfinished = exportsOf(step).filter((name) => !passing.includes(name));
-  report(unfinished.length === 0 ? 'done' : `exported with ${unfinished.join(' and ')} unfinished`);
-  return 'own';
+  if (!isExported) report('left out, because its counter does not pass');
+  else report(unfinished.length === 0 ? 'done' : `exported with ${unfinished.join(' and ')} unfinished`);
+  if (explanations.length > 0) displayOf({ plain: true }).print([[], ...explanations]);
+  return isExported ? 'own' : undefined;
 }
 
 function tellSlow(time: string): void {

@@ -10,10 +10,18 @@ export interface ModuleHost {
   evaluate(name: string, module: { exports: object }, require: (path: string) => object, globals: object): void;
 }
 
-/** Evaluates `entry` and its imports again for every node, so that top-level variables are never shared. */
+/** Setups that have the same object under this key belong to one process, and share its top-level variables. */
+export const SAME_PROCESS = Symbol.for('rumor-has-it:process');
+
+type Modules = Map<string, { exports: object }>;
+
+/** Evaluates `entry` and its imports again for every node, so that nodes never share top-level variables. */
 export function withPrivateModules(entry: string, host: ModuleHost, exported: string): Factory {
+  const processes = new WeakMap<object, Modules>();
   return (setup) => {
-    const modules = new Map<string, { exports: object }>();
+    const process: object | undefined = Reflect.get(Object(setup), SAME_PROCESS);
+    const modules: Modules = (process && processes.get(process)) ?? new Map();
+    if (process !== undefined) processes.set(process, modules);
     const globals = { Array, JSON, Map, Math, Number, Object, Set, String, TextEncoder, console, structuredClone };
 
     function load(name: string): object {
