@@ -1,7 +1,7 @@
 /** Runs the shared language rules on the browser's version of TypeScript. */
 import ts from 'typescript';
 import { findProblems, type CompilerError, type LocatedProblem } from '../../src/course/language/find-problems.ts';
-import type { Compiler } from '../../src/course/language/syntax.ts';
+import type { Compiler } from '../../src/course/language/compiler.ts';
 
 export const COMPILER_OPTIONS: ts.CompilerOptions = {
   target: ts.ScriptTarget.ES2023,

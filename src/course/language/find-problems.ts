@@ -9,7 +9,8 @@ import { FUNCTION_RULES } from './rules/functions.ts';
 import type { Rule } from './rules/rule.ts';
 import { STATEMENT_RULES } from './rules/statements.ts';
 import { VALUE_RULES } from './rules/values.ts';
-import { Syntax, type Compiler, type CompilerNode } from './syntax.ts';
+import type { Compiler, CompilerNode } from './compiler.ts';
+import { Syntax } from './syntax.ts';
 import { describeTypeError, type ErrorContext } from './type-errors.ts';
 
 export const RULES: readonly Rule[] = [

@@ -2,37 +2,8 @@
  * One syntax tree for both compilers: TypeScript 7 in the terminal, and TypeScript 6 in the browser. They number their
  * kinds of nodes differently, so rules use the names, and read types as the compiler prints them.
  */
-import type { SyntaxKind } from 'typescript/unstable/ast';
+import type { Compiler, CompilerNode, Kind } from './compiler.ts';
 import { describeValues, membersOf, printType } from './type-shapes.ts';
-
-export type Kind = keyof typeof SyntaxKind;
-
-export interface CompilerNode {
-  readonly kind: number;
-  readonly end: number;
-  getStart(): number;
-  getText(): string;
-  forEachChild(visit: (child: CompilerNode) => undefined): unknown;
-}
-
-/** What the rules need from a compiler. Both versions' checkers have these methods. */
-export interface Compiler {
-  readonly kinds: Readonly<Partial<Record<Kind, number>>>;
-  readonly checker: {
-    getTypeAtLocation(node: CompilerNode): unknown;
-    getSignaturesOfType(type: unknown, kind: number): readonly unknown[];
-    getReturnTypeOfSignature(signature: unknown): unknown;
-    typeToString(type: unknown, enclosing: undefined, flags: number): string;
-    getApparentType(type: unknown): unknown;
-    getContextualType(node: CompilerNode): unknown;
-    getPropertiesOfType(type: unknown): readonly { readonly name: string }[];
-    getTypeOfSymbol(symbol: unknown): unknown;
-  };
-  /** The variants of a union, or else the type itself. */
-  variantsOf(type: unknown): readonly unknown[];
-  /** The type that an identifier would refer to if it were used as one. */
-  typeNamedBy(identifier: CompilerNode): unknown;
-}
 
 type Field =
   | 'argumentExpression'

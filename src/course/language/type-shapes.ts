@@ -1,5 +1,5 @@
 /** Asks the compiler what a type contains, so that an error can show it. */
-import type { Compiler } from './syntax.ts';
+import type { Compiler } from './compiler.ts';
 
 /** A type with no more members than this has all of them listed. */
 const FEW_MEMBERS = 6;

@@ -4,7 +4,7 @@ import { SyntaxKind, type Node } from 'typescript/unstable/ast';
 import { API, SymbolFlags, type Checker, type Diagnostic, type Type } from 'typescript/unstable/sync';
 import { findProblems, type CompilerError, type LocatedProblem } from '../../course/language/find-problems.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import type { Compiler } from '../../course/language/syntax.ts';
+import type { Compiler } from '../../course/language/compiler.ts';
 
 /** The problems in those files of a project that `isWanted` accepts. It gets paths that are relative to `root`. */
 export function inspectProject(root: string, tsconfig: string, isWanted: (file: string) => boolean): LocatedProblem[] {
