@@ -122,7 +122,7 @@ test('profile: is right in every short history', () => {
   ensureShortHistories(profile, [edit(0), view(0, 'friend')]);
 });
 
-// A real program creates an application after joining the cluster, and may have many stores. These tests earn no points.
+// A program creates an application after joining the cluster, and may have many stores. These tests earn no points.
 exercises('createCounter');
 
 test('library: the counter can be created on a store that has data', () => {
