@@ -1,13 +1,15 @@
 import type { NodeId } from '../gossip/types.ts';
 import { percent } from '../platform/text/brief.ts';
-import { colourLevel, knowsUnicode } from '../terminal/colour.ts';
+import { colourLevel, knowsUnicode, wantsMotion } from '../terminal/colour.ts';
 import { processIo } from '../terminal/io.ts';
 import { listenToKeys } from '../terminal/keys.ts';
 import { plural } from '../terminal/line.ts';
 import { painter } from '../terminal/paint.ts';
 import { openScreen } from '../terminal/screen.ts';
 import type { Recorder } from '../recording/recorder.ts';
+import type { Recording } from '../recording/recording.ts';
 import { drawFrame } from '../view/frame.ts';
+import { animate } from '../view/network/pace.ts';
 import type { FrameOptions } from '../view/scene.ts';
 import type { Cluster } from './cluster.ts';
 import type { Others } from './look.ts';
@@ -15,12 +17,16 @@ import { Reporter, type RoundReport } from './report.ts';
 import type { Deed } from './script.ts';
 import type { Told } from './notices.ts';
 
-const KEYS = ['k kill', '0-9 select', '? help', 's pause', 'b restart', 'w write', 'c partition', 'l loss', 'n add'];
+const KEYS = ['k kill', '0-9 select', '? help', 's pause', 'b restart', 'w write', 'c partition', 't table', 'l loss', 'n add'];
 const HELP = [
   'Select a node by number or with the arrow keys. k kills it, b restarts it.',
   's pauses or resumes it. w writes a value on it. n adds a node.',
-  'c partitions the network or heals it. l changes the packet loss.',
+  'c partitions the network or heals it. l changes the packet loss. t shows a table.',
 ].join('\n');
+/** In milliseconds. A shorter round has time for too few frames. */
+const SHORTEST_ANIMATED_ROUND = 200;
+/** Phase 0 would be the end of the round before. */
+const FIRST_PHASE = 0.001;
 const LOSSES = [0, 0.1, 0.3, 0.5];
 const PORTS = /:\d+\b/g;
 const QUIT = ['q', 'ctrl-c'];
@@ -49,16 +55,33 @@ export async function showLive(options: LiveOptions): Promise<void> {
   const hand = new Hand(options);
   options.told.listen((sentence) => hand.hear(sentence));
   const reporter = new Reporter(cluster);
+  let film: Recording | undefined;
+  let partitioned: readonly NodeId[] | undefined;
+  let phase = 1;
+  let stopPlaying = (): void => {};
   const draw = (): void => {
     const paused = cluster.members.filter(({ state }) => state === 'stopped').map(({ id }) => id);
-    const film = { ...maker.soFar(cluster.members.length), paused };
-    if (film.frames.length > 0) screen.draw(drawFrame(film, film.frames.length - 1, screen.size(), { unicode, brief: true, order: 'number', ...hand.told() }));
+    const isCurrent = film !== undefined && film.paused?.join() === paused.join() && film.scenario.nodes === cluster.members.length;
+    if (!isCurrent) film = { ...maker.soFar(cluster.members.length), paused, partitioned };
+    const position = Math.max(0, film!.frames.length - 2 + phase);
+    if (film!.frames.length > 0) screen.draw(drawFrame(film!, position, screen.size(), { unicode, brief: true, order: 'number', ...hand.told() }));
+  };
+  // The round that has just ended plays while the next one runs.
+  const playRound = (): void => {
+    stopPlaying();
+    [film, partitioned, phase] = [undefined, hand.partitioned, 1];
+    if (!wantsMotion(io.env) || round < SHORTEST_ANIMATED_ROUND) return draw();
+    phase = FIRST_PHASE;
+    stopPlaying = animate(io, round, (share) => {
+      phase = Math.max(FIRST_PHASE, share);
+      draw();
+    });
   };
   const screen = openScreen({ output: io.stdout, paint: painter(colourLevel(io.env, io.stdout)), host: io.host, writeNow: io.writeNow, onResize: draw });
   const timer = setInterval(() => {
     cluster.nextRound();
     hand.nextRound();
-    draw();
+    playRound();
     void reporter.look({ round: cluster.round, done: [] }, 2 * round).then((report) => {
       hand.see(report);
       options.onOthers(report.others);
@@ -76,6 +99,7 @@ export async function showLive(options: LiveOptions): Promise<void> {
     }, { canSuspend: false });
   });
   clearInterval(timer);
+  stopPlaying();
   screen.close();
 }
 
@@ -91,7 +115,9 @@ class Hand {
   #saidIn: number | undefined;
   #invitation: string | undefined;
   #hasActed = false;
-  #cut = false;
+  #showsTable = false;
+  /** One side of the partition, while there is one. */
+  partitioned: readonly NodeId[] | undefined;
   /** The last kill, until everybody knows of it. */
   #killed: { readonly id: NodeId; readonly round: number } | undefined;
   #loss = 0;
@@ -137,8 +163,8 @@ class Hand {
 
   told(): Omit<FrameOptions, 'unicode'> {
     const { round, invite, inLoop } = this.#options;
-    const keys = [...(invite === undefined ? KEYS : KEYS.toSpliced(2, 0, 'j join')), inLoop ? 'q back' : 'q quit'];
-    return { mark: this.#mark, status: 'LIVE', speed: `${round} ms/round`, facts: this.#facts(), keys, caption: this.#said ?? this.#prompt() };
+    const keys = [...(invite === undefined ? KEYS : KEYS.toSpliced(2, 0, 'j join')), inLoop ? 'q back' : 'q quit'].map((key) => (key === 't table' && this.#showsTable ? 't network' : key));
+    return { mark: this.#mark, timeline: this.#showsTable, status: 'LIVE', speed: `${round} ms/round`, facts: this.#facts(), keys, caption: this.#said ?? this.#prompt() };
   }
 
   /** What to do first, or what to wait for. */
@@ -159,6 +185,7 @@ class Hand {
     if (key === '?') this.hear(HELP);
     else if (['left', 'up'].includes(key)) this.#mark = (this.#mark + members.length - 1) % members.length;
     else if (['right', 'down', 'tab'].includes(key)) this.#mark = (this.#mark + 1) % members.length;
+    else if (key === 't') this.#showsTable = !this.#showsTable;
     else if (key === 'c') this.#cutOrHeal();
     else if (key === 'l') this.#lose();
     else if (key === 'n') this.#startOneMore();
@@ -198,8 +225,9 @@ class Hand {
 
   #cutOrHeal(): void {
     const { members, round } = this.#options.cluster;
-    this.#cut = !this.#cut;
-    if (this.#cut) this.#perform({ do: 'cut', first: 0, last: Math.ceil(members.length / 2) - 1, round }, 'the network is partitioned into two halves');
+    const half = Math.ceil(members.length / 2);
+    this.partitioned = this.partitioned === undefined ? Array.from({ length: half }, (_, id) => id) : undefined;
+    if (this.partitioned !== undefined) this.#perform({ do: 'cut', first: 0, last: half - 1, round }, 'the network is partitioned into two halves');
     else this.#perform({ do: 'heal', round }, 'the partition healed');
   }
 
@@ -223,7 +251,7 @@ class Hand {
   }
 
   #faults(): string[] {
-    return [...(this.#cut ? ['PARTITIONED'] : []), ...(this.#loss > 0 ? [`loss ${percent(this.#loss, 1)}`] : [])];
+    return [...(this.partitioned !== undefined ? ['PARTITIONED'] : []), ...(this.#loss > 0 ? [`loss ${percent(this.#loss, 1)}`] : [])];
   }
 
   /** What is so, the most important first: how many live, what they do not know, and what it costs. */

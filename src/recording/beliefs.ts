@@ -1,6 +1,7 @@
 import type { NodeId } from '../gossip/types.ts';
 import { isPartition } from '../sim/changes.ts';
 import type { LinkFault, Scenario } from '../sim/scenario.ts';
+import { strongestBelief } from './reading.ts';
 import { BELIEF_CODES, type BeliefCounts, type NodeState } from './recording.ts';
 
 interface Subject {
@@ -17,13 +18,12 @@ export class Beliefs {
   readonly followed = new Set<NodeId>();
   readonly faulty = new Set<NodeId>();
   readonly #isDown: (node: NodeId) => boolean;
-  /** The number of peers that each node suspects or considers dead. */
-  readonly #doubts: Int32Array;
+  readonly #nodes: number;
   readonly #everFalselyDead = new Set<NodeId>();
 
   constructor({ nodes, faults }: Scenario, isDown: (node: NodeId) => boolean) {
     this.#isDown = isDown;
-    this.#doubts = new Int32Array(nodes);
+    this.#nodes = nodes;
     for (const fault of faults) {
       if (fault.type !== 'link') {
         this.followed.add(fault.node);
@@ -40,7 +40,6 @@ export class Beliefs {
   believes(node: NodeId, peer: NodeId, belief: number): void {
     const subject = this.#subject(peer);
     const weight = this.#isDown(node) ? 0 : 1;
-    this.#doubts[node]! += Math.sign(belief) - Math.sign(subject.beliefs[node]!);
     tally(subject, node, -weight);
     subject.beliefs[node] = belief;
     tally(subject, node, weight);
@@ -55,13 +54,7 @@ export class Beliefs {
   }
 
   seenAs(node: NodeId): NodeState['seenAs'] {
-    const { suspect = 0, dead = 0 } = this.subjects.get(node) ?? {};
-    if (dead > 0) return 'dead';
-    return suspect > 0 ? 'suspect' : 'alive';
-  }
-
-  hasDoubts(node: NodeId): boolean {
-    return this.#doubts[node]! > 0;
+    return strongestBelief(this.subjects.get(node));
   }
 
   close(): BeliefCounts {
@@ -80,7 +73,7 @@ export class Beliefs {
   #subject(peer: NodeId): Subject {
     let subject = this.subjects.get(peer);
     if (subject === undefined) {
-      subject = { beliefs: new Uint8Array(this.#doubts.length), suspect: 0, dead: 0 };
+      subject = { beliefs: new Uint8Array(this.#nodes), suspect: 0, dead: 0 };
       this.subjects.set(peer, subject);
     }
     return subject;

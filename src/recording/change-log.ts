@@ -9,7 +9,7 @@ export class ChangeLog {
   #columns = mapColumns(() => new Int32Array(64));
 
   /** Returns the index of the entry. */
-  add(round: number, node: NodeId, from: NodeId, value: number, about: NodeId = -1): number {
+  add(round: number, time: number, node: NodeId, from: NodeId, value: number, about: NodeId = -1): number {
     const index = this.#length++;
     if (index === this.#columns.rounds.length) {
       this.#columns = mapColumns((name) => {
@@ -19,6 +19,7 @@ export class ChangeLog {
       });
     }
     this.#columns.rounds[index] = round;
+    this.#columns.times[index] = time;
     this.#columns.nodes[index] = node;
     this.#columns.froms[index] = from;
     this.#columns.values[index] = value;
@@ -32,6 +33,6 @@ export class ChangeLog {
 }
 
 function mapColumns(column: (name: keyof Changes) => Int32Array): Columns {
-  const names = ['rounds', 'nodes', 'froms', 'values', 'about'] as const;
+  const names = ['rounds', 'times', 'nodes', 'froms', 'values', 'about'] as const;
   return Object.fromEntries(names.map((name) => [name, column(name)])) as Columns;
 }

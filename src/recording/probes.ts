@@ -1,6 +1,13 @@
 import type { NodeId, Message } from '../gossip/types.ts';
 
-type ProbeFields = Message & { readonly seq?: number; readonly origin?: NodeId };
+type ProbeFields = Message & { readonly seq?: number; readonly origin?: NodeId; readonly target?: NodeId };
+
+/** The probe that a message belongs to. An ack does not name its target. */
+export interface Probe {
+  readonly origin: NodeId;
+  readonly seq: number;
+  readonly target: NodeId | undefined;
+}
 
 /** A ping, ping-req or ack. */
 export interface ProbeMessage {
@@ -55,6 +62,13 @@ export class Probes {
     const messages = all.filter(({ message }) => message.seq === ping.message.seq);
     this.kept.set(change, this.kept.size < MAX_KEPT ? messages : []);
   }
+}
+
+export function probeOf(from: NodeId, to: NodeId, message: ProbeFields): Probe | undefined {
+  const origin = proberOf(from, message);
+  if (!Number.isInteger(origin) || origin! < 0) return undefined;
+  const target = message.type === 'ack' ? undefined : Number.isInteger(message.target) ? message.target : to;
+  return { origin: origin!, seq: Number.isInteger(message.seq) ? message.seq! : 0, target };
 }
 
 /** The node that started the probe, or undefined for other messages. */

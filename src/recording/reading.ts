@@ -1,5 +1,8 @@
 /** Queries on a recording. */
 import type { NodeId } from '../gossip/types.ts';
+import { isPartition } from '../sim/changes.ts';
+import type { LinkFault } from '../sim/scenario.ts';
+import type { NodeState } from './recording.ts';
 import { CRASHED, MESSAGE_SIZE, OUTCOMES, VALUE_SHIFT, type Recording, type Frame, type Outcome } from './recording.ts';
 
 /** A message of a frame. */
@@ -55,6 +58,41 @@ export function beliefsAbout(recording: Recording, subject: NodeId, round: numbe
   return beliefs;
 }
 
+export function strongestBelief(opinion: Frame['opinions'][number] | undefined): NodeState['seenAs'] {
+  if (opinion === undefined) return 'alive';
+  if (opinion.dead > 0) return 'dead';
+  return opinion.suspect > 0 ? 'suspect' : 'alive';
+}
+
+/** Every node's state at the end of a round. */
+export function statesOf({ scenario, subjects }: Recording, { cells, opinions, called }: Frame): NodeState[] {
+  const opinionsAbout = new Map(subjects.map((node, i) => [node, opinions[i]]));
+  return Array.from({ length: scenario.nodes }, (_, node) => ({
+    cell: cells[node]!,
+    seenAs: strongestBelief(opinionsAbout.get(node)),
+    wasPicked: node < called.length && called[node]! > 0,
+  }));
+}
+
+/** One side of the partition that is in effect in `round`. */
+export function partitionSide(recording: Recording, round: number): readonly NodeId[] | undefined {
+  const fault = partitionsOf(recording).findLast(({ at, until = Infinity }) => at <= round && round < until);
+  return recording.partitioned ?? sideOf(fault);
+}
+
+/** One side of the latest partition that has begun by `round`, even if it has healed. */
+export function latestPartitionSide(recording: Recording, round: number): readonly NodeId[] | undefined {
+  return partitionSide(recording, round) ?? sideOf(partitionsOf(recording).findLast(({ at }) => at <= round));
+}
+
+function partitionsOf({ scenario }: Recording): LinkFault[] {
+  return scenario.faults.filter((fault) => fault.type === 'link').filter((fault) => isPartition(fault, scenario.nodes));
+}
+
+function sideOf(fault: LinkFault | undefined): readonly NodeId[] | undefined {
+  return [fault?.from, fault?.to].find((group) => group !== 'all');
+}
+
 export function isDown(frame: Frame, node: NodeId): boolean {
   return (frame.cells[node]! & CRASHED) !== 0;
 }
@@ -76,15 +114,20 @@ export function opinionOf({ subjects }: Recording, frame: Frame, node: NodeId): 
   return frame.opinions[subjects.indexOf(node)] ?? { suspect: 0, dead: 0 };
 }
 
+/** The node whose fault the run is about. One that is down comes first. */
+export function faultyNodeOf({ followed, paused }: Recording, frame: Frame): NodeId | undefined {
+  return followed.find((node) => isDown(frame, node)) ?? paused?.[0] ?? followed[0];
+}
+
 /**
  * The node that the beliefs view is about: the selected one, or else one with a fault. If there is none, it is the node
  * that was most often considered dead.
  */
 export function subjectOf(recording: Recording, frame: Frame, selected: NodeId | undefined): NodeId | undefined {
-  const { view, subjects, followed, paused, frames } = recording;
+  const { view, subjects, frames } = recording;
   if (view !== 'beliefs') return undefined;
   if (selected !== undefined && subjects.includes(selected)) return selected;
-  const withFault = followed.find((node) => isDown(frame, node)) ?? paused?.[0] ?? followed[0];
+  const withFault = faultyNodeOf(recording, frame);
   if (withFault !== undefined) return withFault;
   const totals = subjects.map((node, i) =>
     recording.faulty.includes(node) ? 0 : frames.reduce((sum, { opinions }) => sum + (opinions[i]?.dead ?? 0), 0),

@@ -1,10 +1,10 @@
-import type { NodeId, Update } from '../gossip/types.ts';
+import type { Message, NodeId, Update } from '../gossip/types.ts';
 import { incarnationOf, memberKey } from '../host/node/membership.ts';
 import type { TraceEvent } from '../host/node/trace.ts';
 import { DEFAULT_KEY, type Scenario } from '../sim/scenario.ts';
 import { Beliefs } from './beliefs.ts';
 import { ChangeLog } from './change-log.ts';
-import { MotionLog } from './motion.ts';
+import { MotionLog, type MotionDetail } from './motion.ts';
 import { Probes } from './probes.ts';
 import { valueIn } from './reading.ts';
 import { BELIEF_CODES } from './recording.ts';
@@ -21,7 +21,7 @@ export interface RecorderOptions {
   /** The key to watch, instead of the first one written. */
   readonly key?: string;
   /** Also record each frame's `motion`. */
-  readonly animated?: boolean;
+  readonly motion?: MotionDetail | undefined;
 }
 
 /** Reduces a trace, from the simulator or from real processes, to a recording. */
@@ -36,7 +36,7 @@ export class Recorder {
   readonly #refutations: Refutation[] = [];
   /** Present only if the view explains beliefs. */
   readonly #probes: Probes | undefined;
-  #motion: MotionLog | undefined;
+  readonly #motion: MotionLog | undefined;
   #round = 0;
   #isOpen = true;
   /** The message being handled, which is the cause of any belief that follows. */
@@ -51,15 +51,19 @@ export class Recorder {
     this.#beliefs = new Beliefs(options.scenario, (node) => this.#values.isDown(node));
     this.#traffic = new Traffic(nodes, view, this.key);
     if (view.detail === 'causes') this.#probes = new Probes();
-    if (options.animated) this.#motion = new MotionLog(nodes, this.#stateOf);
+    if (options.motion !== undefined) {
+      const source = { nodes, key: this.key, stateOf: this.#stateOf, valueIn: this.#valueIn };
+      this.#motion = new MotionLog({ ...source, detail: options.motion, countsPicks: view.detail === 'picks' });
+    }
     const watched = writes.filter(({ key }) => key === this.key).sort((a, b) => a.round - b.round);
     for (const write of watched) this.#values.indexOf({ ...write, writer: write.node });
   }
 
   readonly listen = (event: TraceEvent): void => {
+    if (event.type !== 'round') this.#motion?.advanceTo(event);
     switch (event.type) {
       case 'round':
-        this.#openRound(event.round);
+        this.#openRound(event.round, event.at);
         break;
       case 'sent':
         this.#traffic.sent(event.from, event.to, event.message);
@@ -140,19 +144,22 @@ export class Recorder {
     };
   }
 
-  #openRound(round: number): void {
+  #openRound(round: number, at: number): void {
     this.closeRound();
     this.#round = round;
     this.#isOpen = true;
     this.#delivery = undefined;
     this.#traffic.open();
     this.#probes?.open();
-    this.#motion &&= new MotionLog(this.#options.scenario.nodes, this.#stateOf, this.#motion);
+    this.#motion?.open(at);
+    // A real cluster runs without end, and only its latest round is ever drawn.
+    const old = this.#options.motion === 'live' ? this.#frames.at(-3) : undefined;
+    if (old !== undefined) this.#frames[this.#frames.length - 3] = { ...old, motion: undefined };
   }
 
   #hold(node: NodeId, index: number, from: NodeId = -1): void {
     this.#values.hold(node, index);
-    if (index !== -1) this.#changes.add(this.#round, node, from, index + 1);
+    if (index !== -1) this.#changes.add(this.#round, this.#motion?.at ?? 0, node, from, index + 1);
   }
 
   #setDown(node: NodeId, isDown: boolean): void {
@@ -165,7 +172,7 @@ export class Recorder {
     this.#beliefs.believes(node, peer, belief);
     if (this.#probes === undefined) return;
     const from = this.#delivery?.to === node ? this.#delivery.from : -1;
-    const change = this.#changes.add(this.#round, node, from, belief, peer);
+    const change = this.#changes.add(this.#round, this.#motion?.at ?? 0, node, from, belief, peer);
     if (from === -1 && belief !== BELIEF_CODES.alive) this.#probes.explain(change, node, peer);
   }
 
@@ -178,7 +185,11 @@ export class Recorder {
   readonly #stateOf = (node: NodeId): NodeState => ({
     cell: this.#values.cells[node]!,
     seenAs: this.#beliefs.seenAs(node),
-    hasDoubts: this.#beliefs.hasDoubts(node),
     wasPicked: (this.#traffic.called[node] ?? 0) > 0,
   });
+
+  readonly #valueIn = ({ updates }: Message): number => {
+    const update = this.#values.labels.length === 0 ? undefined : updates?.find(({ key }) => key === this.key);
+    return update === undefined ? -1 : this.#values.find(update);
+  };
 }

@@ -1,7 +1,8 @@
 /** What happened in a run, as plain data that can be sent between processes. Every front end presents this. */
 import type { Message, NodeId } from '../gossip/types.ts';
+import type { LossReason } from '../host/node/trace.ts';
 import type { Scenario } from '../sim/scenario.ts';
-import type { ProbeMessage } from './probes.ts';
+import type { Probe, ProbeMessage } from './probes.ts';
 import type { ClientReport } from '../sim/clients/clients.ts';
 import type { ApplicationName } from '../sim/clients/workloads.ts';
 
@@ -21,6 +22,9 @@ export const CRASHED = 0b100;
 export const VALUE_SHIFT = 3;
 
 export const BELIEF_CODES = { alive: 0, suspect: 1, dead: 2 } as const;
+
+/** Stands for the watched key where news may also be about a node. */
+export const WATCHED_KEY = -1;
 
 /** What became of a message. A `plain` one arrived and carried no update. */
 export const OUTCOMES = ['new', 'duplicate', 'plain', 'loss', 'cut', 'crash'] as const;
@@ -97,17 +101,16 @@ export interface Frame extends ValueCounts, BeliefCounts, TrafficCounts {
 
 /** What happened within a round. Times are milliseconds since its start. */
 export interface Motion {
-  readonly start: readonly NodeState[];
   readonly changes: { readonly at: number; readonly node: NodeId; readonly state: NodeState }[];
   readonly flights: Flight[];
+  /** How many messages are missing from `flights`, because there were too many. */
+  omitted: number;
 }
 
 export interface NodeState {
   readonly cell: number;
   /** The strongest belief that a live peer has about this node. */
   readonly seenAs: keyof typeof BELIEF_CODES;
-  /** Whether this node suspects a peer or considers one dead. */
-  readonly hasDoubts: boolean;
   readonly wasPicked: boolean;
 }
 
@@ -115,14 +118,23 @@ export interface Flight {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Message;
+  /** The index in `recording.values` of the watched value that it carries, or −1. */
+  readonly value: number;
+  readonly probe: Probe | undefined;
+  /** Negative if it was sent in an earlier round. */
   readonly depart: number;
   arrive: number;
   outcome: 'under way' | 'news' | 'known' | 'taken' | 'lost';
+  loss: LossReason | undefined;
+  /** What it taught its receiver: the watched value, or one of `BELIEF_CODES` about a node. */
+  news: { readonly about: NodeId; readonly belief: number }[];
 }
 
 /** Each new value or belief, as parallel arrays in time order. */
 export interface Changes {
   readonly rounds: Int32Array;
+  /** Milliseconds since the start of the round. They are 0 unless motion is recorded. */
+  readonly times: Int32Array;
   readonly nodes: Int32Array;
   /** The sender, or −1 for a local change. */
   readonly froms: Int32Array;
@@ -172,6 +184,8 @@ export interface Recording {
   readonly probes: ReadonlyMap<number, readonly ProbeMessage[]>;
   /** In a real cluster, the processes that are paused now. */
   readonly paused?: readonly NodeId[];
+  /** In a real cluster, one side of the current partition. */
+  readonly partitioned?: readonly NodeId[] | undefined;
   /** Once the run has ended, the written keys on which live nodes differ. */
   readonly divergedKeys?: readonly string[];
   readonly ending?: Ending;

@@ -20,8 +20,9 @@ export class Values {
   }
 
   /** Registers the value if it is new. */
-  indexOf({ value, version, writer }: Update): number {
-    const identity = this.#byVersion ? `${version} ${writer} ${value}` : value;
+  indexOf(update: Update): number {
+    const { value, version, writer } = update;
+    const identity = this.#identityOf(update);
     let index = this.#indexes.get(identity);
     if (index === undefined) {
       const label = this.#byVersion ? `v${String(version).replace(/^\d{4,}(?=\d{3})/, '..')} by ${writer}` : value;
@@ -29,6 +30,11 @@ export class Values {
       this.#indexes.set(identity, index);
     }
     return index;
+  }
+
+  /** Returns −1 for a value that was never written or held. */
+  find(update: Update): number {
+    return this.#indexes.get(this.#identityOf(update)) ?? -1;
   }
 
   wrote(update: Update): void {
@@ -75,5 +81,9 @@ export class Values {
     const knowing = fresh + infective + removed;
     const crashed = cells.length - knowing - susceptible;
     return { cells, susceptible, fresh, infective, removed, crashed, knowing, holders, latest, spreading };
+  }
+
+  #identityOf({ value, version, writer }: Update): string {
+    return this.#byVersion ? `${version} ${writer} ${value}` : value;
   }
 }

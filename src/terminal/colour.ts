@@ -43,6 +43,11 @@ export function printsUtf8(env: Env, platform: string): boolean {
   return knowsUnicode({ ...env, TERM: undefined }, platform);
 }
 
+/** With RUMOR_MOTION=off, a run advances by whole rounds, and no message moves. */
+export function wantsMotion(env: Env): boolean {
+  return !/^(off|0|false|no)$/i.test(env['RUMOR_MOTION']?.trim() ?? '');
+}
+
 /** Does the reader want text that is only ever appended to? */
 export function wantsPlain(env: Env): boolean {
   const { ACCESSIBLE: accessible, TERM: term } = env;

@@ -45,6 +45,8 @@ export interface Io {
   readonly platform: string;
   readonly host: Host;
   readonly later: Later;
+  /** Milliseconds on a clock that never goes back. */
+  readonly now: () => number;
   /** Writes to the terminal at once, for the last words of a process. */
   readonly writeNow: (text: string) => void;
 }
@@ -61,6 +63,7 @@ export function processIo(): Io {
       const timer = setTimeout(callback, milliseconds);
       return () => clearTimeout(timer);
     },
+    now: () => performance.now(),
     writeNow: (text) => writeAll(process.stdout.fd, text),
   };
 }

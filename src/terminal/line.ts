@@ -12,6 +12,7 @@ export type Style =
   | 'dead'
   | 'suspect'
   | 'other'
+  | 'accent'
   | 'marked'
   | 'good'
   | 'bad'

@@ -19,6 +19,7 @@ export const PALETTE = {
   dead: { hex: '#CC5200', of256: 166 },
   suspect: { hex: '#C66A9C', of256: 169 },
   other: { hex: '#009E73', of256: 29 },
+  accent: { hex: '#8F72E8', of256: 99 },
   dim: { hex: '#808080', of256: 244 },
 } as const satisfies Record<string, Colour>;
 
@@ -111,7 +112,7 @@ type Colours = Record<Exclude<Style, 'plain'>, (text: string) => string>;
 
 function full(chalk: ChalkInstance): Colours {
   const in256 = chalk.level === 2;
-  const { infective, removed, dead, suspect, other, dim } = Object.fromEntries(
+  const { infective, removed, dead, suspect, other, accent, dim } = Object.fromEntries(
     Object.entries(PALETTE).map(([name, { hex, of256 }]) => [name, in256 ? chalk.ansi256(of256) : chalk.hex(hex)]),
   ) as Record<keyof typeof PALETTE, ChalkInstance>;
   return {
@@ -125,6 +126,7 @@ function full(chalk: ChalkInstance): Colours {
     dead,
     suspect,
     other,
+    accent,
     good: other.bold,
     bad: dead.bold,
     place: removed.underline,
@@ -145,6 +147,7 @@ function basic(chalk: ChalkInstance): Colours {
     dead: chalk.red,
     suspect: chalk.magenta,
     other: chalk.green,
+    accent: chalk.blueBright,
     good: chalk.green.bold,
     bad: chalk.red.bold,
     place: chalk.cyan.underline,

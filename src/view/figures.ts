@@ -3,7 +3,8 @@ import { cut, line, join, type Line } from '../terminal/line.ts';
 import type { Recording } from '../recording/recording.ts';
 import type { Figure, Curves } from './topics/topic.ts';
 import { VIEWS } from '../recording/views/views.ts';
-import { topOf, type Role } from '../recording/views/view.ts';
+import { topOf } from '../recording/views/view.ts';
+import { symbolOf } from './glyphs.ts';
 
 /** All nodes over all rounds. */
 export function roundAxes({ frames, scenario }: Recording): Axes {
@@ -14,19 +15,11 @@ export function sharesUpTo(counts: readonly number[], position: number, top: num
   return counts.slice(0, position + 1).map((count) => count / top);
 }
 
-const LINES: Partial<Record<Role, Pick<Series, 'style' | 'sign'>>> = {
-  dead: { style: 'dead', sign: '!' },
-  suspect: { style: 'suspect', sign: '?' },
-  aware: { style: 'removed', sign: '*' },
-  counted: { style: 'infective', sign: '*' },
-  right: { style: 'good', sign: '#' },
-};
-
 /** The view's series, each as a line. */
 export function lineChart(film: Recording, position: number, unicode: boolean): Curves {
   const chart = VIEWS[film.view].chart(film);
   const top = topOf(chart, film);
-  const series = chart.series.map(({ role, counts }, i): Series => ({ ...LINES[role]!, shape: i === 0 ? 'line' : 'dots', values: sharesUpTo(counts, position, top) }));
+  const series = chart.series.map(({ role, counts }, i): Series => ({ style: symbolOf(role, false).style, sign: symbolOf(role, false).text, shape: i === 0 ? 'line' : 'dots', values: sharesUpTo(counts, position, top) }));
   const names = series.map(({ shape, sign, style }, i) => {
     const dots = shape === 'line' ? '⠤⠤' : '⠂';
     return line(`${i === 0 ? '' : '  '}${unicode ? dots : sign} ${chart.series[i]!.label}`, style);

@@ -14,7 +14,7 @@ export function header(film: Recording, frame: Frame, { status = '', speed = '',
   const cuts = outage === undefined ? [] : [outage === 'partition' ? 'PARTITION' : 'LINK DOWN'];
   const left = (facts: readonly string[]): string => (facts.length + cuts.length === 0 ? '' : `   ${[...facts, ...cuts].join(', ')}`);
   const last = film.frames.at(-1)!.round;
-  const round = `round ${String(frame.round).padStart(String(last).length)}/${last}`;
+  const round = roundLabel(film, frame);
   const rights = [[round, status, speed], [round, status], [round], [`${frame.round}/${last}`]].map((parts) => parts.filter((part) => part !== '').join('  '));
   // As much as there is room for. What is left out first is what matters least.
   const fewer = words.map((_, i) => words.slice(0, words.length - i));
@@ -33,6 +33,11 @@ export function header(film: Recording, frame: Frame, { status = '', speed = '',
     if (gap >= 0) return join(line(' '), line(' '.repeat(gap)), line(right));
   }
   return cut(line(rights[3]!), columns);
+}
+
+export function roundLabel({ frames }: Recording, { round }: Frame): string {
+  const last = frames.at(-1)!.round;
+  return `round ${String(round).padStart(String(last).length)}/${last}`;
 }
 
 /** The numbers of the run, the most important first. */

@@ -23,7 +23,7 @@ const MOVING: readonly Row[] = [
   ['0-9', 'select a node by ID; escape clears'],
   ['e', "step through the node's events"],
   ['w', 'trace how the node found out'],
-  ['m o', 'show messages or the timeline; change the column order'],
+  ['t o m', 'show the timeline; change its order; list the messages'],
 ];
 
 const CHANGING: readonly Row[] = [
@@ -40,7 +40,7 @@ const LEAVING: readonly Row[] = [
 
 const CHANGES_WHEN = 'k, c, l and L take effect in the next round.';
 
-const WAY = '> and * mark the path the update took to the selected node.';
+const WAY = 'A busy round draws only some messages. * marks the path to the selected node.';
 
 /** A page that lists every key, and explains what the picture does not. */
 export function drawHelp({ note, canRerun, page }: HelpOptions, size: Size): Line[] {

@@ -1,5 +1,5 @@
 import type { Entry } from './glyphs.ts';
-import { fit, join, line, widthOf, type Line, type Style } from '../terminal/line.ts';
+import { cut, fit, join, line, widthOf, type Line, type Style } from '../terminal/line.ts';
 
 /** Dim the rows whose count is 0. */
 function styleOf({ style, count }: Entry): Style {
@@ -7,32 +7,25 @@ function styleOf({ style, count }: Entry): Style {
 }
 
 /** What the shapes mean, one a row, with the counts right-aligned. */
-export function legendColumn(legend: readonly Entry[], heading: string | undefined, columns: number): Line[] {
-  const rows = legend.map((entry) => {
+export function legendColumn(legend: readonly Entry[], columns: number): Line[] {
+  return legend.map((entry) => {
     const { text, meaning, count } = entry;
     const style = styleOf(entry);
     const number = String(count);
-    const words = fit(line(`${text} ${meaning}`, style), columns - number.length - 1);
-    return join(words, line(` ${number}`, style));
+    const room = columns - number.length - 1;
+    return join(fit(cut(line(`${text} ${meaning}`, style), room, '...'), room), line(` ${number}`, style));
   });
-  return heading === undefined ? rows : [line(heading, 'dim'), ...rows];
 }
 
-/** The same in one row: in full, or in short, or as many signs as fit without their counts. */
+/** The same in one row. To fit, it drops the unused symbols, then the counts, and then the last symbols. */
 export function legendRow(legend: readonly Entry[], columns: number): Line {
-  const full = rowOf(legend.map((entry) => line(`${entry.text} ${entry.meaning}: ${entry.count}`, styleOf(entry))), 3);
-  if (widthOf(full) <= columns) return full;
-  const short = legend.map((entry) => line(`${entry.text} ${entry.short}: ${entry.count}`, styleOf(entry)));
-  const counted = rowOf(short, 3);
-  if (widthOf(counted) <= columns) return counted;
-  const bare = legend.map((entry) => line(`${entry.text} ${entry.short}`, styleOf(entry)));
+  const counted = (entry: Entry): Line => line(`${entry.text} ${entry.meaning}: ${entry.count}`, styleOf(entry));
   const inUse = legend.filter(({ count }) => count > 0);
-  if (widthOf(rowOf(bare, 1)) > columns && inUse.length < legend.length) return legendRow(inUse, columns);
-  for (let kept = bare.length; kept > 0; kept--) {
-    const row = [2, 1].map((gap) => rowOf(bare.slice(0, kept), gap)).find((each) => widthOf(each) <= columns);
-    if (row !== undefined) return row;
-  }
-  return [];
+  const grayLast = inUse.toSorted((a, b) => Number(a.style === 'dim') - Number(b.style === 'dim'));
+  const bare = grayLast.map((entry) => line(`${entry.text} ${entry.meaning}`, styleOf(entry)));
+  const shortened = bare.map((_, dropped) => rowOf([...bare.slice(0, bare.length - dropped), ...(dropped > 0 ? [line('...', 'dim')] : [])], 2));
+  const rows = [rowOf(legend.map(counted), 3), rowOf(inUse.map(counted), 3), rowOf(inUse.map(counted), 2), ...shortened];
+  return rows.find((row) => widthOf(row) <= columns) ?? [];
 }
 
 function rowOf(entries: readonly Line[], gap: number): Line {

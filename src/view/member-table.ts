@@ -3,6 +3,7 @@ import type { NodeId } from '../gossip/types.ts';
 import { beside, cut, cutMark, fit, join, line, type Line } from '../terminal/line.ts';
 import { BELIEF_CODES } from '../recording/recording.ts';
 import { beliefsAbout, isDown } from '../recording/reading.ts';
+import { symbolOf } from './glyphs.ts';
 import { chartBlock, type Scene } from './scene.ts';
 import { upOrPaused } from './topics/believer.ts';
 
@@ -72,7 +73,9 @@ function tableRows(scene: Scene, rows: number): Line[] {
 function describeView(dead: readonly NodeId[], suspects: readonly NodeId[]): Line {
   if (dead.length + suspects.length === 0) return line('sees no failures', 'dim');
   return join(
-    dead.length > 0 ? line(`believes ${dead.join(', ')} ${dead.length === 1 ? 'is' : 'are'} dead`, 'removed') : [],
+    dead.length > 0
+      ? line(`believes ${dead.join(', ')} ${dead.length === 1 ? 'is' : 'are'} dead`, symbolOf('aware', false).style)
+      : [],
     dead.length > 0 && suspects.length > 0 ? line('; ') : [],
     suspects.length > 0 ? line(`suspects ${suspects.join(', ')}`, 'suspect') : [],
   );

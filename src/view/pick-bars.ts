@@ -3,6 +3,7 @@ import type { NodeId } from '../gossip/types.ts';
 import { join, line, type Line, type Span } from '../terminal/line.ts';
 import type { Recording, Frame } from '../recording/recording.ts';
 import { shareOf, sharesOf } from '../recording/reading.ts';
+import { symbolOf } from './glyphs.ts';
 import { legendRow } from './legend.ts';
 import type { Scene } from './scene.ts';
 
@@ -19,7 +20,10 @@ export function drawPickBars(scene: Scene, rows: number): Line[] {
   const groups = groupNodes(scene.topic.layout?.(film, scene.order) ?? [...frame.called.keys()], room);
   const width = Math.min(MAX_BAR_WIDTH, Math.floor(room / groups.length));
   const label = (text: string): Line => line(`${text} `.padStart(margin), 'dim');
-  const flags = groups.map((nodes) => glyphs.ofMany(nodes));
+  const usual = symbolOf('picked', false);
+  const flags = groups.map(
+    (nodes) => nodes.map(glyphs.of).find(({ text }) => text !== usual.text) ?? { ...usual, text: ' ' },
+  );
 
   const flagRow = flags.map((flag, i) => {
     const isSelected = groups[i]!.includes(options.mark ?? -1);
@@ -30,7 +34,14 @@ export function drawPickBars(scene: Scene, rows: number): Line[] {
   const below = [
     ...(rows >= 9 ? [join(label(''), ...flagRow)] : []),
     ...(rows >= 5 ? [join(label('node'), line(axis, 'dim'))] : []),
-    ...(rows >= 9 ? [legendRow(glyphs.legend, size.columns)] : []),
+    ...(rows >= 9
+      ? [
+          legendRow(
+            glyphs.legend.filter(({ text }) => text !== usual.text),
+            size.columns,
+          ),
+        ]
+      : []),
   ];
 
   // The scale comes from the last round, so the bars grow as the run plays.

@@ -4,6 +4,8 @@ import { lossIn, outageIn } from '../sim/changes.ts';
 import { inline, textOf } from '../terminal/line.ts';
 import type { Recording, Frame } from '../recording/recording.ts';
 import { decays, isDown, messagesOf } from '../recording/reading.ts';
+import { contextOf } from '../recording/views/scene.ts';
+import { glyphsOf } from './glyphs.ts';
 import { messageWord } from './messages.ts';
 import { firstHeard } from './order.ts';
 import { plainPickBars } from './pick-bars.ts';
@@ -23,11 +25,12 @@ function plainRaster(film: Recording): string[] {
   const about = topic.about?.(film, last, undefined);
   const plan = planRaster(film, topic.order, COLUMNS, film.frames.length);
   if (plan === undefined || film.frames.length < 2) return [];
-  const pointed: Pointed = { mark: undefined, way: [], about };
+  const pointed: Pointed = { mark: undefined, way: [], about, isSubjectOnly: true, hasShapes: false };
   const stride = Math.ceil(film.frames.length / MOST_ROWS);
   const shown = film.frames.flatMap((_, at) => (at % stride === 0 || at === film.frames.length - 1 ? [at] : []));
   const every = stride === 1 ? '' : `, every ${stride} rounds`;
-  const legend = plan.bucket > 1 ? topic.glyphs(film, last, about).ramp : topic.glyphs(film, last, about).legend.map(({ text, meaning }) => `${text} ${meaning}`).join(', ');
+  const symbols = glyphsOf(contextOf(film, last, { about }), false).legend;
+  const legend = plan.bucket > 1 ? topic.ramp : symbols.map(({ text, meaning }) => `${text} ${meaning}`).join(', ');
   return [
     `timeline: ${textOf(rasterHeading(film, plan, pointed)).trim()}${every}: ${legend}.${spreadSentence(film, about)}`,
     ...shown.map((at) => `${String(film.frames[at]!.round).padStart(plan.label - 1)} ${textOf(drawRow(film, at, plan, pointed))}`),

@@ -1,11 +1,12 @@
 import type { NodeId } from '../gossip/types.ts';
 import { sentenceOf } from '../platform/text/brief.ts';
 import type { Scenario } from '../sim/scenario.ts';
-import { colourLevel, knowsUnicode, printsUtf8, wantsPlain, type ColourLevel } from '../terminal/colour.ts';
+import { colourLevel, knowsUnicode, printsUtf8, wantsMotion, wantsPlain, type ColourLevel } from '../terminal/colour.ts';
 import type { Recording } from '../recording/recording.ts';
 import { drawFrame } from './frame.ts';
 import type { FrameOptions } from './scene.ts';
 import { drawHelp } from './help.ts';
+import { animate, playThrough } from './network/pace.ts';
 import type { Io } from '../terminal/io.ts';
 import { listenToKeys } from '../terminal/keys.ts';
 import { ascii, textOf, type Line } from '../terminal/line.ts';
@@ -18,7 +19,7 @@ import { drawEvents, plainEvents } from './events/draw.ts';
 import { currentEvent } from './events/navigation.ts';
 import type { Inspection } from '../recording/session.ts';
 import { openScreen, sizeOf } from '../terminal/screen.ts';
-import { advance, keysOf, openViewer, speedOf, statusOf, type Action, type Inspected, type Viewer, type Wanted } from './viewer.ts';
+import { advance, isMoving, keysOf, openViewer, speedOf, statusOf, type Action, type Inspected, type Viewer, type Wanted } from './viewer.ts';
 import { withOutdatedMark, type FollowSaves } from './follow-saves.ts';
 
 /** Records the same code in another world. What it rejects with is shown to the reader. */
@@ -98,13 +99,18 @@ async function playOnce(film: Recording, io: Io, options: PlayOptions): Promise<
   const unicode = knowsUnicode(io.env, io.platform);
   const last = Math.min(film.frames.length - 1, options.round ?? Infinity);
   let position = 0;
-  const frame = (): Line[] => drawFrame(film, position, sizeOf(io.stdout), { unicode, mark: options.mark });
+  const frame = (): Line[] => drawFrame(film, position, sizeOf(io.stdout), { unicode, mark: options.mark, playing: position < last });
   const screen = openScreenOn(io, level, () => screen.draw(frame()));
   try {
-    for (; position <= last; position++) {
-      screen.draw(frame());
-      await new Promise<void>((resolve) => io.later(resolve, Math.min(SLOWEST, WHOLE_FILM / film.frames.length)));
-    }
+    screen.draw(frame());
+    const milliseconds = Math.min(SLOWEST * film.frames.length, WHOLE_FILM);
+    await new Promise<void>((resolve) => {
+      playThrough(film, { clock: io, milliseconds, hasMotion: wantsMotion(io.env), last }, (reached) => {
+        position = reached;
+        screen.draw(frame());
+        if (reached >= last) resolve();
+      });
+    });
   } finally {
     screen.close();
   }
@@ -126,14 +132,16 @@ export function drawViewer(viewer: Viewer, size: { columns: number; rows: number
   const options: FrameOptions = {
     unicode,
     mark: viewer.mark,
+    playing: viewer.playing,
     status: statusOf(viewer),
     speed: speedOf(viewer),
     keys: keysOf(viewer),
     notice: viewer.notice,
     order: viewer.order,
+    timeline: viewer.timeline,
     messages: viewer.messages,
   };
-  return drawFrame(viewer.film, viewer.position, size, options);
+  return drawFrame(viewer.film, viewer.position + viewer.phase, size, options);
 }
 
 function view(film: Recording, io: Io, options: PlayOptions): Promise<Played> {
@@ -159,7 +167,7 @@ function view(film: Recording, io: Io, options: PlayOptions): Promise<Played> {
         }
         record();
         draw();
-        if (action.type === 'tick' || viewer.playing !== before.playing || viewer.speed !== before.speed) schedule();
+        if (viewer.position !== before.position || isMoving(viewer) !== isMoving(before) || viewer.speed !== before.speed) schedule();
       } catch (error) {
         screen.close();
         reject(error);
@@ -177,7 +185,12 @@ function view(film: Recording, io: Io, options: PlayOptions): Promise<Played> {
     };
     const schedule = (): void => {
       cancelTick();
-      cancelTick = viewer.playing ? io.later(() => act({ type: 'tick' }), 1000 / viewer.speed) : () => {};
+      if (!isMoving(viewer)) return;
+      const from = viewer.phase;
+      const milliseconds = ((1 - from) * 1000) / viewer.speed;
+      const show = (share: number): void => act(share < 1 ? { type: 'moved', phase: from + (1 - from) * share } : { type: 'tick' });
+      const isAnimated = wantsMotion(io.env) && viewer.film.frames[viewer.position + 1]?.motion !== undefined;
+      cancelTick = animate(io, milliseconds, show, isAnimated ? undefined : milliseconds);
     };
     const screen = openScreenOn(io, colourLevel(io.env, io.stdout), draw, () => {
       cancelTick();

@@ -1,6 +1,7 @@
 import type { NodeId } from '../gossip/types.ts';
 import { join, line, textOf, type Line, type Span } from '../terminal/line.ts';
 import type { Recording } from '../recording/recording.ts';
+import { glyphsOf } from './glyphs.ts';
 import { filled } from './messages.ts';
 import { inOrder, ORDER_WORDS, type Order, type Stop } from './order.ts';
 import { topicOf } from './topics/topics.ts';
@@ -36,6 +37,8 @@ export interface Pointed {
   readonly way: readonly Stop[];
   /** Whom the news is about, where the topic has somebody. */
   readonly about: NodeId | undefined;
+  readonly isSubjectOnly: boolean;
+  readonly hasShapes: boolean;
 }
 
 /** Above the raster: what a column is, and where the marked node has its own. */
@@ -94,10 +97,8 @@ function firstRow(position: number, rows: number): number {
 }
 
 /** One round. */
-export function drawRow(film: Recording, at: number, { order, columns, bucket }: RasterPlan, { about }: Pointed): Line {
-  const topic = topicOf(film);
-  const frame = film.frames[at]!;
-  const signs = topic.glyphs(film, frame, about);
+export function drawRow(film: Recording, at: number, { order, columns, bucket }: RasterPlan, { about, isSubjectOnly, hasShapes }: Pointed): Line {
+  const signs = glyphsOf({ recording: film, frame: film.frames[at]!, subject: about, isSubjectOnly }, hasShapes);
   const nodes = layoutOf(film, order, about);
   const cells = Array.from({ length: columns }, (_, column): Span =>
     bucket === 1 ? signs.of(nodes[column]!) : signs.ofMany(nodes.slice(column * bucket, (column + 1) * bucket)));
@@ -118,7 +119,7 @@ function withStops(film: Recording, row: Line, stops: readonly Stop[], { order, 
 const KEPT = new WeakMap<Recording, { key: string; rows: Map<number, Line> }>();
 
 function keptRow(film: Recording, at: number, plan: RasterPlan, pointed: Pointed): Line {
-  const key = `${plan.order} ${plan.columns} ${plan.bucket} ${pointed.about}`;
+  const key = `${plan.order} ${plan.columns} ${plan.bucket} ${pointed.about} ${pointed.isSubjectOnly} ${pointed.hasShapes}`;
   let kept = KEPT.get(film);
   if (kept?.key !== key) KEPT.set(film, (kept = { key, rows: new Map() }));
   if (!kept.rows.has(at)) kept.rows.set(at, drawRow(film, at, plan, pointed));

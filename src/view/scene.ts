@@ -1,13 +1,16 @@
 import type { NodeId } from '../gossip/types.ts';
 import { chart } from '../terminal/chart.ts';
-import { cut, cutMark, widthOf, type Line, type Size } from '../terminal/line.ts';
+import { cut, cutMark, line, widthOf, type Line, type Size } from '../terminal/line.ts';
 import type { Recording, Frame } from '../recording/recording.ts';
-import type { Glyphs } from './glyphs.ts';
+import { isDown, opinionOf, strongestBelief } from '../recording/reading.ts';
+import { contextOf, type Focus } from '../recording/views/scene.ts';
+import { MOVING, roundAt } from '../recording/warp.ts';
+import { glyphsOf, type Glyphs } from './glyphs.ts';
 import { planGrid, type GridPlan, type Marks } from './grid.ts';
 import { wayTo, type Order, type Stop } from './order.ts';
 import { drawOverview, drawRaster, planRaster, rasterHeading } from './raster.ts';
 import { topicOf } from './topics/topics.ts';
-import type { Topic } from './topics/topic.ts';
+import type { Figure, Topic } from './topics/topic.ts';
 
 export interface FrameOptions {
   /** Dots for curves; letters otherwise. */
@@ -16,6 +19,8 @@ export interface FrameOptions {
   readonly mark?: NodeId | undefined;
   /** A word on the right of the first row: PAUSED, say. */
   readonly status?: string;
+  /** The run is playing, and has not been paused or stepped to this frame. */
+  readonly playing?: boolean;
   /** How fast it plays, in words. */
   readonly speed?: string;
   /** What stands beside the title, in place of the run's own numbers. */
@@ -28,6 +33,8 @@ export interface FrameOptions {
   readonly caption?: string;
   /** How the columns of the raster are put in order; as the topic has it, unless told. */
   readonly order?: Order | undefined;
+  /** Show the timeline and the chart in place of the network. */
+  readonly timeline?: boolean;
   /** List every message of the round, in place of raster and chart. */
   readonly messages?: boolean;
   /** Leave out who told whom: nobody can read that in a picture that cannot be paused. */
@@ -44,6 +51,13 @@ export interface Scene {
   readonly film: Recording;
   readonly frame: Frame;
   readonly position: number;
+  /** How far that round has played, from 0 to 1. */
+  readonly phase: number;
+  /** The last round that has ended. Totals come from it, so that they do not run ahead of the messages. */
+  readonly settled: number;
+  readonly focus: Focus;
+  /** The network is drawn, so the timeline beside it uses its shapes. */
+  readonly isNetwork: boolean;
   readonly size: Size;
   readonly options: FrameOptions;
   readonly topic: Topic;
@@ -62,13 +76,25 @@ export interface Parts {
 }
 
 export function sceneOf(film: Recording, position: number, size: Size, options: FrameOptions): Scene {
-  const at = Math.min(film.frames.length - 1, Math.max(0, Math.trunc(position)));
+  const { round: at, phase } = roundAt(Math.min(film.frames.length - 1, position));
   const frame = film.frames[at]!;
   const topic = topicOf(film);
   const about = topic.about?.(film, frame, options.mark);
   const way = options.mark === undefined ? [] : wayTo(film, options.mark, frame.round, about ?? -1);
   const marks = { mark: options.mark, way: new Set(way.map(({ node }) => node)) };
-  return { film, frame, marks, way, position: at, size, options, topic, about, order: options.order ?? topic.order, glyphs: topic.glyphs(film, frame, about) };
+  // Selecting a bystander must not take the picture away from the node that the run is about.
+  const isDoubted = about !== undefined && (isDown(frame, about) || strongestBelief(opinionOf(film, frame, about)) !== 'alive');
+  const focus = { selected: options.mark, about: about === options.mark && isDoubted && about !== contextOf(film, frame).subject ? about : undefined };
+  const glyphs = glyphsOf(contextOf(film, frame, focus), false);
+  return { film, frame, marks, way, position: at, phase, settled: phase < MOVING ? at - 1 : at, focus, isNetwork: false, size, options, topic, about, order: options.order ?? topic.order, glyphs };
+}
+
+/** While the network plays, its legend counts ahead of the figures, so those that say the same are left out. */
+export function figuresOf({ film, settled, about, topic, options, isNetwork }: Scene): Figure[] {
+  const figures = topic.figures(film, settled, about).filter(({ isDetail }) => !(isDetail === true && options.brief === true));
+  if (!isNetwork || options.playing !== true) return figures;
+  const kept = figures.filter(({ repeatsLegend }) => repeatsLegend !== true);
+  return figures.map((_, row) => kept[row] ?? { words: [] });
 }
 
 export function gridPlan({ film }: Scene, columns: number, rows: number): GridPlan {
@@ -76,10 +102,10 @@ export function gridPlan({ film }: Scene, columns: number, rows: number): GridPl
 }
 
 /** The raster below its heading, in at most so many rows; nothing where there is no room. */
-export function rasterBlock({ film, position, order, about, way, options }: Scene, columns: number, rows: number): { lines: Line[]; columns: number } {
+export function rasterBlock({ film, frame, settled: position, focus, isNetwork, order, way, options }: Scene, columns: number, rows: number): { lines: Line[]; columns: number } {
   const plan = planRaster(film, order, columns, rows - 1);
   if (plan === undefined) return { lines: [], columns: 0 };
-  const pointed = { mark: options.mark, way, about };
+  const pointed = { mark: options.mark, way, about: contextOf(film, frame, focus).subject, isSubjectOnly: focus.about !== undefined, hasShapes: isNetwork && options.unicode };
   const heading = cut(rasterHeading(film, plan, pointed), columns - 1, cutMark(options.unicode));
   // As wide as its heading would be without a node pointed out, so that nothing moves when there is one.
   const words = rasterHeading(film, plan, { ...pointed, mark: undefined });
@@ -91,9 +117,10 @@ export function rasterBlock({ film, position, order, about, way, options }: Scen
 }
 
 /** The chart below its title, in so many rows; nothing where there is no room. */
-export function chartBlock({ film, position, topic, options }: Scene, columns: number, rows: number): Line[] {
+export function chartBlock({ film, settled: position, topic, options }: Scene, columns: number, rows: number): Line[] {
   if (topic.curves === undefined) return [];
   const { title, series, axes } = topic.curves(film, position, options.unicode);
-  const drawn = chart(series, axes, columns, rows - 1, options.unicode);
-  return drawn.length === 0 ? [] : [title, ...drawn];
+  const titles = widthOf(title) <= columns ? [title] : title.map(({ text, style }) => line(text.trim(), style));
+  const drawn = chart(series, axes, columns, rows - titles.length, options.unicode);
+  return drawn.length === 0 ? [] : [...titles, ...drawn];
 }

@@ -9,6 +9,8 @@ const LEGEND = 25;
 const LEAST_RASTER = 3;
 /** So many rows are worth more to it than the numbers of the nodes are to the grid. */
 const WANTED_RASTER = 8;
+/** The chart needs this many rows. */
+const LEAST_TIMELINE = 5;
 const ROWS_FOR_LEGEND = 6;
 const ROWS_FOR_BOTH = 16;
 /** A chart is worth so many columns beside the raster. */
@@ -19,6 +21,7 @@ const MOST_CHART_ROWS = 14;
 /** Narrow terminals: one thing below the other, as far as it goes. */
 export function drawStacked(scene: Scene, parts: Parts, budget: number): Line[] {
   const { film, frame, size: { columns }, options } = scene;
+  if (options.timeline === true) return drawTimeline(scene, parts, budget);
   const least = Math.max(1, Math.min(Math.ceil(film.scenario.nodes / Math.max(1, columns - 1)), Math.floor(budget / 2)));
   const mostNews = options.brief === true ? 0 : scene.topic.news(film, frame).told === undefined ? 1 : 2;
   const mayBeGridless = options.overview === true && columns >= 60 && budget >= 9;
@@ -39,6 +42,16 @@ export function drawStacked(scene: Scene, parts: Parts, budget: number): Line[] 
     ...rest.node, ...newsRows(film, frame, columns, rest.news, options.mark), ...rest.figures, ...rest.fault,
     ...gap(3), ...rest.keys,
   ];
+}
+
+/** The timeline and the chart alone. In a low window, they come before the header and the figures. */
+function drawTimeline(scene: Scene, parts: Parts, budget: number): Line[] {
+  const below = [legendRow(scene.glyphs.legend, scene.size.columns), ...parts.node.slice(0, 1), ...parts.fault];
+  const spare = Math.max(0, budget - below.length - parts.keys.length - LEAST_TIMELINE);
+  const above = spare > 0 ? [parts.header] : [];
+  const figures = parts.figures.slice(0, Math.ceil((spare - above.length) / 4));
+  const rows = budget - above.length - below.length - figures.length - parts.keys.length;
+  return [...above, ...filled(bodyOf(scene, rows), rows), ...below, ...figures, ...parts.keys];
 }
 
 /** Which of the parts, the header among them, fit in so many rows; what is left is for grid and raster. */
@@ -68,17 +81,17 @@ function rowsWithin(parts: Parts, budget: number, raster: number, mostNews: numb
 function gridAndLegend(scene: Scene, rows: number, kept: number): Line[] {
   const { film: { scenario: { nodes } }, size: { columns }, glyphs, marks } = scene;
   const room = Math.max(1, rows - Math.max(0, kept - LEAST_RASTER));
-  const height = glyphs.legend.length + (glyphs.heading === undefined ? 0 : 1);
+  const height = glyphs.legend.length;
   const narrow = gridPlan(scene, columns - LEGEND - 3, room);
   if (columns >= 60 && height <= room && narrow.bucket === 1 && (narrow.look === 'cells' || nodes <= 300)) {
-    const legend = legendColumn(glyphs.legend, narrow.look === 'cells' ? glyphs.heading : undefined, LEGEND);
+    const legend = legendColumn(glyphs.legend, LEGEND);
     const gap = Math.min(columns - 2 - LEGEND - narrow.columns, 4);
     return beside({ lines: drawGrid(narrow, nodes, glyphs, marks), columns: narrow.columns + gap }, { lines: legend, columns: LEGEND });
   }
   const plan = gridPlan(scene, columns, Math.max(1, room - 1));
   const drawn = drawGrid(plan, nodes, glyphs, marks);
   if (drawn.length >= rows) return drawn;
-  return [...drawn, plan.bucket > 1 ? cut(line(` ${glyphs.ramp}`, 'dim'), columns) : legendRow(glyphs.legend, columns)];
+  return [...drawn, plan.bucket > 1 ? cut(line(` ${scene.topic.ramp}`, 'dim'), columns) : legendRow(glyphs.legend, columns)];
 }
 
 /** The raster and, where it leaves room, the chart beside it; or every message, if that is wanted. */

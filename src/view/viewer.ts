@@ -19,6 +19,8 @@ export interface Viewer {
   readonly film: Recording;
   /** An index in `film.frames`. */
   readonly position: number;
+  /** While it plays, how far the next round has come, from 0 to 1. */
+  readonly phase: number;
   readonly playing: boolean;
   /** Rounds a second. */
   readonly speed: number;
@@ -28,6 +30,8 @@ export interface Viewer {
   readonly typed: string;
   /** How the columns of the raster are put in order. */
   readonly order: Order;
+  /** The timeline and the chart are shown in place of the network. */
+  readonly timeline: boolean;
   /** Every message is listed, in place of the raster. */
   readonly messages: boolean;
   /** A sentence about what happened last. */
@@ -66,6 +70,7 @@ export interface Wanted {
 export type Action =
   | { readonly type: 'key'; readonly key: string; readonly size?: Size }
   | { readonly type: 'tick' }
+  | { readonly type: 'moved'; readonly phase: number }
   | { readonly type: 'outdated'; readonly reason: string }
   /** New code is ready to run. */
   | { readonly type: 'saved'; readonly notice: string }
@@ -98,11 +103,13 @@ export function openViewer(film: Recording, { round, mark, about, canRerun, canI
   return {
     film,
     position,
+    phase: 0,
     playing: round === undefined,
     speed: 1,
     mark,
     typed: '',
     order: topicOf(film).order,
+    timeline: false,
     messages: false,
     notice: undefined,
     wanted: undefined,
@@ -123,11 +130,13 @@ export function openViewer(film: Recording, { round, mark, about, canRerun, canI
 export function advance(viewer: Viewer, action: Action): Viewer {
   switch (action.type) {
     case 'key':
-      return press({ ...viewer, notice: undefined, typed: isDigit(action.key) ? viewer.typed : '' }, action.key, action.size);
+      return press({ ...(keepsMoving(action.key) ? viewer : settle(viewer)), notice: undefined, typed: isDigit(action.key) ? viewer.typed : '' }, action.key, action.size);
     case 'tick':
       return tick(viewer);
+    case 'moved':
+      return isMoving(viewer) ? { ...viewer, phase: action.phase } : viewer;
     case 'outdated':
-      return { ...viewer, outdated: action.reason, wanted: undefined };
+      return { ...settle(viewer), outdated: action.reason, wanted: undefined };
     case 'saved':
       return { ...viewer, wanted: { scenario: (viewer.wanted ?? viewer.film).scenario, restart: false, said: action.notice } };
     case 'closed':
@@ -196,13 +205,25 @@ function pressInEventPage(viewer: Viewer, page: EventPage, key: string): Viewer 
   return { ...viewer, events, inspected: navigation, position, mark: navigation.at?.history.node ?? viewer.mark };
 }
 
+/** While another run is recorded, this one's future is not worth showing; under the help, nobody would see it. */
+export function isMoving({ playing, outdated, wanted, help, why }: Viewer): boolean {
+  return playing && outdated === undefined && wanted === undefined && help === undefined && why === undefined;
+}
+
+/** The keys that change how a round is shown. Every other key acts on the round that is in flight, once it has ended. */
+function keepsMoving(key: string): boolean {
+  return isDigit(key) || ['+', '=', '-', '_', 'tab', 'shift-tab', 'down', 'up', 'escape', 't', 'm', 'o'].includes(key);
+}
+
+function settle(viewer: Viewer): Viewer {
+  return viewer.phase === 0 ? viewer : { ...viewer, position: within(viewer.film, viewer.position + 1), phase: 0 };
+}
+
 function tick(viewer: Viewer): Viewer {
-  if (viewer.outdated !== undefined) return viewer;
-  // While another run is recorded, this one's future is not worth showing; under the help, nobody would see it.
-  if (!viewer.playing || viewer.wanted !== undefined || viewer.help !== undefined || viewer.why !== undefined) return viewer;
+  if (!isMoving(viewer)) return viewer;
   const position = viewer.position + 1;
-  if (position > lastOf(viewer)) return { ...viewer, playing: false };
-  return { ...viewer, position, playing: position < lastOf(viewer) };
+  if (position > lastOf(viewer)) return { ...viewer, phase: 0, playing: false };
+  return { ...viewer, position, phase: 0, playing: position < lastOf(viewer) };
 }
 
 function show(viewer: Viewer, wanted: Wanted, film: Recording): Viewer {
@@ -248,10 +269,12 @@ function press(viewer: Viewer, key: string, size?: Size): Viewer {
       return viewer.mark === undefined ? { ...viewer, notice: askForNode('w') } : { ...viewer, why: { about: viewer.about, scroll: 0 }, about: undefined };
     case 'e':
       return openEvents(viewer);
+    case 't':
+      return { ...viewer, timeline: !viewer.timeline, messages: false };
     case 'm':
       return { ...viewer, messages: !viewer.messages };
     case 'o':
-      return { ...viewer, order: ORDERS[(ORDERS.indexOf(viewer.order) + 1) % ORDERS.length]!, messages: false };
+      return { ...viewer, order: ORDERS[(ORDERS.indexOf(viewer.order) + 1) % ORDERS.length]!, timeline: true, messages: false };
     case '?':
     case 'h':
       return { ...viewer, help: 0 };
@@ -369,7 +392,7 @@ export function speedOf({ speed }: Viewer): string {
 
 /** What the keys do now, for the last rows of the screen. */
 export function keysOf(viewer: Viewer): string[] {
-  const { film, mark, messages, playing, position, canRerun, within: opened } = viewer;
+  const { film, mark, timeline, messages, playing, position, canRerun, within: opened } = viewer;
   const round = film.frames[position]!.round + 1;
   const world = [
     'n next seed',
@@ -383,8 +406,9 @@ export function keysOf(viewer: Viewer): string[] {
     'tab node',
     // Who has pointed out a node has something in mind for it.
     ...(mark === undefined ? [] : [...(viewer.canInspect ? ['e events'] : []), ...(canRerun ? [world[1]!] : []), 'w why']),
+    timeline ? 't network' : 't timeline',
     ...(canRerun ? world.slice(0, mark === undefined ? 2 : 1) : []),
-    messages ? 'm timeline' : 'm messages',
+    messages ? 'm back' : 'm messages',
     ...(canRerun ? world.slice(2) : []),
     'o order',
     'home/end',

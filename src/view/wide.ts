@@ -27,8 +27,8 @@ export function drawWide(scene: Scene, parts: Parts, budget: number): Line[] {
   const rows = budget - 2 - words.length - 2 - parts.keys.length;
   const { left, middle, right } = widthsOf(scene);
   const plan = gridPlan(scene, left, rows - glyphs.legend.length - 2);
-  const legend = legendColumn(glyphs.legend, plan.look === 'cells' ? glyphs.heading : undefined, LEGEND);
-  const key = plan.bucket > 1 ? [line(` ${glyphs.ramp}`, 'dim')] : legend.map((row): Line => [{ text: ' ', style: 'plain' }, ...row]);
+  const legend = legendColumn(glyphs.legend, LEGEND);
+  const key = plan.bucket > 1 ? [line(` ${scene.topic.ramp}`, 'dim')] : legend.map((row): Line => [{ text: ' ', style: 'plain' }, ...row]);
   const now = [...drawGrid(plan, film.scenario.nodes, glyphs, scene.marks), [], ...key];
   const raster = rasterBlock(scene, middle, rows).lines;
   const chartRows = Math.max(LEAST_CHART_ROWS, Math.min(MOST_CHART_ROWS, Math.floor(rows * 0.6)));

@@ -37,7 +37,7 @@ export async function record(text: string, view?: ViewName): Promise<PageRecordi
   const sample = new FlightSample();
   const recording = await recordWithinLimits(plan, {
     view,
-    animated: true,
+    motion: 'full',
     onRound: (session, round) => sample.add(session.recording.frames[round]!.motion!.flights),
   });
   const { frames } = recording;

@@ -8,6 +8,9 @@ import type { Recording } from '../../recording/recording.ts';
 import { drawFrame } from '../../view/frame.ts';
 import { median } from './measure.ts';
 
+/** About as many as watch mode draws. */
+const FRAMES_PER_ROUND = 6;
+
 /** What a frame costs: medians, and the worst, over the frames of a film played from start to end. */
 export interface FrameCost {
   readonly frames: number;
@@ -24,14 +27,16 @@ export interface FrameCost {
  */
 export function measureFrames(film: Recording, size: Size, level: ColourLevel, clock: () => number, passes = 20): FrameCost {
   const paint = painter(level);
-  const options = { unicode: true, status: 'PLAYING', speed: '4 rounds/s', keys: ['space pause', 'left/right step', 'q quit'] };
+  const options = { unicode: true, playing: true, status: 'PLAYING', speed: '4 rounds/s', keys: ['space pause', 'left/right step', 'q quit'] };
+  const perRound = film.frames[0]!.motion === undefined ? 1 : FRAMES_PER_ROUND;
   let bytes: number[] = [];
   let times: number[] = [];
   for (let pass = 0; pass < passes; pass++) {
     bytes = [];
     times = [];
     let shown: readonly Line[] = drawFrame(film, 0, size, options);
-    for (let position = 1; position < film.frames.length; position++) {
+    for (let frame = 1; frame <= (film.frames.length - 1) * perRound; frame++) {
+      const position = frame / perRound;
       const start = clock();
       const lines = drawFrame(film, position, size, options);
       const written = framed(shown, lines, paint);
@@ -49,7 +54,7 @@ export function measureFrames(film: Recording, size: Size, level: ColourLevel, c
   };
 }
 
-const SIZES: readonly Size[] = [{ columns: 80, rows: 24 }, { columns: 200, rows: 60 }];
+const SIZES: readonly Size[] = [{ columns: 80, rows: 24 }, { columns: 160, rows: 45 }];
 const NODES: readonly number[] = [40, 1000];
 
 /** Millions of colours: the most bytes that a colour can take. */

@@ -23,7 +23,7 @@ export async function updateSnapshots(root: string): Promise<Finding[]> {
 export const PICTURE = 'test/golden/terminal.svg';
 
 /** What is shown. In this round, which stands still for whoever wants no movement, every state has a node in it. */
-const SHOWN = { step: 4, seed: 8, round: 7 };
+const SHOWN = { step: 4, seed: 1, round: 6 };
 
 /** The terminal while it shows a run of the solutions: the same picture on every machine. */
 async function drawPicture(root: string): Promise<string> {

@@ -41,7 +41,7 @@ export function linesOf(run: Run, round: number): Line[] {
   const top = topOf(run) ?? 1;
   const { series, outOf = top, theory } = VIEWS[film.view].chart(film);
   const lines = series.filter(({ isRare, counts }) => !isRare || counts.at(-1)! > 0).map((each): Line => {
-    const { word, color } = lookOf(each, settings.plain);
+    const { word, color } = lookOf(each);
     return { name: word, shares: each.counts.slice(0, round + 1).map((count) => count / outOf), color, width: 3.5, dash: [], grows: true };
   });
   if (settings.theory && theory !== undefined) {

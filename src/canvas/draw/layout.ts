@@ -3,7 +3,7 @@ import { STEPS } from '../../course/content/steps.ts';
 import { isApplication } from '../../sim/clients/workloads.ts';
 import type { Answer } from '../model/answer.ts';
 import type { Run } from '../model/run.ts';
-import { roundAt } from '../model/playhead.ts';
+import { roundAt } from '../../recording/warp.ts';
 import type { Turnable } from '../model/settings.ts';
 import { Bar, type Playback } from './bar.ts';
 import { button, el, knobControl, setText, type KnobControl } from './controls.ts';
@@ -84,7 +84,7 @@ export class Layout {
     this.#bar.show(run, round);
     this.tools.show(run, round);
     for (const knob of this.#knobs) knob.show(run.settings);
-    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), run.film, round);
+    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), run.film, round, picture.messagesAt(position));
     setText(this.#said, run.said || run.caption || (run.head.position === 0 && !run.head.playing ? this.tools.hint : ''));
     setText(this.#previous, run.said ? '' : run.previousCaption);
     this.#panel.show(answer, run);

@@ -1,8 +1,8 @@
-import type { Recording, Flight } from '../../recording/recording.ts';
+import type { Recording } from '../../recording/recording.ts';
+import type { SceneMessage } from '../../recording/views/view.ts';
 import { el, setText } from './controls.ts';
-import type { Look, Looks, Shape } from './looks.ts';
-import { purposeOf } from './messages.ts';
-import { GREEN, INK, MUTED, ORANGE, VERMILLION } from './palette.ts';
+import { lookOf, type Look, type Looks, type Shape } from './looks.ts';
+import { VERMILLION } from './palette.ts';
 import { VIEWS } from '../../recording/views/views.ts';
 import type { Line } from './curves.ts';
 
@@ -16,12 +16,6 @@ const SHAPES: Readonly<Record<Shape, string>> = {
   cross: '<path d="M3 3 15 15M15 3 3 15" fill="none" stroke-width="3.5"/>',
 };
 
-/** What travels, by its colour on the way. */
-const NEWS: Look = { word: 'new update', shape: 'dot', color: ORANGE };
-const OLD_NEWS: Look = { word: 'redundant', shape: 'dot', color: INK };
-const PROBE: Look = { word: 'probe', shape: 'ring', color: MUTED };
-const SYNC: Look = { word: 'sync', shape: 'square', color: GREEN };
-const MESSAGE: Look = { word: 'message', shape: 'dot', color: MUTED };
 const LOST: Look = { word: 'lost', shape: 'cross', color: VERMILLION };
 
 /** What the signs mean, how many there are of each, and what was sent. */
@@ -31,9 +25,9 @@ export class Legend {
   #shown: readonly Look[] = [];
   #numbers: HTMLElement[] = [];
 
-  show({ all, rare }: Looks, looks: readonly Look[], recording?: Recording, round = 0): void {
+  show({ all, rare }: Looks, looks: readonly Look[], recording?: Recording, round = 0, sent: readonly SceneMessage[] = []): void {
     const listed = all.filter((look) => !rare.includes(look) || looks.includes(look));
-    const messages = recording ? messagesOf(recording) : [];
+    const messages = messageLooks(sent);
     const shown = [...listed, ...messages];
     if (shown.length !== this.#shown.length || shown.some((look, i) => look.word !== this.#shown[i]!.word)) {
       const made = listed.map(legendLine);
@@ -52,7 +46,7 @@ export class SceneLegend {
   #looks: readonly Look[] | undefined;
 
   /** `looks` must be a new array whenever anything has changed, as `Picture.looksAt` returns it. */
-  show({ all }: Looks, looks: readonly Look[], flights: readonly Flight[], curves: () => readonly Line[]): void {
+  show({ all }: Looks, looks: readonly Look[], sent: readonly SceneMessage[], curves: () => readonly Line[]): void {
     if (looks === this.#looks) return;
     this.#looks = looks;
     const present = all.filter((look) => looks.includes(look));
@@ -61,8 +55,7 @@ export class SceneLegend {
       setText(count, String(total));
       return item;
     });
-    const sent = new Set(flights.map(lookOfFlight));
-    const messages = [NEWS, OLD_NEWS, PROBE, SYNC, MESSAGE, LOST].filter((look) => sent.has(look)).map((look) => legendLine(look).item);
+    const messages = messageLooks(sent).map((look) => legendLine(look).item);
     for (const item of messages) item.className = 'traffic';
     const isListed = ({ name, color }: Line): boolean => present.some((look) => look.word === name && look.color === color);
     const lines = curves().filter((line) => !isListed(line) && line.shares.some((share) => share > 0));
@@ -70,25 +63,17 @@ export class SceneLegend {
   }
 }
 
-function lookOfFlight(flight: Flight): Look {
-  const { outcome, message } = flight;
-  if (outcome === 'lost') return LOST;
-  const purpose = purposeOf(flight);
-  if (purpose !== undefined) return purpose === 'probe' ? PROBE : SYNC;
-  if (message.updates === undefined) return MESSAGE;
-  return outcome === 'known' ? OLD_NEWS : NEWS;
+/** One entry for each kind of message. */
+function messageLooks(messages: readonly SceneMessage[]): Look[] {
+  const kinds = new Map(messages.map((message) => [message.label, message]));
+  const sorted = [...kinds.values()].sort((a, b) => Number(a.isFaint) - Number(b.isFaint));
+  const looks = sorted.map((message): Look => ({ ...lookOf(message), shape: 'dot' }));
+  return messages.some(({ flight }) => flight.outcome === 'lost') ? [...looks, LOST] : looks;
 }
 
 function curveItem({ name, color, dash }: Line): HTMLElement {
   const stroke = el('i', { style: `border-top: 2px ${dash.length === 0 ? 'solid' : 'dashed'} ${color}` });
   return el('li', { class: 'curve' }, stroke, name);
-}
-
-function messagesOf({ view, features }: Recording): Look[] {
-  const { detail } = VIEWS[view];
-  if (detail === 'picks') return [];
-  if (detail === 'versions') return [MESSAGE];
-  return [NEWS, OLD_NEWS, ...(features.includes('probes') ? [PROBE] : []), ...(features.includes('sync') ? [SYNC] : [])];
 }
 
 /** How many nodes have each of these looks. */
@@ -102,7 +87,7 @@ export function countsOf(listed: readonly Look[], looks: readonly Look[]): numbe
 function legendLine(look: Look): { item: HTMLLIElement; count: HTMLElement } {
   const { shape, color, word } = look;
   const count = el('b');
-  const item = el('li', shape === 'dot' || look === PROBE || look === SYNC ? { class: 'traffic' } : {});
+  const item = el('li', shape === 'dot' || look === LOST ? { class: 'traffic' } : {});
   item.innerHTML = `<svg viewBox="0 0 18 18" aria-hidden="true" fill="${color}" stroke="${color}" stroke-width="0">${SHAPES[shape]}</svg>`;
   item.append(word, count);
   return { item, count };

@@ -20,6 +20,8 @@ export interface Scene {
   /** One side of a partition that no straight line can show. */
   readonly apart?: readonly NodeId[] | undefined;
   readonly chosen: NodeId | undefined;
+  /** The node whose traffic is shown in full. */
+  readonly selected?: NodeId | undefined;
   readonly slow?: readonly NodeId[];
   readonly pending: readonly Pending[];
   /** The message that was asked. */
@@ -45,11 +47,11 @@ export function paintNetwork(ctx: CanvasRenderingContext2D, width: number, heigh
   ctx.clearRect(0, 0, width, height);
   const drawn = places.length <= CROWD ? finished : [];
   if (cut !== undefined || apart !== undefined || drawn.length > 0) {
-    kept.lines.put(ctx, width, height, [places, cut, apart, drawn.length, drawn[0]?.flight], (under) => {
+    kept.lines.put(ctx, width, height, [places, cut, apart, drawn.length, drawn[0]?.flight, scene.selected], (under) => {
       if (apart !== undefined) paintSide(under, view, apart.map((node) => places[node]!));
       paintLines(under, view, places, drawn);
-      for (const { flight } of drawn) if (flight.outcome === 'lost') paintLost(under, view, places, flight);
       if (cut !== undefined) paintCut(under, view, cut);
+      for (const each of drawn) if (each.flight.outcome === 'lost') paintLost(under, view, places, each);
     });
   }
   if (places.length <= CROWD) paintLines(ctx, view, places, underWay);

@@ -1,39 +1,30 @@
 import type { LinkFault, Scenario } from '../../sim/scenario.ts';
 import { outlineOf, partitionIn, slowNodesIn, type Partition } from '../model/conditions.ts';
 import type { Chain } from '../model/causal-chain.ts';
-import type { Flight, NodeState, Motion } from '../../recording/recording.ts';
+import type { Motion } from '../../recording/recording.ts';
+import { rolesAt, sceneOf, type RoundScene } from '../../recording/views/scene.ts';
+import type { SceneMessage } from '../../recording/views/view.ts';
 import type { Run } from '../model/run.ts';
 import type { Across } from '../model/run-state.ts';
-import { roundAt } from '../model/playhead.ts';
-import { warpOf, type Warp } from '../model/warp.ts';
+import { roundAt, warpOf, type Warp } from '../../recording/warp.ts';
 import { paintBars } from './bars.ts';
 import { paintCurve } from './chart.ts';
 import { linesOf, topOf, topOfBars } from './curves.ts';
 import { Layer } from './surface.ts';
-import { looksOf, type Look, type Looks } from './looks.ts';
-import type { MovingFlight } from './messages.ts';
+import { lookOf, type Look, type Looks } from './looks.ts';
+import { reachOf, type MovingFlight } from './messages.ts';
 import { paintNetwork } from './network.ts';
-
-/** Where a message is on screen: from which part of its round on, and for how much of it. */
-interface Passage {
-  readonly flight: Flight;
-  readonly depart: number;
-  readonly takes: number;
-}
-
-interface Reel {
-  readonly warp: Warp;
-  readonly passages: readonly Passage[];
-}
 
 /** What a run looks like at a moment. It keeps what has not changed since the last picture. */
 export class Picture {
   marksSlowNodes = true;
+  /** A slide chooses a node only to point at it. In the browser edition, choosing a node selects it. */
+  showsChosenTraffic = false;
   readonly #run: Run;
   readonly #lines = new Layer();
   readonly #nodes = new Layer();
   readonly #axes = new Layer();
-  readonly #reels = new WeakMap<Motion, Reel>();
+  readonly #warps = new WeakMap<Motion, Warp>();
   #looks: { readonly shows: readonly unknown[]; readonly kinds: Looks; readonly looks: readonly Look[] } | undefined;
   #partition: (Partition & { readonly fault: LinkFault }) | undefined;
   #still: readonly unknown[] = [];
@@ -52,12 +43,20 @@ export class Picture {
     return this.#looksAt(position).kinds;
   }
 
-  /** The messages of the round on screen, and how far they are. */
+  /** The messages that the view shows in the round on screen. The same list for as long as they stay the same. */
+  messagesAt(position: number): readonly SceneMessage[] {
+    return this.#run.film === undefined ? [] : this.#sceneAt(position).messages;
+  }
+
+  /** Those messages, and how far they are. */
   flightsAt(position: number): MovingFlight[] {
+    const { film, places, cutLine } = this.#run;
+    if (film === undefined) return [];
     const { round, phase } = roundAt(position);
-    const motion = this.#run.film?.frames[round]?.motion;
-    if (motion === undefined) return [];
-    return this.#reel(motion).passages.map(({ flight, depart, takes }) => ({ flight, progress: (phase - depart) / takes }));
+    const warp = this.#warpIn(round);
+    const partition = this.#partitionIn(film.scenario, round);
+    const cut = partition && (cutLine ?? partition.line);
+    return this.messagesAt(position).map((message) => ({ ...message, progress: warp.progressOf(message.flight, phase), reach: reachOf(message.flight, places, cut) }));
   }
 
   paintNetwork(ctx: CanvasRenderingContext2D, width: number, height: number, position: number, dragged: Across | undefined, chain?: Chain): void {
@@ -69,7 +68,7 @@ export class Picture {
     const asked = run.film?.frames[round]?.motion?.flights[run.asked?.message ?? -1];
     const scene = {
       places: run.places, looks: this.looksAt(position), flights: this.flightsAt(position), cut, apart: cut === undefined ? partition?.side : undefined, asked, chain: asked === undefined ? chain?.arrows : undefined,
-      chosen: run.asked?.node ?? run.chosen, pending: run.head.playing ? [] : run.pending,
+      selected: this.#selected, chosen: run.asked?.node ?? run.chosen, pending: run.head.playing ? [] : run.pending,
       slow: this.marksSlowNodes && run.film ? slowNodesIn(run.film.scenario, round) : [],
     };
     paintNetwork(ctx, width, height, scene, { lines: this.#lines, nodes: this.#nodes });
@@ -112,43 +111,31 @@ export class Picture {
     return this.#partition;
   }
 
+  get #selected(): number | undefined {
+    return this.#run.asked?.node ?? (this.showsChosenTraffic ? this.#run.chosen : undefined);
+  }
+
+  #sceneAt(position: number): RoundScene {
+    return sceneOf(this.#run.film!, roundAt(position).round, { selected: this.#selected });
+  }
+
   #looksAt(position: number): { readonly kinds: Looks; readonly looks: readonly Look[] } {
-    const { film, settings } = this.#run;
     const { round, phase } = roundAt(position);
-    const frame = film!.frames[round]!;
-    const motion = frame.motion!;
-    const done = changesBy(motion, this.#reel(motion).warp.timeOf(phase));
-    const shows = [film, frame, done];
+    const scene = this.#sceneAt(position);
+    const at = this.#warpIn(round).timeOf(phase);
+    const shows = [scene, scene.changes.findIndex((change) => change.at > at)];
     const known = this.#looks;
     if (known !== undefined && shows.every((each, i) => each === known.shows[i])) return known;
-    const kinds = looksOf(film!, settings.plain);
-    const looks = statesAfter(motion, done).map((state, node) => kinds.of(state, frame, node));
-    this.#looks = { shows, kinds, looks };
+    const byRole = new Map(scene.categories.map((category) => [category.role, lookOf(category)]));
+    const rare = scene.categories.filter(({ isRare }) => isRare).map(({ role }) => byRole.get(role)!);
+    this.#looks = { shows, kinds: { all: [...byRole.values()], rare }, looks: rolesAt(scene, at).map((role) => byRole.get(role)!) };
     return this.#looks;
   }
 
-  #reel(motion: Motion): Reel {
-    const known = this.#reels.get(motion);
-    if (known !== undefined) return known;
-    const warp = warpOf(motion);
-    const passages = motion.flights.map((flight) => {
-      const depart = warp.phaseOf(flight.depart);
-      const least = flight.outcome === 'lost' ? 0.25 : 0.05;
-      return { flight, depart, takes: Math.max(warp.phaseOf(flight.arrive) - depart, least) };
-    });
-    const reel = { warp, passages };
-    this.#reels.set(motion, reel);
-    return reel;
+  /** All messages set the pace, because the browser can step through those that are not drawn. */
+  #warpIn(round: number): Warp {
+    const motion = this.#run.film!.frames[round]!.motion!;
+    if (!this.#warps.has(motion)) this.#warps.set(motion, warpOf(motion.flights));
+    return this.#warps.get(motion)!;
   }
-}
-
-function changesBy({ changes }: Motion, at: number): number {
-  const first = changes.findIndex((change) => change.at > at);
-  return first === -1 ? changes.length : first;
-}
-
-function statesAfter(motion: Motion, done: number): NodeState[] {
-  const states = [...motion.start];
-  for (const { node, state } of motion.changes.slice(0, done)) states[node] = state;
-  return states;
 }

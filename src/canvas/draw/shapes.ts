@@ -1,5 +1,5 @@
 import type { Look, Shape } from './looks.ts';
-import { BLUE, INK } from './palette.ts';
+import { INK } from './palette.ts';
 
 /** Puts one shape around `x`, `y` into the path. */
 function traceShape(ctx: CanvasRenderingContext2D, shape: Shape, x: number, y: number, radius: number): void {
@@ -42,11 +42,11 @@ export function paintShape(ctx: CanvasRenderingContext2D, { shape, color }: Pick
   else ctx.fill();
 }
 
-export function paintNumber(ctx: CanvasRenderingContext2D, { shape, color }: Look, node: number, x: number, y: number, radius: number): void {
+export function paintNumber(ctx: CanvasRenderingContext2D, { shape }: Look, node: number, x: number, y: number, radius: number): void {
   if (shape === 'cross') return;
   ctx.font = `600 ${Math.round(radius * 1.15)}px system-ui, sans-serif`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
-  ctx.fillStyle = shape === 'ring' || color === BLUE ? INK : '#10171f';
+  ctx.fillStyle = shape === 'ring' ? INK : '#10171f';
   ctx.fillText(String(node), x, y + radius * 0.06);
 }

@@ -7,8 +7,7 @@ import { fieldsAfter, indexOfChange, type NodeHistory } from '../../recording/ev
 import type { Flight, Recording, Motion } from '../../recording/recording.ts';
 import type { Run } from './run.ts';
 import type { Asked } from './run-state.ts';
-import { PLAIN_WORDS } from './settings.ts';
-import { warpOf } from './warp.ts';
+import { warpOf } from '../../recording/warp.ts';
 import { Session } from '../../recording/session.ts';
 
 /** A message in a list to choose from. */
@@ -77,11 +76,6 @@ function describeNode(film: Recording, node: NodeId, round: number, details: rea
   return [...words, ...details].map(([first = '', ...rest]) => `${first.toUpperCase()}${rest.join('')}.`);
 }
 
-/** Replaces the epidemic term in a line such as `Node 3: infective, heard it …`. */
-function inPlainWords(line: string): string {
-  return line.replace('susceptible, not reached', 'not reached').replace(/(?<=^Node \d+: (?:down, )?)\w+/g, (word) => PLAIN_WORDS.get(word === 'quiet' ? 'removed' : word) ?? word);
-}
-
 /** Answers questions about a run, and remembers whom it asked. */
 export class Answers {
   #interview: Interview | undefined;
@@ -92,13 +86,13 @@ export class Answers {
     if (asked === undefined || film === undefined || createNode === undefined) return undefined;
     const round = now.phase < 1 ? Math.max(0, now.round - 1) : now.round;
     const motion = film.frames[now.round]?.motion;
-    const at = motion === undefined || now.phase >= 1 ? Infinity : warpOf(motion).timeOf(now.phase);
+    const at = motion === undefined || now.phase >= 1 ? Infinity : warpOf(motion.flights).timeOf(now.phase);
     const last = this.#interview;
     const goesOn = last !== undefined && last.film.scenario === film.scenario && last.node === asked.node && last.round <= round;
     this.#interview = goesOn ? last : new Interview(film, asked.node, createNode);
     return {
       title: `Node ${asked.node}, at the end of round ${round}`,
-      lines: this.#interview.after(round).map((line) => (run.settings.plain ? inPlainWords(line) : line)),
+      lines: this.#interview.after(round),
       chain: this.#interview.chain,
       messages: messagesOf(motion, asked.node, at),
       message: messageWords(motion, asked, at),
@@ -133,7 +127,7 @@ export function describeFlight(flight: Flight, at = Infinity): string {
   const { from, to, depart, arrive } = flight;
   const outcome = outcomeBy(flight, at);
   const way = outcome === 'lost' ? 'was lost' : outcome === 'under way' || arrive >= ROUND ? 'is still in flight' : `arrived at ${arrive} ms: ${OUTCOMES[outcome]}`;
-  return `${flight.message.type} from ${from} to ${to}, sent at ${depart} ms, ${way}. ${contentWords(flight.message)}`;
+  return `${flight.message.type} from ${from} to ${to}, sent ${depart < 0 ? 'in an earlier round' : `at ${depart} ms`}, ${way}. ${contentWords(flight.message)}`;
 }
 
 /** What a message carries: its updates, or whatever else stands in it. */

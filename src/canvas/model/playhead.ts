@@ -15,9 +15,3 @@ export function advance(head: Playhead, seconds: number, speed: number, end: num
 export function stepFrom(position: number, direction: 1 | -1): number {
   return direction === 1 ? Math.floor(position + 1e-9) + 1 : Math.max(0, Math.ceil(position - 1e-9) - 1);
 }
-
-/** Which round is on screen and how far into it, from 0 to 1. Round 0 is the moment before the first. */
-export function roundAt(position: number): { round: number; phase: number } {
-  const round = Math.ceil(position - 1e-9);
-  return { round, phase: round === 0 ? 1 : position - (round - 1) };
-}

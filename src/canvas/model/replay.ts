@@ -4,7 +4,7 @@ import type { Flight, Frame, Recording } from '../../recording/recording.ts';
 import { places } from './place.ts';
 import { Run } from './run.ts';
 import { readSettings } from './settings.ts';
-import { warpOf } from './warp.ts';
+import { warpOf } from '../../recording/warp.ts';
 
 const MAX_PLAYBACK_SECONDS = 25;
 
@@ -32,7 +32,7 @@ export interface Arrival {
 export function arrivalsIn(frames: readonly Frame[], round: number, node?: NodeId): Arrival[] {
   const motion = frames[round]?.motion;
   if (motion === undefined) return [];
-  const warp = warpOf(motion);
+  const warp = warpOf(motion.flights);
   return motion.flights
     .filter(({ from, to }) => node === undefined || from === node || to === node)
     .sort((a, b) => a.arrive - b.arrive)

@@ -5,7 +5,8 @@ import { cutBetween, isCutIn, mend, toggleNode, writeAt, type Change } from '../
 import type { Scenario } from '../../sim/scenario.ts';
 import type { Frame, Recording } from '../../recording/recording.ts';
 import { border, places, sides, type Point } from './place.ts';
-import { advance, roundAt, stepFrom, type Playhead } from './playhead.ts';
+import { roundAt } from '../../recording/warp.ts';
+import { advance, stepFrom, type Playhead } from './playhead.ts';
 import { describeOutcome, resultOf, type Outcome } from './result.ts';
 import { isSame, pendingIn, type Across, type Asked, type Click, type Pending, type RunState } from './run-state.ts';
 import { scenarioOf, turnedOf, type Settings, type Stop, type Turnable } from './settings.ts';
@@ -305,7 +306,7 @@ export class Run {
     if (this.asked !== undefined && this.asked.node >= scenario.nodes) this.asked = undefined;
     const { view } = this.settings;
     const features = ALL_STEPS[this.settings.step - 1]?.features;
-    this.source = new Session({ scenario, view, features, minRounds, animated: true, listener: this.listener }, this.#createNode!);
+    this.source = new Session({ scenario, view, features, minRounds, motion: 'full', listener: this.listener }, this.#createNode!);
     this.source.record(rounds);
     const { step, chooser, stops } = this.settings;
     const isAsWritten = step === this.#first.step && chooser === this.#first.chooser && isSame(scenario, scenarioOf({ ...this.settings, ...this.#first }));

@@ -22,8 +22,6 @@ export interface Settings extends Turnable {
   readonly theory: boolean;
   /** The node that is pointed out until another one is chosen. */
   readonly node: NodeId | undefined;
-  /** Use `PLAIN_WORDS`. */
-  readonly plain: boolean;
   /** The title of a known mistake that the code of the step has. */
   readonly mistake: string | undefined;
   readonly stops: readonly Stop[];
@@ -34,9 +32,6 @@ export interface Stop {
   readonly round: number;
   readonly words: string;
 }
-
-/** The words that the code and the slides use for the epidemic terms. */
-export const PLAIN_WORDS: ReadonlyMap<string, string> = new Map([['susceptible', 'not reached'], ['infective', 'hot'], ['removed', 'cooled']]);
 
 const DEFAULT_SPEED = 0.8;
 
@@ -62,7 +57,6 @@ export function readSettings(element: Attributes): Settings {
     faults: readFaults(element, knobs.nodes),
     node: element.getAttribute('node') === null ? undefined : number('node', 0),
     theory: element.getAttribute('theory') !== null,
-    plain: element.getAttribute('words') === 'plain',
     mistake: element.getAttribute('mistake') ?? undefined,
     stops: readStops(element.getAttribute('stops')),
   };

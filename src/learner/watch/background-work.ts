@@ -13,6 +13,9 @@ import { keepSpareRecorder } from '../../runner/playback/spare-recorder.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
 import { INSPECT_VARIABLE, type StepOutcome } from '../../runner/tests/outcome.ts';
 import type { RunOptions, TestRunner } from '../../runner/tests/runner.ts';
+import { wantsMotion } from '../../terminal/colour.ts';
+import { processIo } from '../../terminal/io.ts';
+import { playThrough } from '../../view/network/pace.ts';
 import { LanguageChecker } from '../language/check-language.ts';
 import { syncHistory } from '../progress/catch-up-history.ts';
 import { standingsOf } from '../progress/standing.ts';
@@ -26,7 +29,8 @@ import { compareRecordings, runBefore } from './step-comparison.ts';
 import { standardRun } from './view-run.ts';
 import { hasOwnTests } from '../../course/source/own-test-files.ts';
 
-const FRAME_MS = 220;
+/** The mean time for which a round is on the screen. */
+const ROUND_MS = 220;
 const SPARE_DELAY_MS = 250;
 /** Takes about 300 ms, and catches nine out of ten mistakes that the full search finds. */
 const QUICK_SEARCH_STATES = 800;
@@ -191,15 +195,24 @@ export class BackgroundWork {
     void this.play(await recorded, (findings) => this.#dispatch({ type: 'found', findings }, signal), signal);
   }
 
-  /** Reports a run, and then each of its frames in turn. Resolves after the last one. */
+  /** Reports a run, and then the playhead's position as it plays. Resolves at the end, or once `signal` is aborted. */
   async play(run: RecordedRun, report: (findings: Findings) => void, signal: AbortSignal): Promise<void> {
     const recording = filmWorthShowing(run);
     report({ simulation: { recording, fault: run.fault } });
-    if (recording === undefined || this.#session.host.plain) return;
-    for (let frame = 1; frame < recording.frames.length && !signal.aborted; frame++) {
-      await sleep(FRAME_MS);
-      report({ frame });
-    }
+    if (recording === undefined || this.#session.host.plain || signal.aborted) return;
+    const io = processIo();
+    const last = recording.frames.length - 1;
+    const playback = { clock: io, milliseconds: ROUND_MS * last, hasMotion: wantsMotion(io.env) };
+    await new Promise<void>((resolve) => {
+      const stop = playThrough(recording, playback, (frame) => {
+        report({ frame });
+        if (frame >= last) resolve();
+      });
+      signal.addEventListener('abort', () => {
+        stop();
+        resolve();
+      });
+    });
   }
 
   async #checkLanguage(step: Step, signal: AbortSignal): Promise<void> {

@@ -23,6 +23,8 @@ export interface TextBlock {
 export interface PictureBlock {
   readonly priority: Priority;
   readonly minRows: number;
+  /** If it can have this many rows, it gets them before text of low priority. */
+  readonly wantedRows?: number;
   draw(rows: number): Line[];
 }
 
@@ -101,7 +103,12 @@ function allocate(blocks: readonly Block[], rows: number): number[] {
   for (const [index, block] of blocks.entries()) {
     if ('lines' in block && block.keepsFirstRow === true && left > 1) grant(index, 1);
   }
+  const picture = blocks.findIndex((block) => 'draw' in block);
   for (const priority of PRIORITIES) {
+    if (priority === 'low' && heights[picture]) {
+      const missing = ((blocks[picture] as PictureBlock).wantedRows ?? 0) - heights[picture];
+      if (missing > 0 && missing <= left) grant(picture, missing);
+    }
     const peers = [...blocks.entries()].filter(([, block]) => block.priority === priority);
     for (const [index, block] of peers) {
       const minimum = Math.min(block.minRows ?? Infinity, fullRows(block)) - heights[index]!;
@@ -113,8 +120,7 @@ function allocate(blocks: readonly Block[], rows: number): number[] {
       for (const [index] of shortened.slice(0, left)) grant(index, 1);
     }
   }
-  const picture = blocks.findIndex((block, index) => 'draw' in block && heights[index]! > 0);
-  if (picture >= 0) grant(picture, left);
+  if (heights[picture]) grant(picture, left);
   return heights;
 }
 

@@ -8,6 +8,7 @@ export type WatchEvent =
   /** A test run starts. `isSave` is false for a rerun. */
   | { readonly type: 'testing'; readonly isSave: boolean; readonly saved: SavedCode }
   | { readonly type: 'busy' }
+  | { readonly type: 'picture'; readonly showsTimeline: boolean }
   | { readonly type: 'room'; readonly room: WatchState['room'] }
   /** A test has failed, and the others are still running. */
   | { readonly type: 'failing'; readonly test: TestOutcome }
@@ -43,6 +44,8 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
         editedGap: changedGap(saved.source, event.saved.source) ?? state.editedGap,
         tests: { isRunning: true, outcome: tests.outcome },
       };
+    case 'picture':
+      return { ...state, showsTimeline: event.showsTimeline };
     case 'room':
       return { ...state, room: event.room };
     case 'busy':

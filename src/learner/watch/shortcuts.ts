@@ -13,6 +13,7 @@ import { guessShortcut } from './pages/question.ts';
 import { scorecardShortcut } from './pages/scorecard.ts';
 import { stepsShortcut } from './pages/steps.ts';
 import { testsShortcut } from './pages/tests.ts';
+import { timelineShortcut } from './picture.ts';
 import { eventsShortcut } from './show-events.ts';
 import type { WatchState } from './state.ts';
 import * as actions from './step-actions.ts';
@@ -32,6 +33,7 @@ const SHORTCUTS: readonly Shortcut[] = [
   askInstructorShortcut,
   actions.view,
   testsShortcut,
+  timelineShortcut,
   ownTestsShortcut,
   counterexampleShortcut,
   guessShortcut,

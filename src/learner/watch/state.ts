@@ -28,6 +28,8 @@ export interface WatchState {
   readonly findings: Findings;
   /** Set while the learner is in a classroom. */
   readonly room?: RoomLink;
+  /** The picture shows the timeline and the chart instead of the network. */
+  readonly showsTimeline?: boolean;
   /** The index of the gap that was edited last, since the step was opened. */
   readonly editedGap?: number;
   /** How many predictions the learner has made, since the step was opened. */
@@ -70,7 +72,7 @@ export interface TestRun {
 export interface Findings {
   /** Undefined until the standard run has been recorded. */
   readonly simulation?: { readonly recording?: Recording; readonly fault?: RunFault };
-  /** The frame of the recording that is on the screen. */
+  /** The playhead's position in the recording: 3.5 is halfway through round 4. */
   readonly frame?: number;
   /** Language mistakes and type errors. Undefined until the code has been checked. */
   readonly problems?: readonly Problem[];

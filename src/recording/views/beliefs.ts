@@ -1,27 +1,49 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { isPartition } from '../../sim/changes.ts';
-import { holdsSince, isDown, liveNodes, opinionOf } from '../reading.ts';
+import { faultyNodeOf, holdsSince, isDown, latestPartitionSide, liveNodes, opinionOf } from '../reading.ts';
 import type { Frame, Recording } from '../recording.ts';
+import { describeMembership } from './membership-messages.ts';
+import { membershipOutcome } from './outcomes.ts';
 import { describeHolders } from './values.ts';
-import { allTraffic, type Chart, type Series, type View } from './view.ts';
+import { allTraffic, type Category, type Chart, type Series, type View } from './view.ts';
 
 /** A summary describes this many of the followed nodes. */
 const MAX_DESCRIBED = 3;
+const FALSELY_DEAD: Category = { label: 'falsely dead', role: 'dead', isRare: true };
+/** By belief code. */
+const BELIEF_ROLES = ['empty', 'suspect', 'aware'] as const;
 
 /** Are failures detected, and are live nodes left alone? */
 export const BELIEFS_VIEW: View = {
   messages: 'all',
   detail: 'causes',
-  legend: ({ features }) => [
-    { label: 'sees all alive', role: 'unaware' },
-    { label: features.includes('suspicion') ? 'doubts a peer' : 'sees a failure', role: 'aware' },
-    { label: 'suspected', role: 'suspect', isRare: true },
-    { label: 'falsely dead', role: 'dead', isRare: true },
-  ],
-  roleOf({ seenAs, hasDoubts }) {
-    if (seenAs !== 'alive') return seenAs;
-    return hasDoubts ? 'aware' : 'unaware';
+  legend({ recording, subject, isSubjectOnly }) {
+    const isRare = !recording.features.includes('suspicion');
+    if (subject === undefined) {
+      return [{ label: 'seen alive', role: 'empty' }, { label: 'suspected', role: 'suspect', isRare }, FALSELY_DEAD];
+    }
+    return [
+      { label: `sees ${subject} alive`, role: 'empty' },
+      { label: `suspects ${subject}`, role: 'suspect', isRare },
+      { label: `sees ${subject} dead`, role: 'aware' },
+      ...(isSubjectOnly ? [] : [FALSELY_DEAD]),
+    ];
   },
+  subject(recording, frame) {
+    // A partition between groups is about the whole cluster, even if a node also crashes.
+    const side = latestPartitionSide(recording, Infinity);
+    if (side !== undefined && side.length > 1 && side.length < recording.scenario.nodes - 1) return undefined;
+    return faultyNodeOf(recording, frame);
+  },
+  classify({ subject, isSubjectOnly }) {
+    return ({ seenAs }, _, belief) => {
+      if (seenAs === 'dead' && !isSubjectOnly) return 'dead';
+      if (subject === undefined) return seenAs === 'suspect' ? 'suspect' : 'empty';
+      return BELIEF_ROLES[belief]!;
+    };
+  },
+  describeMessages: describeMembership,
+  outcome: membershipOutcome,
   chart,
   counts: (recording, frame) => [`false positives: ${describeFalsePositives(recording, frame)}`],
   summary(recording, last) {
@@ -53,8 +75,7 @@ function chart(recording: Recording): Chart {
     return { series };
   }
   const [crashed] = followed;
-  if (crashed !== undefined)
-    add(`consider ${crashed} dead`, 'aware', (frame) => opinionOf(recording, frame, crashed).dead);
+  if (crashed !== undefined) add(`sees ${crashed} dead`, 'aware', (frame) => opinionOf(recording, frame, crashed).dead);
   if (crashed === undefined || frames.at(-1)!.everFalselyDead > 0) {
     add('falsely declared dead', 'dead', (frame) => frame.falselyDead);
   }

@@ -1,5 +1,8 @@
-import { sharesOf } from '../reading.ts';
+import { shareOf, sharesOf } from '../reading.ts';
 import type { View } from './view.ts';
+
+/** Every node picks in every round. Showing a few of them at a time keeps each choice readable. */
+const PICKERS_SHOWN = 4;
 
 /** Is every peer equally likely to be picked? Its chart is `frame.called`, drawn as bars. */
 export const CALLS_VIEW: View = {
@@ -7,9 +10,29 @@ export const CALLS_VIEW: View = {
   detail: 'picks',
   legend: () => [
     { label: 'picked', role: 'picked' },
-    { label: 'missed', role: 'empty' },
+    { label: 'never picked', role: 'empty' },
+    { label: 'too rarely', role: 'neglected', isRare: true },
+    { label: 'too often', role: 'favored', isRare: true },
   ],
-  roleOf: ({ wasPicked }) => (wasPicked ? 'picked' : 'empty'),
+  classify({ frame }) {
+    const shares = sharesOf(frame);
+    return ({ wasPicked }, node) => {
+      const share = shareOf(frame.called[node]!, shares);
+      if (share === 'neglected') return 'neglected';
+      if (share === 'favoured') return 'favored';
+      return wasPicked ? 'picked' : 'empty';
+    };
+  },
+  describeMessages(_, { recording, frame }) {
+    const stride = Math.ceil(recording.scenario.nodes / PICKERS_SHOWN);
+    return ({ from }) => {
+      const isShown = from % stride === (frame.round - 1) % stride;
+      const look = isShown
+        ? { label: 'pick', role: 'picked' as const }
+        : { label: 'other picks', role: 'message' as const };
+      return { ...look, isFaint: !isShown, thread: from };
+    };
+  },
   chart: () => ({ series: [] }),
   counts: (_, { total }) => [`${total.sent} sent`],
   summary(_, last) {

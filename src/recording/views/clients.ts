@@ -1,6 +1,8 @@
 import type { ClientReport } from '../../sim/clients/clients.ts';
 import type { Frame, Recording } from '../recording.ts';
-import type { Category, Role, Series, View } from './view.ts';
+import { describeOpaque } from './messages.ts';
+import type { Role } from './roles.ts';
+import type { Category, Series, View } from './view.ts';
 
 /** A count names this many different pages. */
 const MAX_PAGES = 3;
@@ -39,13 +41,13 @@ export const PROFILE_VIEW = clientView(
   },
 );
 
-export const PAGE_CATEGORIES = {
+const PAGE_CATEGORIES = {
   right: { label: 'shows the truth', role: 'right' },
   behind: { label: 'waits for writes', role: 'empty' },
   wrong: { label: 'synced, but wrong', role: 'wrong' },
 } as const satisfies Record<string, Category>;
 
-export type PageVerdict = keyof typeof PAGE_CATEGORIES;
+type PageVerdict = keyof typeof PAGE_CATEGORIES;
 
 /** No design can show a write that is still in flight, so only a replica that has them all is wrong. */
 export function pageVerdict({ clients }: Frame, node: number): PageVerdict {
@@ -58,7 +60,10 @@ function clientView(measures: readonly Measure[], describe: (report: ClientRepor
   return {
     messages: 'all',
     legend: () => Object.values(PAGE_CATEGORIES),
-    roleOf: (_state, frame, _recording, node) => PAGE_CATEGORIES[pageVerdict(frame, node)].role,
+    classify({ frame }) {
+      return (_, node) => PAGE_CATEGORIES[pageVerdict(frame, node)].role;
+    },
+    describeMessages: describeOpaque('hot'),
     chart: ({ frames }) => ({
       series: measures.map(([label, role, count]): Series => {
         return { label, role, counts: frames.map(({ clients }) => (clients ? count(clients) : 0)) };

@@ -2,25 +2,31 @@ import type { Scenario } from '../../sim/scenario.ts';
 import { pushCurve, roundsToAll } from '../../sim/theory.ts';
 import { knownByAll, latestHolders, liveNodes, valueIn } from '../reading.ts';
 import { REMOVED, STATE_BITS, type Frame, type Recording } from '../recording.ts';
+import { describeSpread } from './messages.ts';
+import { valueTree } from './outcomes.ts';
 import { watchedTraffic, type Series, type View } from './view.ts';
 
 /** How far and how fast does the latest rumor spread? */
 export const RUMOR_VIEW: View = {
   messages: 'watched',
-  legend: ({ features }) => [
-    { label: 'susceptible', role: 'empty' },
-    { label: 'infective', role: 'infective' },
-    { label: 'removed', role: 'removed', isRare: !features.includes('decay') },
+  legend: ({ recording }) => [
+    { label: 'not reached', role: 'empty' },
+    { label: 'hot', role: 'hot' },
+    { label: 'cooled', role: 'cooled', isRare: !recording.features.includes('decay') },
   ],
-  roleOf({ cell }, { latest }) {
-    if (latest === -1 || valueIn(cell) !== latest) return 'empty';
-    return (cell & STATE_BITS) === REMOVED ? 'removed' : 'infective';
+  classify({ frame: { latest } }) {
+    return ({ cell }) => {
+      if (valueIn(cell) === -1 || (latest !== -1 && valueIn(cell) !== latest)) return 'empty';
+      return (cell & STATE_BITS) === REMOVED ? 'cooled' : 'hot';
+    };
   },
+  describeMessages: (flights, context) => describeSpread(flights, context, () => ({ label: 'push', role: 'hot' })),
+  outcome: (context) => valueTree(context, () => 'hot'),
   chart({ frames, features, scenario }) {
     const decays = features.includes('decay');
     const counts = frames.map(latestHolders);
     const series: Series[] = [{ label: 'reached', role: 'reached', counts }];
-    if (decays) series.push({ label: 'infective', role: 'infective', counts: frames.map((frame) => frame.spreading) });
+    if (decays) series.push({ label: 'hot', role: 'hot', counts: frames.map((frame) => frame.spreading) });
     return { series, outOf: scenario.nodes, theory: theoryOf(scenario) };
   },
   counts: watchedTraffic,

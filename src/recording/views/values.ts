@@ -1,17 +1,29 @@
 import { latestHolders, liveNodes, valueIn } from '../reading.ts';
 import type { Frame, Recording } from '../recording.ts';
-import { allTraffic, watchedTraffic, type Series, type View } from './view.ts';
+import { describeOpaque, describeSpread } from './messages.ts';
+import { valueTree } from './outcomes.ts';
+import { allTraffic, watchedTraffic, type Category, type Series, type View } from './view.ts';
 
 /** Front ends have symbols for this many values, and one more for all other values together. */
 const VALUE_SYMBOLS = 7;
 /** With more values than this, a legend leaves out those that no node holds. */
 const FEW_VALUES = 4;
+const NO_VALUE: Category = { label: 'no value', role: 'empty' };
 
 /** Do the replicas converge, and on which value? */
 export const VALUES_VIEW: View = {
   messages: 'watched',
-  legend: (recording) => [{ label: 'no value', role: 'empty' }, ...valueGroups(recording)],
-  roleOf: ({ cell }, _, recording) => groupOf(recording, cell) ?? 'empty',
+  legend: ({ recording }) => [NO_VALUE, ...valueGroups(recording)],
+  classify({ recording }) {
+    return ({ cell }) => groupOf(recording, valueIn(cell)) ?? 'empty';
+  },
+  describeMessages(flights, context) {
+    return describeSpread(flights, context, (index) => {
+      const { value, role = VALUE_SYMBOLS } = valueGroups(context.recording).find((each) => each.value === index) ?? {};
+      return { label: value === undefined ? 'other values' : valueName(context.recording.values[value]!), role };
+    });
+  },
+  outcome: (context) => valueTree(context, (value) => groupOf(context.recording, value)!),
   chart: (recording) => ({ series: valueGroups(recording), outOf: recording.scenario.nodes }),
   counts: watchedTraffic,
   summary: (recording, last) => [convergence(recording, last), watchedTraffic(recording, last).join(', ')],
@@ -19,9 +31,22 @@ export const VALUES_VIEW: View = {
 
 /** The same for a protocol whose messages are opaque, so that none of them can be called redundant. */
 export const REPLICAS_VIEW: View = {
-  ...VALUES_VIEW,
   messages: 'all',
   detail: 'versions',
+  legend({ recording, frame: { latest } }) {
+    const outdated = valueGroups(recording).filter(({ value }) => value !== latest);
+    const winner: Category[] = latest === -1 ? [] : [{ label: `${recording.values[latest]}, wins`, role: 'right' }];
+    return [...outdated, ...winner, NO_VALUE];
+  },
+  classify({ recording, frame: { latest } }) {
+    return ({ cell }) =>
+      latest !== -1 && valueIn(cell) === latest ? 'right' : (groupOf(recording, valueIn(cell)) ?? 'empty');
+  },
+  describeMessages: describeOpaque('right'),
+  chart: ({ frames, scenario }) => ({
+    series: [{ label: 'hold the winning update', role: 'right', counts: frames.map(latestHolders) }],
+    outOf: scenario.nodes,
+  }),
   counts: allTraffic,
   summary: (recording, last) => [describeWinner(recording, last), allTraffic(recording, last).join(', ')],
 };
@@ -58,9 +83,8 @@ export function valueGroups(recording: Recording): ValueGroup[] {
   return groups;
 }
 
-/** The role of the value in a cell, if it has one. */
-export function groupOf(recording: Recording, cell: number): number | undefined {
-  const held = valueIn(cell);
+/** The role of an index in `recording.values`, or undefined for −1. */
+function groupOf(recording: Recording, held: number): number | undefined {
   return held === -1 ? undefined : (valueGroups(recording).find(({ value }) => value === held)?.role ?? VALUE_SYMBOLS);
 }
 

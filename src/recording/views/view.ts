@@ -1,21 +1,6 @@
-import type { Frame, NodeState, Recording } from '../recording.ts';
-
-/** What a symbol or a line means. Each front end picks its own shapes and colors. A number is a group of values. */
-export type Role =
-  | 'empty'
-  | 'reached'
-  | 'infective'
-  | 'removed'
-  | 'right'
-  | 'wrong'
-  | 'counted'
-  | 'picked'
-  | 'unaware'
-  | 'aware'
-  | 'suspect'
-  | 'dead'
-  | 'down'
-  | number;
+import type { NodeId } from '../../gossip/types.ts';
+import type { Flight, Frame, NodeState, Recording } from '../recording.ts';
+import type { Role } from './roles.ts';
 
 export interface Category {
   readonly label: string;
@@ -37,6 +22,46 @@ export interface Chart {
   readonly theory?: readonly number[];
 }
 
+/** The round that a view describes. */
+export interface Context {
+  readonly recording: Recording;
+  readonly frame: Frame;
+  /** The node that the beliefs are about, if they are about one. */
+  readonly subject: NodeId | undefined;
+  /** Leave out the beliefs about every other node. */
+  readonly isSubjectOnly: boolean;
+}
+
+export interface MessageLook extends Category {
+  /** A faint message is context for the view's subject. */
+  readonly isFaint: boolean;
+  /** Messages that only make sense together have the same thread. */
+  readonly thread: number;
+}
+
+export interface SceneMessage extends MessageLook {
+  readonly flight: Flight;
+  /** It was sent to or by the selected node. */
+  readonly isSelected: boolean;
+}
+
+/** A node found something out in `round`, from a peer or by itself. */
+export interface Link {
+  readonly from: NodeId | undefined;
+  readonly to: NodeId;
+  readonly round: number;
+  readonly role: Role;
+}
+
+/** What happened in a run. The links of a tree are in time order, with at most one to each node. */
+export interface Outcome {
+  readonly kind: 'tree' | 'crossing';
+  readonly title: string;
+  readonly links: readonly Link[];
+  /** One side of the partition that the links cross. */
+  readonly side?: readonly NodeId[];
+}
+
 /** One question about a run, and the data that answers it in every front end. */
 export interface View {
   /** Which messages it counts and lists: all, or those that carry the watched key. */
@@ -44,8 +69,17 @@ export interface View {
   /** What else it needs recorded: picks per node, the causes of beliefs, or versions polled from opaque nodes. */
   readonly detail?: 'picks' | 'causes' | 'versions';
   /** The categories of live nodes. */
-  readonly legend: (recording: Recording) => readonly Category[];
-  readonly roleOf: (state: NodeState, frame: Frame, recording: Recording, node: number) => Role;
+  readonly legend: (context: Context) => readonly Category[];
+  /** The node that the run is about, if the view follows one. */
+  readonly subject?: (recording: Recording, frame: Frame) => NodeId | undefined;
+  /** Returns the role of a live node. `belief` is the code of what it believes about the subject. */
+  readonly classify: (context: Context) => (state: NodeState, node: NodeId, belief: number) => Role;
+  /** Returns how a message of the round is drawn, or undefined to leave it out. */
+  readonly describeMessages: (
+    flights: readonly Flight[],
+    context: Context,
+  ) => (flight: Flight) => MessageLook | undefined;
+  readonly outcome?: (context: Context) => Outcome | undefined;
   readonly chart: (recording: Recording) => Chart;
   /** The running totals, as short phrases with the most important first. */
   readonly counts: (recording: Recording, frame: Frame) => string[];

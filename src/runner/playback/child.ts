@@ -12,13 +12,15 @@ import { READER_GONE, type Outcome, type RoundProgress } from '../jobs/job.ts';
 import { serveJob, reportProgress } from '../jobs/serve-job.ts';
 import { loadDemo } from '../../course/source/demos.ts';
 import { needsDemo } from '../../course/source/edition.ts';
+import { packRecording, type Packed } from '../../recording/packed-motion.ts';
+import { drawsNetwork } from '../../view/network/geometry.ts';
 import { recordRun, type RunRecording } from './record-run.ts';
 import { warmUp } from './warm-up.ts';
 
 export interface RecordJob {
   readonly request: RunRequest;
   readonly progress: RoundProgress;
-  readonly result: Outcome & { readonly film?: RunRecording };
+  readonly result: Outcome & { readonly film?: Packed<RunRecording> };
 }
 
 serveJob<RecordJob>(play, { warmUp });
@@ -27,6 +29,7 @@ async function play(request: RunRequest): Promise<RecordJob['result']> {
   const step = ALL_STEPS[request.step - 1]!;
   const recording = await recordRun(request, {
     listener: request.trace ? tracePrinter() : undefined,
+    motion: !request.trace && drawsNetwork(step.topic, request.scenario.nodes) ? 'outline' : undefined,
     loadDemo: needsDemo(request.code, step) ? () => loadDemo(step, request.scenario) : undefined,
     onRound(session, round) {
       if (!session.isOver) reportProgress<RecordJob>({ type: 'playing', round: round + 1 });
@@ -34,7 +37,7 @@ async function play(request: RunRequest): Promise<RecordJob['result']> {
   });
   weRun();
   const fault = recording.fault && { ...recording.fault, sentence: `step ${labelOf(step.number)}, ${recording.fault.sentence}` };
-  return { film: request.trace ? undefined : { ...recording, fault }, fault, note: recording.note };
+  return { film: request.trace ? undefined : packRecording({ ...recording, fault }), fault, note: recording.note };
 }
 
 /** Printing is our work, so after so many lines the code gets its time back. */

@@ -14,7 +14,7 @@ import { Recorder } from '../../recording/recorder.ts';
 import { storeCode } from '../../course/source/store-code.ts';
 import { loadIsolated } from '../../course/challenge/load-isolated.ts';
 
-export interface RecordOptions extends Partial<Pick<SessionOptions, 'view' | 'animated' | 'listener'>> {
+export interface RecordOptions extends Partial<Pick<SessionOptions, 'view' | 'motion' | 'listener'>> {
   /** Loads published nodes that replace a withheld solution. */
   readonly loadDemo?: () => CreateNode;
   /** Called before the first round and after each one. Returning a fault stops the run. */
@@ -43,7 +43,7 @@ export async function recordRun(request: RunRequest, options: RecordOptions): Pr
     view: views.find((view) => view === options.view) ?? app ?? views[0]!,
     features: step.features,
     title: step.title,
-    animated: options.animated,
+    motion: options.motion,
     // A run about membership is not over just because its writes have converged.
     endsEarly: whole !== true && views[0] !== 'beliefs',
     listener(event) {

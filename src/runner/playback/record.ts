@@ -3,6 +3,7 @@ import { ALL_STEPS } from '../../course/content/steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
+import { unpackRecording } from '../../recording/packed-motion.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { printStatus } from '../../terminal/progress.ts';
 import type { RunRecording } from './record-run.ts';
@@ -69,6 +70,6 @@ async function recordCode(request: RunRequest, onBusy?: () => void, signal?: Abo
   });
   signal?.throwIfAborted();
   const { printed } = job;
-  if (job.ok) return { printed, ...job.result };
+  if (job.ok) return { printed, ...job.result, film: job.result.film && unpackRecording<RunRecording>(job.result.film) };
   return job.exitCode === READER_GONE ? { printed } : { printed, fault: job.fault };
 }

@@ -1,5 +1,6 @@
 import { ALL_STEPS, standardScenario } from '../../course/content/steps.ts';
 import type { CreateNode, Update } from '../../gossip/types.ts';
+import { packRecording } from '../../recording/packed-motion.ts';
 import { recordRun } from './record-run.ts';
 
 type Push = { readonly type: 'push'; readonly updates: readonly Update[] };
@@ -26,6 +27,7 @@ const createNode: CreateNode<Push> = ({ id, members, random }) => {
 export async function warmUp(): Promise<void> {
   for (const step of ALL_STEPS.slice(1, 5)) {
     const request = { step: step.number, code: '', scenario: standardScenario(step), trace: false };
-    await recordRun(request, { loadDemo: () => createNode as CreateNode, onRound: () => undefined });
+    const loadDemo = (): CreateNode => createNode as CreateNode;
+    packRecording(await recordRun(request, { loadDemo, motion: 'outline', onRound: () => undefined }));
   }
 }

@@ -1,9 +1,8 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { inline, plural, type Span } from '../../terminal/line.ts';
+import { inline, plural } from '../../terminal/line.ts';
 import { lineChart } from '../figures.ts';
-import { CRASHED, FRESH, type Recording, type Frame } from '../../recording/recording.ts';
-import { beliefsAbout, isDown, subjectOf, opinionOf } from '../../recording/reading.ts';
-import { DOWN, STATES, tenths, type Glyphs } from '../glyphs.ts';
+import type { Recording, Frame } from '../../recording/recording.ts';
+import { isDown, latestPartitionSide, subjectOf, opinionOf } from '../../recording/reading.ts';
 import { named, kindWords, MOST_NAMED } from '../words.ts';
 import { believerWords, denialsOf, hasSuspects } from './believer.ts';
 import type { Figure, Topic } from './topic.ts';
@@ -12,11 +11,11 @@ import { describeHolders } from '../../recording/views/values.ts';
 
 /** Who is believed dead, by whom, and whether it is true. */
 export const BELIEFS: Topic = {
-  note: 'The grid shows each node\'s view of one member; "is up" and "is DOWN" give its actual state. Select another suspected or dead node to switch to it. False positives and suspicions are counted in pairs: 3 nodes that each consider 2 live nodes dead make 6 false positives.',
+  note: 'If one node has a fault, every other node shows what it believes about that one; "is up" and "is DOWN" give its actual state. Select a suspected or dead node to switch to it. A "falsely dead" node is up, but a peer considers it dead. False positives and suspicions are counted in pairs: 3 nodes that each consider 2 live nodes dead make 6 false positives.',
   signs: { screen: '(> delivered  ! lost)', plain: '3>7 delivered, 3!7 lost', duplicates: false, kinds: true },
   order: 'heard',
   about: subjectOf,
-  glyphs: beliefGlyphs,
+  ramp: 'dead:  . none   1-9 tenths   # all',
   curves: lineChart,
   figures,
   news: (film, frame) => {
@@ -32,42 +31,6 @@ export const BELIEFS: Topic = {
     `sent ${kindWords(film, frame).join(', ') || 'nothing'}, ${frame.now.lost} lost`,
   ],
 };
-
-function beliefGlyphs(film: Recording, frame: Frame, subject: NodeId | undefined): Glyphs {
-  const beliefs = subject === undefined ? new Uint8Array(film.scenario.nodes) : beliefsAbout(film, subject, frame.round);
-  const before = subject === undefined ? beliefs : beliefsAbout(film, subject, frame.round - 1);
-  const shapes: readonly Span[] = [
-    { text: '.', style: 'susceptible' },
-    { text: '?', style: 'suspect' },
-    { text: 'D', style: 'removed' },
-  ];
-  const isDown = (node: NodeId): boolean => (frame.cells[node]! & CRASHED) !== 0;
-  const counts = [0, 0, 0, 0];
-  for (let node = 0; node < beliefs.length; node++) {
-    if (isDown(node)) continue;
-    if (beliefs[node] === 2 && before[node] !== 2) counts[3]!++;
-    else counts[beliefs[node]!]!++;
-  }
-  return {
-    of: (node) => {
-      if (isDown(node)) return DOWN;
-      return beliefs[node] === 2 && before[node] !== 2 ? STATES[FRESH]! : shapes[beliefs[node]!]!;
-    },
-    ofMany: (nodes) => {
-      let dead = 0;
-      for (const node of nodes) if (beliefs[node] === 2) dead++;
-      return tenths(dead, nodes.length);
-    },
-    legend: [
-      { ...shapes[0]!, meaning: subject === undefined ? 'no failures seen' : `considers ${subject} alive`, short: subject === undefined ? 'alive' : `sees ${subject} alive`, count: counts[0]! },
-      ...(hasSuspects(film) ? [{ ...shapes[1]!, meaning: 'suspects it', short: 'suspect', count: counts[1]! }] : []),
-      { ...STATES[FRESH]!, meaning: 'just marked it dead', short: 'new', count: counts[3]! },
-      { ...shapes[2]!, meaning: 'considers it dead', short: 'dead', count: counts[2]! },
-      { ...DOWN, meaning: 'actually down', short: 'down', count: frame.crashed },
-    ],
-    ramp: 'consider it dead:  . none   1-9 tenths   # all',
-  };
-}
 
 const MOST_SUBJECT_ROWS = 2;
 
@@ -86,7 +49,7 @@ function figures(film: Recording, position: number, about: NodeId | undefined): 
   // Who will be accused later has no row yet, but the room for it is kept.
   const shown = concernedIn(film, frame, about).slice(0, MOST_SUBJECT_ROWS);
   const kept = Array.from<Figure>({ length: Math.min(subjects.length, MOST_SUBJECT_ROWS) - shown.length }).fill({ words: [], isDetail: true });
-  const nodeRows = shown.map((other) => ({ ...truthOf(film, frame, other), isDetail: other !== about }));
+  const nodeRows = shown.map((other) => ({ ...truthOf(film, frame, other), isDetail: other !== about, repeatsLegend: true }));
   // A short terminal shows only the first row. Unless a fault singles out a node, that is the whole cluster's.
   const isClusterFirst = film.followed.length === 0 && film.paused === undefined;
   const hasTotal = isClusterFirst && frame.everFalselyDead > 0;
@@ -101,6 +64,11 @@ function figures(film: Recording, position: number, about: NodeId | undefined): 
     ],
     ...(frame.falsePositives === 0 ? {} : { style: 'dead' }),
   };
+  // A finished run with a partition is about whether the cluster healed.
+  const hasEnded = film.ending !== undefined && position === film.frames.length - 1;
+  if (hasEnded && isClusterFirst && latestPartitionSide(film, position) !== undefined) {
+    return [{ words: [BELIEFS_VIEW.summary(film, frame)[0]!] }, clusterRow, ...nodeRows.slice(0, -1), ...written, ...kept];
+  }
   return [...(isClusterFirst ? [clusterRow, ...nodeRows] : [...nodeRows, clusterRow]), ...written, ...kept];
 }
 

@@ -1,17 +1,16 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { plural, type Span } from '../../terminal/line.ts';
+import { plural } from '../../terminal/line.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
-import { isDown, messagesOf, shareOf, sharesOf, type Share } from '../../recording/reading.ts';
-import { DOWN, downEntry, type Glyphs } from '../glyphs.ts';
+import { messagesOf, sharesOf } from '../../recording/reading.ts';
 import type { Order } from '../order.ts';
 import type { Figure, Topic } from './topic.ts';
 
 /** Who calls whom, and how evenly the calls fall. */
 export const CALLS: Topic = {
-  note: 'Each bar shows how often a node was picked, and the line is the fair share. "Too rarely" and "too often" mark counts that uniform random selection would almost never produce.',
+  note: 'Every node picks in every round, and the network highlights a few of them. Each bar shows how often a node was picked, and the line is the fair share. "Too rarely" and "too often" mark counts that uniform random selection would almost never produce.',
   signs: { screen: '(3>7: 3 picks 7)', plain: '3>7 delivered, 3!7 lost', duplicates: false, kinds: false },
   order: 'number',
-  glyphs: callGlyphs,
+  ramp: '. some never picked   - too rarely   + too often',
   layout,
   orderWords: (order) => (order === 'heard' ? 'most picked first' : undefined),
   figures,
@@ -24,38 +23,6 @@ export const CALLS: Topic = {
     ];
   },
 };
-
-const SHARES: Record<Share, Span> = {
-  fair: { text: ' ', style: 'other' },
-  never: { text: '0', style: 'suspect' },
-  neglected: { text: '<', style: 'removed' },
-  favoured: { text: '>', style: 'dead' },
-};
-
-function callGlyphs(film: Recording, frame: Frame): Glyphs {
-  const { called } = frame;
-  const shares = sharesOf(frame);
-  const worst = (nodes: readonly NodeId[]): Share => {
-    let found: Share = 'fair';
-    for (const node of nodes) {
-      const share = shareOf(called[node]!, shares);
-      if (share === 'neglected' || share === 'favoured') return share;
-      if (share === 'never') found = share;
-    }
-    return found;
-  };
-  return {
-    of: (node) => SHARES[shareOf(called[node]!, shares)],
-    ofMany: (nodes) => (nodes.every((node) => isDown(frame, node)) ? DOWN : SHARES[worst(nodes)]),
-    legend: [
-      { ...SHARES.never, meaning: 'never picked', short: 'never', count: shares.never },
-      { ...SHARES.neglected, meaning: 'too rarely', short: 'few', count: shares.neglected },
-      { ...SHARES.favoured, meaning: 'too often', short: 'many', count: shares.favoured },
-      ...downEntry(film, frame),
-    ],
-    ramp: '0 some never picked   < too rarely   > too often',
-  };
-}
 
 function figures(film: Recording, position: number): Figure[] {
   const frame = film.frames[position]!;

@@ -1,19 +1,12 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { isDown } from '../../recording/reading.ts';
 import type { Frame, Recording } from '../../recording/recording.ts';
-import { PAGE_CATEGORIES, pageVerdict, type PageVerdict } from '../../recording/views/clients.ts';
 import { VIEWS } from '../../recording/views/views.ts';
-import { inline, type Span } from '../../terminal/line.ts';
+import { inline } from '../../terminal/line.ts';
 import { lineChart } from '../figures.ts';
-import { DOWN, downEntry, tenths, type Glyphs } from '../glyphs.ts';
 import type { Topic } from './topic.ts';
 
 const MAX_ROWS = 5;
-const SYMBOLS: Readonly<Record<PageVerdict, Span>> = {
-  right: { text: '#', style: 'good' },
-  behind: { text: '.', style: 'susceptible' },
-  wrong: { text: '!', style: 'infective' },
-};
 
 /** What an application's users see on each replica, beside the truth. */
 export const CLIENTS: Topic = {
@@ -22,7 +15,7 @@ export const CLIENTS: Topic = {
     'The chart of likes follows the lowest count. Choose the application with --app counter, cart or profile.',
   signs: { screen: '(> delivered  ! lost)', plain: '3>7 delivered, 3!7 lost', duplicates: false, kinds: true },
   order: 'number',
-  glyphs,
+  ramp: 'show the truth:  . none   1-9 tenths   # all',
   curves: lineChart,
   figures(recording, position) {
     const frame = recording.frames[position]!;
@@ -56,23 +49,4 @@ function countsOf(recording: Recording, frame: Frame): string[] {
 function eventsIn({ clients }: Frame, only?: NodeId): string[] {
   const events = (clients?.events ?? []).filter(({ node }) => only === undefined || node === only);
   return events.map(({ node, text }) => inline(`${text} on node ${node}`));
-}
-
-function glyphs(recording: Recording, frame: Frame): Glyphs {
-  const count = (verdict: PageVerdict, nodes: readonly NodeId[] = [...frame.cells.keys()]): number =>
-    nodes.filter((node) => !isDown(frame, node) && pageVerdict(frame, node) === verdict).length;
-  return {
-    of: (node) => (isDown(frame, node) ? DOWN : SYMBOLS[pageVerdict(frame, node)]),
-    ofMany: (nodes) => tenths(count('right', nodes), nodes.length),
-    legend: [
-      ...(['right', 'behind', 'wrong'] as const).map((verdict) => ({
-        ...SYMBOLS[verdict],
-        meaning: PAGE_CATEGORIES[verdict].label,
-        short: verdict,
-        count: count(verdict),
-      })),
-      ...downEntry(recording, frame),
-    ],
-    ramp: 'show the truth:  . none   1-9 tenths   # all',
-  };
 }

@@ -42,18 +42,16 @@ export function valueWithVersion({ scenario, key }: Recording, value: string): s
   return `${inline(valueName(value))} (v${write.version} by ${write.node})`;
 }
 
-const STATE_WORDS: Record<number, string> = { [FRESH]: 'new this round', [INFECTIVE]: 'infective', [REMOVED]: 'removed' };
+const STATE_WORDS: Record<number, string> = { [FRESH]: 'new this round', [INFECTIVE]: 'hot', [REMOVED]: 'cooled' };
 
 /** `withValue`: also which of several values it holds. `role` replaces the epidemic state. */
 export function knowerWords(film: Recording, frame: Frame, node: NodeId, withValue: boolean, role?: string): [string, string] {
   const cell = frame.cells[node]!;
-  // Beside a value, "removed" would read as "deleted".
-  const word = withValue && (cell & STATE_BITS) === REMOVED ? 'quiet' : STATE_WORDS[cell & STATE_BITS];
-  const state = `${isDown(frame, node) ? 'down, ' : ''}${role ?? word ?? 'susceptible'}`;
+  const states = [...(isDown(frame, node) ? ['crashed'] : []), role ?? STATE_WORDS[cell & STATE_BITS]].filter((word) => word !== undefined);
   const way = wayTo(film, node, frame.round);
   const value = valueIn(cell);
-  const holds = withValue && value !== -1 ? `, holds ${valueWithVersion(film, film.values[value]!)}` : '';
+  const holds = withValue && value !== -1 ? [`holds ${valueWithVersion(film, film.values[value]!)}`] : [];
   const how = way.length === 0 ? 'not reached yet' : value === -1 ? 'no longer holds a value' : way.length === 1 ? `received a client write in round ${way[0]!.round}` : `heard it ${wayWords(way)}`;
   const others = toldBy(film, node, frame.round);
-  return [`node ${node}: ${state}${holds}, ${how}`, others.length === 0 ? 'has not informed any peers' : `informed ${others.join(' ')}`];
+  return [`node ${node}: ${[...states, ...holds, how].join(', ')}`, others.length === 0 ? 'has not informed any peers' : `informed ${others.join(' ')}`];
 }

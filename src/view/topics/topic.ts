@@ -2,7 +2,6 @@ import type { NodeId } from '../../gossip/types.ts';
 import type { Axes, Series } from '../../terminal/chart.ts';
 import type { Line, Style } from '../../terminal/line.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
-import type { Glyphs } from '../glyphs.ts';
 import type { Order } from '../order.ts';
 
 /** How messages are listed. */
@@ -21,6 +20,8 @@ export interface MessageSigns {
 export interface Figure {
   /** A brief picture leaves it out. */
   readonly isDetail?: boolean;
+  /** It counts the nodes in each category, as the legend does. */
+  readonly repeatsLegend?: boolean;
   readonly words: readonly string[];
   readonly style?: Style;
 }
@@ -45,13 +46,13 @@ export interface Topic {
   /** What the picture does not explain itself: for the page of help. */
   readonly note: string;
   readonly signs: MessageSigns;
+  /** What a character means where it stands for several nodes. */
+  readonly ramp: string;
   /** How the columns of the raster are put in order, unless the reader wants another one. */
   readonly order: Order;
 
   /** Whom the picture is about, where it is about one node: the one that is said to be dead. */
   about?(film: Recording, frame: Frame, mark: NodeId | undefined): NodeId | undefined;
-  /** How the nodes of a frame are drawn. */
-  glyphs(film: Recording, frame: Frame, about?: NodeId): Glyphs;
   /** The nodes in an order that only this topic knows, and what it is called. */
   layout?(film: Recording, order: Order): NodeId[] | undefined;
   orderWords?(order: Order): string | undefined;

@@ -1,20 +1,19 @@
-import { firstColumns } from '../../terminal/width.ts';
 import type { Series } from '../../terminal/chart.ts';
-import { inline, join, line, type Span, type Style } from '../../terminal/line.ts';
+import { inline, join, line, type Span } from '../../terminal/line.ts';
 import { roundAxes, sharesUpTo } from '../figures.ts';
-import { CRASHED, FRESH, STATE_BITS, SUSCEPTIBLE, type Recording, type Frame } from '../../recording/recording.ts';
-import { DOWN, downEntry, STATES, type Glyphs } from '../glyphs.ts';
+import type { Recording } from '../../recording/recording.ts';
+import { symbolOf } from '../glyphs.ts';
 import { knowerWords, newcomers, SPREAD_SIGNS, spreadNews, trafficSentence, valueWithVersion } from './spread.ts';
 import type { Curves, Figure, Topic } from './topic.ts';
-import { groupOf, valueGroups, valueName, VALUES_VIEW } from '../../recording/views/values.ts';
-import { liveNodes, valueIn } from '../../recording/reading.ts';
+import { valueGroups, valueName, VALUES_VIEW } from '../../recording/views/values.ts';
+import { liveNodes } from '../../recording/reading.ts';
 
 /** Several values of one key: who holds which. */
 export const VALUES: Topic = {
   note: 'The count is for the most common value. The higher version wins, and your tie-breaker decides between equal versions.',
   signs: SPREAD_SIGNS,
   order: 'teller',
-  glyphs: valueGlyphs,
+  ramp: '. no value   a b ... all hold that value   / mixed',
   curves,
   figures,
   news: (_, frame) => spreadNews(frame),
@@ -27,42 +26,9 @@ export const VALUES: Topic = {
   ],
 };
 
-const LETTERS = 'abcdefg+';
-const VALUE_STYLES: readonly Style[] = ['infective', 'removed', 'suspect', 'other'];
-
 /** The letter that stands for a group of values, and its style. */
-export function valueShape(index: number): Span {
-  return { text: LETTERS[index]!, style: VALUE_STYLES[index % VALUE_STYLES.length]! };
-}
-
-function valueGlyphs(film: Recording, frame: Frame): Glyphs {
-  const { cells } = frame;
-  const shape = (cell: number): Span => {
-    const value = groupOf(film, cell);
-    if (value === undefined) return STATES[SUSCEPTIBLE]!;
-    const { text, style } = valueShape(value);
-    return (cell & STATE_BITS) === FRESH ? { text: text.toUpperCase(), style } : { text, style };
-  };
-  return {
-    of: (node) => ((cells[node]! & CRASHED) !== 0 ? DOWN : shape(cells[node]!)),
-    ofMany: (nodes) => {
-      const first = cells[nodes[0]!]!;
-      if (nodes.some((node) => valueIn(cells[node]!) !== valueIn(first))) return { text: '/', style: 'other' };
-      return shape(first & ~STATE_BITS);
-    },
-    legend: [
-      ...valueGroups(film).map(({ role, label, counts }) => ({
-        ...valueShape(role),
-        meaning: inline(label),
-        short: inline(label).replace(/"(.*)"/, (_, value: string) => `"${firstColumns(value, 6)}"`),
-        count: counts[frame.round]!,
-      })),
-      { ...STATES[SUSCEPTIBLE]!, meaning: 'no value', short: 'none', count: frame.susceptible },
-      { text: 'A', style: 'plain', meaning: 'uppercase: new', short: 'new', count: frame.fresh },
-      ...downEntry(film, frame),
-    ],
-    ramp: '. no value   a b ... all hold that value   / mixed',
-  };
+function valueShape(role: number): Span {
+  return symbolOf(role, false);
 }
 
 function figures(film: Recording, position: number): Figure[] {
@@ -71,7 +37,7 @@ function figures(film: Recording, position: number): Figure[] {
   const common = valueName(film.values[frame.holders.indexOf(most)] ?? '');
   const progress = most === 0 ? 'no values' : `${most} of ${liveNodes(film, frame)} hold ${common}`;
   const isFinal = position === film.frames.length - 1;
-  return [{ words: [inline(isFinal ? VALUES_VIEW.summary(film, frame)[0]! : progress)] }, { words: VALUES_VIEW.counts(film, frame) }];
+  return [{ words: [inline(isFinal ? VALUES_VIEW.summary(film, frame)[0]! : progress)], repeatsLegend: true }, { words: VALUES_VIEW.counts(film, frame) }];
 }
 
 /** How many hold each value, one on top of the other. */

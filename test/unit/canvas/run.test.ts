@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { filesIn } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
+import { sceneOf } from '../../../src/recording/views/scene.ts';
 import { linesOf } from '../../../src/canvas/draw/curves.ts';
-import { looksOf } from '../../../src/canvas/draw/looks.ts';
 import type { RunState } from '../../../src/canvas/model/run-state.ts';
-import { endOf, picture, runOf, type PictureName } from '../slides/runs.ts';
+import { endOf, looksOf, picture, runOf, type PictureName } from '../slides/runs.ts';
 
 // A busy machine is slow, not wrong.
 vi.setConfig({ testTimeout: 60_000 });
@@ -39,7 +39,7 @@ describe('a node that is told something', () => {
     const run = told();
     run.tell(10);
     run.seek(3);
-    const susceptible = run.film!.frames[3]!.motion!.start.findIndex(({ cell }) => cell === 0);
+    const susceptible = run.film!.frames[2]!.cells.indexOf(0);
     run.tell(susceptible);
     run.seek(4);
     expect(run.frame!.knowing).toBeGreaterThan(4);
@@ -126,28 +126,28 @@ describe('a curve', () => {
     const names = (picked: PictureName) => linesOf(picture(picked), 0).map(({ name }) => name);
     expect(names('tell')).toEqual(['reached']);
     expect(names('push')).toEqual(['reached', 'theory']);
-    expect(names('decay')).toEqual(['reached', 'infective', 'theory, no decay']);
+    expect(names('decay')).toEqual(['reached', 'hot', 'theory, no decay']);
   });
 
   test.each<[PictureName, Record<string, string>]>([
     ['push', {}],
-    ['decay', { infective: 'infective' }],
+    ['decay', { hot: 'hot' }],
     ['values', { 'holds "a"': 'holds "a"', 'holds "b"': 'holds "b"' }],
-    ['kill', { 'consider 17 dead': 'sees a failure' }],
+    ['kill', { 'sees 17 dead': 'sees 17 dead' }],
     ['lossy', { 'falsely declared dead': 'falsely dead' }],
-    ['slow', { 'false positives': 'falsely dead', suspicions: 'suspected' }],
+    ['slow', { 'false positives': 'falsely dead', suspicions: 'suspects 17' }],
     ['deleted', { 'holds "a"': 'holds "a"', 'holds the delete': 'holds the delete' }],
   ])('of “%s” has the colour of the nodes that it counts, and of no others', (picked, same) => {
     const run = picture(picked);
-    const { all } = looksOf(run.film!, false);
+    const all = looksOf(run);
     const grown = linesOf(run, 0).filter(({ grows }) => grows);
     for (const [line, word] of Object.entries(same)) expect(grown.find(({ name }) => name === line)?.color, line).toBe(all.find((look) => look.word === word)!.color);
     for (const { name, color } of grown) if (!(name in same)) expect(all.map((look) => look.color), name).not.toContain(color);
   });
 
-  test('is explained in everyday words until somebody has explained the others', () => {
+  test('is explained in the words of the code', () => {
     const run = picture('tell');
-    expect(looksOf(run.film!, run.settings.plain).all.map(({ word }) => word)).not.toContain('susceptible');
+    expect(looksOf(run).map(({ word }) => word)).toEqual(['not reached', 'hot', 'cooled', 'crashed']);
   });
 });
 
@@ -232,7 +232,7 @@ describe('what comes of a run', () => {
   test('two find out that a node died, and three helpers save everybody', () => {
     const run = picture('kill');
     run.seek(4);
-    expect(run.film!.frames[4]!.motion!.changes.filter(({ at, state }) => at === 0 && state.hasDoubts)).toHaveLength(2);
+    expect(sceneOf(run.film!, 4).changes.filter(({ at, role }) => at === 0 && role === 'aware')).toHaveLength(2);
     expect(endOf(picture('lossy', { proxies: '3' })).falselyDead).toBe(0);
   });
 });

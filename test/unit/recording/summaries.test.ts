@@ -148,7 +148,7 @@ test.each([2, 3, 4, 5, 6, 7])('step 06 follows its slow node on seed %i', (seed)
   expect(summary).toContain(
     `(${mistaken.at(-1)!.length - atFaulty} held by healthy nodes, ${atFaulty} by the faulty one)`,
   );
-  expect(plainLines(recording).find((line) => line.startsWith('timeline'))).toContain('considers 17 alive');
+  expect(plainLines(recording).find((line) => line.startsWith('timeline'))).toContain('sees 17 alive');
 });
 
 test('a sync round names its digests, which do not carry the key', () => {

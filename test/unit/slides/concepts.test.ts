@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
 import { figuresOf } from '../../../slides/model/figures.ts';
 import { linesOf } from '../../../src/canvas/draw/curves.ts';
-import { looksOf } from '../../../src/canvas/draw/looks.ts';
-import { BLUE } from '../../../src/canvas/draw/palette.ts';
+import { COLORS } from '../../../src/canvas/draw/palette.ts';
 import { filesIn, readText } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { SeededRandom } from '../../../src/host/node/random.ts';
 import { roundsToReachAll } from '../sim/phone-call-model.ts';
-import { endOf, picture } from './runs.ts';
+import { endOf, looksOf, picture } from './runs.ts';
 
 test.each(['push', 'pull', 'push-pull'] as const)('the slide gives the simulated mean rounds for %s', (style) => {
   const row = new RegExp(`^\\| \\*${style}\\* .* (\\d+) \\|$`, 'im').exec(readText(ROOT, 'slides/content/push.md'))!;
@@ -15,23 +14,23 @@ test.each(['push', 'pull', 'push-pull'] as const)('the slide gives the simulated
   expect(Number(row[1])).toBe(Math.round(runs.reduce((sum, rounds) => sum + rounds) / runs.length));
 });
 
-test('blue means only "removed", in every view', () => {
+test('blue means only "cooled", in every view', () => {
   const names = ['calls', 'values', 'decay', 'kill', 'slow'] as const;
-  const looks = names.flatMap((name) => looksOf(picture(name, { writes: '1:0:a 2:0:b 3:0:c 4:0:d' }).film!, false).all);
-  expect(looks.filter(({ color }) => color === BLUE).map(({ word }) => word)).toEqual(['removed']);
+  const looks = names.flatMap((name) => looksOf(picture(name, { writes: '1:0:a 2:0:b 3:0:c 4:0:d' })));
+  expect(looks.filter(({ color }) => color === COLORS.blue).map(({ word }) => word)).toEqual(['cooled']);
 });
 
 test('"reached" has one color, which no node has in any view', () => {
   const [before, after] = [picture('push'), picture('decay')].map((run) => linesOf(run, 0)[0]!);
   expect(after).toMatchObject({ name: 'reached', color: before!.color });
   const runs = [picture('values'), picture('decay'), picture('slow'), picture('kill', { view: 'counter' })];
-  expect(runs.flatMap((run) => looksOf(run.film!, true).all).map(({ color }) => color)).not.toContain(before!.color);
+  expect(runs.flatMap((run) => looksOf(run)).map(({ color }) => color)).not.toContain(before!.color);
 });
 
 test('the slides say "hot" and "cooled", and leave the epidemic terms to the notes', () => {
   for (const file of filesIn(ROOT, 'slides/content')) {
     const shown = readText(ROOT, `slides/content/${file}`).replace(/^\*\*\w+\.\*\*.*/gm, '');
-    expect(shown).not.toMatch(/susceptible|infective|<gossip-sim (?!.*(words="plain"|view=|autoplay))/);
+    expect(shown).not.toMatch(/susceptible|infective/);
   }
 });
 

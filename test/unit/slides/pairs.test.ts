@@ -12,7 +12,7 @@ describe('the curve of who is wrong about whom', () => {
   test('counts wrong pairs where nobody has to die for it, and suspicions as soon as there are any', () => {
     expect(lines(runOf({ ...SLOW, step: '5' })).map(({ name }) => name)).toEqual(['false positives']);
     expect(lines(runOf({ ...SLOW, step: '6' })).map(({ name }) => name)).toEqual(['false positives', 'suspicions']);
-    expect(lines(runOf({ ...SLOW, step: '5', slow: '', kill: '7@2' })).map(({ name }) => name)).toEqual(['consider 7 dead']);
+    expect(lines(runOf({ ...SLOW, step: '5', slow: '', kill: '7@2' })).map(({ name }) => name)).toEqual(['sees 7 dead']);
   });
 
   test('keeps the height of the run before, when the next one reaches lower', () => {

@@ -1,3 +1,5 @@
+import { lookOf } from '../../../src/canvas/draw/looks.ts';
+import { sceneOf } from '../../../src/recording/views/scene.ts';
 import { callerNode } from '../../../src/host/node/caller-node.ts';
 import type { CreateNode } from '../../../src/gossip/types.ts';
 import { createNode as pushNode } from '../../../solutions/02-push/push.ts';
@@ -46,4 +48,9 @@ export function picture(name: PictureName, also: Readonly<Record<string, string>
 export function endOf(run: Run): Frame {
   run.seek(run.settings.rounds);
   return run.film!.frames.at(-1)!;
+}
+
+/** How the nodes of a run can look. */
+export function looksOf(run: Run) {
+  return sceneOf(run.film!, 0).categories.map(lookOf);
 }

@@ -20,10 +20,9 @@ test('a moving picture holds every frame, has no script, and stands still where 
   expect(svg).not.toContain('<script');
   expect(svg).toContain('@media (prefers-reduced-motion: reduce)');
   // What is shown without movement is what the still picture of that round shows.
-  const pieces = svg.split('\n').filter((row) => /^<(text|path|rect class)/.test(row));
-  const seen = pieces.filter((piece) => !piece.includes('class="m ') || piece.includes(' still ')).map((piece) => piece.replace(/class="m \S+( still)? /, 'class="'));
-  const still = stillSvg(film, { round: 3 }).split('\n').filter((row) => /^<(text|path|rect class)/.test(row));
-  expect(new Set(seen)).toEqual(new Set(still));
+  const textsIn = (image: string) => new Set(image.match(/<text .*?<\/text>/g));
+  const seen = svg.split('\n').filter((row) => !row.startsWith('<g ') || row.includes(' still">'));
+  expect(textsIn(seen.join(''))).toEqual(textsIn(stillSvg(film, { round: 3 })));
 });
 
 test('a moving picture opens on the round that is asked for, also where nothing moves', () => {

@@ -58,6 +58,7 @@ export class FakeWorld {
   readonly host = new FakeHost();
   readonly said: string[] = [];
   readonly waiting: { readonly callback: () => void; readonly milliseconds: number }[] = [];
+  time = 0;
   env: Record<string, string> = { LANG: 'C.UTF-8' };
 
   get io(): Io {
@@ -75,6 +76,7 @@ export class FakeWorld {
           if (at !== -1) this.waiting.splice(at, 1);
         };
       },
+      now: () => this.time,
       writeNow: (text) => this.said.push(text),
     };
   }
@@ -82,6 +84,7 @@ export class FakeWorld {
   /** Lets the time pass until the next thing that was put off, and says how long that was. */
   pass(): number {
     const next = this.waiting.shift();
+    this.time += next?.milliseconds ?? 0;
     next?.callback();
     return next?.milliseconds ?? 0;
   }

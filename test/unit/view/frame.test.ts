@@ -75,7 +75,7 @@ describe('a frame', () => {
     maker.listen({ type: 'round', round: 1, at: 1000 });
     maker.listen({ type: 'believes', round: 1, at: 1000, node: 2, peer: 3, belief: 'suspect' });
     const suspicious = drawFrame(finish(maker), 1, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n');
-    expect(suspicious).toMatch(/\? suspects it +1/);
+    expect(suspicious).toMatch(/\? suspected +1/);
     expect(suspicious).toContain('node 3 is up   0 consider it dead   1 suspect it   3 consider it alive');
     expect(text('detection', 5, 80, 24)).not.toContain('suspect');
   });

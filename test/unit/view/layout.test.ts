@@ -32,11 +32,10 @@ describe.each(SIZES)('at $columns by $rows', (size) => {
       for (const mark of [undefined, 5]) {
         const screen = screenOf(openViewer(recording, { round: 6, mark, canRerun: true }));
         const { legend } = sceneOf(recording, 6, size, { unicode: true, mark }).glyphs;
-        for (const { text, meaning, short } of legend.filter(({ count }) => count > 0)) {
-          expect(
-            [meaning, short].some((words) => screen.includes(`${text} ${words}`)),
-            screen,
-          ).toBe(true);
+        // In the narrowest window, the symbol of unaffected nodes gives way to the others.
+        const needed = legend.filter(({ count, style }) => count > 0 && (style !== 'dim' || size.columns >= 80));
+        for (const { text, meaning } of needed) {
+          expect(screen).toContain(`${text} ${meaning}`);
         }
         if (size.rows >= 10) expect(screen).toContain('q quit');
       }

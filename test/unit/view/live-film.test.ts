@@ -23,7 +23,7 @@ test('who has not come yet is neither drawn nor counted', () => {
 
 test('who goes down without a script is said to be down', () => {
   expect(seen()).not.toContain('no nodes down');
-  expect(seen()).toMatch(/x actually down +1/);
+  expect(seen()).toMatch(/x crashed +1/);
 });
 
 test('beside the title stand the facts that it is given, in place of the numbers of a run', () => {

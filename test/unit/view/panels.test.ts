@@ -22,7 +22,7 @@ test('step 01 draws bars against the fair share, and flags biased picks', () => 
   const film = finish(maker);
   expect(screen(film)).toMatch(/^ +100 ## *$/m);
   expect(screen(film)).toContain('##-##-##------ fair share 50');
-  expect(screen(film)).toMatch(/^ +> {8}< *$/m);
+  expect(screen(film)).toMatch(/^ +\+ {8}- *$/m);
   expect(plainLines(film).slice(-4)).toEqual([
     `node 0  100 ${'#'.repeat(20)}|${'#'.repeat(20)} too often`,
     `node 1   50 ${'#'.repeat(20)}|`,

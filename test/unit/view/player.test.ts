@@ -34,7 +34,7 @@ describe('without keys', () => {
       await settled();
     }
     expect(await playing).toMatchObject({ film, round: 10, interrupted: false });
-    expect(steps).toBe(11);
+    expect(steps).toBe(10);
     expect(world.said).toHaveLength(1);
     expect(world.stdout.text).toMatch(/round 10\/10[^]*\n$/);
   });
@@ -87,7 +87,7 @@ describe('with keys', () => {
     const rows = await drive(world);
     expect(rows[0]).toContain('round  3/10  PAUSED');
     expect(rows.join('\n')).toContain('[17#]');
-    expect(rows.join('\n')).toContain('node 17: infective, heard it in round 2, via 0 > 27 > 17');
+    expect(rows.join('\n')).toContain('node 17: hot, heard it in round 2, via 0 > 27 > 17');
     await drive(world, 'q');
   });
 

@@ -75,7 +75,7 @@ describe('the viewer', () => {
 
   it('lists every message in place of the raster, and back', () => {
     expect(press(open(3), 'm').messages).toBe(true);
-    expect(keysOf(press(open(3), 'm'))).toContain('m timeline');
+    expect(keysOf(press(open(3), 'm'))).toContain('m back');
     expect(press(open(3), 'm', 'm')).toEqual(open(3));
   });
 

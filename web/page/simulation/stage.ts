@@ -120,6 +120,7 @@ export class Stage {
     this.#picture = new Picture(run);
     // In an incident, finding the slow node is the exercise.
     this.#picture.marksSlowNodes = !document.body.classList.contains('incident');
+    this.#picture.showsChosenTraffic = true;
     this.#message = undefined;
     this.#arrows = [];
     this.#slider.max = String(run.finalRound);
@@ -236,9 +237,8 @@ export class Stage {
       context.scale(CHART_SCALE, CHART_SCALE);
       picture.paintChart(context, width / CHART_SCALE, height / CHART_SCALE, position, { hasKey: false });
     });
-    const { flights } = recording.frames[round]!.motion!;
     const curves = (): Line[] => (recording.view === 'calls' ? [] : linesOf(run, round));
-    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), flights, curves);
+    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), picture.messagesAt(position), curves);
     setText(this.#conditions, describeConditions(recording.scenario, inEffect).join('\n'));
     setText(this.#toggle, playing ? 'Pause' : 'Play');
     setText(this.#caption, this.#captionOf(run, recording));

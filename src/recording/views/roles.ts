@@ -1,0 +1,63 @@
+/** The one table that gives every role its color and shape. Front ends only choose shades for their background. */
+
+/** What a node, a message or a curve means. A number is a group of values. */
+export type Role = keyof typeof MARKERS | number;
+
+export type Hue = 'orange' | 'blue' | 'red' | 'pink' | 'green' | 'violet' | 'gray' | 'ink';
+export type Shape = 'ring' | 'disc' | 'square' | 'diamond' | 'triangle' | 'cross';
+
+export interface Marker {
+  readonly hue: Hue;
+  readonly shape: Shape;
+  /** Replaces the shape in plain text, in the grid of a large cluster, and where Unicode is not available. */
+  readonly ascii: string;
+}
+
+const MARKERS = {
+  empty: { hue: 'gray', shape: 'ring', ascii: '.' },
+  down: { hue: 'red', shape: 'cross', ascii: 'x' },
+
+  picked: { hue: 'green', shape: 'disc', ascii: '#' },
+  neglected: { hue: 'violet', shape: 'square', ascii: '-' },
+  favored: { hue: 'red', shape: 'diamond', ascii: '+' },
+
+  hot: { hue: 'orange', shape: 'disc', ascii: '#' },
+  cooled: { hue: 'blue', shape: 'square', ascii: 'o' },
+  reached: { hue: 'ink', shape: 'disc', ascii: '*' },
+
+  suspect: { hue: 'pink', shape: 'triangle', ascii: '?' },
+  /** The node has declared the subject dead. */
+  aware: { hue: 'violet', shape: 'square', ascii: 'D' },
+  /** The node is up, but a peer has declared it dead. */
+  dead: { hue: 'red', shape: 'diamond', ascii: '!' },
+
+  right: { hue: 'green', shape: 'disc', ascii: '#' },
+  wrong: { hue: 'red', shape: 'square', ascii: '!' },
+  counted: { hue: 'orange', shape: 'disc', ascii: '*' },
+
+  // These are for messages only.
+  message: { hue: 'gray', shape: 'disc', ascii: '.' },
+  probe: { hue: 'ink', shape: 'ring', ascii: '.' },
+  indirect: { hue: 'blue', shape: 'ring', ascii: '.' },
+  refutation: { hue: 'green', shape: 'disc', ascii: '.' },
+  sync: { hue: 'green', shape: 'square', ascii: '.' },
+} as const satisfies Record<string, Marker>;
+
+/** The second value is often the corrupt or conflicting one, so it must not be green. */
+const VALUE_MARKERS: readonly Marker[] = [
+  { hue: 'orange', shape: 'disc', ascii: 'a' },
+  { hue: 'violet', shape: 'square', ascii: 'b' },
+  { hue: 'green', shape: 'diamond', ascii: 'c' },
+  { hue: 'pink', shape: 'triangle', ascii: 'd' },
+  { hue: 'ink', shape: 'disc', ascii: 'e' },
+  { hue: 'green', shape: 'square', ascii: 'f' },
+  { hue: 'orange', shape: 'diamond', ascii: 'g' },
+  { hue: 'gray', shape: 'triangle', ascii: '+' },
+];
+
+/** This many values differ in shape. Further ones repeat a shape in another color. */
+export const DISTINCT_VALUE_SHAPES = 4;
+
+export function markerOf(role: Role): Marker {
+  return typeof role === 'number' ? VALUE_MARKERS[role]! : MARKERS[role];
+}

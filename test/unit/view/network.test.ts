@@ -1,0 +1,185 @@
+import { eastAsianWidth } from 'get-east-asian-width';
+import { describe, expect, test, vi } from 'vitest';
+import type { Recording } from '../../../src/recording/recording.ts';
+import { wantsMotion } from '../../../src/terminal/colour.ts';
+import { textOf, widthOf } from '../../../src/terminal/line.ts';
+import { ScreenModel } from '../../../src/terminal/screen-model.ts';
+import { drawFrame } from '../../../src/view/frame.ts';
+import { animate, paceOf, playThrough } from '../../../src/view/network/pace.ts';
+import { playFilm } from '../../../src/view/player.ts';
+import type { FrameOptions } from '../../../src/view/scene.ts';
+import { advance, openViewer } from '../../../src/view/viewer.ts';
+import { halves, runOf } from '../recording/step-runs.ts';
+import { FakeWorld } from './fakes.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const runs = await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map((step) => runOf(step)));
+const [picks, push, , decay, crash, , partition] = runs as [Recording, ...Recording[]] &
+  Record<1 | 3 | 4 | 6, Recording>;
+const SIZES = ['81x10', '80x24', '160x45'];
+const NODE = /[◌◉∎❖◭✘]/g;
+
+function draw(recording: Recording, position: number, size: string, options: Partial<FrameOptions> = {}): string[] {
+  const [columns, rows] = size.split('x').map(Number) as [number, number];
+  const lines = drawFrame(recording, position, { columns, rows }, { unicode: true, keys: ['q quit'], ...options });
+  expect(lines.length).toBeLessThan(rows);
+  expect(Math.max(0, ...lines.map(widthOf))).toBeLessThanOrEqual(columns);
+  return lines.map((line) => textOf(line).trimEnd());
+}
+
+/** The rows between the header and the words, without the panel beside a ring. */
+function networkIn(rows: string[], size: string): string {
+  const width = { '80x24': 49, '160x45': 86 }[size];
+  const legend = rows.findIndex((row) => /: \d/.test(row));
+  return (width === undefined ? rows.slice(1, legend) : rows.slice(1, -2).map((row) => row.slice(0, width))).join('\n');
+}
+
+describe.each(SIZES)('at %s', (size) => {
+  test.each(runs.slice(1))('every node of $title is drawn, in flight and at the end', (recording) => {
+    for (const position of [0, 4.5, 6, 8.7, Infinity]) {
+      expect(networkIn(draw(recording, position, size), size).match(NODE), `at ${position}`).toHaveLength(40);
+    }
+  });
+
+  test('a message moves, and its receiver changes only when it arrives', () => {
+    const [early, late, arrived] = [0.2, 0.7, 1].map((position) => networkIn(draw(push, position, size), size));
+    expect(early).not.toBe(late);
+    expect([early, late, arrived].map((picture) => picture!.match(/◉/g)!.length)).toEqual([1, 1, 2]);
+    for (const picture of [early, late, arrived]) expect(picture!.match(/[▸◂▾▴]/g)).toHaveLength(1);
+  });
+
+  test('messages end in crosses on the line of a partition', () => {
+    const rows = networkIn(draw(partition, 6, size), size).split('\n');
+    const columnsOf = (symbol: string) =>
+      rows.flatMap((row) => [...row.matchAll(RegExp(symbol, 'g'))].map(({ index }) => index));
+    expect(columnsOf('✕').length).toBeGreaterThan(1);
+    expect(new Set([...columnsOf('✕'), ...columnsOf('╏')]).size).toBe(1);
+  });
+
+  test('without Unicode, messages and nodes are ASCII', () => {
+    for (const recording of runs) {
+      for (const position of [4.6, 6, Infinity]) {
+        expect(draw(recording, position, size, { unicode: false }).join('')).toMatch(/^[\x20-\x7e]*$/);
+      }
+    }
+    expect(networkIn(draw(push, 1, size, { unicode: false }), size)).toMatch(/^[^?]*[<>v^][^?]*$/);
+  });
+
+  test('the timeline is one key away, and the picks of step 01 end as bars', () => {
+    expect(draw(decay, 6, size, { timeline: true }).join('\n')).toMatch(/nodes by round[^]*\n +6 [#o@.]{40}/);
+    expect(draw(picks, Infinity, size).join('\n')).toContain('fair share');
+  });
+});
+
+test('no character of the network has an ambiguous width', () => {
+  const text = runs
+    .slice(1)
+    .flatMap((recording) => [5.5, 6, 20, Infinity].flatMap((at) => draw(recording, at, '80x24')));
+  const wide = [...new Set(text.join(''))].filter(
+    (each) => eastAsianWidth(each.codePointAt(0)!, { ambiguousAsWide: true }) > 1,
+  );
+  expect(wide).toEqual([]);
+});
+
+test('a large window has the timeline and the chart beside the ring', () => {
+  expect(draw(decay, 6, '160x45').join('\n')).toMatch(/nodes by round[^]*theory/);
+});
+
+test('nodes that do not fit are drawn as a grid', async () => {
+  const large = await runOf(2, { nodes: 100 });
+  expect(draw(large, 4.5, '81x10').join('')).not.toMatch(NODE);
+  expect(draw(large, 4.5, '160x45').join('')).toMatch(NODE);
+});
+
+test('it fits every window, with any selection', async () => {
+  const odd = [
+    await runOf(2, { nodes: 2 }),
+    await runOf(3, { nodes: 21, loss: 0.3, latency: [10, 2500], duplicate: 0.2 }),
+    await runOf(5, { faults: [{ type: 'link', from: [3], to: 'all', loss: 1, at: 2 }] }),
+    await runOf(4, { faults: [halves(1)] }),
+  ];
+  const all = [...runs, ...odd];
+  let turn = 0;
+  for (let columns = 1; columns <= 200; columns += 7) {
+    for (let rows = 1; rows <= 50; rows += rows < 20 ? 1 : 6) {
+      turn++;
+      const options = [{}, { mark: 1 }, { overview: true, brief: true }, { unicode: false }, { timeline: true }][
+        turn % 5
+      ];
+      draw(all[turn % all.length]!, [3.4, 6, Infinity, 0, 8.9, 1, Infinity][turn % 7]!, `${columns}x${rows}`, options);
+    }
+  }
+});
+
+test.each([
+  ['push', push, 4.6, '81x10'],
+  ['push', push, Infinity, '80x24'],
+  ['crash', crash, 5, '80x24'],
+] as const)('%s looks as reviewed (%#)', async (name, recording, position, size) => {
+  await expect(`${draw(recording, position, size).join('\n')}\n`).toMatchFileSnapshot(
+    `golden/network-${name}-${size}.txt`,
+  );
+});
+
+describe('playing', () => {
+  function playAll(world: FakeWorld): void {
+    while (world.waiting.length > 0) world.pass();
+  }
+
+  test.each([true, false])('takes the given time, and then stops (motion: %s)', (hasMotion) => {
+    const world = new FakeWorld();
+    const positions: number[] = [];
+    playThrough(crash, { clock: world.io, milliseconds: 4400, hasMotion }, (position) => positions.push(position));
+    playAll(world);
+    expect([world.time, positions.at(-1), positions.length]).toEqual([4400, 20, hasMotion ? 110 : 20]);
+    expect(positions.every(Number.isInteger)).toBe(!hasMotion);
+  });
+
+  test('gives the failed probe the time of many quiet rounds', () => {
+    const positionAt = paceOf(crash);
+    const rounds = Array.from({ length: 1000 }, (_, i) => Math.ceil(positionAt(i / 1000)));
+    const shareOf = (round: number) => rounds.filter((each) => each === round).length;
+    expect(shareOf(5)).toBeGreaterThan(10 * shareOf(15));
+  });
+
+  test('skips frames on a slow terminal, and leaves half of the time for keys', () => {
+    const world = new FakeWorld();
+    let frames = 0;
+    animate(world.io, 1000, () => {
+      frames++;
+      world.time += 100;
+    });
+    playAll(world);
+    expect(frames).toBe(6);
+  });
+
+  test('a key in mid-flight acts on the round that is on the screen', () => {
+    const moving = advance(advance(openViewer(push, { canRerun: true, mark: 3 }), { type: 'tick' }), {
+      type: 'moved',
+      phase: 0.4,
+    });
+    const press = (key: string) => advance(moving, { type: 'key', key });
+    expect(press('space')).toMatchObject({ position: 2, phase: 0, playing: false });
+    expect(press('left')).toMatchObject({ position: 1, phase: 0 });
+    expect(press('tab')).toMatchObject({ position: 1, phase: 0.4, playing: true });
+    expect(press('k').wanted!.scenario.faults).toEqual([{ type: 'crash', node: 3, at: 3 }]);
+  });
+
+  test.each([
+    [{}, 40],
+    [{ RUMOR_MOTION: 'off' }, 1000],
+  ])('with %o, the viewer draws every %i ms, and has no timer while paused', async (env, interval) => {
+    const world = new FakeWorld();
+    world.env = { ...world.env, ...env };
+    const playing = playFilm(push, world.io, { keys: true });
+    expect([world.pass(), wantsMotion(world.env)]).toEqual([interval, interval < 1000]);
+    world.stdin.write(' ');
+    await vi.waitFor(() => expect(world.waiting).toEqual([]));
+    const screen = new ScreenModel(80, 24);
+    screen.feed(world.stdout.text);
+    expect(screen.rows()[0]).toContain('round  1/13  PAUSED');
+    world.stdin.write('q');
+    await playing;
+  });
+});
