@@ -126,7 +126,7 @@ describe.skipIf(SKIP)('a run that an address names', () => {
   test('goes on and back by rounds with the keyboard, on the slider too', async () => {
     await sim.getByRole('button', { name: '+1: next round' }).focus();
     for (let i = 0; i < 5; i++) await page.keyboard.press('Enter');
-    expect(await sim.locator('.unseen').textContent()).toMatch(/^Round 5: \d+ susceptible, \d+ infective, \d+ removed\.$/);
+    expect(await sim.locator('.unseen').textContent()).toMatch(/^Round 5: \d+ not reached, \d+ hot, \d+ cooled\.$/);
     await sim.getByRole('button', { name: '−1: previous round' }).focus();
     await page.keyboard.press('Space');
     expect(await ask((one) => one.position)).toBe(4);
@@ -198,8 +198,8 @@ describe.skipIf(SKIP)('a run that an address names', () => {
     const counts = (text: string): string[] => text.replace(/^.*?:/, '').match(/\d+/g)!;
     expect(counts(status!)).toEqual(legend!.match(/\d+/g));
     const labels = await ask((one) => [...one.shadowRoot!.querySelectorAll('canvas')].map((canvas) => canvas.getAttribute('aria-label')!));
-    expect(labels[0]).toContain(`${counts(status!)[0]} susceptible`);
-    expect(labels[1]).toMatch(/^Chart up to round \d+: reached \d+%, infective \d+%$/);
+    expect(labels[0]).toContain(`${counts(status!)[0]} not reached`);
+    expect(labels[1]).toMatch(/^Chart up to round \d+: reached \d+%, hot \d+%$/);
     expect(await sim.getByRole('slider', { name: 'Round' }).getAttribute('aria-valuetext')).toMatch(/^round \d+ of 30$/);
   });
 
