@@ -161,7 +161,8 @@ class ExperimentRun {
       return [
         textBlock(story.map((text) => line(text))),
         resultBlock(conclusion),
-        textBlock([line(`  ${conclusion.verdict}`, 'good')]),
+        { priority: 'normal', lines: [[]] },
+        textBlock([line(`  ${conclusion.verdict}`, 'bold')]),
         textBlock([line(`  ${conclusion.explanation}`)]),
         ...(viewport.compact ? [] : runBlocks(state, viewport, 'low')),
       ];
