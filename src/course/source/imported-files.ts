@@ -4,7 +4,7 @@ import { slashed } from '../../platform/fs/slashed.ts';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { importCandidates } from './import-candidates.ts';
 import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
-import { findImports } from './imports.ts';
+import { findImports, type Import } from './imports.ts';
 
 /** Files in `steps/` that ship with the workshop. */
 export const PROVIDED_FILES = /^((README|hints)\.md|tsconfig\.json|console\.d\.ts)$/;
@@ -19,6 +19,14 @@ export interface ImportGraph {
   readonly isComplete: boolean;
 }
 
+const scanned = new Map<string, { readonly text: string; readonly imports: readonly Import[] }>();
+
+/** The steps share most of their files, so each version of a file is scanned once. */
+function importsIn(name: string, text: string): readonly Import[] {
+  if (scanned.get(name)?.text !== text) scanned.set(name, { text, imports: findImports(text) });
+  return scanned.get(name)!.imports;
+}
+
 /** Follows relative imports to the files that `isFollowed` accepts. Imports of types load nothing. */
 export function importGraph(
   entries: readonly string[],
@@ -28,7 +36,7 @@ export function importGraph(
   const files = new Map(entries.map((name) => [name, read(name)]));
   let isComplete = true;
   for (const [importer, text] of files) {
-    for (const { specifier, isTypeOnly } of findImports(text ?? '')) {
+    for (const { specifier, isTypeOnly } of importsIn(importer, text ?? '')) {
       if (specifier === undefined || /^(\/|file:)/.test(specifier)) isComplete = false;
       if (isTypeOnly || !specifier?.startsWith('.')) continue;
       // A query such as `?raw` is for Vite. The leading slashes of a Windows network path must stay.

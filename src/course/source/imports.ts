@@ -78,7 +78,7 @@ export function replaceImports(source: string, replacement: (text: string, found
 function asJavaScript(source: string): string {
   return source
     .replace(/^\uFEFF/, ' ')
-    .replace(/(?<=[\w)\]])!(?=\s*\/)/g, ' ')
+    .replace(/!(?<=[\w)\]]!)(?=\s*\/)/g, ' ')
     .replace(/(\bexport\s+)type(?=\s*[{*])/g, '$1    ')
     .replace(/\brequire\(/g, 'import (')
     .replace(/\bimport\.meta\.glob\b/g, 'import(glob)    ');
@@ -102,7 +102,9 @@ function describe({ n, d, s, e, ss, se }: ImportSpecifier, source: string, offse
     specifier: n,
     kind: isCall ? 'call' : keyword,
     isTypeOnly,
-    bindings: bindingsIn(isTypeOnly ? clause.replace('type', '') : clause, isTypeOnly),
+    get bindings() {
+      return bindingsIn(isTypeOnly ? clause.replace('type', '') : clause, isTypeOnly);
+    },
     get line() {
       return source.slice(0, offset + ss).split('\n').length;
     },

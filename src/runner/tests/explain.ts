@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { readSource } from '../../course/source/imported-files.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
 import { brief } from '../../platform/text/brief.ts';
 import type { Ending } from './guarded-worker.ts';
 import type { EarlyFailure } from './heartbeat.ts';
@@ -54,7 +54,7 @@ export function doesNotParse({ message = '' }: VitestError, root: string): Troub
   if (what === undefined) return undefined;
   const place = { file: file!.replaceAll('\\', '/'), line: Number(line) };
   if (what.includes('diff marker')) return { message: `${place.file} ${CONFLICT}.`, place, diagnosis: { kind: 'merge-conflict', ...place } };
-  const text = readSource(resolve(root, place.file))?.split(/\r?\n/)[place.line - 1];
+  const text = readIfThere(resolve(root, place.file))?.split(/\r?\n/)[place.line - 1];
   return { message: `Syntax error: ${what}`, place, excerpt: text === undefined ? undefined : { text, column: Number(column) - 1 } };
 }
 
