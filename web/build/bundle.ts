@@ -15,6 +15,7 @@ const ADAPTERS: Readonly<Record<string, string>> = {
   'src/platform/fs/replace-file.ts': 'files.ts',
   'src/course/source/misplaced-files.ts': 'files.ts',
   'src/course/source/read-json.ts': 'files.ts',
+  'es-module-lexer': 'lexer.ts',
   'node:fs': 'files.ts',
   'node:path': 'path.ts',
   'node:url': 'path.ts',
@@ -58,7 +59,7 @@ function browserPlatform(generated: Readonly<Record<string, string>>, adapters: 
   return {
     name: 'browser-platform',
     setup({ onResolve, onLoad }) {
-      onResolve({ filter: /^(node:|generated:|\.)/ }, ({ path, resolveDir }) => {
+      onResolve({ filter: /^(node:|generated:|\.|es-module-lexer$)/ }, ({ path, resolveDir }) => {
         const name = path.startsWith('.') ? slashed(relative(ROOT, join(resolveDir, path))) : path;
         return load(name) && { path: name, namespace: 'browser' };
       });

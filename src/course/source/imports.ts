@@ -1,5 +1,5 @@
 /** The only code that finds imports in source text. It needs no file system, so the browser edition uses it too. */
-import { parse, type ImportSpecifier } from 'es-module-lexer/js';
+import { initSync, parse, type ImportSpecifier } from 'es-module-lexer';
 import { blankComments } from '../content/without-comments.ts';
 
 export interface Import {
@@ -30,20 +30,22 @@ export interface Binding {
 /** From a keyword to the end of the next string, with the closing parenthesis of a call. */
 const STATEMENT = /(?<![\w$.])(?:import|export)\b(?=([^'"`;]{0,2000}(['"`])[^'"`\n]*\2(?:\s*[),])?))/g;
 
+/** Every import contains this. A line with a static import ends it, but a call may go on. */
+const CANDIDATE = /\b(?:import|from)\s*['"].*|\b(?:import\s*(?:[(/]|\.meta\.glob)|from\s*\/|require\()[^]*/g;
+
 export function findImports(source: string): Import[] {
-  const code = asJavaScript(source);
-  try {
-    return lex(code, source, 0);
-  } catch {
-    // The lexer rejects a whole file for one unclosed bracket or string, so give it each statement separately.
-    return [...blankComments(code).matchAll(STATEMENT)].flatMap(({ 1: statement = '', 0: keyword, index }) => {
-      try {
-        return lex(keyword + statement.replace(/,$/, ')'), source, index).filter(({ start }) => start === index);
-      } catch {
-        return [];
-      }
-    });
-  }
+  // Most files have imports only at the top, and `list` scans a hundred of them.
+  const last = [...source.matchAll(CANDIDATE)].at(-1);
+  const head = source.slice(0, last === undefined ? 0 : last.index + last[0].length);
+  return lex(asJavaScript(head), source) ?? lex(asJavaScript(source), source) ?? lexEachStatement(source);
+}
+
+/** The lexer rejects a whole file for one unclosed bracket or string, but can still read its statements one by one. */
+function lexEachStatement(source: string): Import[] {
+  const statements = [...blankComments(asJavaScript(source)).matchAll(STATEMENT)];
+  return statements.flatMap(({ 0: keyword, 1: rest = '', index }) => {
+    return lex(keyword + rest.replace(/,$/, ')'), source, index)?.filter(({ start }) => start === index) ?? [];
+  });
 }
 
 /** The specifiers of all imports that have a literal one, including imports of types. */
@@ -55,6 +57,7 @@ export function importedPaths(source: string): string[] {
 export function exportedNames(source: string): string[] | undefined {
   if (findImports(source).some(({ kind, bindings }) => kind === 'export' && bindings[0]?.local === '*'))
     return undefined;
+  initSync();
   try {
     return parse(asJavaScript(source))[1].map(({ n }) => n);
   } catch {
@@ -84,11 +87,15 @@ function asJavaScript(source: string): string {
     .replace(/\bimport\.meta\.glob\b/g, 'import(glob)    ');
 }
 
-function lex(code: string, source: string, offset: number): Import[] {
+/** `code` corresponds to the part of `source` at `offset`. Undefined if it does not parse. */
+function lex(code: string, source: string, offset = 0): Import[] | undefined {
   const IMPORT_META = -2;
-  return parse(code)[0]
-    .filter(({ d }) => d !== IMPORT_META)
-    .map((found) => describe(found, source, offset));
+  initSync();
+  try {
+    return parse(code)[0].flatMap((found) => (found.d === IMPORT_META ? [] : describe(found, source, offset)));
+  } catch {
+    return undefined;
+  }
 }
 
 function describe({ n, d, s, e, ss, se }: ImportSpecifier, source: string, offset: number): Import {
