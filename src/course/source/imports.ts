@@ -28,7 +28,8 @@ export interface Binding {
 }
 
 /** From a keyword to the end of the next string, with the closing parenthesis of a call. */
-const STATEMENT = /(?<![\w$.])(?:import|export)\b(?=([^'"`;]{0,2000}(['"`])[^'"`\n]*\2(?:\s*[),])?))/g;
+const STATEMENT =
+  /(?<![\w$.])(?:import|export)\b(?=((?:(?!\b(?:im|ex)port\b)[^'"`;]){0,2000}(['"`])[^'"`\n]*\2(?:\s*[),])?))/g;
 
 /** Every import contains this. A line with a static import ends it, but a call may go on. */
 const CANDIDATE = /\b(?:import|from)\s*['"].*|\b(?:import\s*(?:[(/]|\.meta\.glob)|from\s*\/|require\()[^]*/g;
