@@ -114,6 +114,11 @@ export function opinionOf({ subjects }: Recording, frame: Frame, node: NodeId): 
   return frame.opinions[subjects.indexOf(node)] ?? { suspect: 0, dead: 0 };
 }
 
+/** With this many false positives, they are the story of a run, whatever fault it began with. */
+export function hasManyFalseDeaths({ scenario }: Recording, { falselyDead }: Frame): boolean {
+  return falselyDead > Math.max(1, scenario.nodes / 4);
+}
+
 /** The node whose fault the run is about. One that is down comes first. */
 export function faultyNodeOf({ followed, paused }: Recording, frame: Frame): NodeId | undefined {
   return followed.find((node) => isDown(frame, node)) ?? paused?.[0] ?? followed[0];

@@ -26,18 +26,18 @@ test.runIf(HAS_TERMINAL)('the picture is of the saved code, whatever came before
       .match(/^round \d+/gm)!
       .at(-1)!
       .slice(6);
-    await watch.shows(new RegExp(`all \\d+ pass[^]*round +${rounds}/${rounds}[^]*all reached`));
+    await watch.shows(new RegExp(`all \\d+ pass[^]*who told whom[^]*all reached in round ${rounds}\\b`));
     return rounds;
   };
   const first = await finalRound();
 
   save(PUSH, `${push}\nwhile (true);`);
-  expect(await watch.shows('infinite loop')).not.toMatch(/round +\d+\//);
+  expect(await watch.shows('infinite loop')).not.toMatch(/round +\d/);
   save(PUSH, push);
   expect(await finalRound()).toBe(first);
 
   save(PUSH, `${push}\n(`);
-  expect(await watch.shows('Syntax error')).not.toMatch(/round +\d+\//);
+  expect(await watch.shows('Syntax error')).not.toMatch(/round +\d/);
   save(PUSH, `${push}\nwhile (true);`);
   await watch.shows('testing');
   save(PUSH, push);

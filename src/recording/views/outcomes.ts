@@ -1,6 +1,6 @@
 /** The pictures that finished runs rest on. */
 import type { NodeId } from '../../gossip/types.ts';
-import { isDown, latestPartitionSide, partitionSide } from '../reading.ts';
+import { hasManyFalseDeaths, isDown, latestPartitionSide, partitionSide } from '../reading.ts';
 import { BELIEF_CODES, WATCHED_KEY, type Recording } from '../recording.ts';
 import { MEMBERSHIP_NEWS } from './membership-messages.ts';
 import { crosses, isSync } from './messages.ts';
@@ -18,7 +18,7 @@ export function valueTree({ recording }: Context, roleOf: (value: number) => Rol
 
 export function membershipOutcome({ recording, frame, subject }: Context): Outcome | undefined {
   const crossing = firstCrossing(recording);
-  if (crossing !== undefined || subject === undefined) return crossing;
+  if (crossing !== undefined || subject === undefined || hasManyFalseDeaths(recording, frame)) return crossing;
   if (!isDown(frame, subject) && recording.refutations.some(({ node }) => node === subject)) {
     const title = `${subject}'s first refutation spreads`;
     return { kind: 'tree', title, links: firstRefutation(recording, subject) };

@@ -109,6 +109,10 @@ describe('the outcome', () => {
     expect(told.size).toBeGreaterThan(35);
   });
 
+  test('is not about a crash if most live nodes were declared dead too', async () => {
+    expect(outcomeOf(await runOf(5, { latency: 600 }))).toBeUndefined();
+  });
+
   test('of a partition is the first syncs across it, if there were any', async () => {
     expect(outcomeOf(partition)).toMatchObject({ kind: 'crossing', title: expect.stringContaining('round 20') });
     expect(outcomeOf(await runOf(6, { rounds: 25, faults: [halves(5, 20)] }))).toBeUndefined();

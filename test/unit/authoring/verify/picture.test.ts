@@ -8,7 +8,7 @@ import { ROOT } from '../../support/cli.ts';
 import { treeWith } from './copied-tree.ts';
 
 test('a picture that the program does not draw any more is found, and --update mends it', async () => {
-  const root = treeWith([PICTURE, '33 of 40', '34 of 40']);
+  const root = treeWith([PICTURE, '38 of 40', '39 of 40']);
   expect((await checkPicture(root, false)).map(tellFinding)).toEqual([
     `${PICTURE}: is out of date; run with --update and review the new image`,
   ]);
@@ -16,10 +16,10 @@ test('a picture that the program does not draw any more is found, and --update m
   expect(readFileSync(join(root, PICTURE), 'utf8')).toBe(readFileSync(join(ROOT, PICTURE), 'utf8'));
 });
 
-test('every piece of text is told where it starts and how wide it is, and dots become squares', () => {
+test('every piece of text is told where it starts and how wide it is, and Braille becomes a path of dots', () => {
   const svg = toSvg([[{ text: ' a  b<c', style: 'dim' }, { text: '⡀⣿', style: 'infective' }]], 20, 'a & b');
   expect(svg).toContain('<title>a &#38; b</title>');
   expect(svg).toContain('<text class="dim" x="22" y="27" textLength="8">a</text>');
   expect(svg).toContain('<text class="dim" x="46" y="27" textLength="24">b&#60;c</text>');
-  expect(svg).toContain('<path class="infective" d="M70 27.5h4v4.5h-4zM78 14h8v18h-8z"/>');
+  expect(svg).toMatch(/<path class="infective" transform=".*" d="M14 3h0m2 -3h0(m-?\d -?\dh0){7}"\/>/);
 });
