@@ -103,9 +103,11 @@ export function gridPlan({ film }: Scene, columns: number, rows: number): GridPl
 
 /** The raster below its heading, in at most so many rows; nothing where there is no room. */
 export function rasterBlock({ film, frame, settled: position, focus, isNetwork, order, way, options }: Scene, columns: number, rows: number): { lines: Line[]; columns: number } {
-  const plan = planRaster(film, order, columns, rows - 1);
+  const { subject } = contextOf(film, frame, focus);
+  // Beliefs about the whole cluster do not reach the nodes in any one order.
+  const plan = planRaster(film, film.view === 'beliefs' && subject === undefined ? 'number' : order, columns, rows - 1);
   if (plan === undefined) return { lines: [], columns: 0 };
-  const pointed = { mark: options.mark, way, about: contextOf(film, frame, focus).subject, isSubjectOnly: focus.about !== undefined, hasShapes: isNetwork && options.unicode };
+  const pointed = { mark: options.mark, way, about: subject, isSubjectOnly: focus.about !== undefined, hasShapes: isNetwork && options.unicode };
   const heading = cut(rasterHeading(film, plan, pointed), columns - 1, cutMark(options.unicode));
   // As wide as its heading would be without a node pointed out, so that nothing moves when there is one.
   const words = rasterHeading(film, plan, { ...pointed, mark: undefined });
