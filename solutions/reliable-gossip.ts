@@ -88,6 +88,10 @@ export function createNode(id: number, peers: readonly number[], send: Send, set
     else hot.delete(update);
   }
 
+  function onPush(from: number, { update }: Push): void {
+    send(from, { type: 'feedback', update, wasNew: merge(update) });
+  }
+
   // Feedback carries a copy of the update, so look up the stored one. It may have been replaced in the meantime.
   function onFeedback({ update, wasNew }: Feedback): void {
     const stored = store.get(update.key);
@@ -116,7 +120,7 @@ export function createNode(id: number, peers: readonly number[], send: Send, set
 
   let round = 0;
   // The ping that is waiting for an ack, and the round in which each suspicion was first seen.
-  let ping: Probe | undefined;
+  let unacked: Probe | undefined;
   const since = new WeakMap<Update, number>();
 
   function detect(): void {
@@ -128,17 +132,26 @@ export function createNode(id: number, peers: readonly number[], send: Send, set
 
   // Ping a random peer. After one round without an ack, ask proxies to try. After two, suspect the peer.
   function probe(): void {
-    if (ping?.round === round - 1) {
-      const proxies = pickPeers(livePeers(ping.target));
-      for (const proxy of proxies) send(proxy, ping);
-      return;
+    if (!unacked) {
+      pingRandomPeer();
+    } else if (unacked.round === round - 1) {
+      askProxies(unacked);
+    } else {
+      announce(unacked.target, 'suspect');
+      pingRandomPeer();
     }
-    if (ping) announce(ping.target, 'suspect');
-    ping = undefined;
+  }
+
+  function pingRandomPeer(): void {
+    unacked = undefined;
     for (const target of pickPeers(livePeers(), 1)) {
-      ping = { type: 'ping', origin: id, target, round };
-      send(target, ping);
+      unacked = { type: 'ping', origin: id, target, round };
+      send(target, unacked);
     }
+  }
+
+  function askProxies(ping: Probe): void {
+    for (const proxy of pickPeers(livePeers(ping.target))) send(proxy, ping);
   }
 
   // The target of a ping answers it, and a proxy forwards it.
@@ -151,23 +164,31 @@ export function createNode(id: number, peers: readonly number[], send: Send, set
   // A proxy relays the ack. A late ack from an earlier probe must not complete the current one.
   function onAck(ack: Probe): void {
     if (ack.origin !== id) send(ack.origin, ack);
-    else if (ack.round === ping?.round) ping = undefined;
+    else if (ack.round === unacked?.round) unacked = undefined;
   }
 
   // A suspect that has not refuted in time is declared dead.
   function expireSuspects(): void {
     for (const peer of peers) {
-      const update = store.get(`member/${peer}`);
-      if (update?.value !== 'suspect') continue;
-      if (!since.has(update)) since.set(update, round);
-      const age = round - since.get(update)!;
-      if (age >= suspectRounds) announce(peer, 'dead');
+      if (stateOf(peer) !== 'suspect') continue;
+      if (suspicionAge(peer) >= suspectRounds) {
+        announce(peer, 'dead');
+      }
     }
+  }
+
+  // In rounds, counted from the first call for this suspicion.
+  function suspicionAge(peer: number): number {
+    const suspicion = store.get(`member/${peer}`)!;
+    if (!since.has(suspicion)) since.set(suspicion, round);
+    return round - since.get(suspicion)!;
   }
 
   // A node that hears that it is suspect or dead objects. This is also how it rejoins after a restart.
   function refute(): void {
-    if (stateOf(id) !== 'alive') announce(id, 'alive');
+    if (stateOf(id) !== 'alive') {
+      announce(id, 'alive');
+    }
   }
 
   // A member's state is an ordinary key, so pushes and syncs spread it. Within an incarnation, dead beats suspect,
@@ -196,7 +217,7 @@ export function createNode(id: number, peers: readonly number[], send: Send, set
   function receive(from: number, message: Message): void {
     switch (message.type) {
       case 'push':
-        return send(from, { type: 'feedback', update: message.update, wasNew: merge(message.update) });
+        return onPush(from, message);
       case 'feedback':
         return onFeedback(message);
       case 'sync':
@@ -213,79 +234,103 @@ export function createNode(id: number, peers: readonly number[], send: Send, set
 }
 
 // The driver: one node over UDP on loopback. Its port is its ID. Nothing above this line does any I/O.
+// It starts only when this file is run, so other code can import `createNode`.
 import { randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
+import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
 
 const HOST = '127.0.0.1';
 const ROUND_MS = 500;
 const MAX_STORE_BYTES = 8000;
 
-const ports = process.argv.slice(2).map(Number);
-const self = ports[0] ?? 0;
-const members = ports.length > 1 ? [...new Set(ports)] : [9001, 9002, 9003];
-if (!members.includes(self) || !members.every((port) => Number.isInteger(port) && port > 0 && port < 65536)) {
-  fail('Pass 9001, 9002 or 9003. For other ports, pass the port of this node and then those of all its peers.');
-}
+if (isMainModule()) main(process.argv.slice(2).map(Number));
 
-const socket = createSocket('udp4');
-const others = members.filter((port) => port !== self);
-const node = createNode(self, others, sendDatagram, { fanout: 2, k: 3, suspectRounds: 6, randomInt });
-const printed = new WeakSet<Update>();
-
-socket.on('error', (error) => fail(`Cannot use port ${self} (${error.message}). Is this node already running?`));
-socket.on('message', (bytes, { port }) => {
-  const message = others.includes(port) ? decode(bytes) : undefined;
-  if (message) node.receive(port, message);
-  printChanges();
-});
-socket.bind(self, HOST, () => {
-  console.log(`Node ${self} is up. Type key=value to write, or press Ctrl+C to crash it.`);
-  createInterface({ input: process.stdin }).on('line', write);
-  setInterval(node.sync, 4 * ROUND_MS);
-  setInterval(() => {
-    node.detect();
-    node.push();
-    printChanges();
-  }, ROUND_MS);
-});
-
-function write(line: string): void {
-  const [, key, value] = /^([\w.-]+)\s*=\s*(.+)$/.exec(line.trim()) ?? [];
-  if (!key || !value) return console.log('Type key=value, such as color=red. A key may contain a-z, 0-9, _, . and -.');
-  // A restarted node has forgotten its versions. The clock keeps it from reusing one, which no sync could repair.
-  const version = Math.max(Date.now(), (node.store.get(key)?.version ?? 0) + 1);
-  const update = { key, value, version, writer: self };
-  const bytes = Buffer.byteLength(JSON.stringify([...new Map(node.store).set(key, update).values()]));
-  if (bytes > MAX_STORE_BYTES) return console.log(`Not written: the store must fit in ${MAX_STORE_BYTES} bytes.`);
-  node.merge(update);
-  printChanges();
-}
-
-function printChanges(): void {
-  for (const update of node.store.values()) {
-    if (!printed.has(update)) console.log(`${update.key} is ${update.value}`);
-    printed.add(update);
+function isMainModule(): boolean {
+  try {
+    return createRequire(import.meta.url).resolve(process.argv[1] ?? '') === fileURLToPath(import.meta.url);
+  } catch {
+    return false;
   }
 }
 
-function sendDatagram(port: number, message: Message): void {
-  socket.send(JSON.stringify(message), port, HOST, (error) => {
-    if (error) console.error(`Could not send a ${message.type}: ${error.message}`);
+function main(ports: readonly number[]): void {
+  const self = ports[0] ?? 0;
+  const members = ports.length > 1 ? [...new Set(ports)] : [9001, 9002, 9003];
+  if (!members.includes(self) || !members.every((port) => Number.isInteger(port) && port > 0 && port < 65536)) {
+    fail('Pass 9001, 9002 or 9003. For other ports, pass the port of this node and then those of all its peers.');
+  }
+
+  // A member becomes a peer with its first message, so one that has not started yet is never probed or suspected.
+  const unheard = new Set(members.filter((port) => port !== self));
+  const peers: number[] = [];
+  const node = createNode(self, peers, sendDatagram, { fanout: 2, k: 3, suspectRounds: 6, randomInt });
+  const printed = new WeakSet<Update>();
+  const socket = createSocket('udp4');
+
+  socket.on('error', (error) => fail(`Cannot use port ${self} (${error.message}). Is this node already running?`));
+  socket.on('message', (bytes, { port }) => {
+    const message = members.includes(port) ? decode(bytes, members) : undefined;
+    if (!message) return;
+    if (unheard.delete(port)) peers.push(port);
+    node.receive(port, message);
+    printChanges();
   });
+  socket.bind(self, HOST, () => {
+    console.log(`Node ${self} is up. Type key=value to write, or press Ctrl+C to crash it.`);
+    createInterface({ input: process.stdin }).on('line', write);
+    setInterval(node.sync, 4 * ROUND_MS);
+    setInterval(playRound, ROUND_MS);
+  });
+
+  function playRound(): void {
+    // An empty sync serves as a greeting, because it always gets a reply.
+    for (const port of unheard) sendDatagram(port, { type: 'sync', updates: [] });
+    node.detect();
+    node.push();
+    printChanges();
+  }
+
+  function write(line: string): void {
+    const [, key, value] = /^([\w.-]+)\s*=\s*(.+)$/.exec(line.trim()) ?? [];
+    if (!key || !value) {
+      return console.log('Type key=value, such as color=red. A key may contain a-z, 0-9, _, . and -.');
+    }
+    // A restarted node has forgotten its versions. The clock keeps it from reusing one, which no sync could repair.
+    const version = Math.max(Date.now(), (node.store.get(key)?.version ?? 0) + 1);
+    const update = { key, value, version, writer: self };
+    const bytes = Buffer.byteLength(JSON.stringify([...new Map(node.store).set(key, update).values()]));
+    if (bytes > MAX_STORE_BYTES) return console.log(`Not written: the store must fit in ${MAX_STORE_BYTES} bytes.`);
+    node.merge(update);
+    printChanges();
+  }
+
+  function printChanges(): void {
+    for (const update of node.store.values()) {
+      if (!printed.has(update)) console.log(`${update.key} is ${update.value}`);
+      printed.add(update);
+    }
+  }
+
+  function sendDatagram(port: number, message: Message): void {
+    socket.send(JSON.stringify(message), port, HOST, (error) => {
+      if (error) console.error(`Could not send a ${message.type}: ${error.message}`);
+    });
+  }
 }
 
 // Any program can send to a UDP port, so drop whatever is not one of our messages.
-function decode(bytes: Buffer): Message | undefined {
+function decode(bytes: Buffer, members: readonly number[]): Message | undefined {
   try {
     const message = JSON.parse(bytes.toString()) as Message;
-    return isValid(message) ? message : undefined;
+    return isValid(message, members) ? message : undefined;
   } catch {
     return undefined;
   }
 }
 
-function isValid(message: Message): boolean {
+function isValid(message: Message, members: readonly number[]): boolean {
   if (message.type === 'push' || message.type === 'feedback') return isUpdate(message.update);
   if (message.type === 'sync' || message.type === 'sync-reply') return message.updates.every(isUpdate);
   return 'origin' in message && members.includes(message.origin) && members.includes(message.target);

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
@@ -15,7 +15,11 @@ copyFileSync(join(ROOT, RELIABLE.file), copy);
 afterAll(() => rmSync(folder, { recursive: true }));
 
 function start(...args: (number | string)[]) {
-  const child = spawn(process.execPath, ['--import', 'tsx', copy, ...args.map(String)], { cwd: ROOT });
+  return run(copy, args);
+}
+
+function run(file: string, args: readonly (number | string)[]) {
+  const child = spawn(process.execPath, ['--import', 'tsx', file, ...args.map(String)], { cwd: ROOT });
   const closed = once(child, 'close');
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (bytes) => (output += String(bytes)));
@@ -59,6 +63,28 @@ test('three processes spread a write, detect a crash, and repair the restarted n
   await restarted.prints('size is 1');
   await first.prints('color is blue');
   await second.prints(`member/${c} is alive`);
+}, 120_000);
+
+test('a member that has not started is greeted every round, and probed only once it has answered', async () => {
+  const late = await bind();
+  onTestFinished(() => void late.close());
+  const received: string[] = [];
+  late.on('message', (bytes) => received.push((JSON.parse(String(bytes)) as { type: string }).type));
+  const [port] = await freePorts(1);
+  const node = start(port!, late.address().port);
+  // A probe would have turned into a suspicion after three rounds.
+  await expect.poll(() => received.length, { timeout: 60_000 }).toBeGreaterThan(4);
+  expect([...new Set(received)]).toEqual(['sync']);
+  expect(node.output()).not.toContain('member/');
+  late.send(JSON.stringify({ type: 'sync-reply', updates: [] }), port, HOST);
+  await node.prints(`member/${late.address().port} is suspect`);
+}, 120_000);
+
+test('importing the file does not start its driver', async () => {
+  const importer = join(folder, 'importer.ts');
+  writeFileSync(importer, "import { createNode } from './gossip.ts';\nconsole.log(typeof createNode);\n");
+  const program = run(importer, []);
+  expect([await program.closed, program.output()]).toEqual([[0, null], 'function\n']);
 }, 120_000);
 
 test('stray datagrams and bad lines change nothing, and a taken or invalid port gets one message', async () => {

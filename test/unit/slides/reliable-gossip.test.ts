@@ -1,9 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { simulatedReliableNode } from '../../../slides/model/standalone.ts';
-import type * as Reliable from '../../../solutions/reliable-gossip.ts';
+import * as reliable from '../../../solutions/reliable-gossip.ts';
 import { readSettings, scenarioOf } from '../../../src/canvas/model/settings.ts';
 import { withoutDriver } from '../../../src/classroom/deck/protocol-listing.ts';
 import { isForStudents } from '../../../src/classroom/publish/edition-files.ts';
@@ -16,11 +13,8 @@ import { simulate } from '../../../src/sim/simulate.ts';
 const SOURCE = readText(ROOT, RELIABLE.file);
 const SEEDS = Array.from({ length: 20 }, (_, index) => index + 1);
 
-// Importing the whole file would open a socket.
-const folder = mkdtempSync(join(tmpdir(), 'rumor-reliable-'));
-writeFileSync(join(folder, 'protocol.ts'), withoutDriver(SOURCE));
-const reliable = (await import(join(folder, 'protocol.ts'))) as typeof Reliable;
-rmSync(folder, { recursive: true });
+// Every run has a fixed number of rounds, and a busy machine could stretch them past any time limit.
+vi.setConfig({ testTimeout: 0 });
 
 function run(additions: string[], attributes: Record<string, string | number>, faults: Fault[] = []) {
   const all: typeof attributes = { nodes: 24, rounds: 70, fanout: 3, k: 3, 'repair-every': 5, ...attributes };
@@ -47,7 +41,6 @@ test.each([
       detected: runs.filter((live) => live.every((node) => deadAt(node) === '7')).length,
     }).toEqual(expected);
   },
-  60_000,
 );
 
 test('proxies keep one broken link from causing a suspicion', () => {
