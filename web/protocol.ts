@@ -102,6 +102,13 @@ export interface Exploration {
   readonly printed?: string | undefined;
 }
 
+/** A search, repeated to record the events of its counterexample. Without one, there are no histories. */
+export interface HuntInspection {
+  readonly histories: readonly NodeHistory[];
+  readonly expected: string | undefined;
+  readonly exploration: Exploration;
+}
+
 export interface SymbolInfo {
   readonly signature: string;
   readonly documentation: string;
@@ -117,7 +124,7 @@ export interface RunnerApi {
   /** These three repeat a run, a failing test or a search, and record events with the lines that ran. */
   inspect: (files: Files, args: string, view: ViewName, inspection: Inspection) => Promise<NodeHistory>;
   inspectTest: (files: Files, step: number, inspect: string) => Promise<readonly NodeHistory[]>;
-  inspectHunt: (files: Files, command: string) => Promise<readonly NodeHistory[]>;
+  inspectHunt: (files: Files, command: string) => Promise<HuntInspection>;
   /** Runs a `lab`, `hunt` or `scorecard` command, and reports each intermediate `Exploration` as progress. */
   explore: (files: Files, command: string) => Promise<Exploration>;
 }

@@ -63,6 +63,31 @@ test('a counterexample has events too', async () => {
   await page.click('#lab-results >> text=Show events');
   await expectText(page, CURRENT, 'feedback from');
   await expect.poll(markedLines).toContain('feedback.news');
+  await expectText(page, '#failure-events .expected:visible', 'Expected');
+});
+
+test('fixing a counterexample shows the pass', async () => {
+  await replaceCode(page, SOLUTION);
+  await expectText(page, '#tests:visible', 'Step 4 is done');
+  await page.waitForSelector('#simulation .author.learner');
+  expect(await page.isVisible('#events-tab')).toBe(false);
+});
+
+test('if a test still fails, fixing a counterexample shows the new search result', async () => {
+  await replaceCode(page, NO_RESET);
+  await page.waitForSelector('.failure');
+  await page.click('[data-panel=lab]');
+  await page.fill('#lab-command', 'hunt 4 --states 300');
+  await page.keyboard.press('Enter');
+  await page.click('#lab-results >> text=Show events');
+  await expectText(page, CURRENT, 'feedback from');
+  // The search has at most four nodes.
+  await replaceCode(page, SOLUTION.replace('rumor.unnecessary = 0;', 'if (this.setup.members.length < 5) $&'));
+  await expectText(page, '#lab-results:visible', 'No bug found');
+  await page.waitForSelector('#events-tab', { state: 'hidden' });
+  await replaceCode(page, NO_RESET);
+  await page.click('[data-panel=tests]');
+  await page.waitForSelector('.failure');
 });
 
 test('the inspector leaves the network and a whole gap in view, and follows a message', async () => {

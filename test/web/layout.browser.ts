@@ -1,6 +1,7 @@
-import { afterAll, expect, inject, test } from 'vitest';
+import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
 import { solutionOf } from '../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
+import { mistakesOf } from '../../src/course/content/variants.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { articlesIn } from '../../web/build/content.ts';
 import { expectText } from './expect-text.ts';
@@ -39,7 +40,22 @@ function layoutFaults(): string[] {
   const panel = document.getElementById('simulation')!.getBoundingClientRect();
   const visible = Math.min(network.width, Math.min(network.bottom, panel.bottom) - network.top);
   if (visible < 0.38 * innerHeight) faults.push(`only ${visible} pixels of the network are visible`);
+  const chart = document.querySelector('#simulation .chart')!.getBoundingClientRect();
+  const hasInspector = document.getElementById('inspector')!.checkVisibility();
+  for (const [name, { top, bottom }] of Object.entries(hasInspector ? { network, chart } : {})) {
+    if (top < panel.bottom && bottom > panel.bottom + 1) faults.push(`the inspector cuts the ${name}`);
+  }
   return faults;
+}
+
+/** Runs in the page. Lists what keeps the learner from reading the failure and editing the code, without scrolling. */
+function failureFaults(): string[] {
+  const box = (selector: string): DOMRect => document.querySelector(selector)!.getBoundingClientRect();
+  const hidden = box('.failure').bottom - Math.min(innerHeight, box('#tests').bottom);
+  return [
+    ...(hidden > 0 ? [`${hidden} pixels of the failure are below the fold`] : []),
+    ...(box('#editor').height < 100 ? [`the editor has only ${box('#editor').height} pixels`] : []),
+  ];
 }
 
 const pages = [...ALL_STEPS.map(({ number, title }) => ({ id: String(number), title })), ...articlesIn(ROOT)];
@@ -79,4 +95,25 @@ test.each([
     .evaluate((editor) => editor.clientHeight / parseFloat(getComputedStyle(editor).lineHeight));
   expect(lines).toBeGreaterThanOrEqual(18);
   await fresh.close();
+});
+
+test.each(ALL_STEPS)('the longest known failure of step $number is readable whole beside every panel', async (step) => {
+  const [longest] = mistakesOf(ROOT, step).sort((a, b) => b.reads!.lines.length - a.reads!.lines.length);
+  const fresh = await browser.newPage({ viewport: LAPTOP, reducedMotion: 'reduce' });
+  onTestFinished(() => fresh.close());
+  await fresh.addInitScript(
+    (items) => void Object.assign(localStorage, items),
+    Object.fromEntries(
+      ALL_STEPS.slice(0, step.number).map((each) => {
+        const source = each === step ? longest!.source : solutionOf(ROOT, each);
+        return [`rumor-has-it:steps/${fileOf(each)}`, JSON.stringify({ version: 1, value: { source } })];
+      }),
+    ),
+  );
+  await fresh.goto(`${url}#${step.number}`);
+  await fresh.waitForSelector('.failure');
+  for (const panel of ['lesson', 'simulation']) {
+    await fresh.click(`[data-panel=${panel}]`);
+    expect.soft(await fresh.evaluate(failureFaults), panel).toEqual([]);
+  }
 });

@@ -17,15 +17,20 @@ export interface Place {
   readonly side?: SidePanel;
 }
 
-/** Default sizes, as a percentage of the parent. Beside a run, the result leaves more room for the code. */
+/** Default sizes, as a percentage of the parent. Beside a run, a pass leaves more room for the code. */
 const SIZES = { lesson: 42, text: 38, picture: 74, besideRun: 28 };
 const MIN_SIZE = 15;
 const MAX_SIZE = 85;
 const KEY_STEP = 3;
+const FAILURE_MARGIN = 8;
 
 const workshop = byId('workshop');
 let side: SidePanel = 'lesson';
 let resultPanel = 'tests';
+/** The pixels that the result needs to show a failure whole. */
+let failureHeight = 0;
+/** Once the learner has moved the divider, failures leave it alone until a double click or a reload. */
+let isResultSizedByHand = false;
 
 export function setUpLayout(): void {
   onPress('pane', (pane) => (isSidePanel(pane) ? revealPanel(pane) : showPane(pane as Pane)));
@@ -38,7 +43,28 @@ export function setUpLayout(): void {
   }
   setUpSplitter(byId('split-lesson'), () => 'lesson');
   setUpSplitter(byId('split-result'), resultSize);
+  new MutationObserver(fitFailure).observe(byId('tests'), { childList: true });
+  addEventListener('resize', refitFailure);
   applySizes();
+}
+
+/** The result only grows while the tests keep failing, so that the editor does not jump with every edit. */
+function fitFailure(): void {
+  const tests = byId('tests');
+  const failure = tests.querySelector('.failure');
+  if (failure === null) {
+    failureHeight = 0;
+  } else if (failure.checkVisibility()) {
+    const bottom = failure.getBoundingClientRect().bottom + tests.scrollTop;
+    failureHeight = Math.max(failureHeight, bottom - byId('result').getBoundingClientRect().top + FAILURE_MARGIN);
+  }
+  const applies = resultPanel === 'tests' && !isResultSizedByHand;
+  workshop.style.setProperty('--failure', `${applies ? Math.ceil(failureHeight) : 0}px`);
+}
+
+function refitFailure(): void {
+  failureHeight = 0;
+  fitFailure();
 }
 
 function isSidePanel(name: string | undefined): name is SidePanel {
@@ -94,6 +120,7 @@ function maximize(name: string | undefined): void {
   if (name === undefined) delete workshop.dataset.maximized;
   else workshop.dataset.maximized = name;
   for (const id of ['maximize', 'maximize-run']) byId(id).textContent = name === undefined ? 'Maximize' : 'Restore';
+  refitFailure();
 }
 
 function resultSize(): keyof typeof SIZES {
@@ -110,11 +137,13 @@ function applySizes(): void {
   workshop.style.setProperty('--result', `${sizeOf(resultSize())}%`);
   byId('split-lesson').ariaValueNow = String(sizeOf('lesson'));
   byId('split-result').ariaValueNow = String(sizeOf(resultSize()));
+  refitFailure();
 }
 
 function setUpSplitter(splitter: HTMLElement, name: () => keyof typeof SIZES): void {
   const isVertical = splitter.ariaOrientation === 'vertical';
-  const resize = (size: number): void => {
+  const resize = (size: number, isByHand = true): void => {
+    if (!isVertical) isResultSizedByHand = isByHand;
     save(`size:${name()}`, Math.round(10 * Math.min(MAX_SIZE, Math.max(MIN_SIZE, size))) / 10);
     applySizes();
   };
@@ -127,11 +156,14 @@ function setUpSplitter(splitter: HTMLElement, name: () => keyof typeof SIZES): v
     const { left, bottom, width, height } = splitter.parentElement!.getBoundingClientRect();
     resize(100 * (isVertical ? (clientX - left) / width : (bottom - clientY) / height));
   };
-  splitter.ondblclick = () => resize(SIZES[name()]);
+  splitter.ondblclick = () => resize(SIZES[name()], false);
   splitter.onkeydown = (event) => {
     const direction = (isVertical ? ['ArrowLeft', 'ArrowRight'] : ['ArrowDown', 'ArrowUp']).indexOf(event.key);
     if (direction === -1) return;
     event.preventDefault();
-    resize(sizeOf(name()) + (direction === 0 ? -KEY_STEP : KEY_STEP));
+    // A failure may have made the result taller than its stored size.
+    const grown = (100 * byId('result').offsetHeight) / splitter.parentElement!.offsetHeight;
+    const size = !isVertical && grown > sizeOf(name()) + 1 ? grown : sizeOf(name());
+    resize(size + (direction === 0 ? -KEY_STEP : KEY_STEP));
   };
 }

@@ -1,8 +1,21 @@
 /** Saves the page with the learner's work inside it, and restores that work when the file is opened. */
+import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
-import { closeDialog, saveFile, showDialog } from './dom.ts';
+import type { Lesson } from '../protocol.ts';
+import { closeDialog, saveFile, showDialog, table } from './dom.ts';
 import { emit } from './events.ts';
-import { allItems, isStarter, lessonAt, load, otherFiles, replaceWork, save, workOn } from './store.ts';
+import {
+  allItems,
+  editTimeKey,
+  isStarter,
+  lessonAt,
+  load,
+  otherFiles,
+  replaceWork,
+  save,
+  saveWork,
+  workOn,
+} from './store.ts';
 import type { Snapshot, Work } from './store.ts';
 
 const FILE_NAME = 'rumor-has-it.html';
@@ -14,6 +27,14 @@ interface SavedWork {
   readonly time: number;
   readonly items: Readonly<Record<string, unknown>>;
   readonly others: Snapshot;
+}
+
+/** A step whose code differs between the file and the browser, with the time of each version's last edit. */
+interface Conflict {
+  readonly lesson: Lesson;
+  readonly work: Work;
+  readonly fileTime: number;
+  readonly browserTime: number | undefined;
 }
 
 /** Copied before any module changes the document. Fetching the page again would fail once the room has closed. */
@@ -43,38 +64,70 @@ export function restoreSavedWork(): void {
   if (load(restoredKey, false)) return;
 
   const stored = allItems();
-  const conflicts: Record<string, Work> = {};
+  const conflicts: Conflict[] = [];
   for (const [key, value] of Object.entries(items)) {
     const lesson = lessonAt(key);
     if (lesson === undefined) {
-      if (!(key in stored)) save(key, value);
+      if (!(key in stored) && !lessons.some((each) => editTimeKey(each) === key)) save(key, value);
       continue;
     }
     const work = value as Work;
     const { source } = workOn(lesson);
-    if (isStarter(lesson, source)) save(key, work);
-    else if (source !== work.source && !isStarter(lesson, work.source)) conflicts[key] = work;
+    const fileTime = Number(items[editTimeKey(lesson)] ?? time);
+    if (isStarter(lesson, source)) {
+      saveWork(lesson, work, fileTime);
+    } else if (source !== work.source && !isStarter(lesson, work.source)) {
+      conflicts.push({ lesson, work, fileTime, browserTime: load(editTimeKey(lesson), 0) || undefined });
+    }
   }
-  if (Object.keys(conflicts).length === 0) return save(restoredKey, true);
+  if (conflicts.length === 0) return save(restoredKey, true);
   // Opening the first lesson closes any dialog, so this one waits for that.
   queueMicrotask(() => askAboutConflicts(conflicts, others, restoredKey));
 }
 
 /** Local files may share one storage, and either version may be the newer one. */
-function askAboutConflicts(conflicts: Snapshot, others: Snapshot, restoredKey: string): void {
-  function finish(): void {
+function askAboutConflicts(conflicts: readonly Conflict[], others: Snapshot, restoredKey: string): void {
+  function takeFromFile(chosen: readonly Conflict[]): void {
+    if (chosen.length > 0) {
+      const steps = Object.fromEntries(chosen.map(({ lesson, work }) => [lesson.path, work]));
+      replaceWork('import', steps, { ...otherFiles(), ...others });
+      // The work keeps its date, or it would look newer than a later copy of the page.
+      for (const { lesson, fileTime } of chosen) save(editTimeKey(lesson), fileTime);
+      emit('workReplaced');
+    }
     save(restoredKey, true);
     closeDialog();
   }
-  function replace(): void {
-    replaceWork('import', conflicts, { ...otherFiles(), ...others });
-    emit('workReplaced');
-    finish();
-  }
-  const names = Object.keys(conflicts).map((path) => lessonAt(path)!.file);
+  const newerInFile = conflicts.filter(isNewerInFile);
+  const useFile = button("Use the file's", () => takeFromFile(conflicts));
+  const keepBrowser = button("Keep the browser's", () => takeFromFile([]));
+  let offered = button('Use the newer of each', () => takeFromFile(newerInFile));
+  if (newerInFile.length === conflicts.length) offered = useFile;
+  if (newerInFile.length === 0) offered = keepBrowser;
+  offered.className = 'primary';
   showDialog(
-    'Use the work saved in this file?',
-    `This browser has a different version of ${names.join(', ')}. If you replace it, Undo restores it.`,
-    el('p', { class: 'row' }, button("Use the file's", replace, 'primary'), button("Keep the browser's", finish)),
+    'Which version do you want to continue with?',
+    'This file and this browser have different versions of your work.',
+    table(['Step', 'In this file', 'In this browser'], conflicts.toSorted(byStep).map(conflictRow)),
+    "If you replace the browser's version, Undo restores it.",
+    el('p', { class: 'row wrap' }, ...new Set([offered, useFile, keepBrowser])),
   );
+  offered.focus();
+}
+
+function byStep(a: Conflict, b: Conflict): number {
+  return a.lesson.number - b.lesson.number;
+}
+
+function isNewerInFile({ fileTime, browserTime = 0 }: Conflict): boolean {
+  return fileTime > browserTime;
+}
+
+function conflictRow({ lesson, fileTime, browserTime }: Conflict): (string | HTMLElement)[] {
+  function date(time: number, other = Infinity): string | HTMLElement {
+    const text = new Date(time).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
+    return time > other ? el('b', {}, `${text} (newer)`) : text;
+  }
+  const inBrowser = browserTime === undefined ? 'date unknown' : date(browserTime, fileTime);
+  return [lesson.file, date(fileTime, browserTime), inBrowser];
 }

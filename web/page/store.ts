@@ -92,6 +92,17 @@ export function workOn({ path, starter }: Lesson): Work {
   return load<Work>(path, { source: starter, caughtUp: false }, isWork);
 }
 
+/** Saves a step, and notes when its code last changed. */
+export function saveWork(lesson: Lesson, work: Work, time = Date.now()): void {
+  if (work.source !== workOn(lesson).source) save(editTimeKey(lesson), time);
+  save(lesson.path, work);
+}
+
+/** Work from earlier versions of the page has no such item. */
+export function editTimeKey({ number }: Lesson): string {
+  return `edited:${number}`;
+}
+
 function seenStarters({ number }: Lesson): string[] {
   return load<string[]>(`starters:${number}`, [], (all) => all.every((each) => typeof each === 'string'));
 }
@@ -176,6 +187,8 @@ export function replaceWork(reason: string, changes: Snapshot, others?: Snapshot
   for (const [key, value] of Object.entries(items)) {
     if (unsaved.has('backups')) withoutBackup.add(key);
     else withoutBackup.delete(key);
-    save(key, value);
+    const lesson = lessonAt(key);
+    if (lesson === undefined) save(key, value);
+    else saveWork(lesson, value as Work);
   }
 }

@@ -10,12 +10,17 @@ import { experimentOf, LAB_FLAGS, readLabRequest } from '../../src/explore/lab/r
 import type { Column } from '../../src/explore/lab/result-sheets.ts';
 import { runTrials } from '../../src/explore/lab/trials.ts';
 import { measureDesigns } from '../../src/explore/scorecard/designs.ts';
-import type { NodeHistory } from '../../src/recording/events/history.ts';
 import { parse, UsageError, type Arguments, type Flag, type Flags } from '../../src/terminal/usage.ts';
-import type { Author, Exploration } from '../protocol.ts';
+import type { Author, Exploration, HuntInspection } from '../protocol.ts';
 import { chooseCode } from './choose-code.ts';
 import { captureConsole } from './learner-code.ts';
 import { reportProgress } from './serve.ts';
+
+interface Search {
+  readonly step: Step;
+  readonly author: Author;
+  readonly result: Awaited<ReturnType<typeof runHunt>>;
+}
 
 const VALUE: Flag = { type: 'string', help: '' };
 const REPORT_INTERVAL_MS = 100;
@@ -59,15 +64,14 @@ async function lab(args: Arguments): Promise<Exploration> {
   return { author, share: 1, findings, fault };
 }
 
-export async function inspectHunt(text: string): Promise<readonly NodeHistory[]> {
+export async function inspectHunt(text: string): Promise<HuntInspection> {
   const [name = '', ...words] = text.match(/\S+/g) ?? [];
-  const { result } = await search(parse({ name, flags: { states: VALUE, code: VALUE } }, words));
-  return 'fault' in result ? [] : (result.found?.histories ?? []);
+  const searched = await search(parse({ name, flags: { states: VALUE, code: VALUE } }, words));
+  const found = 'fault' in searched.result ? undefined : searched.result.found;
+  return { histories: found?.histories ?? [], expected: found?.expected, exploration: explorationOf(searched) };
 }
 
-async function search(
-  args: Arguments,
-): Promise<{ step: Step; author: Author; result: Awaited<ReturnType<typeof runHunt>> }> {
+async function search(args: Arguments): Promise<Search> {
   const step = onlyStep(args.positionals);
   if (!isHuntable(step)) throw new UsageError(`hunt ${step.number}: this step cannot be searched`);
   const states = args.wholeNumber('states', 1, 1_000_000) ?? MAX_STATES;
@@ -77,7 +81,10 @@ async function search(
 }
 
 async function hunt(args: Arguments): Promise<Exploration> {
-  const { step, author, result } = await search(args);
+  return explorationOf(await search(args));
+}
+
+function explorationOf({ step, author, result }: Search): Exploration {
   if ('fault' in result) return { author, share: 1, fault: result.fault };
   const { found } = result;
   const lines = found === undefined ? coverageLines(step, result) : violationLines(found);

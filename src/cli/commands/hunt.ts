@@ -42,7 +42,8 @@ export const hunt: Command = {
     const result = await huntInChild(request, { onBusy: tellBusy });
     tellAbout({ printed: result.printed, ...('fault' in result && { fault: result.fault }) }, false);
     if ('fault' in result) return 1;
-    if (args.on('events') && result.found) await showEvents(openFailure(result.found.histories), processIo());
+    if (args.on('events') && result.found)
+      await showEvents(openFailure(result.found.histories, result.found.expected), processIo());
     const lines = result.found === undefined ? coverageLines(step, result) : failureLines(result.found, COLUMNS);
     displayOf({ plain: true }).print([...lines, ...(result.found === undefined ? [] : [rerunHint(step, args)])]);
     if (file !== undefined) write(file, lines, `${step.title}: ${lines.map(textOf).join(' ').replaceAll(/\s+/g, ' ')}`);

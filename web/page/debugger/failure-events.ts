@@ -5,7 +5,7 @@ import type { NodeHistory } from '../../../src/recording/events/history.ts';
 import { isDone, isWaiting, required, type StepOutcome, type TestOutcome } from '../../../src/runner/tests/outcome.ts';
 import { expectedBy, hasEvents, replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
 import { keepPlace, moveTo, openFailure } from '../../../src/view/events/navigation.ts';
-import type { Files, RunnerApi } from '../../protocol.ts';
+import type { Exploration, Files, RunnerApi } from '../../protocol.ts';
 import { byId } from '../dom.ts';
 import { emit, on } from '../events.ts';
 import { revealPanel, selectPanel, showPane, sidePanel } from '../layout.ts';
@@ -22,11 +22,18 @@ interface Failure {
   /** The panel that reports it. */
   readonly owner: 'tests' | 'lab';
   readonly title: string;
-  readonly expected?: string | undefined;
-  readonly record: (files: Files) => Promise<readonly NodeHistory[]>;
+  readonly record: (files: Files) => Promise<Recorded>;
+}
+
+interface Recorded {
+  readonly histories: readonly NodeHistory[];
+  readonly expected: string | undefined;
+  /** The search finished, and found no counterexample. */
+  readonly isFixed?: boolean;
 }
 
 let shown: Failure | undefined;
+let wasDone = false;
 
 dock.append(list.element);
 byId('close-failure').onclick = leave;
@@ -56,13 +63,22 @@ export function openTestEvents(step: number, test: TestOutcome): Promise<void> {
   return open(failureOf(step, test));
 }
 
-export function openHuntEvents(command: string): Promise<void> {
-  return open({ owner: 'lab', title: command, record: (files) => worker.call('inspectHunt', files, command) });
+/** Each edit repeats the search, and `onSearched` receives its result. */
+export function openHuntEvents(command: string, onSearched: (result: Exploration) => void): Promise<void> {
+  async function record(files: Files): Promise<Recorded> {
+    const { histories, expected, exploration } = await worker.call('inspectHunt', files, command);
+    onSearched(exploration);
+    return { histories, expected, isFixed: exploration.findings?.kind === 'hunt' && !exploration.findings.story };
+  }
+  return open({ owner: 'lab', title: command, record });
 }
 
 function failureOf(step: number, test: TestOutcome): Failure {
-  const record: Failure['record'] = (files) => worker.call('inspectTest', files, step, test.input!.inspect!);
-  return { owner: 'tests', title: test.title, expected: expectedBy(test), record };
+  async function record(files: Files): Promise<Recorded> {
+    const histories = await worker.call('inspectTest', files, step, test.input!.inspect!);
+    return { histories, expected: expectedBy(test) };
+  }
+  return { owner: 'tests', title: test.title, record };
 }
 
 function open(failure: Failure): Promise<void> {
@@ -82,27 +98,39 @@ function markOutdated(): void {
 
 /** Code that does not compile yet leaves the events in place, marked as outdated. */
 function refresh(outcome: StepOutcome): void {
-  if (shown === undefined || outcome.trouble) return;
-  if (shown.owner === 'lab') return void show(shown);
+  if (outcome.trouble) return;
+  const isNewPass = isDone(outcome) && !wasDone;
+  wasDone = isDone(outcome);
+  if (shown === undefined) return;
+  // A search that finds nothing takes seconds, and a new pass must not wait for it.
+  if (shown.owner === 'lab' && !isNewPass) return void show(shown, outcome);
   const failed = required(outcome).find((test) => !test.passed && !isWaiting(outcome.gaps, test));
   if (failed && hasEvents(failed) && replayOfFailure(failed) === undefined)
     return void show(failureOf(outcome.step, failed));
+  closeFixed(outcome);
+}
+
+/** The failure is gone. If the step passes too, its result and its run take the place of the events. */
+function closeFixed(outcome: StepOutcome): void {
   if (isDone(outcome) && sidePanel() === 'events') {
+    if (shown?.owner === 'lab') selectPanel('tests');
     selectPanel('simulation');
     emit('panelShown', 'simulation');
   }
   closeFailureEvents();
 }
 
-async function show(failure: Failure): Promise<void> {
+/** `outcome` is the test result of the edit that led to this recording. */
+async function show(failure: Failure, outcome?: StepOutcome): Promise<void> {
   worker.cancel();
   const previous = failure.title === shown?.title ? list.navigation : undefined;
   shown = failure;
   const { signal } = worker;
   const files = currentFiles();
   try {
-    const histories = await failure.record(files);
-    const fresh = histories.length === 0 ? undefined : openFailure(histories, failure.expected);
+    const { histories, expected, isFixed } = await failure.record(files);
+    if (isFixed && outcome) return closeFixed(outcome);
+    const fresh = histories.length === 0 ? undefined : openFailure(histories, expected);
     const navigation = previous && fresh ? keepPlace(previous, fresh) : fresh;
     list.open(navigation, { files }, { why: 'Your current code does not fail in this way.' });
   } catch (error) {

@@ -10,7 +10,7 @@ import type { Files, Lesson } from '../../protocol.ts';
 import { byId } from '../dom.ts';
 import { emit, on } from '../events.ts';
 import { showPane } from '../layout.ts';
-import { save, workOn } from '../store.ts';
+import { saveWork, workOn } from '../store.ts';
 import { languageSupport } from './language.ts';
 import { proseComments } from './comments.ts';
 import { executedLines, setExecutedLines } from './executed-lines.ts';
@@ -71,7 +71,7 @@ export function openEditor(lesson: Lesson): void {
       if (docChanged || selectionSet) revealed = undefined;
       states.set(lesson, state);
       if (!docChanged) return;
-      save(lesson.path, { ...workOn(lesson), source: state.doc.toString() });
+      saveWork(lesson, { ...workOn(lesson), source: state.doc.toString() });
       emit('edited');
     }),
   ];

@@ -63,16 +63,20 @@ export async function explore(command: string): Promise<void> {
   const { signal } = worker;
   try {
     const result = await worker.call('explore', currentFiles(), command);
-    show(result);
+    finish(result);
     if (!byId('lab').hidden) byId('lab-form').scrollIntoView({ block: 'start' });
-    stop(result.fault ? describeFault(result.fault) : 'Finished.');
-    status.classList.toggle('notice', result.fault !== undefined);
   } catch (error) {
     const message = await describeError(error);
     if (signal.aborted) return;
     stop(message);
     status.className = 'notice';
   }
+}
+
+function finish(result: Exploration): void {
+  show(result);
+  stop(result.fault ? describeFault(result.fault) : 'Finished.');
+  status.classList.toggle('notice', result.fault !== undefined);
 }
 
 function clear(): void {
@@ -101,7 +105,9 @@ function show({ author, share, findings, printed }: Exploration): void {
   drawn = content;
   byId('lab-results').replaceChildren(
     showAuthor(el('p'), author),
-    ...(findings?.kind === 'hunt' && findings.story ? [button('Show events', () => openHuntEvents(shownCommand))] : []),
+    ...(findings?.kind === 'hunt' && findings.story
+      ? [button('Show events', () => openHuntEvents(shownCommand, finish))]
+      : []),
     ...(findings ? renderFindings(findings) : []),
     ...(printed ? [el('h2', {}, 'Console output'), el('pre', {}, printed)] : []),
   );
