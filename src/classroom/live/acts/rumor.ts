@@ -22,7 +22,7 @@ export const rumor: Act = {
       }
       const say =
         right === undefined
-          ? 'Your dot turns into a square when your node hears the rumor. Arrows show who told whom, from the center.'
+          ? 'Your ring fills with orange when your node hears the rumor. Arrows show who told whom, from the center.'
           : 'The rumor has reached everyone. Where is the curve steepest, and why?';
       return { say, right, curve: { times, of: audience.length }, knowing: [...heard.keys()] };
     };

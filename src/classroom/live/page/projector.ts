@@ -2,9 +2,8 @@
 import { button, el, setText } from '../../../canvas/draw/controls.ts';
 import { Layer, Surface } from '../../../canvas/draw/surface.ts';
 import { Legend } from '../../../canvas/draw/legend.ts';
-import type { Look } from '../../../canvas/draw/looks.ts';
+import { lookOf, type Look } from '../../../canvas/draw/looks.ts';
 import { paintNetwork } from '../../../canvas/draw/network.ts';
-import { GREEN, ORANGE, PINK, VERMILLION } from '../../../canvas/draw/palette.ts';
 import { fromScreen, viewOf } from '../../../canvas/draw/viewport.ts';
 import { border, nearest, places, type Point } from '../../../canvas/model/place.ts';
 import type { ActName } from '../acts/acts.ts';
@@ -15,11 +14,11 @@ import { labelsAroundRing, labelsBesideDots } from './labels.ts';
 import { paintSpread } from './rumor-arrows.ts';
 
 const LOOKS: Readonly<Record<View['dots'][number]['belief'], Look>> = {
-  alive: { word: 'alive', shape: 'disc', color: GREEN },
-  suspect: { word: 'suspected', shape: 'triangle', color: PINK },
-  dead: { word: 'declared dead', shape: 'cross', color: VERMILLION },
+  alive: lookOf({ label: 'alive', role: 'empty' }),
+  suspect: lookOf({ label: 'suspected', role: 'suspect' }),
+  dead: lookOf({ label: 'declared dead', role: 'down' }),
 };
-const KNOWS: Look = { word: 'knows', shape: 'square', color: ORANGE };
+const KNOWS = lookOf({ label: 'knows', role: 'hot' });
 const KINDS = { all: Object.values(LOOKS), rare: [], of: () => LOOKS.alive };
 const ACTS: Readonly<Record<ActName, readonly [key: string, label: string]>> = {
   rumor: ['r', 'Rumor'],
