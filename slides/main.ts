@@ -10,8 +10,10 @@ import { deckOf, pathIn } from './sections.ts';
 import { isExercise, minutesOf, textOf, type Slide } from './slides.ts';
 import { Clicker } from './stage/clicker.ts';
 import { Countdown } from './stage/countdown.ts';
+import { highlightListings } from './stage/highlights.ts';
 import { showNextPress } from './stage/next-press.ts';
 import { layOutOverview } from './stage/overview.ts';
+import { hideControlsWhileIdle, releaseClickedControls } from './stage/pointer.ts';
 import { mendSpeakersPage } from './stage/speaker-page.ts';
 import { linkedRunSlide } from './stage/linked-run-slide.ts';
 import { Tally } from './stage/vote-tally.ts';
@@ -39,6 +41,9 @@ customElements.define('gossip-walkthrough', GossipWalkthrough);
 const run = linkedRunSlide(query);
 if (run === undefined) fill(document.querySelector('.slides')!);
 else document.querySelector('.slides')!.append(run);
+highlightListings();
+releaseClickedControls();
+if (run === undefined && !isCopy) hideControlsWhileIdle();
 
 const deck = new Reveal({
   plugins: [Markdown, ...(onPaper ? [] : [new Clicker(!isCopy)]), Notes],
@@ -196,5 +201,5 @@ async function standStill(sim: GossipSim): Promise<void> {
 
 /** Space presses what has the focus, and only otherwise turns the page. */
 function isPressable(target: EventTarget | undefined): boolean {
-  return target instanceof Element && target.matches('a, button, input, select, summary');
+  return target instanceof Element && target.matches(':is(a, button, input, select, summary):focus');
 }

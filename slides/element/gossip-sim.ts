@@ -9,7 +9,7 @@ import type { Playhead } from '../../src/canvas/model/playhead.ts';
 import { Run } from '../../src/canvas/model/run.ts';
 import type { Across, RunState } from '../../src/canvas/model/run-state.ts';
 import { readSettings, type Stop } from '../../src/canvas/model/settings.ts';
-import { el, freeAfterPointer, keepKeys } from '../../src/canvas/draw/controls.ts';
+import { el, keepKeys } from '../../src/canvas/draw/controls.ts';
 import { heightsSoFar } from '../../src/canvas/draw/curves.ts';
 import { countWords, Layout, type Actions } from '../../src/canvas/draw/layout.ts';
 import { Picture } from '../../src/canvas/draw/picture.ts';
@@ -211,11 +211,11 @@ export class GossipSim extends HTMLElement {
       return false;
     }
     root.querySelector('.counts')?.replaceWith(this.#figures);
-    this.#listen(root);
+    this.#listen();
     return true;
   }
 
-  #listen(root: ShadowRoot): void {
+  #listen(): void {
     const layout = this.#layout;
     if (!this.hasAttribute('bare')) {
       listenToPointer(layout.network.canvas, {
@@ -234,7 +234,6 @@ export class GossipSim extends HTMLElement {
       });
     }
     this.addEventListener('keydown', keepKeys);
-    freeAfterPointer(root);
   }
 
   #actions(): Actions {

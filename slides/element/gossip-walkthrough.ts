@@ -1,5 +1,6 @@
 import type { NodeId } from '../../src/gossip/types.ts';
-import { loadNode } from '../model/code.ts';
+import type { Fault } from '../../src/sim/scenario.ts';
+import { loadNode, loadStandalone } from '../model/code.ts';
 import { readSettings, scenarioOf } from '../../src/canvas/model/settings.ts';
 import { parseScript, traceWalkthrough, type Row } from '../../src/canvas/model/walkthrough.ts';
 import { el } from '../../src/canvas/draw/controls.ts';
@@ -27,16 +28,28 @@ export class GossipWalkthrough extends HTMLElement {
 
     const settings = readSettings(this);
     // The captions describe one run. The presenter's own code may pick different peers.
-    const rows = traceWalkthrough(scenarioOf(settings), await loadNode(settings, 'solutions'), cues);
+    const createNode = await (this.hasAttribute('standalone')
+      ? loadStandalone(this.getAttribute('additions'))
+      : loadNode(settings, 'solutions'));
+    const rows = traceWalkthrough(scenarioOf(settings), createNode, cues);
     for (const [index, row] of rows.entries()) {
       const round = row.round === rows[index - 1]?.round ? '' : String(row.round);
       items[index]!.prepend(el('span', { class: 'round' }, round), drawRow(row));
     }
     this.style.setProperty('--nodes', String(settings.nodes));
-    const names = Array.from({ length: settings.nodes }, (_, node) => atNode(node, 'name', `node ${node}`));
+    const names = Array.from({ length: settings.nodes }, (_, node) =>
+      isDownThroughout(settings.faults, node)
+        ? atNode(node, 'name crashed', `✕ node ${node}`)
+        : atNode(node, 'name', `node ${node}`),
+    );
     const lanes = el('div', { class: 'lanes' }, ...names);
     this.prepend(el('div', { class: 'row head' }, el('span', { class: 'round' }, 'round'), lanes));
   }
+}
+
+function isDownThroughout(faults: readonly Fault[], node: NodeId): boolean {
+  const own = faults.filter((fault) => 'node' in fault && fault.node === node);
+  return own.length === 1 && own[0]!.type === 'crash' && own[0]!.at <= 1;
 }
 
 function atNode(node: NodeId, className: string, text: string): HTMLElement {

@@ -1,4 +1,3 @@
-import { opinionOf } from '../../src/recording/reading.ts';
 import type { Frame, Recording } from '../../src/recording/recording.ts';
 import { VIEWS } from '../../src/recording/views/views.ts';
 
@@ -24,20 +23,10 @@ export function figuresOf(recording: Recording, frame: Frame): Figure[] {
     case 'rumor':
       return [figure(sent, 'pushes'), lost > 0 ? figure(lost, 'lost') : figure(duplicates, 'redundant')];
     case 'beliefs':
-      return beliefFigures(recording, frame);
+      return [figure(frame.falsePositives, 'false positives')];
     default:
       return VIEWS[recording.view].counts(recording, frame).slice(0, 2).map(splitNumber);
   }
-}
-
-/** A node looks the same whether it suspects a crashed peer or has declared it dead, so count each. */
-function beliefFigures(recording: Recording, frame: Frame): Figure[] {
-  const crash = recording.scenario.faults.find((fault) => fault.type === 'crash');
-  if (crash === undefined || !recording.features.includes('suspicion') || frame.falsePositives > 0) {
-    return [figure(frame.falsePositives, 'false positives')];
-  }
-  const { suspect, dead } = opinionOf(recording, frame, crash.node);
-  return [figure(suspect, `suspect node ${crash.node}`), figure(dead, 'consider it dead')];
 }
 
 function figure(count: number, label: string): Figure {

@@ -95,6 +95,59 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     await expect.poll(() => caption(page), SLOW).toContain('Fanout 3');
   });
 
+  test.each([
+    ['a slider that keeps its value', 'slider', 'Fanout'],
+    ['the timeline', 'slider', 'Round'],
+    ['a button', 'button', 'Reset'],
+  ] as const)('after a click on %s, Enter, Space and the arrows still reach the deck', async (_, role, name) => {
+    const page = await open(FANOUT);
+    const control = page.locator('section.present').getByRole(role, { name });
+    for (const key of ['Enter', 'Space', 'ArrowRight']) {
+      await goTo(page, 1);
+      await goTo(page, await slideCalled(page, FANOUT));
+      await page.locator('section.present gossip-sim').evaluate((sim) => (sim as GossipSim).seek(0));
+      await control.click({ position: { x: 4, y: 14 } });
+      await page.keyboard.press(key);
+      await expect.poll(async () => (await run(page)).position, SLOW).toBeGreaterThan(0);
+      expect((await run(page)).fanout, key).toBe(1);
+    }
+  });
+
+  test('the transport bar is hidden until the pointer moves, and again once it rests', async () => {
+    const page = await open(FANOUT);
+    const opacity = () => page.locator('section.present .play').evaluate((play) => getComputedStyle(play).opacity);
+    await page.clock.install();
+    await page.clock.pauseAt(Date.now() + 60_000);
+    expect(await opacity()).toBe('0');
+    await page.mouse.move(600, 300);
+    await expect.poll(opacity, SLOW).toBe('1');
+    await page.clock.runFor(5000);
+    await expect.poll(opacity, SLOW).toBe('0');
+  });
+
+  test('a listing is large, and its highlight follows the stops in both directions', async () => {
+    const page = await open('Addition 2: probe one peer at a time');
+    const highlighted = () => page.locator('section.present .highlighted').last().textContent();
+    for (const [key, line] of [
+      ['PageDown', 'pingRandomPeer();'],
+      ['PageDown', 'askProxies(unacked);'],
+      ['PageUp', 'pingRandomPeer();'],
+    ] as const) {
+      await page.keyboard.press(key);
+      await expect.poll(highlighted, SLOW).toBe(line);
+      await expect
+        .poll(() => page.locator('section.present .beat.visible').count(), SLOW)
+        .toSatisfy((n) => n % 2 === 0);
+    }
+    await page.goto(`${TALK}&view=print`);
+    await page.waitForSelector('body[data-printable]');
+    const sizes = await page.$$eval('.excerpt code', (all) =>
+      all.map((code) => parseFloat(getComputedStyle(code).fontSize)),
+    );
+    expect(sizes.length).toBeGreaterThan(5);
+    expect(Math.min(...sizes)).toBeGreaterThanOrEqual(28);
+  });
+
   test('a slide starts over after a rehearsal', async () => {
     const page = await open(FANOUT);
     for (let i = 0; i < 4; i++) await page.keyboard.press('PageDown');

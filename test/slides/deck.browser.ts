@@ -52,6 +52,17 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
     await page.close();
   });
 
+  test('moves nothing around a picture as its legend changes from round to round', { timeout: 180_000 }, async () => {
+    const page = await browser.newPage({ viewport: SIZES[0] });
+    await openDeck(page, `${url}?path=all`);
+    for (let slide = 1; slide <= (await slideCount(page)); slide++) {
+      if ((await page.locator(`.slides > section:nth-child(${slide}) gossip-sim[stops]`).count()) === 0) continue;
+      await goTo(page, slide);
+      expect.soft(await page.evaluate(layoutsWhilePlaying), `slide ${slide}`).toHaveLength(1);
+    }
+    await page.close();
+  });
+
   test('scales a photo down to the slide', async () => {
     const page = await all();
     const size = await page.evaluate(async () => {
@@ -118,6 +129,18 @@ describe.skipIf(SKIP)('the PDF', () => {
 
 function slideCount(page: Page): Promise<number> {
   return page.locator('.slides > section').count();
+}
+
+/** The distinct layouts of the slide's first simulation during its first 20 rounds. Runs in the page. */
+function layoutsWhilePlaying(): string[] {
+  const sim = document.querySelector<GossipSim>('section.present gossip-sim')!;
+  const layouts = new Set<string>();
+  for (let round = 1; round <= Math.min(20, sim.stops.at(-1)!.round); round++) {
+    sim.seek(round);
+    const parts = [...sim.shadowRoot!.querySelectorAll<HTMLElement>('.network, .chart, .figures, .key')];
+    layouts.add(parts.map((part) => `${part.className} ${part.offsetTop}+${part.scrollHeight}`).join(', '));
+  }
+  return [...layouts];
 }
 
 /** What reaches out of the present slide, or out of the box it is cut to. Runs in the page. */

@@ -67,27 +67,13 @@ function sliderFor({ name, label, min, max, step, format }: Exclude<Knob, { opti
  */
 export function keepKeys(event: KeyboardEvent): void {
   const target = event.composedPath()[0];
-  if (!(target instanceof HTMLElement) || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (!(target instanceof HTMLElement) || !target.matches(':focus') || event.ctrlKey || event.metaKey || event.altKey) return;
   if (event.key === 'Escape') {
     target.blur();
     event.stopPropagation();
   } else if (target.tagName === 'BUTTON' ? event.key === ' ' || event.key === 'Enter' : isInput(target) && !event.key.startsWith('Page')) {
     event.stopPropagation();
   }
-}
-
-/** After a mouse turned a control, give the arrow keys back to the deck. */
-export function freeAfterPointer(root: ShadowRoot): void {
-  let byPointer = false;
-  root.addEventListener('pointerdown', () => {
-    byPointer = true;
-  });
-  root.addEventListener('keydown', () => {
-    byPointer = false;
-  });
-  root.addEventListener('change', ({ target }) => {
-    if (byPointer && target instanceof HTMLElement) target.blur();
-  });
 }
 
 function isInput(target: HTMLElement): boolean {

@@ -51,8 +51,9 @@ export function paintLines(ctx: CanvasRenderingContext2D, view: Viewport, places
     const { width, alpha } = isFaint ? FAINT : BRIGHT;
     ctx.globalAlpha = alpha * (places.length > RING ? 0.55 : 1);
     ctx.strokeStyle = lookOf(moving).color;
-    ctx.lineWidth = width;
-    ctx.setLineDash(flight.outcome === 'lost' ? [6, 5] : []);
+    // A small network has large nodes and few messages, and its lines must carry to the back of a room.
+    ctx.lineWidth = isFaint ? width : Math.max(width, view.radius * 0.2);
+    ctx.setLineDash(flight.outcome === 'lost' ? [2.4 * ctx.lineWidth, 2 * ctx.lineWidth] : []);
     const from = toScreen(view, places[flight.from]!);
     const to = placeOf(view, places, moving);
     ctx.beginPath();

@@ -7,7 +7,7 @@ import { fade, paintChain } from './causal-chain.ts';
 import type { Layer } from './surface.ts';
 import type { Look } from './looks.ts';
 import { CROWD, paintLines, paintLost, paintMessages, type MovingFlight } from './messages.ts';
-import { GREEN, INK, ORANGE, VERMILLION, YELLOW } from './palette.ts';
+import { GREEN, INK, VERMILLION, YELLOW } from './palette.ts';
 import { paintNumber, paintShape } from './shapes.ts';
 import { choiceRadius, LEAST_NUMBERED, NUMBERED, toScreen, viewOf, type Viewport } from './viewport.ts';
 
@@ -140,7 +140,7 @@ function paintSlow(ctx: CanvasRenderingContext2D, view: Viewport, place: Point):
 function paintPending(ctx: CanvasRenderingContext2D, view: Viewport, place: Point, { what }: Pending): void {
   const { x, y } = toScreen(view, place);
   const size = Math.max(6, view.radius * 1.1);
-  ctx.strokeStyle = what === 'falls' ? VERMILLION : what === 'rises' ? GREEN : ORANGE;
+  ctx.strokeStyle = what === 'falls' ? VERMILLION : what === 'rises' ? GREEN : INK;
   ctx.lineWidth = 3;
   ctx.beginPath();
   if (what === 'falls') {

@@ -4,7 +4,7 @@ import type { Hue } from '../../recording/views/roles.ts';
 export const INK = '#e8edf2';
 export const MUTED = '#9fb0c0';
 export const FAINT = '#526172';
-const GROUND = '#10171f';
+export const GROUND = '#10171f';
 export const ORANGE = '#e69f00';
 const BLUE = '#3a9ad9';
 export const GRAY = '#74869a';

@@ -1,5 +1,5 @@
 import type { Look, Shape } from './looks.ts';
-import { INK } from './palette.ts';
+import { GROUND, INK } from './palette.ts';
 
 /** Puts one shape around `x`, `y` into the path. */
 function traceShape(ctx: CanvasRenderingContext2D, shape: Shape, x: number, y: number, radius: number): void {
@@ -17,7 +17,7 @@ function traceShape(ctx: CanvasRenderingContext2D, shape: Shape, x: number, y: n
       polygon(ctx, [[x, y - radius * 1.25], [x + radius * 1.25, y], [x, y + radius * 1.25], [x - radius * 1.25, y]]);
       break;
     case 'triangle':
-      polygon(ctx, [[x, y - radius * 1.15], [x + radius * 1.1, y + radius * 0.85], [x - radius * 1.1, y + radius * 0.85]]);
+      polygon(ctx, [[x, y - radius * 1.25], [x + radius * 1.2, y + radius * 0.85], [x - radius * 1.2, y + radius * 0.85]]);
       break;
     case 'cross':
       ctx.moveTo(x - radius * 0.8, y - radius * 0.8);
@@ -44,9 +44,14 @@ export function paintShape(ctx: CanvasRenderingContext2D, { shape, color }: Pick
 
 export function paintNumber(ctx: CanvasRenderingContext2D, { shape }: Look, node: number, x: number, y: number, radius: number): void {
   if (shape === 'cross') return;
-  ctx.font = `600 ${Math.round(radius * 1.15)}px system-ui, sans-serif`;
+  // Lines end at a node's center, and would strike out the number in a ring.
+  if (shape === 'ring') paintShape(ctx, { shape: 'disc', color: GROUND }, x, y, radius * 0.9);
+  // A triangle has room only near its base, and a diamond only across its middle.
+  const isTight = node > 9 && (shape === 'triangle' || shape === 'diamond');
+  const drop = shape === 'triangle' ? (isTight ? 0.42 : 0.28) : 0.06;
+  ctx.font = `600 ${Math.round(radius * (isTight ? 0.85 : 1.15))}px system-ui, sans-serif`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
-  ctx.fillStyle = shape === 'ring' ? INK : '#10171f';
-  ctx.fillText(String(node), x, y + radius * 0.06);
+  ctx.fillStyle = shape === 'ring' ? INK : GROUND;
+  ctx.fillText(String(node), x, y + radius * drop);
 }

@@ -3,8 +3,8 @@ import { withoutComments } from '../../course/content/without-comments.ts';
 import { withoutFences } from '../../course/content/without-fences.js';
 import { lineHtml } from './solution-excerpts.ts';
 
-const PLACEHOLDER = /^\{protocol((?: \w+)*)\}\s*$/;
-const RELIABLE_PLACEHOLDER = /^\{reliable((?: \w+)+)\}\s*$/;
+const PLACEHOLDER = /^\{protocol((?: \w+)*)( \|.*)?\}\s*$/;
+const RELIABLE_PLACEHOLDER = /^\{reliable((?: \w+)+)( \|.*)?\}\s*$/;
 const DRIVER = /^\/\/ The driver/m;
 /** A function other than `createNode`, or the declarations of the node's state. */
 const PART = /^( *)function (\w+)\([^]*?^\1\}$|^(?: {2}const \w+ = new Map.*\n)+/gm;
@@ -16,30 +16,32 @@ interface Part {
   readonly lines: readonly string[];
 }
 
-/** A driver starts as soon as its file is imported. */
+/** `{protocol merge decay | old ... hot.set + hot.delete | next}` names two functions, and has two stops. */
+interface Placeholder {
+  readonly text: string;
+  readonly names: readonly string[];
+  /** For each stop of the slide's simulation, the lines to highlight: `TEXT` or `FIRST ... LAST`. */
+  readonly stops: readonly (readonly string[])[];
+}
+
+type Warn = (message: string) => void;
+
+/** The deck runs in a browser, where a driver has no place. */
 export function withoutDriver(source: string): string {
   return source.split(DRIVER)[0]!;
 }
 
 /**
- * Replaces the line `{protocol}` with the whole listing, and `{protocol push}` with the column that contains `push`,
- * in which that function is highlighted. `source` is undefined if the file is withheld.
+ * Replaces the line `{protocol}` with the whole listing, and `{protocol push}` with that function. `source` is
+ * undefined if the file is withheld.
  */
-export function withProtocolListings(
-  markdown: string,
-  source: string | undefined,
-  warn: (message: string) => void,
-): string {
-  return replacePlaceholders(markdown, PLACEHOLDER, (names, line) => {
+export function withProtocolListings(markdown: string, source: string | undefined, warn: Warn): string {
+  return replacePlaceholders(markdown, PLACEHOLDER, (placeholder) => {
     if (source === undefined) return fallback('rumor decay');
+    if (placeholder.names.length > 0) return excerptHtml(placeholder, source, warn);
     const parts = partsOf(source);
-    for (const name of names) {
-      if (!parts.some((part) => part.name === name)) warn(`${line}: the protocol has no function ${name}`);
-    }
     const second = parts.filter(({ name }) => SECOND_COLUMN.includes(name));
-    const columns = [parts.filter((part) => !second.includes(part)), second];
-    const relevant = columns.filter((column) => column.some(({ name }) => names.includes(name)));
-    return (relevant.length > 0 ? relevant : columns).map((column) => columnHtml(column, names)).join('');
+    return [parts.filter((part) => !second.includes(part)), second].map(columnHtml).join('');
   });
 }
 
@@ -51,30 +53,62 @@ export function withReliableListings(
   markdown: string,
   source: string | undefined,
   firstSource: string | undefined,
-  warn: (message: string) => void,
+  warn: Warn,
 ): string {
-  return replacePlaceholders(markdown, RELIABLE_PLACEHOLDER, (names, line) => {
-    if (source === undefined) return fallback('anti-entropy');
-    const blocks = names.map((name) => {
-      const lines = linesOf(source, name);
-      if (lines.length === 0) warn(`${line}: the protocol has no function ${name}`);
-      return `<code>${diffHtml(linesOf(firstSource ?? '', name), lines)}</code>`;
-    });
-    return `<pre class="solution protocol diff">${blocks.join('')}</pre>`;
-  });
+  return replacePlaceholders(markdown, RELIABLE_PLACEHOLDER, (placeholder) =>
+    source === undefined ? fallback('anti-entropy') : excerptHtml(placeholder, source, warn, firstSource ?? ''),
+  );
 }
 
-function replacePlaceholders(
-  markdown: string,
-  placeholder: RegExp,
-  render: (names: string[], line: string) => string,
-): string {
+function replacePlaceholders(markdown: string, pattern: RegExp, render: (placeholder: Placeholder) => string): string {
   const prose = withoutFences(markdown).split('\n');
-  const lines = markdown.split('\n').map((line, index) => {
-    const names = placeholder.exec(prose[index] ?? '')?.[1];
-    return names === undefined ? line : render(names.split(' ').slice(1), line);
+  const lines = markdown.split('\n').map((text, index) => {
+    const [, names, highlights = ''] = pattern.exec(prose[index] ?? '') ?? [];
+    if (names === undefined) return text;
+    const stops = highlights.split('|').slice(1);
+    return render({
+      text,
+      names: names.split(' ').slice(1),
+      stops: stops.map((stop) => stop.trim().split(' + ').filter(Boolean)),
+    });
   });
   return lines.join('\n');
+}
+
+/** The style sheet scales the functions to fill their box. Lines that `earlierSource` lacks are marked as added. */
+function excerptHtml({ text, names, stops }: Placeholder, source: string, warn: Warn, earlierSource?: string): string {
+  const rows = names.flatMap((name) => {
+    const lines = linesOf(source, name);
+    if (lines.length === 0) warn(`${text}: the protocol has no function ${name}`);
+    const earlier = earlierSource === undefined ? lines : linesOf(earlierSource, name);
+    return ['', ...lines].map((line) => ({ line, isAdded: line !== '' && !earlier.includes(line) }));
+  });
+  rows.shift();
+  const lines = rows.map(({ line }) => line);
+  const highlighted = stops.map((ranges) =>
+    ranges.flatMap((range) => {
+      const indexes = indexesIn(lines, range);
+      if (indexes.length === 0) warn(`${text}: no line matches "${range}"`);
+      return indexes;
+    }),
+  );
+  const html = rows.map(({ line, isAdded }, index) => {
+    const at = highlighted.flatMap((indexes, stop) => (indexes.includes(index) ? [stop] : []));
+    const tag = isAdded ? 'ins' : 'span';
+    return line === ''
+      ? lineHtml(line)
+      : `<${tag} class="line" data-stops="${at.join(' ')}">${lineHtml(line)}</${tag}>`;
+  });
+  const size = `--rows: ${lines.length}; --columns: ${Math.max(1, ...lines.map(({ length }) => length))}`;
+  return `<pre class="solution excerpt" style="${size}"><code>${html.join('')}</code></pre>`;
+}
+
+/** The first line that contains `TEXT`, or from the first with `FIRST` to the next with `LAST`. */
+function indexesIn(lines: readonly string[], range: string): number[] {
+  const [first = '', last = first] = range.split(' ... ');
+  const start = lines.findIndex((line) => line.includes(first));
+  const end = lines.findIndex((line, index) => index >= start && line.includes(last));
+  return start === -1 ? [] : [...lines.keys()].slice(start, end + 1);
 }
 
 function fallback(topic: string): string {
@@ -83,11 +117,6 @@ function fallback(topic: string): string {
 
 function linesOf(source: string, name: string): readonly string[] {
   return partsOf(source).find((part) => part.name === name)?.lines ?? [];
-}
-
-/** Marks the lines that are new or changed. A slide has no room for the lines that they replace. */
-function diffHtml(before: readonly string[], after: readonly string[]): string {
-  return after.map((line) => (before.includes(line) ? lineHtml(line) : `<ins>${lineHtml(line)}</ins>`)).join('');
 }
 
 function partsOf(source: string): Part[] {
@@ -102,10 +131,7 @@ function withoutSignatureTypes(line: string): string {
   return line.startsWith('function ') ? line.replace(/: [^,){]*[^,){ ]/g, '') : line;
 }
 
-function columnHtml(parts: readonly Part[], highlighted: readonly string[]): string {
-  const blocks = parts.map(({ name, lines }) => {
-    const emphasis = highlighted.includes(name) ? ' class="highlighted"' : ' class="dimmed"';
-    return `<code${highlighted.length === 0 ? '' : emphasis}>${lines.map(lineHtml).join('')}</code>`;
-  });
+function columnHtml(parts: readonly Part[]): string {
+  const blocks = parts.map(({ lines }) => `<code>${lines.map(lineHtml).join('')}</code>`);
   return `<pre class="solution protocol">${blocks.join('')}</pre>`;
 }

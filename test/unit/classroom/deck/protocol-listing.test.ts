@@ -26,10 +26,21 @@ test('the listing has every function of the protocol, and nothing of the driver'
   expect(withoutDriver(SOURCE)).not.toContain('console.log');
 });
 
-test('a named function is highlighted in its column', () => {
-  const html = withProtocolListings('{protocol push}', SOURCE, vi.fn());
-  expect(signatures(html)).toEqual(['pickPeers()', 'push(send)', 'deliver(from, to, update)']);
-  expect(signatures(/class="highlighted".*?<\/code>/.exec(html)![0])).toEqual(['push(send)']);
+test('an excerpt has only the named functions, and each stop marks its lines', () => {
+  const html = withProtocolListings(
+    '{protocol push decay | for ... send(peer | | send(peer + hot.delete}',
+    SOURCE,
+    vi.fn(),
+  );
+  expect(signatures(html)).toEqual(['push(send)', 'decay(update, wasNew)']);
+  const stops = [...html.matchAll(/data-stops="(.*?)"/g)].map(([, each]) => each);
+  expect(stops.join()).toBe(',0,0,0 2,,,,,,,,,2,');
+});
+
+test.each(['missing', 'send(peer ... missing', 'missing ... send(peer'])('the highlight "%s" is reported', (range) => {
+  const warn = vi.fn();
+  withProtocolListings(`{protocol push | ${range}}`, SOURCE, warn);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining(`no line matches "${range}"`)]]);
 });
 
 test('an unknown function is reported, and a withheld file leaves a note', () => {
@@ -42,8 +53,8 @@ test('an unknown function is reported, and a withheld file leaves a note', () =>
 test('a diff marks only the lines that the first file lacks', () => {
   const warn = vi.fn();
   const html = withReliableListings('{reliable merge push sync pull}', readText(ROOT, RELIABLE.file), SOURCE, warn);
-  const blocks = html.split('<code>').slice(1);
-  expect(blocks.map((block) => block.split('<ins>').length - 1)).toEqual([0, 3, 6, 0]);
+  const blocks = html.split('separator');
+  expect(blocks.map((block) => block.split('<ins ').length - 1)).toEqual([0, 3, 6, 0]);
   expect(warn.mock.calls).toEqual([[expect.stringContaining('has no function pull')]]);
   expect(withReliableListings('{reliable sync}', undefined, SOURCE, warn)).toContain('solution for anti-entropy');
 });
