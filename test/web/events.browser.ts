@@ -63,7 +63,9 @@ test('a counterexample has events too', async () => {
   await page.click('#lab-results >> text=Show events');
   await expectText(page, CURRENT, 'feedback from');
   await expect.poll(markedLines).toContain('feedback.news');
-  await expectText(page, '#failure-events .expected:visible', 'Expected');
+  await expectText(page, '#failure-events .expected:visible', 'Expected it stays hot');
+  const violation = (await page.locator('.violation').boundingBox())!;
+  expect(violation.y + violation.height).toBeLessThanOrEqual(650);
 });
 
 test('fixing a counterexample shows the pass', async () => {

@@ -43,23 +43,26 @@ export function setUpLayout(): void {
   }
   setUpSplitter(byId('split-lesson'), () => 'lesson');
   setUpSplitter(byId('split-result'), resultSize);
-  new MutationObserver(fitFailure).observe(byId('tests'), { childList: true });
+  for (const id of ['tests', 'lab-results']) new MutationObserver(fitFailure).observe(byId(id), { childList: true });
   addEventListener('resize', refitFailure);
   applySizes();
 }
 
 /** The result only grows while the tests keep failing, so that the editor does not jump with every edit. */
 function fitFailure(): void {
-  const tests = byId('tests');
-  const failure = tests.querySelector('.failure');
+  const panel = byId(resultPanel);
+  const failure = panel.querySelector('.failure, .violation');
   if (failure === null) {
     failureHeight = 0;
   } else if (failure.checkVisibility()) {
-    const bottom = failure.getBoundingClientRect().bottom + tests.scrollTop;
-    failureHeight = Math.max(failureHeight, bottom - byId('result').getBoundingClientRect().top + FAILURE_MARGIN);
+    // The lab scrolls its choices out of view on purpose.
+    const start = (panel.querySelector('#lab-form') ?? panel).getBoundingClientRect().top;
+    const scrolled = resultPanel === 'lab' ? 0 : panel.scrollTop;
+    const bar = byId('result').offsetHeight - panel.offsetHeight;
+    const needed = bar + failure.getBoundingClientRect().bottom + scrolled - start + FAILURE_MARGIN;
+    failureHeight = Math.max(failureHeight, Math.ceil(needed));
   }
-  const applies = resultPanel === 'tests' && !isResultSizedByHand;
-  workshop.style.setProperty('--failure', `${applies ? Math.ceil(failureHeight) : 0}px`);
+  workshop.style.setProperty('--failure', `${isResultSizedByHand ? 0 : failureHeight}px`);
 }
 
 function refitFailure(): void {

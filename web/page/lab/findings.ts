@@ -18,7 +18,8 @@ export function renderFindings(findings: Findings): HTMLElement[] {
     case 'lab':
       return renderExperiment(findings.request, findings.columns);
     case 'hunt':
-      return [...findings.lines.map(renderLine), ...(findings.story ? [renderSequence(findings.story)] : [])];
+      if (findings.story === undefined) return findings.lines.map(renderLine);
+      return [el('div', { class: 'violation' }, ...findings.lines.map(renderLine)), renderSequence(findings.story)];
     case 'scorecard': {
       const [head = [], ...rows] = scorecardRows(findings.card);
       return [table(head, rows), el('p', { class: 'dim' }, SCORECARD_KEY)];
