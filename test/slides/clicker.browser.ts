@@ -139,11 +139,18 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
         .poll(() => page.locator('section.present .beat.visible').count(), SLOW)
         .toSatisfy((n) => n % 2 === 0);
     }
-    await page.goto(`${TALK}&view=print`);
-    await page.waitForSelector('body[data-printable]');
-    const sizes = await page.$$eval('.excerpt code', (all) =>
-      all.map((code) => parseFloat(getComputedStyle(code).fontSize)),
+    const slides = await page.$$eval('.slides > section', (all) =>
+      all.flatMap((slide, i) => (slide.querySelector('.excerpt') ? [i + 1] : [])),
     );
+    const sizes: number[] = [];
+    for (const slide of slides) {
+      await goTo(page, slide);
+      sizes.push(
+        ...(await page.$$eval('.present .excerpt code', (all) =>
+          all.map((code) => parseFloat(getComputedStyle(code).fontSize)),
+        )),
+      );
+    }
     expect(sizes.length).toBeGreaterThan(5);
     expect(Math.min(...sizes)).toBeGreaterThanOrEqual(28);
   });
