@@ -85,8 +85,11 @@ export function latestPartitionSide(recording: Recording, round: number): readon
   return partitionSide(recording, round) ?? sideOf(partitionsOf(recording).findLast(({ at }) => at <= round));
 }
 
+/** A partition that drops messages in only one direction has two sides as well. */
 function partitionsOf({ scenario }: Recording): LinkFault[] {
-  return scenario.faults.filter((fault) => fault.type === 'link').filter((fault) => isPartition(fault, scenario.nodes));
+  return scenario.faults
+    .filter((fault) => fault.type === 'link')
+    .filter((fault) => isPartition({ ...fault, oneWay: false }, scenario.nodes));
 }
 
 function sideOf(fault: LinkFault | undefined): readonly NodeId[] | undefined {

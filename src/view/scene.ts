@@ -79,19 +79,23 @@ export function sceneOf(film: Recording, position: number, size: Size, options: 
   const { round: at, phase } = roundAt(Math.min(film.frames.length - 1, position));
   const frame = film.frames[at]!;
   const topic = topicOf(film);
-  const about = topic.about?.(film, frame, options.mark);
+  const { subject } = contextOf(film, frame);
+  const chosen = topic.about?.(film, frame, options.mark);
+  const about = chosen === options.mark ? chosen : (subject ?? chosen);
   const way = options.mark === undefined ? [] : wayTo(film, options.mark, frame.round, about ?? -1);
   const marks = { mark: options.mark, way: new Set(way.map(({ node }) => node)) };
   // Selecting a bystander must not take the picture away from the node that the run is about.
   const isDoubted = about !== undefined && (isDown(frame, about) || strongestBelief(opinionOf(film, frame, about)) !== 'alive');
-  const focus = { selected: options.mark, about: about === options.mark && isDoubted && about !== contextOf(film, frame).subject ? about : undefined };
+  // Neither must the selection in a real cluster, which cannot be cleared.
+  const isNewSubject = about === options.mark && about !== subject && isDoubted && film.paused === undefined;
+  const focus = { selected: options.mark, about: isNewSubject ? about : undefined };
   const glyphs = glyphsOf(contextOf(film, frame, focus), false);
   return { film, frame, marks, way, position: at, phase, settled: phase < MOVING ? at - 1 : at, focus, isNetwork: false, size, options, topic, about, order: options.order ?? topic.order, glyphs };
 }
 
 /** While the network plays, its legend counts ahead of the figures, so those that say the same are left out. */
 export function figuresOf({ film, settled, about, topic, options, isNetwork }: Scene): Figure[] {
-  const figures = topic.figures(film, settled, about).filter(({ isDetail }) => !(isDetail === true && options.brief === true));
+  const figures = topic.figures(film, settled, about).filter(({ isDetail }) => !(isDetail === true && (options.brief === true || isNetwork)));
   if (!isNetwork || options.playing !== true) return figures;
   const kept = figures.filter(({ repeatsLegend }) => repeatsLegend !== true);
   return figures.map((_, row) => kept[row] ?? { words: [] });
@@ -122,7 +126,11 @@ export function rasterBlock({ film, frame, settled: position, focus, isNetwork, 
 export function chartBlock({ film, settled: position, topic, options }: Scene, columns: number, rows: number): Line[] {
   if (topic.curves === undefined) return [];
   const { title, series, axes } = topic.curves(film, position, options.unicode);
-  const titles = widthOf(title) <= columns ? [title] : title.map(({ text, style }) => line(text.trim(), style));
+  const titles: Line[] = [[]];
+  for (const span of title) {
+    if (widthOf([...titles.at(-1)!, ...line(span.text.trimEnd())]) <= columns) titles.push([...titles.pop()!, span]);
+    else titles.push(line(span.text.trimStart(), span.style));
+  }
   const drawn = chart(series, axes, columns, rows - titles.length, options.unicode);
   return drawn.length === 0 ? [] : [...titles, ...drawn];
 }

@@ -33,7 +33,7 @@ export const BELIEFS_VIEW: View = {
     // A partition between groups is about the whole cluster, even if a node also crashes.
     const side = latestPartitionSide(recording, Infinity);
     if (side !== undefined && side.length > 1 && side.length < recording.scenario.nodes - 1) return undefined;
-    return faultyNodeOf(recording, frame);
+    return latestCrash(recording, frame) ?? faultyNodeOf(recording, frame);
   },
   classify({ subject, isSubjectOnly }) {
     return ({ seenAs }, _, belief) => {
@@ -59,6 +59,16 @@ export const BELIEFS_VIEW: View = {
     ];
   },
 };
+
+/** The node that went down last, among those that are down now. */
+function latestCrash({ followed, frames }: Recording, frame: Frame): NodeId | undefined {
+  let down = followed.filter((node) => isDown(frame, node));
+  for (let round = frame.round - 1; down.length > 1 && round >= 0; round--) {
+    const newer = down.filter((node) => !isDown(frames[round]!, node));
+    if (newer.length > 0) down = newer.slice(0, 1);
+  }
+  return down[0];
+}
 
 /** A run with only crashes or packet loss counts nodes. Any other run counts pairs of nodes. */
 function chart(recording: Recording): Chart {

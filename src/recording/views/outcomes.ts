@@ -21,7 +21,11 @@ export function membershipOutcome({ recording, frame, subject }: Context): Outco
   if (crossing !== undefined || subject === undefined || hasManyFalseDeaths(recording, frame)) return crossing;
   if (!isDown(frame, subject) && recording.refutations.some(({ node }) => node === subject)) {
     const title = `${subject}'s first refutation spreads`;
-    return { kind: 'tree', title, links: firstRefutation(recording, subject) };
+    const categories = [
+      { label: 'heard it', role: 'refutation' },
+      { label: 'did not hear it', role: 'empty' },
+    ] as const;
+    return { kind: 'tree', title, categories, links: firstRefutation(recording, subject) };
   }
   const links = finalChanges(recording, subject, (code) => (code === BELIEF_CODES.dead ? 'aware' : undefined));
   return { kind: 'tree', title: `who told whom that ${subject} is dead`, links };

@@ -58,6 +58,8 @@ export interface Outcome {
   readonly kind: 'tree' | 'crossing';
   readonly title: string;
   readonly links: readonly Link[];
+  /** For a tree from earlier in the run: the categories of the nodes in it, and of the rest. */
+  readonly categories?: readonly [inside: Category, outside: Category];
   /** One side of the partition that the links cross. */
   readonly side?: readonly NodeId[];
 }

@@ -17,6 +17,7 @@ const CELLS_PER_MESSAGE = 24;
 const CELLS_PER_FAINT_MESSAGE = 30;
 /** News changes a node, which looks odd without its message. Other messages count several times. */
 const ROUTINE_COST = 3;
+const CELLS_PER_LINK = 120;
 const LABEL_EVERY = 5;
 
 /** A busy round shows only some of its messages: those of the selected node, and evenly spaced threads of the rest. */
@@ -60,7 +61,11 @@ export function drawMessage(sketch: Sketch, geometry: Geometry, message: SceneMe
 }
 
 /** The index of the point where a message ends: beside its receiver, or where it is lost. */
-function endOf(points: readonly Point[], { to, loss }: Flight, { places, divider }: Geometry): number {
+function endOf(
+  points: readonly Point[],
+  { to, loss }: Pick<Flight, 'to' | 'loss'>,
+  { places, divider }: Geometry,
+): number {
   const target = places[to]!;
   const clearOf = (distance: number): number =>
     Math.max(
@@ -75,7 +80,7 @@ function endOf(points: readonly Point[], { to, loss }: Flight, { places, divider
 
 /** Evenly spaced links, as many as stay apart in an area. */
 export function sampleLinks(links: readonly Link[], { columns, rows }: Size): Link[] {
-  return evenlySpaced(links, Math.ceil((columns * rows) / (CELLS_PER_MESSAGE * ROUTINE_COST)));
+  return evenlySpaced(links, Math.ceil((columns * rows) / CELLS_PER_LINK));
 }
 
 function evenlySpaced<T>(items: readonly T[], most: number): T[] {
@@ -83,11 +88,14 @@ function evenlySpaced<T>(items: readonly T[], most: number): T[] {
   return Array.from({ length: count }, (_, i) => items[Math.floor((i * items.length) / count)]!);
 }
 
-export function drawLinks(sketch: Sketch, geometry: Geometry, links: readonly Link[]): void {
+export function drawLinks(sketch: Sketch, geometry: Geometry, links: readonly Link[], hasHeads: boolean): void {
   for (const { from, to, role } of links) {
     if (from === undefined) continue;
     const points = geometry.path(from, to);
-    sketch.stroke(points, 0, points.length, { style: symbolOf(role, sketch.unicode).style, rank: RANKS.line });
+    const { style } = symbolOf(role, sketch.unicode);
+    sketch.stroke(points, 0, points.length, { style, rank: RANKS.line });
+    if (hasHeads)
+      sketch.arrowhead(points, endOf(points, { to, loss: undefined }, geometry), { style, rank: RANKS.head });
   }
 }
 

@@ -80,6 +80,7 @@ export function ring({ order, split }: Seating, size: Size): Geometry {
   const angleAt = (seat: number): number => start + seat * step - (stretch / 2) * Math.sin(2 * (start + seat * step));
   const angles: number[] = [];
   const places: Point[] = [];
+  const labelsAll = order.length <= size.rows * 1.3;
   const taken = new Set<string>();
   order.forEach((node, seat) => {
     angles[node] = angleAt(seat + 0.5);
@@ -88,7 +89,7 @@ export function ring({ order, split }: Seating, size: Size): Geometry {
   return {
     ...size,
     places,
-    labelsAll: order.length <= size.rows * 1.3,
+    labelsAll,
     divider: Math.floor(center.x + radius.x * Math.sin(angleAt(0))),
     path: cached((from, to) => {
       const [a, b] = [places[from]!, places[to]!];
@@ -105,9 +106,11 @@ export function ring({ order, split }: Seating, size: Size): Geometry {
     label(node, width) {
       const { x, y } = places[node]!;
       const [across, up] = [Math.sin(angles[node]!), Math.cos(angles[node]!)];
-      if (Math.abs(across) > 0.55) return { x: across > 0 ? x + 2 : x - width - 1, y };
+      const beside = { x: across > 0 ? x + 2 : x - width - 1, y };
+      if (Math.abs(across) > 0.55) return beside;
       const row = y - Math.sign(up);
-      return row < 0 || row > size.rows ? undefined : { x: across > 0 ? x : x - width + 1, y: row };
+      if (row > 0 && row < size.rows) return { x: across > 0 ? x : x - width + 1, y: row };
+      return labelsAll ? beside : undefined;
     },
   };
 }

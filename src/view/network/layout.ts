@@ -38,8 +38,10 @@ function withRing(scene: Scene, parts: Parts, budget: number): Line[] | undefine
   // Inside another screen, the words go beside the ring, which gets all the rows.
   const isInset = options.overview === true;
   const above = isInset ? [] : [parts.header];
-  const figures = isInset ? [] : parts.figures.slice(0, budget > 30 ? 3 : 1);
-  const below = [...parts.node, ...figures, ...parts.fault, ...parts.keys];
+  // A selected node takes the rows of the figures, so that the ring keeps its size.
+  const node = film.paused === undefined ? parts.node : parts.node.slice(0, 1);
+  const figures = isInset ? [] : filled([...node, ...parts.figures], budget > 30 ? 3 : 2);
+  const below = [...figures, ...parts.fault, ...parts.keys];
   const rows = budget - above.length - below.length;
   const ring = ringSize(film.scenario.nodes, { columns: size.columns - MIN_SIDE_COLUMNS, rows });
   if (ring === undefined) return undefined;

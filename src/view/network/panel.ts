@@ -65,20 +65,26 @@ function hasHadPartition({ film, frame }: Scene): boolean {
 
 function drawOutcome({ film, options }: Scene, round: RoundScene, outcome: Outcome, area: Area): NetworkPanel {
   const { nodes } = film.scenario;
-  const { kind, links, title, side } = outcome;
+  const { kind, links, title, side, categories } = outcome;
   const sketch = new Sketch(area.columns, area.rows, options.unicode);
   const upright = kind === 'tree' && area.rows >= MIN_TREE_ROWS ? tree(nodes, links, area) : undefined;
   const geometry = upright ?? geometryOf(kind === 'tree' ? treeSeating(nodes, links) : seatingOf(nodes, side), area);
-  const roles = rolesAt(round, Infinity);
+  const linked = new Set(links.map(({ to }) => to));
+  const roles = rolesAt(round, Infinity).map((role, node) => categories?.[linked.has(node) ? 0 : 1].role ?? role);
   if (upright !== undefined) drawAxis(sketch, upright.axis);
   if (kind === 'crossing') drawPartition(sketch, geometry, true);
-  drawLinks(sketch, geometry, kind === 'tree' ? links : sampleLinks(links, area));
+  drawLinks(sketch, geometry, kind === 'tree' ? links : sampleLinks(links, area), kind === 'crossing');
   drawNodes(sketch, geometry, roles, {
     selected: undefined,
     subject: round.context.subject,
     isReordered: kind === 'tree',
   });
-  return { lines: sketch.lines(), nodes: legendOf(round.categories, roles, options.unicode), messages: [], title };
+  return {
+    lines: sketch.lines(),
+    nodes: legendOf(categories ?? round.categories, roles, options.unicode),
+    messages: [],
+    title,
+  };
 }
 
 /** What stays the same during a round. */

@@ -1,3 +1,4 @@
+import { firstColumns } from '../../terminal/width.ts';
 import type { Series } from '../../terminal/chart.ts';
 import { inline, join, line, type Span } from '../../terminal/line.ts';
 import { roundAxes, sharesUpTo } from '../figures.ts';
@@ -7,6 +8,8 @@ import { knowerWords, newcomers, SPREAD_SIGNS, spreadNews, trafficSentence, valu
 import type { Curves, Figure, Topic } from './topic.ts';
 import { valueGroups, valueName, VALUES_VIEW } from '../../recording/views/values.ts';
 import { liveNodes } from '../../recording/reading.ts';
+
+const MAX_NAME_COLUMNS = 12;
 
 /** Several values of one key: who holds which. */
 export const VALUES: Topic = {
@@ -48,6 +51,11 @@ function curves(film: Recording, position: number, unicode: boolean): Curves {
     stacked = counts.map((count, round) => count + (stacked[round] ?? 0));
     return { values: sharesUpTo(stacked, position, film.scenario.nodes), style, shape: i % 2 === 0 ? 'solid' : 'sparse', sign: text };
   });
-  const names = series.map(({ shape, sign, style }) => line(`${unicode ? (shape === 'solid' ? '⣿ ' : '⡂ ') : ''}${sign}  `, style));
-  return { title: join(line('nodes per value: ', 'dim'), ...names), series: series.reverse(), axes: roundAxes(film) };
+  const groups = valueGroups(film);
+  const names = series.map(({ shape, sign, style }, i) => {
+    const { value } = groups[i]!;
+    const name = value === undefined ? 'others' : firstColumns(inline(valueName(film.values[value]!)), MAX_NAME_COLUMNS);
+    return line(`${unicode ? (shape === 'solid' ? '⣿' : '⡂') : sign} ${name}  `, style);
+  });
+  return { title: join(...names), series: series.reverse(), axes: roundAxes(film) };
 }

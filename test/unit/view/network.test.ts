@@ -32,7 +32,7 @@ function draw(recording: Recording, position: number, size: string, options: Par
 function networkIn(rows: string[], size: string): string {
   const width = { '80x24': 49, '160x45': 86 }[size];
   const legend = rows.findIndex((row) => /: \d/.test(row));
-  return (width === undefined ? rows.slice(1, legend) : rows.slice(1, -2).map((row) => row.slice(0, width))).join('\n');
+  return (width === undefined ? rows.slice(1, legend) : rows.slice(1, -3).map((row) => row.slice(0, width))).join('\n');
 }
 
 describe.each(SIZES)('at %s', (size) => {
@@ -80,6 +80,44 @@ test('no character of the network has an ambiguous width', () => {
     (each) => eastAsianWidth(each.codePointAt(0)!, { ambiguousAsWide: true }) > 1,
   );
   expect(wide).toEqual([]);
+});
+
+test('selecting a node does not move the ring', () => {
+  const placesIn = (options: Partial<FrameOptions>) =>
+    networkIn(draw(push, 0, '80x24', options), '80x24')
+      .replaceAll(/[^◌\n]/g, ' ')
+      .replaceAll(/ +$/gm, '');
+  expect(placesIn({ mark: 7 })).toBe(placesIn({}));
+});
+
+test('the tree of a refutation shows who heard it, and not later suspicions', () => {
+  expect(networkIn(draw(runs[5]!, Infinity, '80x24'), '80x24')).not.toContain('◭');
+});
+
+test('the picture follows the latest crash', async () => {
+  const faults = [
+    { type: 'crash', node: 3, at: 2 },
+    { type: 'crash', node: 20, at: 12 },
+  ] as const;
+  const recording = await runOf(5, { faults });
+  expect(draw(recording, 11, '81x10').join('\n')).toContain('sees 3 dead');
+  expect(draw(recording, 16, '80x24').join('\n')).toMatch(/sees 20 dead[^]*node 20 is DOWN/);
+});
+
+test('a real cluster shows its false positives and every number, whichever node is selected', async () => {
+  const faults = [
+    { type: 'crash', node: 3, at: 2 },
+    { type: 'link', from: [0, 1, 2, 3], to: [4, 5, 6, 7], loss: 1, at: 12 },
+  ] as const;
+  const live = { ...(await runOf(6, { nodes: 8, faults })), paused: [] };
+  const rows = draw(live, 30, '80x24', { mark: 3, brief: true });
+  expect(rows.join('\n')).toMatch(/falsely dead +7/);
+  expect(
+    networkIn(rows, '80x24')
+      .match(/(?<!node )\b[0-7]\b/g)!
+      .sort()
+      .join(''),
+  ).toBe('01234567');
 });
 
 test('a large window has the timeline and the chart beside the ring', () => {
