@@ -34,6 +34,9 @@ const STATEMENT =
 /** Every import contains this. A line with a static import ends it, but a call may go on. */
 const CANDIDATE = /\b(?:import|from)\s*['"].*|\b(?:import\s*(?:[(/]|\.meta\.glob)|from\s*\/|require\()[^]*/g;
 
+/** `take-home` reads a file as Latin-1 to preserve its bytes, and the mark is then three characters. */
+const BYTE_ORDER_MARK = /^(?:\uFEFF|\xEF\xBB\xBF)/;
+
 export function findImports(source: string): Import[] {
   // Most files have imports only at the top, and `list` scans a hundred of them.
   const last = [...source.matchAll(CANDIDATE)].at(-1);
@@ -81,7 +84,7 @@ export function replaceImports(source: string, replacement: (text: string, found
 /** Rewrites what the lexer would misread or skip. Every offset stays the same. */
 function asJavaScript(source: string): string {
   return source
-    .replace(/^\uFEFF/, ' ')
+    .replace(BYTE_ORDER_MARK, (mark) => ' '.repeat(mark.length))
     .replace(/!(?<=[\w)\]]!)(?=\s*\/)/g, ' ')
     .replace(/(\bexport\s+)type(?=\s*[{*])/g, '$1    ')
     .replace(/\brequire\(/g, 'import (')

@@ -18,6 +18,13 @@ test.each(['../lïb', '../lïb/index', '../lïb/index.js'])('an import of %s is 
   });
 });
 
+test('an import right after a byte order mark is followed', () => {
+  expect(exportedWith("\uFEFFimport { a } from '../lïb';")).toEqual({
+    'steps/02-push/push.ts': "\uFEFFimport { a } from '../lïb/index.ts';",
+    'steps/lïb/index.ts': '// ä',
+  });
+});
+
 test('a runtime import of a package is rejected by name', () => {
   expect(() => exportedWith("import chalk from 'chalk';\nchalk('a');")).toThrow('push.ts imports chalk');
   expect(() => exportedWith("import chalk from 'chalk';\nimport 'node:util';")).not.toThrow();
