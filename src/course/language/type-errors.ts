@@ -67,6 +67,7 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
     /^Property '(map|filter|forEach|find|some|every|toArray)' does not exist on type '\w*Iterator</,
     (name) => `an iterator has no \`${name}\` in Node 20; make it an array first: \`[...map.values()]\``,
   ],
+  ['mistake', /^Property '(\w+)' does not exist on type '(\d+)'\./, describeRange],
   ['mistake', /^Property '(\w+)' does not exist on type '(.+?)'\./, describeForeignMember],
   [
     'mistake',
@@ -158,8 +159,17 @@ function describeForeignName(name: string): string | undefined {
   return fix && `\`${name}\` does not exist here; use ${fix}`;
 }
 
-function describeForeignMember(name: string, type: string): string | undefined {
-  const fix = translateMember(categoryOf(type), name);
+/** The range `0..n` parses as the member `n` of the number `0.`. */
+function describeRange(end: string, start: string, { code = '' }: ErrorContext): string | undefined {
+  if (!code.includes(`${start}..${end}`)) return undefined;
+  return 'there is no range syntax; use `for (let i = start; i < end; i++)`, or `list.slice(start, end)`';
+}
+
+function describeForeignMember(name: string, type: string, { members = [] }: ErrorContext): string | undefined {
+  // C# and Go capitalize their members.
+  const lowercase = name.charAt(0).toLowerCase() + name.slice(1);
+  const isMiscapitalized = lowercase !== name && members.includes(lowercase);
+  const fix = isMiscapitalized ? `\`.${lowercase}\`` : translateMember(categoryOf(type), lowercase);
   return fix && `${abbreviate(`\`${type}\``)} has no \`${name}\`; use ${fix}`;
 }
 
