@@ -8,10 +8,12 @@ import { testFileBeside, writeWithBackup } from '../../platform/fs/write-with-ba
 import {
   describeManualConflicts,
   git,
+  MARKER,
   PULL,
   quotePath,
   unfinishedOperation,
   unmergedFiles,
+  unrelatedOperation,
   withCommands,
   type UnmergedFile,
 } from '../../platform/process/git-conflicts.js';
@@ -24,14 +26,49 @@ const CONFLICT_BACKUPS = '.workshop/conflicts';
 export function finishPull(root: string, report: (sentence: string) => void): void {
   // A downloaded copy may be inside an unrelated repository.
   if (!git(root, 'ls-files', '--', 'steps')) return;
+  const unrelated = unrelatedOperation(root);
+  if (unrelated !== undefined) {
+    const advice = `Your git ${unrelated} is unfinished, and was left as it is. Resolve any conflicts, then run:`;
+    report(withCommands(advice, ['git add -u', `git ${unrelated} --continue`]));
+    return;
+  }
+  const isMerging = unfinishedOperation(root) === 'merge';
+  // `git add` marks a conflict as resolved even if the file still has its markers.
+  if (isMerging) for (const name of stagedWithMarkers(root)) git(root, 'update-index', '--unresolve', name);
   resolveConflicts(root, report);
-  if (unfinishedOperation(root) !== 'merge') return;
+  if (!isMerging) return;
+  commitMerge(root, report);
+  // The commit restores the work that --autostash put aside, which can conflict as well.
+  resolveConflicts(root, report);
+}
+
+/** The files whose staged version has a conflict marker, although neither side of the merge has one. */
+function stagedWithMarkers(root: string): string[] {
+  const search = (where: string): string[] =>
+    (git(root, 'grep', '-lzIE', '-e', MARKER, where, '--') ?? '').split('\0').filter(Boolean);
+  const committed = new Set([...search('HEAD'), ...search('MERGE_HEAD')]);
+  return search('--cached').filter((name) => !committed.has(`HEAD:${name}`) && !committed.has(`MERGE_HEAD:${name}`));
+}
+
+function commitMerge(root: string, report: (sentence: string) => void): void {
+  const marked = stagedWithMarkers(root);
+  if (marked.length > 0) {
+    const advice = `Edit out the conflict markers in ${marked.join(', ')}, then run:`;
+    throw new UsageError(withCommands(advice, [`git add -- ${marked.map(quotePath).join(' ')}`]));
+  }
+  const stash = git(root, 'rev-parse', '--verify', 'MERGE_AUTOSTASH');
   if (git(root, 'commit', '--no-edit') === undefined) {
     throw new UsageError(withCommands('The merge is not committed yet. To finish it, run:', ['git commit --no-edit']));
   }
+  // Git restores none of the stashed work if one of its files has been edited since the pull.
+  const isStashed = stash !== undefined && git(root, 'rev-parse', '--verify', 'refs/stash') === stash;
+  if (isStashed && unmergedFiles(root).length === 0) {
+    const advice =
+      "The merge is committed, but your work from before the pull is still in git's stash, " +
+      'because you have edited the same files since. To get it back, run:';
+    throw new UsageError(withCommands(advice, ['git commit -am "Save my edits"', 'git stash pop']));
+  }
   report('Committed the merge that git pull began. You do not need to run git stash pop.');
-  // The commit restores the work that --autostash put aside, which can conflict as well.
-  resolveConflicts(root, report);
 }
 
 function resolveConflicts(root: string, report: (sentence: string) => void): void {

@@ -5,6 +5,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
 export const PULL = 'git pull --no-rebase --no-edit --autostash';
+/** Matches a conflict marker, both in JavaScript and in `git grep -E`. */
+export const MARKER = '^(<{7} |>{7} |={7}\r?$)';
 /** Variables of a git that started us, as from a hook, would lead to another repository. */
 const LOCATION = /^GIT_(DIR|WORK_TREE|INDEX_FILE|COMMON_DIR|OBJECT_DIRECTORY|PREFIX)$/;
 
@@ -32,16 +34,38 @@ export function git(root, ...args) {
   }
 }
 
+/** Each operation's entry in the git folder, while it is unfinished. */
+const OPERATIONS = /** @type {const} */ ([
+  ['rebase-merge', 'rebase'],
+  ['rebase-apply', 'rebase'],
+  ['MERGE_HEAD', 'merge'],
+  ['CHERRY_PICK_HEAD', 'cherry-pick'],
+  ['REVERT_HEAD', 'revert'],
+]);
+
 /**
  * The operation that git has left unfinished. A conflict without one comes from applying a stash.
  * @param {string} root
- * @returns {'merge' | 'rebase' | undefined}
  */
 export function unfinishedOperation(root) {
   const folder = git(root, 'rev-parse', '--git-dir')?.trim();
   if (folder === undefined) return undefined;
-  if (['rebase-merge', 'rebase-apply'].some((name) => existsSync(resolve(root, folder, name)))) return 'rebase';
-  return existsSync(resolve(root, folder, 'MERGE_HEAD')) ? 'merge' : undefined;
+  return OPERATIONS.find(([name]) => existsSync(resolve(root, folder, name)))?.[1];
+}
+
+/**
+ * The unfinished operation, if it is anything other than a pull of the branch that this one tracks.
+ * @param {string} root
+ */
+export function unrelatedOperation(root) {
+  const operation = unfinishedOperation(root);
+  if (operation === undefined) return undefined;
+  // In a larger repository, a pull also brings changes that have nothing to do with the course.
+  if (git(root, 'rev-parse', '--show-prefix')?.trim() !== '') return operation;
+  if (operation === 'rebase' && git(root, 'reflog', '-1', '--format=%gs')?.startsWith('pull')) return undefined;
+  if (operation !== 'merge') return operation;
+  // An editor may have fetched newer commits since the pull.
+  return git(root, 'merge-base', '--is-ancestor', 'MERGE_HEAD', '@{upstream}') === undefined ? operation : undefined;
 }
 
 /**
@@ -57,7 +81,7 @@ export function unmergedFiles(root) {
     /** @param {string | undefined} stage */
     const blob = (stage) => entries.find((entry) => entry[3] === name && entry[2] === stage)?.[1];
     const file = join(root, name);
-    const hasMarkers = existsSync(file) && /^(<{7}|>{7}) /m.test(readFileSync(file, 'utf8'));
+    const hasMarkers = existsSync(file) && new RegExp(MARKER, 'm').test(readFileSync(file, 'utf8'));
     return { name, base: blob('1'), local: blob(local), incoming: blob(incoming), hasMarkers };
   });
 }
@@ -68,7 +92,7 @@ export function unmergedFiles(root) {
  */
 export function describeManualConflicts(root) {
   const unmerged = unmergedFiles(root);
-  if (unmerged.length === 0) return undefined;
+  if (unmerged.length === 0 || unrelatedOperation(root) !== undefined) return undefined;
   const operation = unfinishedOperation(root);
   if (operation === 'rebase') {
     return withCommands('A git rebase stopped at a conflict. To pull with a merge instead, run:', [

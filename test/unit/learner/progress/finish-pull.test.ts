@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { describeBlockedPull, finishPull, mergeTests } from '../../../../src/learner/progress/finish-pull.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
-import { PULL } from '../../../../src/platform/process/git-conflicts.js';
+import { describeManualConflicts, PULL, unfinishedOperation } from '../../../../src/platform/process/git-conflicts.js';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
 const EXAMPLES = 'steps/03-merge/examples.test.ts';
@@ -29,7 +29,7 @@ class Repository {
 
   /** Runs a command as it is printed, and returns whether it succeeded. */
   run(command: string): boolean {
-    return spawnSync('git', command.split(' ').slice(1), { cwd: this.root }).status === 0;
+    return spawnSync(command, { cwd: this.root, shell: true }).status === 0;
   }
 
   read(name: string): string {
@@ -142,4 +142,58 @@ test('the course adds a test file that the student already has', () => {
   expect([student.read(name), student.read(ownFile)]).toEqual([testsOf('lecture'), testsOf('mine')]);
   expect(describeBlockedPull(student.root)).toBeUndefined();
   expectNextPullToArrive(course, student);
+});
+
+test.each(['merge', 'rebase', 'cherry-pick'])("the student's own %s is left alone", (operation) => {
+  const [, student] = startCourse();
+  student.git('checkout', '-b', 'experiment');
+  student.commit({ [EXAMPLES]: testsOf('given', 'experiment'), [LESSON]: 'one note' });
+  student.git('checkout', '-');
+  student.commit({ [EXAMPLES]: testsOf('given', 'mine'), [LESSON]: 'another note' });
+  student.run(`git ${operation} experiment`);
+  const conflicted = student.read(EXAMPLES);
+  expect(describeManualConflicts(student.root)).toBeUndefined();
+  expect(student.finishPull()).toContain(`git ${operation} --continue`);
+  expect(student.read(EXAMPLES)).toBe(conflicted);
+  student.write({ [EXAMPLES]: testsOf('given'), [LESSON]: 'both notes' });
+  student.git('add', '.');
+  student.finishPull();
+  expect(unfinishedOperation(student.root)).toBe(operation);
+});
+
+function startConflictedPull(name: string, uncommitted: Record<string, string> = {}): Repository {
+  const [course, student] = startCourse();
+  student.commit({ [name]: testsOf('given', 'mine') });
+  student.write(uncommitted);
+  course.commit({ [name]: testsOf('given', 'lecture') });
+  student.run(PULL);
+  return student;
+}
+
+test('tests that were staged with their conflict markers are still merged', () => {
+  const student = startConflictedPull(EXAMPLES);
+  student.git('add', '.');
+  expect(student.finishPull()).toContain('Committed the merge');
+  expect(student.read(EXAMPLES)).toBe(testsOf('given', 'lecture', 'mine'));
+  expect(student.run('git grep ======= HEAD')).toBe(false);
+});
+
+test('a step is not committed until every conflict marker is gone', () => {
+  const student = startConflictedPull(STEP);
+  student.git('add', '.');
+  expect(() => student.finishPull()).toThrow(`conflict in ${STEP}`);
+  student.write({ [STEP]: 'mine\r\n=======\r\ntheirs\r\n' });
+  student.git('add', '.');
+  expect(() => student.finishPull()).toThrow(`conflict in ${STEP}`);
+  student.write({ [STEP]: 'resolved' });
+  expect(student.finishPull()).toContain('Committed the merge');
+  expect(student.run('git grep resolved HEAD')).toBe(true);
+});
+
+test('work that the pull put aside comes back, although the student has edited one of its files since', () => {
+  const student = startConflictedPull(EXAMPLES, { [STEP]: 'an evening of work', [LESSON]: 'my notes' });
+  student.write({ [LESSON]: 'my notes, typed again' });
+  student.followAdvice();
+  expect(student.read(STEP)).toBe('an evening of work');
+  expect(student.read(LESSON)).toContain('typed again');
 });
