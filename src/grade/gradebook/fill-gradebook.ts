@@ -1,4 +1,5 @@
 import { decode, encodingOf } from '../../platform/fs/text-encoding.ts';
+import { plural } from '../../terminal/line.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { SubmissionResult } from '../result.ts';
 import { detectColumns, NO, type Columns } from './detect-columns.ts';
@@ -43,8 +44,10 @@ export interface FillResult {
   readonly unmatched: readonly string[];
   /** The gradebook is not in a Unicode encoding, so Russian or Greek names may be misread. */
   readonly isInCodePage: boolean;
-  /** Learners in the gradebook who have no submission. */
+  /** Learners in the gradebook who have neither a submission nor points. */
   readonly absent: readonly string[];
+  /** How many learners have points but no submission in this run, as when late work is graded. */
+  readonly alreadyGraded: number;
   /** Learners whose cell was left unchanged, each with the reason. */
   readonly skipped: readonly string[];
   /** Learners whose points were overwritten, each with the previous value. */
@@ -94,13 +97,16 @@ export function fill(
   const [absent, skipped, replaced]: [string[], string[], string[]] = [[], [], []];
   const grades = new Map<SubmissionResult, Grade>();
   let outOf: number | undefined;
+  let alreadyGraded = 0;
   for (const row of rows) {
     const result = matches.rows.get(row);
     const [cell, name] = [row[columns.points]!, result?.name ?? nameIn(row, columns)];
     const rowMaximum = maximum ?? maximumOf(row, rows, columns) ?? maxPoints;
     const previous = cell.text.trim();
     if (result === undefined) {
-      if (!matches.candidates.has(row)) absent.push(name);
+      if (matches.candidates.has(row)) continue;
+      if (SCORE.test(previous)) alreadyGraded++;
+      else absent.push(name);
     } else if (columns.editable !== undefined && NO.test(row[columns.editable]?.text ?? ''))
       skipped.push(`${nameIn(row, columns)} (the grade is locked or overridden in Moodle)`);
     else if (result.total === null) skipped.push(`${name} (could not be read)`);
@@ -137,6 +143,7 @@ export function fill(
     unmatched: matches.unmatched,
     isInCodePage: encodingOf(bytes) === 'windows-1252',
     absent,
+    alreadyGraded,
     skipped,
     replaced,
   };
@@ -187,11 +194,12 @@ export function scaleGrade(total: number, maxPoints: number, outOf: number, uses
 
 /** The summary for the instructor to read before uploading the gradebook. */
 export function describeFillResult(
-  { count, column, outOf, hasMaximum, byIdOnly, unmatched, isInCodePage, absent, skipped, replaced }: FillResult,
+  result: FillResult,
   file: string,
   backupFile: string | undefined,
   maxPoints: number,
 ): string[] {
+  const { count, column, outOf, hasMaximum, byIdOnly, unmatched, isInCodePage, absent, skipped, replaced } = result;
   const listLine = (label: string, names: readonly string[]): string[] =>
     names.length === 0 ? [] : [`${label}: ${names.join('; ')}`];
   const isEverySubmissionPlaced = unmatched.length === 0 && byIdOnly.length === 0;
@@ -217,6 +225,9 @@ export function describeFillResult(
         : 'Not matched; compare with the submissions above',
       absent,
     ),
+    ...(result.alreadyGraded === 0
+      ? []
+      : [`Kept the existing points of ${plural(result.alreadyGraded, 'other learner')}.`]),
     ...listLine('Left unchanged', skipped),
     ...listLine('Previous points replaced', replaced),
   ];

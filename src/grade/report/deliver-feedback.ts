@@ -19,7 +19,7 @@ const OLD_BACKUP = /-before-\d+\.txt$/;
 const FEEDBACK_NAME = /[-_]feedback(-\d+)?(-before-\d+)?\.txt$/;
 const MAX_LISTED_FILES = 5;
 
-/** Writes a zip or a folder, and returns what to tell the instructor. Deletes nothing. */
+/** Writes a zip or a folder, and returns what to tell the instructor. Deletes nothing, and moves only feedback. */
 export function writeFeedback(path: string, files: readonly FeedbackFile[]): string[] {
   const summary = `${path}: wrote ${plural(files.length, 'feedback file')}.`;
   if (ZIP.test(path)) {
@@ -35,24 +35,31 @@ export function writeFeedback(path: string, files: readonly FeedbackFile[]): str
 
 /** Feedback on the same steps stays, so that late work can be added to a folder. */
 function writeFolder(folder: string, files: readonly FeedbackFile[]): string[] {
-  const texts = new Map(files.map(({ name, bytes }) => [name, Buffer.from(bytes).toString()]));
+  const { earlier, foreign } = readFolder(folder);
+  const lines: string[] = [];
+  const texts = new Map<string, string>();
+  const taken = new Set(foreign.map(collisionKey));
+  const reserved = new Set(files.map(({ name }) => collisionKey(name)));
+  for (const file of files) {
+    let name = file.name;
+    if (taken.has(collisionKey(name))) {
+      for (let count = 2; taken.has(collisionKey(name)) || reserved.has(collisionKey(name)); count++) {
+        name = file.name.replace(/(-\d+)?\.txt$/, `-${count}.txt`);
+      }
+      reserved.add(collisionKey(name));
+      lines.push(`${file.name} is taken by a file that grade did not write, so the feedback is in ${name}.`);
+    }
+    texts.set(name, Buffer.from(file.bytes).toString());
+  }
+
   const assignment = [...texts.values()].map(stepsIn).find(Boolean);
   const outdated: string[] = [];
   const sameSteps: string[] = [];
-  const foreign: string[] = [];
-  const present = existsSync(folder) ? readdirSync(folder).sort() : [];
-  const newNames = new Set([...texts.keys()].map(collisionKey));
-  for (const name of present.filter((each) => !each.startsWith('.') && !JUNK_FILES.test(each))) {
-    const file = join(folder, name);
-    const text = FEEDBACK_NAME.test(name) && isFile(file) ? (readIfThere(file) ?? '') : '';
+  for (const [name, text] of earlier) {
     if (text === texts.get(name)) continue;
-    if (newNames.has(collisionKey(name))) outdated.push(name);
-    else if (!text.startsWith(FEEDBACK_TITLE)) foreign.push(name);
-    else if (OLD_BACKUP.test(name) || stepsIn(text) !== assignment) outdated.push(name);
+    if (reserved.has(collisionKey(name)) || OLD_BACKUP.test(name) || stepsIn(text) !== assignment) outdated.push(name);
     else sameSteps.push(name);
   }
-
-  const lines: string[] = [];
   if (outdated.length > 0) {
     const backup = makeBackupFolder(folder);
     for (const name of outdated) moveFile(join(folder, name), join(backup, name));
@@ -63,6 +70,20 @@ function writeFolder(folder: string, files: readonly FeedbackFile[]): string[] {
   if (foreign.length > 0)
     lines.push(`Warning: ${folder} also has other files, left as they are: ${listFiles(foreign)}`);
   return lines;
+}
+
+/** Separates the feedback of earlier runs, by name, from the files that someone else put there. */
+function readFolder(folder: string): { earlier: Map<string, string>; foreign: string[] } {
+  const earlier = new Map<string, string>();
+  const foreign: string[] = [];
+  const present = existsSync(folder) ? readdirSync(folder).sort() : [];
+  for (const name of present.filter((each) => !each.startsWith('.') && !JUNK_FILES.test(each))) {
+    const file = join(folder, name);
+    const text = FEEDBACK_NAME.test(name) && isFile(file) ? (readIfThere(file) ?? '') : '';
+    if (text.startsWith(FEEDBACK_TITLE)) earlier.set(name, text);
+    else foreign.push(name);
+  }
+  return { earlier, foreign };
 }
 
 /** Two names collide if Moodle delivers them as the same file, or if they differ only in letter case. */

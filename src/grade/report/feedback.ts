@@ -27,7 +27,9 @@ export function renderFeedback(result: SubmissionResult, report: Pick<Report, 's
   const time = submittedAt(result);
   const about = [...(time === '' ? [] : [`Submitted: ${time}`]), ...notesOn(result)];
   if (problem !== undefined) {
-    return [`Your submission could not be graded: ${problem}.`, 'Please ask your instructor.', ...about].join('\n');
+    const titles = report.steps.map(({ number, title }) => `Step ${labelOf(number)}, ${title}: not graded`);
+    const reason = [`Your submission could not be graded: ${problem}.`, 'Please ask your instructor.', ...about];
+    return [reason.join('\n'), titles.join('\n')].join('\n\n').trimEnd();
   }
   const paragraphs = [[describeTotal(result, mostPoints(report), grade), ...about].join('\n')];
   for (const [index, step] of steps.entries()) {

@@ -108,7 +108,7 @@ test.each([
 });
 
 test('a name with a comma is not listed as two people', () => {
-  const filled = fill(Buffer.from(CANVAS), [person('exampleann', 1)], 50, 'gossip');
+  const filled = fill(Buffer.from(CANVAS.replace('One,,3,', 'One,,,')), [person('exampleann', 1)], 50, 'gossip');
   expect(describeFillResult(filled, 'grades.csv', undefined, 50).at(-1)).toContain("Müller, Jürgen; O'Neill, Cid");
 });
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { parseCsv } from '../../../../src/grade/gradebook/csv-editor.ts';
-import { fill } from '../../../../src/grade/gradebook/fill-gradebook.ts';
+import { describeFillResult, fill } from '../../../../src/grade/gradebook/fill-gradebook.ts';
 import { describeUndelivered, writeFeedback } from '../../../../src/grade/report/deliver-feedback.ts';
 import { feedbackFiles, renderFeedback, type FeedbackFile } from '../../../../src/grade/report/feedback.ts';
 import { renderTable } from '../../../../src/grade/report/table.ts';
@@ -136,13 +136,14 @@ test('emailed work gets the ID and scale of its worksheet row, and anyone whom M
   ]);
 });
 
+function filesFor(number: number, ...names: string[]): FeedbackFile[] {
+  const step = STEPS[number - 1]!;
+  const run = mark({ tests: [] }, { scored: [] });
+  const steps = [{ step: number, folder: step.folder, state: 'missing' as const, own: run, reference: run }];
+  return feedbackFiles({ steps: [step], results: names.map((name) => resultOf(name, { steps })) });
+}
+
 test('a reused folder keeps only feedback on the same steps, and nothing is deleted', () => {
-  function filesFor(number: number, ...names: string[]): FeedbackFile[] {
-    const step = STEPS[number - 1]!;
-    const run = mark({ tests: [] }, { scored: [] });
-    const steps = [{ step: number, folder: step.folder, state: 'missing' as const, own: run, reference: run }];
-    return feedbackFiles({ steps: [step], results: names.map((name) => resultOf(name, { steps })) });
-  }
   const folder = join(temporaryFolder(), 'notes');
   writeFeedback(folder, filesFor(1, 'mira', 'theo'));
   replaceFile(join(folder, 'bob-feedback.txt'), 'Written by the instructor');
@@ -153,4 +154,34 @@ test('a reused folder keeps only feedback on the same steps, and nothing is dele
 
   expect(writeFeedback(folder, filesFor(2, 'ines'))[1]).toMatch(/^Kept .*: mira-feedback.txt$/);
   expect(readdirSync(folder).sort()).toEqual(['bob-feedback.txt', 'ines-feedback.txt', 'mira-feedback.txt']);
+});
+
+test("an instructor's file stays in place, even under the name of a student's feedback", () => {
+  const folder = join(temporaryFolder(), 'notes');
+  replaceFile(join(folder, 'mira-feedback.txt'), 'Written by the instructor');
+  for (let run = 0; run < 2; run++) {
+    expect(writeFeedback(folder, filesFor(1, 'mira'))[1]).toContain('the feedback is in mira-feedback-2.txt');
+  }
+  expect(readFileSync(join(folder, 'mira-feedback.txt'), 'utf8')).toBe('Written by the instructor');
+  expect(readdirSync(folder).sort()).toEqual(['mira-feedback-2.txt', 'mira-feedback.txt']);
+  expect(readdirSync(join(folder, '..'))).toEqual(['notes']);
+});
+
+test('an unreadable submission belongs to its assignment, whether it comes late or before late work', () => {
+  const folder = join(temporaryFolder(), 'notes');
+  const results = [resultOf('theo', { problem: 'steps.zip is encrypted', total: null })];
+  writeFeedback(folder, filesFor(1, 'mira'));
+  writeFeedback(folder, feedbackFiles({ steps: STEPS.slice(0, 1), results }));
+  writeFeedback(folder, filesFor(1, 'ines'));
+  expect(readdirSync(folder).sort()).toEqual(['ines-feedback.txt', 'mira-feedback.txt', 'theo-feedback.txt']);
+});
+
+test('late work does not make the graded students look absent', () => {
+  const graded = fill(Buffer.from(WORKSHEET), [resultOf('Ann Ash')], 10);
+  const late = fill(graded.bytes, [resultOf('Cy Cedar')], 10);
+  expect(late.absent).not.toContain('Ann Ash');
+  expect(late.absent).toEqual(graded.absent.filter((name) => name !== 'Cy Cedar'));
+  expect(describeFillResult(late, 'grades.csv', undefined, 10)).toContain(
+    'Kept the existing points of 1 other learner.',
+  );
 });
