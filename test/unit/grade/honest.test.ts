@@ -3,15 +3,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { removeFolder } from '../../../src/platform/fs/remove.js';
-import { fileOf, STEPS, type Step } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS, fileOf, STEPS, type Step } from '../../../src/course/content/steps.ts';
+import { mistakesOf } from '../../../src/course/content/variants.ts';
+import { ROOT } from '../../../src/platform/fs/root.ts';
 import { grade } from '../../../src/grade/grade.ts';
 import { findSubmissions } from '../../../src/grade/submissions/find-submissions.ts';
-import { judge, type Bench } from '../../../src/grade/scoring/judge.ts';
+import { judge, openBench, type Bench } from '../../../src/grade/scoring/judge.ts';
 import type { Report } from '../../../src/grade/report/report.ts';
 import { renderTable } from '../../../src/grade/report/table.ts';
 import type { SubmissionResult } from '../../../src/grade/result.ts';
 import { textOf } from '../../../src/terminal/line.ts';
-import { benchFor, ownOf, solutionOf } from './bench.ts';
+import { benchFor, ownOf, solutionOf, storeInMemory } from './bench.ts';
 import { ODDITIES, rowOf, rowsOf, writeOddity } from './oddities.ts';
 
 const [first, second] = STEPS as readonly [Step, Step, ...Step[]];
@@ -136,4 +138,14 @@ test('a file beside a step that is missing or not begun is named: the work may b
 test('a switch for debugging is off, as it is in the loop', async () => {
   const result = await gradeWith({ [fileOf(first)]: `${ownOf(first)}\nif (process.env.DEBUG) console.log('on');\n` });
   expect(pointsOf(result)).toEqual([[10, 10], [10, 10]]);
+});
+
+test('two stores of one process share top-level variables, as they do in watch mode', async () => {
+  const step = ALL_STEPS[9]!;
+  const { source } = mistakesOf(ROOT, step).find(({ title }) => title === 'Keeps its own adds in a top-level variable')!;
+  const files = new Map([[fileOf(step), source!]]);
+  const { steps } = await judge(await openBench([step], storeInMemory()), { name: 'ann', path: 'ann', files });
+  const failed = steps[0]!.own.tests.filter(({ passed, further }) => !passed && !further);
+  expect(failed.map(({ title }) => title)).toEqual(['library: carts on two stores of one process are independent']);
+  expect(steps[0]!.own.points).toBe(10);
 });
