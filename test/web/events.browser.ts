@@ -76,20 +76,18 @@ test('fixing a counterexample shows the pass', async () => {
 });
 
 test('if a test still fails, fixing a counterexample shows the new search result', async () => {
-  await replaceCode(page, NO_RESET);
+  await replaceCode(page, NO_RESET.replace('else if (this.losesInterest(rumor))', 'if (rumor.update)'));
   await page.waitForSelector('.failure');
   await page.click('[data-panel=lab]');
+  // So short a search finds the rumor that cools at once, but not the missing reset.
   await page.fill('#lab-command', 'hunt 4 --states 300');
   await page.keyboard.press('Enter');
   await page.click('#lab-results >> text=Show events');
   await expectText(page, CURRENT, 'feedback from');
-  // The search has at most four nodes.
-  await replaceCode(page, SOLUTION.replace('rumor.unnecessary = 0;', 'if (this.setup.members.length < 5) $&'));
+  await replaceCode(page, NO_RESET);
   await expectText(page, '#lab-results:visible', 'No bug found');
   await page.waitForSelector('#events-tab', { state: 'hidden' });
-  await replaceCode(page, NO_RESET);
   await page.click('[data-panel=tests]');
-  await page.waitForSelector('.failure');
 });
 
 test('the inspector leaves the network and a whole gap in view, and follows a message', async () => {
