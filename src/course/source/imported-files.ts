@@ -4,7 +4,7 @@ import { slashed } from '../../platform/fs/slashed.ts';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { importCandidates } from './import-candidates.ts';
 import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
-import { findImports, type Import } from './imports.ts';
+import { findImports } from './imports.ts';
 
 /** Files in `steps/` that ship with the workshop. */
 export const PROVIDED_FILES = /^((README|hints)\.md|tsconfig\.json|console\.d\.ts)$/;
@@ -19,12 +19,29 @@ export interface ImportGraph {
   readonly isComplete: boolean;
 }
 
-const scanned = new Map<string, { readonly text: string; readonly imports: readonly Import[] }>();
+interface Scan {
+  readonly text: string;
+  /** For each relative import that loads a file, the names that it may resolve to. */
+  readonly targets: readonly (readonly [string, ...string[]])[];
+  readonly isComplete: boolean;
+}
+
+const scanned = new Map<string, Scan>();
 
 /** The steps share most of their files, so each version of a file is scanned once. */
-function importsIn(name: string, text: string): readonly Import[] {
-  if (scanned.get(name)?.text !== text) scanned.set(name, { text, imports: findImports(text) });
-  return scanned.get(name)!.imports;
+function scan(importer: string, text: string): Scan {
+  const known = scanned.get(importer);
+  if (known?.text === text) return known;
+  const imports = findImports(text);
+  const isComplete = imports.every(({ specifier }) => specifier !== undefined && !/^(\/|file:)/.test(specifier));
+  const targets = imports.flatMap(({ specifier, isTypeOnly }) => {
+    if (isTypeOnly || !specifier?.startsWith('.')) return [];
+    // A query such as `?raw` is for Vite. The leading slashes of a Windows network path must stay.
+    const path = (importer.startsWith('//') ? '/' : '') + posix.join(importer, '..', specifier.replace(/\?.*/, ''));
+    return [importCandidates(path)];
+  });
+  scanned.set(importer, { text, targets, isComplete });
+  return scanned.get(importer)!;
 }
 
 /** Follows relative imports to the files that `isFollowed` accepts. Imports of types load nothing. */
@@ -36,12 +53,9 @@ export function importGraph(
   const files = new Map(entries.map((name) => [name, read(name)]));
   let isComplete = true;
   for (const [importer, text] of files) {
-    for (const { specifier, isTypeOnly } of importsIn(importer, text ?? '')) {
-      if (specifier === undefined || /^(\/|file:)/.test(specifier)) isComplete = false;
-      if (isTypeOnly || !specifier?.startsWith('.')) continue;
-      // A query such as `?raw` is for Vite. The leading slashes of a Windows network path must stay.
-      const path = (importer.startsWith('//') ? '/' : '') + posix.join(importer, '..', specifier.replace(/\?.*/, ''));
-      const candidates = importCandidates(path);
+    const found = scan(importer, text ?? '');
+    isComplete &&= found.isComplete;
+    for (const candidates of found.targets) {
       const name = candidates.find((each) => files.has(each) || read(each) !== undefined) ?? candidates[0];
       if (!files.has(name) && isFollowed(name)) files.set(name, read(name));
     }

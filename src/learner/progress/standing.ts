@@ -92,9 +92,17 @@ function testsChecksum(root: string, step: Step, readTestFile: FileReader): stri
   const [key, testFile] = [resolve(root, name), readTestFile(name)];
   const known = testsChecksums.get(key);
   if (known !== undefined && known.testFile === testFile) return known.checksum;
-  const checksum = createHash('sha256').update(joinTexts([...testSources(readTestFile, step).values()])).digest('hex');
+  const checksum = [...testSources(readTestFile, step).values()].map(checksumOfTestSource).join();
   testsChecksums.set(key, { testFile, checksum });
   return checksum;
+}
+
+/** The steps' tests share most of their files. */
+const sourceChecksums = new Map<string, string>();
+
+function checksumOfTestSource(text: string): string {
+  if (!sourceChecksums.has(text)) sourceChecksums.set(text, createHash('sha256').update(joinTexts([text])).digest('hex'));
+  return sourceChecksums.get(text)!;
 }
 
 function joinTexts(texts: readonly (string | undefined)[]): string {
@@ -126,7 +134,9 @@ function classify(root: string, step: Step, text: string | undefined): Classifie
   const last = classified.get(path);
   if (last !== undefined && last.text === text && last.reference === reference) return last;
   const references = [reference ?? [], earlierSolutionsOf(root, step)].flat();
-  const result = { text, reference, file: kindOf(text, references, knownStarters(root, step)), isReference: references.includes(text ?? '') };
+  // Deriving the starters takes time, and every starter has a TODO.
+  const starters = text?.includes('TODO') === true ? knownStarters(root, step) : [];
+  const result = { text, reference, file: kindOf(text, references, starters), isReference: references.includes(text ?? '') };
   classified.set(path, result);
   return result;
 }
