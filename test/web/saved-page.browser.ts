@@ -50,3 +50,17 @@ test.each([
   await expectText(page, '.cm-content', kept);
   expect(await page.isVisible('dialog')).toBe(false);
 });
+
+test.each([
+  { day: 5, row: 'Before import', other: '// from the browser' },
+  { day: 15, row: 'Not taken from the saved page', other: '// from the file' },
+])('after an edit on March $day, Undo restores the version that was not chosen', async ({ day, row, other }) => {
+  const page = await editedOn(day, '// from the browser');
+  onTestFinished(() => page.close());
+  await page.goto(`${pathToFileURL(file).href}#1`);
+  await page.click('dialog .primary');
+  await page.reload();
+  await page.click('#undo');
+  await page.click(`dialog p:has-text("${row}") button`);
+  await expectText(page, '.cm-content', other);
+});

@@ -66,9 +66,10 @@ export function undo(): void {
     .map((lesson) =>
       restoreRow(`The last version of ${lesson.file} that passed`, { [lesson.path]: lastPassing(lesson) }),
     );
-  const replaced = backups().map(({ reason, time, steps, others }) => {
+  const replaced = backups().map(({ reason, time, steps, others, isDeclined }) => {
     const names = Object.keys(steps).map((path) => path.split('/').at(-1));
-    return restoreRow(`Before ${reason}, ${new Date(time).toLocaleString()}: ${names.join(', ')}`, steps, others);
+    const origin = isDeclined ? 'Not taken from the saved page' : `Before ${reason}`;
+    return restoreRow(`${origin}, ${new Date(time).toLocaleString()}: ${names.join(', ')}`, steps, others);
   });
   const rows = [...replaced, ...passing];
   const empty = 'There is nothing to undo. Catch up, Reset and Import each leave a backup here.';

@@ -8,6 +8,7 @@ import {
   allItems,
   editTimeKey,
   isStarter,
+  keepDeclinedWork,
   lessonAt,
   load,
   otherFiles,
@@ -88,9 +89,10 @@ export function restoreSavedWork(): void {
 /** Local files may share one storage, and either version may be the newer one. */
 function askAboutConflicts(conflicts: readonly Conflict[], others: Snapshot, restoredKey: string): void {
   function takeFromFile(chosen: readonly Conflict[]): void {
+    const declined = conflicts.filter((conflict) => !chosen.includes(conflict));
+    if (declined.length > 0) keepDeclinedWork(stepsInFile(declined));
     if (chosen.length > 0) {
-      const steps = Object.fromEntries(chosen.map(({ lesson, work }) => [lesson.path, work]));
-      replaceWork('import', steps, { ...otherFiles(), ...others });
+      replaceWork('import', stepsInFile(chosen), { ...otherFiles(), ...others });
       // The work keeps its date, or it would look newer than a later copy of the page.
       for (const { lesson, fileTime } of chosen) save(editTimeKey(lesson), fileTime);
       emit('workReplaced');
@@ -109,10 +111,14 @@ function askAboutConflicts(conflicts: readonly Conflict[], others: Snapshot, res
     'Which version do you want to continue with?',
     'This file and this browser have different versions of your work.',
     table(['Step', 'In this file', 'In this browser'], conflicts.toSorted(byStep).map(conflictRow)),
-    "If you replace the browser's version, Undo restores it.",
+    'Whichever you choose, Undo can restore the other version.',
     el('p', { class: 'row wrap' }, ...new Set([offered, useFile, keepBrowser])),
   );
   offered.focus();
+}
+
+function stepsInFile(conflicts: readonly Conflict[]): Snapshot {
+  return Object.fromEntries(conflicts.map(({ lesson, work }) => [lesson.path, work]));
 }
 
 function byStep(a: Conflict, b: Conflict): number {

@@ -21,6 +21,8 @@ interface Backup {
   readonly time: number;
   readonly steps: Snapshot;
   readonly others?: Snapshot;
+  /** These steps were offered by a saved page, and never replaced the browser's. */
+  readonly isDeclined?: boolean;
 }
 
 const unsaved = new Map<string, unknown>();
@@ -176,6 +178,11 @@ export function backups(): Backup[] {
     const { steps, others } = separateSteps(backup.others);
     return { ...backup, steps: { ...steps, ...backup.steps }, others };
   });
+}
+
+/** A saved page offers its work only once, so Undo keeps whatever the learner declines. */
+export function keepDeclinedWork(steps: Snapshot): void {
+  save('backups', [{ reason: 'import', time: Date.now(), steps, isDeclined: true }, ...backups()]);
 }
 
 /** Replaces steps, and the set of other files if given, after backing them up. */
