@@ -12,6 +12,8 @@ const root = import.meta.dirname;
 
 /** Tests wait for what they look at, and a busy machine may take long: this is only there for what never comes. */
 const PATIENT = { testTimeout: 600_000, hookTimeout: 600_000 };
+/** A journey runs dozens of commands, at a low priority in CI. The longest has taken almost ten minutes there. */
+const JOURNEY_TIMEOUT = 1_800_000;
 
 /** A process for each file would be most of what a small test costs. */
 const SHARED = { isolate: false };
@@ -53,7 +55,7 @@ export default defineConfig({
       { test: { name: 'rooms', include: ROOMS, exclude: [...INSTRUCTOR, ...PROGRAMS], ...SHARED, ...PATIENT } },
       { test: { name: 'programs', include: PROGRAMS, exclude: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
       { test: { name: 'instructor', include: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
-      { test: { name: 'journeys', include: ['test/journeys/[^.]*.test.ts'], ...SHARED, ...WAITING, ...PATIENT } },
+      { test: { name: 'journeys', include: ['test/journeys/[^.]*.test.ts'], ...SHARED, ...WAITING, ...PATIENT, testTimeout: JOURNEY_TIMEOUT } },
       // In Wine, where test/windows/setup.sh has put one; skipped elsewhere.
       { test: { name: 'windows', include: ['test/windows/**/[^.]*.test.ts'], ...PATIENT } },
       // The tests that learners read import from `steps/`; what answers is up to the project.
