@@ -10,7 +10,7 @@ const BLUE = '#3a9ad9';
 export const GRAY = '#74869a';
 const VIOLET = '#b39dff';
 export const VERMILLION = '#d55e00';
-export const PINK = '#cc79a7';
+const PINK = '#cc79a7';
 export const GREEN = '#2fb58c';
 export const YELLOW = '#f0e442';
 
