@@ -1,52 +1,67 @@
+/** Lists the parts of the public interface that can be read without running a command, as strings. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { COMMANDS } from '../../../src/cli/cli.ts';
+import { ROOT, rumor } from '../support/cli.ts';
 
-/** Lists the public interface as strings: `play --nodes`, `npm run step`, `03-merge exports isNewer`. */
-export async function publicInterfaceOf(root: string): Promise<string[]> {
-  return [...(await flags(root)), ...scripts(root), ...exports(root), ...attributes(root)].sort();
+const read = (file: string): string => readFileSync(join(ROOT, file), 'utf8');
+const captures = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map((match) => match[1]!);
+
+/** The text of a file, or of the TypeScript files in a folder. */
+function sourceOf(path: string): string {
+  if (path.endsWith('.ts')) return read(path);
+  const names = readdirSync(join(ROOT, path)).filter((name) => /^[^.].*\.ts$/.test(name));
+  return names.map((name) => read(`${path}/${name}`)).join('\n');
 }
 
-type Cli = typeof import('../../../src/cli/cli.ts');
+/** Such as `play` and `play --nodes`. */
+export async function commandsAndFlags(): Promise<string[]> {
+  const flags = await Promise.all(
+    Object.entries(COMMANDS).map(async ([name, load]) => [name, Object.keys((await load()).flags)] as const),
+  );
+  // The launcher runs this command itself.
+  const doctor = ['doctor', captures((await rumor(['doctor', '--help'])).stdout, /^ +--([\w-]+)/gm)] as const;
+  return [...flags, doctor].flatMap(([name, all]) => [name, ...all.map((flag) => `${name} --${flag}`)]);
+}
 
-async function flags(root: string): Promise<string[]> {
-  const { COMMANDS } = (await import(pathToFileURL(join(root, 'src/cli/cli.ts')).href)) as Cli;
-  const commands = Object.entries(COMMANDS).map(async ([name, load]) => {
-    const command = await load();
-    return [name, ...Object.keys(command.flags).map((flag) => `${name} --${flag}`)];
+export function scripts(): string[] {
+  return ['package.json', 'take-home/package.json'].flatMap((file) =>
+    Object.keys(JSON.parse(read(file)).scripts).map((name) => `${file} ${name}`),
+  );
+}
+
+/** What the steps, a learner's tests and the users of the take-home library import. */
+export function exportedNames(): string[] {
+  const steps = readdirSync(join(ROOT, 'solutions')).filter((name) => /^\d\d/.test(name));
+  const modules = ['src/gossip', 'test/support/simulation.ts', 'take-home/index.ts', 'take-home/applications.ts'];
+  return [...steps.map((name) => `solutions/${name}`), ...modules].flatMap((path) => {
+    const code = sourceOf(path);
+    const declared = captures(code, /^export (?:async )?(?:const|function|type|interface|class) (\w+)/gm);
+    const listed = captures(code, /^export (?:type |const )?\{([^}]*)\}/gm).flatMap((list) =>
+      captures(list, /(\w+)\s*(?:,|$)/g),
+    );
+    return [...declared, ...listed].map((name) => `${path} ${name}`);
   });
-  return (await Promise.all(commands)).flat();
 }
 
-function scripts(root: string): string[] {
-  const declared = JSON.parse(read(root, 'package.json')) as { scripts: object };
-  return Object.keys(declared.scripts).map((name) => `npm run ${name}`);
-}
-
-/** The exports of the steps and of `src/gossip`, which they import. */
-function exports(root: string): string[] {
-  const steps = readdirSync(join(root, 'solutions')).filter((name) => /^\d\d/.test(name));
-  return [...steps.map((name) => `solutions/${name}`), 'src/gossip'].flatMap((folder) => {
-    const files = readdirSync(join(root, folder)).filter((name) => /^[^.].*\.ts$/.test(name));
-    const code = files.map((name) => read(root, `${folder}/${name}`)).join('\n');
-    const names = code.matchAll(/^export (?:const|function|type|interface|class) (\w+)/gm);
-    return [...names].map(([, name]) => `${folder} exports ${name}`);
-  });
+/** The public members of interfaces and classes, such as `Cluster.heal`. By default, those of every exported one. */
+export function membersIn(path: string, names?: readonly string[]): string[] {
+  const declarations = sourceOf(path).matchAll(/^(export )?(?:interface|class) (\w+).*\{\n([^]*?)^\}/gm);
+  return [...declarations]
+    .filter(([, exported, name]) => names?.includes(name!) ?? exported !== undefined)
+    .flatMap(([, , name, body]) => {
+      const members = captures(body!, /^ {2}(?:readonly |get )?(\w+)\??[(:<]/gm);
+      return members.filter((member) => member !== 'constructor').map((member) => `${name}.${member}`);
+    });
 }
 
 /** The attributes of `<gossip-sim>` that docs/slides.md lists. */
-function attributes(root: string): string[] {
-  const table = read(root, 'docs/slides.md').split('| attribute | meaning |')[1]!.split('\n\n')[0]!;
-  const cells = table
-    .split('\n')
-    .filter((row) => row.startsWith('| `'))
-    .map((row) => row.split('|')[1]!);
-  return cells.flatMap((cell) => [...cell.matchAll(/`([\w-]+)`/g)].map(([, name]) => `<gossip-sim ${name}>`));
+export function slideAttributes(): string[] {
+  const table = read('docs/slides.md').split('| attribute | meaning |')[1]!.split('\n\n')[0]!;
+  return captures(table, /^\| (`[^|]*)/gm).flatMap((cell) => captures(cell, /`([\w-]+)`/g));
 }
 
-const read = (root: string, file: string): string => readFileSync(join(root, file), 'utf8');
-
-/** The path of every key in a JSON value, such as `film.frames[].round`. */
+/** The path of every key in a JSON value, such as `.reports[].step`. */
 export function keysIn(value: unknown, path = ''): string[] {
   if (Array.isArray(value)) return [...new Set(value.flatMap((each) => keysIn(each, `${path}[]`)))];
   if (typeof value !== 'object' || value === null) return [];
