@@ -109,12 +109,13 @@ export class Supervisor {
   /** Background work gets a new process with a low priority, and leaves the spare for the next save. */
   take(isBackground = false): Child {
     if (isBackground) return new Child(lowerPriority(this.#fork()));
-    this.#spares = this.#spares.filter((spare) => spare.isAlive);
+    this.#dropDeadSpares();
     return this.#spares.pop() ?? new Child(this.#fork());
   }
 
   /** Starts a spare, unless there is one. */
   prepare(): void {
+    this.#dropDeadSpares();
     if (!this.#isClosed && this.#spares.length === 0) this.#spares.push(new Child(this.#fork(SPARE)));
   }
 
@@ -129,11 +130,16 @@ export class Supervisor {
     for (const spare of this.#spares.splice(0)) spare.kill();
   }
 
+  #dropDeadSpares(): void {
+    this.#spares = this.#spares.filter((spare) => spare.isAlive);
+  }
+
   #fork(...extraArgs: string[]): ChildProcess {
     const { entry, args = [], nodeFlags = [], env, stdout = 'pipe', heapMegabytes } = this.#program;
     return fork(entry, [...args, ...extraArgs], {
       execArgv: [...nodeFlags, `--max-old-space-size=${heapMegabytes ?? DEFAULT_HEAP_MEGABYTES}`],
-      env: { ...process.env, ...env, ...reporting.env },
+      // No child uses TLS, and Node 20 would spend a tenth of a second on the extra certificates of a company's proxy.
+      env: { ...process.env, ...env, ...reporting.env, NODE_EXTRA_CA_CERTS: undefined },
       stdio: reporting.stdio('ignore', stdout, 'pipe'),
       serialization: 'advanced',
     });
