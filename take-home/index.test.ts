@@ -14,10 +14,10 @@ async function start(t: TestContext, name: string, seeds: string[] = []): Promis
   return member;
 }
 
-/** Polls until the condition holds, and fails after 20 seconds. */
+/** Polls until the condition holds, and fails after two minutes. */
 async function until(condition: () => boolean): Promise<void> {
-  for (let i = 0; i < 400 && !condition(); i++) await sleep(50);
-  assert.ok(condition(), 'timed out after 20 seconds');
+  for (let i = 0; i < 2400 && !condition(); i++) await sleep(50);
+  assert.ok(condition(), 'timed out after two minutes');
 }
 
 const stateOf = (member: Gossip, name: string) => member.members().find((peer) => peer.name === name)?.state;

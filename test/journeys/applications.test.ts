@@ -59,7 +59,9 @@ test('the take-home library includes step 10 once its counter passes', async () 
   expect([refused.code, refused.stdout]).toEqual([2, expect.stringContaining('left out, because its counter')]);
 
   workshop.write(FILE, starter.replace(/throw new Error.*/, counterWith('store.process')));
-  expect((await workshop.run('take-home', folder)).stdout).toContain('createCart and createProfile unfinished');
+  const exported = await workshop.run('take-home', folder, '--no-measure');
+  expect(exported.stdout).toContain('createCart and createProfile unfinished');
+  expect(readFileSync(join(folder, 'README.md'), 'utf8')).not.toContain('Measured results');
   expect(readFileSync(join(folder, FILE), 'utf8')).toBe(workshop.read(FILE));
   expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain('I wrote the applications in');
   expect(existsSync(join(folder, 'dist', 'likes.js'))).toBe(true);

@@ -4,6 +4,7 @@ import { textOf } from '../../terminal/line.ts';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { stepsOf } from '../../explore/lab/experiments/experiment.ts';
 import { EXPERIMENTS } from '../../explore/lab/experiments/experiments.ts';
+import { createTimeEstimator } from '../../explore/lab/time-estimate.ts';
 import { jsonOf, plainSheet, renderSheet } from '../../explore/lab/experiments/render.ts';
 import { tableOf } from '../../explore/lab/comparison.ts';
 import { experimentOf, LAB_FLAGS, readLabRequest } from '../../explore/lab/request.ts';
@@ -59,7 +60,7 @@ async function run(args: Arguments): Promise<number> {
   const isPaper = request.experiment === undefined;
   const head = once([...(isPaper ? [] : [`${title}.`]), ...about, measuredLine(code, nodes, trials, seed)]);
   const printSheet = (sheet: Sheet): void => print([...head(), '', ...render(sheet, isPaper, isPlain(args))]);
-  const result = await runLab({ ...request, code }, isJson ? undefined : printSheet, tellBusy, tellSlow);
+  const result = await runLab({ ...request, code }, isJson ? undefined : printSheet, tellBusy, createTimeEstimator(tellSlow));
   tellTrouble(result);
   if (result.fault !== undefined) return 1;
   const runs = { nodes, trials, seed, code: nameOf(code) };

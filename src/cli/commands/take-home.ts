@@ -2,19 +2,28 @@ import { join, relative, resolve } from 'node:path';
 import { hasSolutions } from '../../course/content/material.ts';
 import { NPM } from '../../platform/process/npm-command.js';
 import { ROOT } from '../../platform/fs/root.ts';
+import { Refusal } from '../../platform/refusal.ts';
 import { exportsOf, STEPS } from '../../course/content/steps.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
+import { reusableResults } from '../../learner/progress/listed-results.ts';
+import { loadProgress, STATE_FILE } from '../../learner/progress/store.ts';
 import { lookAt } from '../../learner/progress/standing.ts';
 import { lookThrough, rowOf, testSteps } from '../../learner/progress/test-steps.ts';
 import { outdated } from '../../learner/progress/update.ts';
 import { installOffline } from '../../learner/take-home/offline-install.ts';
-import { commitAll, validateTarget, writeRepository, type ExportOptions } from '../../learner/take-home/repository.ts';
+import {
+  commit,
+  commitAll,
+  validateTarget,
+  writeRepository,
+  type ExportOptions,
+} from '../../learner/take-home/repository.ts';
 import { passesOnReference } from '../../learner/take-home/on-reference.ts';
-import { MeasurementError } from '../../learner/take-home/readme-results.ts';
+import { appendResults, MeasurementError } from '../../learner/take-home/readme-results.ts';
 import { APPLICATIONS_STEP } from '../../learner/take-home/step-files.ts';
 import { required, type TestOutcome } from '../../runner/tests/outcome.ts';
-import { tellBusy } from '../../terminal/progress.ts';
+import { printStatus, progressBar, tellBusy } from '../../terminal/progress.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
@@ -22,14 +31,19 @@ import { failureLines } from '../../runner/tests/render-outcome.ts';
 import { displayOf } from '../../terminal/display.ts';
 import type { Line } from '../../terminal/line.ts';
 
-/** This many runs take about three seconds. */
+/** The README's means are over as many runs as those in lesson 04. */
 const TRIALS = 50;
+/** In plain output, each step of the progress bar is a line. */
+const PROGRESS_STEPS = 10;
 
 export const takeHome: Command = {
   name: 'take-home',
   summary: 'Export your steps as a standalone repository: a gossip library with a demo cluster.',
   usage: '<folder> [flags]',
-  flags: { code: { type: 'string', value: 'FOLDER', help: 'code to export: steps (yours, the default) or solutions' } },
+  flags: {
+    code: { type: 'string', value: 'FOLDER', help: 'code to export: steps (yours, the default) or solutions' },
+    'no-measure': { type: 'boolean', help: 'leave the measured results out of the README' },
+  },
   examples: ['node rumor take-home ../my-gossip', 'node rumor take-home ../my-gossip --code solutions'],
   async run(args) {
     const [named, ...more] = args.positionals;
@@ -39,14 +53,17 @@ export const takeHome: Command = {
     const folder = resolve(named);
     validateTarget(ROOT, folder);
     const { own, hasApplications } = await stepsToKeep(args.text('code') ?? 'steps');
-    process.stdout.write('\nRecording a run and measuring the code …\n');
+    process.stdout.write('\nWriting the library …\n');
     // By default, a signal skips the exit handler that removes a partial export.
-    for (const signal of ENDINGS) process.once(signal, () => process.exit(exitCodeOf(signal)));
-    const wanted = { root: ROOT, folder, own, hasApplications, trials: TRIALS, onBusy: tellBusy, onSlow: tellSlow };
-    await writeRepository(wanted).catch((error: unknown) => {
+    const exit = (signal: NodeJS.Signals): never => process.exit(exitCodeOf(signal));
+    for (const signal of ENDINGS) process.once(signal, exit);
+    await writeRepository({ root: ROOT, folder, own, hasApplications, onBusy: tellBusy }).catch((error: unknown) => {
       const old = error instanceof MeasurementError && outdated(ROOT).find(({ number }) => own.has(number));
       throw old ? new UsageError(`your step ${old.number} is from an older version: run node rumor update`) : error;
     });
+    // The export is complete, so from here on Ctrl-C only skips the remaining work.
+    const skip = new AbortController();
+    process.on('SIGINT', () => skip.abort()).off('SIGINT', exit);
     const committed = commitAll(folder);
     const isReady = await installOffline(folder);
     const way = relative(process.cwd(), folder) || '.';
@@ -61,9 +78,34 @@ export const takeHome: Command = {
       ...(hasApplications ? ['  node dist/likes.js   in three terminals: the like counter of step 10'] : []),
     ];
     process.stdout.write(`\n${lines.join('\n')}\n`);
+    if (args.on('no-measure') || skip.signal.aborted) return 0;
+    if ((await measure(folder, skip.signal)) && committed === 'done') {
+      commit(folder, 'Add the measured results to the README', 'README.md');
+    }
     return 0;
   },
 };
+
+/** Adds the measured results to the README, and returns whether it did. The library is usable either way. */
+async function measure(folder: string, signal: AbortSignal): Promise<boolean> {
+  process.stdout.write('\nThe library is ready. Measuring step 04 for its README; press Ctrl-C to skip.\n');
+  const bar = progressBar(displayOf({ plain: false }).animated ? process.stdout : { write: printStatus });
+  let shown = 0;
+  const onProgress = (share: number): void => {
+    const done = Math.floor(share * PROGRESS_STEPS);
+    if (done > shown) bar.show(done, PROGRESS_STEPS, 'measured');
+    shown = done;
+  };
+  try {
+    await appendResults(folder, { trials: TRIALS, onProgress, signal }).finally(() => bar.end());
+    process.stdout.write('Added the measured results to README.md.\n');
+    return true;
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    process.stdout.write(`The README has no measured results${signal.aborted ? '.' : `: ${error.message}`}\n`);
+    return false;
+  }
+}
 
 type Selection = Pick<ExportOptions, 'own' | 'hasApplications'>;
 
@@ -83,7 +125,8 @@ async function passingSteps(): Promise<Selection> {
   if (unreadable !== undefined) throw new UsageError(`steps/${unreadable}`);
   const own = new Set<number>();
   const files = lookAt(ROOT, 'steps').slice(0, STEPS.length);
-  for await (const { step, status, far } of lookThrough(ROOT, 'steps', files, createSandboxCheck('steps'))) {
+  const known = reusableResults(ROOT, files, loadProgress(join(ROOT, STATE_FILE)).progress.tested);
+  for await (const { step, status, far } of lookThrough(ROOT, 'steps', files, createSandboxCheck('steps'), known)) {
     const isOwn = files[step.number - 1]!.file === 'own';
     const passes = status === 'done' || (isOwn && (await passesOnReference(ROOT, step, own, createSandboxCheck)));
     if (passes) own.add(step.number);
@@ -127,8 +170,4 @@ async function checkApplications(): Promise<'own' | 'reference' | undefined> {
   else report(unfinished.length === 0 ? 'done' : `exported with ${unfinished.join(' and ')} unfinished`);
   if (explanations.length > 0) displayOf({ plain: true }).print([[], ...explanations]);
   return isExported ? 'own' : undefined;
-}
-
-function tellSlow(time: string): void {
-  process.stderr.write(`Time remaining: ${time}. Press Ctrl-C to stop. The bonus task in step 01 speeds this up.\n`);
 }

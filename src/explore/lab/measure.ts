@@ -5,7 +5,6 @@ import { runJob } from '../../runner/jobs/run-job.ts';
 import type { LabJob } from './child.ts';
 import { tableOf, type LabTable } from './comparison.ts';
 import { stepsOf } from './experiments/experiment.ts';
-import { createTimeEstimator } from './time-estimate.ts';
 import { experimentOf, type LabRequest } from './request.ts';
 import { isComplete, sheetsOf, type Column, type Sheet } from './result-sheets.ts';
 import type { LabProgress } from './trials.ts';
@@ -26,14 +25,13 @@ export async function runLab(
   request: LabRequest,
   onSheet?: (sheet: Sheet) => void,
   onBusy?: () => void,
-  onSlow?: (time: string) => void,
+  onReport?: (progress: LabProgress) => void,
   signal?: AbortSignal,
 ): Promise<LabResult> {
   const experiment = experimentOf(request);
-  const estimateTime = createTimeEstimator(onSlow);
   const columns: Column[] = [];
   const onProgress = (progress: LabProgress): void => {
-    estimateTime(progress);
+    onReport?.(progress);
     if (progress.type !== 'column') return;
     columns.push(progress.column);
     const sheet = sheetsOf(experiment, columns).at(-1)!;

@@ -1,39 +1,27 @@
+/** The parts of an export's README that come from running its code. */
+import { join } from 'node:path';
 import { standardScenario, STEPS } from '../../course/content/steps.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { Refusal } from '../../platform/refusal.ts';
-import { runLab } from '../../explore/lab/measure.ts';
+import { runLab, type LabTable } from '../../explore/lab/measure.ts';
+import type { LabProgress } from '../../explore/lab/trials.ts';
 import { record } from '../../runner/playback/record.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { movingSvg } from '../../view/export.ts';
-
-/** The results of running the exported code, for its README. */
-export interface ReadmeResults {
-  readonly svg: string;
-  /** A table in Markdown. */
-  readonly figures: string;
-}
-
-/** Called when measuring is delayed by a busy machine or by slow code. */
-export interface ProgressListeners {
-  readonly onBusy: () => void;
-  readonly onSlow?: (time: string) => void;
-}
 
 export class MeasurementError extends Refusal {}
 
 const PAPER = 'Demers et al., “Epidemic Algorithms for Replicated Database Maintenance”, 1987';
 
-/** Records the last step's simulation on the folder `code`, and runs step 04 `trials` times for each figure. */
-export async function measureResults(
-  code: string,
-  trials: number,
-  listeners: ProgressListeners,
-): Promise<ReadmeResults> {
+/** An animation of the last step's simulation on the folder `code`. It also shows that the steps work together. */
+export async function recordAnimation(code: string, onBusy: () => void): Promise<string> {
   const step = STEPS.at(-1)!;
   const request = { step: step.number, code, scenario: standardScenario(step), trace: false };
-  const { film, fault } = await record(request, listeners.onBusy);
+  const { film, fault } = await record(request, onBusy);
   if (film === undefined || fault !== undefined)
     throw new MeasurementError(`the simulation of your code failed: ${fault?.sentence}`);
-  return { svg: movingSvg(film, { round: eventfulRound(film) }), figures: await figures(code, trials, listeners) };
+  return movingSvg(film, { round: eventfulRound(film) });
 }
 
 /** The round with the most state changes. */
@@ -43,15 +31,38 @@ function eventfulRound({ changes, frames }: Recording): number {
   return counts.indexOf(Math.max(...counts));
 }
 
-async function figures(code: string, trials: number, { onBusy, onSlow }: ProgressListeners): Promise<string> {
-  const request = { code, decays: ['feedback-counter'], trials, seed: 1 } as const;
-  const { tables, fault } = await runLab(request, undefined, onBusy, onSlow);
+export interface MeasureOptions {
+  /** The number of runs behind each mean. */
+  readonly trials: number;
+  /** Receives the completed fraction, from 0 to 1. */
+  readonly onProgress?: (share: number) => void;
+  readonly signal?: AbortSignal;
+}
+
+/** Measures step 04 of the exported repository in `folder`, and appends the results to its README. */
+export async function appendResults(folder: string, { trials, onProgress, signal }: MeasureOptions): Promise<void> {
+  const request = { code: join(folder, 'steps'), decays: ['feedback-counter'], trials, seed: 1 } as const;
+  const onReport = (report: LabProgress): void => {
+    if (report.type !== 'column') onProgress?.(report.share);
+  };
+  const { tables, fault } = await runLab(request, undefined, undefined, onReport, signal);
   if (fault !== undefined) throw new MeasurementError(`your code could not be measured: ${fault.sentence}`);
-  const rows = tables[0]!.rows.map(({ k, figures: { s, m, t_last: last } }) => {
+  // The learner may have started to edit the file, or have removed it.
+  const file = join(folder, 'README.md');
+  const readme = readIfThere(file);
+  if (readme === undefined) throw new MeasurementError(`${file} was moved or deleted`);
+  replaceFile(file, `${readme}\n${resultsSection(tables[0]!, trials)}\n`);
+}
+
+function resultsSection(table: LabTable, trials: number): string {
+  const rows = table.rows.map(({ k, figures: { s, m, t_last: last } }) => {
     const cells = [s, m, last].flatMap((each) => [each!.measured.toPrecision(2), `${each!.paper}`]);
     return `| ${[k, ...cells].join(' | ')} |`;
   });
   return [
+    '## Measured results',
+    '',
+    'One rumor spreads among 1,000 nodes, and each node stops after `k` redundant pushes in a row.',
     `Measured values are means of ${trials} runs. The "1987" columns are from ${PAPER}.`,
     '',
     '| k | Residue | 1987 | Messages per node | 1987 | Rounds to the last delivery | 1987 |',

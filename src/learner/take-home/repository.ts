@@ -6,7 +6,7 @@ import { STEPS, type Step } from '../../course/content/steps.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { Refusal } from '../../platform/refusal.ts';
-import { measureResults, type ProgressListeners } from './readme-results.ts';
+import { recordAnimation } from './readme-results.ts';
 import { APPLICATIONS_STEP, stepFiles } from './step-files.ts';
 import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
 
@@ -16,30 +16,31 @@ export type CommitResult = 'done' | 'no git' | 'no identity';
 /** Git sets these for its hooks. They would redirect the commands below to that repository. */
 const GIT_LOCATION_VARIABLES = /^GIT_(DIR|WORK_TREE|INDEX_FILE|OBJECT_DIRECTORY|COMMON_DIR|PREFIX)$/;
 
+function git(folder: string, ...args: string[]): void {
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !GIT_LOCATION_VARIABLES.test(name)));
+  execFileSync('git', args, { cwd: folder, env, stdio: 'pipe' });
+}
+
+/** Commits the named files, or else everything that is staged. Returns false if git refuses. */
+export function commit(folder: string, message: string, ...files: string[]): boolean {
+  try {
+    // Signing could prompt for a passphrase, and global hooks are meant for other projects.
+    git(folder, 'commit', '--quiet', '--no-gpg-sign', '--no-verify', '--message', message, '--', ...files);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** Initializes a repository in `folder` if needed, and commits all its files. */
 export function commitAll(folder: string): CommitResult {
-  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !GIT_LOCATION_VARIABLES.test(name)));
-  const git = (...args: string[]): void => void execFileSync('git', args, { cwd: folder, env, stdio: 'pipe' });
   try {
-    if (!existsSync(join(folder, '.git'))) git('init', '--quiet');
-    git('add', '--all');
+    if (!existsSync(join(folder, '.git'))) git(folder, 'init', '--quiet');
+    git(folder, 'add', '--all');
   } catch {
     return 'no git';
   }
-  try {
-    // Signing could prompt for a passphrase, and global hooks are meant for other projects.
-    git(
-      'commit',
-      '--quiet',
-      '--no-gpg-sign',
-      '--no-verify',
-      '--message',
-      'Add the gossip library from the Rumor Has It workshop',
-    );
-    return 'done';
-  } catch {
-    return 'no identity';
-  }
+  return commit(folder, 'Add the gossip library from the Rumor Has It workshop') ? 'done' : 'no identity';
 }
 
 /** The library code around the steps. It also runs in place. */
@@ -71,7 +72,7 @@ function entriesIn(folder: string): string[] {
   return existsSync(folder) ? readdirSync(folder).filter((name) => name !== '.git') : [];
 }
 
-export interface ExportOptions extends ProgressListeners {
+export interface ExportOptions {
   /** The folder of the workshop. */
   readonly root: string;
   /** The new folder. */
@@ -80,13 +81,13 @@ export interface ExportOptions extends ProgressListeners {
   readonly own: ReadonlySet<number>;
   /** Whether to add step 10 and its demo. */
   readonly hasApplications?: boolean;
-  /** The number of runs behind each mean in the README. */
-  readonly trials: number;
+  /** Called if other programs delay the simulation. */
+  readonly onBusy: () => void;
 }
 
 /** Writes the files of the new repository, and removes them if the export fails. */
 export async function writeRepository(options: ExportOptions): Promise<void> {
-  const { root, folder, own, hasApplications = false, trials, ...listeners } = options;
+  const { root, folder, own, hasApplications = false, onBusy } = options;
   const steps = hasApplications ? [...STEPS, APPLICATIONS_STEP] : STEPS;
   const isNew = !existsSync(folder);
   const write = (name: string, content: string | Uint8Array): void => replaceFile(join(folder, name), content);
@@ -104,14 +105,12 @@ export async function writeRepository(options: ExportOptions): Promise<void> {
       if (hasApplications || !APPLICATION_FILES.includes(name)) write(name, template(name));
     }
     for (const [name, text] of Object.entries(DOTFILES)) write(name, text);
-    const { svg, figures } = await measureResults(join(folder, 'steps'), trials, listeners);
-    write('run.svg', svg);
+    write('run.svg', await recordAnimation(join(folder, 'steps'), onBusy));
     write(
       'README.md',
       template('README.md')
         .replace('{{whose}}', attribution(own, steps))
-        .replace('{{applications}}', hasApplications ? '' : WITHOUT_APPLICATIONS)
-        .replace('{{figures}}', () => figures),
+        .replace('{{applications}}', hasApplications ? '' : WITHOUT_APPLICATIONS),
     );
   } catch (error) {
     cleanUp();

@@ -1,6 +1,7 @@
 /** The residue and traffic of the learner's rumor mongering, beside the figures of Demers et al. (1987). */
 import { resolve } from 'node:path';
 import { runLab, type LabTable } from '../../../explore/lab/measure.ts';
+import { createTimeEstimator } from '../../../explore/lab/time-estimate.ts';
 import { short } from '../../../explore/lab/render.ts';
 import { POPULATION } from '../../../explore/lab/tables.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
@@ -34,7 +35,7 @@ async function measure(session: Session, signal: AbortSignal): Promise<void> {
   };
   const onBusy = (): void => announce(`longer: ${BUSY}`);
   const onSlow = (time: string): void => announce(`${time}. The bonus task in step 01 speeds this up`);
-  const { tables, fault } = await runLab(request, undefined, onBusy, onSlow, signal);
+  const { tables, fault } = await runLab(request, undefined, onBusy, createTimeEstimator(onSlow), signal);
   if (signal.aborted) return;
   const [table] = tables;
   if (fault !== undefined || table === undefined)

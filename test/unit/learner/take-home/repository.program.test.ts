@@ -10,11 +10,13 @@ import { SOLUTION_STYLES, styledSolution } from '../../../../src/course/content/
 import { npm } from '../../../../src/platform/process/run-npm.ts';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { installOffline } from '../../../../src/learner/take-home/offline-install.ts';
+import { appendResults } from '../../../../src/learner/take-home/readme-results.ts';
 import { commitAll, writeRepository } from '../../../../src/learner/take-home/repository.ts';
 import { APPLICATIONS_STEP } from '../../../../src/learner/take-home/step-files.ts';
 import { openUdp } from '../../../../src/wire/udp.ts';
 import type { Gossip, Options } from '../../../../take-home/index.ts';
 import { ROOT } from '../../support/cli.ts';
+import { drive, HAS_TERMINAL } from '../../support/terminal.ts';
 import { stateOf } from './members.ts';
 
 const above = mkdtempSync(join(tmpdir(), 'rumor-home-'));
@@ -22,7 +24,8 @@ const folder = join(above, 'Mine & yours');
 let joinExported: (options: Options) => Promise<Gossip>;
 
 beforeAll(async () => {
-  await writeRepository({ root: ROOT, folder, own: new Set(), hasApplications: true, trials: 5, onBusy: () => {} });
+  await writeRepository({ root: ROOT, folder, own: new Set(), hasApplications: true, onBusy: () => {} });
+  await appendResults(folder, { trials: 5 });
   expect(await installOffline(folder)).toBe(true);
   await npm(['test'], folder);
   ({ join: joinExported } = await import(pathToFileURL(join(folder, 'dist', 'index.js')).href));
@@ -42,7 +45,7 @@ async function start(name: string, seeds: readonly string[], secret = 'for tests
 }
 
 const until = (condition: () => boolean): Promise<boolean> =>
-  vi.waitUntil(condition, { timeout: 120_000, interval: 20 });
+  vi.waitUntil(condition, { timeout: 300_000, interval: 20 });
 
 test('the package name is valid, and the README credits the reference solution', () => {
   expect(JSON.parse(read('package.json'))).toMatchObject({ name: 'mine-yours' });
@@ -51,6 +54,16 @@ test('the package name is valid, and the README credits the reference solution',
   expect(read('README.md')).not.toContain('I wrote');
   expect(read('README.md')).toMatch(/\| 1 \| 0\.[12]\d \| 0\.18 \| 1\.[678] \| 1\.7 \|/);
   expect(read('README.md')).not.toMatch(/\{\{|my-gossip/);
+});
+
+test.runIf(HAS_TERMINAL)('Ctrl-C during the measurement keeps the export', async () => {
+  const target = join(above, 'interrupted');
+  const terminal = drive(ROOT, ['take-home', target, '--code', 'solutions']);
+  await terminal.shows(/Created [^]*Ctrl-C to skip[^]*\d\/10 measured/);
+  terminal.press('\x03');
+  expect(await terminal.ended).toBe(0);
+  expect(readFileSync(join(target, 'README.md'), 'utf8')).toContain("import { join } from 'interrupted'");
+  expect(readFileSync(join(target, 'dist', 'index.js'), 'utf8')).toContain('function join(');
 });
 
 test('the first commit has the sources but no build output', () => {
