@@ -5,12 +5,16 @@ import { STATE_FILE } from '../../learner/progress/store.ts';
 import { hintsOf, whyOf } from '../../course/content/hints.ts';
 import { focusHints, loadProgress, orCurrentStep, saveProgress } from '../../learner/progress/store.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
-import { lookAt, standingsOf } from '../../learner/progress/standing.ts';
+import { lookAt, standingOf, type Written } from '../../learner/progress/standing.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { lastHint, orderHints, shuffledGaps } from '../../course/source/shuffled-hints.ts';
 import { readPartialStep } from '../../course/source/partial-step.ts';
 import { ALL_STEPS, kindOf, type Step } from '../../course/content/steps.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
+import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
+import { TestRunner, type RunOptions } from '../../runner/tests/runner.ts';
+import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
+import { reusableResults, saveResults, type ListedResult, type TestRun } from '../../learner/progress/listed-results.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { styledSolution } from '../../course/content/variants.ts';
@@ -29,13 +33,19 @@ export const hint: Command = {
     const file = join(ROOT, STATE_FILE);
     const { progress: saved, found, writable } = loadProgress(file);
     const why = whyOf(ROOT, step);
-    const standing = standingsOf(lookAt(ROOT, 'steps'), saved.tested, ALL_STEPS)[step.number - 1]!;
-    if (why !== undefined && !args.on('again') && ['done', 'caught up'].includes(standing)) {
+    const files = lookAt(ROOT, 'steps');
+    const written = files[step.number - 1]!;
+    const known = reusableResults(ROOT, files, saved.tested).get(step.number);
+    const hasNotes = why !== undefined && !args.on('again');
+    const isKnownDone = ['done', 'caught up'].includes(standingOf(written, known));
+    // An untouched step is not worth the wait for its tests.
+    const run = written.file !== 'own' || (hasNotes && isKnownDone) ? undefined : await findGap(step, files, known);
+    if (hasNotes && (run === undefined ? isKnownDone : isDone(run.outcome))) {
       process.stdout.write(`This step is done. Notes on the reference solution:\n\n${wrapped(why)}\n\nTo see the hints: node rumor hint ${step.number} --again\n`);
       return 0;
     }
     const shuffled = shuffledGaps(styledSolution(ROOT, step, 'plain') ?? '');
-    const tested = await testedGap(step);
+    const tested = run?.hintGap ?? undefined;
     const gap = tested ?? readPartialStep(ROOT, 'steps', step)?.open[0]?.name ?? Object.keys(shuffled).at(-1);
     const all = hintsOf(ROOT, step);
     const hints = tested === undefined ? [...all, ...lastHint(gap, shuffled)] : orderHints(all, shuffled, gap, true, kindOf(step).hasLevels);
@@ -53,15 +63,21 @@ export const hint: Command = {
   },
 };
 
-/** Runs the tests to find the gap that needs a hint. An untouched step is not worth the wait. */
-async function testedGap(step: Step): Promise<string | undefined> {
-  if (lookAt(ROOT, 'steps')[step.number - 1]!.file !== 'own') return undefined;
-  const { TestRunner } = await import('../../runner/tests/runner.ts');
-  const runner = await TestRunner.open({ root: ROOT, code: 'steps' });
+/** Finds the gap that needs a hint. Vitest starts only for what the saved result does not say. */
+async function findGap(step: Step, files: readonly Written[], known: ListedResult | undefined): Promise<TestRun> {
+  if (known?.outcome !== undefined && known.hintGap !== undefined) return { outcome: known.outcome, hintGap: known.hintGap };
+  let runner: TestRunner | undefined;
+  const runTests = async (options?: RunOptions): Promise<StepOutcome> => {
+    runner ??= await TestRunner.open({ root: ROOT, code: 'steps', secondOpinion: createSandboxCheck('steps') });
+    return runner.run(step, options);
+  };
   try {
-    const outcome = await runner.run(step);
-    return await findFaultyGap(ROOT, 'steps', step, outcome, (source) => runner.run(step, { source, untilFailure: true }));
+    const outcome = known?.outcome ?? (await runTests());
+    const gap = await findFaultyGap(ROOT, 'steps', step, outcome, (source) => runTests({ source, untilFailure: true }));
+    const run = { outcome, hintGap: gap ?? null };
+    saveResults(ROOT, files, [run]);
+    return run;
   } finally {
-    await runner.close();
+    await runner?.close();
   }
 }

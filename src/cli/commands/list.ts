@@ -4,7 +4,7 @@ import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { STATE_FILE } from '../../learner/progress/store.ts';
 import { describeOffer, lookAt, offeredSteps, type Tested } from '../../learner/progress/standing.ts';
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
-import { isRepeatable, reusableResults, saveResults } from '../../learner/progress/listed-results.ts';
+import { reusableResults, saveResults, type TestRun } from '../../learner/progress/listed-results.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { announceRenumbering } from '../../learner/progress/renumbered-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -26,11 +26,12 @@ export const list: Command = {
     const files = lookAt(ROOT, folder);
     const tested: Record<number, Tested> = {};
     const results = reusableResults(ROOT, files, loadProgress(join(ROOT, STATE_FILE)).progress.tested);
-    for (const [step, { summary, ...result }] of results) tested[step] = result;
+    for (const [step, { of, passed, tests }] of results) tested[step] = { of, passed, tests };
+    const runs: TestRun[] = [];
     const unreadable = new Set<string>();
     for await (const { step, far, outcome } of lookThrough(ROOT, folder, files, createSandboxCheck(folder), results)) {
       if (outcome !== undefined) tested[step.number] = { of: files[ALL_STEPS.indexOf(step)]!.fingerprint, passed: isDone(outcome) };
-      if (outcome !== undefined && isRepeatable(outcome)) results.set(step.number, { ...tested[step.number]!, summary: far });
+      if (outcome !== undefined) runs.push({ outcome });
       // The file that cannot be read may be a helper or a test, so the row does not name the step's own.
       const trouble = outcome?.trouble;
       const kind = trouble?.diagnosis && rootCause(trouble.diagnosis).kind;
@@ -44,11 +45,9 @@ export const list: Command = {
     if (offers.length > 0) process.stdout.write(`\n${offers.join('\n')}\n`);
     // If a file was saved during the tests, a result may belong to either version.
     for (const [index, { fingerprint }] of lookAt(ROOT, folder).entries()) {
-      if (fingerprint === files[index]!.fingerprint) continue;
-      results.delete(index + 1);
-      delete tested[index + 1];
+      if (fingerprint !== files[index]!.fingerprint) delete tested[index + 1];
     }
-    if (code === 'steps' && results.size > 0) saveResults(ROOT, results);
+    if (code === 'steps') saveResults(ROOT, files, runs);
     if (code === 'steps') remember(tested);
     return 0;
   },

@@ -10,7 +10,8 @@ import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { debugFirstFailure } from '../../learner/editor/debug-test.ts';
 import { checkLanguage } from '../../learner/language/check-language.ts';
 import { aroundResult } from '../../learner/language/problem-lines.ts';
-import { lookAt, standingOf } from '../../learner/progress/standing.ts';
+import { reusableResults, saveResults } from '../../learner/progress/listed-results.ts';
+import { lookAt, type Written } from '../../learner/progress/standing.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { loadProgress, orCurrentStep, STATE_FILE } from '../../learner/progress/store.ts';
 import { record } from '../../runner/playback/record.ts';
@@ -50,14 +51,21 @@ export const step: Command = {
 /** Runs a step's tests once, tells the verdict, and shows the spread. Answers whether the step is done. */
 async function showStep(step: Step, code: string, options: { readonly plain: boolean }): Promise<boolean> {
   const folder = codeFolder(code, step);
+  const files = lookAt(ROOT, folder);
   // The language check and then the recording run beside the tests.
   const problems = code === 'steps' ? checkLanguage(ROOT, step) : Promise.resolve([]);
   const request = { step: step.number, code: folder, scenario: standardScenario(step), trace: false };
-  const recording = problems.then(() => record(request, tellBusy));
+  const unwanted = new AbortController();
+  const recording = problems.then(() => record(request, tellBusy, unwanted.signal));
+  // If it is wanted, its error is thrown below.
+  recording.catch(() => undefined);
   const name = resolve(ROOT, code) === folder ? code : folder;
   const runner = await TestRunner.open({ root: ROOT, code: name, secondOpinion: createSandboxCheck(name) });
   const outcome = await runner.run(step, { onBusy: tellBusy });
   const done = isDone(outcome);
+  // The standard run has no faults, so it would converge right below a level that failed.
+  const hasFailedLevel = kindOf(step).hasLevels && !done;
+  if (hasFailedLevel || isWaitingForAll(outcome)) unwanted.abort();
   const inTime = await Promise.race([problems, sleep(ADVICE_WAIT_MS, undefined, { ref: false })]);
   const { above, below } = aroundResult(inTime ?? [], step, outcome);
   displayOf(options).print([...renderVerdict(step, outcome, code, above), ...below]);
@@ -65,17 +73,17 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
     const late = aroundResult(await problems, step, outcome);
     for (const each of [...late.above, ...late.below]) displayOf(options).print([each]);
   }
-  const broken = done || outcome.trouble !== undefined ? undefined : await firstBroken(runner, folder, step, outcome);
+  if (code === 'steps') saveResults(ROOT, files, [{ outcome }]);
+  const broken = done || outcome.trouble !== undefined ? undefined : await firstBroken(runner, files, step, outcome);
   const runsOwnTests = outcome.trouble === undefined && hasOwnTests(ROOT, folder, step);
   const ownTests = runsOwnTests ? runner.runOwnTests(step) : undefined;
   if (broken !== undefined) process.stdout.write(`  ${tellBrokenEarlier(broken.number)}\n`);
-  const recorded = await recording;
-  // The standard run has no faults, so it would converge right below a level that failed.
-  const hasFailedLevel = kindOf(step).hasLevels && !done;
-  const doesNotLoad = outcome.trouble !== undefined && recorded.fault?.round === 0;
-  // In both cases the verdict has said all there is.
-  const isExplained = isWaitingForAll(outcome) || doesNotLoad;
-  if (!hasFailedLevel && !isExplained) await showRun(recorded, request, options);
+  if (!unwanted.signal.aborted) {
+    const recorded = await recording;
+    // The test result has already said why the code does not load.
+    const doesNotLoad = outcome.trouble !== undefined && recorded.fault?.round === 0;
+    if (!doesNotLoad) await showRun(recorded, request, options);
+  }
   if (ownTests !== undefined) displayOf(options).print(renderOwnTests(await ownTests, `steps/${step.folder}`, done));
   await runner.close();
   return done;
@@ -84,18 +92,16 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
 /** The first earlier step that is written and fails. A TODO in one is named by the verdict itself. */
 async function firstBroken(
   runner: TestRunner,
-  folder: string,
+  files: readonly Written[],
   step: Step,
   { tests }: StepOutcome,
 ): Promise<Step | undefined> {
   const failure = tests.find(({ passed }) => !passed);
   if (failure === undefined || failure.failure?.kind === 'todo') return undefined;
-  const files = lookAt(ROOT, folder);
-  const { tested } = loadProgress(join(ROOT, STATE_FILE)).progress;
+  const known = reusableResults(ROOT, files, loadProgress(join(ROOT, STATE_FILE)).progress.tested);
   for (const earlier of dependenciesOf(step)) {
-    const written = files[earlier.number - 1]!;
-    if (written.file !== 'own' || standingOf(written, tested[earlier.number]) === 'done') continue;
-    if (!isDone(await runner.run(earlier, { onBusy: tellBusy }))) return earlier;
+    if (files[earlier.number - 1]!.file !== 'own') continue;
+    if (!(known.get(earlier.number)?.passed ?? isDone(await runner.run(earlier, { onBusy: tellBusy })))) return earlier;
   }
   return undefined;
 }

@@ -1,10 +1,12 @@
-/** The results that `list` can show without running any tests. Losing them only costs time. */
+/** The test results that `list`, `hint` and `take-home` reuse. Losing them only costs time. */
 import { join } from 'node:path';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { required, type StepOutcome } from '../../runner/tests/outcome.ts';
-import { standingOf, type Tested, type Written } from './standing.ts';
+import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
+import { lookAt, standingOf, type Tested, type Written } from './standing.ts';
+import { howFar } from './test-steps.ts';
 
 /** Apart from the saved progress, which `list` must not create: its absence marks a first start. */
 const RESULTS_FILE = '.workshop/list.json';
@@ -12,6 +14,14 @@ const RESULTS_FILE = '.workshop/list.json';
 export interface ListedResult extends Tested {
   /** Such as `5 of 9 tests pass`. */
   readonly summary: string;
+  /** Results from earlier releases lack this. */
+  readonly outcome?: StepOutcome;
+  /** The gap that `hint` chose for this outcome; null if it found none. */
+  readonly hintGap?: string | null;
+}
+
+export interface TestRun extends Pick<ListedResult, 'hintGap'> {
+  readonly outcome: StepOutcome;
 }
 
 /** If the tests could not run, or ran out of time, the cause may be the machine instead of the files. */
@@ -20,7 +30,7 @@ export function isRepeatable(outcome: StepOutcome): boolean {
   return outcome.trouble === undefined && !hasTimedOut;
 }
 
-/** The results that still apply to `files`, by step: those of an earlier `list`, and watch mode's passes. */
+/** The results that still apply to `files`, by step: the saved ones, and watch mode's passes. */
 export function reusableResults(
   root: string,
   files: readonly Written[],
@@ -32,15 +42,30 @@ export function reusableResults(
     const step = index + 1;
     const listed = saved[step]?.of === written.fingerprint ? saved[step] : undefined;
     const latest = watched[step]?.of === written.fingerprint ? watched[step] : listed;
-    if (latest?.passed === true) results.set(step, { ...latest, summary: standingOf(written, latest) });
+    if (latest?.passed === true)
+      results.set(step, { ...(listed?.passed === true && listed), ...latest, summary: standingOf(written, latest) });
     else if (listed?.passed === false && typeof listed.summary === 'string') results.set(step, listed);
   }
   return results;
 }
 
-export function saveResults(root: string, results: ReadonlyMap<number, ListedResult>): void {
+/** Saves the results of runs on `steps/`. `files` is how that folder looked before them. */
+export function saveResults(root: string, files: readonly Written[], runs: readonly TestRun[]): void {
+  const now = runs.length === 0 ? [] : lookAt(root, 'steps');
+  const results = runs.flatMap(({ outcome, hintGap }): [number, ListedResult][] => {
+    const index = outcome.step - 1;
+    const written = files[index]!;
+    const isStarted = written.file === 'own' || written.file === 'reference';
+    // If a file was saved during the tests, the result may belong to either version.
+    if (!isStarted || !isRepeatable(outcome) || now[index]!.fingerprint !== written.fingerprint) return [];
+    const summary = howFar(ALL_STEPS[index]!, written, outcome).far;
+    const tests = outcome.tests.map((test) => ({ ...test, input: undefined }));
+    const tested = { of: written.fingerprint, passed: isDone(outcome) };
+    return [[outcome.step, { ...tested, summary, outcome: { ...outcome, tests, printed: '' }, hintGap }]];
+  });
+  if (results.length === 0) return;
   try {
-    replaceFile(join(root, RESULTS_FILE), JSON.stringify(Object.fromEntries(results)));
+    replaceFile(join(root, RESULTS_FILE), JSON.stringify({ ...readResults(root), ...Object.fromEntries(results) }));
   } catch (error) {
     if (!(error instanceof FileTrouble)) throw error;
   }

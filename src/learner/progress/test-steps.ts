@@ -3,7 +3,6 @@ import { labelOf, type Step } from '../../course/content/steps.ts';
 import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner, type SecondOpinion } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
-import type { ListedResult } from './listed-results.ts';
 import { activeSteps, standingOf, type Written } from './standing.ts';
 import { rootCause } from '../../course/source/diagnosis.ts';
 import { insteadOf, findStrayCopy } from '../../course/source/misplaced-files.ts';
@@ -45,14 +44,14 @@ export interface Far {
 }
 
 /** Looks at all steps. Those that nobody has begun are not tested: all that it would say is that they are not begun. */
-export async function* lookThrough(root: string, code: string, files: readonly Written[], secondOpinion?: SecondOpinion, known?: ReadonlyMap<number, ListedResult>): AsyncGenerator<Far> {
+export async function* lookThrough(root: string, code: string, files: readonly Written[], secondOpinion?: SecondOpinion, known?: ReadonlyMap<number, { readonly summary: string }>): AsyncGenerator<Far> {
   const isBegun = ({ number }: Step): boolean => !['starter', 'missing'].includes(files[number - 1]!.file);
   const tested = testSteps(root, code, activeSteps(files).filter((step) => isBegun(step) && !known?.has(step.number)), secondOpinion);
   try {
     for (const step of activeSteps(files)) {
       const written = files[step.number - 1]!;
       const reused = known?.get(step.number);
-      if (isBegun(step) && reused !== undefined) yield { step, far: reused.summary };
+      if (isBegun(step) && reused !== undefined) yield { step, far: reused.summary, status: reused.summary === 'done' ? 'done' : undefined };
       else if (isBegun(step)) {
         const [, outcome] = (await tested.next()).value as readonly [Step, StepOutcome];
         yield { step, ...howFar(step, written, outcome), outcome };
@@ -71,7 +70,7 @@ function tellUntested(folder: string, step: Step, { file }: Written): string {
 }
 
 /** What was seen is true, whatever was remembered of those files. */
-function howFar(step: Step, written: Written, outcome: StepOutcome): Pick<Far, 'far' | 'status'> {
+export function howFar(step: Step, written: Written, outcome: StepOutcome): Pick<Far, 'far' | 'status'> {
   const { gaps, trouble } = outcome;
   if (trouble?.inStep !== undefined && trouble.inStep < step.number) return { far: `waits for step ${labelOf(trouble.inStep)}`, status: 'blocked' };
   const cause = trouble?.diagnosis && rootCause(trouble.diagnosis);

@@ -7,6 +7,7 @@ import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { findCompiler } from '../../course/source/compiler.ts';
 import { readPartialStep } from '../../course/source/partial-step.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { reusableResults } from './listed-results.ts';
 import { lookAt } from './standing.ts';
 import { DOES_NOT_RUN, DONE, PERFECT } from './test-steps.ts';
 import { inCopyOfSteps } from '../../course/source/workspace.ts';
@@ -74,7 +75,9 @@ class DryRun {
 
   async spared(merged: ReadonlyMap<Step, string>): Promise<SkippedStep[]> {
     const { root, before, after, score, allowReference } = this.#options;
-    const files = lookAt(root, 'steps').map(({ file }) => file);
+    const written = lookAt(root, 'steps');
+    const known = reusableResults(root, written, {});
+    const files = written.map(({ file }) => file);
     const lastBegun = files.findLastIndex((file) => file === 'own' || file === 'reference') + 1;
     const spared: SkippedStep[] = [];
     let hasChanged = false;
@@ -86,6 +89,8 @@ class DryRun {
       put(before, step, mine);
       put(after, step, text);
       const isNew = text !== mine;
+      const isUnaffected = !isNew && !hasChanged && !this.usedReference;
+      if (isUnaffected && (written[step.number - 1]!.allReference || known.get(step.number)?.passed)) continue;
       const isBegun = file === 'own' || file === 'reference';
       let result = isBegun ? await score(root, after, step) : 0;
       const isRisky = isNew && file === 'own' && cannotBeTrusted(mine, text, result);

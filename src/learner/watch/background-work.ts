@@ -18,6 +18,7 @@ import { processIo } from '../../terminal/io.ts';
 import { playThrough } from '../../view/network/pace.ts';
 import { LanguageChecker } from '../language/check-language.ts';
 import { syncHistory } from '../progress/catch-up-history.ts';
+import { saveResults } from '../progress/listed-results.ts';
 import { standingsOf } from '../progress/standing.ts';
 import type { Session } from './page.ts';
 import { search } from './search.ts';
@@ -153,6 +154,7 @@ export class BackgroundWork {
         : { onFailure: (test) => show({ type: 'failing', test }), onPass: showOutcome, onTodo: showOutcome };
       const finished = this.#runTests(step, { ...early, onBusy }, signal).then((outcome) => {
         showOutcome(outcome);
+        this.#scheduler.schedule('background', () => this.#saveResult(outcome));
         this.#onOutcome(outcome);
       });
       finished.catch(failed);
@@ -219,6 +221,12 @@ export class BackgroundWork {
     const { code, findings } = this.#session.state;
     if (code !== 'steps' || findings.problems !== undefined) return;
     this.#dispatch({ type: 'found', findings: { problems: await this.#language.check(step, signal) } }, signal);
+  }
+
+  /** Saves `hint` and `list` from repeating the tests. */
+  #saveResult(outcome: StepOutcome): void {
+    const { code, saved } = this.#session.state;
+    if (code === 'steps') saveResults(ROOT, saved.files, [{ outcome }]);
   }
 
   /** The same run through the previous step shows what this one improves. */

@@ -1,5 +1,6 @@
 import { join, relative, resolve } from 'node:path';
 import { Writable } from 'node:stream';
+import { pathToFileURL } from 'node:url';
 import type { PoolOptions, TestCase, TestModule, Vitest } from 'vitest/node';
 import { codeFrom } from './code-plugin.ts';
 import { placeAmong, placeIn, type Place } from '../../course/source/stack-location.ts';
@@ -89,7 +90,8 @@ interface FileResult {
   readonly printed: string;
 }
 
-const WARM_START = new URL('warm-start.js', import.meta.url).href;
+/** From the root, because a loader caches only the files of its own copy of the workshop. */
+const WARM_START = 'src/runner/tests/warm-start.js';
 
 /** Runs the tests of steps against the code of a folder, in child processes that can be stopped. */
 export class TestRunner {
@@ -115,7 +117,6 @@ export class TestRunner {
   static async open(options: RunnerOptions): Promise<TestRunner> {
     const { root, code } = options;
     const runner = new TestRunner(options);
-    const betweenRuns = options.ahead === 'between runs';
     // Vitest takes longer to load than most commands take to run, and many never need it.
     const { createVitest } = await import('vitest/node');
     runner.#vitest = await createVitest(
@@ -125,7 +126,7 @@ export class TestRunner {
         config: false,
         watch: false,
         ...stepTests,
-        ...(betweenRuns ? { server: { deps: { external: [unchanging(root)] } } } : {}),
+        server: { deps: { external: [unchanging(root)] } },
         reporters: [{}],
         disableConsoleIntercept: true,
         maxWorkers: 1,
@@ -141,7 +142,8 @@ export class TestRunner {
 
   #createWorker(pool: PoolOptions): GuardedWorker {
     const run = this.#current!;
-    this.#supervisor ??= superviseVitest(pool, this.#ahead === 'between runs' ? ['--import', WARM_START] : []);
+    const start = pathToFileURL(join(this.#root, WARM_START)).href + (this.#ahead === 'between runs' ? '?warm-up' : '');
+    this.#supervisor ??= superviseVitest(pool, ['--import', start]);
     const takeChild = (): Child => {
       const child = this.#supervisor!.take(run.isBackground);
       if (this.#ahead === true && run.isCancelled !== true) this.prepare();
@@ -162,7 +164,8 @@ export class TestRunner {
       onPass: onPass && ((passed) => other?.isNeeded(step) === true || onPass(passed)),
     });
     const outcome = warnings.length === 0 ? tested : { ...tested, warnings };
-    if (!isDone(outcome) || other?.isNeeded(step) !== true) return outcome;
+    // The second opinion reads the step's file, so it cannot judge another source.
+    if (!isDone(outcome) || options.source !== undefined || other?.isNeeded(step) !== true) return outcome;
     const trouble = await other.objection(step, options.signal);
     options.signal?.throwIfAborted();
     return { ...outcome, trouble };
@@ -390,7 +393,7 @@ function passed(step: Step, { tests }: EarlyPass): StepOutcome {
   return { step: step.number, tests: tests.map((title) => ({ title, further: false, passed: true })), printed: '' };
 }
 
-/** Files that no save changes. Vitest leaves them to Node, so that a child in reserve can have loaded them already. */
+/** Files that no save changes. Node loads them from our cache instead of Vite, and a spare can do so in advance. */
 function unchanging(root: string): RegExp {
   return new RegExp(`^${escaped(slashed(root))}/(src|test/support)/`);
 }

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Runs first in a test process of watch mode. Until the process is needed, it loads the modules that no save changes
- * and exercises them, so that V8 has optimized them by the time the learner is waiting.
+ * Runs first in every test process, and lets it import TypeScript. In watch mode, a spare then loads the modules that
+ * no save changes and exercises them, so that V8 has optimized them by the time the learner is waiting.
  */
 import { readdirSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
@@ -42,4 +42,4 @@ async function warmUp() {
 }
 
 // Only a spare has time for this. If a module cannot be loaded, the test that needs it reports why.
-if (process.argv.at(-1) === '--spare') warmUp().catch(() => undefined);
+if (process.argv.at(-1) === '--spare' && import.meta.url.endsWith('?warm-up')) warmUp().catch(() => undefined);

@@ -37,6 +37,27 @@ test('list tests a step again only when its imports or its tests change', async 
   expect(await list()).toEqual(['done', 1]);
 });
 
+test('hint and list reuse the result of step, until the code changes', async () => {
+  const root = workshopCopy();
+  const [log, file] = [join(root, 'runs.log'), join(root, 'steps', fileOf(STEPS[0]!))];
+  appendFileSync(
+    join(root, 'test/setup/loading.ts'),
+    `process.getBuiltinModule('fs').appendFileSync(${JSON.stringify(log)}, '.');`,
+  );
+  const run = async (command: string) => {
+    writeFileSync(log, '');
+    const { stdout } = await rumor(command.split(' '), {}, root);
+    return { stdout, testRuns: readFileSync(log, 'utf8').length };
+  };
+  writeFileSync(file, 'export const selectPeers = () => [];');
+  expect(await run('step 1')).toMatchObject({ testRuns: 1 });
+  expect(await run('hint 1')).toEqual({ stdout: expect.stringMatching(/^Hint 1 of/), testRuns: 0 });
+  expect(await run('list')).toEqual({ stdout: expect.stringMatching(/selection +\d+ of/), testRuns: 0 });
+  writeFileSync(file, `${solutionOf(ROOT, STEPS[0]!)}export const mine = 1;`);
+  expect(await run('hint 1')).toEqual({ stdout: expect.stringMatching(/^This step is done/), testRuns: 1 });
+  expect(await run('hint 1 --again')).toEqual({ stdout: expect.stringMatching(/^Hint 1 of/), testRuns: 0 });
+});
+
 test('list does not remember a result if the step was saved during its tests', async () => {
   const root = workshopCopy();
   const [file, saved] = [join(root, 'steps', fileOf(STEPS[0]!)), join(root, 'saved.ts')];
@@ -76,7 +97,7 @@ test.skipIf(!HAS_TERMINAL)('Ctrl+Z returns the terminal to the shell, and fg res
   await watch.shows('suspended');
   expect(watch.raw()).toMatch(/\x1b\[\?25h\x1b\[\?1049l[^\x1b]*suspended/);
   watch.press('\r');
-  await expect.poll(() => watch.raw(), { timeout: 600_000 }).toMatch(/suspended[^]*\?1049h/);
+  await expect.poll(() => watch.raw()).toMatch(/suspended[^]*\?1049h/);
   watch.press('q');
   expect(await watch.ended).toBe(0);
 });
