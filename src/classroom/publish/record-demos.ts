@@ -1,15 +1,21 @@
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { readText } from '../../course/content/material.ts';
-import { ALL_STEPS, REQUIRED_STEPS, standardScenario, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, REQUIRED_STEPS, standardScenario, type Step } from '../../course/content/steps.ts';
+import { readerOf } from '../../course/content/test-files.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun } from '../../course/scenario/wanted-run.ts';
 import { codeFlag } from '../../course/source/code-folder.ts';
+import { importGraph, type FileReader } from '../../course/source/imported-files.ts';
 import { loadCode } from '../../course/source/load-code.ts';
 import { demoFile, recordNodes } from '../../course/source/recorded-nodes.ts';
 import { ROOT } from '../../platform/fs/root.ts';
+import { entryFor, readEntry, writeEntry } from '../../platform/loader/cache.js';
 import type { Scenario } from '../../sim/scenario.ts';
 import { parse, type Grammar } from '../../terminal/usage.ts';
 import { incidentPages } from '../../course/content/incidents.ts';
+
+/** Its imports include the simulator and the recorder. */
+const THIS_FILE = 'src/classroom/publish/record-demos.ts';
 
 const PLAY: Grammar = {
   name: 'play',
@@ -21,14 +27,27 @@ export async function recordDemos(released: number): Promise<Map<string, Buffer>
   const pages = [...REQUIRED_STEPS.map(({ folder }) => `steps/${folder}/README.md`), ...incidentPages(ROOT)];
   const standardRuns = REQUIRED_STEPS.map((step) => ({ step, scenario: standardScenario(step) }));
   const runs = [...standardRuns, ...pages.flatMap(runsInPage)];
+  const read = readerOf(ROOT);
   const demos = new Map<string, Buffer>();
   for (const { step, scenario } of runs) {
     const file = demoFile(step, scenario);
     if (step.number <= released || demos.has(file)) continue;
-    const createNode = await loadCode(join(ROOT, 'solutions'), step);
-    demos.set(file, gzipSync(JSON.stringify(recordNodes(scenario, createNode)), { level: 9 }));
+    demos.set(file, await recordDemo(step, scenario, read));
   }
   return demos;
+}
+
+/** Recording takes seconds, and `publish`, `kit` and the browser edition all need the same runs again and again. */
+async function recordDemo(step: Step, scenario: Scenario, read: FileReader): Promise<Buffer> {
+  const solution = importGraph([`solutions/${fileOf(step)}`], read, () => true);
+  const sources = [...solution.files, ...importGraph([THIS_FILE], read, () => true).files];
+  const entry = entryFor([JSON.stringify(scenario), ...sources.map(([name, text]) => `${name}\0${text}`)], 'txt');
+  const cached = solution.isComplete ? readEntry(entry) : undefined;
+  if (cached !== undefined) return Buffer.from(cached, 'base64');
+  const createNode = await loadCode(join(ROOT, 'solutions'), step);
+  const demo = gzipSync(JSON.stringify(recordNodes(scenario, createNode)), { level: 9 });
+  writeEntry(entry, demo.toString('base64'));
+  return demo;
 }
 
 function runsInPage(page: string): { step: Step; scenario: Scenario }[] {
