@@ -11,12 +11,12 @@ import { stepTests } from './src/runner/tests/step-tests.ts';
 const root = import.meta.dirname;
 
 /** Tests wait for what they look at, and a busy machine may take long: this is only there for what never comes. */
-const PATIENT = { testTimeout: 600_000, hookTimeout: 600_000 };
+const PATIENT = { testTimeout: 600_000, hookTimeout: 600_000, expect: { poll: { timeout: 300_000 } } };
 /** A journey runs dozens of commands, at a low priority in CI. The longest has taken almost ten minutes there. */
 const JOURNEY_TIMEOUT = 1_800_000;
 
-/** A process for each file would be most of what a small test costs. */
-const SHARED = { isolate: false };
+/** A process for each file would be most of what a small test costs. Simulations make much short-lived garbage. */
+const SHARED = { isolate: false, execArgv: ['--max-semi-space-size=64'] };
 
 /** On a USB stick, a Mac puts a file `._name` beside each of ours: no test begins with a dot. */
 const ROOMS = ['test/unit/**/[^.]*.test.ts'];

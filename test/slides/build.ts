@@ -1,8 +1,9 @@
 import { pathToFileURL } from 'node:url';
 import type { TestProject } from 'vitest/node';
 import { chromium, type BrowserServer } from 'playwright-core';
-import { browserFlags, findBrowser } from '../../src/classroom/deck/browser.ts';
+import { browserFlags } from '../../src/classroom/deck/browser.ts';
 import { buildDeck } from '../../src/classroom/deck/build.ts';
+import { testBrowser } from './driver.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -22,6 +23,6 @@ export default async function build(project: TestProject): Promise<() => Promise
 }
 
 async function startBrowser(): Promise<BrowserServer | undefined> {
-  const executablePath = findBrowser();
+  const executablePath = testBrowser();
   return executablePath === undefined ? undefined : chromium.launchServer({ executablePath, args: browserFlags() });
 }

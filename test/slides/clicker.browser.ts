@@ -5,7 +5,6 @@ import { goTo, openBrowser, openDeck, settled, SIZES, SKIP, slideCalled } from '
 
 const TALK = `${inject('deck')}?path=talk`;
 const FANOUT = 'Fanout: how many peers to tell per round';
-const SLOW = { timeout: 30_000 };
 let browser: Browser;
 
 async function open(heading?: string, options: Parameters<Browser['newPage']>[0] = {}): Promise<Page> {
@@ -62,7 +61,7 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     expect(await title(page)).toBe('Credits');
     expect([...new Set(captions)].filter((text) => expected.includes(text))).toEqual(expected);
     expect(new Set(answers).size).toBe(await page.locator('section.guess').count());
-  }, 180_000);
+  });
 
   test('the talk mentions no workshop step, on a slide or in its notes', async () => {
     const page = await open();
@@ -72,9 +71,9 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
   test('a run that ends by itself needs no second press, and PageUp undoes a change', async () => {
     const page = await open(FANOUT);
     await page.keyboard.press('PageDown');
-    await expect.poll(() => caption(page), SLOW).toContain('Fanout 1');
+    await expect.poll(() => caption(page)).toContain('Fanout 1');
     await page.keyboard.press('PageDown');
-    await expect.poll(() => caption(page), SLOW).toContain('Fanout 3');
+    await expect.poll(() => caption(page)).toContain('Fanout 3');
     await page.keyboard.press('PageUp');
     expect(await run(page)).toEqual({ fanout: 1, position: 11, playing: false });
     expect(await caption(page)).toContain('Fanout 1');
@@ -87,12 +86,12 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
   test('the clicker goes on where Enter stopped, and a reload keeps the change', async () => {
     const page = await open(FANOUT);
     await page.keyboard.press('Enter');
-    await expect.poll(() => caption(page), SLOW).toContain('Fanout 1');
+    await expect.poll(() => caption(page)).toContain('Fanout 1');
     await page.keyboard.press('PageDown');
-    await expect.poll(() => caption(page), SLOW).toContain('Fanout 3');
-    await expect.poll(() => page.url(), SLOW).toMatch(/\/3$/);
+    await expect.poll(() => caption(page)).toContain('Fanout 3');
+    await expect.poll(() => page.url()).toMatch(/\/3$/);
     await page.reload();
-    await expect.poll(() => caption(page), SLOW).toContain('Fanout 3');
+    await expect.poll(() => caption(page)).toContain('Fanout 3');
   });
 
   test.each([
@@ -108,7 +107,7 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
       await page.locator('section.present gossip-sim').evaluate((sim) => (sim as GossipSim).seek(0));
       await control.click({ position: { x: 4, y: 14 } });
       await page.keyboard.press(key);
-      await expect.poll(async () => (await run(page)).position, SLOW).toBeGreaterThan(0);
+      await expect.poll(async () => (await run(page)).position).toBeGreaterThan(0);
       expect((await run(page)).fanout, key).toBe(1);
     }
   });
@@ -116,13 +115,14 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
   test('the transport bar is hidden until the pointer moves, and again once it rests', async () => {
     const page = await open(FANOUT);
     const opacity = () => page.locator('section.present .play').evaluate((play) => getComputedStyle(play).opacity);
+    // A browser may report where the pointer is when the page opens.
+    await expect.poll(opacity).toBe('0');
     await page.clock.install();
-    await page.clock.pauseAt(Date.now() + 60_000);
-    expect(await opacity()).toBe('0');
+    await page.clock.pauseAt(Date.now() + 600_000);
     await page.mouse.move(600, 300);
-    await expect.poll(opacity, SLOW).toBe('1');
+    await expect.poll(opacity).toBe('1');
     await page.clock.runFor(5000);
-    await expect.poll(opacity, SLOW).toBe('0');
+    await expect.poll(opacity).toBe('0');
   });
 
   test('a listing is large, and its highlight follows the stops in both directions', async () => {
@@ -134,10 +134,8 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
       ['PageUp', 'pingRandomPeer();'],
     ] as const) {
       await page.keyboard.press(key);
-      await expect.poll(highlighted, SLOW).toBe(line);
-      await expect
-        .poll(() => page.locator('section.present .beat.visible').count(), SLOW)
-        .toSatisfy((n) => n % 2 === 0);
+      await expect.poll(highlighted).toBe(line);
+      await expect.poll(() => page.locator('section.present .beat.visible').count()).toSatisfy((n) => n % 2 === 0);
     }
     const slides = await page.$$eval('.slides > section', (all) =>
       all.flatMap((slide, i) => (slide.querySelector('.excerpt') ? [i + 1] : [])),
@@ -168,7 +166,7 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     await page.keyboard.press('PageUp');
     expect(await run(page)).toMatchObject({ position: 0, playing: false });
     await page.keyboard.press('PageDown');
-    await expect.poll(() => caption(page), SLOW).toContain('roughly doubles');
+    await expect.poll(() => caption(page)).toContain('roughly doubles');
   });
 
   test('a clicker in the speaker view makes the change in both windows', async () => {
@@ -180,11 +178,11 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
       ['Fanout 1', 2, 'play to round 11'],
       ['Fanout 3', 4, 'restart with fanout 3, and play to round 5'],
     ] as const) {
-      await expect.poll(() => preview.textContent('.next-press'), SLOW).toBe(`Next press: ${next}`);
+      await expect.poll(() => preview.textContent('.next-press')).toBe(`Next press: ${next}`);
       await speaker.keyboard.press('PageDown');
       for (const where of [page, preview]) {
-        await expect.poll(() => caption(where), SLOW).toContain(text);
-        await expect.poll(() => where.locator('section.present .beat.visible').count(), SLOW).toBe(shown);
+        await expect.poll(() => caption(where)).toContain(text);
+        await expect.poll(() => where.locator('section.present .beat.visible').count()).toBe(shown);
       }
     }
   });
@@ -197,7 +195,7 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
       await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x, y: 330 }] });
     }
     await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-    await expect.poll(() => caption(page), SLOW).toContain('Fanout 1');
+    await expect.poll(() => caption(page)).toContain('Fanout 1');
 
     await page.setViewportSize({ width: 760, height: 360 });
     await goTo(page, await slideCalled(page, 'Gossip is eventually consistent'));

@@ -32,7 +32,7 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
     expect(page).not.toMatch(/@import|url\(['"]?(https?:)?\/\//);
   });
 
-  test('shows every slide without an error, a request, an overflow, or a word that the last row cannot read', { timeout: 180_000 }, async () => {
+  test('shows every slide without an error, a request, an overflow, or a word that the last row cannot read', async () => {
     const page = await browser.newPage({ viewport: SIZES[0] });
     const seen = watch(page, url);
     await openDeck(page, `${url}?path=all`);
@@ -52,7 +52,7 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
     await page.close();
   });
 
-  test('moves nothing around a picture as its legend changes from round to round', { timeout: 180_000 }, async () => {
+  test('moves nothing around a picture as its legend changes from round to round', async () => {
     const page = await browser.newPage({ viewport: SIZES[0] });
     await openDeck(page, `${url}?path=all`);
     for (let slide = 1; slide <= (await slideCount(page)); slide++) {
@@ -118,7 +118,7 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
 });
 
 describe.skipIf(SKIP)('the PDF', () => {
-  test('has a page for every slide and one for its notes', { timeout: 180_000 }, async () => {
+  test('has a page for every slide and one for its notes', async () => {
     const built = fileURLToPath(inject('deck'));
     const folder = fileURLToPath(new URL('../../slides/content/', import.meta.url));
     const texts = Object.fromEntries(await Promise.all(SECTIONS.map(async ({ name }) => [name, await readFile(`${folder}${name}.md`, 'utf8')] as const)));

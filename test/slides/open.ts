@@ -2,6 +2,7 @@ import { chromium, type Browser, type Page } from 'playwright-core';
 import type { GossipSim } from '../../slides/element/gossip-sim.ts';
 import type { GossipWalkthrough } from '../../slides/element/gossip-walkthrough.ts';
 import { browserFlags, findBrowser } from '../../src/classroom/deck/browser.ts';
+import { withTimeLimits } from './time-limits.ts';
 
 const browserPath = findBrowser();
 
@@ -10,9 +11,10 @@ export const SKIP = browserPath === undefined && !process.env['CI'];
 if (SKIP) console.warn('SKIPPED: no Chromium, Chrome or Edge was found. Install one, or set RUMOR_BROWSER to its path.');
 
 /** The browser that listens at `endpoint`; without one a new browser. Closing the former closes the pages that were opened by it. */
-export function openBrowser(endpoint?: string): Promise<Browser> {
+export async function openBrowser(endpoint?: string): Promise<Browser> {
   if (browserPath === undefined) throw new Error('No Chromium, Chrome or Edge was found, and in CI these tests must run.');
-  return endpoint === undefined ? chromium.launch({ executablePath: browserPath, args: browserFlags() }) : chromium.connect(endpoint);
+  const opening = endpoint === undefined ? chromium.launch({ executablePath: browserPath, args: browserFlags() }) : chromium.connect(endpoint);
+  return withTimeLimits(await opening);
 }
 
 export const SIZES = [{ width: 1280, height: 720 }, { width: 1920, height: 1080 }] as const;

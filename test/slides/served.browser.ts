@@ -11,8 +11,6 @@ import { goTo, openBrowser, openDeck, SKIP, slideCalled, watch } from './open.ts
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const COPIED = ['slides', 'src', 'solutions', 'steps', 'test/mistakes', 'rumor.js', 'package.json', 'package-lock.json', 'tsconfig.json'];
-/** A save reaches the page by way of the file system and a socket. */
-const PATIENT = { timeout: 15_000 };
 
 /** A presenter's own copy of the repository, so that saving a step disturbs nobody. */
 async function copyInto(folder: string): Promise<void> {
@@ -88,7 +86,7 @@ describe.skipIf(SKIP)('the served deck', () => {
     await writeFile(file, right);
     const { page, strangers } = await (prepare === undefined ? (shared ??= open()) : open(prepare));
     // The save of the test before may still be on its way.
-    await expect.poll(() => faultInPlay(page), PATIENT).toBe('');
+    await expect.poll(() => faultInPlay(page)).toBe('');
     await use({ page, strangers, file, right });
   };
 
@@ -99,13 +97,13 @@ describe.skipIf(SKIP)('the served deck', () => {
       expect(await knowing(page)).toBeGreaterThan(30);
 
       await writeFile(file, throwing(right, 'half-way there'));
-      await expect.poll(() => faultInPlay(page), PATIENT).toContain('half-way there');
+      await expect.poll(() => faultInPlay(page)).toContain('half-way there');
 
       await writeFile(file, right.replace('if (updates.length === 0)', 'if (((('));
-      await expect.poll(() => fault(page), PATIENT).toContain('steps/02-push/push.ts could not be loaded');
+      await expect.poll(() => fault(page)).toContain('steps/02-push/push.ts could not be loaded');
 
       await writeFile(file, right);
-      await expect.poll(() => fault(page), PATIENT).toBe('');
+      await expect.poll(() => fault(page)).toBe('');
       await play(page, 10);
       expect(await knowing(page)).toBeGreaterThan(30);
       expect(strangers).toEqual([]);
@@ -116,18 +114,18 @@ describe.skipIf(SKIP)('the served deck', () => {
     await withServed(async ({ page, file, right }) => {
       await writeFile(join(file, '../helper.ts'), 'export {};');
       await writeFile(file, throwing(right, 'beside a helper'));
-      await expect.poll(() => faultInPlay(page), PATIENT).toContain('beside a helper');
+      await expect.poll(() => faultInPlay(page)).toContain('beside a helper');
       await writeFile(file, `\uFEFF${right}`, 'utf16le');
-      await expect.poll(() => fault(page), PATIENT).toContain('is encoded as UTF-16');
+      await expect.poll(() => fault(page)).toContain('is encoded as UTF-16');
       await rename(file, `${file}.txt`);
-      await expect.poll(() => fault(page), PATIENT).toContain('push.ts.txt instead, so rename that file');
+      await expect.poll(() => fault(page)).toContain('push.ts.txt instead, so rename that file');
       await rm(`${file}.txt`);
     });
   });
 
   test('names a section that is saved with a wrong ending while it runs', async () => {
     await writeFile(join(folder, 'slides/content/late.md.txt'), '<!-- minutes=4 -->\n## Late\n');
-    await expect.poll(() => warnings, PATIENT).toContain('late.md.txt was skipped');
+    await expect.poll(() => warnings).toContain('late.md.txt was skipped');
   });
 
   test('shows the second of two saves in quick succession', async () => {
@@ -137,7 +135,7 @@ describe.skipIf(SKIP)('the served deck', () => {
         await writeFile(file, throwing(right, `first, ${gap}`));
         await sleep(gap);
         await writeFile(file, throwing(right, `second, ${gap}`));
-        await expect.poll(() => faultInPlay(page), PATIENT).toContain(`second, ${gap}`);
+        await expect.poll(() => faultInPlay(page)).toContain(`second, ${gap}`);
       }
     });
   });
@@ -152,7 +150,7 @@ describe.skipIf(SKIP)('the served deck', () => {
         await replace(throwing(right, `first, ${gap}`));
         await sleep(gap);
         await replace(throwing(right, `second, ${gap}`));
-        await expect.poll(() => faultInPlay(page), PATIENT).toContain(`second, ${gap}`);
+        await expect.poll(() => faultInPlay(page)).toContain(`second, ${gap}`);
       }
     });
   });
@@ -167,9 +165,9 @@ describe.skipIf(SKIP)('the served deck', () => {
         held = { url: route.request().url(), release: () => route.fulfill({ response }) };
       });
       await writeFile(file, throwing(right, 'older'));
-      await expect.poll(() => held, PATIENT).toBeDefined();
+      await expect.poll(() => held).toBeDefined();
       await writeFile(file, throwing(right, 'newer'));
-      await expect.poll(() => faultInPlay(page), PATIENT).toContain('newer');
+      await expect.poll(() => faultInPlay(page)).toContain('newer');
 
       await held!.release();
       // The deck has waited for the older module for longer than this does. A text, for Vitest would rewrite the import.
@@ -183,12 +181,12 @@ describe.skipIf(SKIP)('the served deck', () => {
     const held: (() => void)[] = [];
     await withServed(async ({ page, file, right }) => {
       await writeFile(file, right.replace('if (updates.length === 0)', 'if (((('));
-      await expect.poll(() => fault(page), PATIENT).toContain('steps/02-push/push.ts could not be loaded');
+      await expect.poll(() => fault(page)).toContain('steps/02-push/push.ts could not be loaded');
       expect(await fault(page)).not.toContain('if ((((');
-      await expect.poll(() => held.length, PATIENT).toBeGreaterThan(0);
+      await expect.poll(() => held.length).toBeGreaterThan(0);
 
       for (const release of held) release();
-      await expect.poll(() => fault(page), PATIENT).toContain('if ((((');
+      await expect.poll(() => fault(page)).toContain('if ((((');
     }, (page) => page.routeWebSocket(/.*/, (socket) => {
       const server = socket.connectToServer();
       server.onMessage((message) => {
@@ -203,9 +201,9 @@ describe.skipIf(SKIP)('the served deck', () => {
       const lesson = join(folder, 'steps/02-push/README.md');
       await writeFile(lesson, (await readFile(lesson, 'utf8')).replaceAll('b) ', 'b) just saved '));
       await writeFile(join(folder, 'slides/content/ours.md'), '<!-- minutes=four -->\n## Ours\n');
-      await expect.poll(() => page.textContent('body'), PATIENT).toContain('ours, slide 1: the first line');
+      await expect.poll(() => page.textContent('body')).toContain('ours, slide 1: the first line');
       const course = async (): Promise<string> => (await fetch(`${url}@id/__x00__virtual:course`)).text();
-      await expect.poll(course, PATIENT).toContain('just saved');
+      await expect.poll(course).toContain('just saved');
     });
   });
 });

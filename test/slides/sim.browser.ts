@@ -86,7 +86,7 @@ describe.skipIf(SKIP)('a picture between other slides', () => {
       const before = await frames();
       await page.waitForTimeout(300);
       return (await frames()) - before;
-    }, { timeout: 15_000 }).toBe(0);
+    }).toBe(0);
     expect(await page.evaluate(() => [...document.querySelectorAll<GossipSim>('gossip-sim')].filter((one) => one.playing).length)).toBe(0);
     await page.evaluate(() => Object.assign(window, { requestAnimationFrame: (window as unknown as { original: typeof requestAnimationFrame }).original }));
   });
@@ -104,7 +104,7 @@ describe.skipIf(SKIP)('a picture between other slides', () => {
     await show();
     await ask((one) => one.seek(12));
     await page.keyboard.press('Enter');
-    await expect.poll(() => sim.locator('.said').textContent(), { timeout: 20_000 }).toBe('Now every node has the update.');
+    await expect.poll(() => sim.locator('.said').textContent()).toBe('Now every node has the update.');
     expect(await ask((one) => [one.position, one.playing])).toEqual([13, false]);
     await page.keyboard.press('Enter');
     await expect.poll(() => ask((one) => one.position)).toBeGreaterThan(13);
@@ -192,7 +192,7 @@ describe.skipIf(SKIP)('a run that an address names', () => {
   test('tells a screen reader the figures of the moment on screen', async () => {
     await sim.getByLabel('Speed').selectOption('3.2');
     await ask((one) => one.play());
-    await expect.poll(() => ask((one) => one.position), { timeout: 20_000, interval: 20 }).toBeGreaterThan(3);
+    await expect.poll(() => ask((one) => one.position), { interval: 20 }).toBeGreaterThan(3);
     await ask((one) => one.pause());
     const [status, legend] = await ask((one) => [one.shadowRoot!.querySelector('.unseen')!.textContent!, one.shadowRoot!.querySelector('.legend')!.textContent!]);
     const counts = (text: string): string[] => text.replace(/^.*?:/, '').match(/\d+/g)!;
@@ -233,7 +233,7 @@ describe.skipIf(SKIP)('a run that an address names', () => {
       const [round, picture] = await ask((one) => [one.shadowRoot!.querySelector('.round')!.textContent!, one.shadowRoot!.querySelector('canvas')!.toDataURL()]);
       pictures.set(round!, (pictures.get(round!) ?? new Set()).add(picture!));
       return pictures.size;
-    }, { timeout: 30_000, interval: 100 }).toBeGreaterThan(3);
+    }, { interval: 100 }).toBeGreaterThan(3);
     for (const [round, drawn] of pictures) expect(drawn.size, round).toBe(1);
     await page.emulateMedia({ reducedMotion: null });
   });

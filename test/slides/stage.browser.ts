@@ -4,7 +4,6 @@ import type { GossipSim } from '../../slides/element/gossip-sim.ts';
 import { axeIn, contrastIn, faultsIn } from './axe.ts';
 import { goTo, openBrowser, openDeck, settled, SIZES, SKIP, slideCalled } from './open.ts';
 
-const PATIENT = { timeout: 20_000 };
 const url = inject('deck');
 const SANDBOX = 'What happens if …?';
 /** The first question, by its place: its heading is that of a lesson. */
@@ -45,7 +44,7 @@ describe.skipIf(SKIP)('the deck on stage', () => {
       page = await browser.newPage({ viewport: SIZES[0] });
       await openDeck(page, url);
       const [speaker] = await Promise.all([page.context().waitForEvent('page'), page.keyboard.press('s')]);
-      const current = await speaker.waitForSelector('#current-slide iframe', { timeout: PATIENT.timeout });
+      const current = await speaker.waitForSelector('#current-slide iframe');
       desk = (await current.contentFrame())!;
       await desk.waitForSelector('.reveal.ready');
     });
@@ -55,30 +54,30 @@ describe.skipIf(SKIP)('the deck on stage', () => {
     const both = async (heading: string): Promise<void> => {
       await show(page, heading);
       const at = await present(page);
-      await expect.poll(() => present(desk), PATIENT).toBe(at);
-      await expect.poll(() => ask(desk, (one) => one.film !== undefined), PATIENT).toBe(true);
+      await expect.poll(() => present(desk)).toBe(at);
+      await expect.poll(() => ask(desk, (one) => one.film !== undefined)).toBe(true);
     };
     const state = (where: Page | Frame): Promise<string> => ask(where, (one) => JSON.stringify(one.state));
 
     test('it shows the notes of the slide', async () => {
-      await expect.poll(() => desk.parentFrame()!.locator('.speaker-controls-notes .value').textContent(), PATIENT).toContain('Say.');
+      await expect.poll(() => desk.parentFrame()!.locator('.speaker-controls-notes .value').textContent()).toContain('Say.');
     });
 
     test('Space turns the page before anybody has clicked in it', async () => {
       const speaker = desk.parentFrame()!.page();
       const before = await present(page);
       await speaker.keyboard.press('Space');
-      await expect.poll(() => present(page), PATIENT).toBe(before + 1);
+      await expect.poll(() => present(page)).toBe(before + 1);
       await speaker.keyboard.press('ArrowLeft');
-      await expect.poll(() => present(page), PATIENT).toBe(before);
+      await expect.poll(() => present(page)).toBe(before);
     });
 
     test('a walkthrough advances on the projector when the clicker is pressed in the speaker view', async () => {
       await show(page, 'Push gossip, one message at a time');
-      await expect.poll(() => present(desk), PATIENT).toBe(await present(page));
+      await expect.poll(() => present(desk)).toBe(await present(page));
       for (const [key, rows] of [['PageDown', 1], ['PageDown', 2], ['PageUp', 1]] as const) {
         await desk.page().keyboard.press(key);
-        for (const where of [page, desk]) await expect.poll(() => where.locator('section.present .row.visible').count(), PATIENT).toBe(rows);
+        for (const where of [page, desk]) await expect.poll(() => where.locator('section.present .row.visible').count()).toBe(rows);
       }
     });
 
@@ -89,51 +88,51 @@ describe.skipIf(SKIP)('the deck on stage', () => {
         await sim(where).getByLabel('Node', { exact: true }).fill(node);
         await sim(where).getByRole('button', { name: 'Kill or revive' }).click();
       }
-      await expect.poll(() => ask(desk, (one) => one.scenario!.faults.length), PATIENT).toBe(3);
-      await expect.poll(() => state(desk), PATIENT).toBe(await state(page));
+      await expect.poll(() => ask(desk, (one) => one.scenario!.faults.length)).toBe(3);
+      await expect.poll(() => state(desk)).toBe(await state(page));
     });
 
     test('play and pause in the speaker’s window, and the wall plays, at the same moment in both', async () => {
       await both(SANDBOX);
       await sim(desk).getByRole('button', { name: 'Play' }).click();
-      for (const where of [page, desk]) await expect.poll(() => ask(where, (one) => one.position), PATIENT).toBeGreaterThan(0.5);
+      for (const where of [page, desk]) await expect.poll(() => ask(where, (one) => one.position)).toBeGreaterThan(0.5);
       await sim(desk).getByRole('button', { name: 'Pause' }).click();
-      await expect.poll(() => ask(page, (one) => one.playing), PATIENT).toBe(false);
-      await expect.poll(() => state(desk), PATIENT).toBe(await state(page));
+      await expect.poll(() => ask(page, (one) => one.playing)).toBe(false);
+      await expect.poll(() => state(desk)).toBe(await state(page));
       await ask(page, (one) => one.seek(9));
-      await expect.poll(() => ask(desk, (one) => one.position), PATIENT).toBe(9);
+      await expect.poll(() => ask(desk, (one) => one.position)).toBe(9);
     });
 
     test('a knob, a question, what a click does, and Reset are shared, too', async () => {
       await both(SANDBOX);
       await sim(desk).locator('[data-knob=step] select').selectOption('2');
       // Another step begins again, without what was done by hand.
-      await expect.poll(() => ask(page, (one) => [one.state!.turned.step, one.position, one.scenario!.faults.length]), PATIENT).toEqual([2, 0, 1]);
+      await expect.poll(() => ask(page, (one) => [one.state!.turned.step, one.position, one.scenario!.faults.length])).toEqual([2, 0, 1]);
       await sim(page).getByLabel('On click').selectOption('ask');
-      await expect.poll(() => sim(desk).getByLabel('On click').inputValue(), PATIENT).toBe('ask');
+      await expect.poll(() => sim(desk).getByLabel('On click').inputValue()).toBe('ask');
       await sim(page).getByRole('button', { name: 'Inspect' }).click();
-      await expect.poll(() => sim(desk).locator('.panel').isVisible(), PATIENT).toBe(true);
+      await expect.poll(() => sim(desk).locator('.panel').isVisible()).toBe(true);
       await sim(desk).getByRole('button', { name: 'Reset' }).click();
-      await expect.poll(() => sim(page).locator('[data-knob=step] select').inputValue(), PATIENT).toBe('4');
+      await expect.poll(() => sim(page).locator('[data-knob=step] select').inputValue()).toBe('4');
       expect(await sim(page).locator('.panel').isVisible()).toBe(false);
       expect(await sim(page).getByLabel('On click').inputValue()).toBe('tell');
-      await expect.poll(() => state(desk), PATIENT).toBe(await state(page));
+      await expect.poll(() => state(desk)).toBe(await state(page));
     });
 
     test('hands that are counted there stand on the wall, and stay beside what happened', async () => {
       await goTo(page, GUESS);
-      await expect.poll(() => present(desk), PATIENT).toBe(GUESS - 1);
+      await expect.poll(() => present(desk)).toBe(GUESS - 1);
       const speaker = desk.parentFrame()!.page();
       for (const key of ['a', 'b', 'b', 'c', 'Backspace', 'b']) await speaker.keyboard.press(key);
       const hands = () => page.locator('section.present .answers b').allTextContents();
-      await expect.poll(hands, PATIENT).toEqual(['1', '3', '0']);
+      await expect.poll(hands).toEqual(['1', '3', '0']);
       // The wall repeats what it is told. By then, quick fingers have counted on.
       await desk.evaluate((clock) => window.postMessage({ rumor: 'clock', clock, state: { raised: [0], changes: 1 } }, '*'), FIRST_TALLY);
       expect(await desk.locator('section.present .answers b').allTextContents()).toEqual(['1', '3', '0']);
       const picture = page.locator('section.present .stage');
       expect(await picture.isVisible()).toBe(false);
       await speaker.keyboard.press('Enter');
-      await expect.poll(() => ask(page, (one) => one.dataset['moment']), PATIENT).toBe('told');
+      await expect.poll(() => ask(page, (one) => one.dataset['moment'])).toBe('told');
       expect(await picture.isVisible()).toBe(true);
       expect(await hands()).toEqual(['1', '3', '0']);
       expect(await page.evaluate(() => document.querySelector('.reveal.paused'))).toBeNull();
@@ -144,7 +143,7 @@ describe.skipIf(SKIP)('the deck on stage', () => {
       const speaker = desk.parentFrame()!.page();
       for (const light of [true, false]) {
         await speaker.keyboard.press('t');
-        for (const where of [page, desk]) await expect.poll(() => isLight(where), PATIENT).toBe(light);
+        for (const where of [page, desk]) await expect.poll(() => isLight(where)).toBe(light);
       }
     });
 
@@ -166,22 +165,22 @@ describe.skipIf(SKIP)('the deck on stage', () => {
     test('a wall that is reloaded is joined again, and gets back what was done', async () => {
       await both(SANDBOX);
       await ask(page, (one) => one.seek(7));
-      await expect.poll(() => ask(desk, (one) => one.position), PATIENT).toBe(7);
+      await expect.poll(() => ask(desk, (one) => one.position)).toBe(7);
       await reload();
-      await expect.poll(() => ask(page, (one) => one.position), PATIENT).toBe(7);
+      await expect.poll(() => ask(page, (one) => one.position)).toBe(7);
       await ask(page, (one) => one.seek(9));
-      await expect.poll(() => ask(desk, (one) => one.position), PATIENT).toBe(9);
+      await expect.poll(() => ask(desk, (one) => one.position)).toBe(9);
       expect(await state(desk)).toBe(await state(page));
     });
 
     test('the countdown of the wall is paused from the speaker’s window, and stays so when the wall is reloaded', async () => {
       await show(page, 'Last-writer-wins');
       const key = (where: Page | Frame) => where.locator('section.present .countdown small').textContent();
-      await expect.poll(() => key(desk), PATIENT).toBe('Enter pauses');
+      await expect.poll(() => key(desk)).toBe('Enter pauses');
       await desk.locator('section.present .countdown').click();
-      await expect.poll(() => key(page), PATIENT).toBe('Enter resumes');
+      await expect.poll(() => key(page)).toBe('Enter resumes');
       await reload();
-      await expect.poll(() => key(page), PATIENT).toBe('Enter resumes');
+      await expect.poll(() => key(page)).toBe('Enter resumes');
       expect(await page.locator('section.present .countdown').textContent()).toBe(await desk.locator('section.present .countdown').textContent());
     });
   });
@@ -196,7 +195,7 @@ describe.skipIf(SKIP)('the deck on stage', () => {
     await page.evaluate((to) => window.postMessage(JSON.stringify({ method: 'slide', args: [to] }), '*'), at);
     const countdown = page.locator('section.present .countdown');
     const left = () => countdown.locator('span').textContent();
-    await expect.poll(left, PATIENT).toBe('20:00');
+    await expect.poll(left).toBe('20:00');
     await page.clock.runFor(61_000);
     expect(await left()).toBe('18:59');
     await page.keyboard.press('Enter');
@@ -242,9 +241,9 @@ describe.skipIf(SKIP)('the deck on stage', () => {
     await withPage(async (page) => {
       await page.keyboard.press('ArrowRight');
       await page.keyboard.press('ArrowRight');
-      await expect.poll(() => page.url(), PATIENT).toContain('#/2');
+      await expect.poll(() => page.url()).toContain('#/2');
       await page.goBack();
-      await expect.poll(() => present(page), PATIENT).toBe(1);
+      await expect.poll(() => present(page)).toBe(1);
     });
   });
 
@@ -264,7 +263,7 @@ describe.skipIf(SKIP)('the deck on stage', () => {
     const page = await browser.newPage({ viewport: SIZES[0], reducedMotion: 'reduce' });
     await openDeck(page, url);
     expect(await present(page)).toBe(0);
-    await expect.poll(() => ask(page, (one) => [one.position, one.playing]), PATIENT).toEqual([7, false]);
+    await expect.poll(() => ask(page, (one) => [one.position, one.playing])).toEqual([7, false]);
     expect(await ask(page, (one) => one.film!.frames[7]!.knowing)).toBeGreaterThan(50);
     await page.context().close();
   });

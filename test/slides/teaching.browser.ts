@@ -46,7 +46,7 @@ describe.skipIf(SKIP)('explanatory slides', () => {
     await page.keyboard.press('PageDown');
     const positions = () =>
       page.locator('section.present gossip-sim').evaluateAll((sims) => sims.map((sim) => (sim as GossipSim).position));
-    await expect.poll(positions, { timeout: 40_000 }).toEqual([13, 13]);
+    await expect.poll(positions).toEqual([13, 13]);
     expect(await visible('.said')).toEqual([]);
     await page.keyboard.press('PageDown');
     expect(await visible('.said')).toEqual([expect.stringContaining('57,380'), expect.stringContaining('319')]);

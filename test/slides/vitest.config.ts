@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { TIME_LIMITS } from './time-limits.ts';
 
 /** The deck in a real browser. Apart from the other tests, because it needs a browser and its driver. */
 export default defineConfig({
@@ -9,7 +10,6 @@ export default defineConfig({
     fileParallelism: false,
     // Each file puts back what it changes; a process for each takes a second.
     isolate: false,
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    ...TIME_LIMITS,
   },
 });

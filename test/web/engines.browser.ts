@@ -6,11 +6,13 @@ import { promisify } from 'node:util';
 import { afterAll, expect, inject, test } from 'vitest';
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
+import { TIME_LIMITS } from '../slides/time-limits.ts';
 
 /** Browsers contact their makers on startup, so these run with no network but loopback. */
 const ISOLATED = [process.getuid?.() === 0 ? '-n' : '-rn', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh'];
 const PROGRAMS = { firefox: ['firefox-esr'], webkit: ['WebKitWebDriver', 'xvfb-run'] };
-const TIMEOUT_MS = 240_000;
+/** The journey is killed before its test gives up on it. */
+const TIMEOUT_MS = TIME_LIMITS.testTimeout - 10_000;
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-engines-'));
 const url = inject('page');
@@ -20,7 +22,7 @@ for (const [engine, programs] of Object.entries(PROGRAMS)) {
   const canRun = spawnSync('unshare', [...ISOLATED, 'which', ...programs]).status === 0;
   const skip = !canRun && !process.env.REQUIRE_BROWSERS;
 
-  test(`${engine}: edit, fail, fix, simulate, reload`, { skip, timeout: TIMEOUT_MS + 10_000 }, async () => {
+  test(`${engine}: edit, fail, fix, simulate, reload`, { skip }, async () => {
     expect(canRun, `needs ${programs.join(', ')}, ip, and the right to create a network namespace`).toBe(true);
     const journey = ['--import', 'tsx', 'test/web/engines/journey.ts', engine, url, mkdtempSync(join(folder, engine))];
     const options = { cwd: ROOT, timeout: TIMEOUT_MS };

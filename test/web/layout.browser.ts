@@ -1,4 +1,4 @@
-import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
+import { afterAll, expect, inject, test } from 'vitest';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
 import { mistakesOf } from '../../src/course/content/variants.ts';
@@ -99,9 +99,10 @@ test.each([
 
 test.each(ALL_STEPS)('the longest known failure of step $number is readable whole beside every panel', async (step) => {
   const [longest] = mistakesOf(ROOT, step).sort((a, b) => b.reads!.lines.length - a.reads!.lines.length);
-  const fresh = await browser.newPage({ viewport: LAPTOP, reducedMotion: 'reduce' });
-  onTestFinished(() => fresh.close());
-  await fresh.addInitScript(
+  await page.setViewportSize(LAPTOP);
+  await page.goto(`${url}#${pages.at(-1)!.id}`);
+  await expectText(page, '#page-title', pages.at(-1)!.title);
+  await page.evaluate(
     (items) => void Object.assign(localStorage, items),
     Object.fromEntries(
       ALL_STEPS.slice(0, step.number).map((each) => {
@@ -110,10 +111,10 @@ test.each(ALL_STEPS)('the longest known failure of step $number is readable whol
       }),
     ),
   );
-  await fresh.goto(`${url}#${step.number}`);
-  await fresh.waitForSelector('.failure');
+  await page.goto(`${url}#${step.number}`);
+  await expectText(page, '.failure', longest!.reads!.lines[0]!);
   for (const panel of ['lesson', 'simulation']) {
-    await fresh.click(`[data-panel=${panel}]`);
-    expect.soft(await fresh.evaluate(failureFaults), panel).toEqual([]);
+    await page.click(`[data-panel=${panel}]`);
+    expect.soft(await page.evaluate(failureFaults), panel).toEqual([]);
   }
 });

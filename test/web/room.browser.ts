@@ -22,7 +22,7 @@ async function openRoom(workshop: Workshop, ...args: string[]) {
   const child = start(workshop, '--host', '127.0.0.1', ...args);
   let output = '';
   child.stdout!.on('data', (data: Buffer) => (output += data.toString()));
-  await expect.poll(() => output, { timeout: 120_000 }).toMatch(/Browser edition: \S+\n/);
+  await expect.poll(() => output).toMatch(/Browser edition: \S+\n/);
   const pattern = /projector: (\S+)\nJoin with: node rumor room (.+)\n.*board: (\S+)\n.*edition: (\S+)/;
   return { child, addresses: pattern.exec(output)!.slice(1) };
 }
@@ -57,7 +57,6 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   onTestFinished(() => browser.close());
   const open = async (url: string) => {
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
-    page.setDefaultTimeout(120_000);
     await page.goto(url);
     return page;
   };
@@ -92,7 +91,7 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   await board.locator('#summary', { hasText: '2 asked for help' }).waitFor();
   for (const name of ['Tess', 'Bea']) await board.getByRole('button', { name: `Clear request: ${name}` }).click();
   await learner.getByRole('button', { name: 'I need help', pressed: false }).waitFor();
-  await expect.poll(() => terminal().wantsHelp, { timeout: 120_000 }).toBe(false);
+  await expect.poll(() => terminal().wantsHelp).toBe(false);
 
   first.child.kill('SIGKILL');
   await learner.locator('#room button', { hasText: 'Download' }).waitFor();
@@ -114,4 +113,4 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   await home.reload();
   await home.locator('#steps a.done[href="#1"]').waitFor();
   expect(await home.locator('#dialog').isVisible()).toBe(false);
-}, 300_000);
+});

@@ -1,12 +1,13 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { browserFlags, findBrowser } from '../../src/classroom/deck/browser.ts';
+import { browserFlags } from '../../src/classroom/deck/browser.ts';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 import { buildHtml, type BuildOptions } from '../../web/build/build.ts';
-import { chromium, type Browser, type Page } from '../slides/driver.ts';
+import { chromium, testBrowser, type Browser, type Page } from '../slides/driver.ts';
+import { withTimeLimits } from '../slides/time-limits.ts';
 
 export function launch(): Promise<Browser> {
-  return chromium.launch({ executablePath: findBrowser(), args: browserFlags() });
+  return chromium.launch({ executablePath: testBrowser(), args: browserFlags() }).then(withTimeLimits);
 }
 
 /** Returns the page's file URL. */

@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { TIME_LIMITS } from '../slides/time-limits.ts';
 
 /** Separate from the other suites, because it needs Chromium and the packages in web/ and test/slides. */
 export default defineConfig({
@@ -7,8 +8,7 @@ export default defineConfig({
     include: ['*.browser.ts'],
     globalSetup: ['build-page.ts'],
     fileParallelism: false,
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
-    expect: { poll: { timeout: 30_000 } },
+    isolate: false,
+    ...TIME_LIMITS,
   },
 });

@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { nodeRows } from '../../../src/view/node-panel.ts';
 import { textOf } from '../../../src/terminal/line.ts';
 import { Answers } from '../../../src/canvas/model/answer.ts';
@@ -7,9 +7,6 @@ import { simulate } from '../../../src/sim/simulate.ts';
 import { picture, type runOf } from '../slides/runs.ts';
 import { finish } from '../view/films.ts';
 import { FRESH, INFECTIVE, REMOVED, STATE_BITS } from '../../../src/recording/recording.ts';
-
-// A busy machine is slow, not wrong.
-vi.setConfig({ testTimeout: 60_000 });
 
 /** What the terminal's panel says of the same node at the end of the same round. */
 function panel(run: ReturnType<typeof runOf>, round: number, node: number): string[] {

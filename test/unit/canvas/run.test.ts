@@ -1,15 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { filesIn } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { sceneOf } from '../../../src/recording/views/scene.ts';
 import { linesOf } from '../../../src/canvas/draw/curves.ts';
 import type { RunState } from '../../../src/canvas/model/run-state.ts';
 import { endOf, looksOf, picture, runOf, type PictureName } from '../slides/runs.ts';
-
-// A busy machine is slow, not wrong.
-vi.setConfig({ testTimeout: 60_000 });
 
 describe('nothing in a picture depends on the engine', () => {
   test('the sort with a coin gives the same bars each time', () => {

@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Happening } from '../../../src/host/node/trace.ts';
 import { packRecording, unpackRecording } from '../../../src/recording/packed-motion.ts';
 import { Recorder } from '../../../src/recording/recorder.ts';
@@ -7,8 +7,6 @@ import { outcomeOf, rolesAfter, rolesAt, sceneOf } from '../../../src/recording/
 import { warpOf } from '../../../src/recording/warp.ts';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { halves, runOf } from './step-runs.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const [push, merge, crash, slow, partition] = await Promise.all([runOf(2), runOf(3), runOf(5), runOf(6), runOf(7)]);
 

@@ -1,10 +1,7 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { cutBetween, isCutIn, isDownIn, lossIn, outageIn, stepLoss, toggleCut, toggleNode, writeAt } from '../../../src/sim/changes.ts';
 import { filmOf, replay } from '../view/films.ts';
-
-// A busy machine is slow, not wrong.
-vi.setConfig({ testTimeout: 60_000 });
 
 const calm = defineScenario({ rounds: 20 });
 

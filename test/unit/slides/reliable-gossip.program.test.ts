@@ -33,7 +33,7 @@ function run(file: string, args: readonly (number | string)[]) {
     kill,
     output: () => output,
     type: (line: string) => child.stdin.write(`${line}\n`),
-    prints: (text: string | RegExp) => expect.poll(() => output, { timeout: 60_000 }).toMatch(text),
+    prints: (text: string | RegExp) => expect.poll(() => output).toMatch(text),
   };
 }
 
@@ -63,7 +63,7 @@ test('three processes spread a write, detect a crash, and repair the restarted n
   await restarted.prints('size is 1');
   await first.prints('color is blue');
   await second.prints(`member/${c} is alive`);
-}, 120_000);
+});
 
 test('a member that has not started is greeted every round, and probed only once it has answered', async () => {
   const late = await bind();
@@ -73,19 +73,19 @@ test('a member that has not started is greeted every round, and probed only once
   const [port] = await freePorts(1);
   const node = start(port!, late.address().port);
   // A probe would have turned into a suspicion after three rounds.
-  await expect.poll(() => received.length, { timeout: 60_000 }).toBeGreaterThan(4);
+  await expect.poll(() => received.length).toBeGreaterThan(4);
   expect([...new Set(received)]).toEqual(['sync']);
   expect(node.output()).not.toContain('member/');
   late.send(JSON.stringify({ type: 'sync-reply', updates: [] }), port, HOST);
   await node.prints(`member/${late.address().port} is suspect`);
-}, 120_000);
+});
 
 test('importing the file does not start its driver', async () => {
   const importer = join(folder, 'importer.ts');
   writeFileSync(importer, "import { createNode } from './gossip.ts';\nconsole.log(typeof createNode);\n");
   const program = run(importer, []);
   expect([await program.closed, program.output()]).toEqual([[0, null], 'function\n']);
-}, 120_000);
+});
 
 test('stray datagrams and bad lines change nothing, and a taken or invalid port gets one message', async () => {
   const peer = await bind();
@@ -110,4 +110,4 @@ test('stray datagrams and bad lines change nothing, and a taken or invalid port 
     expect(refused.output()).toMatch(/^(Cannot use port|Pass 9001)/m);
     expect(refused.output()).not.toMatch(/^\s+at /m);
   }
-}, 120_000);
+});

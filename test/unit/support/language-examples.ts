@@ -182,7 +182,7 @@ export function testLanguageRules(inspect: (root: string, files: ReadonlyMap<str
     const files = settings();
     for (const index of FIXES.keys()) files.set(`steps/fixed/${index}.ts`, inMethod(fixed(index)));
     problems.push(...problemsIn(files));
-  }, 600_000);
+  });
 
   test.each(FIXES.map(([code, meant], index) => ({ code, meant, index })))(
     'the fix for $code compiles and does what was meant',

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { drawFrame } from '../../../src/view/frame.ts';
 import { join, line, textOf, type Line, type Style } from '../../../src/terminal/line.ts';
 import { measureFrames } from '../../../src/authoring/bench/frames.ts';
@@ -9,9 +9,6 @@ import { ScreenModel } from '../../../src/terminal/screen-model.ts';
 import { FakeHost, FakeOutput } from '../view/fakes.ts';
 import { filmOf, replay } from '../view/films.ts';
 import { seed } from '../../support/seed.ts';
-
-// A busy machine is slow, not wrong.
-vi.setConfig({ testTimeout: 60_000 });
 
 const paint = painter(3);
 

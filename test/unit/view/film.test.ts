@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { Meter } from '../../../src/sim/metrics.ts';
 import { simulate } from '../../../src/sim/simulate.ts';
@@ -8,9 +8,6 @@ import { topicOf } from '../../../src/view/topics/topics.ts';
 import { CRASHED, STATE_BITS, SUSCEPTIBLE } from '../../../src/recording/recording.ts';
 import { beliefsAbout, lastTold, messagesOf, sharesOf, shareOf, toldBy } from '../../../src/recording/reading.ts';
 import { filmOf, RECIPES, finish } from './films.ts';
-
-// A busy machine is slow, not wrong.
-vi.setConfig({ testTimeout: 60_000 });
 
 describe('a film', () => {
   it('starts with the world before anything happened', () => {

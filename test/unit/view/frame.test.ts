@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { Recorder } from '../../../src/recording/recorder.ts';
 import type { Recording } from '../../../src/recording/recording.ts';
 import { drawFrame } from '../../../src/view/frame.ts';
@@ -7,9 +7,6 @@ import { textOf, widthOf } from '../../../src/terminal/line.ts';
 import { defineScenario, type Fault } from '../../../src/sim/scenario.ts';
 import { keysOf, openViewer } from '../../../src/view/viewer.ts';
 import { filmOf, RECIPES, replay, finish } from './films.ts';
-
-// A busy machine is slow, not wrong.
-vi.setConfig({ testTimeout: 60_000 });
 
 const KEYS = keysOf(openViewer(filmOf('push'), { round: 0, canRerun: true }));
 const OPTIONS: FrameOptions = { unicode: true, status: 'PAUSED', speed: '1 round/s', keys: KEYS };

@@ -1,5 +1,5 @@
 import { eastAsianWidth } from 'get-east-asian-width';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Recording } from '../../../src/recording/recording.ts';
 import { wantsMotion } from '../../../src/terminal/colour.ts';
 import { textOf, widthOf } from '../../../src/terminal/line.ts';
@@ -11,8 +11,6 @@ import type { FrameOptions } from '../../../src/view/scene.ts';
 import { advance, openViewer } from '../../../src/view/viewer.ts';
 import { halves, runOf } from '../recording/step-runs.ts';
 import { FakeWorld } from './fakes.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 const runs = await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map((step) => runOf(step)));
 const [picks, push, , decay, crash, , partition] = runs as [Recording, ...Recording[]] &
@@ -213,7 +211,7 @@ describe('playing', () => {
     const playing = playFilm(push, world.io, { keys: true });
     expect([world.pass(), wantsMotion(world.env)]).toEqual([interval, interval < 1000]);
     world.stdin.write(' ');
-    await vi.waitFor(() => expect(world.waiting).toEqual([]));
+    await expect.poll(() => world.waiting).toEqual([]);
     const screen = new ScreenModel(80, 24);
     screen.feed(world.stdout.text);
     expect(screen.rows()[0]).toContain('round  1/13  PAUSED');

@@ -1,11 +1,8 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { Recorder } from '../../../src/recording/recorder.ts';
 import { plainLines, plainSpot } from '../../../src/view/plain.ts';
 import { filmOf, RECIPES, finish } from './films.ts';
-
-// A busy machine is slow, not wrong.
-vi.setConfig({ testTimeout: 60_000 });
 
 describe('plain text', () => {
   it.each(Object.keys(RECIPES) as (keyof typeof RECIPES)[])('of %s', async (name) => {

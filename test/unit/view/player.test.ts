@@ -1,13 +1,10 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../src/sim/scenario.ts';
 import { lossIn } from '../../../src/sim/changes.ts';
 import { playFilm } from '../../../src/view/player.ts';
 import { ScreenModel } from '../../../src/terminal/screen-model.ts';
 import { FakeWorld } from './fakes.ts';
 import { filmOf, replay } from './films.ts';
-
-// A busy machine is slow, not wrong.
-vi.setConfig({ testTimeout: 60_000 });
 
 const film = filmOf('push');
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { WAIT_MS } from '../../slides/time-limits.ts';
 
 /** Each WebDriver command by its name in Firefox's Marionette protocol, and its HTTP path. */
 const PATHS = {
@@ -13,12 +14,11 @@ const PATHS = {
 };
 const MARIONETTE_PORT = 2828;
 const WEBKIT_PORT = 4455;
-const PATIENCE_MS = 60_000;
 
 export type Driver = (command: keyof typeof PATHS, parameters?: object) => Promise<unknown>;
 
 export async function eventually<T>(attempt: () => Promise<T>): Promise<T> {
-  const deadline = Date.now() + PATIENCE_MS;
+  const deadline = Date.now() + WAIT_MS;
   for (;;) {
     try {
       return await attempt();

@@ -81,5 +81,5 @@ test('an edit to a step that was already written is loaded', async () => {
   });
   onTestFinished(() => connection.leave());
   appendFileSync(join(code, '04-rumor-decay', 'rumor-decay.ts'), "throw new Error('the edit ran');\n");
-  await expect.poll(() => changes.join(), { timeout: 120_000 }).toContain('the edit ran');
+  await expect.poll(() => changes.join()).toContain('the edit ran');
 });

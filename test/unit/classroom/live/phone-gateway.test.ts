@@ -37,7 +37,7 @@ test('an invited client that runs its own node exchanges messages with the room'
   }));
   expect(gateway.route.post!(query, ` ${JSON.stringify({ type: 'push', updates })}`)).toBe(true);
 
-  await expect.poll(() => events[1], { timeout: 20_000 }).toMatch(/^1 \S+$/);
+  await expect.poll(() => events[1]).toMatch(/^1 \S+$/);
   expect(Object.keys(JSON.parse(events[0]!))).toEqual(['id', 'life', 'knobs', 'room']);
   expect(member.node.read('greeting')).toBeDefined();
   expect(member.node.read('address/7')).toBeUndefined();

@@ -33,7 +33,7 @@ describe('a file that cannot be compiled', () => {
     bench = await benchFor(2);
     const files = new Map([[fileOf(first!), `// one\n// two\nexport const selectPeers = () => {{{\n`], [fileOf(second!), ownOf(second!)]]);
     result = await judge(bench, { name: 'ann', path: 'ann', files });
-  }, 120_000);
+  });
 
   test('has its line for a place, like any error', () => {
     const place = `${fileOf(first!)}:4`;

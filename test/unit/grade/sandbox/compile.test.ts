@@ -38,9 +38,9 @@ for (const [what, source] of [
   ['white space', `a${' '.repeat(250_000)}a`],
 ] as const) {
   test(`a file full of ${what} is compared with the others in no time`, () => {
-    const started = performance.now();
+    const before = process.cpuUsage();
     normalised(source);
-    expect(performance.now() - started).toBeLessThan(5000);
+    expect(process.cpuUsage(before).user / 1000, 'milliseconds of CPU time').toBeLessThan(5000);
   });
 }
 

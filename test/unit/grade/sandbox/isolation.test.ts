@@ -28,7 +28,7 @@ console.log('environment', JSON.stringify(Object.keys(process.env).filter((name)
 require('node:net').connect(${port}, '127.0.0.1').on('connect', () => { console.log('network DONE'); process.exit(); }).on('error', () => { console.log('network refused'); process.exit(); });
 `;
 
-test('whoever breaks out of the realm finds no files, programs, threads or secrets, and on Linux no network', { timeout: 60_000 }, async () => {
+test('whoever breaks out of the realm finds no files, programs, threads or secrets, and on Linux no network', async () => {
   const server = createServer((socket) => socket.destroy());
   await new Promise<void>((ready) => server.listen(0, '127.0.0.1', ready));
   const program = BREAKOUT((server.address() as AddressInfo).port, join(ROOT, 'package.json'));
@@ -45,7 +45,7 @@ test('whoever breaks out of the realm finds no files, programs, threads or secre
   expect(lines.at(-1)).toBe(isNetworkClosed() ? 'network refused' : 'network DONE');
 });
 
-test('a loop ends itself when nobody is left to end it', { timeout: 60_000 }, async () => {
+test('a loop ends itself when nobody is left to end it', async () => {
   const { cell, realm, tests } = await compileKit(STEPS.slice(0, 1));
   const { folder, file } = STEPS[0]!;
   const opening: Opening = { secret: 'secret', longest: 200, realm, tests };

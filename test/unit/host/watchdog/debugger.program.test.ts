@@ -13,7 +13,7 @@ test('code that is paused under a debugger is not stopped', async () => {
   expect(played.code, played.stdout + played.stderr).toBe(0);
 });
 
-test('a run under a debugger ends although the code has left a timer behind', { timeout: 120_000 }, async () => {
+test('a run under a debugger ends although the code has left a timer behind', async () => {
   // The pause gives the watchdog thread time to connect.
   const start = 'setInterval(() => {}, 1000);\nAtomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000);';
   const code = solutionsWith('01-peer-selection/select-peers.ts', (text) => `${start}\n${text}`);

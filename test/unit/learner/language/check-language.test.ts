@@ -62,4 +62,4 @@ test('a reused checker reports on the current file, even after an aborted check'
 
   save(step.file, 'export const has = (ids: number[]) => ids.includes(3);');
   expect(await checker.check(step)).toEqual([]);
-}, 60_000);
+});

@@ -13,7 +13,7 @@ test('a failure shows only its own output, and e records its events', async () =
   const histories = [{ node: 0, events: [], notes: [] }];
   driver.host.inspectTest.mockResolvedValue({ ...outcome, tests: [{ ...FAILURE, input: { ...input, histories } }] });
   driver.after('e');
-  await vi.waitFor(() => expect(driver.host.takeTerminal).toHaveBeenCalledOnce());
+  await expect.poll(() => driver.host.takeTerminal).toHaveBeenCalledOnce();
   expect(driver.host.inspectTest.mock.calls[0]![0]).toBe('which nodes');
 });
 
@@ -44,7 +44,7 @@ function historiesOf(version: string) {
 }
 
 async function expectDrawn(world: FakeWorld, pattern: RegExp): Promise<void> {
-  await vi.waitFor(() => expect(world.stdout.text).toMatch(pattern), { timeout: 30_000, interval: 1 });
+  await vi.waitFor(() => expect(world.stdout.text).toMatch(pattern), { timeout: 300_000, interval: 1 });
   world.stdout.text = '';
 }
 

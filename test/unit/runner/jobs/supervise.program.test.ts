@@ -60,7 +60,7 @@ describe('a run that does not come back', () => {
     writeFileSync(program, `const { record } = await import(${JSON.stringify(pathToFileURL(join(ROOT, 'src/runner/playback/record.ts')).href)});\nawait record(${JSON.stringify(patient)});\n`);
     const parent = spawn(process.execPath, ['--import', import.meta.resolve('tsx'), program], { cwd: ROOT, stdio: ['ignore', 'pipe', 'ignore'] });
     const closed = once(parent.stdout.resume(), 'close');
-    await expect.poll(() => existsSync(begun), { timeout: 600_000 }).toBe(true);
+    await expect.poll(() => existsSync(begun)).toBe(true);
     parent.kill('SIGKILL');
     // Whoever holds it open is alive.
     await closed;

@@ -93,7 +93,7 @@ describe('a reused runner', () => {
     const begun = join(code, 'begun');
     const tellAndLoop = `writeFileSync(${JSON.stringify(begun)}, ''); while (true);`;
     const late = save(`import { writeFileSync } from 'node:fs'; ${tellAndLoop}`);
-    await expect.poll(() => existsSync(begun), { timeout: 600_000, interval: 5 }).toBe(true);
+    await expect.poll(() => existsSync(begun), { interval: 5 }).toBe(true);
     runner.cancel();
     expect((await late).trouble?.message ?? '').not.toContain('did not finish loading');
     expect((await save(CORRECT)).tests[0]!.passed).toBe(true);

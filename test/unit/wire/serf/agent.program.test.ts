@@ -14,7 +14,7 @@ import { encodePackets, type MemberRecord } from '../../../../src/wire/serf/code
 import { ROOT, rumorHere } from '../../support/cli.ts';
 
 const HAS_SERF = process.env.REQUIRE_SERF !== undefined || spawnSync('serf', ['version']).error === undefined;
-const EVENTUALLY = { timeout: 120_000, interval: 250 };
+const EVENTUALLY = { interval: 250 };
 
 async function freePort() {
   const server = createServer().listen(0, '127.0.0.1');
