@@ -20,6 +20,7 @@ export const verify: Command = {
   usage: '[flags]',
   flags: {
     step: { type: 'string', value: 'N', help: 'check only this step' },
+    static: { type: 'boolean', help: 'run only the checks that take seconds: starters, lessons, docs, links and layers' },
     seeds: { type: 'string', value: 'N', help: 'run all tests with N additional seeds' },
     soak: { type: 'string', value: 'N', help: 'test only the solutions, with N seeds' },
     claims: { type: 'string', value: 'N', help: 'check only the outcomes that lessons, slides and incidents state, with N seeds' },
@@ -28,7 +29,7 @@ export const verify: Command = {
     details: { type: 'boolean', help: 'also show which test catches each mistake' },
     json: { type: 'boolean', help: 'print only the results, as one JSON object' },
   },
-  examples: ['node rumor verify --step 4 --update', 'node rumor verify --soak 200', 'node rumor verify --claims 20 --code steps'],
+  examples: ['node rumor verify --static', 'node rumor verify --step 4 --update', 'node rumor verify --soak 200', 'node rumor verify --claims 20 --code steps'],
   async run(args, commands) {
     const started = performance.now();
     const [misnumbered] = numberingProblems(ALL_STEPS);
@@ -52,6 +53,10 @@ export const verify: Command = {
 function reportsFor(args: Arguments, commands: Commands): AsyncGenerator<Report> {
   const one = args.text('step');
   const steps = one === undefined ? ALL_STEPS : [pickStep(one, ALL_STEPS)];
+  const isStatic = args.on('static');
+  if (isStatic && (args.text('claims') ?? args.text('seeds') ?? args.text('soak')) !== undefined) {
+    throw new UsageError('--static cannot be combined with --claims, --seeds or --soak');
+  }
   const seeds = args.wholeNumber('claims', 1, MOST_CLAIM_SEEDS);
   if (seeds !== undefined) {
     if (args.on('update') || (args.text('seeds') ?? args.text('soak')) !== undefined) throw new UsageError('--claims cannot be combined with --update, --seeds or --soak');
@@ -69,7 +74,8 @@ function reportsFor(args: Arguments, commands: Commands): AsyncGenerator<Report>
     whole: one === undefined,
     outerSeeds: args.wholeNumber('seeds', 1, MOST_SEEDS) ?? 0,
     update: args.on('update'),
-    quotes: true,
+    quotes: !isStatic,
+    ...(isStatic && { runners: 0 }),
     commands,
   });
 }

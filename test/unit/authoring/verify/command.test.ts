@@ -9,6 +9,7 @@ test.each([
   [['--soak', '0'], '--soak 0: expected an integer from 1 to 99999'],
   [['--code', 'steps'], '--code needs --claims N'],
   [['--claims', '2', '--update'], '--claims cannot be combined'],
+  [['--static', '--seeds', '2'], '--static cannot be combined'],
   [['--soak', '2', '--update'], '--soak cannot be combined with --update or --seeds'],
 ])('verify %j is refused with a sentence', async (flags, sentence) => {
   await expect(verify.run(parse(verify, flags), {})).rejects.toThrow(sentence);
