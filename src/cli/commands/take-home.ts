@@ -64,8 +64,10 @@ export const takeHome: Command = {
     // The export is complete, so from here on Ctrl-C only skips the remaining work.
     const skip = new AbortController();
     process.on('SIGINT', () => skip.abort()).off('SIGINT', exit);
-    const committed = commitAll(folder);
+    let committed = commitAll(folder);
     const isReady = await installOffline(folder);
+    // Ctrl-C also ends git.
+    if (committed !== 'done' && skip.signal.aborted) committed = commitAll(folder);
     const way = relative(process.cwd(), folder) || '.';
     const lines = [
       `Created ${folder}.`,

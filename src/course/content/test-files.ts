@@ -1,5 +1,7 @@
 /** The files that make up a step's tests, and what in them the grader cannot run. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import type { Problem } from './step-problems.ts';
 import { isIsolated, type Step } from './steps.ts';
@@ -12,6 +14,7 @@ export const SETUP_FILES = ['test/setup/loading.ts', 'test/setup/early-pass.ts',
 /** Stands between the tests and the code of a step whose nodes share no module state. */
 export const ISOLATING_LOADER = 'src/course/challenge/load-isolated.ts';
 
+const SUPPORT = 'test/support';
 const TEST_TITLE = /\b(?:test|it|further)\(\s*(['"`])(.*?)\1/g;
 
 /** Reads each file once, because the steps' tests share most of theirs. */
@@ -32,6 +35,17 @@ export function testSources(read: FileReader, step: Step): Map<string, string> {
   const { files } = importGraph(entries, read, (name) => !name.startsWith('steps/'));
   if (files.get(entries[0]!) === undefined) return new Map();
   return new Map([...files].flatMap(([name, text]) => (text === undefined ? [] : [[name, text]])));
+}
+
+/** Whether a file in `test/support` loads step code. The workshop's own files import only its types. */
+export function supportImportsSteps(root: string): boolean {
+  if (!existsSync(join(root, SUPPORT))) return false;
+  const read = readerOf(root);
+  // Scanning a file's imports takes longer than searching it.
+  const names = filesBelow(join(root, SUPPORT)).map((name) => `${SUPPORT}/${name}`);
+  const suspects = names.filter((name) => read(name)?.includes('/steps/'));
+  const { files } = importGraph(suspects, read, (name) => name.startsWith('steps/'));
+  return files.size > suspects.length;
 }
 
 /** Of Vitest, the grader and the browser edition provide only `test`. Reports the first use of each other import. */

@@ -1,5 +1,6 @@
 /** The test results that `list`, `hint` and `take-home` reuse. Losing them only costs time. */
 import { join } from 'node:path';
+import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
@@ -14,8 +15,9 @@ const RESULTS_FILE = '.workshop/list.json';
 export interface ListedResult extends Tested {
   /** Such as `5 of 9 tests pass`. */
   readonly summary: string;
-  /** Results from earlier releases lack this. */
+  /** Results from earlier releases lack this, and the fields below. */
   readonly outcome?: StepOutcome;
+  readonly hadSolution?: boolean;
   /** The gap that `hint` chose for this outcome; null if it found none. */
   readonly hintGap?: string | null;
 }
@@ -40,13 +42,18 @@ export function reusableResults(
   const results = new Map<number, ListedResult>();
   for (const [index, written] of files.entries()) {
     const step = index + 1;
-    const listed = saved[step]?.of === written.fingerprint ? saved[step] : undefined;
-    const latest = watched[step]?.of === written.fingerprint ? watched[step] : listed;
-    if (latest?.passed === true)
-      results.set(step, { ...(listed?.passed === true && listed), ...latest, summary: standingOf(written, latest) });
-    else if (listed?.passed === false && typeof listed.summary === 'string') results.set(step, listed);
+    const listed = saved[step];
+    const passed = watched[step]?.of === written.fingerprint && watched[step].passed ? watched[step] : undefined;
+    if (listed?.of === written.fingerprint && appliesNow(root, step, listed))
+      results.set(step, { ...passed, ...listed });
+    else if (passed !== undefined) results.set(step, { ...passed, summary: standingOf(written, passed) });
   }
   return results;
+}
+
+/** Once a solution is released, it stands in for open gaps and helps to choose hints. */
+function appliesNow(root: string, step: number, { summary, hadSolution }: ListedResult): boolean {
+  return typeof summary === 'string' && (hadSolution === undefined || hadSolution === hasSolutions(root, step));
 }
 
 /** Saves the results of runs on `steps/`. `files` is how that folder looked before them. */
@@ -60,7 +67,7 @@ export function saveResults(root: string, files: readonly Written[], runs: reado
     if (!isStarted || !isRepeatable(outcome) || now[index]!.fingerprint !== written.fingerprint) return [];
     const summary = howFar(ALL_STEPS[index]!, written, outcome).far;
     const tests = outcome.tests.map((test) => ({ ...test, input: undefined }));
-    const tested = { of: written.fingerprint, passed: isDone(outcome) };
+    const tested = { of: written.fingerprint, passed: isDone(outcome), hadSolution: hasSolutions(root, outcome.step) };
     return [[outcome.step, { ...tested, summary, outcome: { ...outcome, tests, printed: '' }, hintGap }]];
   });
   if (results.length === 0) return;

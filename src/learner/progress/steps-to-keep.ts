@@ -53,8 +53,12 @@ function scoresWith(root: string, from: string, staying: readonly Step[]): Promi
 async function scoresIn(root: string, code: string): Promise<(number | undefined)[]> {
   const files = lookAt(root, code);
   const scores: (number | undefined)[] = [];
-  for await (const { step, outcome } of lookThrough(root, code, files, createSandboxCheck(resolve(root, code)))) {
-    if (files[step.number - 1]!.file === 'reference') scores[step.number - 1] = CAUGHT_UP;
+  // A step that was caught up has a fixed score, so its tests are not run.
+  const references = ALL_STEPS.filter((_, i) => files[i]!.file === 'reference');
+  const caughtUp = new Map(references.map(({ number }) => [number, { summary: 'caught up' }]));
+  const sandbox = createSandboxCheck(resolve(root, code));
+  for await (const { step, outcome } of lookThrough(root, code, files, sandbox, caughtUp)) {
+    if (caughtUp.has(step.number)) scores[step.number - 1] = CAUGHT_UP;
     else scores[step.number - 1] = outcome && Math.max(0, scoreOf(outcome));
   }
   // An earlier step that is open keeps a finished one from passing.

@@ -1,4 +1,4 @@
-import { resolve } from 'node:path';
+import { relative, resolve } from 'node:path';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { brief } from '../../platform/text/brief.ts';
 import type { Ending } from './guarded-worker.ts';
@@ -48,14 +48,28 @@ function explain(error: VitestError): string {
 /** `[PARSE_ERROR] Unexpected token`, and below it a box with the file, the line and a drawing of it. */
 const PARSE_ERROR = /\[PARSE_ERROR\] (.+)\n.*?\[ (.+?):(\d+):(\d+) \]/;
 
+/** The same from esbuild, which compiles the tests' helpers. Its path is absolute, and its columns start at 0. */
+const ESBUILD_ERROR = /^(.+?):(\d+):(\d+): ERROR: (.+)/m;
+
+function parseErrorIn(message: string, root: string): { what: string; file: string; line: number; column: number } | undefined {
+  const vite = PARSE_ERROR.exec(message);
+  if (vite !== null) return { what: vite[1]!, file: vite[2]!, line: Number(vite[3]), column: Number(vite[4]) - 1 };
+  const esbuild = ESBUILD_ERROR.exec(message);
+  if (esbuild === null) return undefined;
+  return { what: esbuild[4]!, file: relative(root, resolve(root, esbuild[1]!)), line: Number(esbuild[2]), column: Number(esbuild[3]) };
+}
+
 /** Code that does not parse. */
 export function doesNotParse({ message = '' }: VitestError, root: string): Trouble | undefined {
-  const [, what, file, line, column] = PARSE_ERROR.exec(printable(message)) ?? [];
-  if (what === undefined) return undefined;
-  const place = { file: file!.replaceAll('\\', '/'), line: Number(line) };
-  if (what.includes('diff marker')) return { message: `${place.file} ${CONFLICT}.`, place, diagnosis: { kind: 'merge-conflict', ...place } };
-  const text = readIfThere(resolve(root, place.file))?.split(/\r?\n/)[place.line - 1];
-  return { message: `Syntax error: ${what}`, place, excerpt: text === undefined ? undefined : { text, column: Number(column) - 1 } };
+  const error = parseErrorIn(printable(message), root);
+  if (error === undefined) return undefined;
+  const { what, file, line, column } = error;
+  const place = { file: file.replaceAll('\\', '/'), line };
+  const text = readIfThere(resolve(root, place.file))?.split(/\r?\n/)[line - 1];
+  if (what.includes('diff marker') || text?.startsWith('<<<<<<<') === true) {
+    return { message: `${place.file} ${CONFLICT}.`, place, diagnosis: { kind: 'merge-conflict', ...place } };
+  }
+  return { message: `Syntax error: ${what}`, place, excerpt: text === undefined ? undefined : { text, column } };
 }
 
 /** Why a child did not finish, in the words of who wrote the code in `file`. */

@@ -5,6 +5,7 @@ import type { PoolOptions, TestCase, TestModule, Vitest } from 'vitest/node';
 import { codeFrom } from './code-plugin.ts';
 import { placeAmong, placeIn, type Place } from '../../course/source/stack-location.ts';
 import { markerProblems } from '../../course/content/gaps.ts';
+import { supportImportsSteps } from '../../course/content/test-files.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { readPartialStep, isBegun } from '../../course/source/partial-step.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
@@ -292,8 +293,9 @@ export class TestRunner {
 
   /** A file may have been read in the very moment in which it changed: what is run is what is there now. */
   #forgetChanged(step: Step): void {
-    for (const each of ALL_STEPS.slice(0, step.number)) {
-      const file = resolve(this.#root, this.#code, fileOf(each));
+    const steps = ALL_STEPS.slice(0, step.number).map((each) => resolve(this.#root, this.#code, fileOf(each)));
+    // A `git pull` can change the tests while watch mode runs.
+    for (const file of [...steps, resolve(this.#root, 'test', `${step.folder}.test.ts`)]) {
       const text = readIfThere(file);
       if (text !== this.#run.get(file)) this.invalidate(file);
       this.#run.set(file, text);
@@ -395,7 +397,9 @@ function passed(step: Step, { tests }: EarlyPass): StepOutcome {
 
 /** Files that no save changes. Node loads them from our cache instead of Vite, and a spare can do so in advance. */
 function unchanging(root: string): RegExp {
-  return new RegExp(`^${escaped(slashed(root))}/(src|test/support)/`);
+  // Only Vite redirects imports of `steps/`, which a helper that an instructor has added may have.
+  const folders = supportImportsSteps(root) ? 'src' : '(src|test/support)';
+  return new RegExp(`^${escaped(slashed(root))}/${folders}/`);
 }
 
 function escaped(text: string): string {

@@ -1,3 +1,4 @@
+import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { EndlessError } from '../../../../src/host/watchdog/cpu-limit.ts';
@@ -41,6 +42,23 @@ test('each saved result is reused until its code changes', () => {
   expect([...reusable().values()]).toMatchObject([{ summary: 'done', hintGap: 'selectPeers' }, { outcome: passOf(2) }]);
   save(2, 'other');
   expect([...reusable().keys()]).toEqual([1]);
+});
+
+test('a saved failure overrides a pass in watch mode', () => {
+  const { root, files } = withOwnCode();
+  const tests = [{ title: 'works', further: false, passed: false }];
+  saveResults(root, files, [{ outcome: { ...passOf(1), tests } }]);
+  const watched = { 1: { of: files[0]!.fingerprint, passed: true } };
+  expect(reusableResults(root, files, watched).get(1)).toMatchObject({ passed: false, summary: '0 of 1 tests pass' });
+});
+
+test('a result from before the solution was released is not reused', () => {
+  const { root, reusable, files } = withOwnCode();
+  renameSync(join(root, 'solutions'), join(root, 'withheld'));
+  saveResults(root, files, [{ outcome: passOf(1) }]);
+  expect(reusable().size).toBe(1);
+  renameSync(join(root, 'withheld'), join(root, 'solutions'));
+  expect(reusable().size).toBe(0);
 });
 
 test('a run that had trouble is not saved', () => {

@@ -2,12 +2,13 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { isDone, type StepOutcome } from '../../../../src/runner/tests/outcome.ts';
 import { TestRunner } from '../../../../src/runner/tests/runner.ts';
 import { ROOT } from '../../support/cli.ts';
+import { workshopCopy } from '../../support/terminal.ts';
 import { expectLineInSimulatedNode } from './simulated-node.ts';
 
 const STEP = STEPS[0]!;
@@ -114,4 +115,29 @@ describe('a reused runner', () => {
     expect((await another.run(STEP)).tests[0]!.passed).toBe(true);
     await another.close();
   });
+});
+
+test('a runner follows changes to the tests, redirects their helpers, and names a conflict in one', async () => {
+  const root = workshopCopy();
+  const [tests, helper] = ['test/01-peer-selection.test.ts', 'test/support/mine.ts'].map((name) => join(root, name));
+  const run = (runner: TestRunner) => runner.run(STEPS[0]!);
+  const open = async () => {
+    const runner = await TestRunner.open({ root, code: 'solutions' });
+    onTestFinished(() => runner.close());
+    return runner;
+  };
+  const testOf = (title: string) => `import { test } from 'vitest';
+    import { selectPeers } from './support/mine.ts';
+    test('${title}', () => void selectPeers(0, [0], 1, { next: () => 0, int: () => 0 }));`;
+
+  writeFileSync(helper!, "export { selectPeers } from '../../steps/01-peer-selection/select-peers.ts';");
+  writeFileSync(tests!, testOf('first'));
+  const runner = await open();
+  expect((await run(runner)).tests).toMatchObject([{ title: 'first', passed: true }]);
+  writeFileSync(tests!, testOf('second'));
+  expect((await run(runner)).tests).toMatchObject([{ title: 'second', passed: true }]);
+
+  writeFileSync(helper!, '<<<<<<< ours\n1;\n=======\n2;\n>>>>>>> theirs\n');
+  const { trouble } = await run(await open());
+  expect(trouble?.diagnosis).toEqual({ kind: 'merge-conflict', file: 'test/support/mine.ts', line: 1 });
 });
