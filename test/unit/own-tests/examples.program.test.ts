@@ -1,33 +1,52 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readText, solutionOf } from '../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS, type Step } from '../../../src/course/content/steps.ts';
 import { alternativesOf } from '../../../src/course/content/variants.ts';
+import { STEP_TAG } from '../../../src/course/source/own-test-files.ts';
 import { mistakeOf } from '../../../src/explore/liar/liar-code.ts';
 import { liarsOf } from '../../../src/explore/liar/liars.ts';
 import { runAgainst } from '../../../src/explore/liar/score-tests.ts';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
+import type { OwnTest } from '../../../src/runner/tests/own-tests.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
 import { CATCHERS } from './liar-catchers.ts';
 
 const IMPORTS = 'import { createCluster, createRandom, driveNode, forEachSeed, ofType }';
 
+/** Runs the tests on each version of the step, as one suite per version. A process for each would take a minute. */
+async function runInOneProcess(step: Step, tests: string, versions: readonly string[]): Promise<OwnTest[][]> {
+  const code = temporaryFolder();
+  const write = (name: string, text: string) => replaceFile(join(code, step.folder, name), text);
+  const tag = `if (typeof createNode === 'function') createNode[Symbol.for('${STEP_TAG}')] ??= ${step.number};`;
+  const suites = versions.map((source, index) => {
+    write(`version-${index}.ts`, `${source}\n${tag}`);
+    write(`tests-${index}.ts`, tests.replace(`./${step.file}`, `./version-${index}.ts`));
+    return `describe('${index}', async () => void (await import('./tests-${index}.ts')));`;
+  });
+  write('all.test.ts', ["import { describe } from 'vitest';", ...suites].join('\n'));
+  const [results] = await runAgainst(ROOT, step, [solutionOf(ROOT, step)], code);
+  expect(results!.filter(({ state }) => state === 'broken')).toEqual([]);
+  return versions.map((_, index) =>
+    results!
+      .filter(({ title }) => title.startsWith(`${index} > `))
+      .map((result) => ({ ...result, title: result.title.slice(`${index} > `.length) })),
+  );
+}
+
 test.each(ALL_STEPS.filter((step) => liarsOf(step).length > 0))(
   '$folder: the examples pass on every correct solution, and a test of each liar’s description catches it',
   async (step) => {
-    // One file instead of two halves the number of processes.
-    const file = `${step.folder}/examples.test.ts`;
-    const examples = readText(ROOT, `steps/${file}`).replace(/import .*(?= from .*simulation)/, IMPORTS);
+    const examples = readText(ROOT, `steps/${step.folder}/examples.test.ts`);
     const catchers = liarsOf(step).map(
       ({ description }, index) => `test('catcher ${index}', () => { ${CATCHERS[description]} });`,
     );
-    const code = temporaryFolder();
-    replaceFile(join(code, file), [examples, ...catchers].join('\n'));
     const correct = [solutionOf(ROOT, step), ...alternativesOf(ROOT, step).map(({ source }) => source!)];
     const liars = liarsOf(step).map((liar) => mistakeOf(ROOT, step, liar).source);
+    const all = [examples.replace(/import .*(?= from .*simulation)/, IMPORTS), ...catchers].join('\n');
 
-    const runs = await runAgainst(ROOT, step, [...correct, ...liars], code);
+    const runs = await runInOneProcess(step, all, [...correct, ...liars]);
 
     for (const tests of runs.slice(0, correct.length)) {
       expect(tests.filter(({ state }) => state !== 'passed').map(({ title, message }) => [title, message])).toEqual([]);
