@@ -8,28 +8,22 @@ import { painter } from '../terminal/paint.ts';
 import { openScreen } from '../terminal/screen.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import type { Recording } from '../recording/recording.ts';
-import { drawFrame } from '../view/frame.ts';
-import { animate } from '../view/network/pace.ts';
-import type { FrameOptions } from '../view/scene.ts';
+import { drawFrame } from '../view/layout/frame.ts';
+import { FrameClock } from '../view/playing/clock.ts';
+import type { FrameOptions } from '../view/panels/context.ts';
 import type { Cluster } from './cluster.ts';
 import type { Others } from './look.ts';
 import { Reporter, type RoundReport } from './report.ts';
 import type { Deed } from './script.ts';
 import type { Told } from './notices.ts';
+import { bindingFor, DIGITS, menuOf, type Binding } from '../terminal/bindings.ts';
+import { drawHelp, pressInHelp } from '../view/panels/help.ts';
+import { FIRST_PHASE } from '../view/playing/player.ts';
 
-const KEYS = ['k kill', '0-9 select', '? help', 's pause', 'b restart', 'w write', 'c partition', 't table', 'l loss', 'n add'];
-const HELP = [
-  'Select a node by number or with the arrow keys. k kills it, b restarts it.',
-  's pauses or resumes it. w writes a value on it. n adds a node.',
-  'c partitions the network or heals it. l changes the packet loss. t shows a table.',
-].join('\n');
 /** In milliseconds. A shorter round has time for too few frames. */
 const SHORTEST_ANIMATED_ROUND = 200;
-/** Phase 0 would be the end of the round before. */
-const FIRST_PHASE = 0.001;
 const LOSSES = [0, 0.1, 0.3, 0.5];
 const PORTS = /:\d+\b/g;
-const QUIT = ['q', 'ctrl-c'];
 
 export interface LiveOptions {
   readonly cluster: Cluster;
@@ -58,24 +52,26 @@ export async function showLive(options: LiveOptions): Promise<void> {
   let film: Recording | undefined;
   let partitioned: readonly NodeId[] | undefined;
   let phase = 1;
-  let stopPlaying = (): void => {};
+  const clock = new FrameClock(io, (milliseconds) => {
+    phase = Math.min(1, phase + milliseconds / round);
+    clock.setRunning(phase < 1);
+    draw();
+  });
   const draw = (): void => {
+    if (hand.helpPage !== undefined) return screen.draw(drawHelp(CLUSTER_KEYS, [], hand.helpPage, screen.size()));
     const paused = cluster.members.filter(({ state }) => state === 'stopped').map(({ id }) => id);
-    const isCurrent = film !== undefined && film.paused?.join() === paused.join() && film.scenario.nodes === cluster.members.length;
-    if (!isCurrent) film = { ...maker.soFar(cluster.members.length), paused, partitioned };
+    const isCurrent = film !== undefined && film.cluster?.paused.join() === paused.join() && film.scenario.nodes === cluster.members.length;
+    if (!isCurrent) film = { ...maker.soFar(cluster.members.length), cluster: { paused, partitioned } };
     const position = Math.max(0, film!.frames.length - 2 + phase);
     if (film!.frames.length > 0) screen.draw(drawFrame(film!, position, screen.size(), { unicode, brief: true, order: 'number', ...hand.told() }));
   };
   // The round that has just ended plays while the next one runs.
   const playRound = (): void => {
-    stopPlaying();
+    clock.setRunning(false);
     [film, partitioned, phase] = [undefined, hand.partitioned, 1];
     if (!wantsMotion(io.env) || round < SHORTEST_ANIMATED_ROUND) return draw();
     phase = FIRST_PHASE;
-    stopPlaying = animate(io, round, (share) => {
-      phase = Math.max(FIRST_PHASE, share);
-      draw();
-    });
+    clock.setRunning(true);
   };
   const screen = openScreen({ output: io.stdout, paint: painter(colourLevel(io.env, io.stdout)), host: io.host, writeNow: io.writeNow, onResize: draw });
   const timer = setInterval(() => {
@@ -90,21 +86,45 @@ export async function showLive(options: LiveOptions): Promise<void> {
   }, round);
   await new Promise<void>((quit) => {
     const stopListening = listenToKeys(io.stdin, (key) => {
-      if (QUIT.includes(key)) {
+      hand.press(key);
+      if (hand.hasQuit) {
         stopListening();
         return quit();
       }
-      hand.press(key);
       draw();
-    }, { canSuspend: false });
+    }, { canSuspend: false, screen });
   });
   clearInterval(timer);
-  stopPlaying();
+  clock.setRunning(false);
   screen.close();
 }
 
 /** What somebody at the keys has done so far, and is told. */
 class Hand {
+  /** In menu order. */
+  static readonly keys: readonly Binding<Hand>[] = [
+    { keys: ['k'], help: 'kill the selected node', label: () => 'kill', run: (hand) => hand.#kill() },
+    { keys: DIGITS, help: 'select a node by ID', label: () => 'select', run: (hand, key) => hand.#choose(key) },
+    { keys: ['left', 'right'], aliases: ['up', 'down', 'tab'], help: 'previous or next node', run: (hand, key) => hand.#selectNeighbor(key) },
+    {
+      keys: ['j'],
+      help: 'show how to join',
+      label: (hand) => (hand.#options.invite === undefined ? undefined : 'join'),
+      run: (hand) => hand.hear(hand.#invite() ?? 'start the cluster with --open to let other machines join'),
+    },
+    { keys: ['s'], help: 'pause or resume the node', label: () => 'pause', run: (hand) => hand.#pauseOrResume() },
+    { keys: ['b'], help: 'restart the node', label: () => 'restart', run: (hand) => hand.#restart() },
+    { keys: ['w'], help: 'write a value on the node', label: () => 'write', run: (hand) => hand.#write() },
+    { keys: ['c'], help: 'partition or heal the network', label: () => 'partition', run: (hand) => hand.#cutOrHeal() },
+    { keys: ['t'], help: 'show a table or the network', label: (hand) => (hand.#showsTable ? 'network' : 'table'), run: (hand) => (hand.#showsTable = !hand.#showsTable) },
+    { keys: ['l'], help: 'change the packet loss', label: () => 'loss', run: (hand) => hand.#lose() },
+    { keys: ['n'], help: 'add a node', label: () => 'add', run: (hand) => hand.#startOneMore() },
+    { keys: ['?'], help: 'show the keys', label: () => 'help', run: (hand) => (hand.helpPage = 0) },
+    { keys: ['q'], aliases: ['ctrl-c'], help: 'stop the cluster', label: (hand) => (hand.#options.inLoop ? 'back' : 'quit'), run: (hand) => (hand.hasQuit = true) },
+  ];
+
+  helpPage: number | undefined;
+  hasQuit = false;
   #report: RoundReport | undefined;
   readonly #options: LiveOptions;
   #mark: NodeId = 0;
@@ -162,9 +182,9 @@ class Hand {
   }
 
   told(): Omit<FrameOptions, 'unicode'> {
-    const { round, invite, inLoop } = this.#options;
-    const keys = [...(invite === undefined ? KEYS : KEYS.toSpliced(2, 0, 'j join')), inLoop ? 'q back' : 'q quit'].map((key) => (key === 't table' && this.#showsTable ? 't network' : key));
-    return { mark: this.#mark, timeline: this.#showsTable, status: 'LIVE', speed: `${round} ms/round`, facts: this.#facts(), keys, caption: this.#said ?? this.#prompt() };
+    const { round } = this.#options;
+    const keys = menuOf<Hand>(Hand.keys, this);
+    return { mark: this.#mark, timeline: this.#showsTable, status: 'LIVE', speed: `${round} ms/round`, facts: this.#facts(), keys, caption: { text: this.#said ?? this.#prompt(), isCurrent: true } };
   }
 
   /** What to do first, or what to wait for. */
@@ -176,25 +196,23 @@ class Hand {
   }
 
   press(key: string): void {
-    const members = this.#options.cluster.members;
-    const wasHelp = this.#said === HELP;
-    if (wasHelp) this.#said = undefined;
-    if (wasHelp && key === '?') return;
-    if (/^\d$/.test(key)) return this.#choose(key, members.length);
-    this.#typed = '';
-    if (key === '?') this.hear(HELP);
-    else if (['left', 'up'].includes(key)) this.#mark = (this.#mark + members.length - 1) % members.length;
-    else if (['right', 'down', 'tab'].includes(key)) this.#mark = (this.#mark + 1) % members.length;
-    else if (key === 't') this.#showsTable = !this.#showsTable;
-    else if (key === 'c') this.#cutOrHeal();
-    else if (key === 'l') this.#lose();
-    else if (key === 'n') this.#startOneMore();
-    else if (key === 'j') this.hear(this.#invite() ?? 'start the cluster with --open to let other machines join');
-    else this.#toMember(key, members[this.#mark]?.state);
+    if (this.helpPage !== undefined) {
+      this.helpPage = pressInHelp(this.helpPage, key);
+      // Any other key closes the help, and does what the help said.
+      if (this.helpPage !== undefined || key === '?') return;
+    }
+    if (!DIGITS.includes(key)) this.#typed = '';
+    bindingFor(Hand.keys, key, this)?.run(this, key);
+  }
+
+  #selectNeighbor(key: string): void {
+    const count = this.#options.cluster.members.length;
+    this.#mark = (this.#mark + (key === 'left' || key === 'up' ? count - 1 : 1)) % count;
   }
 
   /** Digits that follow each other make one number, as far as there is such a member. */
-  #choose(digit: string, count: number): void {
+  #choose(digit: string): void {
+    const count = this.#options.cluster.members.length;
     this.#typed = Number(this.#typed + digit) < count ? this.#typed + digit : digit;
     if (Number(this.#typed) < count) this.#mark = Number(this.#typed);
     else return this.#say(`there is no node ${this.#typed}: choose 0 to ${count - 1}`);
@@ -206,14 +224,28 @@ class Hand {
     return invitation === undefined ? 'no local node is up to accept joins; b restarts one' : `join: ${invitation}`;
   }
 
-  #toMember(key: string, state: string | undefined): void {
-    const [id, round] = [this.#mark, this.#options.cluster.round];
-    const isDoor = id === 0 && this.#options.invite !== undefined;
-    if (key === 'k') this.#perform({ do: 'kill', id, round }, `node ${id} was killed${isDoor ? '; j shows the new join command' : ''}`);
-    if (key === 's' && state === 'stopped') this.#perform({ do: 'go', id, round }, `node ${id} resumed`);
-    else if (key === 's') this.#perform({ do: 'stop', id, round }, `node ${id} is paused; s resumes it`);
-    if (key === 'b') this.#perform({ do: 'start', id, round }, `node ${id} restarted with empty state`);
-    if (key === 'w') this.#perform({ do: 'write', id, value: String.fromCharCode(97 + (this.#writes++ % 26)), round }, `node ${id} wrote a value`);
+  /** The selected node, now. */
+  get #target(): { readonly id: NodeId; readonly round: number } {
+    return { id: this.#mark, round: this.#options.cluster.round };
+  }
+
+  #kill(): void {
+    const isSeed = this.#mark === 0 && this.#options.invite !== undefined;
+    this.#perform({ do: 'kill', ...this.#target }, `node ${this.#mark} was killed${isSeed ? '; j shows the new join command' : ''}`);
+  }
+
+  #pauseOrResume(): void {
+    if (this.#options.cluster.members[this.#mark]?.state === 'stopped') this.#perform({ do: 'go', ...this.#target }, `node ${this.#mark} resumed`);
+    else this.#perform({ do: 'stop', ...this.#target }, `node ${this.#mark} is paused; s resumes it`);
+  }
+
+  #restart(): void {
+    this.#perform({ do: 'start', ...this.#target }, `node ${this.#mark} restarted with empty state`);
+  }
+
+  #write(): void {
+    const value = String.fromCharCode(97 + (this.#writes++ % 26));
+    this.#perform({ do: 'write', ...this.#target, value }, `node ${this.#mark} wrote a value`);
   }
 
   #startOneMore(): void {
@@ -267,3 +299,5 @@ class Hand {
     ];
   }
 }
+
+export const CLUSTER_KEYS = Hand.keys;

@@ -17,14 +17,16 @@ export type Packed<R extends Recording> = Omit<R, 'frames'> & {
   readonly frames: readonly (Omit<Frame, 'motion'> & { readonly packed?: PackedMotion | undefined })[];
 };
 
-/** Keeps only the type of each message. */
-export function packRecording<R extends Recording>(recording: R): Packed<R> {
-  const frames = recording.frames.map(({ motion, ...frame }) => ({ ...frame, packed: motion && pack(motion) }));
+/** Keeps only the type of each message, and leaves out the frames that have been sent already. */
+export function packRecording<R extends Recording>(recording: R, sentFrames = 0): Packed<R> {
+  const frames = recording.frames
+    .slice(sentFrames)
+    .map(({ motion, ...frame }) => ({ ...frame, packed: motion && pack(motion) }));
   return { ...recording, frames };
 }
 
 /** A round's motion is unpacked when it is first read. */
-export function unpackRecording<R extends Recording>(recording: Packed<R>): R {
+export function unpackRecording<R extends Recording>(recording: Packed<R>, earlier: readonly Frame[] = []): R {
   const frames = recording.frames.map(({ packed, ...frame }): Frame => {
     if (packed === undefined) return frame;
     let motion: Motion | undefined;
@@ -35,7 +37,7 @@ export function unpackRecording<R extends Recording>(recording: Packed<R>): R {
       },
     };
   });
-  return { ...recording, frames } as unknown as R;
+  return { ...recording, frames: [...earlier, ...frames] } as unknown as R;
 }
 
 function pack(motion: Motion): PackedMotion {

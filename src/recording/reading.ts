@@ -77,7 +77,7 @@ export function statesOf({ scenario, subjects }: Recording, { cells, opinions, c
 /** One side of the partition that is in effect in `round`. */
 export function partitionSide(recording: Recording, round: number): readonly NodeId[] | undefined {
   const fault = partitionsOf(recording).findLast(({ at, until = Infinity }) => at <= round && round < until);
-  return recording.partitioned ?? sideOf(fault);
+  return recording.cluster?.partitioned ?? sideOf(fault);
 }
 
 /** One side of the latest partition that has begun by `round`, even if it has healed. */
@@ -94,6 +94,11 @@ function partitionsOf({ scenario }: Recording): LinkFault[] {
 
 function sideOf(fault: LinkFault | undefined): readonly NodeId[] | undefined {
   return [fault?.from, fault?.to].find((group) => group !== 'all');
+}
+
+/** While a run is being recorded, this is the scenario's limit. */
+export function finalRound({ frames, scenario, isGrowing }: Recording): number {
+  return isGrowing === true ? scenario.rounds : frames.at(-1)!.round;
 }
 
 export function isDown(frame: Frame, node: NodeId): boolean {
@@ -123,8 +128,8 @@ export function hasManyFalseDeaths({ scenario }: Recording, { falselyDead }: Fra
 }
 
 /** The node whose fault the run is about. One that is down comes first. */
-export function faultyNodeOf({ followed, paused }: Recording, frame: Frame): NodeId | undefined {
-  return followed.find((node) => isDown(frame, node)) ?? paused?.[0] ?? followed[0];
+export function faultyNodeOf({ followed, cluster }: Recording, frame: Frame): NodeId | undefined {
+  return followed.find((node) => isDown(frame, node)) ?? cluster?.paused[0] ?? followed[0];
 }
 
 /**

@@ -18,6 +18,7 @@ export interface RecorderOptions {
   readonly view: ViewName;
   readonly features?: readonly Feature[];
   readonly title?: string;
+  readonly hidesCauses?: boolean | undefined;
   /** The key to watch, instead of the first one written. */
   readonly key?: string;
   /** Also record each frame's `motion`. */
@@ -125,12 +126,13 @@ export class Recorder {
 
   /** The rounds that have ended. A growing cluster passes the number of nodes that have started. */
   soFar(nodes?: number): Recording {
-    const { scenario, view, features = [], title = '' } = this.#options;
+    const { scenario, view, features = [], title = '', hidesCauses } = this.#options;
     return {
       scenario: nodes === undefined ? scenario : { ...scenario, nodes },
       view,
       features,
       title,
+      hidesCauses,
       key: this.key,
       values: this.#values.labels,
       subjects: [...this.#beliefs.subjects.keys()],

@@ -160,6 +160,13 @@ export interface CodeFault {
 /** Why a run ended: the nodes converged, stopped sending, or went idle, or the rounds ran out. */
 export type Ending = 'agreed' | 'silent' | 'quiet' | 'rounds';
 
+/** The current faults of a real cluster, which no scenario describes. */
+export interface ClusterState {
+  readonly paused: readonly NodeId[];
+  /** One side of the partition, if there is one. */
+  readonly partitioned?: readonly NodeId[] | undefined;
+}
+
 export interface Recording {
   readonly scenario: Scenario;
   readonly view: ViewName;
@@ -182,10 +189,12 @@ export interface Recording {
   readonly refutations: readonly Refutation[];
   /** The failed probe behind each local entry in `changes`, by index. */
   readonly probes: ReadonlyMap<number, readonly ProbeMessage[]>;
-  /** In a real cluster, the processes that are paused now. */
-  readonly paused?: readonly NodeId[];
-  /** In a real cluster, one side of the current partition. */
-  readonly partitioned?: readonly NodeId[] | undefined;
+  /** Present if the nodes are real processes. */
+  readonly cluster?: ClusterState | undefined;
+  /** More rounds are still being recorded. */
+  readonly isGrowing?: boolean;
+  /** The learner is to diagnose this run, so its story tells only the symptoms. */
+  readonly hidesCauses?: boolean | undefined;
   /** Once the run has ended, the written keys on which live nodes differ. */
   readonly divergedKeys?: readonly string[];
   readonly ending?: Ending;

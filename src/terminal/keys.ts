@@ -1,6 +1,7 @@
 import { emitKeypressEvents } from 'node:readline';
 import type { Input } from './io.ts';
 import { suspend } from './signals.ts';
+import type { Screen } from './screen.ts';
 
 /** What readline says about a key that was pressed. */
 export interface Pressed {
@@ -20,12 +21,19 @@ export function keyOf(text: string | undefined, { name, ctrl, shift, sequence }:
   return text ?? sequence ?? '';
 }
 
+export interface KeyOptions {
+  readonly canSuspend?: boolean;
+  /** Ctrl-L repaints it. */
+  readonly screen?: Pick<Screen, 'repaint'> | undefined;
+}
+
 /** Calls `onKey` for every key until the answer is called, which leaves the input as it was found. */
-export function listenToKeys(input: Input, onKey: (key: string) => void, { canSuspend = process.platform !== 'win32' } = {}): () => void {
+export function listenToKeys(input: Input, onKey: (key: string) => void, { canSuspend = process.platform !== 'win32', screen }: KeyOptions = {}): () => void {
   const wasRaw = input.isRaw === true;
   const wasFlowing = input.readableFlowing === true;
   const listener = (text: string | undefined, pressed: Pressed): void => {
     if (canSuspend && keyOf(text, pressed) === 'ctrl-z') return suspend(input);
+    if (screen !== undefined && keyOf(text, pressed) === 'ctrl-l') return screen.repaint();
     // Escape, and another key at once: to readline, that is one key.
     const [, second] = /^\x1b([^\x1b[O])$/.exec(pressed.sequence ?? '') ?? [];
     if (second !== undefined) onKey('escape');

@@ -23,6 +23,8 @@ export interface Screen {
   size(): Size;
   /** Shows `lines` in place of what is there. */
   draw(lines: readonly Line[]): void;
+  /** Clears the terminal and draws everything again, in case another program has written to it. */
+  repaint(): void;
   /** Puts the terminal back as it was. May be called more than once. */
   close(): void;
 }
@@ -95,7 +97,7 @@ export function openScreen({ output, paint, host, writeNow, onResize, onClose }:
   output.on('drain', onDrain);
   output.on('resize', resized);
   output.write(ENTER);
-  return { size: () => sizeOf(output), draw, close };
+  return { size: () => sizeOf(output), draw, repaint: resized, close };
 }
 
 /** Calls `close` however the process ends; a signal is passed on, unless somebody else takes it. */

@@ -1,6 +1,7 @@
 import type { Line, Span, Style } from './line.ts';
 import { PALETTE } from './paint.ts';
 import { columnsOf } from './width.ts';
+import type { TimedFrame } from './cast.ts';
 
 /** The size of one character, in pixels. */
 const CELL = { width: 8, height: 18 };
@@ -45,19 +46,17 @@ export function toSvg(lines: readonly Line[], columns: number, title: string): s
   return framedIn(merged(lines.flatMap(drawRow)), lines.length, columns, title, '');
 }
 
-/** How many seconds longer the last frame stays than the others. */
-const HELD = 3.2;
+/** How many seconds the last frame stays. */
+const HELD = 4;
 
 /**
  * Frames one after the other, for ever, with no more than CSS; frame `still` for whoever asked for less
  * movement. What stays the same from frame to frame is there once.
- *
- * @param seconds how long a frame is shown
  */
-export function toMovingSvg(frames: readonly (readonly Line[])[], still: number, columns: number, title: string, seconds: number): string {
-  const pieces = lives(frames.map((lines) => lines.flatMap(drawRow)));
-  const whole = frames.length + HELD / seconds;
-  const share = (frame: number): string => `${Math.round((frame / whole) * 10_000) / 100}%`;
+export function toMovingSvg(frames: readonly TimedFrame[], still: number, columns: number, title: string): string {
+  const pieces = lives(frames.map(({ lines }) => lines.flatMap(drawRow)));
+  const whole = frames.at(-1)!.seconds + HELD;
+  const share = (frame: number): string => `${Math.round((frames[frame]!.seconds / whole) * 10_000) / 100}%`;
   // It opens on the frame that stands still elsewhere. Whoever wants the last one wants to see how it comes about.
   const opening = still === frames.length - 1 ? 0 : still;
   const groups = new Map<string, { from: number; to: number; pieces: string[] }>();
@@ -74,13 +73,13 @@ export function toMovingSvg(frames: readonly (readonly Line[])[], still: number,
     return [`<g class="m ${name}${from <= still && still < to ? ' still' : ''}">${merged(together).join('')}</g>`];
   });
   const style = [
-    `.m { visibility: hidden; animation-duration: ${tenths(whole * seconds)}s; animation-delay: -${tenths(opening * seconds)}s; animation-timing-function: step-end; animation-iteration-count: infinite }`,
+    `.m { visibility: hidden; animation-duration: ${tenths(whole)}s; animation-delay: -${tenths(frames[opening]!.seconds)}s; animation-timing-function: step-end; animation-iteration-count: infinite }`,
     // Also for programs that show pictures, and let nothing in them move.
     '.still { visibility: visible }',
     ...spans,
     '@media (prefers-reduced-motion: reduce) { .m { animation: none } }',
   ];
-  return framedIn(drawn, Math.max(...frames.map((lines) => lines.length)), columns, title, `\n${style.join('\n')}\n`);
+  return framedIn(drawn, Math.max(...frames.map(({ lines }) => lines.length)), columns, title, `\n${style.join('\n')}\n`);
 }
 
 /** Puts all dots of one style into one path, which keeps an animation small. */

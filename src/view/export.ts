@@ -1,19 +1,17 @@
-import { toCast } from '../terminal/cast.ts';
+import { toCast, type TimedFrame } from '../terminal/cast.ts';
 import type { Line, Size } from '../terminal/line.ts';
 import { toMovingSvg, toSvg } from '../terminal/svg.ts';
 import { ascii } from '../terminal/line.ts';
 import type { Recording } from '../recording/recording.ts';
-import { drawFrame } from './frame.ts';
-import type { FrameOptions } from './scene.ts';
+import { drawPlayer } from './layout/frame.ts';
+import { advance, cueOf, openPlayer, seek, stillFor, type Player } from './playing/player.ts';
 
 /** What is taken home has this size, whatever terminal it was made in. */
 const SIZE: Size = { columns: 80, rows: 24 };
-/** How long a round is shown. */
-const SECONDS = 0.8;
-/** A longer film leaves rounds out, the last one never. */
-const MOST_FRAMES = 120;
-/** A short run shows each round in up to this many frames. */
-const FRAMES_PER_ROUND = 8;
+/** Milliseconds between the frames of a moving picture. A key moment gets smoother motion than its repeats. */
+const FRAME_MS = { moment: 100, repeat: 140 };
+/** At the steady pace, a longer run plays faster. */
+const MAX_STEADY_ROUNDS = 16;
 
 /** Which round stands still, and who is pointed out. */
 export interface Wanted {
@@ -23,38 +21,44 @@ export interface Wanted {
 
 /** One frame as a picture: the last one, unless told. */
 export function stillSvg(film: Recording, { round, mark }: Wanted = {}): string {
-  return toSvg(draw(film, within(film, round), { unicode: true, mark }), SIZE.columns, titleOf(film, within(film, round)));
+  return toSvg(draw(seek(openPlayer(film), round ?? Infinity), mark), SIZE.columns, titleOf(film, within(film, round)));
 }
 
 /** The run as a picture that moves, without scripts. It stands still at `round` for whoever wants no movement. */
 export function movingSvg(film: Recording, { round, mark }: Wanted = {}): string {
-  const positions = shown(film);
-  const still = positions.findLastIndex((position) => position <= within(film, round));
-  return toMovingSvg(positions.map((position) => draw(film, position, { unicode: true, mark, playing: isPlaying(film, position) })), still, SIZE.columns, titleOf(film, within(film, round)), SECONDS / framesPerRound(film));
+  const frames = playAll(film, mark, round);
+  const still = frames.findLastIndex((frame) => frame.round <= within(film, round));
+  return toMovingSvg(frames, still, SIZE.columns, titleOf(film, within(film, round)));
 }
 
 /** The run as a recording for asciinema's player. */
 export function castOf(film: Recording, { mark }: Wanted = {}): string {
-  return toCast(shown(film).map((position) => draw(film, position, { unicode: true, mark, playing: isPlaying(film, position) })), SIZE, ascii(film.title), SECONDS / framesPerRound(film));
+  return toCast(playAll(film, mark), SIZE, ascii(film.title));
 }
 
-function draw(film: Recording, position: number, options: FrameOptions): Line[] {
-  return drawFrame(film, position, SIZE, options);
+function draw(player: Player, mark: Wanted['mark']): Line[] {
+  return drawPlayer(player, SIZE, { unicode: true, mark });
 }
 
-function framesPerRound({ frames }: Recording): number {
-  return frames[0]!.motion === undefined ? 1 : Math.max(1, Math.min(FRAMES_PER_ROUND, Math.floor(MOST_FRAMES / frames.length)));
-}
-
-function isPlaying({ frames }: Recording, position: number): boolean {
-  return position < frames.length - 1;
-}
-
-function shown(film: Recording): number[] {
-  const parts = framesPerRound(film);
-  if (parts > 1) return Array.from({ length: (film.frames.length - 1) * parts + 1 }, (_, i) => i / parts);
-  const stride = Math.ceil(film.frames.length / MOST_FRAMES);
-  return film.frames.flatMap((_, at) => (at % stride === 0 || at === film.frames.length - 1 ? [at] : []));
+/** The end of `stillRound` is always one of the frames. */
+function playAll(recording: Recording, mark: Wanted['mark'], stillRound = Infinity): (TimedFrame & { readonly round: number })[] {
+  const steady = { pace: 'steady', speed: Math.max(1, recording.frames.length / MAX_STEADY_ROUNDS) } as const;
+  const hasMotion = recording.frames[0]!.motion !== undefined;
+  let player = openPlayer(recording, { hasMotion, ...(mark === undefined ? {} : steady) });
+  let time = 0;
+  const frames = [{ lines: draw(player, mark), seconds: 0, round: 0 }];
+  while (player.isPlaying) {
+    const delay = Math.max(Math.ceil(stillFor(player)), cueOf(player).spotlight === undefined ? FRAME_MS.repeat : FRAME_MS.moment);
+    time += delay;
+    const next = advance(player, delay);
+    if (player.round <= stillRound && next.round > stillRound) {
+      frames.push({ lines: draw(seek(player, stillRound), mark), seconds: time / 1000, round: stillRound });
+      time += FRAME_MS.repeat;
+    }
+    player = next;
+    frames.push({ lines: draw(player, mark), seconds: time / 1000, round: player.round });
+  }
+  return frames;
 }
 
 function within(film: Recording, round: number | undefined): number {

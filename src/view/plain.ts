@@ -5,14 +5,15 @@ import { inline, textOf } from '../terminal/line.ts';
 import type { Recording, Frame } from '../recording/recording.ts';
 import { decays, isDown, messagesOf } from '../recording/reading.ts';
 import { contextOf } from '../recording/views/scene.ts';
-import { glyphsOf } from './glyphs.ts';
-import { messageWord } from './messages.ts';
-import { firstHeard } from './order.ts';
-import { plainPickBars } from './pick-bars.ts';
-import { drawRow, planRaster, rasterHeading, type Pointed } from './raster.ts';
+import { glyphsOf } from './panels/glyphs.ts';
+import { messageWord } from './panels/messages.ts';
+import { firstHeard } from './panels/order.ts';
+import { plainPickBars } from './panels/pick-bars.ts';
+import { drawRow, planRaster, rasterHeading, type Pointed } from './panels/raster.ts';
 import { topicOf } from './topics/topics.ts';
-import { ENDINGS, MOST_NAMED, named } from './words.ts';
+import { ENDINGS, MOST_NAMED, named } from './topics/words.ts';
 import { summaryOf } from '../recording/views/views.ts';
+import { storyOf } from '../recording/story/story.ts';
 
 /** A terminal is this wide at least, and breaks no row. */
 const COLUMNS = 79;
@@ -60,7 +61,12 @@ export function plainLines(film: Recording): string[] {
 
 /** The same without the raster, for whoever is told the run after every save. */
 export function plainStory(film: Recording): string[] {
-  return [plainTitle(film), ...film.frames.slice(1).map((frame) => plainRound(film, frame)), ...plainSummary(film)];
+  return [plainTitle(film), ...film.frames.slice(1).map((frame) => plainRound(film, frame)), ...plainMoments(film), ...plainSummary(film)];
+}
+
+function plainMoments(recording: Recording): string[] {
+  const { moments, ending = '' } = storyOf(recording);
+  return [...moments.map(({ round, sentence }) => `story (round ${round}): ${sentence}`), `story (result): ${ending}`].map(inline);
 }
 
 function plainTitle(film: Recording): string {

@@ -3,7 +3,7 @@ import { measureRun, type Reading } from '../../src/course/claims/claims.ts';
 import type { Figure } from '../../src/course/claims/measures.ts';
 import type { NodeHistory } from '../../src/recording/events/history.ts';
 import type { Inspection } from '../../src/recording/session.ts';
-import type { Flight, Frame, ViewName } from '../../src/recording/recording.ts';
+import type { Flight, Frame, Motion, ViewName } from '../../src/recording/recording.ts';
 import { ALL_STEPS, viewsOf, kindOf, type Step } from '../../src/course/content/steps.ts';
 import type { Spot } from '../../src/course/scenario/replay.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../src/course/scenario/wanted-run.ts';
@@ -38,7 +38,7 @@ export async function record(text: string, view?: ViewName): Promise<PageRecordi
   const recording = await recordWithinLimits(plan, {
     view,
     motion: 'full',
-    onRound: (session, round) => sample.add(session.recording.frames[round]!.motion!.flights),
+    onRound: (session, round) => sample.add(session.recording.frames[round]!.motion!),
   });
   const { frames } = recording;
   return {
@@ -93,7 +93,7 @@ function recordWithinLimits(plan: Plan, options: Partial<RecordOptions>): Promis
     loadDemo: plan.loadDemo,
     onRound(session, round) {
       beat('round');
-      options.onRound?.(session, round);
+      void options.onRound?.(session, round);
       if (round * plan.request.scenario.nodes <= MAX_NODE_STATES) return undefined;
       return { sentence: `Stopped in round ${round}: use the terminal for longer runs of this many nodes.`, round };
     },
@@ -103,18 +103,22 @@ function recordWithinLimits(plan: Plan, options: Partial<RecordOptions>): Promis
 /** Keeps the animation within MAX_MESSAGES, by thinning out its busiest rounds in place. */
 class FlightSample {
   isPartial = false;
-  readonly #rounds: Flight[][] = [];
+  readonly #rounds: Motion[] = [];
   #total = 0;
 
-  add(flights: Flight[]): void {
-    this.#rounds.push(flights);
-    this.#total += flights.length;
+  add(motion: Motion): void {
+    this.#rounds.push(motion);
+    this.#total += motion.flights.length;
     while (this.#total > MAX_MESSAGES) {
-      const busiest = this.#rounds.reduce((a, b) => (b.length > a.length ? b : a));
-      const kept = Math.floor(busiest.length / 2);
-      for (let index = 0; index < kept; index++) busiest[index] = busiest[2 * index]!;
-      this.#total -= busiest.length - kept;
-      busiest.length = kept;
+      const busiest = this.#rounds.reduce((a, b) => (b.flights.length > a.flights.length ? b : a));
+      const { flights } = busiest;
+      // Most of a busy round is feedback, which neither the picture nor the story misses.
+      const useful = flights.filter(({ message }) => message.type !== 'feedback');
+      const kept = useful.length < flights.length ? useful : flights.filter((_, index) => index % 2 === 1);
+      this.#total -= flights.length - kept.length;
+      busiest.omitted += flights.length - kept.length;
+      kept.forEach((flight, index) => (flights[index] = flight));
+      flights.length = kept.length;
       this.isPartial = true;
     }
   }

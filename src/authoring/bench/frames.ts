@@ -5,7 +5,7 @@ import type { Line, Size } from '../../terminal/line.ts';
 import { painter } from '../../terminal/paint.ts';
 import { framed } from '../../terminal/screen.ts';
 import type { Recording } from '../../recording/recording.ts';
-import { drawFrame } from '../../view/frame.ts';
+import { drawFrame } from '../../view/layout/frame.ts';
 import { median } from './measure.ts';
 
 /** About as many as watch mode draws. */

@@ -39,7 +39,7 @@ export interface Situation {
   readonly mistake: Race & { readonly title: string };
   /** Until the required tests pass. */
   readonly right: Race;
-  /** Until the first frame of the passing code's run. */
+  /** Until the first messages of the passing code's run move. */
   readonly picture: Race;
 }
 
@@ -68,10 +68,15 @@ const VITEST_PAUSE_MS = 500;
 
 const FAILED = /^ Step .*(failing|\d+ of \d+ (pass|written)|failed to run|stopped)/;
 const PASSED = /^ Step .*all \d+ pass/;
-const PLAYING = /^ Step .*all \d+ pass[^]*round +\d+\//;
+const PLAYING = /^ Step .*all \d+ pass[^]*round +[1-9]\d*\//;
 
 /** `code` is an absolute folder, whose step must pass. Both programs work on copies of it. */
-export function measureLoop(code: string, step: Step, saves: number): Promise<MeasuredLoop> {
+export function measureLoop(
+  code: string,
+  step: Step,
+  saves: number,
+  onProgress: (text: string) => void,
+): Promise<MeasuredLoop> {
   return inScratchFolder(ROOT, async (folder) => {
     const roots = { ours: join(folder, 'ours'), vitest: join(folder, 'vitest') };
     for (const root of Object.values(roots)) copyWorkshop(root, code);
@@ -79,7 +84,7 @@ export function measureLoop(code: string, step: Step, saves: number): Promise<Me
     const [ours, vitest] = [openWatchMode(roots.ours, step), openVitest(roots.vitest, step)];
     try {
       await Promise.all([ours.shows(PLAYING), vitest.shows(VITEST_FINISHED)]);
-      return await new Benchmark(step, saves, ours, vitest, folders).run();
+      return await new Benchmark(step, saves, ours, vitest, folders).run(onProgress);
     } finally {
       await Promise.all([ours.close(), vitest.close()]);
     }
@@ -109,7 +114,7 @@ class Benchmark {
     this.#folders = folders;
   }
 
-  async run(): Promise<MeasuredLoop> {
+  async run(onProgress: (text: string) => void): Promise<MeasuredLoop> {
     const step = this.#step;
     let correct = readFileSync(join(this.#folders.ours, fileOf(step)), 'utf8');
     const starter = starterOf(correct, step.number);
@@ -117,6 +122,7 @@ class Benchmark {
     const known = hasVariants ? mistakesOf(ROOT, step).find(({ source }) => source !== undefined) : undefined;
     const [title, wrong] = [known?.title ?? 'the starter', known?.source ?? starter];
 
+    onProgress('Timing the given code and the starter. All cases together take a few minutes.');
     let vitest = await this.#timeVitest(wrong, correct);
     const measure = async (pause: number): Promise<Situation> => {
       const ours = await this.#timeOurs(wrong, correct, pause);
@@ -132,10 +138,12 @@ class Benchmark {
     const untouched = race(ourStarter.failure, (await this.#timeVitest(starter, correct)).failure);
     const styles: Partial<Record<SolutionStyle, Situation>> = {};
     for (const style of hasVariants ? (['plain', 'unusual'] as const) : []) {
+      onProgress(`Timing the ${style} solution.`);
       correct = await this.#useStyle(style);
       vitest = await this.#timeVitest(wrong, correct);
       styles[style] = await measure(PAUSE_MS);
     }
+    onProgress('Timing quick saves and an infinite loop.');
     const quick = await measure(QUICK_PAUSE_MS);
     const [verdict = 0] = await this.#save(this.#ours, 'while (true);\n', PAUSE_MS, [FAILED]);
     const [next = 0] = await this.#save(this.#ours, correct, QUICK_PAUSE_MS, [PASSED]);

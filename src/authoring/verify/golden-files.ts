@@ -22,15 +22,14 @@ export async function updateSnapshots(root: string): Promise<Finding[]> {
 /** Where the picture lies that README.md and WORKSHOP.md show: written by `--update`. */
 export const PICTURE = 'test/golden/terminal.svg';
 
-/** What is shown. In this round, which stands still for whoever wants no movement, every state has a node in it. */
-const SHOWN = { step: 4, seed: 1, round: 6 };
+const SHOWN = { step: 4, seed: 1 };
 
 /** The terminal while it shows a run of the solutions: the same picture on every machine. */
 async function drawPicture(root: string): Promise<string> {
   const step = STEPS.find(({ number }) => number === SHOWN.step)!;
   const { film, fault } = await record({ step: step.number, code: join(root, 'solutions'), scenario: { ...standardScenario(step), seed: SHOWN.seed }, trace: false });
   if (film === undefined || fault !== undefined) throw new Error(fault?.sentence ?? 'the run produced no frames');
-  return movingSvg(film, { round: SHOWN.round });
+  return movingSvg(film);
 }
 
 /** Is the picture still what the program draws? With `update` it is made so. */

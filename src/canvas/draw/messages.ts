@@ -1,5 +1,5 @@
 import type { Flight } from '../../recording/recording.ts';
-import type { SceneMessage } from '../../recording/views/view.ts';
+import type { MovingMessage } from '../../recording/story/spotlight.ts';
 import { RING, type Point } from '../model/place.ts';
 import { lookOf } from './looks.ts';
 import { VERMILLION } from './palette.ts';
@@ -7,8 +7,7 @@ import { paintShape } from './shapes.ts';
 import { toScreen, type Viewport } from './viewport.ts';
 
 /** A message on screen: `progress` from 0 (leaves) to 1 (has arrived); above 1 it has been there a while. */
-export interface MovingFlight extends SceneMessage {
-  readonly progress: number;
+export interface MovingFlight extends MovingMessage {
   /** The share of the way at which it ends: less than 1 if it is lost. */
   readonly reach: number;
 }
@@ -75,6 +74,24 @@ export function paintMessages(ctx: CanvasRenderingContext2D, view: Viewport, pla
     const { x, y } = placeOf(view, places, moving);
     paintMark(ctx, lookOf(moving).color, x, y, moving.isFaint ? size * 0.55 : size);
   }
+}
+
+/** In the middle of the message's path, on a cleared patch. */
+export function paintMessageLabel(ctx: CanvasRenderingContext2D, view: Viewport, places: readonly Point[], moving: MovingFlight): void {
+  const middle = placeOf(view, places, { ...moving, progress: 0.5 });
+  const center = toScreen(view, { x: 0, y: 0 });
+  ctx.save();
+  ctx.font = 'bold 13px system-ui, sans-serif';
+  const width = ctx.measureText(moving.label).width + 8;
+  // Toward the center, so that a label between neighbors covers no node.
+  const x = middle.x + ((center.x - middle.x) / view.scale) * (width / 2 + 12);
+  const y = middle.y + (middle.y > center.y ? -18 : 18);
+  ctx.clearRect(x - width / 2, y - 9, width, 18);
+  ctx.fillStyle = lookOf(moving).color;
+  ctx.textAlign = 'center';
+  ctx.textBaseline = 'middle';
+  ctx.fillText(moving.label, x, y);
+  ctx.restore();
 }
 
 /** Where a message was lost. */

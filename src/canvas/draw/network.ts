@@ -6,7 +6,7 @@ import type { Across, Pending } from '../model/run-state.ts';
 import { fade, paintChain } from './causal-chain.ts';
 import type { Layer } from './surface.ts';
 import type { Look } from './looks.ts';
-import { CROWD, paintLines, paintLost, paintMessages, type MovingFlight } from './messages.ts';
+import { CROWD, paintLines, paintLost, paintMessageLabel, paintMessages, type MovingFlight } from './messages.ts';
 import { GREEN, INK, VERMILLION, YELLOW } from './palette.ts';
 import { paintNumber, paintShape } from './shapes.ts';
 import { choiceRadius, LEAST_NUMBERED, NUMBERED, toScreen, viewOf, type Viewport } from './viewport.ts';
@@ -22,6 +22,8 @@ export interface Scene {
   readonly chosen: NodeId | undefined;
   /** The node whose traffic is shown in full. */
   readonly selected?: NodeId | undefined;
+  /** The nodes that the caption names. */
+  readonly named?: readonly NodeId[] | undefined;
   readonly slow?: readonly NodeId[];
   readonly pending: readonly Pending[];
   /** The message that was asked. */
@@ -47,7 +49,7 @@ export function paintNetwork(ctx: CanvasRenderingContext2D, width: number, heigh
   ctx.clearRect(0, 0, width, height);
   const drawn = places.length <= CROWD ? finished : [];
   if (cut !== undefined || apart !== undefined || drawn.length > 0) {
-    kept.lines.put(ctx, width, height, [places, cut, apart, drawn.length, drawn[0]?.flight, scene.selected], (under) => {
+    kept.lines.put(ctx, width, height, [places, cut, apart, drawn.length, drawn[0]?.flight, drawn[0]?.isFaint, scene.selected], (under) => {
       if (apart !== undefined) paintSide(under, view, apart.map((node) => places[node]!));
       paintLines(under, view, places, drawn);
       if (cut !== undefined) paintCut(under, view, cut);
@@ -56,7 +58,9 @@ export function paintNetwork(ctx: CanvasRenderingContext2D, width: number, heigh
   }
   if (places.length <= CROWD) paintLines(ctx, view, places, underWay);
   kept.nodes.put(ctx, width, height, [places, looks], (under) => paintNodes(under, view, scene));
+  for (const each of flights) if (each.isLabeled === true) paintMessageLabel(ctx, view, places, each);
   paintMessages(ctx, view, places, underWay);
+  for (const node of scene.named ?? []) paintChoice(ctx, view, places[node]!);
   if (chain.length > 0) {
     fade(ctx, width, height);
     paintNodes(ctx, view, scene, new Set(chain.flatMap(({ from, to }) => [from, to])));

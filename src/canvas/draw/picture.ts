@@ -14,12 +14,16 @@ import { Layer } from './surface.ts';
 import { lookOf, type Look, type Looks } from './looks.ts';
 import { reachOf, type MovingFlight } from './messages.ts';
 import { paintNetwork } from './network.ts';
+import { spotlightMessages } from '../../recording/story/spotlight.ts';
+import type { Cue } from '../../view/playing/player.ts';
 
 /** What a run looks like at a moment. It keeps what has not changed since the last picture. */
 export class Picture {
   marksSlowNodes = true;
   /** A slide chooses a node only to point at it. In the browser edition, choosing a node selects it. */
   showsChosenTraffic = false;
+  /** Set by a front end that tells the run's story. The deck has its own stops. */
+  cue: Pick<Cue, 'spotlight' | 'hidesMessages'> = {};
   readonly #run: Run;
   readonly #lines = new Layer();
   readonly #nodes = new Layer();
@@ -56,7 +60,12 @@ export class Picture {
     const warp = this.#warpIn(round);
     const partition = this.#partitionIn(film.scenario, round);
     const cut = partition && (cutLine ?? partition.line);
-    return this.messagesAt(position).map((message) => ({ ...message, progress: warp.progressOf(message.flight, phase), reach: reachOf(message.flight, places, cut) }));
+    const { spotlight, hidesMessages } = this.cue;
+    if (hidesMessages === true) return [];
+    const moving = spotlight === undefined
+      ? this.messagesAt(position).map((message) => ({ ...message, progress: warp.progressOf(message.flight, phase) }))
+      : spotlightMessages(this.#sceneAt(position), spotlight);
+    return moving.map((message) => Object.assign(message, { reach: reachOf(message.flight, places, cut) }));
   }
 
   paintNetwork(ctx: CanvasRenderingContext2D, width: number, height: number, position: number, dragged: Across | undefined, chain?: Chain): void {
@@ -69,6 +78,7 @@ export class Picture {
     const scene = {
       places: run.places, looks: this.looksAt(position), flights: this.flightsAt(position), cut, apart: cut === undefined ? partition?.side : undefined, asked, chain: asked === undefined ? chain?.arrows : undefined,
       selected: this.#selected, chosen: run.asked?.node ?? run.chosen, pending: run.head.playing ? [] : run.pending,
+      named: this.cue.spotlight?.moment.nodes,
       slow: this.marksSlowNodes && run.film ? slowNodesIn(run.film.scenario, round) : [],
     };
     paintNetwork(ctx, width, height, scene, { lines: this.#lines, nodes: this.#nodes });
@@ -122,7 +132,7 @@ export class Picture {
   #looksAt(position: number): { readonly kinds: Looks; readonly looks: readonly Look[] } {
     const { round, phase } = roundAt(position);
     const scene = this.#sceneAt(position);
-    const at = this.#warpIn(round).timeOf(phase);
+    const at = this.cue.spotlight?.at ?? this.#warpIn(round).timeOf(phase);
     const shows = [scene, scene.changes.findIndex((change) => change.at > at)];
     const known = this.#looks;
     if (known !== undefined && shows.every((each, i) => each === known.shows[i])) return known;

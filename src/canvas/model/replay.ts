@@ -6,14 +6,11 @@ import { Run } from './run.ts';
 import { readSettings } from './settings.ts';
 import { warpOf } from '../../recording/warp.ts';
 
-const MAX_PLAYBACK_SECONDS = 25;
-
 /** The result can be played and searched, but not changed: it has no code to run. */
 export function replayOf(recording: Recording, step: number): Run {
   const { scenario, view, frames } = recording;
   const last = frames.length - 1;
-  const speed = Math.max(1, last / MAX_PLAYBACK_SECONDS);
-  const run = new Run({ ...readSettings({ getAttribute: () => null }), ...scenario, step, view, speed }, () => []);
+  const run = new Run({ ...readSettings({ getAttribute: () => null }), ...scenario, step, view }, () => []);
   // The chart spans the scenario's rounds, and should end where the run did.
   const trimmed = { ...recording, scenario: { ...scenario, rounds: Math.max(1, last) } };
   run.source = { recording: trimmed, isOver: true, record: () => last };

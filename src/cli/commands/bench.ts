@@ -34,7 +34,7 @@ const SECTIONS: Readonly<Record<string, Section>> = {
   },
   async loop(args, code, write) {
     const saves = args.wholeNumber('saves', 1, 1000) ?? (args.positionals.length === 0 ? SAVES_IN_OVERVIEW : SAVES);
-    const measured = await measureLoop(code, pickStep(args.text('step') ?? '1'), saves);
+    const measured = await measureLoop(code, pickStep(args.text('step') ?? '1'), saves, (text) => write(`${text}\n`));
     write(renderLoop(measured));
     return measured;
   },

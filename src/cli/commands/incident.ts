@@ -8,11 +8,9 @@ import { chooseIncidentCode } from '../../learner/incidents/choose-code.ts';
 import { briefingPage, explanationPage, hintPage, listPage, remedyPage } from '../../learner/incidents/pages.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { record } from '../../runner/playback/record.ts';
-import { showRun } from '../../runner/playback/show-run.ts';
+import { recordAndShow } from '../../runner/playback/show-run.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { line, type Line } from '../../terminal/line.ts';
-import { tellBusy } from '../../terminal/progress.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import type { Recording } from '../../recording/recording.ts';
 
@@ -74,12 +72,16 @@ async function play(chosen: Incident, remedy: Remedy | undefined, args: Argument
   const wanted = args.text('code') ?? (isStepWritten() ? 'steps' : 'solutions');
   const { code, note } = await chooseIncidentCode(chosen, remedy, wanted);
   const { request, spot } = runForArguments((remedy ?? chosen).run, code);
-  const recording = await record(request, tellBusy);
   const title = code === 'solutions' ? 'Reference solution' : 'Your code';
-  const film = recording.film && { ...recording.film, title };
-  await showRun({ ...recording, film }, request, { plain: args.on('plain'), keys: true, ...spot });
+  const { film, fault } = await recordAndShow(request, {
+    plain: args.on('plain'),
+    keys: true,
+    ...spot,
+    title,
+    needsResult: true,
+  });
   if (note !== undefined) process.stdout.write(`${note}\n`);
-  return recording.fault === undefined ? film : undefined;
+  return fault === undefined ? film : undefined;
 }
 
 function isStepWritten(): boolean {

@@ -4,7 +4,7 @@ import { orCurrentStep } from '../../learner/progress/store.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { record, type RecordedRun } from '../../runner/playback/record.ts';
-import { filmWorthShowing, showRun, tellAbout } from '../../runner/playback/show-run.ts';
+import { filmWorthShowing, recordAndShow, tellAbout } from '../../runner/playback/show-run.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { runLink } from '../../course/scenario/link.ts';
@@ -46,15 +46,19 @@ export const play: Command = {
     if (about !== undefined && spot.node === undefined) throw new UsageError('--about needs --node N');
     const files = filesOf(args);
     if (files.length > 0 && (trace || plain)) throw new UsageError('--svg and --cast cannot be combined with --json or --plain');
-    const recording = await record({ ...request, trace }, tellBusy);
-    const beside = recording.fault && strayCopyProblem(ROOT, relative(ROOT, request.code), ALL_STEPS[request.step - 1]!);
-    if (beside !== undefined) throw new UsageError(beside.message);
-    if (files.length > 0) takeHome(files, recording, spot);
-    else if (trace) tellAbout(recording, false);
-    else {
-      await showRun(recording, request, { plain, keys: true, ...spot, about });
+    const check = ({ fault }: RecordedRun): void => {
+      const beside = fault && strayCopyProblem(ROOT, relative(ROOT, request.code), ALL_STEPS[request.step - 1]!);
+      if (beside !== undefined) throw new UsageError(beside.message);
+    };
+    if (files.length === 0 && !trace) {
+      const { fault } = await recordAndShow(request, { plain, keys: true, ...spot, about, check });
       if (process.stdout.isTTY) tellLink(request);
+      return fault === undefined ? 0 : 1;
     }
+    const recording = await record({ ...request, trace }, tellBusy);
+    check(recording);
+    if (trace) tellAbout(recording, false);
+    else takeHome(files, recording, spot);
     return recording.fault === undefined ? 0 : 1;
   },
 };

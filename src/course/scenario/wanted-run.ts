@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { join, resolve, sep } from 'node:path';
 import { ROOT } from '../../platform/fs/root.ts';
 import { needsDemo } from '../source/edition.ts';
 import type { Inspection } from '../../recording/session.ts';
@@ -26,11 +26,15 @@ export interface RunRequest {
   readonly app?: ApplicationName;
   readonly isObvious?: boolean;
   readonly minRounds?: number;
+  /** The run is an incident or the liar's, which the learner is to diagnose. */
+  readonly hidesCauses?: boolean;
   /** Also record the events of one node. */
   readonly inspect?: Inspection | undefined;
   /** Print the trace as JSON Lines on standard output, instead of making a film. */
   readonly trace: boolean;
 }
+
+export const LIAR_FOLDER = '.workshop/liar';
 
 /** The flags that say which run to play, and where to open it. */
 export const RUN_FLAGS: Flags = {
@@ -69,6 +73,11 @@ function applicationIn(step: Step, args: Arguments): Pick<RunRequest, 'app' | 'i
   return { app, isObvious: design === 'obvious' };
 }
 
+function isPuzzle(args: Arguments, code: string): boolean {
+  const scenario = resolve(ROOT, args.text('scenario') ?? '');
+  return scenario.startsWith(join(ROOT, 'incidents') + sep) || code === join(ROOT, LIAR_FOLDER);
+}
+
 /** Reads the step, the scenario and the spot off a command line. */
 export function wantedRun(args: Arguments, code: string, { allowRecorded = false } = {}): { request: RunRequest; spot: Spot } {
   const step = onlyStep(args.positionals, ALL_STEPS);
@@ -87,7 +96,7 @@ export function wantedRun(args: Arguments, code: string, { allowRecorded = false
   const minRounds = args.wholeNumber('min-rounds', 0, Number.MAX_SAFE_INTEGER);
   return {
     // Who asks for a round wants to see that round, and what a test saw after it.
-    request: { step: step.number, code: folder, scenario, key, minRounds, ...applicationIn(step, args), whole: round !== undefined || args.text('level') !== undefined, trace: false },
+    request: { step: step.number, code: folder, scenario, key, minRounds, ...applicationIn(step, args), ...(isPuzzle(args, folder) && { hidesCauses: true }), whole: round !== undefined || args.text('level') !== undefined, trace: false },
     spot: { round, node },
   };
 }

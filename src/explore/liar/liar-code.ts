@@ -10,6 +10,7 @@ import { UsageError } from '../../terminal/usage.ts';
 import type { Liar } from './liars.ts';
 import { writeSteps } from '../../course/source/workspace.ts';
 import { notReleased, readManifest } from '../../course/source/edition.ts';
+import { LIAR_FOLDER } from '../../course/scenario/wanted-run.ts';
 
 /** Looks up a liar's known mistake, including the full source of the buggy step. */
 export function mistakeOf(root: string, step: Step, liar: Liar): Mistake & { readonly source: string } {
@@ -31,7 +32,7 @@ export function mistakeOf(root: string, step: Step, liar: Liar): Mistake & { rea
 
 /** Writes the liar's code to a folder that `--code` accepts, and returns that folder. */
 export function writeLiar(root: string, step: Step, source: string): string {
-  const folder = join(root, '.workshop', 'liar');
+  const folder = join(root, LIAR_FOLDER);
   writeSteps(root, folder, step, source);
   return folder;
 }

@@ -19,7 +19,7 @@ export function followRoom(root: string, session: Session): void {
 }
 
 export const askInstructorShortcut: Shortcut = {
-  key: '!',
+  keys: ['!'],
   help: 'ask the instructor for help',
   isAvailable: ({ room }) => room !== undefined,
   label: ({ room }) => (room?.wantsHelp === true ? 'cancel request' : 'ask instructor'),

@@ -7,15 +7,12 @@ import { isOwnTest } from '../../course/source/test-names.ts';
 import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';
-import { record, type RecordedRun } from '../../runner/playback/record.ts';
+import { record, type GrowthListener, type RecordedRun } from '../../runner/playback/record.ts';
 import { filmWorthShowing } from '../../runner/playback/show-run.ts';
 import { keepSpareRecorder } from '../../runner/playback/spare-recorder.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
 import { INSPECT_VARIABLE, type StepOutcome } from '../../runner/tests/outcome.ts';
 import type { RunOptions, TestRunner } from '../../runner/tests/runner.ts';
-import { wantsMotion } from '../../terminal/colour.ts';
-import { processIo } from '../../terminal/io.ts';
-import { playThrough } from '../../view/network/pace.ts';
 import { LanguageChecker } from '../language/check-language.ts';
 import { syncHistory } from '../progress/catch-up-history.ts';
 import { saveResults } from '../progress/listed-results.ts';
@@ -25,13 +22,11 @@ import { search } from './search.ts';
 import { Recordings } from './recordings.ts';
 import type { WatchEvent } from './reduce.ts';
 import { Scheduler, type Task } from './scheduler.ts';
-import { isFailing, isPassing, shownFailure, stepOf, type Findings } from './state.ts';
+import { isFailing, isPassing, shownFailure, stepOf } from './state.ts';
 import { compareRecordings, runBefore } from './step-comparison.ts';
 import { standardRun } from './view-run.ts';
 import { hasOwnTests } from '../../course/source/own-test-files.ts';
 
-/** The mean time for which a round is on the screen. */
-const ROUND_MS = 220;
 const SPARE_DELAY_MS = 250;
 /** Takes about 300 ms, and catches nine out of ten mistakes that the full search finds. */
 const QUICK_SEARCH_STATES = 800;
@@ -104,8 +99,13 @@ export class BackgroundWork {
     });
   }
 
-  record(request: RunRequest, onBusy: () => void, signal: AbortSignal): Promise<RecordedRun> {
-    return this.#recordings.of(request, onBusy, signal);
+  record(
+    request: RunRequest,
+    onBusy: () => void,
+    signal: AbortSignal,
+    onGrowth?: GrowthListener,
+  ): Promise<RecordedRun> {
+    return this.#recordings.of(request, onBusy, signal, onGrowth);
   }
 
   async findFaultyGap(signal: AbortSignal): Promise<string | undefined> {
@@ -190,31 +190,15 @@ export class BackgroundWork {
 
   async #simulate(signal: AbortSignal): Promise<void> {
     const request = standardRun(this.#session.state);
-    const recorded = this.record(request, () => this.#dispatch({ type: 'busy' }, signal), signal);
+    const onGrowth: GrowthListener = (recording) =>
+      this.#dispatch({ type: 'recorded', run: 'standard', recording }, signal);
+    const recorded = this.record(request, () => this.#dispatch({ type: 'busy' }, signal), signal, onGrowth);
     // The next save needs a test process. Starting it would delay a quick simulation, but must not wait for a slow one.
     const prepare = (): void => void setImmediate(() => this.#runner.prepare());
     Promise.race([recorded, sleep(SPARE_DELAY_MS)]).then(prepare, prepare);
-    void this.play(await recorded, (findings) => this.#dispatch({ type: 'found', findings }, signal), signal);
-  }
-
-  /** Reports a run, and then the playhead's position as it plays. Resolves at the end, or once `signal` is aborted. */
-  async play(run: RecordedRun, report: (findings: Findings) => void, signal: AbortSignal): Promise<void> {
-    const recording = filmWorthShowing(run);
-    report({ simulation: { recording, fault: run.fault } });
-    if (recording === undefined || this.#session.host.plain || signal.aborted) return;
-    const io = processIo();
-    const last = recording.frames.length - 1;
-    const playback = { clock: io, milliseconds: ROUND_MS * last, hasMotion: wantsMotion(io.env) };
-    await new Promise<void>((resolve) => {
-      const stop = playThrough(recording, playback, (frame) => {
-        report({ frame });
-        if (frame >= last) resolve();
-      });
-      signal.addEventListener('abort', () => {
-        stop();
-        resolve();
-      });
-    });
+    const run = await recorded;
+    const simulation = { recording: filmWorthShowing(run), fault: run.fault };
+    this.#dispatch({ type: 'found', findings: { simulation } }, signal);
   }
 
   async #checkLanguage(step: Step, signal: AbortSignal): Promise<void> {

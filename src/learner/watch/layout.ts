@@ -4,6 +4,7 @@
  */
 import { cut, cutMark, join, line, textOf, widthOf, type Line } from '../../terminal/line.ts';
 import { wrapLine } from '../../terminal/wrap.ts';
+import type { RunName } from './state.ts';
 
 /** Most important first. */
 const PRIORITIES = ['essential', 'high', 'normal', 'low'] as const;
@@ -25,6 +26,10 @@ export interface PictureBlock {
   readonly minRows: number;
   /** If it can have this many rows, it gets them before text of low priority. */
   readonly wantedRows?: number;
+  /** It gets as many of those rows as it can, even before text of normal priority. */
+  readonly isGreedy?: boolean;
+  /** The run that it plays. */
+  readonly run?: RunName | undefined;
   draw(rows: number): Line[];
 }
 
@@ -46,6 +51,8 @@ export interface Layout {
   readonly lastPosition: number;
   /** The position that shows the next screenful. */
   readonly nextPosition: number;
+  /** The run whose picture is on the screen. Only that run plays, and takes the playback keys. */
+  readonly run?: RunName | undefined;
 }
 
 /** The height of a picture that the learner has scrolled to. */
@@ -60,8 +67,10 @@ export function layOut(content: readonly Block[], area: Area, scroll: number): L
   const blocks = content.map((block) => wrapped(block, area.columns)).filter((block) => fullRows(block) > 0);
   const heights = allocate(blocks, area.rows);
   const summary = blocks.flatMap((block, i) => render(block, heights[i]!, area));
+  const picture = blocks.find((block) => 'draw' in block);
+  const summaryRun = picture !== undefined && heights[blocks.indexOf(picture)]! > 0 ? picture.run : undefined;
   if (area.rows < 1 || blocks.every((block, i) => heights[i]! >= fullRows(block))) {
-    return { lines: summary, linesBelow: 0, position: 0, lastPosition: 0, nextPosition: 0 };
+    return { lines: summary, linesBelow: 0, position: 0, lastPosition: 0, nextPosition: 0, run: summaryRun };
   }
 
   const pictureRows = Math.min(area.rows, SCROLLED_PICTURE_ROWS);
@@ -78,6 +87,8 @@ export function layOut(content: readonly Block[], area: Area, scroll: number): L
   return {
     lines: position === 0 ? first : whole.slice(top, top + area.rows),
     linesBelow: Math.max(0, position === 0 ? Math.max(1, whole.length - first.length) : whole.length - top - area.rows),
+    // A picture is the last block of its page.
+    run: position === 0 ? summaryRun : position === lastPosition ? picture?.run : undefined,
     position,
     lastPosition,
     nextPosition: Math.min(lastPosition, position === 0 ? Math.max(0, firstHidden) + summaries : position + area.rows),
@@ -105,9 +116,11 @@ function allocate(blocks: readonly Block[], rows: number): number[] {
   }
   const picture = blocks.findIndex((block) => 'draw' in block);
   for (const priority of PRIORITIES) {
-    if (priority === 'low' && heights[picture]) {
-      const missing = ((blocks[picture] as PictureBlock).wantedRows ?? 0) - heights[picture];
-      if (missing > 0 && missing <= left) grant(picture, missing);
+    if (heights[picture]) {
+      const { wantedRows = 0, isGreedy = false } = blocks[picture] as PictureBlock;
+      const missing = Math.max(0, wantedRows - heights[picture]);
+      if (priority === 'normal' && isGreedy) grant(picture, Math.min(missing, left));
+      if (priority === 'low' && missing <= left) grant(picture, missing);
     }
     const peers = [...blocks.entries()].filter(([, block]) => block.priority === priority);
     for (const [index, block] of peers) {

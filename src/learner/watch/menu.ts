@@ -1,23 +1,25 @@
 import { join, line, plural, widthOf, type Line } from '../../terminal/line.ts';
 import type { Layout } from './layout.ts';
 import type { View } from './session.ts';
-import { shortcutsIn } from './shortcuts.ts';
+import { bindingsOn } from './shortcuts.ts';
+import { menuOf } from '../../terminal/bindings.ts';
 
 /** The keys that fit in one row. Scrolling and the way out are always among them. */
 export function menuLine(view: View, layout: Layout, columns: number, unicode: boolean): Line {
-  const { key: ownKey, menu = [], isModal = false } = view.page ?? view.home;
-  const own = menu.map((text) => line(text));
-  const shortcuts = shortcutsIn(view.state).flatMap(({ key, label, isHighlighted }) => {
-    const words = label(view.state);
-    const isTaken = isModal || key === ownKey || menu.some((text) => text.split(' ')[0]!.split('/').includes(key));
-    return words === undefined || isTaken ? [] : [line(`${key} ${words}`, isHighlighted === true ? 'good' : 'dim')];
+  const page = view.page ?? view.home;
+  const { isModal = false } = page;
+  const entries = bindingsOn(page, view.state, layout).flatMap((binding) => {
+    const isOwn = page.bindings?.includes(binding) === true;
+    if (!isOwn && binding.isAlwaysListed !== true && (isModal || binding.keys[0] === page.key)) return [];
+    const style = binding.isHighlighted === true ? 'good' : isOwn ? 'plain' : 'dim';
+    return menuOf([binding], view.state).map((text) => line(text, style));
   });
   const kept = scrollEntry(layout, unicode);
   const last = [
     ...(isModal ? [] : [line('? help', 'dim')]),
     line(view.page === undefined ? 'q quit' : 'q back', 'dim'),
   ];
-  for (const entry of [...own, ...shortcuts]) {
+  for (const entry of entries) {
     if (widthOf(inRow([...kept, entry, ...last])) > columns) break;
     kept.push(entry);
   }

@@ -4,14 +4,15 @@ import type { Step } from '../../course/content/steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import type { Recording } from '../../recording/recording.ts';
 import type { Measurement } from '../../runner/claims/child.ts';
-import type { RecordedRun } from '../../runner/playback/record.ts';
+import type { GrowthListener, RecordedRun } from '../../runner/playback/record.ts';
 import type { StepOutcome } from '../../runner/tests/outcome.ts';
 import type { Io } from '../../terminal/io.ts';
 import type { Block } from './layout.ts';
 import type { WatchEvent } from './reduce.ts';
 import type { Task } from './scheduler.ts';
-import type { Findings, WatchState } from './state.ts';
+import type { WatchState } from './state.ts';
 import type { RunToView } from './view-run.ts';
+import type { Binding } from '../../terminal/bindings.ts';
 
 export interface Viewport {
   readonly columns: number;
@@ -26,28 +27,28 @@ export interface Viewport {
 export interface Page {
   /** The key that opened the page, which also closes it. */
   readonly key?: string;
-  /** Menu entries for the page's own keys. They replace the usual entries if `isModal` is set. */
-  readonly menu?: readonly string[];
+  /** The page's own keys. They hide any shortcut with the same key, in the menu too. */
+  readonly bindings?: readonly Shortcut[];
+  /** The menu leaves out the usual shortcuts. */
   readonly isModal?: boolean;
   content(state: WatchState, viewport: Viewport): Block[];
-  /** Returns false for a key that keeps its usual meaning. */
-  onKey?(key: string, session: Session): boolean;
   /** Asked after each save and test result. Without it, a save closes the page. */
   staysOpen?(state: WatchState): boolean;
 }
 
-/** A key that works on every page. */
-export interface Shortcut {
-  readonly key: string;
-  readonly help: string;
+export interface Shortcut extends Binding<WatchState, Session> {
   /** Replaces `help` in plain mode. */
   readonly plainHelp?: string;
-  /** Several shortcuts may share a key if at most one is available at a time. */
-  isAvailable?(state: WatchState): boolean;
-  /** The words after the key in the menu. Undefined leaves it out of the menu, but the key still works. */
-  label(state: WatchState): string | undefined;
   readonly isHighlighted?: boolean;
-  run(session: Session): void;
+  /** Any other key clears the notice. */
+  readonly keepsNotice?: boolean;
+  /** It stays in the menu of a modal page. */
+  readonly isAlwaysListed?: boolean;
+}
+
+/** One of a page's own keys. Without a label, it is not in the menu. */
+export function pageKey(keys: readonly string[], label: string | undefined, run: Shortcut['run']): Shortcut {
+  return { keys, help: label ?? '', label: () => label, run };
 }
 
 /** A question that replaces the menu and takes the next key. */
@@ -72,6 +73,7 @@ export interface Session {
   show(page: Page | undefined): void;
   /** Replaces what is shown when no page is open. Undefined restores the test result. */
   setHome(page: Page | undefined): void;
+  scrollTo(position: number): void;
   /** Shows a sentence until the next key or save. */
   notify(text: string | undefined): void;
   ask(prompt: Prompt | undefined): void;
@@ -93,9 +95,7 @@ export interface Host {
   /** Records a run and opens the viewer on it. Resolves when the viewer closes, with nothing if it never opened. */
   view(choose: () => RunToView | Promise<RunToView>, name: string): Promise<Recording | undefined>;
   /** The same request is recorded only once per save. */
-  record(request: RunRequest, signal: AbortSignal): Promise<RecordedRun>;
-  /** Reports a run, and then each of its frames in turn. Resolves after the last one. */
-  play(run: RecordedRun, report: (findings: Findings) => void, signal: AbortSignal): Promise<void>;
+  record(request: RunRequest, signal: AbortSignal, onGrowth?: GrowthListener): Promise<RecordedRun>;
   measure(request: RunRequest, readings: readonly Reading[], signal: AbortSignal): Promise<Measurement>;
   /** Runs the tests again, and records the events that a failure's `input.inspect` names. */
   inspectTest(inspect: string, signal: AbortSignal): Promise<StepOutcome>;

@@ -13,8 +13,9 @@ import { ownTestBlocks } from './pages/own-tests.ts';
 import { guessLines } from './pages/question.ts';
 import { brokenEarlierLines, comparisonLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from './pages/result.ts';
 import type { View } from './session.ts';
-import { shortcutsIn } from './shortcuts.ts';
+import { shortcutsOn } from './shortcuts.ts';
 import { isLastStep, isPassing, lessonPath, positionOf, problemsOf, stepOf, type WatchState } from './state.ts';
+import { available, menuOf } from '../../terminal/bindings.ts';
 
 /** What to print when the view changes from `before` to `now`. */
 export function describeChanges(before: View | undefined, now: View, columns = Infinity): Line[] {
@@ -55,7 +56,7 @@ function printedPage({ page, home, state }: View): Page | undefined {
 
 function pageLines(page: Page, state: WatchState, columns: number): Line[] {
   const blocks = page.content(state, { columns, unicode: false, compact: false, plain: true });
-  const keys = [...(page.menu ?? []), ...(page.isModal === true ? ['q back'] : [])];
+  const keys = [...menuOf(page.bindings ?? [], state), ...(page.isModal === true ? ['q back'] : [])];
   const text = blocks.flatMap((block) => ('lines' in block ? block.lines : []));
   return keys.length === 0 ? text : [...text, line(`Keys: ${keys.join(', ')}`)];
 }
@@ -77,13 +78,13 @@ function resultLines(state: WatchState, columns: number): Line[] {
   const done = isLastStep(state)
     ? 'This step is done, and it was the last one. Press l to list all steps.'
     : 'This step is done. Press n for the next one.';
-  const offers = shortcutsIn(state).filter((each) => each.isHighlighted === true && each !== experimentShortcut);
+  const offers = available(shortcutsOn(undefined), state).filter((each) => each.isHighlighted === true && each !== experimentShortcut);
   return [
     [],
     ...verdictLines(outcome, { width: columns, keys: true }),
     ...experimentOfferLines(state),
     ...(isPassing(state) ? [line(done, 'good')] : []),
-    ...offers.map(({ key, label }) => line(`Another key: ${key} ${label(state)}.`)),
+    ...menuOf(offers, state).map((entry) => line(`Another key: ${entry}.`)),
     ...guessLines(state),
     ...tellPrinted(printedFor(outcome, MOST_LINES)),
   ];

@@ -1,20 +1,38 @@
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
-import { record, type RecordedRun } from '../../runner/playback/record.ts';
+import { record, type GrowthListener, type RecordedRun } from '../../runner/playback/record.ts';
+import type { Recording } from '../../recording/recording.ts';
+
+interface Entry {
+  readonly run: Promise<RecordedRun>;
+  readonly growth: { latest?: Recording; readonly listeners: GrowthListener[] };
+}
 
 /** Caches the runs recorded since the last save, because the same request and code give the same recording. */
 export class Recordings {
   readonly #record: typeof record;
-  readonly #cache = new Map<string, Promise<RecordedRun>>();
+  readonly #cache = new Map<string, Entry>();
 
   constructor(make = record) {
     this.#record = make;
   }
 
-  of(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<RecordedRun> {
+  /** `onGrowth` first gets the rounds that an earlier call has already recorded. */
+  of(request: RunRequest, onBusy?: () => void, signal?: AbortSignal, onGrowth?: GrowthListener): Promise<RecordedRun> {
     const key = JSON.stringify(request);
-    const run = this.#cache.get(key) ?? this.#record(request, onBusy, signal);
-    this.#cache.set(key, run);
+    if (!this.#cache.has(key)) this.#cache.set(key, this.#start(request, onBusy, signal));
+    const { run, growth } = this.#cache.get(key)!;
+    if (onGrowth !== undefined) growth.listeners.push(onGrowth);
+    if (growth.latest !== undefined) onGrowth?.(growth.latest);
     return run;
+  }
+
+  #start(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Entry {
+    const growth: Entry['growth'] = { listeners: [] };
+    const run = this.#record(request, onBusy, signal, (recording) => {
+      growth.latest = recording;
+      for (const listener of growth.listeners) listener(recording);
+    });
+    return { run, growth };
   }
 
   /** Call this when the code has changed. */

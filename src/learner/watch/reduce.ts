@@ -1,7 +1,18 @@
 import { gapsIn } from '../../course/content/gaps.ts';
 import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import type { Progress } from '../progress/store.ts';
-import { hintedTest, type Findings, type Lesson, type SavedCode, type TestRun, type WatchState } from './state.ts';
+import {
+  hintedTest,
+  isPassing,
+  type RunName,
+  type Findings,
+  type Lesson,
+  type SavedCode,
+  type TestRun,
+  type WatchState,
+} from './state.ts';
+import type { Recording } from '../../recording/recording.ts';
+import { openPlayer, withRecording, type Player } from '../../view/playing/player.ts';
 
 export type WatchEvent =
   | { readonly type: 'entered'; readonly step: number; readonly lesson: Lesson; readonly saved: SavedCode }
@@ -17,14 +28,25 @@ export type WatchEvent =
   /** Another step was tested, on the files with this fingerprint. */
   | { readonly type: 'surveyed'; readonly fingerprint: string; readonly outcome: StepOutcome }
   | { readonly type: 'found'; readonly findings: Findings }
+  /** A run has been recorded this far. Undefined if it has nothing to show. */
+  | { readonly type: 'recorded'; readonly run: RunName; readonly recording: Recording | undefined }
+  | { readonly type: 'played'; readonly run: RunName; readonly player: Player }
   | { readonly type: 'located'; readonly gap: string | undefined }
   /** An experiment starts. */
   | { readonly type: 'predicted' }
   | { readonly type: 'progress'; readonly changes: Partial<Progress> };
 
-export function initialState(progress: Progress, code: string): WatchState {
+export function initialState(progress: Progress, code: string, hasMotion = true): WatchState {
   const lesson = { hints: [], shuffled: {} };
-  return { progress, code, lesson, saved: { files: [], source: '' }, tests: { isRunning: true }, findings: {} };
+  return {
+    progress,
+    code,
+    lesson,
+    saved: { files: [], source: '' },
+    tests: { isRunning: true },
+    findings: {},
+    playback: { speed: 1, hasMotion },
+  };
 }
 
 export function reduce(state: WatchState, event: WatchEvent): WatchState {
@@ -34,6 +56,7 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
       return {
         ...initialState({ ...progress, current: event.step }, state.code),
         room: state.room,
+        playback: state.playback,
         lesson: event.lesson,
         saved: event.saved,
       };
@@ -60,10 +83,14 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
       return withTested(state, event.fingerprint, event.outcome);
     case 'found':
       return withFindings(state, event.findings);
+    case 'recorded':
+      return withRecorded(state, event.run, event.recording);
+    case 'played':
+      return withPlayed(state, event.run, event.player);
     case 'located':
       return { ...state, located: { test: hintedTest(state) ?? '', source: saved.source, gap: event.gap } };
     case 'predicted':
-      return { ...withFindings(state, { experiment: {} }), experimentsTried: (state.experimentsTried ?? 0) + 1 };
+      return { ...withPlayer(state, 'experiment', undefined), experimentsTried: (state.experimentsTried ?? 0) + 1 };
     case 'progress':
       return { ...state, progress: { ...progress, ...event.changes } };
   }
@@ -88,7 +115,28 @@ function withFindings(state: WatchState, findings: Findings): WatchState {
   if (findings.simulation === undefined) return next;
   const rounds = (findings.simulation.recording?.frames.length ?? 1) - 1;
   const progress = { ...state.progress, rounds: state.progress.rounds + rounds };
-  return { ...next, progress, tests: { ...state.tests, isBusy: false } };
+  const finished = { ...next, progress, tests: { ...state.tests, isBusy: false } };
+  return withRecorded(finished, 'standard', findings.simulation.recording);
+}
+
+/** The first pass gets the whole story. Other saves go quickly to their result. */
+function withRecorded(state: WatchState, run: RunName, recording: Recording | undefined): WatchState {
+  if (recording === undefined) return withPlayer(state, run, undefined);
+  const player = state.findings.players?.[run];
+  if (player !== undefined) return withPlayer(state, run, withRecording(player, recording));
+  const tellsStory = run === 'experiment' || (isPassing(state) && state.hasSeenStory !== true);
+  return withPlayer(state, run, openPlayer(recording, { ...state.playback, pace: tellsStory ? 'story' : 'quick' }));
+}
+
+function withPlayed(state: WatchState, run: RunName, player: Player): WatchState {
+  // A formatter may save again right after the pass, which must not cost the learner the story.
+  const isUnderWay = run === 'standard' && isPassing(state) && player.pace === 'story' && player.round > 1;
+  const playback = { ...state.playback, speed: player.speed };
+  return { ...withPlayer(state, run, player), playback, hasSeenStory: isUnderWay || state.hasSeenStory };
+}
+
+function withPlayer(state: WatchState, run: RunName, player: Player | undefined): WatchState {
+  return withFindings(state, { players: { ...state.findings.players, [run]: player } });
 }
 
 function changedGap(before: string, after: string): number | undefined {

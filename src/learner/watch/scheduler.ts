@@ -21,7 +21,7 @@ interface Entry {
 export class Scheduler {
   readonly #onError: (error: unknown) => void;
   #entries: Entry[] = [];
-  /** Finished tasks may have left something running, such as an animation. */
+  /** Finished tasks may have left something running, such as a listener. */
   #finished: AbortController[] = [];
 
   constructor(onError: (error: unknown) => void) {

@@ -3,9 +3,11 @@ import type { Host, Page, Prompt, Session } from './page.ts';
 import { openingQuestion } from './pages/question.ts';
 import { resultPage } from './pages/result.ts';
 import { reduce, type WatchEvent } from './reduce.ts';
-import { shortcutsIn } from './shortcuts.ts';
-import { isPassing, stepOf, type WatchState } from './state.ts';
+import { bindingsOn } from './shortcuts.ts';
+import { isPassing, stepOf, type RunName, type WatchState } from './state.ts';
 import { NOT_PASSING } from './step-actions.ts';
+import { bindingFor } from '../../terminal/bindings.ts';
+import { advance, stillFor } from '../../view/playing/player.ts';
 
 /** Everything that the screen is drawn from. */
 export interface View {
@@ -75,6 +77,10 @@ export class WatchSession implements Session {
     this.#update({ home: page ?? resultPage, page: undefined, scroll: 0 });
   }
 
+  scrollTo(scroll: number): void {
+    this.#update({ scroll });
+  }
+
   notify(notice: string | undefined): void {
     this.#update({ notice });
   }
@@ -87,16 +93,22 @@ export class WatchSession implements Session {
   press(key: string, layout?: Layout): void {
     if (key === 'ctrl-c') return this.host.quit();
     const { prompt, page, home } = this.#view;
-    const scroll = layout && prompt === undefined ? scrollPosition(key, layout) : undefined;
-    if (scroll !== undefined) return this.#update({ scroll });
-    this.#update({ notice: undefined, prompt: undefined });
-    if (prompt?.onKey(key) === true || (page ?? home).onKey?.(key, this) === true) return;
+    const binding = bindingFor(bindingsOn(page ?? home, this.state, layout), key, this.state);
+    if (prompt !== undefined || binding?.keepsNotice !== true) this.#update({ notice: undefined, prompt: undefined });
+    if (prompt?.onKey(key) === true || binding === undefined) return;
     // A page that was only printed cannot be closed, so its key prints it again.
-    const isOpen = page !== undefined && !this.host.plain;
-    if (key === 'q' && !isOpen) return this.host.quit();
-    if (['q', 'escape', 'return'].includes(key) || (isOpen && key === page.key)) return this.show(undefined);
-    const shortcut = shortcutsIn(this.state).find((each) => each.key === key);
-    shortcut?.run(this);
+    const closesPage = key === page?.key && !this.host.plain && page.bindings?.includes(binding) !== true;
+    if (closesPage) this.show(undefined);
+    else binding.run(this, key);
+  }
+
+  /** Plays a run for some time. Returns for how long its picture will then stay as it is. */
+  play(run: RunName, milliseconds: number): number {
+    const before = this.state.findings.players?.[run];
+    if (before === undefined) return 0;
+    const player = advance(before, milliseconds);
+    this.dispatch({ type: 'played', run, player });
+    return stillFor(player);
   }
 
   #pagesAfter(event: WatchEvent, state: WatchState): Partial<View> {
@@ -117,17 +129,4 @@ export class WatchSession implements Session {
     this.#view = { ...this.#view, ...changes };
     this.#onChange();
   }
-}
-
-function scrollPosition(key: string, { position, nextPosition, lastPosition, lines }: Layout): number | undefined {
-  const targets: Readonly<Record<string, number>> = {
-    up: position - 1,
-    down: position + 1,
-    pageup: position - lines.length,
-    pagedown: nextPosition,
-    space: nextPosition,
-    home: 0,
-    end: lastPosition,
-  };
-  return Object.hasOwn(targets, key) ? Math.max(0, Math.min(targets[key]!, lastPosition)) : undefined;
 }

@@ -1,5 +1,5 @@
 import { askInstructorShortcut } from './ask-instructor.ts';
-import type { Shortcut } from './page.ts';
+import type { Page, Shortcut } from './page.ts';
 import { compareShortcut } from './pages/compare.ts';
 import { counterexampleShortcut } from './pages/counterexample.ts';
 import { finishShortcut } from './pages/end.ts';
@@ -13,13 +13,15 @@ import { guessShortcut } from './pages/question.ts';
 import { scorecardShortcut } from './pages/scorecard.ts';
 import { stepsShortcut } from './pages/steps.ts';
 import { testsShortcut } from './pages/tests.ts';
-import { timelineShortcut } from './picture.ts';
+import { playbackShortcuts, timelineShortcut } from './picture.ts';
 import { eventsShortcut } from './show-events.ts';
 import type { WatchState } from './state.ts';
 import * as actions from './step-actions.ts';
+import { available, keysOf } from '../../terminal/bindings.ts';
+import type { Layout } from './layout.ts';
 
-/** In menu order: a narrow window drops the last ones. If several for one key are available, the first one wins. */
-const SHORTCUTS: readonly Shortcut[] = [
+/** What to do after a pass comes before the playback keys in the menu, and so does help with a failure. */
+const FIRST: readonly Shortcut[] = [
   experimentShortcut,
   finishShortcut,
   actions.next,
@@ -27,10 +29,13 @@ const SHORTCUTS: readonly Shortcut[] = [
   incidentsShortcut,
   scorecardShortcut,
   actions.cluster,
-  notesShortcut,
   hintShortcut,
   eventsShortcut,
   askInstructorShortcut,
+];
+
+const REST: readonly Shortcut[] = [
+  notesShortcut,
   actions.view,
   testsShortcut,
   timelineShortcut,
@@ -43,11 +48,67 @@ const SHORTCUTS: readonly Shortcut[] = [
   actions.reset,
   actions.catchUp,
   actions.rerun,
-  helpShortcut(shortcutsIn),
 ];
 
-/** The shortcuts that work now, one per key. */
-export function shortcutsIn(state: WatchState): Shortcut[] {
-  const available = SHORTCUTS.filter((shortcut) => shortcut.isAvailable?.(state) ?? true);
-  return available.filter((shortcut) => available.find(({ key }) => key === shortcut.key) === shortcut);
+const close: Shortcut = {
+  keys: ['escape'],
+  aliases: ['return'],
+  help: 'close the page',
+  run: (session) => session.show(undefined),
+};
+
+const quit: Shortcut = {
+  keys: ['q'],
+  help: 'go back or quit',
+  run(session) {
+    // A page that was only printed cannot be closed.
+    if (session.page === undefined || session.host.plain) session.host.quit();
+    else session.show(undefined);
+  },
+};
+
+type Screen = Omit<Layout, 'linesBelow'>;
+
+/** Stands for any screen with a picture, in the help and the manual. */
+const ANY_SCREEN: Screen = { lines: [], position: 0, lastPosition: 0, nextPosition: 0, run: 'standard' };
+
+const help = helpShortcut((state, isPlain) => available(shortcutsOn(isPlain ? undefined : ANY_SCREEN), state));
+
+export const WATCH_KEYS: readonly Shortcut[] = shortcutsOn(ANY_SCREEN);
+
+/** In menu order: a narrow window drops the last ones. Plain mode has no screen. */
+export function shortcutsOn(screen: Screen | undefined): Shortcut[] {
+  if (screen === undefined) return [...FIRST, ...REST.filter((each) => each !== timelineShortcut), help, close, quit];
+  const playback = screen.run === undefined ? [] : playbackShortcuts(screen.run);
+  return [...FIRST, ...playback, ...REST, scrollShortcut(screen), help, close, quit];
+}
+
+/** The keys that work on a page now, its own first. Both the dispatch and the menu use this list. */
+export function bindingsOn(page: Page, state: WatchState, screen: Screen | undefined): Shortcut[] {
+  const own = available(page.bindings ?? [], state);
+  const taken = own.flatMap(keysOf);
+  return [
+    ...own,
+    ...available(shortcutsOn(screen), state).filter(({ keys }) => !keys.some((key) => taken.includes(key))),
+  ];
+}
+
+/** Space scrolls too, unless there is a run to pause. */
+function scrollShortcut({ position, nextPosition, lastPosition, lines, run }: Screen): Shortcut {
+  const targets: Readonly<Record<string, number>> = {
+    up: position - 1,
+    down: position + 1,
+    pageup: position - lines.length,
+    pagedown: nextPosition,
+    home: 0,
+    end: lastPosition,
+    ...(run === undefined && { space: nextPosition }),
+  };
+  return {
+    keys: ['up', 'down'],
+    aliases: Object.keys(targets).slice(2),
+    help: 'scroll',
+    keepsNotice: true,
+    run: (session, key) => session.scrollTo(Math.max(0, Math.min(targets[key]!, lastPosition))),
+  };
 }

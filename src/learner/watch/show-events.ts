@@ -8,7 +8,7 @@ import { expectedBy, hasEvents, historiesIn, replayOfFailure } from '../../runne
 import { ownFailures, type OwnTest } from '../../runner/tests/own-tests.ts';
 import { openFailure } from '../../view/events/navigation.ts';
 import { showEvents, type EventUpdate, type RecordedEvents } from '../../view/events/show.ts';
-import type { FollowSaves } from '../../view/follow-saves.ts';
+import type { FollowSaves } from '../../view/playing/follow-saves.ts';
 import { followResults } from './live-views.ts';
 import type { Session, Shortcut } from './page.ts';
 import { search } from './search.ts';
@@ -30,8 +30,8 @@ const NO_EVENTS = 'There are no events to show here. To see those of a run, pres
 const NOT_FROM_THE_TEST = 'This test has no nodes, so these events are from a counterexample.';
 
 export const eventsShortcut: Shortcut = {
-  key: 'e',
-  help: "step through the failure's events",
+  keys: ['e'],
+  help: "show the failure's events",
   label: (state) => (canShowEvents(state) ? 'events' : undefined),
   run(session) {
     const { state } = session;

@@ -17,6 +17,7 @@ import type { Written } from '../progress/standing.ts';
 import type { Progress } from '../progress/store.ts';
 import type { RoomLink } from './help-request.ts';
 import type { StepComparison } from './step-comparison.ts';
+import type { Player } from '../../view/playing/player.ts';
 
 export interface WatchState {
   readonly progress: Progress;
@@ -30,6 +31,10 @@ export interface WatchState {
   readonly room?: RoomLink;
   /** The picture shows the timeline and the chart instead of the network. */
   readonly showsTimeline?: boolean;
+  /** The settings that each new run starts with. */
+  readonly playback: Pick<Player, 'speed' | 'hasMotion'>;
+  /** The learner has watched the story of passing code, since the step was opened. */
+  readonly hasSeenStory?: boolean;
   /** The index of the gap that was edited last, since the step was opened. */
   readonly editedGap?: number;
   /** How many predictions the learner has made, since the step was opened. */
@@ -68,18 +73,19 @@ export interface TestRun {
   readonly isBusy?: boolean;
 }
 
+/** The run that follows each save, or that of the latest experiment. */
+export type RunName = 'standard' | 'experiment';
+
 /** The results of background work. They always describe the same code as the test result on the screen. */
 export interface Findings {
   /** Undefined until the standard run has been recorded. */
   readonly simulation?: { readonly recording?: Recording; readonly fault?: RunFault };
-  /** The playhead's position in the recording: 3.5 is halfway through round 4. */
-  readonly frame?: number;
+  /** A run has a player as soon as its first rounds are recorded. */
+  readonly players?: { readonly [Run in RunName]?: Player | undefined };
   /** Language mistakes and type errors. Undefined until the code has been checked. */
   readonly problems?: readonly Problem[];
   readonly comparison?: StepComparison;
   readonly counterexample?: Counterexample;
-  /** The run of the latest experiment, and how far it has played. */
-  readonly experiment?: Findings;
   readonly ownTests?: OwnResults;
 }
 

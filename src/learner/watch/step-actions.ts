@@ -1,15 +1,16 @@
 /** The shortcuts that act on the step instead of opening a page. */
 import { ALL_STEPS, fileOf, nextStep, type Step } from '../../course/content/steps.ts';
 import type { Session, Shortcut } from './page.ts';
-import { isPassing, isUntouched, shownOwnFailure, stepOf } from './state.ts';
+import { isLastStep, isPassing, isUntouched, shownOwnFailure, stepOf } from './state.ts';
 import { failingRun, runToView } from './view-run.ts';
 
 export const NOT_PASSING = 'This step is not passing yet. Press c to catch up or l to jump to a step.';
 const UNCHANGED = 'Nothing was changed.';
 
 export const next: Shortcut = {
-  key: 'n',
-  help: 'open the next step in your editor',
+  keys: ['n'],
+  help: 'open the next step',
+  isAvailable: (state) => !(isLastStep(state) && isPassing(state)),
   label: (state) => (isPassing(state) ? 'next step' : undefined),
   run(session) {
     const step = isPassing(session.state) ? nextStep(stepOf(session.state)) : undefined;
@@ -19,8 +20,8 @@ export const next: Shortcut = {
 };
 
 export const view: Shortcut = {
-  key: 'v',
-  help: 'view the run: rewind, kill a node',
+  keys: ['v'],
+  help: 'open the run in the viewer',
   plainHelp: 'print the failing run, or the standard run, round by round',
   label: () => 'view',
   run({ state, host }) {
@@ -33,8 +34,8 @@ export const view: Shortcut = {
 };
 
 export const cluster: Shortcut = {
-  key: 'g',
-  help: 'run your nodes as real processes',
+  keys: ['g'],
+  help: 'run a real cluster',
   isAvailable: (state) => stepOf(state).reward === 'cluster' && isPassing(state),
   label: () => 'run your cluster',
   isHighlighted: true,
@@ -42,7 +43,7 @@ export const cluster: Shortcut = {
 };
 
 export const rerun: Shortcut = {
-  key: 'r',
+  keys: ['r'],
   help: 'rerun the tests',
   label: () => 'rerun',
   run(session) {
@@ -52,8 +53,8 @@ export const rerun: Shortcut = {
 };
 
 export const reset: Shortcut = {
-  key: 'x',
-  help: 'reset this step to the starter',
+  keys: ['x'],
+  help: 'reset to the starter',
   label: (state) => (isUntouched(state) ? undefined : 'reset'),
   run(session) {
     const question = `Reset ${fileOf(stepOf(session.state))} to the starter? Your file will be backed up.`;
@@ -62,8 +63,8 @@ export const reset: Shortcut = {
 };
 
 export const catchUp: Shortcut = {
-  key: 'c',
-  help: 'catch up using the solutions',
+  keys: ['c'],
+  help: 'catch up using solutions',
   label: () => 'catch up',
   run(session) {
     const onStep = (step: Step | undefined): void => {

@@ -7,6 +7,8 @@ import { drawScreen } from './draw.ts';
 import type { Layout } from './layout.ts';
 import { describeChanges } from './plain-form.ts';
 import type { View } from './session.ts';
+import { FrameClock } from '../../view/playing/clock.ts';
+import type { RunName } from './state.ts';
 
 /** A program that takes over the terminal for a while. */
 export type Borrower = 'viewer' | 'editor';
@@ -18,11 +20,14 @@ export interface SurfaceOptions {
   readonly view: () => View;
   /** `layout` is that of the page on the screen. */
   readonly onKey: (key: string, layout: Layout | undefined) => void;
+  /** Plays the run that is on the screen. See `FrameClock`. */
+  readonly onTick: (run: RunName, milliseconds: number) => number;
 }
 
 /** The terminal that watch mode draws on and reads keys from. */
 export class Surface {
   readonly #options: SurfaceOptions;
+  readonly #clock: FrameClock;
   /** Undefined in plain mode. */
   #screen: Screen | undefined;
   #layout: Layout | undefined;
@@ -32,6 +37,7 @@ export class Surface {
 
   constructor(options: SurfaceOptions) {
     this.#options = options;
+    this.#clock = new FrameClock(options.io, (milliseconds) => options.onTick(this.#layout!.run!, milliseconds));
     this.#screen = this.#openScreen();
     this.#stopListening = this.#listen();
   }
@@ -48,6 +54,10 @@ export class Surface {
       const { lines, layout } = drawScreen(view, this.#screen.size(), knowsUnicode(io.env, io.platform));
       this.#layout = layout;
       this.#screen.draw(lines);
+      const player = layout.run && view.state.findings.players?.[layout.run];
+      // The previous save's run stops, which leaves the processor to the tests.
+      const { isRunning, early } = view.state.tests;
+      this.#clock.setRunning(player?.isPlaying === true && (!isRunning || early !== undefined));
       return;
     }
     const lines = describeChanges(this.#printed, view, io.stdout.columns || 80);
@@ -70,6 +80,7 @@ export class Surface {
   }
 
   close(): void {
+    this.#clock.setRunning(false);
     this.#stopListening();
     this.#screen?.close();
   }
@@ -84,6 +95,6 @@ export class Surface {
 
   #listen(): () => void {
     const { io, onKey } = this.#options;
-    return listenToKeys(io.stdin, (key) => onKey(key.toLowerCase(), this.#layout));
+    return listenToKeys(io.stdin, (key) => onKey(key.toLowerCase(), this.#layout), { screen: this.#screen });
   }
 }

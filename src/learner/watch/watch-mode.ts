@@ -20,7 +20,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import type { Recording } from '../../recording/recording.ts';
 import type { Measurement } from '../../runner/claims/child.ts';
 import { measureRuns } from '../../runner/claims/measure-runs.ts';
-import type { RecordedRun } from '../../runner/playback/record.ts';
+import type { GrowthListener, RecordedRun } from '../../runner/playback/record.ts';
 import { filmWorthShowing, showRun } from '../../runner/playback/show-run.ts';
 import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
@@ -43,12 +43,13 @@ import { ProgressFile } from './progress-file.ts';
 import { initialState } from './reduce.ts';
 import type { Task } from './scheduler.ts';
 import { WatchSession } from './session.ts';
-import { isPassing, stepOf, type Findings, type SavedCode, type TestRun } from './state.ts';
+import { isPassing, stepOf, type SavedCode, type TestRun } from './state.ts';
 import { StatusWriter } from './status-file.ts';
 import { offerUpdate } from './step-actions.ts';
 import { Surface } from './surface.ts';
 import { titled, type RunToView } from './view-run.ts';
 import { watchFiles, type Watcher } from './watcher.ts';
+import { wantsMotion } from '../../terminal/colour.ts';
 
 export interface WatchOptions {
   /** The folder of the code, relative to the root: `steps`. */
@@ -109,7 +110,7 @@ class WatchMode implements Host {
     this.#progress = new ProgressFile(options.code);
     const { progress, found } = this.#progress.loaded;
     this.#isSkippingAhead = !found && options.step === undefined;
-    const state = initialState(choosingEditor(progress, options.editor), options.code);
+    const state = initialState(choosingEditor(progress, options.editor), options.code, wantsMotion(this.#io.env));
     const session = new WatchSession(state, this, () => this.#onChange());
     this.#session = session;
     this.#surface = new Surface({
@@ -117,6 +118,7 @@ class WatchMode implements Host {
       plain: options.plain,
       view: () => session.view,
       onKey: (key, layout) => session.press(key, layout),
+      onTick: (run, milliseconds) => session.play(run, milliseconds),
     });
     this.#work = new BackgroundWork({ runner, session, onOutcome: (outcome) => this.#skipIfDone(outcome) });
   }
@@ -206,12 +208,8 @@ class WatchMode implements Host {
     });
   }
 
-  record(request: RunRequest, signal: AbortSignal): Promise<RecordedRun> {
-    return this.#work.record(request, () => undefined, signal);
-  }
-
-  play(run: RecordedRun, report: (findings: Findings) => void, signal: AbortSignal): Promise<void> {
-    return this.#work.play(run, report, signal);
+  record(request: RunRequest, signal: AbortSignal, onGrowth?: GrowthListener): Promise<RecordedRun> {
+    return this.#work.record(request, () => undefined, signal, onGrowth);
   }
 
   async measure(request: RunRequest, readings: readonly Reading[], signal: AbortSignal): Promise<Measurement> {

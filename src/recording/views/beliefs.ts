@@ -72,12 +72,12 @@ function latestCrash({ followed, frames }: Recording, frame: Frame): NodeId | un
 
 /** A run with only crashes or packet loss counts nodes. Any other run counts pairs of nodes. */
 function chart(recording: Recording): Chart {
-  const { scenario, frames, features, followed, paused } = recording;
+  const { scenario, frames, features, followed, cluster } = recording;
   const series: Series[] = [];
   const add = (label: string, role: Series['role'], count: (frame: Frame) => number): void => {
     series.push({ label, role, counts: frames.map(count) });
   };
-  if (paused !== undefined || scenario.faults.some(({ type }) => type !== 'crash')) {
+  if (cluster !== undefined || scenario.faults.some(({ type }) => type !== 'crash')) {
     add('false positives', 'dead', (frame) => frame.falsePositives);
     if (features.includes('suspicion')) {
       add('suspicions', 'suspect', ({ opinions }) => opinions.reduce((sum, { suspect }) => sum + suspect, 0));
@@ -101,9 +101,9 @@ function describeFalsePositives({ faulty, followed }: Recording, frame: Frame): 
 }
 
 /** A node's real state, whatever its peers believe. */
-export function conditionOf({ scenario, paused }: Recording, frame: Frame, node: NodeId): string {
+export function conditionOf({ scenario, cluster }: Recording, frame: Frame, node: NodeId): string {
   if (isDown(frame, node)) return 'down';
-  if (paused?.includes(node)) return 'paused';
+  if (cluster?.paused.includes(node)) return 'paused';
   const begun = scenario.faults.filter(({ at }) => at <= frame.round);
   const isSlow = begun.some((fault) => {
     if (fault.type !== 'link' || fault.latency === undefined || fault.from === 'all') return false;

@@ -74,12 +74,12 @@ export function sceneOf(recording: Recording, round: number, focus: Focus = {}):
   return scene;
 }
 
-export function messagesIn(context: Context, selected?: NodeId): SceneMessage[] {
+function messagesIn(context: Context, selected?: NodeId): SceneMessage[] {
   const { recording, frame } = context;
-  const flights = recording.paused === undefined ? (frame.motion?.flights ?? []) : liveFlights(context);
+  const flights = recording.cluster === undefined ? (frame.motion?.flights ?? []) : liveFlights(context);
   const describe = VIEWS[recording.view].describeMessages(flights, context);
   // A real cluster always has a selected node, and selecting the subject asks for more about it, not less.
-  const dimsOthers = selected !== undefined && selected !== context.subject && recording.paused === undefined;
+  const dimsOthers = selected !== undefined && selected !== context.subject && recording.cluster === undefined;
   const messages: SceneMessage[] = [];
   for (const flight of flights) {
     const look = describe(flight);

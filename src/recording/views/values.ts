@@ -84,7 +84,7 @@ export function valueGroups(recording: Recording): ValueGroup[] {
 }
 
 /** The role of an index in `recording.values`, or undefined for −1. */
-function groupOf(recording: Recording, held: number): number | undefined {
+export function groupOf(recording: Recording, held: number): number | undefined {
   return held === -1 ? undefined : (valueGroups(recording).find(({ value }) => value === held)?.role ?? VALUE_SYMBOLS);
 }
 

@@ -3,6 +3,7 @@
  * told what to play, plays it to its end, reports, and is gone.
  */
 import { writeSync } from 'node:fs';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { stopIfEndless } from '../../host/watchdog/cpu-limit.ts';
 import { weRun, weWait } from '../../host/watchdog/watch.ts';
 import type { TraceListener } from '../../host/node/trace.ts';
@@ -13,31 +14,51 @@ import { serveJob, reportProgress } from '../jobs/serve-job.ts';
 import { loadDemo } from '../../course/source/demos.ts';
 import { needsDemo } from '../../course/source/edition.ts';
 import { packRecording, type Packed } from '../../recording/packed-motion.ts';
-import { drawsNetwork } from '../../view/network/geometry.ts';
+import { drawsNetwork } from '../../view/panels/network/geometry.ts';
 import { recordRun, type RunRecording } from './record-run.ts';
 import { warmUp } from './warm-up.ts';
+import { LOOKAHEAD_ROUNDS } from '../../recording/story/story.ts';
 
 export interface RecordJob {
-  readonly request: RunRequest;
-  readonly progress: RoundProgress;
+  /** With `streams`, the rounds so far are sent while later ones are recorded. */
+  readonly request: RunRequest & { readonly streams?: boolean };
+  /** Each recording that is sent has only the frames that are new. */
+  readonly progress: RoundProgress & { readonly soFar?: Packed<RunRecording> };
   readonly result: Outcome & { readonly film?: Packed<RunRecording> };
 }
 
+/** A short run is sent in one piece. A longer one is sent at growing intervals, because each piece repeats its changes. */
+const FIRST_PIECE_MS = 25;
+const INTERVAL_FACTOR = 1.5;
+
 serveJob<RecordJob>(play, { warmUp });
 
-async function play(request: RunRequest): Promise<RecordJob['result']> {
+async function play(request: RecordJob['request']): Promise<RecordJob['result']> {
   const step = ALL_STEPS[request.step - 1]!;
+  const start = performance.now();
+  let due = FIRST_PIECE_MS;
+  let sentFrames = 0;
   const recording = await recordRun(request, {
     listener: request.trace ? tracePrinter() : undefined,
     motion: !request.trace && drawsNetwork(step.topic, request.scenario.nodes) ? 'outline' : undefined,
     loadDemo: needsDemo(request.code, step) ? () => loadDemo(step, request.scenario) : undefined,
-    onRound(session, round) {
-      if (!session.isOver) reportProgress<RecordJob>({ type: 'playing', round: round + 1 });
+    async onRound(session, round) {
+      if (session.isOver) return;
+      let soFar: Packed<RunRecording> | undefined;
+      const elapsed = performance.now() - start;
+      if (request.streams === true && round > LOOKAHEAD_ROUNDS && elapsed >= due) {
+        soFar = packRecording({ ...session.recording, isGrowing: true }, sentFrames);
+        sentFrames = round + 1;
+        due = elapsed * INTERVAL_FACTOR;
+      }
+      reportProgress<RecordJob>({ type: 'playing', round: round + 1, soFar });
+      // A message that is larger than the pipe's buffer is written only while the event loop runs.
+      if (sentFrames > 0) await nextTurn();
     },
   });
   weRun();
   const fault = recording.fault && { ...recording.fault, sentence: `step ${labelOf(step.number)}, ${recording.fault.sentence}` };
-  return { film: request.trace ? undefined : packRecording({ ...recording, fault }), fault, note: recording.note };
+  return { film: request.trace ? undefined : packRecording({ ...recording, fault }, sentFrames), fault, note: recording.note };
 }
 
 /** Printing is our work, so after so many lines the code gets its time back. */

@@ -18,7 +18,7 @@ export interface RecordOptions extends Partial<Pick<SessionOptions, 'view' | 'mo
   /** Loads published nodes that replace a withheld solution. */
   readonly loadDemo?: () => CreateNode;
   /** Called before the first round and after each one. Returning a fault stops the run. */
-  readonly onRound: (session: Session, round: number) => RunFault | void;
+  readonly onRound: (session: Session, round: number) => RunFault | void | Promise<void>;
 }
 
 export interface RunRecording extends Recording {
@@ -43,6 +43,7 @@ export async function recordRun(request: RunRequest, options: RecordOptions): Pr
     view: views.find((view) => view === options.view) ?? app ?? views[0]!,
     features: step.features,
     title: step.title,
+    hidesCauses: request.hidesCauses,
     motion: options.motion,
     // A run about membership is not over just because its writes have converged.
     endsEarly: whole !== true && views[0] !== 'beliefs',
@@ -58,7 +59,7 @@ export async function recordRun(request: RunRequest, options: RecordOptions): Pr
     const session = new Session({ ...settings, ...loaded }, createNode);
     for (let round = 0; ; round = session.record(round + 1)) {
       const { isOver } = session;
-      const stop = options.onRound(session, round) ?? undefined;
+      const stop = (await options.onRound(session, round)) ?? undefined;
       if (isOver || stop) return { fault: stop, ...session.recording, note, history: session.history };
     }
   } catch (error) {

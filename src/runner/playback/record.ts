@@ -38,13 +38,16 @@ export interface RecordedRun extends Outcome {
   readonly printed: string;
 }
 
+/** Gets the rounds so far, while a run is being recorded. */
+export type GrowthListener = (recording: RunRecording) => void;
+
 /** Plays a scenario through the code of a folder, in a process of its own. `onBusy`: the machine is so busy that it takes longer. */
-export async function record(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<RecordedRun> {
+export async function record(request: RunRequest, onBusy?: () => void, signal?: AbortSignal, onGrowth?: GrowthListener): Promise<RecordedRun> {
   const step = ALL_STEPS[request.step - 1]!;
   if (needsDemo(request.code, step)) requireDemo(step, request.scenario);
   const stoodIn = request.isObvious ? undefined : fillOpenGaps(request.code, step);
   const played = { ...request, code: stoodIn?.folder ?? request.code };
-  const recording = await recordCode(played, onBusy, signal);
+  const recording = await recordCode(played, onBusy, signal, onGrowth);
   await refuseIfTooLarge(played, recording, (other) => recordCode(other, onBusy, signal));
   if (stoodIn === undefined) return recording;
   const note = `Using the reference solution for unwritten gaps: ${stoodIn.names.join(', ')}. ${recording.note ?? ''}`.trimEnd();
@@ -58,18 +61,25 @@ function asWritten(fault: RunFault, from: string, to: string): RunFault {
   return { ...fault, sentence: told(fault.sentence), ...(fault.place === undefined ? {} : { place: told(fault.place) }) };
 }
 
-async function recordCode(request: RunRequest, onBusy?: () => void, signal?: AbortSignal): Promise<RecordedRun> {
-  const job = await runJob<RecordJob>(RECORDER, request, {
+async function recordCode(request: RunRequest, onBusy?: () => void, signal?: AbortSignal, onGrowth?: GrowthListener): Promise<RecordedRun> {
+  // Only for callers that want to hear of a wait, and have no picture that shows the progress.
+  const tellProgress = onBusy && onGrowth === undefined ? progressTeller(request.scenario) : undefined;
+  let soFar: RunRecording | undefined;
+  const job = await runJob<RecordJob>(RECORDER, { ...request, streams: onGrowth !== undefined }, {
     step: ALL_STEPS[request.step - 1]!,
     code: request.code,
     stdout: request.trace ? 'inherit' : 'pipe',
     onBusy,
     signal,
-    // Only for callers that want to hear of a wait. The viewer does not: it has the screen.
-    ...(onBusy && { onProgress: progressTeller(request.scenario) }),
+    onProgress(progress) {
+      tellProgress?.(progress);
+      if (progress.soFar === undefined || signal?.aborted === true) return;
+      soFar = unpackRecording<RunRecording>(progress.soFar, soFar?.frames);
+      onGrowth?.(soFar);
+    },
   });
   signal?.throwIfAborted();
   const { printed } = job;
-  if (job.ok) return { printed, ...job.result, film: job.result.film && unpackRecording<RunRecording>(job.result.film) };
+  if (job.ok) return { printed, ...job.result, film: job.result.film && unpackRecording<RunRecording>(job.result.film, soFar?.frames) };
   return job.exitCode === READER_GONE ? { printed } : { printed, fault: job.fault };
 }

@@ -2,12 +2,12 @@ import type { NodeId } from '../../gossip/types.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { processIo } from '../../terminal/io.ts';
 import { line, textOf, type Line } from '../../terminal/line.ts';
-import { playFilm, type Inspect, type Played, type Rerun } from '../../view/player.ts';
+import { opensViewer, playFilm, type PlayOptions, type Inspect, type Played, type Rerun } from '../../view/playing/show.ts';
 import { openRun, type Destination } from '../../view/events/navigation.ts';
 import { showEvents, type RecordedEvents } from '../../view/events/show.ts';
-import type { Inspected } from '../../view/viewer.ts';
+import type { Inspected } from '../../view/playing/viewer.ts';
 import type { Spot } from '../../course/scenario/replay.ts';
-import { neverTellBusy } from '../../terminal/progress.ts';
+import { neverTellBusy, tellBusy } from '../../terminal/progress.ts';
 import { hangUpWithParents } from '../../terminal/signals.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { checkSize } from '../../course/scenario/size-limits.ts';
@@ -16,10 +16,10 @@ import { record, type RecordedRun } from './record.ts';
 import { keepSpareRecorder } from './spare-recorder.ts';
 import { lostImport } from '../../course/source/lost-import.ts';
 import { tellPrinted } from '../../terminal/printable.ts';
-import type { FollowSaves } from '../../view/follow-saves.ts';
+import type { FollowSaves } from '../../view/playing/follow-saves.ts';
 
 /** How to show a run. */
-export interface ShowOptions {
+export interface ShowOptions extends Pick<PlayOptions, 'followGrowth'> {
   readonly plain: boolean;
   /** On a terminal, stay until the reader quits, and take keys. */
   readonly keys?: boolean;
@@ -34,10 +34,53 @@ export interface ShowOptions {
   readonly follow?: FollowSaves<string> | undefined;
 }
 
+export interface RecordAndShowOptions extends ShowOptions {
+  readonly title?: string;
+  /** The caller needs the whole run, even if the learner leaves the viewer before it has been recorded. */
+  readonly needsResult?: boolean;
+  /** May throw, to refuse the finished recording. */
+  readonly check?: (run: RecordedRun) => void;
+}
+
+/** Records a run and shows it. The viewer opens as soon as the first rounds are there. */
+export async function recordAndShow(request: RunRequest, options: RecordAndShowOptions): Promise<RecordedRun> {
+  const titled = (recording: Recording): Recording => ({ ...recording, title: options.title ?? recording.title });
+  const left = new AbortController();
+  let viewing: Promise<void> | undefined;
+  let grow: ((recording: Recording | undefined) => void) | undefined;
+  const open = async (film: Recording): Promise<void> => {
+    const played = await showRun({ film, printed: '' }, request, { ...options, followGrowth: (listener) => (grow = listener) });
+    if (options.needsResult !== true || played?.interrupted === true) left.abort();
+  };
+  const onGrowth = (soFar: Recording): void => {
+    if (viewing === undefined) viewing = open(titled(soFar));
+    else grow?.(titled(soFar));
+  };
+  const streams = options.round === undefined && opensViewer(processIo(), options);
+  let run: RecordedRun;
+  try {
+    run = await record(request, tellBusy, left.signal, streams ? onGrowth : undefined);
+    options.check?.(run);
+  } catch (error) {
+    if (left.signal.aborted) return { printed: '' };
+    grow?.(undefined);
+    throw error;
+  }
+  const film = run.film && titled(run.film);
+  if (viewing === undefined) {
+    await showRun({ ...run, film }, request, options);
+  } else {
+    grow?.(film);
+    await viewing;
+    tellAbout(run, film !== undefined);
+  }
+  return run;
+}
+
 /** Shows what `request` recorded, as the terminal allows, and says why it ended early if it did. */
 export async function showRun(recording: RecordedRun, request: RunRequest, options: ShowOptions): Promise<Played | undefined> {
   const film = filmWorthShowing(recording);
-  const { plain, keys = false, within = false, round, node, about, follow } = options;
+  const { plain, keys = false, within = false, round, node, about, follow, followGrowth } = options;
   const viewing = new AbortController();
   const rerunIn: Rerun = (scenario) => rerun({ ...request, scenario }, viewing.signal);
   const inspect: Inspect = (scenario, inspection) => inspectRun({ ...request, scenario, inspect: inspection }, viewing.signal);
@@ -45,7 +88,7 @@ export async function showRun(recording: RecordedRun, request: RunRequest, optio
   if (keys) neverTellBusy();
   if (keys && !within) void hangUpWithParents();
   if (keys && process.stdout.isTTY && process.stdin.isTTY) keepSpareRecorder(viewing.signal);
-  const played = film && (await playFilm(film, processIo(), { plain, keys, within, round, mark: node, about, rerun: rerunIn, inspect, follow }));
+  const played = film && (await playFilm(film, processIo(), { plain, keys, within, round, mark: node, about, rerun: rerunIn, inspect, follow, followGrowth }));
   // A run that fails in its first round has no picture, but it has events.
   if (film === undefined && recording.fault?.node !== undefined && node !== undefined && round !== undefined) {
     const { navigation, run } = await eventsOfRun(request, { node, round }, viewing.signal);

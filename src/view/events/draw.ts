@@ -2,19 +2,11 @@
 import { changeSummary, timeOf, type NodeEvent, type NodeHistory } from '../../recording/events/history.ts';
 import { ascii, cut, cutMark, inline, join, line, type Line, type Size, type Style } from '../../terminal/line.ts';
 import { wrap } from '../../terminal/wrap.ts';
-import { drawKeyHelp } from '../help.ts';
-import {
-  activeRow,
-  EVENT_KEYS,
-  eventRows,
-  fieldRows,
-  rowsOf,
-  suggestionsOf,
-  type EventPage,
-  type Row,
-} from './page.ts';
+import { drawHelp } from '../panels/help.ts';
+import { EVENT_KEYS, eventRows, fieldRows, rowsOf, suggestionsOf, type EventPage, type Row } from './page.ts';
 import { matchingIndexes } from './filter.ts';
 import { listedIndexes } from './navigation.ts';
+import { fitMenu, menuOf } from '../../terminal/bindings.ts';
 
 const STYLES: Readonly<Record<Row['kind'], Style>> = {
   title: 'bold',
@@ -34,7 +26,7 @@ const TITLE_SHARE = 0.3;
 const MAX_PLAIN_EVENTS = 200;
 
 export function drawEvents(page: EventPage, size: Size, unicode: boolean): Line[] {
-  if (page.helpPage !== undefined) return drawKeyHelp(EVENT_KEYS, [], page.helpPage, size);
+  if (page.helpPage !== undefined) return drawHelp(EVENT_KEYS, [], page.helpPage, size);
   const { columns, rows } = size;
   const expected = expectedLines(page, size, unicode);
   const space = Math.max(1, rows - 3 - expected.length);
@@ -74,33 +66,14 @@ function headerOf({ navigation: { at, pending, filter }, showsFields, search }: 
 }
 
 function footerOf(page: EventPage, columns: number, unicode: boolean): Line {
-  const { notice, trail, histories, canRecord, filter } = page.navigation;
+  const { notice } = page.navigation;
   if (page.search !== undefined) {
     const [first = 'no match', ...others] = suggestionsOf(page).map((each) => printableText(each, unicode));
     const typed = printableText(page.search.text, unicode);
     return join(line(` /${typed}_  [${first}]  `, 'bold'), line(others.join('  '), 'dim'));
   }
   if (notice !== undefined) return line(` ${printableText(notice, unicode)}`, 'bold');
-  const keys = [
-    'left/right event',
-    enterHint(activeRow(page)),
-    trail.length > 0 && 'b return',
-    page.showsFields ? 'f events' : 'f fields',
-    filter === undefined ? '/ filter' : '/ show all',
-    'up/down line',
-    (canRecord || histories.length > 1) && 'tab node',
-    'p/n change',
-    '[/] round',
-    '? help  q back',
-  ].filter((key) => key !== false);
-  while (keys.length > 2 && keys.join('  ').length >= columns) keys.splice(-2, 1);
-  return line(` ${keys.join('  ')}`, 'dim');
-}
-
-function enterHint(row: Row | undefined): string | false {
-  if (row?.jump === undefined) return row?.kind === 'field' && 'enter last change';
-  if (row.jump.id < 0) return 'enter follow timer';
-  return `enter ${row.jump.to} ${row.jump.node}`;
+  return line(` ${fitMenu(menuOf(EVENT_KEYS, page), columns).join('  ')}`, 'dim');
 }
 
 /** The current event in full, with as many of its neighbors as fit. */

@@ -13,6 +13,8 @@ import {
   type Navigation,
 } from './navigation.ts';
 import { searchFilters, type Filter } from './filter.ts';
+import { bindingFor, type Binding } from '../../terminal/bindings.ts';
+import { pressInHelp } from '../panels/help.ts';
 
 export interface EventPage {
   readonly navigation: Navigation;
@@ -33,18 +35,70 @@ export interface Row {
   readonly path?: string | undefined;
 }
 
-export const EVENT_KEYS: readonly (readonly [keys: string, meaning: string])[] = [
-  ['left right', 'previous or next event'],
-  ['up down', 'select a line, and show all of it'],
-  ['enter', "follow the line's message or timer"],
-  ['b', 'go back to where you followed it from'],
-  ['f', 'show all fields; enter goes to the event that set one'],
-  ['/', 'show only one field, peer or message type; again to show all'],
-  ['p n', 'previous or next change, of the selected field if there is one'],
-  ['[ ]', 'previous or next round'],
-  ['home end', 'first or last event'],
-  ['tab', 'next node'],
-  ['q', 'leave the events'],
+/** A key returns undefined to leave the page. */
+type EventKey = Binding<EventPage, EventPage, EventPage | undefined>;
+
+/** In menu order. */
+export const EVENT_KEYS: readonly EventKey[] = [
+  {
+    keys: ['left', 'right'],
+    help: 'previous or next event',
+    label: () => 'event',
+    run: (page, key) => move(page, step(page.navigation, key === 'right' ? 1 : -1)),
+  },
+  { keys: ['return'], help: "follow the line's message or timer", label: followLabel, run: follow },
+  {
+    keys: ['b'],
+    help: 'go back to where you followed it from',
+    label: ({ navigation }) => (navigation.trail.length > 0 ? 'return' : undefined),
+    run: (page) => move(page, goBack(page.navigation)),
+  },
+  {
+    keys: ['f'],
+    help: 'show all fields; enter goes to the event that set one',
+    label: ({ showsFields }) => (showsFields ? 'events' : 'fields'),
+    run: (page) => ({ ...page, showsFields: !page.showsFields, cursor: undefined }),
+  },
+  {
+    keys: ['/'],
+    help: 'show only one field, peer or message type; again to show all',
+    label: ({ navigation }) => (navigation.filter === undefined ? 'filter' : 'show all'),
+    run: toggleFilter,
+  },
+  { keys: ['up', 'down'], help: 'select a line, and show all of it', label: () => 'line', run: moveCursor },
+  {
+    keys: ['tab'],
+    aliases: ['shift-tab'],
+    help: 'next node',
+    label: ({ navigation }) => (navigation.canRecord || navigation.histories.length > 1 ? 'node' : undefined),
+    run: (page, key) => move(page, nextNode(page.navigation, page.nodes, key === 'tab' ? 1 : -1)),
+  },
+  {
+    keys: ['p', 'n'],
+    help: 'previous or next change, of the selected field if there is one',
+    label: () => 'change',
+    run: (page, key) => goToChange(page, key === 'n' ? 1 : -1),
+  },
+  {
+    keys: ['[', ']'],
+    aliases: ['pageup', 'pagedown'],
+    help: 'previous or next round',
+    label: () => 'round',
+    run: (page, key) => move(page, stepRound(page.navigation, key === ']' || key === 'pagedown' ? 1 : -1)),
+  },
+  {
+    keys: ['home', 'end'],
+    help: 'first or last event',
+    run: (page, key) => move(page, step(page.navigation, key === 'end' ? Infinity : -Infinity)),
+  },
+  {
+    keys: ['?'],
+    aliases: ['h'],
+    help: 'show the keys',
+    label: () => 'help',
+    run: (page) => ({ ...page, helpPage: 0 }),
+  },
+  { keys: ['q'], aliases: ['e', 'escape'], help: 'leave the events', label: () => 'back', run: () => undefined },
 ];
 
 export function eventRows({ title, cause, details }: NodeEvent): Row[] {
@@ -71,48 +125,34 @@ export function rowsOf({ navigation, showsFields }: EventPage): Row[] {
 }
 
 /** The row that Enter acts on. */
-export function activeRow(page: EventPage): Row | undefined {
+function activeRow(page: EventPage): Row | undefined {
   const rows = rowsOf(page);
   return page.cursor === undefined ? rows.find(({ jump }) => jump !== undefined) : rows[page.cursor];
 }
 
 /** Returns undefined when the learner leaves the page. */
 export function pressInEvents(page: EventPage, key: string): EventPage | undefined {
-  if (page.helpPage !== undefined) {
-    return { ...page, helpPage: ['right', 'down', 'space'].includes(key) ? page.helpPage + 1 : undefined };
-  }
+  if (page.helpPage !== undefined) return { ...page, helpPage: pressInHelp(page.helpPage, key) };
   if (page.search !== undefined) return pressInSearch(page, key);
   const calm = { ...page, navigation: { ...page.navigation, notice: undefined } };
-  switch (key) {
-    case 'q':
-    case 'e':
-    case 'escape':
-      return undefined;
-    case '?':
-    case 'h':
-      return { ...calm, helpPage: 0 };
-    case '/':
-      if (page.navigation.filter === undefined) return { ...calm, search: { text: '', skipped: 0 } };
-      return { ...calm, navigation: narrow(calm.navigation, undefined) };
-    case 'f':
-      return { ...calm, showsFields: !page.showsFields, cursor: undefined };
-    case 'down':
-      return { ...calm, cursor: Math.min(rowsOf(page).length - 1, (page.cursor ?? 0) + 1) };
-    case 'up':
-      return { ...calm, cursor: Math.max(0, (page.cursor ?? 0) - 1) };
-    case 'return':
-      return follow(calm);
-    case 'n':
-    case 'p':
-      return goToChange(calm, key === 'n' ? 1 : -1);
-    default: {
-      const navigation = move(calm, key);
-      // The list of fields keeps its place, so that one can be watched from event to event.
-      const last = rowsOf({ ...calm, navigation }).length - 1;
-      const cursor = page.showsFields && page.cursor !== undefined ? Math.min(last, page.cursor) : undefined;
-      return { ...calm, navigation, cursor };
-    }
-  }
+  const binding = bindingFor(EVENT_KEYS, key, calm);
+  return binding === undefined ? calm : binding.run(calm, key);
+}
+
+function toggleFilter(page: EventPage): EventPage {
+  if (page.navigation.filter === undefined) return { ...page, search: { text: '', skipped: 0 } };
+  return { ...page, navigation: narrow(page.navigation, undefined) };
+}
+
+function moveCursor(page: EventPage, key: string): EventPage {
+  const cursor = (page.cursor ?? 0) + (key === 'down' ? 1 : -1);
+  return { ...page, cursor: Math.max(0, Math.min(rowsOf(page).length - 1, cursor)) };
+}
+
+function followLabel(page: EventPage): string | undefined {
+  const { jump, kind } = activeRow(page) ?? {};
+  if (jump === undefined) return kind === 'field' ? 'last change' : undefined;
+  return jump.id < 0 ? 'follow timer' : `${jump.to} ${jump.node}`;
 }
 
 /** The filters that match the search, starting with the one that Enter applies. */
@@ -165,28 +205,11 @@ function selectPath(page: EventPage, path: string | undefined): EventPage {
   return { ...page, cursor: index === -1 ? undefined : index };
 }
 
-function move({ navigation, nodes }: EventPage, key: string): Navigation {
-  switch (key) {
-    case 'left':
-    case 'right':
-      return step(navigation, key === 'right' ? 1 : -1);
-    case 'home':
-    case 'end':
-      return step(navigation, key === 'end' ? Infinity : -Infinity);
-    case '[':
-    case 'pageup':
-      return stepRound(navigation, -1);
-    case ']':
-    case 'pagedown':
-      return stepRound(navigation, 1);
-    case 'b':
-      return goBack(navigation);
-    case 'tab':
-    case 'shift-tab':
-      return nextNode(navigation, nodes, key === 'tab' ? 1 : -1);
-    default:
-      return navigation;
-  }
+/** The list of fields keeps its place, so that one can be watched from event to event. */
+function move(page: EventPage, navigation: Navigation): EventPage {
+  const last = rowsOf({ ...page, navigation }).length - 1;
+  const cursor = page.showsFields && page.cursor !== undefined ? Math.min(last, page.cursor) : undefined;
+  return { ...page, navigation, cursor };
 }
 
 function nextNode(navigation: Navigation, nodes: number | undefined, direction: 1 | -1): Navigation {

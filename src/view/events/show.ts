@@ -9,7 +9,7 @@ import { openScreen } from '../../terminal/screen.ts';
 import { drawEvents, plainEvents } from './draw.ts';
 import { currentEvent, keepPlace, refuse, withHistory, type Destination, type Navigation } from './navigation.ts';
 import { pressInEvents, type EventPage } from './page.ts';
-import { withOutdatedMark, type FollowSaves } from '../follow-saves.ts';
+import { withOutdatedMark, type FollowSaves } from '../playing/follow-saves.ts';
 import { printable } from '../../terminal/printable.ts';
 
 export interface RecordedEvents {
@@ -95,11 +95,15 @@ function interact(first: RecordedEvents, io: Io, follow: ShowEventsOptions['foll
       resolve(interrupted);
     }
 
-    const stopListening = listenToKeys(stdin, (key) => {
-      const next = key === 'ctrl-c' || key === 'ctrl-d' ? undefined : pressInEvents(page, key);
-      if (next === undefined) close(key === 'ctrl-c');
-      else update(next);
-    });
+    const stopListening = listenToKeys(
+      stdin,
+      (key) => {
+        const next = key === 'ctrl-c' || key === 'ctrl-d' ? undefined : pressInEvents(page, key);
+        if (next === undefined) close(key === 'ctrl-c');
+        else update(next);
+      },
+      { screen },
+    );
     const stopFollowing = follow?.({
       close,
       markOutdated(reason) {

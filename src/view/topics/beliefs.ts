@@ -1,9 +1,9 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { inline, plural } from '../../terminal/line.ts';
-import { lineChart } from '../figures.ts';
+import { lineChart } from '../panels/figures.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
 import { hasManyFalseDeaths, isDown, latestPartitionSide, subjectOf, opinionOf } from '../../recording/reading.ts';
-import { named, kindWords, MOST_NAMED } from '../words.ts';
+import { named, kindWords, MOST_NAMED } from './words.ts';
 import { believerWords, denialsOf, hasSuspects } from './believer.ts';
 import type { Figure, Topic } from './topic.ts';
 import { BELIEFS_VIEW, conditionOf } from '../../recording/views/beliefs.ts';
@@ -51,7 +51,7 @@ function figures(film: Recording, position: number, about: NodeId | undefined): 
   const kept = Array.from<Figure>({ length: Math.min(subjects.length, MOST_SUBJECT_ROWS) - shown.length }).fill({ words: [], isDetail: true });
   const nodeRows = shown.map((other) => ({ ...truthOf(film, frame, other), isDetail: other !== about, repeatsLegend: true }));
   // A short terminal shows only the first row. Unless a fault singles out a node, that is the whole cluster's.
-  const isClusterFirst = (film.followed.length === 0 || hasManyFalseDeaths(film, frame)) && film.paused === undefined;
+  const isClusterFirst = (film.followed.length === 0 || hasManyFalseDeaths(film, frame)) && film.cluster === undefined;
   const hasTotal = isClusterFirst && frame.everFalselyDead > 0;
   const clusterRow: Figure = {
     words: [
@@ -60,7 +60,7 @@ function figures(film: Recording, position: number, about: NodeId | undefined): 
       ...(hasSuspects(film) ? [`refuted ${denialsOf(film, frame).length}`] : []),
       `sent ${frame.total.sent}`,
       // A real cluster cannot tell which datagrams were lost.
-      ...(film.paused === undefined ? [`lost ${frame.total.lost}`] : []),
+      ...(film.cluster === undefined ? [`lost ${frame.total.lost}`] : []),
     ],
     ...(frame.falsePositives === 0 ? {} : { style: 'dead' }),
   };

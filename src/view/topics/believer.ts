@@ -1,7 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Refutation, Recording, Frame } from '../../recording/recording.ts';
 import { isDown, lastTold, toldBy } from '../../recording/reading.ts';
-import { defaultSubject } from '../explain-belief.ts';
+import { defaultSubject } from '../panels/explain-belief.ts';
 
 /** Step 05 knows no more than alive and dead. */
 export function hasSuspects({ features }: Recording): boolean {
@@ -19,8 +19,8 @@ function accusersOf({ changes }: Recording, { round }: Frame, subject: NodeId): 
   return [...new Set(nodes.filter((_, i) => rounds[i]! <= round && about[i] === subject && values[i]! > 0 && froms[i] === -1))];
 }
 
-export function upOrPaused({ paused = [] }: Recording, node: NodeId): string {
-  return paused.includes(node) ? 'paused' : 'up';
+export function upOrPaused({ cluster }: Recording, node: NodeId): string {
+  return cluster?.paused.includes(node) ? 'paused' : 'up';
 }
 
 const MOST_VIEWS = 2;

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { nodeRows } from '../../../src/view/node-panel.ts';
-import { textOf } from '../../../src/terminal/line.ts';
+import { topicOf } from '../../../src/view/topics/topics.ts';
 import { Answers } from '../../../src/canvas/model/answer.ts';
 import { Recorder } from '../../../src/recording/recorder.ts';
 import { simulate } from '../../../src/sim/simulate.ts';
@@ -13,7 +12,7 @@ function panel(run: ReturnType<typeof runOf>, round: number, node: number): stri
   const maker = new Recorder({ scenario: run.film!.scenario, view: run.settings.view, title: '' });
   simulate(run.film!.scenario, run.createNode!, maker.listen);
   const film = finish(maker);
-  return nodeRows(film, film.frames[round]!, node, 500).map((row) => textOf(row).trim());
+  return topicOf(film).nodeWords(film, film.frames[round]!, node);
 }
 
 test.each([['decay', 5], ['kill', 5], ['values', 7], ['calls', 3]] as const)(

@@ -138,7 +138,7 @@ describe('real processes', () => {
     recorder.listen({ type: 'round', round: 1, at: 500 });
     for (const [at, event] of events) recorder.listen({ ...event, round: 1, at: 500 + at });
     recorder.closeRound();
-    return { ...recorder.soFar(), paused: [] };
+    return { ...recorder.soFar(), cluster: { paused: [] } };
   }
 
   test('answer after a message has arrived, even if its sender reports late', () => {
@@ -157,7 +157,10 @@ describe('real processes', () => {
 
   test('lose what they send to a dead process or across a partition', () => {
     const sent = (to: number): [number, Happening] => [5, { type: 'sent', from: 0, to, message: ping }];
-    const recording = { ...liveRound([0, { type: 'crashed', node: 1 }], sent(1), sent(2)), partitioned: [0, 1] };
+    const recording = {
+      ...liveRound([0, { type: 'crashed', node: 1 }], sent(1), sent(2)),
+      cluster: { paused: [], partitioned: [0, 1] },
+    };
     expect(sceneOf(recording, 1).messages.map(({ flight }) => flight.loss)).toEqual(['crash', 'cut']);
   });
 });

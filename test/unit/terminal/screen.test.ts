@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { drawFrame } from '../../../src/view/frame.ts';
+import { drawFrame } from '../../../src/view/layout/frame.ts';
 import { join, line, textOf, type Line, type Style } from '../../../src/terminal/line.ts';
 import { measureFrames } from '../../../src/authoring/bench/frames.ts';
 import { painter } from '../../../src/terminal/paint.ts';

@@ -1,14 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { Recorder } from '../../../src/recording/recorder.ts';
 import type { Recording } from '../../../src/recording/recording.ts';
-import { drawFrame } from '../../../src/view/frame.ts';
-import type { FrameOptions } from '../../../src/view/scene.ts';
+import { drawFrame } from '../../../src/view/layout/frame.ts';
+import type { FrameOptions } from '../../../src/view/panels/context.ts';
 import { textOf, widthOf } from '../../../src/terminal/line.ts';
 import { defineScenario, type Fault } from '../../../src/sim/scenario.ts';
-import { keysOf, openViewer } from '../../../src/view/viewer.ts';
+import { openViewer } from '../../../src/view/playing/viewer.ts';
 import { filmOf, RECIPES, replay, finish } from './films.ts';
+import { VIEWER_KEYS } from '../../../src/view/playing/viewer-keys.ts';
+import { menuOf } from '../../../src/terminal/bindings.ts';
 
-const KEYS = keysOf(openViewer(filmOf('push'), { round: 0, canRerun: true }));
+const KEYS = menuOf(VIEWER_KEYS, openViewer(filmOf('push'), { round: 0, canRerun: true }));
 const OPTIONS: FrameOptions = { unicode: true, status: 'PAUSED', speed: '1 round/s', keys: KEYS };
 
 function text(name: keyof typeof RECIPES, round: number, columns: number, rows: number, options: Partial<FrameOptions> = {}): string {
@@ -142,13 +144,13 @@ describe('a frame', () => {
     expect(lines.filter((row) => /^ [.1-9#o]{70,} *$/.test(row)).length).toBeGreaterThan(5);
   });
 
-  it('says at the end why a run stopped early', () => {
+  it('says from the start why a run stopped early', () => {
     const maker = new Recorder({ scenario: defineScenario(), view: 'rumor', title: '02 push' });
     maker.listen({ type: 'round', round: 1, at: 1000 });
     const film = finish(maker, { sentence: 'step 02, node 3, round 1: handle(…) threw Error: oh no', round: 1, node: 3 });
     const drawn = drawFrame(film, 1, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n');
     expect(drawn).toContain('step 02, node 3, round 1: handle(...) threw Error: oh no');
-    expect(drawFrame(film, 0, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toContain('stops in round 1');
+    expect(drawFrame(film, 0, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toContain('oh no');
   });
 });
 
@@ -168,7 +170,7 @@ describe('news', () => {
   });
 
   it('is at most as wide as it is told, whole words only, with the rest counted', () => {
-    const drawn = text('push', 4, 40, 12);
+    const drawn = text('push', 4, 40, 20);
     expect(drawn).toMatch(/^ new   [\d> ]+ {2}\+\d+ more$/m);
   });
 });

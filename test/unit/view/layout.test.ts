@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { textOf, widthOf } from '../../../src/terminal/line.ts';
-import { whyLines } from '../../../src/view/explain-belief.ts';
-import { drawFrame } from '../../../src/view/frame.ts';
-import { drawViewer } from '../../../src/view/player.ts';
-import { sceneOf } from '../../../src/view/scene.ts';
-import { advance, openViewer, type Viewer } from '../../../src/view/viewer.ts';
+import { whyLines } from '../../../src/view/panels/explain-belief.ts';
+import { drawFrame } from '../../../src/view/layout/frame.ts';
+import { drawViewer } from '../../../src/view/playing/show.ts';
+import { frameContext } from '../../../src/view/panels/context.ts';
+import { openViewer, type Viewer } from '../../../src/view/playing/viewer.ts';
 import { filmOf } from './films.ts';
+import { press } from '../../../src/view/playing/viewer-keys.ts';
 
 const SIZES = [
   { columns: 60, rows: 8 },
@@ -18,8 +19,6 @@ const lossy = filmOf('detection', { loss: 0.25 });
 const recordings = [filmOf('push'), filmOf('merge'), filmOf('decay'), lossy, filmOf('detection', { nodes: 160 })];
 
 describe.each(SIZES)('at $columns by $rows', (size) => {
-  const press = (viewer: Viewer, key: string) => advance(viewer, { type: 'key', key, size });
-
   function screenOf(viewer: Viewer): string {
     const lines = drawViewer(viewer, size, true);
     expect(lines.length).toBeLessThan(size.rows);
@@ -31,7 +30,7 @@ describe.each(SIZES)('at $columns by $rows', (size) => {
     for (const recording of recordings) {
       for (const mark of [undefined, 5]) {
         const screen = screenOf(openViewer(recording, { round: 6, mark, canRerun: true }));
-        const { legend } = sceneOf(recording, 6, size, { unicode: true, mark }).glyphs;
+        const { legend } = frameContext(recording, 6, size, { unicode: true, mark }).glyphs;
         // In the narrowest window, the symbol of unaffected nodes gives way to the others.
         const needed = legend.filter(({ count, style }) => count > 0 && (style !== 'dim' || size.columns >= 80));
         for (const { text, meaning } of needed) {
@@ -46,21 +45,30 @@ describe.each(SIZES)('at $columns by $rows', (size) => {
     for (const mark of [2, 5, 9, 12]) {
       let viewer = openViewer(lossy, { round: 10, mark, canRerun: true });
       const [, peer] = /considers node (\d+) dead/.exec(screenOf(viewer))!;
-      viewer = press(viewer, 'w');
+      viewer = press(viewer, 'w', size);
       let seen = screenOf(viewer);
       expect(seen).toContain(`know that ${peer} is dead`);
       const rows = whyLines(lossy, 10, mark, size.columns - 1, true).map(textOf);
       for (const row of rows) {
         expect(seen).toContain(row.slice(0, size.columns - 1));
-        viewer = press(viewer, 'down');
+        viewer = press(viewer, 'down', size);
         seen += screenOf(viewer);
       }
     }
   });
 
   test.runIf(size.rows >= 10)('a real cluster shows all of its eight nodes', () => {
-    const cluster = { ...filmOf('detection', { nodes: 8, faults: [{ type: 'crash', node: 3, at: 2 }] }), paused: [] };
-    const options = { unicode: true, brief: true, mark: 0, caption: 'Node 3 was killed.', keys: ['q quit'] };
+    const cluster = {
+      ...filmOf('detection', { nodes: 8, faults: [{ type: 'crash', node: 3, at: 2 }] }),
+      cluster: { paused: [] },
+    };
+    const options = {
+      unicode: true,
+      brief: true,
+      mark: 0,
+      caption: { text: 'Node 3 was killed.', isCurrent: true },
+      keys: ['q quit'],
+    };
     const screen = drawFrame(cluster, 12, size, options).map(textOf).join('\n');
     expect(screen.match(/node \d +(DOWN|up,? +believes 3 is dead)/g)).toHaveLength(8);
   });

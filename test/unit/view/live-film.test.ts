@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { textOf } from '../../../src/terminal/line.ts';
 import { Recorder } from '../../../src/recording/recorder.ts';
-import { drawFrame } from '../../../src/view/frame.ts';
+import { drawFrame } from '../../../src/view/layout/frame.ts';
 
 /** What is seen of a run that goes on, in which there is room for twelve nodes, and eight have come. */
 function seen(columns = 80): string {

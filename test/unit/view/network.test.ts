@@ -1,16 +1,15 @@
 import { eastAsianWidth } from 'get-east-asian-width';
 import { describe, expect, test } from 'vitest';
 import type { Recording } from '../../../src/recording/recording.ts';
-import { wantsMotion } from '../../../src/terminal/colour.ts';
 import { textOf, widthOf } from '../../../src/terminal/line.ts';
 import { ScreenModel } from '../../../src/terminal/screen-model.ts';
-import { drawFrame } from '../../../src/view/frame.ts';
-import { animate, paceOf, playThrough } from '../../../src/view/network/pace.ts';
-import { playFilm } from '../../../src/view/player.ts';
-import type { FrameOptions } from '../../../src/view/scene.ts';
-import { advance, openViewer } from '../../../src/view/viewer.ts';
+import { drawFrame } from '../../../src/view/layout/frame.ts';
+import { playFilm } from '../../../src/view/playing/show.ts';
+import type { FrameOptions } from '../../../src/view/panels/context.ts';
+import { openViewer, update } from '../../../src/view/playing/viewer.ts';
 import { halves, runOf } from '../recording/step-runs.ts';
 import { FakeWorld } from './fakes.ts';
+import { press } from '../../../src/view/playing/viewer-keys.ts';
 
 const runs = await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map((step) => runOf(step)));
 const [picks, push, , decay, crash, , partition] = runs as [Recording, ...Recording[]] &
@@ -107,7 +106,7 @@ test('a real cluster shows its false positives and every number, whichever node 
     { type: 'crash', node: 3, at: 2 },
     { type: 'link', from: [0, 1, 2, 3], to: [4, 5, 6, 7], loss: 1, at: 12 },
   ] as const;
-  const live = { ...(await runOf(6, { nodes: 8, faults })), paused: [] };
+  const live = { ...(await runOf(6, { nodes: 8, faults })), cluster: { paused: [] } };
   const rows = draw(live, 30, '80x24', { mark: 3, brief: true });
   expect(rows.join('\n')).toMatch(/falsely dead +7/);
   expect(
@@ -140,7 +139,7 @@ test('it fits every window, with any selection', async () => {
   for (let columns = 1; columns <= 200; columns += 7) {
     for (let rows = 1; rows <= 50; rows += rows < 20 ? 1 : 6) {
       turn++;
-      const options = [{}, { mark: 1 }, { overview: true, brief: true }, { unicode: false }, { timeline: true }][
+      const options = [{}, { mark: 1 }, { isInset: true, brief: true }, { unicode: false }, { timeline: true }][
         turn % 5
       ];
       draw(all[turn % all.length]!, [3.4, 6, Infinity, 0, 8.9, 1, Infinity][turn % 7]!, `${columns}x${rows}`, options);
@@ -159,57 +158,23 @@ test.each([
 });
 
 describe('playing', () => {
-  function playAll(world: FakeWorld): void {
-    while (world.waiting.length > 0) world.pass();
-  }
-
-  test.each([true, false])('takes the given time, and then stops (motion: %s)', (hasMotion) => {
-    const world = new FakeWorld();
-    const positions: number[] = [];
-    playThrough(crash, { clock: world.io, milliseconds: 4400, hasMotion }, (position) => positions.push(position));
-    playAll(world);
-    expect([world.time, positions.at(-1), positions.length]).toEqual([4400, 20, hasMotion ? 110 : 20]);
-    expect(positions.every(Number.isInteger)).toBe(!hasMotion);
-  });
-
-  test('gives the failed probe the time of many quiet rounds', () => {
-    const positionAt = paceOf(crash);
-    const rounds = Array.from({ length: 1000 }, (_, i) => Math.ceil(positionAt(i / 1000)));
-    const shareOf = (round: number) => rounds.filter((each) => each === round).length;
-    expect(shareOf(5)).toBeGreaterThan(10 * shareOf(15));
-  });
-
-  test('skips frames on a slow terminal, and leaves half of the time for keys', () => {
-    const world = new FakeWorld();
-    let frames = 0;
-    animate(world.io, 1000, () => {
-      frames++;
-      world.time += 100;
-    });
-    playAll(world);
-    expect(frames).toBe(6);
-  });
-
   test('a key in mid-flight acts on the round that is on the screen', () => {
-    const moving = advance(advance(openViewer(push, { canRerun: true, mark: 3 }), { type: 'tick' }), {
-      type: 'moved',
-      phase: 0.4,
-    });
-    const press = (key: string) => advance(moving, { type: 'key', key });
-    expect(press('space')).toMatchObject({ position: 2, phase: 0, playing: false });
-    expect(press('left')).toMatchObject({ position: 1, phase: 0 });
-    expect(press('tab')).toMatchObject({ position: 1, phase: 0.4, playing: true });
-    expect(press('k').wanted!.scenario.faults).toEqual([{ type: 'crash', node: 3, at: 3 }]);
+    const moving = update(openViewer(push, { canRerun: true, mark: 3 }), { type: 'tick', milliseconds: 1400 });
+    expect(press(moving, 'space').player).toMatchObject({ round: 2, elapsed: 400, isPlaying: false });
+    expect(press(moving, 'left').player).toMatchObject({ round: 1, elapsed: Infinity });
+    expect(press(moving, 'tab').player).toMatchObject({ round: 2, elapsed: 400, isPlaying: true });
+    expect(press(moving, 'k').wanted!.scenario.faults).toEqual([{ type: 'crash', node: 3, at: 3 }]);
   });
 
   test.each([
     [{}, 40],
-    [{ RUMOR_MOTION: 'off' }, 1000],
+    [{ RUMOR_MOTION: 'off' }, 200],
   ])('with %o, the viewer draws every %i ms, and has no timer while paused', async (env, interval) => {
     const world = new FakeWorld();
     world.env = { ...world.env, ...env };
     const playing = playFilm(push, world.io, { keys: true });
-    expect([world.pass(), wantsMotion(world.env)]).toEqual([interval, interval < 1000]);
+    world.pass();
+    expect(world.pass()).toBe(interval);
     world.stdin.write(' ');
     await expect.poll(() => world.waiting).toEqual([]);
     const screen = new ScreenModel(80, 24);

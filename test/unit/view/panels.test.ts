@@ -3,7 +3,7 @@ import { defineScenario } from '../../../src/sim/scenario.ts';
 import { textOf } from '../../../src/terminal/line.ts';
 import { Recorder } from '../../../src/recording/recorder.ts';
 import type { Recording } from '../../../src/recording/recording.ts';
-import { drawFrame } from '../../../src/view/frame.ts';
+import { drawFrame } from '../../../src/view/layout/frame.ts';
 import { plainLines } from '../../../src/view/plain.ts';
 import { filmOf, finish } from './films.ts';
 
@@ -32,7 +32,10 @@ test('step 01 draws bars against the fair share, and flags biased picks', () => 
 });
 
 function liveCluster(nodes: number): Recording {
-  return { ...filmOf('detection', { nodes, loss: 0, faults: [{ type: 'crash', node: 0, at: 2 }] }), paused: [2] };
+  return {
+    ...filmOf('detection', { nodes, loss: 0, faults: [{ type: 'crash', node: 0, at: 2 }] }),
+    cluster: { paused: [2] },
+  };
 }
 
 test("the cluster view shows a node's real state apart from what it believes", () => {
@@ -44,7 +47,7 @@ test("the cluster view shows a node's real state apart from what it believes", (
 });
 
 test('only a simulation counts lost messages', () => {
-  expect(screen({ ...liveCluster(8), paused: undefined }, 0)).toMatch(/sent \d+ +lost \d+/);
+  expect(screen({ ...liveCluster(8), cluster: undefined }, 0)).toMatch(/sent \d+ +lost \d+/);
   expect(screen(liveCluster(8), 0)).toMatch(/sent \d+ *$/m);
 });
 

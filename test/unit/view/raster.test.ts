@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { textOf, type Line } from '../../../src/terminal/line.ts';
 import { Recorder } from '../../../src/recording/recorder.ts';
 import type { Recording } from '../../../src/recording/recording.ts';
-import { inOrder, wayTo, wayWords } from '../../../src/view/order.ts';
+import { inOrder, wayTo, wayWords } from '../../../src/view/panels/order.ts';
 import { plainLines } from '../../../src/view/plain.ts';
-import { drawOverview, drawRaster, planRaster, rasterHeading, type Pointed, type RasterPlan } from '../../../src/view/raster.ts';
+import { drawOverview, drawRaster, planRaster, rasterHeading, type Pointed, type RasterPlan } from '../../../src/view/panels/raster.ts';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { filmOf, finish } from './films.ts';
 

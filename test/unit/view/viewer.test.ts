@@ -1,18 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { advance, keysOf, openViewer, speedOf, statusOf, type Viewer } from '../../../src/view/viewer.ts';
+import { openViewer, statusOf, update, type Viewer } from '../../../src/view/playing/viewer.ts';
 import { keyOf } from '../../../src/terminal/keys.ts';
-import { drawHelp } from '../../../src/view/help.ts';
+import { drawHelp } from '../../../src/view/panels/help.ts';
 import { textOf } from '../../../src/terminal/line.ts';
 import { isCutIn, lossIn } from '../../../src/sim/changes.ts';
 import { filmOf, replay } from './films.ts';
-import { RUMOR } from '../../../src/view/topics/rumor.ts';
 import { BELIEFS } from '../../../src/view/topics/beliefs.ts';
+import { press as pressKey, VIEWER_KEYS } from '../../../src/view/playing/viewer-keys.ts';
+import { menuOf } from '../../../src/terminal/bindings.ts';
+import { drawViewer } from '../../../src/view/playing/show.ts';
 
 const film = filmOf('push');
+const TICK = { type: 'tick', milliseconds: 40 } as const;
+const keysOf = (viewer: Viewer) => menuOf(VIEWER_KEYS, viewer);
 const last = film.frames.length - 1;
 
 function press(viewer: Viewer, ...keys: string[]): Viewer {
-  return keys.reduce((state, key) => advance(state, { type: 'key', key }), viewer);
+  return keys.reduce((state, key) => pressKey(state, key), viewer);
 }
 
 function open(round?: number): Viewer {
@@ -21,44 +25,43 @@ function open(round?: number): Viewer {
 
 /** What the player does with a run that is wanted. */
 function grant(viewer: Viewer): Viewer {
-  return advance(viewer, { type: 'film', of: viewer.wanted!, film: replay('push', viewer.wanted!.scenario) });
+  return update(viewer, { type: 'film', of: viewer.wanted!, film: replay('push', viewer.wanted!.scenario) });
 }
 
 describe('the viewer', () => {
   it('plays from the start, and stops at the end', () => {
     let viewer = open();
     expect(statusOf(viewer)).toBe('PLAYING');
-    for (let i = 0; i < last; i++) viewer = advance(viewer, { type: 'tick' });
-    expect(viewer).toMatchObject({ position: last, playing: false });
+    viewer = update(viewer, { ...TICK, milliseconds: 60_000 });
+    expect(viewer).toMatchObject({ player: { round: last, isPlaying: false } });
     expect(statusOf(viewer)).toBe('END');
   });
 
   it('opens paused at a round with a node marked', () => {
     const viewer = openViewer(film, { round: 3, mark: 17, canRerun: false });
-    expect(viewer).toMatchObject({ position: 3, mark: 17, playing: false });
-    expect(advance(viewer, { type: 'tick' })).toBe(viewer);
-    expect(openViewer(film, { round: 999, canRerun: false }).position).toBe(last);
+    expect(viewer).toMatchObject({ player: { round: 3, isPlaying: false }, mark: 17 });
+    expect(update(viewer, TICK)).toBe(viewer);
+    expect(openViewer(film, { round: 999, canRerun: false }).player.round).toBe(last);
   });
 
   it('steps, and stays within the film', () => {
-    expect(press(open(3), 'right', 'right', 'left').position).toBe(4);
-    expect(press(open(0), 'left').position).toBe(0);
-    expect(press(open(3), 'end', 'right').position).toBe(last);
-    expect(press(open(3), 'home').position).toBe(0);
-    expect(press(open(), 'right').playing).toBe(false);
+    expect(press(open(3), 'right', 'right', 'left').player.round).toBe(4);
+    expect(press(open(0), 'left').player.round).toBe(0);
+    expect(press(open(3), 'end', 'right').player.round).toBe(last);
+    expect(press(open(3), 'home').player.round).toBe(0);
+    expect(press(open(), 'right').player.isPlaying).toBe(false);
   });
 
   it('pauses and plays with space, from the start when it was at the end', () => {
-    expect(press(open(), 'space').playing).toBe(false);
-    expect(press(open(3), 'space')).toMatchObject({ playing: true, position: 3 });
-    expect(press(open(last), 'space')).toMatchObject({ playing: true, position: 0 });
+    expect(press(open(), 'space').player.isPlaying).toBe(false);
+    expect(press(open(3), 'space')).toMatchObject({ player: { isPlaying: true, round: 3 } });
+    expect(press(open(last), 'space')).toMatchObject({ player: { isPlaying: true, round: 0 } });
   });
 
   it('goes faster and slower, within limits', () => {
-    expect(speedOf(open())).toBe('1 round/s');
-    expect(press(open(), '+', '=').speed).toBe(4);
-    expect(press(open(), '-', '-', '_').speed).toBe(0.5);
-    expect(press(open(), ...'++++++++').speed).toBe(16);
+    expect(press(open(), '+', '=').player.speed).toBe(4);
+    expect(press(open(), '-', '-', '_').player.speed).toBe(0.5);
+    expect(press(open(), ...'++++++++').player.speed).toBe(16);
   });
 
   it('selects a node with tab, arrows, or its number', () => {
@@ -100,7 +103,7 @@ it('tells why a node believes what it does, and goes back with any key', () => {
   expect(press(open(3), 'w').notice).toContain('select a node');
   const asked = press(open(3), '1', '7', 'w');
   expect(asked).toMatchObject({ why: { scroll: 0 }, mark: 17 });
-  expect(advance(press(open(), 'tab', 'w'), { type: 'tick' }).position).toBe(0);
+  expect(update(press(open(), 'tab', 'w'), TICK).player.round).toBe(0);
   expect(press(asked, 'q')).toMatchObject({ why: undefined, over: false, mark: 17 });
   expect(press(asked, 'ctrl-c').over).toBe(true);
 });
@@ -115,17 +118,17 @@ describe('the help', () => {
 
   it('has pages, and holds the film', () => {
     const viewer = press(open(), '?', 'right', 'right', 'left');
-    expect(viewer).toMatchObject({ help: 1, playing: true, position: 0 });
-    expect(advance(viewer, { type: 'tick' })).toBe(viewer);
-    expect(advance(press(viewer, '?'), { type: 'tick' }).position).toBe(1);
+    expect(viewer).toMatchObject({ player: { isPlaying: true, round: 0 }, help: 1 });
+    expect(update(viewer, TICK)).toBe(viewer);
+    expect(update(press(viewer, '?'), TICK).player.round).toBe(1);
   });
 
   const text = (columns: number, rows: number, page = 0, canRerun = true): string =>
-    drawHelp({ note: RUMOR.note, canRerun, page }, { columns, rows }).map(textOf).join('\n');
+    drawViewer({ ...open(3), canRerun, help: page }, { columns, rows }, true).map(textOf).join('\n');
 
   it('lists every key that does something, and explains the theory', () => {
-    const page = text(80, 24).replaceAll(/\s+/g, ' ');
-    const named = ['space', 'left', 'right', 'home', 'end', '+', '-', 'tab', 'shift-tab', 'down', 'up', 'number', 'escape', 'w', 'm', 'o', 'n', 'k', 'c', 'l', 'L', '?', 'h', 'q'];
+    const page = text(80, 24).replaceAll(/[\s/]+/g, ' ');
+    const named = ['space', 'left', 'right', 'home', 'end', '+', '-', 'tab', 'down', 'up', '0-9', 'esc', 'w', 'm', 'o', 'n', 'k', 'c', 'l', 'L', '?', 'q'];
     for (const key of named) expect(page).toMatch(new RegExp(` ${key.replace(/[?+]/, '\\$&')} `));
     expect(page).toContain('"theory" is the mean-field curve');
     expect(page).toContain('rumor never cools (no decay).');
@@ -135,7 +138,7 @@ describe('the help', () => {
 
   it('fits every terminal, in as many pages as it takes', () => {
     for (const [columns, rows] of [[80, 24], [40, 12], [20, 6], [200, 60], [30, 3], [1, 1]] as const) {
-      const lines = drawHelp({ note: BELIEFS.note, canRerun: true, page: 1 }, { columns, rows });
+      const lines = drawHelp(VIEWER_KEYS, [BELIEFS.note], 1, { columns, rows });
       expect(lines.length).toBeLessThanOrEqual(rows - 1);
       for (const row of lines) expect(textOf(row).length).toBeLessThanOrEqual(columns);
     }
@@ -148,8 +151,8 @@ describe('the help', () => {
 });
 
 it('the less and the more of loss are the keys that say so', () => {
-  const more = grant(press(open(3), 'L', 'right'));
-  expect(lossIn(more.film.scenario, 4)).toBe(0.05);
+  const more = grant(press(open(3), 'tab', 'L', 'right'));
+  expect(lossIn(more.player.recording.scenario, 4)).toBe(0.05);
   expect(press(more, 'left', 'l').wanted!.scenario.faults).not.toContainEqual(expect.objectContaining({ loss: 0.05, at: 4 }));
   expect(keysOf(more)).toContain('l/L loss down/up');
 });
@@ -160,15 +163,15 @@ describe('a change of the world', () => {
     expect(asked.wanted!.scenario.faults).toEqual([{ type: 'crash', node: 17, at: 4 }]);
     expect(statusOf(asked)).toBe('RECORDING');
     const viewer = grant(asked);
-    expect(viewer).toMatchObject({ position: 3, playing: false, wanted: undefined, notice: 'node 17 goes down in round 4 (space to resume)' });
-    expect(viewer.film.frames[4]!.crashed).toBe(1);
-    expect(viewer.film.frames.slice(0, 4)).toEqual(film.frames.slice(0, 4));
+    expect(viewer).toMatchObject({ player: { round: 3, isPlaying: false }, wanted: undefined, notice: 'node 17 goes down in round 4 (space to resume)' });
+    expect(viewer.player.recording.frames[4]!.crashed).toBe(1);
+    expect(viewer.player.recording.frames.slice(0, 4)).toEqual(film.frames.slice(0, 4));
     expect(keysOf(viewer)).toContain('k revive');
   });
 
   it('goes on playing if it was', () => {
-    const viewer = grant(press(advance(open(), { type: 'tick' }), 'c'));
-    expect(viewer).toMatchObject({ position: 1, playing: true });
+    const viewer = grant(press(update(open(), TICK), 'c'));
+    expect(viewer).toMatchObject({ player: { round: 1, isPlaying: true } });
     expect(keysOf(viewer)).toContain('c heal');
   });
 
@@ -182,17 +185,17 @@ describe('a change of the world', () => {
   });
 
   it('to the next seed starts anew, if this run was playing or is over', () => {
-    for (const before of [advance(open(), { type: 'tick' }), open(last)]) {
+    for (const before of [update(open(), TICK), open(last)]) {
       const viewer = grant(press(before, 'n'));
-      expect(viewer).toMatchObject({ position: 0, playing: true });
-      expect(viewer.film.scenario.seed).toBe(film.scenario.seed + 1);
+      expect(viewer).toMatchObject({ player: { round: 0, isPlaying: true } });
+      expect(viewer.player.recording.scenario.seed).toBe(film.scenario.seed + 1);
     }
   });
 
   it('to the next seed stays paused in the same round', () => {
     const viewer = grant(press(open(3), 'n'));
-    expect(viewer).toMatchObject({ position: 3, playing: false, notice: 'seed 8 (space to resume)' });
-    expect(viewer.film.scenario.seed).toBe(film.scenario.seed + 1);
+    expect(viewer).toMatchObject({ player: { round: 3, isPlaying: false }, notice: 'seed 8 (space to resume)' });
+    expect(viewer.player.recording.scenario.seed).toBe(film.scenario.seed + 1);
   });
 
   it('comes on top of the one that is being recorded', () => {
@@ -200,34 +203,34 @@ describe('a change of the world', () => {
     expect(lossIn(asked.wanted!.scenario, 4)).toBe(0.2);
     expect(press(asked, 'c', 'n').wanted).toMatchObject({ restart: true, scenario: { seed: film.scenario.seed + 1 } });
     expect(isCutIn(press(asked, 'c', 'n').wanted!.scenario, 4)).toBe(true);
-    expect(press(asked, 'right').position).toBe(4);
+    expect(press(asked, 'right').player.round).toBe(4);
   });
 
   it('is not taken for another one that was wanted meanwhile', () => {
     const first = press(open(3), 'L');
     const second = press(first, 'L');
-    expect(advance(second, { type: 'film', of: first.wanted!, film: replay('push', first.wanted!.scenario) })).toBe(second);
-    expect(advance(second, { type: 'refused', of: first.wanted!, sentence: 'no' })).toBe(second);
-    expect(lossIn(grant(second).film.scenario, 4)).toBe(0.1);
+    expect(update(second, { type: 'film', of: first.wanted!, film: replay('push', first.wanted!.scenario) })).toBe(second);
+    expect(update(second, { type: 'refused', of: first.wanted!, sentence: 'no' })).toBe(second);
+    expect(lossIn(grant(second).player.recording.scenario, 4)).toBe(0.1);
   });
 
   it('holds the film until it is there', () => {
-    const asked = press(advance(open(), { type: 'tick' }), 'c');
-    expect(advance(asked, { type: 'tick' }).position).toBe(1);
-    expect(advance(grant(asked), { type: 'tick' }).position).toBe(2);
+    const asked = press(update(open(), TICK), 'c');
+    expect(update(asked, TICK).player.round).toBe(1);
+    expect(update(grant(asked), TICK).player.round).toBe(2);
   });
 
   it('that fails leaves the film as it is, and says why', () => {
     const asked = press(open(3), 'c');
-    const viewer = advance(asked, { type: 'refused', of: asked.wanted!, sentence: 'this is probably an infinite loop' });
-    expect(viewer).toMatchObject({ film, position: 3, wanted: undefined, notice: 'this is probably an infinite loop' });
+    const viewer = update(asked, { type: 'refused', of: asked.wanted!, sentence: 'this is probably an infinite loop' });
+    expect(viewer).toMatchObject({ player: { recording: film, round: 3 }, wanted: undefined, notice: 'this is probably an infinite loop' });
     expect(press(viewer, 'right').notice).toBeUndefined();
   });
 
   it('is not offered where the run cannot be played again', () => {
     const viewer = openViewer(film, { round: 3, canRerun: false });
     expect(keysOf(viewer)).not.toContain('n next seed');
-    expect(press(viewer, 'n')).toMatchObject({ wanted: undefined, notice: 'this run cannot be changed here' });
+    expect(press(viewer, 'n')).toEqual(viewer);
   });
 });
 

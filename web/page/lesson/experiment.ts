@@ -34,7 +34,7 @@ export function renderExperiment(experiment: Experiment): HTMLElement[] {
 
 function startRun(experiment: Experiment, prediction: string, predicted: string, answers: HTMLElement): void {
   const args = experiment.run.join(' ');
-  const skip = button('Skip to the result', () => figure.stage.showRound(Infinity), 'link');
+  const skip = button('Skip to the result', () => figure.skipToEnd(), 'link');
   const outcome = el('p', { role: 'status', tabindex: '-1' }, skip);
   const showOutcome = async (): Promise<void> => {
     const { recording } = figure.stage;
@@ -57,6 +57,7 @@ function startRun(experiment: Experiment, prediction: string, predicted: string,
   // After an edit, the figure records the run again, and reaches its end at once.
   const figure = addFigure({ args }, predicted, () => void showOutcome());
   answers.replaceWith(figure.element, outcome);
-  figure.element.scrollIntoView();
+  // The question stays in view above its run.
+  figure.element.previousElementSibling!.scrollIntoView();
   skip.focus({ preventScroll: true });
 }

@@ -62,6 +62,7 @@ export class Figure {
   readonly stage: Stage;
   #view: ViewName | undefined;
   #isVisible = false;
+  #isSkipped = false;
   /** The inputs of the run on screen. */
   #recorded = '';
 
@@ -74,7 +75,7 @@ export class Figure {
       node: (node) => this.explore(node),
       moved: () => {
         const { run } = this.stage;
-        if (run === undefined || run === ended || run.now.round < run.end) return;
+        if (run === undefined || run === ended || !this.stage.isAtEnd) return;
         ended = run;
         onEnd?.();
       },
@@ -115,7 +116,8 @@ export class Figure {
     try {
       const recording = await recorder.call('play', files, this.#command.args, this.#view);
       // Only the first recording plays by itself: motion beside the editor would distract.
-      const playing = this.stage.run === undefined && this.#isVisible && recording.round === undefined;
+      const playing =
+        this.stage.run === undefined && this.#isVisible && !this.#isSkipped && recording.round === undefined;
       // Many figures show a problem, which must not be labeled as the goal.
       const author = recording.author === 'goal' ? 'reference' : recording.author;
       this.stage.show({ ...recording, author }, { position: playing ? 0 : (recording.round ?? Infinity), playing });
@@ -126,6 +128,12 @@ export class Figure {
       else this.stage.showNothing(message);
     }
     this.stage.element.ariaBusy = 'false';
+  }
+
+  /** This also works while the run is still being recorded. */
+  skipToEnd(): void {
+    this.#isSkipped = true;
+    this.stage.showRound(Infinity);
   }
 
   explore(node?: number): void {

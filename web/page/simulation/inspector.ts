@@ -8,7 +8,7 @@ import type { NodeEvent } from '../../../src/recording/events/history.ts';
 import { isDownIn, toggleNode, type Change } from '../../../src/sim/changes.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
 import { currentEvent, goTo, openRun } from '../../../src/view/events/navigation.ts';
-import { defaultSubject } from '../../../src/view/explain-belief.ts';
+import { defaultSubject } from '../../../src/view/panels/explain-belief.ts';
 import type { Arrow } from '../../../src/view/sequence/diagram.ts';
 import { traceBelief } from '../../../src/view/sequence/trace-belief.ts';
 import type { CaptionedRow, PageRecording } from '../../protocol.ts';

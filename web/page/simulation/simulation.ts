@@ -65,6 +65,8 @@ let isStale = true;
 let isRecording = false;
 /** A pass starts the run once per visit, after an edit. More often, it would keep taking the lesson away. */
 let autoplay: 'unedited' | 'due' | 'played' = 'unedited';
+/** The run after an edit goes quickly to its result, unless the edit brought the first pass. */
+let isQuick = false;
 
 export function setUpSimulation(): void {
   byId('stage').append(stage.element);
@@ -174,7 +176,9 @@ function returnToOwnCode(): void {
 
 function refreshIfShown(): void {
   const isShown = incident !== undefined || sidePanel() === 'simulation';
-  if (isStale && isShown) void rerun(command, undefined, { spot: inspector.spot });
+  if (!isStale || !isShown) return;
+  isQuick = stage.recording !== undefined;
+  void rerun(command, undefined, { spot: inspector.spot });
 }
 
 function playOnPass(outcome: StepOutcome): void {
@@ -185,13 +189,15 @@ function playOnPass(outcome: StepOutcome): void {
   if (sidePanel() !== 'simulation') inspector.close();
   selectPanel('simulation');
   refreshIfShown();
+  isQuick = false;
+  if (!isRecording && inspector.spot === undefined) stage.replay();
 }
 
 /** The finished run stays finished, so that a change shows its effect on the outcome. */
 function sameMoment(): Playhead {
   const { run } = stage;
   if (run === undefined) return FROM_THE_START;
-  return run.head.position >= run.end ? { position: Infinity, playing: false } : run.head;
+  return stage.isAtEnd ? { position: Infinity, playing: false } : run.head;
 }
 
 interface RerunOptions {
@@ -227,13 +233,16 @@ async function rerun(
       recording = { ...recording, node: node ?? fault?.node ?? 0, round: round ?? frames.length - 1 };
     }
     showCodeChoice(recording.author);
+    // An edited scenario is no longer the incident's file, but it is still the same puzzle.
+    if (incident) recording = { ...recording, hidesCauses: true };
     if (incident && recording.author === 'goal') recording = { ...recording, author: 'reference' };
     const requested = recording.round === undefined ? FROM_THE_START : { position: recording.round, playing: false };
     isRecording = false;
     recorded = command;
     recordedFiles = files;
     stage.said = said;
-    stage.show(recording, head ?? requested, { compare });
+    stage.show(recording, head ?? requested, { compare, isQuick });
+    isQuick = false;
     showSliders(lessons[recording.step - 1]!);
     updateAddress();
   } catch (error) {

@@ -8,9 +8,9 @@ import { Surface } from '../../../src/canvas/draw/surface.ts';
 import { Ticker } from '../../../src/canvas/draw/ticker.ts';
 import { describeFlight } from '../../../src/canvas/model/answer.ts';
 import { describeConditions } from '../../../src/canvas/model/conditions.ts';
-import type { Flight, ViewName } from '../../../src/recording/recording.ts';
-import type { Playhead } from '../../../src/canvas/model/playhead.ts';
-import { nextArrival, replayOf } from '../../../src/canvas/model/replay.ts';
+import type { ViewName } from '../../../src/recording/recording.ts';
+import { stepFrom, type Playhead } from '../../../src/canvas/model/playhead.ts';
+import { nextArrival, replayOf, type Arrival } from '../../../src/canvas/model/replay.ts';
 import type { Across } from '../../../src/canvas/model/run-state.ts';
 import type { Run } from '../../../src/canvas/model/run.ts';
 import type { Arrow } from '../../../src/view/sequence/diagram.ts';
@@ -21,6 +21,19 @@ import { NodeNumbers } from './node-numbers.ts';
 import { summaryOf, VIEWS } from '../../../src/recording/views/views.ts';
 import { isApplication } from '../../../src/sim/clients/workloads.ts';
 import { plural } from '../../../src/terminal/line.ts';
+import { roundAt } from '../../../src/recording/warp.ts';
+import {
+  advance,
+  cueOf,
+  isAtEnd,
+  openPlayer,
+  seek,
+  SPEEDS,
+  stillFor,
+  toggle,
+  withPace,
+  type Player,
+} from '../../../src/view/playing/player.ts';
 
 /** The chart code sizes its labels for a projector. */
 const CHART_SCALE = 0.48;
@@ -32,7 +45,7 @@ export interface StageOptions extends Pick<Pointed, 'node'> {
   /** Without this, dragging does nothing. */
   readonly cut?: Pointed['cut'];
   readonly changeView: (view: ViewName) => void;
-  /** Called when the round or the selected node changes. */
+  /** Called when the round or the selected node changes, and when the run reaches its end. */
   readonly moved?: () => void;
 }
 
@@ -53,12 +66,20 @@ export class Stage {
   readonly #conditions = el('p', { class: 'conditions' });
   readonly #problem = el('p', { class: 'notice', role: 'status' });
   readonly #caption = el('p', { class: 'caption', role: 'status', tabindex: '0' });
+  readonly #sentence = el('p', { class: 'sentence', role: 'status' });
+  readonly #speed = el(
+    'select',
+    { 'aria-label': 'Speed' },
+    ...SPEEDS.map((speed) => el('option', { value: String(speed) }, `${speed}×`)),
+  );
   readonly #toggle = button('Play', () => this.toggle(), 'toggle primary');
   readonly #slider = el('input', { type: 'range', min: '0', max: '0', 'aria-label': 'Round' });
   readonly #round = el('span', { class: 'round' });
   readonly #ticker = new Ticker((seconds) => this.#tick(seconds));
+  #player: Player | undefined;
   #picture: Picture | undefined;
-  #message: Flight | undefined;
+  /** The message that the learner has picked, and where the picture rests for it. */
+  #message: Pick<Arrival, 'flight' | 'position'> | undefined;
   #arrows: readonly Arrow[] = [];
   #dragged: Across | undefined;
   #reported: readonly unknown[] = [];
@@ -77,10 +98,12 @@ export class Stage {
       el('div', { class: 'key' }, this.#legend.list, this.#conditions),
       chart,
       this.#caption,
-      el('div', { class: 'transport' }, this.#toggle, this.#slider, this.#round),
+      el('div', { class: 'transport' }, this.#sentence, this.#toggle, this.#slider, this.#round, this.#speed),
     );
     this.#caption.hidden = options.help === undefined;
-    this.#slider.oninput = () => this.#move((run) => run.seek(this.#slider.valueAsNumber));
+    this.#slider.oninput = () => this.showRound(this.#slider.valueAsNumber);
+    this.#speed.value = '1';
+    this.#speed.onchange = () => this.#move((player) => ({ ...player, speed: Number(this.#speed.value) }));
     this.#views.onchange = () => options.changeView(this.#views.value as ViewName);
     const observer = new ResizeObserver(() => {
       this.network.measureAgain();
@@ -96,7 +119,7 @@ export class Stage {
       scrollsOnTouch: true,
       node: options.node,
       cut: (line) => options.cut?.(line),
-      message: ({ flight }) => this.#move((run) => run.pause(), flight),
+      message: ({ flight }) => this.#move(paused, { flight, position: this.run!.head.position }),
       drag: (line) => {
         this.#dragged = line;
         this.#paint();
@@ -104,8 +127,12 @@ export class Stage {
     });
   }
 
+  get isAtEnd(): boolean {
+    return this.#player !== undefined && isAtEnd(this.#player);
+  }
+
   /** With `compare`, the chart keeps the curve of the run that is being replaced. */
-  show(recording: PageRecording, head: Playhead, { compare = false } = {}): void {
+  show(recording: PageRecording, head: Playhead, { compare = false, isQuick = false } = {}): void {
     const previous = this.run;
     const run = replayOf(recording, recording.step);
     if (compare && previous !== undefined && this.recording?.view === recording.view) {
@@ -114,12 +141,19 @@ export class Stage {
     }
     const chosen = recording.node ?? previous?.chosen;
     run.chosen = chosen !== undefined && chosen < recording.scenario.nodes ? chosen : undefined;
-    run.moveTo(head.playing && prefersStillness() ? { position: Infinity, playing: false } : head);
+    const pace = isQuick && run.chosen === undefined ? 'quick' : paceFor(run);
+    const player = openPlayer(recording, { pace, speed: Number(this.#speed.value), hasMotion: !prefersStillness() });
+    // A learner who prefers reduced motion gets the result, and Play then tells the story in stills.
+    const skips = head.playing && !player.hasMotion;
+    this.#player = {
+      ...seek(player, skips ? Infinity : roundAt(head.position).round),
+      isPlaying: head.playing && !skips,
+    };
     this.recording = recording;
     this.run = run;
     this.#picture = new Picture(run);
     // In an incident, finding the slow node is the exercise.
-    this.#picture.marksSlowNodes = !document.body.classList.contains('incident');
+    this.#picture.marksSlowNodes = recording.hidesCauses !== true;
     this.#picture.showsChosenTraffic = true;
     this.#message = undefined;
     this.#arrows = [];
@@ -148,6 +182,7 @@ export class Stage {
   showNothing(text: string): void {
     this.recording = undefined;
     this.run = undefined;
+    this.#player = undefined;
     this.#picture = undefined;
     this.#ticker.stop();
     this.#views.hidden = true;
@@ -159,47 +194,55 @@ export class Stage {
   }
 
   toggle(): void {
-    this.#move((run) => (run.head.playing ? run.pause() : run.moveTo({ position: restartAt(run), playing: true })));
+    this.#move(toggle);
+  }
+
+  replay(): void {
+    if (!prefersStillness()) this.#move((player) => toggle(seek(player, 0)));
   }
 
   pause(): void {
-    if (this.run?.head.playing) this.#move((run) => run.pause());
+    if (this.#player?.isPlaying) this.#move(paused);
   }
 
   /** Pauses at the end of `round`, or of the run if that comes first. */
   showRound(round: number): void {
-    this.#move((run) => run.seek(Math.min(round, run.end)));
+    this.#move((player) => seek(player, round));
   }
 
   stepRound(direction: 1 | -1): void {
-    this.#move((run) => run.step(direction));
+    if (this.run) this.showRound(stepFrom(this.run.head.position, direction));
   }
 
   /** Follows the selected node's messages, or all messages if no node is selected. */
   stepMessage(direction: 1 | -1): void {
-    const next = this.run && nextArrival(this.run, this.#message, direction);
-    if (next) this.#move((run) => run.seek(next.position), next.flight);
+    const next = this.run && nextArrival(this.run, this.#message?.flight, direction);
+    if (next) this.#move((player) => seek(player, next.round - 1), next);
   }
 
   select(node: number | undefined): void {
-    this.#move((run) => {
-      run.chosen = node;
-      if (node !== undefined) run.seek(run.now.round);
-    });
+    const { run } = this;
+    if (run === undefined) return;
+    if (node !== undefined) return this.pointAt(node, run.now.round, []);
+    run.chosen = undefined;
+    this.#move((player) => withPace(player, paceFor(run)));
   }
 
   /** Pauses at the end of `round` with `node` selected, and draws the arrows until the next move. */
   pointAt(node: number, round: number, arrows: readonly Arrow[]): void {
-    const change = (run: Run): void => {
-      run.chosen = node;
-      run.seek(round);
-    };
-    this.#move(change, undefined, arrows);
+    const { run } = this;
+    if (run === undefined) return;
+    run.chosen = node;
+    this.#move((player) => seek(withPace(player, paceFor(run)), round), undefined, arrows);
   }
 
-  #move(change: (run: Run) => void, message?: Flight, arrows: readonly Arrow[] = []): void {
-    if (this.run === undefined) return;
-    change(this.run);
+  #move(
+    change: (player: Player) => Player,
+    message?: Pick<Arrival, 'flight' | 'position'>,
+    arrows: readonly Arrow[] = [],
+  ): void {
+    if (this.#player === undefined) return;
+    this.#player = change(this.#player);
     this.#message = message;
     this.#arrows = arrows;
     this.said = '';
@@ -207,31 +250,41 @@ export class Stage {
   }
 
   #update(): void {
-    if (this.run?.head.playing) this.#ticker.start();
+    if (this.#player?.isPlaying) this.#ticker.start();
     else this.#ticker.stop();
     this.#paint();
   }
 
   #tick(seconds: number): void {
-    const run = this.run!;
-    if (this.element.offsetParent === null) run.pause();
-    run.advance(seconds);
-    if (!run.head.playing) this.#ticker.stop();
-    this.#paint();
+    const before = this.#player!;
+    const milliseconds = seconds * 1000;
+    this.#player = this.element.offsetParent === null ? paused(before) : advance(before, milliseconds);
+    if (!this.#player.isPlaying) this.#ticker.stop();
+    if (!this.#player.isPlaying || stillFor(before) <= milliseconds) this.#paint();
   }
 
   #paint(): void {
     const { run, recording } = this;
     const picture = this.#picture;
-    if (!run || !recording || !picture) return;
-    const { playing } = run.head;
-    const position = playing && prefersStillness() ? Math.floor(run.head.position) : run.head.position;
+    if (!run || !recording || !picture || !this.#player) return;
+    const cue = cueOf(this.#player);
+    const playing = this.#player.isPlaying;
+    const { position } = this.#message ?? cue;
+    run.moveTo({ position, playing });
+    picture.cue = cue;
+    setText(this.#sentence, cue.caption?.text ?? '');
+    this.#sentence.classList.toggle('past', cue.caption?.isCurrent !== true);
     const { round, phase } = run.now;
     // Between two rounds, the picture shows the conditions of the next one.
     const inEffect = playing || phase < 1 ? round : round + 1;
     this.network.paint((context, width, height) => {
       picture.paintNetwork(context, width, height, position, this.#dragged, this.#highlight());
-      this.#numbers.show(run.places, width, height, run.chosen);
+      this.#numbers.show(
+        run.places,
+        width,
+        height,
+        run.chosen === undefined ? (cue.spotlight?.moment.nodes ?? []) : [run.chosen],
+      );
     });
     this.#chart.paint((context, width, height) => {
       context.scale(CHART_SCALE, CHART_SCALE);
@@ -241,9 +294,9 @@ export class Stage {
     this.#legend.show(picture.kindsAt(position), picture.looksAt(position), picture.messagesAt(position), curves);
     setText(this.#conditions, describeConditions(recording.scenario, inEffect).join('\n'));
     setText(this.#toggle, playing ? 'Pause' : 'Play');
-    setText(this.#caption, this.#captionOf(run, recording));
+    setText(this.#caption, this.#captionOf(recording));
 
-    const state = [run, round, run.chosen];
+    const state = [run, round, run.chosen, this.isAtEnd];
     if (state.every((each, index) => each === this.#reported[index])) return;
     this.#reported = state;
     this.network.canvas.ariaLabel = `The network of ${recording.scenario.nodes} nodes in round ${round}`;
@@ -256,13 +309,13 @@ export class Stage {
 
   #highlight(): Parameters<Picture['paintNetwork']>[5] {
     if (this.#message === undefined) return { arrows: this.#arrows };
-    const { from, to, outcome } = this.#message;
+    const { from, to, outcome } = this.#message.flight;
     return { arrows: [{ from, to, text: '', fate: outcome === 'lost' ? 'lost' : 'arrives' }] };
   }
 
-  #captionOf({ head, end }: Run, recording: PageRecording): string {
-    if (this.#message !== undefined) return describeFlight(this.#message);
-    if (head.position >= end && recording.fault === undefined) return asSentence(summaryOf(recording));
+  #captionOf(recording: PageRecording): string {
+    if (this.#message !== undefined) return describeFlight(this.#message.flight);
+    if (this.isAtEnd && recording.fault === undefined) return asSentence(summaryOf(recording));
     return this.said || (recording.isSampled ? SAMPLED : (this.#options.help ?? ''));
   }
 }
@@ -277,6 +330,11 @@ function countsIn(recording: PageRecording, round: number): string[] {
   return [`${counts.join(', ')}, one for each node and live peer it considers dead;`, `${nodes} declared dead so far`];
 }
 
-function restartAt(run: Run): number {
-  return run.head.position >= run.end ? 0 : run.head.position;
+function paused(player: Player): Player {
+  return { ...player, isPlaying: false };
+}
+
+/** A learner who selects a node is studying its traffic in every round, not following the story. */
+function paceFor({ chosen }: Run): Player['pace'] {
+  return chosen === undefined ? 'story' : 'steady';
 }

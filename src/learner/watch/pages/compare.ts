@@ -8,12 +8,12 @@ import { line, type Line } from '../../../terminal/line.ts';
 import { printable } from '../../../terminal/printable.ts';
 import { wrap } from '../../../terminal/wrap.ts';
 import { textBlock } from '../layout.ts';
-import type { Page, Session, Shortcut } from '../page.ts';
+import { pageKey, type Page, type Session, type Shortcut } from '../page.ts';
 import { currentGap, isPassing, stepOf, untilSolved } from '../state.ts';
 import { confirm } from '../step-actions.ts';
 
 export const compareShortcut: Shortcut = {
-  key: 'd',
+  keys: ['d'],
   help: 'compare with the solution',
   label: () => 'compare',
   run(session) {
@@ -38,15 +38,14 @@ function open(session: Session): void {
 }
 
 function comparePage(solutions: Omit<Comparison, 'mine'>, staysOpen: Page['staysOpen']): Page {
+  const toggle = pageKey(['b'], solutions.showsReference === true ? 'plain solution' : 'bonus answers', (session) =>
+    session.show(comparePage({ ...solutions, showsReference: !solutions.showsReference }, staysOpen)),
+  );
   return {
     key: 'd',
     staysOpen,
     content: ({ saved }, { columns }) => [textBlock(compareLines({ ...solutions, mine: saved.source }, columns))],
-    onKey(key, session) {
-      if (key !== 'b' || solutions.reference === undefined) return false;
-      session.show(comparePage({ ...solutions, showsReference: !solutions.showsReference }, staysOpen));
-      return true;
-    },
+    bindings: solutions.reference === undefined ? [] : [toggle],
   };
 }
 

@@ -6,15 +6,15 @@ import { isHuntable } from '../../../explore/hunt/scenarios.ts';
 import type { Counterexample } from '../../../explore/hunt/sequence-diagram.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { textBlock } from '../layout.ts';
-import type { Page, Shortcut } from '../page.ts';
+import { pageKey, type Page, type Shortcut } from '../page.ts';
 import { diagramWidth } from '../picture.ts';
 import { search } from '../search.ts';
 import { showCounterexampleEvents } from '../show-events.ts';
 import { isPassing, shownFailure, stepOf, type WatchState } from '../state.ts';
 
 export const counterexampleShortcut: Shortcut = {
-  key: 'w',
-  help: 'search for a counterexample',
+  keys: ['w'],
+  help: 'find a counterexample',
   label(state) {
     if (state.findings.counterexample !== undefined) return 'counterexample';
     return isPassing(state) && isHuntable(stepOf(state)) ? 'hunt for bugs' : undefined;
@@ -47,12 +47,8 @@ function pageFor(result: HuntResult, state: WatchState): Page {
 function counterexamplePage(found: Counterexample): Page {
   return {
     key: 'w',
-    menu: ['e events'],
+    bindings: [pageKey(['e'], 'events', (session) => showCounterexampleEvents(session, found))],
     content: (_state, { columns }) => [textBlock(failureLines(found, diagramWidth(columns)))],
-    onKey(key, session) {
-      if (key === 'e') showCounterexampleEvents(session, found);
-      return key === 'e';
-    },
   };
 }
 

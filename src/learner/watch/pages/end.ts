@@ -8,12 +8,11 @@ import { line, type Line } from '../../../terminal/line.ts';
 import { standingsOf, type Standing } from '../../progress/standing.ts';
 import { textBlock } from '../layout.ts';
 import type { Page, Shortcut } from '../page.ts';
-import { pictureBlock } from '../picture.ts';
 import { isLastStep, isPassing, stepOf, type WatchState } from '../state.ts';
-import { jumpToTypedStep } from './steps.ts';
+import { jumpToStep } from './steps.ts';
 
 export const finishShortcut: Shortcut = {
-  key: 'n',
+  keys: ['n'],
   help: 'see what you built',
   isAvailable: (state) => isLastStep(state) && isPassing(state),
   label: () => 'finish',
@@ -23,12 +22,8 @@ export const finishShortcut: Shortcut = {
 function endPage(written: number): Page {
   return {
     key: 'n',
-    content(state, viewport) {
-      const finalFrame = { ...state, findings: { ...state.findings, frame: Infinity } };
-      const picture = viewport.compact ? undefined : pictureBlock(finalFrame, viewport, 'low');
-      return [textBlock(endLines(state, written)), ...(picture === undefined ? [] : [picture])];
-    },
-    onKey: jumpToTypedStep,
+    content: (state) => [textBlock(endLines(state, written))],
+    bindings: [jumpToStep],
   };
 }
 

@@ -5,19 +5,26 @@ import { runForArguments, type RunRequest } from '../../../course/scenario/wante
 import { join, line, type Line } from '../../../terminal/line.ts';
 import { plainStory } from '../../../view/plain.ts';
 import { textBlock, type Block, type Priority, type TextBlock } from '../layout.ts';
-import type { Page, Session, Shortcut, Viewport } from '../page.ts';
+import { pageKey, type Page, type Session, type Shortcut, type Viewport } from '../page.ts';
 import { pictureBlock } from '../picture.ts';
-import { isPassing, type Findings, type WatchState } from '../state.ts';
+import { isPassing, type WatchState } from '../state.ts';
 import { optionLines } from './question.ts';
+import type { Recording } from '../../../recording/recording.ts';
+import { filmWorthShowing } from '../../../runner/playback/show-run.ts';
+import { wrap } from '../../../terminal/wrap.ts';
+import { isAtEnd, seek } from '../../../view/playing/player.ts';
+import { next } from '../step-actions.ts';
 
 const KEY = 'b';
-const NEXT_STEP = 'n next step';
-const VIEW = 'v rewind or change faults';
+const LEAVING = [next, pageKey(['q'], undefined, (session) => session.show(undefined))];
+/** A low window shows a longer question without its introduction. */
+const QUESTION_ROWS = 2;
+const VIEW = 'rewind or change faults';
 
 /** Comes first in the menu until the learner has tried each of the step's experiments. */
 export const experimentShortcut: Shortcut = {
-  key: KEY,
-  help: 'break it: predict, then run a fault',
+  keys: [KEY],
+  help: 'break it: try a fault',
   isAvailable: (state) => untriedExperiment(state) !== undefined,
   label: () => 'break it',
   isHighlighted: true,
@@ -26,7 +33,7 @@ export const experimentShortcut: Shortcut = {
 
 export const repeatExperimentShortcut: Shortcut = {
   ...experimentShortcut,
-  isAvailable: (state) => isPassing(state) && experimentsIn(state).length > 0,
+  isAvailable: (state) => isPassing(state) && experimentsIn(state).length > 0 && untriedExperiment(state) === undefined,
   isHighlighted: false,
 };
 
@@ -65,7 +72,10 @@ function staysOpen(state: WatchState): boolean {
 function predictionPage(experiment: Experiment): Page {
   const { title, question } = experiment;
   return {
-    menu: ['a/b/c predict', NEXT_STEP],
+    bindings: [
+      pageKey(LETTERS, 'predict', (session, key) => new ExperimentRun(session, experiment, key).start()),
+      ...LEAVING,
+    ],
     isModal: true,
     staysOpen,
     content: (_state, { columns }) => [
@@ -74,12 +84,6 @@ function predictionPage(experiment: Experiment): Page {
       { priority: 'low', lines: [[]] },
       { priority: 'essential', lines: optionLines(question, columns) },
     ],
-    onKey(key, session) {
-      if (key === 'q') session.show(undefined);
-      else if (LETTERS.includes(key)) new ExperimentRun(session, experiment, key).start();
-      else return false;
-      return true;
-    },
   };
 }
 
@@ -88,7 +92,9 @@ class ExperimentRun {
   readonly #session: Session;
   readonly #experiment: Experiment;
   readonly #prediction: string;
-  readonly #playback = new AbortController();
+  /** Undefined until the run has been measured. */
+  #conclusion: Conclusion | undefined;
+  #isSkipped = false;
 
   constructor(session: Session, experiment: Experiment, prediction: string) {
     this.#session = session;
@@ -107,66 +113,84 @@ class ExperimentRun {
     const session = this.#session;
     const { host } = session;
     const request = requestFor(this.#experiment, session.state);
-    const report = (findings: Findings): void => {
-      if (session.page === page) this.#update(findings);
-      else this.#playback.abort();
+    const show = (recording: Recording | undefined): void => {
+      if (session.page === page) session.dispatch({ type: 'recorded', run: 'experiment', recording });
     };
-    const run = await host.record(request, signal);
-    const [measurement] = await Promise.all([
+    const run = await host.record(request, signal, show);
+    show(filmWorthShowing(run));
+    const measurement =
       run.fault === undefined
-        ? host.measure(request, this.#experiment.readings, signal)
-        : { fault: run.fault.sentence },
-      host.play(run, report, AbortSignal.any([signal, this.#playback.signal])),
-    ]);
+        ? await host.measure(request, this.#experiment.readings, signal)
+        : { fault: run.fault.sentence };
     if (signal.aborted || session.page !== page) return;
     if ('fault' in measurement) return session.show(this.#failurePage(measurement.fault, run.fault?.place));
-    this.#update({ frame: this.#experiment.round ?? Infinity });
-    const conclusion = conclude(this.#experiment, this.#prediction, measurement.figures);
-    session.show(host.plain ? this.#explanationPage(conclusion) : this.#resultPage(conclusion));
+    this.#conclusion = conclude(this.#experiment, this.#prediction, measurement.figures);
+    if (host.plain) return session.show(this.#explanationPage(this.#conclusion));
+    const concludeAtEnd = (): void => {
+      if (session.page !== page) return unsubscribe();
+      const player = session.state.findings.players?.experiment;
+      if (this.#isSkipped || player === undefined || isAtEnd(player)) this.#showResult();
+    };
+    const unsubscribe = session.subscribe(concludeAtEnd);
+    concludeAtEnd();
   }
 
-  #update(findings: Findings): void {
-    const experiment = { ...this.#session.state.findings.experiment, ...findings };
-    this.#session.dispatch({ type: 'found', findings: { experiment } });
+  /** Rests on the round that the question asked about. Before the run has been measured, this takes effect later. */
+  #showResult(): void {
+    this.#isSkipped = true;
+    if (this.#conclusion === undefined) return;
+    this.#session.show(this.#resultPage(this.#conclusion));
+    const player = this.#session.state.findings.players?.experiment;
+    if (player === undefined) return;
+    this.#session.dispatch({
+      type: 'played',
+      run: 'experiment',
+      player: seek(player, this.#experiment.round ?? Infinity),
+    });
   }
 
   #runningPage(): Page {
-    const { title, question } = this.#experiment;
-    const lines = [
-      line(`  Experiment: ${title}`, 'good'),
-      line(`  You predicted ${labeledAnswer(question, this.#prediction)}.`),
-    ];
-    const skip = (): void => this.#playback.abort();
-    return this.#page(
-      this.#session.host.plain ? [] : ['enter skip to the result'],
-      (state, viewport) => [textBlock(lines), ...runBlocks(state, viewport, 'essential')],
+    const { question } = this.#experiment;
+    const prediction = line(`  You predicted ${labeledAnswer(question, this.#prediction)}.`);
+    const bindings = [
+      pageKey(['return'], this.#session.host.plain ? undefined : 'skip to the result', () => this.#showResult()),
       // A repeated answer must not start the catch-up or another experiment.
-      { return: skip, b: () => undefined, c: () => undefined },
-    );
+      pageKey(LETTERS, undefined, () => undefined),
+      this.#viewKey(undefined),
+    ];
+    return this.#page(bindings, (state, viewport) => {
+      const whole = wrap(`  ${question.text}`, viewport.columns);
+      const isTooLong = viewport.compact && whole.length > QUESTION_ROWS;
+      const asked = isTooLong ? [`  ${question.text.split(/(?<=\.) /).at(-1)}`] : whole;
+      const lines = viewport.plain ? [] : asked.map((text) => line(text, 'good'));
+      return [textBlock(viewport.compact ? lines : [...lines, prediction]), ...runBlocks(state, viewport, 'essential')];
+    });
   }
 
   #resultPage(conclusion: Conclusion): Page {
     return this.#page(
-      ['enter why?', VIEW],
+      [pageKey(['return'], 'why?', (session) => session.show(this.#explanationPage(conclusion))), this.#viewKey(VIEW)],
       (state, viewport) => [resultBlock(conclusion), ...runBlocks(state, viewport, 'essential')],
-      { return: () => this.#session.show(this.#explanationPage(conclusion)) },
     );
   }
 
   #explanationPage(conclusion: Conclusion): Page {
     const hasNext = untriedExperiment(this.#session.state) !== undefined;
-    return this.#page([...(hasNext ? [`${KEY} next experiment`] : []), VIEW], (state, viewport) => {
-      const recording = state.findings.experiment?.simulation?.recording;
-      const story = viewport.plain && recording !== undefined ? plainStory(recording) : [];
-      return [
-        textBlock(story.map((text) => line(text))),
-        resultBlock(conclusion),
-        { priority: 'normal', lines: [[]] },
-        textBlock([line(`  ${conclusion.verdict}`, 'bold')]),
-        textBlock([line(`  ${conclusion.explanation}`)]),
-        ...(viewport.compact ? [] : runBlocks(state, viewport, 'low')),
-      ];
-    });
+    return this.#page(
+      [...(hasNext ? [pageKey([KEY], 'next experiment', openExperiment)] : []), this.#viewKey(VIEW)],
+      (state, viewport) => {
+        const recording = state.findings.players?.experiment?.recording;
+        const story = viewport.plain && recording !== undefined ? plainStory(recording) : [];
+        return [
+          textBlock(story.map((text) => line(text))),
+          resultBlock(conclusion),
+          { priority: 'normal', lines: [[]] },
+          textBlock([line(`  ${conclusion.verdict}`, 'bold')]),
+          textBlock([line(`  ${conclusion.explanation}`)]),
+          ...(viewport.compact ? [] : runBlocks(state, viewport, 'low')),
+        ];
+      },
+    );
   }
 
   #failurePage(sentence: string, place?: string): Page {
@@ -175,26 +199,18 @@ class ExperimentRun {
       line(`    ${sentence}`),
       ...(place === undefined ? [] : [join(line('    at '), line(place, 'place'))]),
     ];
-    return this.#page(['v view the run'], () => [textBlock(lines)]);
+    return this.#page([this.#viewKey('view the run')], () => [textBlock(lines)]);
   }
 
-  #page(menu: readonly string[], content: Page['content'], actions: Readonly<Record<string, () => void>> = {}): Page {
-    const view = (): void => {
-      const { host, state } = this.#session;
+  #viewKey(label: string | undefined): Shortcut {
+    return pageKey(['v'], label, ({ host, state }) => {
       const spot = { round: this.#experiment.round ?? Infinity };
       void host.view(() => ({ request: requestFor(this.#experiment, state), spot, which: 'experiment' }), 'experiment');
-    };
-    const keys = new Map(Object.entries({ v: view, q: () => this.#session.show(undefined), ...actions }));
-    return {
-      menu: [...menu, NEXT_STEP],
-      isModal: true,
-      staysOpen,
-      content,
-      onKey(key) {
-        keys.get(key)?.();
-        return keys.has(key);
-      },
-    };
+    });
+  }
+
+  #page(bindings: readonly Shortcut[], content: Page['content']): Page {
+    return { bindings: [...bindings, ...LEAVING], isModal: true, staysOpen, content };
   }
 }
 
@@ -204,6 +220,6 @@ function resultBlock({ result }: Conclusion): TextBlock {
 
 function runBlocks(state: WatchState, viewport: Viewport, priority: Priority): Block[] {
   if (viewport.plain) return [];
-  const picture = pictureBlock({ ...state, findings: state.findings.experiment ?? {} }, viewport, priority);
+  const picture = pictureBlock(state, viewport, priority, 'experiment');
   return picture === undefined ? [] : [picture];
 }

@@ -4,7 +4,7 @@ import { orderHints } from '../../../course/source/shuffled-hints.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { focusHints } from '../../progress/store.ts';
 import { textBlock } from '../layout.ts';
-import type { Page, Session, Shortcut } from '../page.ts';
+import { pageKey, type Page, type Session, type Shortcut } from '../page.ts';
 import { currentGap, hintedTest, hintGap, isPassing, stepOf, untilSolved, type WatchState } from '../state.ts';
 import { statusBlock } from './result.ts';
 import { kindOf } from '../../../course/content/steps.ts';
@@ -16,18 +16,24 @@ interface Series {
 }
 
 export const hintShortcut: Shortcut = {
-  key: 'h',
-  help: 'show a hint or solution notes',
+  keys: ['h'],
+  help: 'show a hint',
+  isAvailable: (state) => !hasNotes(state),
   label: () => 'hint',
   run: (session) => withSeries(session, (series) => reveal(session, series, false)),
 };
 
 export const notesShortcut: Shortcut = {
-  ...hintShortcut,
-  isAvailable: (state) => isPassing(state) && state.lesson.notes !== undefined,
+  keys: ['h'],
+  help: 'read notes on the solution',
+  isAvailable: hasNotes,
   label: () => 'why',
   run: (session) => session.show(notesPage),
 };
+
+function hasNotes(state: WatchState): boolean {
+  return isPassing(state) && state.lesson.notes !== undefined;
+}
 
 const notesPage: Page = {
   key: 'h',
@@ -84,9 +90,14 @@ function hintPage(series: Series, number: number, start: WatchState): Page {
   const { hints } = series;
   const { title, text } = hints[number - 1]!;
   const next = hints[number];
+  const nextHint = pageKey(['h'], next && 'next hint', (session) => {
+    // Half-typed code that does not load points to no gap, so the current series continues.
+    if (session.state.tests.outcome?.trouble !== undefined) reveal(session, series, true);
+    else withSeries(session, (latest) => reveal(session, latest, true));
+  });
   return {
     key: 'h',
-    menu: next === undefined ? [] : ['h next hint'],
+    bindings: [{ ...nextHint, isAvailable: (state) => isPassing(state) === isPassing(start) }],
     staysOpen: untilSolved(start),
     content(state, { compact, plain }) {
       const blank = compact ? [] : [[]];
@@ -95,13 +106,6 @@ function hintPage(series: Series, number: number, start: WatchState): Page {
       const hint = textBlock([heading, ...blank, ...markdownLines(text), ...blank, line(`  ${footer}`, 'dim')]);
       const isEditing = state.saved.source !== start.saved.source || state.tests.outcome?.trouble !== undefined;
       return isEditing && !plain ? [hint, statusBlock(state)] : [hint];
-    },
-    onKey(key, session) {
-      if (key !== 'h' || isPassing(session.state) !== isPassing(start)) return false;
-      // Half-typed code that does not load points to no gap, so the current series continues.
-      if (session.state.tests.outcome?.trouble !== undefined) reveal(session, series, true);
-      else withSeries(session, (latest) => reveal(session, latest, true));
-      return true;
     },
   };
 }

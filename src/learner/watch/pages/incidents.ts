@@ -6,13 +6,14 @@ import { line, type Line } from '../../../terminal/line.ts';
 import { chooseIncidentCode } from '../../incidents/choose-code.ts';
 import { briefingPage, explanationPage, hintPage, listPage, remedyPage } from '../../incidents/pages.ts';
 import { textBlock } from '../layout.ts';
-import type { Page, Session, Shortcut } from '../page.ts';
+import { pageKey, type Page, type Session, type Shortcut } from '../page.ts';
 import { isPassing, stepOf } from '../state.ts';
 import type { RunToView } from '../view-run.ts';
+import { menuOf } from '../../../terminal/bindings.ts';
 
 export const incidentsShortcut: Shortcut = {
-  key: 'g',
-  help: 'diagnose production incidents',
+  keys: ['g'],
+  help: 'diagnose incidents',
   isAvailable: (state) => stepOf(state).reward === 'incidents' && isPassing(state),
   label: () => 'diagnose incidents',
   isHighlighted: true,
@@ -29,47 +30,47 @@ interface Section {
 function incidentList(all: readonly Incident[]): Page {
   return {
     key: 'g',
-    menu: [`1-${all.length} open an incident`],
+    bindings: [openByNumber(all, 'open an incident'), pageKey(['q'], undefined, (session) => session.show(undefined))],
     isModal: true,
     content: (_state, { columns }) => [textBlock(listPage(all, columns))],
-    onKey(key, session) {
-      if (key !== 'q') return openByNumber(all, key, session);
-      session.show(undefined);
-      return true;
-    },
   };
 }
 
-function openByNumber(all: readonly Incident[], key: string, session: Session): boolean {
-  const incident = all.find(({ number }) => String(number) === key);
-  if (incident !== undefined) session.show(incidentPage(all, incident));
-  return incident !== undefined;
+function openByNumber(all: readonly Incident[], label?: string): Shortcut {
+  const keys = all.map(({ number }) => String(number));
+  return pageKey(keys, label, (session, key) => session.show(incidentPage(all, all[keys.indexOf(key)]!)));
 }
 
 function incidentPage(all: readonly Incident[], incident: Incident, section?: Section): Page {
-  const letters = incident.remedies.map(({ letter }) => letter).join('/');
-  const menu = ['v view', 'h hint', `${letters} try a remedy`, 'e explanation'];
+  const show = (session: Session, next?: Section): void => session.show(incidentPage(all, incident, next));
+  const watch = (session: Session, key: string): void => {
+    const remedy = incident.remedies.find(({ letter }) => letter === key);
+    void play(session, incident, remedy, (next) => show(session, next));
+  };
+  const hintsShown = (section?.hintsShown ?? 0) + 1;
+  const letters = incident.remedies.map(({ letter }) => letter);
+  const bindings = [
+    pageKey(['v'], 'view', watch),
+    pageKey(['h'], 'hint', (session) =>
+      show(session, { hintsShown, lines: (columns) => hintPage(incident, hintsShown, columns) }),
+    ),
+    pageKey(letters, 'try a remedy', watch),
+    pageKey(['e'], 'explanation', (session) =>
+      show(session, { lines: (columns) => explanationPage(incident, columns) }),
+    ),
+    pageKey(['q', 'escape'], undefined, (session) =>
+      section === undefined ? session.show(incidentList(all)) : show(session),
+    ),
+    openByNumber(all),
+  ];
   return {
     key: 'g',
-    menu,
+    bindings,
     isModal: true,
-    content(_state, { columns, plain }) {
+    content(state, { columns, plain }) {
       // A narrow menu has no room for all the keys.
-      const keys = plain || columns >= 80 ? [] : [[], line(`  Keys: ${menu.join(', ')}`, 'dim')];
+      const keys = plain || columns >= 80 ? [] : [[], line(`  Keys: ${menuOf(bindings, state).join(', ')}`, 'dim')];
       return [textBlock([...(section?.lines(columns) ?? briefingPage(incident, columns)), ...keys])];
-    },
-    onKey(key, session) {
-      const show = (next?: Section): void => session.show(incidentPage(all, incident, next));
-      const remedy = incident.remedies.find(({ letter }) => letter === key);
-      const hintsShown = (section?.hintsShown ?? 0) + 1;
-      const isBack = key === 'q' || key === 'escape';
-      if (key === 'h') show({ hintsShown, lines: (columns) => hintPage(incident, hintsShown, columns) });
-      else if (key === 'e') show({ lines: (columns) => explanationPage(incident, columns) });
-      else if (isBack && section !== undefined) show();
-      else if (isBack) session.show(incidentList(all));
-      else if (key === 'v' || remedy !== undefined) void play(session, incident, remedy, show);
-      else return openByNumber(all, key, session);
-      return true;
     },
   };
 }

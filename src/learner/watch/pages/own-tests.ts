@@ -4,7 +4,7 @@ import { ownCountLines, ownFailureParts } from '../../../runner/tests/render-own
 import { join, line, type Line } from '../../../terminal/line.ts';
 import { tellPrinted } from '../../../terminal/printable.ts';
 import { textBlock, type TextBlock } from '../layout.ts';
-import type { Page, Shortcut } from '../page.ts';
+import { pageKey, type Page, type Session, type Shortcut } from '../page.ts';
 import { showOwnEvents } from '../show-events.ts';
 import { isPassing, shownOwnFailure, stepOf, type WatchState } from '../state.ts';
 import { failingRun } from '../view-run.ts';
@@ -17,7 +17,7 @@ const MARKS: Readonly<Record<OwnTest['state'], Line>> = {
 };
 
 export const ownTestsShortcut: Shortcut = {
-  key: 'm',
+  keys: ['m'],
   help: 'list my own tests',
   label: ({ findings: { ownTests } }) =>
     ownFailures(ownTests).length > 0 && !ownTests?.areExamples ? 'my tests' : undefined,
@@ -42,23 +42,29 @@ function ownTestsPage(index: number): Page {
     const failures = ownFailures(findings.ownTests);
     return failures[index % failures.length];
   }
+  function onFailure(key: string, label: string, run: (session: Session, failure: OwnTest) => void): Shortcut {
+    return pageKey([key], label, (session) => {
+      const failure = selected(session.state);
+      if (failure === undefined) session.notify('None of your own tests is failing.');
+      else run(session, failure);
+    });
+  }
   return {
     key: 'm',
-    menu: ['f next failure', 'e events', 'v view'],
+    bindings: [
+      onFailure('f', 'next failure', (session) => session.show(ownTestsPage(index + 1))),
+      onFailure('e', 'events', showOwnEvents),
+      onFailure('v', 'view', viewRun),
+    ],
     staysOpen: () => true,
     content: (state) => contentOf(state, selected(state)),
-    onKey(key, session) {
-      if (!['f', 'e', 'v'].includes(key)) return false;
-      const failure = selected(session.state);
-      const replay = failure?.run?.replay;
-      if (failure === undefined) session.notify('None of your own tests is failing.');
-      else if (key === 'f') session.show(ownTestsPage(index + 1));
-      else if (key === 'e') showOwnEvents(session, failure);
-      else if (replay === undefined) session.notify('This test has no cluster run to view.');
-      else void session.host.view(() => failingRun(replay, session.state), 'failing run');
-      return true;
-    },
   };
+}
+
+function viewRun(session: Session, failure: OwnTest): void {
+  const replay = failure.run?.replay;
+  if (replay === undefined) session.notify('This test has no cluster run to view.');
+  else void session.host.view(() => failingRun(replay, session.state), 'failing run');
 }
 
 function contentOf(state: WatchState, failure: OwnTest | undefined): TextBlock[] {

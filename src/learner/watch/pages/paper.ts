@@ -15,8 +15,8 @@ const TRIALS = 50;
 const WIDTHS = [3, 12, 10, 14, 10];
 
 export const paperShortcut: Shortcut = {
-  key: 'g',
-  help: 'compare your results with the paper',
+  keys: ['g'],
+  help: 'compare with the paper',
   isAvailable: (state) => stepOf(state).reward === 'paper' && isPassing(state),
   label: () => 'compare with paper',
   isHighlighted: true,

@@ -5,12 +5,12 @@ import { line, type Line } from '../../../terminal/line.ts';
 import { wrap } from '../../../terminal/wrap.ts';
 import { directionsBlock } from '../header.ts';
 import type { Block } from '../layout.ts';
-import type { Page, Session, Shortcut } from '../page.ts';
+import { pageKey, type Page, type Session, type Shortcut } from '../page.ts';
 import { isPassing, isUntouched, type WatchState } from '../state.ts';
 
 export const guessShortcut: Shortcut = {
-  key: 'p',
-  help: 'show the "Guess first" question',
+  keys: ['p'],
+  help: "show the lesson's quiz",
   label: (state) => (isUntouched(state) ? 'guess' : undefined),
   run: (session) => session.setHome(guessPage(session.state)),
 };
@@ -48,7 +48,10 @@ function questionPage(
 ): Page {
   return {
     key: 'p',
-    menu: ['a/b/c answer', 'enter skip'],
+    bindings: [
+      pageKey(LETTERS, 'answer', onAnswer),
+      { ...pageKey(['return'], 'skip', (session) => onAnswer(session, undefined)), aliases: ['escape'] },
+    ],
     content(state, viewport): Block[] {
       const { columns, plain } = viewport;
       const { outcome } = state.tests;
@@ -64,12 +67,6 @@ function questionPage(
         { priority: 'essential', lines: optionLines(question, columns) },
         { priority: 'low', lines: viewport.compact || task.length === 0 ? [] : [[], ...task.slice(0, -1)] },
       ];
-    },
-    onKey(key, session) {
-      if (LETTERS.includes(key)) onAnswer(session, key);
-      else if (key === 'escape' || key === 'return') onAnswer(session, undefined);
-      else return false;
-      return true;
     },
   };
 }

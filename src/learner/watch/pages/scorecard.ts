@@ -9,8 +9,8 @@ import { stepOf } from '../state.ts';
 const SEED = 1;
 
 export const scorecardShortcut: Shortcut = {
-  key: 'g',
-  help: 'compare your design with others',
+  keys: ['g'],
+  help: 'show your scorecard',
   isAvailable: (state) => stepOf(state).reward === 'scorecard',
   label: () => 'scorecard',
   isHighlighted: true,

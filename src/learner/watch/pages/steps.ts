@@ -3,13 +3,14 @@ import { ALL_STEPS, dependenciesOf } from '../../../course/content/steps.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { standingsOf, type Standing, type Written } from '../../progress/standing.ts';
 import { textBlock } from '../layout.ts';
-import type { Page, Session, Shortcut } from '../page.ts';
+import { pageKey, type Page, type Shortcut } from '../page.ts';
 import type { WatchState } from '../state.ts';
 import { readStepNumber } from '../step-actions.ts';
+import { DIGITS } from '../../../terminal/bindings.ts';
 
 export const stepsShortcut: Shortcut = {
-  key: 'l',
-  help: 'list the steps and jump to one',
+  keys: ['l'],
+  help: 'list steps, or jump to one',
   label: () => 'list',
   run: (session) => session.show(stepsPage()),
 };
@@ -18,15 +19,15 @@ function stepsPage(): Page {
   return {
     key: 'l',
     content: (state, { compact }) => [textBlock(stepLines(state, compact))],
-    onKey: jumpToTypedStep,
+    bindings: [jumpToStep],
   };
 }
 
-export function jumpToTypedStep(key: string, session: Session): boolean {
-  return readStepNumber(session, key, (step) => {
+export const jumpToStep = pageKey(DIGITS, undefined, (session, key) => {
+  readStepNumber(session, key, (step) => {
     if (step !== undefined) session.host.goTo(step);
   });
-}
+});
 
 function stepLines({ progress, saved: { files } }: WatchState, compact: boolean): Line[] {
   const fileOf = (number: number): Written['file'] => files[number - 1]?.file ?? 'missing';

@@ -9,8 +9,8 @@ import type { Shortcut } from '../page.ts';
 import { problemsOf, untilSolved } from '../state.ts';
 
 export const testsShortcut: Shortcut = {
-  key: 't',
-  help: 'list all tests and bonus tasks',
+  keys: ['t'],
+  help: 'list tests and bonus tasks',
   label: () => 'tests',
   run(session) {
     session.show({

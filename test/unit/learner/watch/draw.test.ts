@@ -4,6 +4,7 @@ import { classifyTodo } from '../../../../src/host/failure/failure.ts';
 import { textOf, widthOf } from '../../../../src/terminal/line.ts';
 import { failing, FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
 import type { TestOutcome } from '../../../../src/runner/tests/outcome.ts';
+import { openPlayer, seek } from '../../../../src/view/playing/player.ts';
 
 const PROBLEM = {
   kind: 'type',
@@ -11,7 +12,11 @@ const PROBLEM = {
   line: 20,
   message: 'Type mismatch.',
 } as const;
-const FINDINGS = found({ simulation: { recording: recording() }, frame: 3, problems: [PROBLEM] });
+const FINDINGS = found({
+  simulation: { recording: recording() },
+  players: { standard: seek(openPlayer(recording()), 3) },
+  problems: [PROBLEM],
+});
 const failed = (changes: Partial<TestOutcome>, step = 1) =>
   tested({ ...RED, step, tests: [{ ...FAILURE, ...changes }] });
 

@@ -19,26 +19,19 @@ function passingStep(number: number, setup: Setup = {}) {
   const step = ALL_STEPS[number - 1]!;
   const lesson = { experiments: experimentsOf(ROOT, step), questions: questionsOf(ROOT, step) };
   const watch = openSession({ step: number, files: ALL_STEPS.map(() => 'own'), lesson, ...setup }).resize(81, 10);
-  watch.host.play.mockImplementation(async (_run, report) => report({ simulation }));
+  watch.host.record.mockResolvedValue({ printed: '', film: simulation.recording });
   watch.host.measure.mockImplementation(async ({ scenario }, conditions) => {
     const createNode = await loadCode(join(ROOT, 'solutions'), step);
     return { figures: measureRun({ step, scenario, conditions }, createNode) };
   });
   watch.after(tested({ ...GREEN, step: number }), found({ simulation }));
-  const finish = async (): Promise<void> => {
+  const finish = async (milliseconds = 60_000): Promise<void> => {
     await settled();
     await watch.host.measure.mock.results.at(-1)?.value;
     await settled();
+    watch.session.play('experiment', milliseconds);
   };
   return { ...watch, finish, experiments: lesson.experiments };
-}
-
-/** Makes the run play until it is stopped. */
-function playEndlessly({ host }: ReturnType<typeof passingStep>): void {
-  host.play.mockImplementation((_run, report, signal) => {
-    report({ simulation });
-    return new Promise((resolve) => signal.addEventListener('abort', () => resolve()));
-  });
 }
 
 test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every page fits 81x10', async (number) => {
@@ -64,6 +57,7 @@ test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every p
 test('the offer leaves room for the answer to the guess, and for the comparison with the paper', () => {
   const comparison = { what: 'messages', before: 9, now: 1 };
   const watch = passingStep(4, { progress: { guesses: { 4: 'b' } } }).after(found({ comparison }));
+  watch.session.play('standard', 60_000);
   expect(watch.screen()).toMatch(/You guessed b[^]*Now break it[^]*g compare with paper/);
 });
 
@@ -94,12 +88,11 @@ describe('an experiment', () => {
 
   test('ignores a repeated answer while it plays, and skips to its result on enter', async () => {
     const watch = passingStep(2);
-    playEndlessly(watch);
     watch.after('b', 'c', 'c', 'b');
-    await watch.finish();
-    expect(watch.screen()).toMatch(/You predicted c[^]*enter skip/);
+    await watch.finish(100);
+    expect(watch.words()).toContain(watch.experiments[0]!.question.text);
+    expect(watch.screen()).toContain('enter skip');
     watch.after('return');
-    await watch.finish();
     expect(watch.words()).toContain('reached 40 of 40 nodes');
   });
 

@@ -86,7 +86,6 @@ export function openSession({
     findFaultyGap: vi.fn<Host['findFaultyGap']>(async () => undefined),
     view: vi.fn<Host['view']>(async () => undefined),
     record: vi.fn<Host['record']>(async () => ({ printed: '' })),
-    play: vi.fn<Host['play']>(async () => undefined),
     measure: vi.fn<Host['measure']>(async () => ({ figures: [] })),
     inspectTest: vi.fn<Host['inspectTest']>(async () => GREEN),
     takeTerminal: vi.fn<Host['takeTerminal']>(),

@@ -5,10 +5,11 @@ import { solutionOf } from '../../../../src/course/content/material.ts';
 import { questionsOf } from '../../../../src/course/content/questions.ts';
 import { ALL_STEPS, type Step } from '../../../../src/course/content/steps.ts';
 import { layOut } from '../../../../src/learner/watch/layout.ts';
-import { shortcutsIn } from '../../../../src/learner/watch/shortcuts.ts';
+import { shortcutsOn } from '../../../../src/learner/watch/shortcuts.ts';
 import { line, textOf, widthOf } from '../../../../src/terminal/line.ts';
 import { ROOT } from '../../support/cli.ts';
 import { found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
+import { available } from '../../../../src/terminal/bindings.ts';
 
 const SIZES = [
   [60, 8],
@@ -75,7 +76,9 @@ test.each([1, 5, 7, 8])('every page of step %i can be read in full, beside a not
       if (step.reward !== 'incidents') watch.host.request.mockImplementation(() => undefined);
       return watch.after(tested({ ...outcome, step: step.number, printed: 'one\ntwo\n' }), findings);
     };
-    const keys = shortcutsIn(open().session.state).flatMap(({ key }) => (key === 'w' ? [] : [[key]]));
+    const keys = available(shortcutsOn(undefined), open().session.state).flatMap((each) =>
+      each.keys[0] === 'w' ? [] : [[...each.keys]],
+    );
     for (const [index, sequence] of [[], ...keys, ['d', 'y'], ['h', 'h', 'h'], ['g', '1'], ['g', '2', 'e']].entries()) {
       for (const [sizeIndex, [columns, rows]] of SIZES.entries()) {
         const watch = open()
@@ -92,7 +95,7 @@ test.each([1, 5, 7, 8])('every page of step %i can be read in full, beside a not
         const blocks = (session.page ?? session.view.home).content(session.state, viewport);
         const content = blocks.flatMap((block) => ('lines' in block ? block.lines.map(textOf) : []));
         let seen = watch.screen();
-        while (/\d+ more lines? .*q (back|quit)/.test(watch.screen())) seen += `\n${watch.after('space').screen()}`;
+        while (/\d+ more lines? .*q (back|quit)/.test(watch.screen())) seen += `\n${watch.after('pagedown').screen()}`;
         const missing = wordsIn([...content, notice ?? '']).filter((word) => word.length < 40 && !seen.includes(word));
         expect(missing, `${sequence.join()} at ${columns}x${rows}`).toEqual([]);
       }

@@ -19,7 +19,7 @@ function printed(setup: Setup, ...actions: (string | WatchEvent)[]) {
   return [start, ...later];
 }
 
-const NEXT_FRAME = found({ frame: 1 });
+const NEXT_FRAME = found({ players: {} });
 
 test('the start names the step, the lesson and the keys', () => {
   expect(printed({})[0]).toMatch(

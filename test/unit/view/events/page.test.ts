@@ -2,9 +2,10 @@ import { expect, test } from 'vitest';
 import { textOf, widthOf } from '../../../../src/terminal/line.ts';
 import { drawEvents, plainEvents } from '../../../../src/view/events/draw.ts';
 import { currentEvent } from '../../../../src/view/events/navigation.ts';
-import { drawWhy } from '../../../../src/view/explain-belief.ts';
-import { advance, openViewer, type Viewer } from '../../../../src/view/viewer.ts';
+import { drawWhy } from '../../../../src/view/panels/explain-belief.ts';
+import { update, openViewer, type Viewer } from '../../../../src/view/playing/viewer.ts';
 import { inspect, solutionWith } from '../../recording/events/load-source.ts';
+import { press } from '../../../../src/view/playing/viewer-keys.ts';
 
 const PANEL = { columns: 81, rows: 10 };
 
@@ -19,12 +20,12 @@ function open(args: string, node: number, round: number, createNode = solutionWi
     screen: () => drawEvents(viewer.events!, PANEL, false).map(textOf).join('\n'),
     press(...keys: string[]) {
       for (const key of keys) {
-        viewer = advance(viewer, { type: 'key', key });
+        viewer = press(viewer, key);
         const pending = viewer.events?.navigation.pending;
         if (pending === undefined) continue;
         driver.reruns++;
         const result = inspect(args, driver.createNode, pending.node);
-        viewer = advance(viewer, { type: 'inspected', of: viewer.film, result });
+        viewer = update(viewer, { type: 'inspected', of: viewer.player.recording, result });
       }
       return driver;
     },
@@ -41,7 +42,12 @@ test('steps through events without a rerun, and follows a message there and back
   expect(driver.reruns).toBe(1);
   expect(driver.press('return').screen()).toMatch(/Node 33, round 5 \+50 ms[^]*> r5 +push from 22/);
   expect(driver.press('b').screen()).toBe(feedback);
-  expect(driver.press('return', 'q').viewer()).toMatchObject({ events: undefined, mark: 33, position: 5, over: false });
+  expect(driver.press('return', 'q').viewer()).toMatchObject({
+    events: undefined,
+    mark: 33,
+    player: { round: 5 },
+    over: false,
+  });
   expect(driver.press('e').reruns).toBe(2);
 });
 
@@ -69,10 +75,10 @@ test('every line of a long event can be reached in a low window, and no line ove
 
 test('code that was saved meanwhile replaces the picture too', () => {
   const driver = open('4 --k 2', 22, 5).press('e');
-  const before = driver.viewer().film;
+  const before = driver.viewer().player.recording;
   driver.createNode = solutionWith(4, '>= this.setup.k', '> this.setup.k');
   expect(driver.press('tab').screen()).toContain('the code has changed');
-  expect(driver.viewer().film.frames).not.toEqual(before.frames);
+  expect(driver.viewer().player.recording.frames).not.toEqual(before.frames);
   expect(driver.viewer().events!.navigation.histories).toHaveLength(1);
 });
 
@@ -87,7 +93,7 @@ test("the learner's strings cannot control the terminal", () => {
 
 test('the learner chooses which belief to trace', () => {
   const driver = open('5 --kill 17@2 --kill 9@3 --rounds 20', 4, 20).press('w');
-  const title = () => textOf(drawWhy(driver.viewer().film, 20, 4, PANEL, false, driver.viewer().why)[0]!);
+  const title = () => textOf(drawWhy(driver.viewer().player.recording, 20, 4, PANEL, false, driver.viewer().why)[0]!);
   const first = title();
   driver.press('right');
   expect([first, title()].sort()).toEqual([
@@ -119,11 +125,11 @@ test('after a save, the viewer shows the same event as the new code handles it',
   const driver = open('4 --k 2', 22, 5, solutionWith(4, 'rumor.unnecessary = 0;', 'void 0;')).press('e', 'right');
   expect(driver.screen()).toContain('no fields changed');
   const result = inspect('4 --k 2', solutionWith(4), 22);
-  let viewer = advance(driver.viewer(), { type: 'outdated', reason: 'testing' });
-  viewer = advance(viewer, { type: 'saved', notice: 'The tests pass' });
-  expect(advance(viewer, { type: 'refused', of: viewer.wanted!, sentence: 'no export' }).outdated).toBe('no export');
-  viewer = advance(viewer, { type: 'film', of: viewer.wanted!, film: result.film });
-  viewer = advance(viewer, { type: 'inspected', of: viewer.film, result });
+  let viewer = update(driver.viewer(), { type: 'outdated', reason: 'testing' });
+  viewer = update(viewer, { type: 'saved', notice: 'The tests pass' });
+  expect(update(viewer, { type: 'refused', of: viewer.wanted!, sentence: 'no export' }).outdated).toBe('no export');
+  viewer = update(viewer, { type: 'film', of: viewer.wanted!, film: result.film });
+  viewer = update(viewer, { type: 'inspected', of: viewer.player.recording, result });
   expect(viewer.outdated).toBeUndefined();
   const screen = drawEvents(viewer.events!, PANEL, false).map(textOf).join('\n');
   expect(screen).toMatch(/> r5 +feedback from 33.*\n.*unnecessary 1 -> 0[^]*The tests pass/);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { chainTo } from '../../../../src/canvas/model/causal-chain.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
-import { drawWhy, whyLines } from '../../../../src/view/explain-belief.ts';
+import { drawWhy, whyLines } from '../../../../src/view/panels/explain-belief.ts';
 import { filmOf } from '../films.ts';
 
 const found = filmOf('detection', { nodes: 40, rounds: 15 });

@@ -1,0 +1,121 @@
+/** The last sentence of a story: how the run ended. */
+import {
+  faultyNodeOf,
+  holdsSince,
+  isDown,
+  knownByAll,
+  latestHolders,
+  liveNodes,
+  opinionOf,
+  sharesOf,
+} from '../reading.ts';
+import { BELIEF_CODES, type Frame, type Recording } from '../recording.ts';
+import { pageVerdict } from '../views/clients.ts';
+import { counted, findChange, nameValue } from './moment.ts';
+
+/** A rumor that reaches no further node for this many rounds has stalled. */
+const STALLED_ROUNDS = 5;
+
+/** Undefined unless some round has far more messages of one type than the protocol needs. */
+export function describeFlood({ frames, kinds, scenario: { nodes, fanout, proxies } }: Recording): string | undefined {
+  for (const [index, kind] of kinds.entries()) {
+    // Correct code answers a push once for each key in it.
+    if (kind === 'feedback') continue;
+    const limit = nodes * (kind === 'push' ? 2 * fanout : 6 * (fanout + proxies + 1));
+    const peak = frames.reduce((most, frame) => Math.max(most, frame.kinds[index] ?? 0), 0);
+    if (peak > limit) return `The code floods the network: ${peak} ${kind} messages in one round.`;
+  }
+  return undefined;
+}
+
+export function picksEnding(_: Recording, last: Frame): string {
+  const { least, most, neglected, favoured } = sharesOf(last);
+  if (last.total.sent === 0) return 'The run stalls: no node picks a peer.';
+  const range = `each node was picked ${last.called[least]} to ${last.called[most]} times`;
+  return neglected + favoured > 0
+    ? `The picks are unfair: ${range}.`
+    : `In ${counted(last.round, 'round')}, ${range}, with no outliers.`;
+}
+
+export function rumorEnding(recording: Recording, last: Frame): string {
+  const { frames, features, ending } = recording;
+  const { knowing, susceptible, spreading } = last;
+  const live = liveNodes(recording, last);
+  const round = knownByAll(recording);
+  if (round !== undefined) {
+    const hot = spreading === 0 ? '' : `, and it is still hot on ${spreading}`;
+    return `All ${live} live nodes know the rumor after ${counted(round, 'round')}${hot}.`;
+  }
+  const share = `${knowing} of ${live} nodes`;
+  if (knowing > 1 && spreading === 0 && features.includes('decay')) {
+    return `The rumor has cooled everywhere. It reached ${share}, and missed ${susceptible}.`;
+  }
+  const hasStalled = ending !== 'rounds' || frames.at(-1 - STALLED_ROUNDS)?.knowing === knowing;
+  return hasStalled ? `The rumor stalls: it reaches only ${share}.` : `The run ends with the rumor on ${share}.`;
+}
+
+export function valuesEnding(recording: Recording, last: Frame): string {
+  const { values, key, divergedKeys = [] } = recording;
+  const held = values
+    .map((value, index) => ({ value, count: last.holders[index] ?? 0 }))
+    .filter(({ count }) => count > 0)
+    .sort((a, b) => b.count - a.count);
+  if (held.every(({ value }) => value === '')) return 'In the end, no live node holds a value for the key.';
+  if (held.length === 1 && last.susceptible === 0) {
+    const agreement = `every live node holds ${nameValue(held[0]!.value)}`;
+    if (divergedKeys.includes(key)) return `No convergence: ${agreement}, but from different writes.`;
+    return divergedKeys.length > 0
+      ? `Other keys still differ, but ${agreement}.`
+      : `The replicas converge: ${agreement}.`;
+  }
+  if (held.length > 2) return `No convergence: the nodes hold ${held.length} different values.`;
+  const camps = held.map(({ value, count }) => `${counted(count, 'holds', 'hold')} ${nameValue(value)}`);
+  if (last.susceptible > 0) camps.push(`${counted(last.susceptible, 'holds', 'hold')} nothing`);
+  return `No convergence: ${camps.join(', ')}.`;
+}
+
+export function membershipEnding(recording: Recording, last: Frame): string {
+  const { falselyDead, everFalselyDead, crashed, total } = last;
+  if (total.sent === 0) return 'The run stalls: no node sends a message.';
+  if (falselyDead > 0) return `The run ends with ${counted(falselyDead, 'live node')} wrongly considered dead.`;
+  if (crashed > 0) return detectionEnding(recording, last);
+  const subject = recording.hidesCauses === true ? undefined : faultyNodeOf(recording, last);
+  if (subject !== undefined && recording.frames.some((frame) => isDown(frame, subject))) {
+    return `Node ${subject} is back, and no live node considers it dead.`;
+  }
+  const refutations = recording.refutations.filter(({ node }) => node === subject).length;
+  const death = findChange(recording, ({ about, value }) => about === subject && value === BELIEF_CODES.dead);
+  if (refutations > 0 && death === undefined) {
+    const others = everFalselyDead === 0 ? '' : `; ${counted(everFalselyDead, 'other node was', 'other nodes were')}`;
+    return `Node ${subject} refuted ${counted(refutations, 'suspicion')} and was never declared dead${others}.`;
+  }
+  if (everFalselyDead === 0) return 'No live node was declared dead.';
+  const declared = counted(everFalselyDead, 'live node was', 'live nodes were');
+  return `${declared} declared dead, but none is considered dead anymore.`;
+}
+
+/** Of several crashed nodes, this describes the one that the fewest peers know about. */
+function detectionEnding(recording: Recording, last: Frame): string {
+  const awareOf = (node: number, frame = last): number => opinionOf(recording, frame, node).dead;
+  const node = recording.followed.filter((each) => isDown(last, each)).sort((a, b) => awareOf(a) - awareOf(b))[0]!;
+  const live = liveNodes(recording, last);
+  if (awareOf(node) === 0) return `Node ${node} is down, but no live node has declared it dead.`;
+  if (awareOf(node) < live) return `Only ${awareOf(node)} of ${live} live nodes found out that node ${node} is dead.`;
+  const round = holdsSince(recording, (frame) => awareOf(node, frame) === liveNodes(recording, frame));
+  return `By round ${round}, all ${live} live nodes know that node ${node} is dead.`;
+}
+
+export function replicasEnding(recording: Recording, last: Frame): string {
+  const others = recording.divergedKeys?.some((key) => key !== recording.key) ? ', and other keys differ' : '';
+  return `The winning update ends up on ${latestHolders(last)} of ${liveNodes(recording, last)} live nodes${others}.`;
+}
+
+export function clientsEnding(recording: Recording, last: Frame): string {
+  const { isConverged = false, tally } = last.clients ?? {};
+  const right = [...last.cells.keys()].filter((node) => !isDown(last, node) && pageVerdict(last, node) === 'right');
+  const result =
+    tally === undefined
+      ? `The page is right on ${right.length} of ${liveNodes(recording, last)}`
+      : `Users saw ${counted(tally.stale, 'stale read')} and ${counted(tally.refused, 'refusal')}`;
+  return `The replicas have ${isConverged ? '' : 'not '}converged. ${result}.`;
+}

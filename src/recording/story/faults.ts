@@ -1,0 +1,81 @@
+/** The moments at which the scenario's faults begin and end. */
+import type { NodeId } from '../../gossip/types.ts';
+import { percent } from '../../platform/text/brief.ts';
+import { isPartition, outageIn } from '../../sim/changes.ts';
+import type { LinkFault, NodeFailure } from '../../sim/scenario.ts';
+import { isDown, opinionOf } from '../reading.ts';
+import type { Recording } from '../recording.ts';
+import { capitalized, counted, moment, nameNodes, type Moment } from './moment.ts';
+
+/** Further faults of the same kind are repeats. */
+const MAX_PER_KIND = 3;
+
+export function faultMoments(recording: Recording): Moment[] {
+  const { scenario, frames } = recording;
+  const begun = scenario.faults.filter(({ at }) => at < frames.length).sort((a, b) => a.at - b.at);
+  const links = begun.filter((fault) => fault.type === 'link');
+  const failures = begun.filter((fault) => fault.type !== 'link').filter((fault) => tookEffect(recording, fault));
+  return [
+    ...links.slice(0, MAX_PER_KIND).flatMap((fault) => linkMoments(recording, fault)),
+    ...(['crash', 'recover', 'restart'] as const).flatMap((type) => {
+      const faults = failures.filter((fault) => fault.type === type);
+      const rounds = [...new Set(faults.map(({ at }) => at))].slice(0, MAX_PER_KIND);
+      return rounds.map((round) => {
+        const nodes = [...new Set(faults.filter(({ at }) => at === round).map(({ node }) => node))];
+        return moment({ round, at: 0 }, describeFailure(recording, type, round, nodes), nodes);
+      });
+    }),
+  ];
+}
+
+function tookEffect({ frames }: Recording, { type, node, at }: NodeFailure): boolean {
+  if (isDown(frames[at]!, node) !== (type === 'crash')) return false;
+  return type === 'restart' || isDown(frames[at - 1]!, node) !== (type === 'crash');
+}
+
+function describeFailure(recording: Recording, type: NodeFailure['type'], round: number, nodes: NodeId[]): string {
+  const subject = capitalized(nameNodes(nodes));
+  const isOne = nodes.length === 1;
+  if (type === 'restart') return `${subject} ${isOne ? 'restarts' : 'restart'} with empty state.`;
+  if (type === 'recover') return `${subject} ${isOne ? 'comes back with its' : 'come back with their'} old state.`;
+  const opinions = nodes.map((node) => opinionOf(recording, recording.frames[round - 1]!, node));
+  const isUnnoticed = recording.view === 'beliefs' && opinions.every(({ suspect, dead }) => suspect + dead === 0);
+  return `${subject} ${isOne ? 'crashes' : 'crash'}.${isUnnoticed ? ' Nobody knows yet.' : ''}`;
+}
+
+function linkMoments(recording: Recording, fault: LinkFault): Moment[] {
+  const { at, until = Infinity, from, to } = fault;
+  const nodes = [from, to].flatMap((group) => (group !== 'all' && group.length === 1 ? group : []));
+  const start = moment({ round: at, at: 0 }, describeLinkFault(fault, recording.scenario.nodes), nodes);
+  if (until >= recording.frames.length) return [start];
+  return [start, moment({ round: until, at: 0 }, describeRepair(recording, fault, until), nodes)];
+}
+
+function describeLinkFault(fault: LinkFault, nodes: number): string {
+  const { from, to, loss, latency, oneWay } = fault;
+  if (isPartition(fault, nodes)) {
+    const side = [from, to].find((group) => group !== 'all')!;
+    if (side.length === 1) return `A partition cuts node ${side[0]} off from the others.`;
+    return `A partition splits the network: ${side.length} nodes cannot reach the other ${nodes - side.length}.`;
+  }
+  if (latency === undefined || loss === 1)
+    return `The network now drops ${percent(loss ?? 0)} of messages${pathOf(fault)}.`;
+  if (from !== 'all' && from.length === 1 && to === 'all' && oneWay !== true) {
+    return `Node ${from[0]} becomes slow: its messages now take ${latency} ms each way.`;
+  }
+  return `Messages${pathOf(fault)} now take ${latency} ms.`;
+}
+
+function describeRepair({ scenario, frames, view }: Recording, fault: LinkFault, round: number): string {
+  if (!isPartition(fault, scenario.nodes)) return `The network fault${pathOf(fault)} ends.`;
+  if (outageIn(scenario, round) === 'partition') return 'One partition ends, but the network is still split.';
+  const { falselyDead } = frames[round - 1]!;
+  if (view !== 'beliefs' || falselyDead === 0) return 'The partition heals.';
+  return `The partition heals, but peers still consider ${counted(falselyDead, 'live node')} dead.`;
+}
+
+function pathOf({ from, to, oneWay }: LinkFault): string {
+  if (from === 'all' && to === 'all') return '';
+  const [source, target] = [from, to].map((group) => (group === 'all' ? 'the rest' : nameNodes(group)));
+  return oneWay === true ? ` from ${source} to ${target}` : ` between ${source} and ${target}`;
+}

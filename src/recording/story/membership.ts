@@ -1,0 +1,228 @@
+/** The moments of failure detection: one failed probe, what comes of it, and how the cluster recovers. */
+import type { NodeId } from '../../gossip/types.ts';
+import type { ProbeMessage } from '../probes.ts';
+import { beliefsAbout, isDown, latestPartitionSide, partitionSide } from '../reading.ts';
+import { BELIEF_CODES, WATCHED_KEY, type Flight, type Recording, type Refutation } from '../recording.ts';
+import { isSync } from '../views/messages.ts';
+import {
+  causeOf,
+  changeBefore,
+  counted,
+  END_OF_ROUND,
+  findChange,
+  flightsIn,
+  leg,
+  moment,
+  nameNodes,
+  type Change,
+  type Moment,
+} from './moment.ts';
+import { writeMoments } from './values.ts';
+import { ROUND } from '../../host/node/round.ts';
+
+const { alive: ALIVE, suspect: SUSPECT, dead: DEAD } = BELIEF_CODES;
+
+export function membershipMoments(recording: Recording): (Moment | undefined)[] {
+  const { followed, features } = recording;
+  const isFollowed = (node: NodeId): boolean => followed.length === 0 || followed.includes(node);
+  const hasSuspicion = features.includes('suspicion');
+  // A passing suspicion of a bystander is routine, but declaring one dead at once is not.
+  const doubt = findChange(recording, (change) => isLocalDoubt(change) && (!hasSuspicion || isFollowed(change.about)));
+  const death = findChange(recording, (change) => {
+    if (!isLocalDoubt(change) || change.value !== DEAD) return false;
+    return hasSuspicion ? isFollowed(change.about) : !isUp(recording, change);
+  });
+  // Earlier steps have shown the probe and the suspicion, so a run with anti-entropy spends its time on the repair.
+  const isAboutRepair = features.includes('sync') && latestPartitionSide(recording, Infinity) !== undefined;
+  const verdicts = [isAboutRepair ? undefined : doubt, death];
+  return [
+    features.includes('sync') ? undefined : routineProbe(recording),
+    ...writeMoments(recording),
+    ...(doubt === undefined ? [] : failedProbe(recording, doubt)),
+    ...verdicts.map((change) => change && verdict(recording, change)),
+    ...(hasSuspicion ? recovery(recording, isAboutRepair, doubt) : [doubt && newsOfDeath(recording, doubt)]),
+  ];
+}
+
+/** What an operator would notice, without saying where it comes from. */
+export function membershipSymptoms({ frames }: Recording): (Moment | undefined)[] {
+  const suspected = frames.find(({ opinions }) => opinions.some(({ suspect }) => suspect > 0));
+  const declared = frames.find(({ everFalselyDead }) => everFalselyDead > 0);
+  return [
+    suspected && moment({ round: suspected.round, at: END_OF_ROUND }, 'The first suspicion appears.'),
+    declared && moment({ round: declared.round, at: END_OF_ROUND }, 'A live node has been declared dead.'),
+  ];
+}
+
+function isLocalDoubt({ about, from, value }: Change): boolean {
+  return about !== WATCHED_KEY && from === undefined && value !== ALIVE;
+}
+
+function isUp({ frames }: Recording, { round, about }: Change): boolean {
+  return !isDown(frames[round]!, about);
+}
+
+function routineProbe(recording: Recording): Moment | undefined {
+  const arrived = flightsIn(recording, 1).filter(({ outcome }) => outcome !== 'lost' && outcome !== 'under way');
+  const ack = arrived.find(({ message, probe, to }) => message.type === 'ack' && probe?.origin === to);
+  const ping = arrived.find(({ message, from, to }) => message.type === 'ping' && from === ack?.to && to === ack.from);
+  if (ping === undefined || ack === undefined) return undefined;
+  const sentence = `A routine probe: node ${ping.from} pings node ${ping.to}, and gets an ack.`;
+  return moment(
+    { round: 1, at: ack.arrive },
+    sentence,
+    [ping.from, ping.to],
+    [leg('probe', [ping]), leg('probe', [ack])],
+  );
+}
+
+function acksTo(node: NodeId, probe: readonly ProbeMessage[]): ProbeMessage[] {
+  return probe.filter(({ to, message }) => message.type === 'ack' && to === node);
+}
+
+/** The probe takes place in the round before the doubt that it causes. */
+function failedProbe(recording: Recording, { index, round: next, node, about }: Change): Moment[] {
+  const probe = recording.probes.get(index) ?? [];
+  if (probe.length === 0) return [];
+  const round = next - 1;
+  const flights = flightsIn(recording, round).filter(
+    (flight) => flight.probe?.origin === node && flight.probe.seq === probe[0]!.message.seq && flight.depart >= 0,
+  );
+  const ofType = (type: string): Flight[] => flights.filter(({ message }) => message.type === type);
+  const pings = ofType('ping').filter(({ from, to }) => from === node && to === about);
+  const acks = ofType('ack').filter(({ from, to }) => from === about && to === node);
+  const ack = acksTo(node, probe).find(({ from }) => from === about);
+  const outcomes = {
+    arrives: 'and gets an ack',
+    lost: 'but the ack is lost',
+    leaves: 'but the ack is too slow to arrive in time',
+  };
+  const sentence = `Node ${node} pings node ${about}, ${ack === undefined ? 'and gets no ack' : outcomes[ack.fate]}.`;
+  const direct = moment(
+    { round, at: pings[0]?.arrive ?? 0 },
+    sentence,
+    [node, about],
+    [leg('probe', pings), leg('probe', acks)],
+  );
+
+  const proxies = probe
+    .filter(({ message }) => message.type === 'ping-req' && message.target === about)
+    .map(({ to }) => to);
+  if (proxies.length === 0 || recording.features.includes('suspicion')) return [direct];
+  const relayed = ofType('ping').filter(({ from }) => from !== node);
+  const at = Math.max(direct.at, ...flights.map(({ arrive }) => arrive));
+  const legs = [leg('indirect', ofType('ping-req')), leg('indirect', relayed)];
+  return [
+    direct,
+    moment(
+      { round, at },
+      `Node ${node} asks ${nameNodes(proxies)} to ping node ${about} for it.`,
+      [node, about, ...proxies],
+      legs,
+    ),
+  ];
+}
+
+function verdict(recording: Recording, change: Change): Moment {
+  const { index, node, about, value } = change;
+  const probe = recording.probes.get(index) ?? [];
+  const before = changeBefore(recording, change);
+  const wrongly = isUp(recording, change) ? 'wrongly ' : '';
+  const action =
+    value === DEAD
+      ? `${wrongly}declares node ${about} dead`
+      : `suspects node ${about}, but does not declare it dead yet`;
+  let subject = 'Node';
+  if (before?.value === SUSPECT)
+    subject = `After ${counted(roundsBetween(before, change), 'round')} of suspicion, node`;
+  else if (acksTo(node, probe).some(({ fate }) => fate === 'arrives')) subject = 'Despite an ack, node';
+  else if (probe.length > 0) subject = 'Still no ack: node';
+  return moment(change, `${subject} ${node} ${action}.`, [node, about]);
+}
+
+function roundsBetween(earlier: Change, later: Change): number {
+  return Number((later.round - earlier.round + (later.at - earlier.at) / ROUND).toFixed(1));
+}
+
+function newsOfDeath(recording: Recording, { node, about }: Change): Moment | undefined {
+  const change = findChange(recording, (each) => each.from === node && each.about === about && each.value === DEAD);
+  if (change === undefined) return undefined;
+  const sentence = `The news spreads as a rumor: node ${node} tells node ${change.node}.`;
+  return moment(change, sentence, [node, change.node], [leg('aware', causeOf(recording, change), `${about} is dead`)]);
+}
+
+/** The message that made a node refute. */
+function triggerOf(recording: Recording, { round, node }: Refutation): Flight | undefined {
+  const isTrigger = ({ to, news }: Flight): boolean =>
+    to === node && news.some(({ about, belief }) => about === node && belief === ALIVE);
+  return flightsIn(recording, round)
+    .filter(isTrigger)
+    .sort((a, b) => a.arrive - b.arrive)[0];
+}
+
+function recovery(recording: Recording, isAboutRepair: boolean, doubt: Change | undefined): (Moment | undefined)[] {
+  const refutation = recording.refutations.find((each) => {
+    if (!isAboutRepair) return each.node === doubt?.about;
+    const hasHealed =
+      partitionSide(recording, each.round) === undefined && latestPartitionSide(recording, each.round) !== undefined;
+    const trigger = hasHealed ? triggerOf(recording, each) : undefined;
+    return hasHealed && (trigger === undefined || isSync(trigger));
+  });
+  if (refutation === undefined) return [];
+  const trigger = triggerOf(recording, refutation);
+  const refuted = refuting(recording, refutation, trigger);
+  return [
+    trigger && syncBefore(recording, refutation.round, trigger),
+    refuted,
+    cleared(recording, refutation.node, refuted),
+  ];
+}
+
+function syncBefore(recording: Recording, round: number, delta: Flight): Moment | undefined {
+  const pair = [delta.from, delta.to];
+  const digest = flightsIn(recording, round).find(
+    ({ message, from, to, arrive }) =>
+      message.type === 'digest' && pair.includes(from) && pair.includes(to) && arrive <= delta.depart,
+  );
+  if (digest === undefined || !isSync(delta)) return undefined;
+  const { from, to, arrive } = digest;
+  const ending =
+    beliefsAbout(recording, to, round - 1)[from] === DEAD ? ', which it considers dead' : ' to compare their state';
+  return moment({ round, at: arrive }, `Anti-entropy: node ${from} syncs with node ${to}${ending}.`, pair, [
+    leg('sync', [digest]),
+  ]);
+}
+
+function refuting(recording: Recording, { round, node, incarnation }: Refutation, trigger: Flight | undefined): Moment {
+  const answer = `refutes it with incarnation ${incarnation}`;
+  if (trigger === undefined)
+    return moment({ round, at: 0 }, `Node ${node} hears a rumor about itself, and ${answer}.`, [node]);
+  const { rounds, times, nodes, about, values } = recording.changes;
+  const wasSent = (index: number): boolean =>
+    rounds[index]! < round || (rounds[index] === round && times[index]! <= trigger.depart);
+  const belief = values.findLast(
+    (_, index) => nodes[index] === trigger.from && about[index] === node && wasSent(index),
+  );
+  const news = ['a rumor about itself', 'that it is suspected', 'that it was declared dead'][belief ?? ALIVE]!;
+  const claim = ['', `: ${node} is suspect`, `: ${node} is dead`][belief ?? ALIVE]!;
+  const message = leg(belief === DEAD ? 'aware' : 'suspect', [trigger], trigger.message.type + claim);
+  return moment(
+    { round, at: trigger.arrive },
+    `Node ${node} hears ${news}, and ${answer}.`,
+    [trigger.from, node],
+    [message],
+  );
+}
+
+function cleared(recording: Recording, subject: NodeId, refuted: Moment): Moment | undefined {
+  const isLater = ({ round, at }: Change): boolean =>
+    round > refuted.round || (round === refuted.round && at >= refuted.at);
+  const change = findChange(
+    recording,
+    (each) => each.about === subject && each.value === ALIVE && each.from !== undefined && isLater(each),
+  );
+  if (change === undefined) return undefined;
+  const sentence = `The refutation spreads: node ${change.node} considers node ${subject} alive again.`;
+  const message = leg('refutation', causeOf(recording, change), `${subject} is alive`);
+  return moment(change, sentence, [change.from!, change.node, subject], [message]);
+}

@@ -1,0 +1,138 @@
+/** A key moment of a run, and the queries that find one. */
+import type { NodeId } from '../../gossip/types.ts';
+import type { Flight, Recording } from '../recording.ts';
+import type { Role } from '../views/roles.ts';
+
+/** The time of a moment that describes the state after its round. */
+export const END_OF_ROUND = Infinity;
+
+const MAX_NAMED = 4;
+const MAX_VALUE_LENGTH = 12;
+
+export interface Moment {
+  readonly round: number;
+  /** When its outcome takes effect, in milliseconds since the start of the round. */
+  readonly at: number;
+  /** States only what was recorded, so that it is also true of wrong code. */
+  readonly sentence: string;
+  /** The nodes to label. */
+  readonly nodes: readonly NodeId[];
+  /** Its messages, in the order that they are shown. */
+  readonly legs: readonly Leg[];
+}
+
+/** Messages that fly together. */
+export interface Leg {
+  readonly label: string;
+  readonly role: Role;
+  readonly flights: readonly Flight[];
+}
+
+/** One entry of `recording.changes`. */
+export interface Change {
+  readonly index: number;
+  readonly round: number;
+  readonly at: number;
+  readonly node: NodeId;
+  /** Undefined for a local change. */
+  readonly from: NodeId | undefined;
+  readonly value: number;
+  readonly about: NodeId;
+}
+
+type When = Pick<Moment, 'round' | 'at'>;
+
+/** A large run records few messages or none, so a leg may be empty. The sentence then stands alone. */
+export function moment(when: When, sentence: string, nodes: readonly NodeId[] = [], legs: readonly Leg[] = []): Moment {
+  const { round, at } = when;
+  const labeled = [...new Set(nodes)].slice(0, 2 * MAX_NAMED);
+  return { round, at, sentence, nodes: labeled, legs: legs.filter(({ flights }) => flights.length > 0) };
+}
+
+export function leg(role: Role, flights: readonly Flight[], label = flights[0]?.message.type ?? ''): Leg {
+  return { label, role, flights };
+}
+
+export function changeAt({ changes }: Recording, index: number): Change {
+  const from = changes.froms[index]!;
+  return {
+    index,
+    round: changes.rounds[index]!,
+    at: changes.times[index]!,
+    node: changes.nodes[index]!,
+    from: from === -1 ? undefined : from,
+    value: changes.values[index]!,
+    about: changes.about[index]!,
+  };
+}
+
+export function findChange(recording: Recording, matches: (change: Change) => boolean): Change | undefined {
+  for (let index = 0; index < recording.changes.nodes.length; index++) {
+    const change = changeAt(recording, index);
+    if (matches(change)) return change;
+  }
+  return undefined;
+}
+
+/** The same node's previous change about the same subject. */
+export function changeBefore(recording: Recording, change: Change): Change | undefined {
+  const { nodes, about } = recording.changes;
+  for (let index = change.index - 1; index >= 0; index--) {
+    if (nodes[index] === change.node && about[index] === change.about) return changeAt(recording, index);
+  }
+  return undefined;
+}
+
+export function flightsIn({ frames }: Recording, round: number): readonly Flight[] {
+  return frames[round]?.motion?.flights ?? [];
+}
+
+/** A sentence may count a round's messages, or say that there was none, only if all of them were recorded. */
+export function hasAllFlights({ frames }: Recording, round: number): boolean {
+  return frames[round]?.motion?.omitted === 0;
+}
+
+export function findFlight(
+  recording: Recording,
+  firstRound: number,
+  matches: (flight: Flight, round: number) => boolean,
+): (When & { readonly flight: Flight }) | undefined {
+  for (let round = firstRound; round < recording.frames.length; round++) {
+    const flight = flightsIn(recording, round).find((each) => matches(each, round));
+    if (flight !== undefined) return { round, at: flight.arrive, flight };
+  }
+  return undefined;
+}
+
+/** The message that caused a change, if it was recorded. */
+export function causeOf(recording: Recording, change: Change): Flight[] {
+  const isCause = ({ from, to, arrive, news }: Flight): boolean =>
+    from === change.from &&
+    to === change.node &&
+    arrive === change.at &&
+    news.some(({ about }) => about === change.about);
+  return flightsIn(recording, change.round).filter(isCause).slice(0, 1);
+}
+
+/** `node 3`, `nodes 3, 5 and 8`, or `12 nodes`. */
+export function nameNodes(ids: readonly NodeId[]): string {
+  const nodes = [...new Set(ids)];
+  if (nodes.length === 1) return `node ${nodes[0]}`;
+  if (nodes.length > MAX_NAMED) return `${nodes.length} nodes`;
+  return `nodes ${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;
+}
+
+export function nameValue(value: string): string {
+  if (value === '') return 'the tombstone';
+  const characters = Array.from(value);
+  if (characters.length <= MAX_VALUE_LENGTH) return `"${value}"`;
+  return `"${characters.slice(0, MAX_VALUE_LENGTH - 3).join('')}..."`;
+}
+
+export function counted(count: number, singular: string, plural = `${singular}s`): string {
+  return `${count} ${count === 1 ? singular : plural}`;
+}
+
+export function capitalized(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}

@@ -1,0 +1,47 @@
+/** What the network shows during a key moment. Every front end draws this. */
+import type { Flight } from '../recording.ts';
+import { bright } from '../views/messages.ts';
+import type { RoundScene } from '../views/scene.ts';
+import type { SceneMessage } from '../views/view.ts';
+import type { Moment } from './moment.ts';
+
+/** More faint messages would hide the bright one. */
+const MAX_FAINT = 6;
+
+export interface Spotlight {
+  readonly moment: Moment;
+  /** How many legs have been flown: 1.5 is halfway through the second. */
+  readonly flown: number;
+  /** The time whose node states are shown, in milliseconds since the start of the round. */
+  readonly at: number;
+}
+
+export interface MovingMessage extends SceneMessage {
+  /** 0 when it leaves, and 1 when it arrives or is lost. */
+  readonly progress: number;
+  /** Its label is drawn beside it. */
+  readonly isLabeled?: boolean;
+}
+
+/** The current leg is bright. Earlier legs and other news that arrives with it are faint, and the rest is left out. */
+export function spotlightMessages(scene: RoundScene, { moment: { legs, at }, flown }: Spotlight): MovingMessage[] {
+  const current = Math.min(Math.floor(flown), legs.length - 1);
+  const progressOf = ({ outcome }: Flight, leg: number): number =>
+    Math.min(1, flown - leg) * (outcome === 'under way' ? 0.5 : 1);
+  const featured = legs.slice(0, current + 1).flatMap((leg, index) =>
+    leg.flights.map((flight, position): MovingMessage => ({
+      ...bright(leg, flight),
+      flight,
+      isFaint: index < current,
+      isSelected: false,
+      progress: progressOf(flight, index),
+      isLabeled: index === current && position === 0,
+    })),
+  );
+  if (legs.length !== 1 || flown >= 1) return featured;
+  const others = scene.messages
+    .filter(({ flight, isFaint }) => !isFaint && flight.arrive === at && flight.news.length > 0)
+    .filter(({ flight }) => !legs[0]!.flights.includes(flight))
+    .slice(0, MAX_FAINT);
+  return [...others.map((message) => ({ ...message, isFaint: true, progress: flown })), ...featured];
+}

@@ -1,0 +1,115 @@
+/** The moments in the spread of one rumor. */
+import { liveNodes, valueIn } from '../reading.ts';
+import { REMOVED, STATE_BITS, WATCHED_KEY, type Flight, type Recording } from '../recording.ts';
+import {
+  causeOf,
+  changeAt,
+  counted,
+  END_OF_ROUND,
+  findChange,
+  findFlight,
+  flightsIn,
+  hasAllFlights,
+  leg,
+  moment,
+  type Moment,
+} from './moment.ts';
+import { firstLoss, writeMoments } from './values.ts';
+
+export function rumorMoments(recording: Recording): (Moment | undefined)[] {
+  const middle = recording.features.includes('decay')
+    ? [firstCooled(recording), mostlyCooled(recording)]
+    : [halfway(recording)];
+  return [
+    ...writeMoments(recording),
+    firstRelay(recording),
+    firstLoss(recording),
+    firstRedundant(recording),
+    ...middle,
+    lastReached(recording),
+  ];
+}
+
+function firstRelay(recording: Recording): Moment | undefined {
+  const writers = new Set(recording.scenario.writes.map(({ node }) => node));
+  const change = findChange(recording, ({ from }) => from !== undefined && !writers.has(from));
+  if (change === undefined) return undefined;
+  const { from, node } = change;
+  const sentence = `Node ${from} now spreads the rumor too, and tells node ${node}.`;
+  return moment(change, sentence, [from!, node], [leg('hot', causeOf(recording, change))]);
+}
+
+function isRedundant({ message, value, outcome }: Flight): boolean {
+  return message.type === 'push' && value !== -1 && outcome === 'known';
+}
+
+function feedbackOn(recording: Recording, round: number, push: Flight): Flight[] {
+  return flightsIn(recording, round).filter(
+    ({ from, to, message, depart }) =>
+      message.type === 'feedback' && from === push.to && to === push.from && depart === push.arrive,
+  );
+}
+
+function firstRedundant(recording: Recording): Moment | undefined {
+  const knew = ({ to, value }: Flight, round: number): boolean =>
+    valueIn(recording.frames[round - 1]!.cells[to]!) === value;
+  const found = findFlight(recording, 1, (flight, round) => isRedundant(flight) && knew(flight, round));
+  if (found === undefined) return undefined;
+  const { flight, round } = found;
+  const feedback = feedbackOn(recording, round, flight);
+  const ending = feedback.length > 0 ? ', and sends feedback' : ': a redundant push';
+  const sentence = `Node ${flight.from} pushes to node ${flight.to}, which already knows${ending}.`;
+  return moment(found, sentence, [flight.from, flight.to], [leg('hot', [flight]), leg('cooled', feedback)]);
+}
+
+function halfway(recording: Recording): Moment | undefined {
+  const frame = recording.frames.find(({ knowing, susceptible }) => knowing >= susceptible);
+  if (frame === undefined || frame.susceptible === 0) return undefined;
+  const { round, knowing } = frame;
+  const live = liveNodes(recording, frame);
+  const sentence = `After ${counted(round, 'round')}, the rumor has reached ${knowing} of ${live} nodes.`;
+  return moment({ round, at: END_OF_ROUND }, sentence);
+}
+
+function firstCooled(recording: Recording): Moment | undefined {
+  const frame = recording.frames.find(({ removed }) => removed > 0);
+  if (frame === undefined) return undefined;
+  const { round, cells, motion } = frame;
+  const node = cells.findIndex((cell) => (cell & STATE_BITS) === REMOVED);
+  const at = motion?.changes.findLast((change) => change.node === node)?.at ?? END_OF_ROUND;
+  const rounds = Array.from({ length: round }, (_, index) => index + 1);
+  if (!rounds.every((each) => hasAllFlights(recording, each))) {
+    return moment({ round, at }, `The rumor cools on node ${node}.`, [node]);
+  }
+  const pushesIn = (each: number): Flight[] =>
+    flightsIn(recording, each).filter(({ from, value }) => from === node && value !== -1);
+  const latest = pushesIn(round).filter((push) => isRedundant(push) && push.arrive <= at);
+  const count = rounds.slice(0, -1).flatMap(pushesIn).filter(isRedundant).length + latest.length;
+  const stops = hasAllFlights(recording, round + 1) && pushesIn(round + 1).length === 0;
+  const pushes = counted(count, 'redundant push', 'redundant pushes');
+  const sentence = `After ${pushes}, the rumor cools on node ${node}${stops ? ', which stops pushing' : ''}.`;
+  const feedback = latest.flatMap((push) => feedbackOn(recording, round, push));
+  return moment({ round, at }, sentence, [node], [leg('hot', latest), leg('cooled', feedback)]);
+}
+
+function mostlyCooled({ frames }: Recording): Moment | undefined {
+  const frame = frames.find(({ removed, spreading }) => removed > spreading);
+  if (frame === undefined || frame.spreading === 0 || frame.susceptible === 0) return undefined;
+  const missed = counted(frame.susceptible, 'has', 'have');
+  const sentence = `The rumor is still hot on ${counted(frame.spreading, 'node')}, and ${missed} not heard it.`;
+  return moment({ round: frame.round, at: END_OF_ROUND }, sentence);
+}
+
+function lastReached(recording: Recording): Moment | undefined {
+  const { frames, changes } = recording;
+  const round = frames.findIndex(({ knowing, susceptible }) => knowing > 2 && susceptible === 0);
+  const isFirstValue = (node: number, index: number): boolean =>
+    changes.rounds[index] === round &&
+    changes.about[index] === WATCHED_KEY &&
+    valueIn(frames[round - 1]!.cells[node]!) === -1;
+  const index = changes.nodes.findLastIndex(isFirstValue);
+  const change = index === -1 ? undefined : changeAt(recording, index);
+  if (change?.from === undefined) return undefined;
+  const sentence = `Node ${change.from} tells node ${change.node}, the last live node to hear the rumor.`;
+  return moment(change, sentence, [change.from, change.node], [leg('hot', causeOf(recording, change))]);
+}

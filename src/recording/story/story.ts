@@ -1,0 +1,82 @@
+/** The story of a run: its few key moments, and how it ended. */
+import type { Frame, Recording, ViewName } from '../recording.ts';
+import {
+  clientsEnding,
+  describeFlood,
+  membershipEnding,
+  picksEnding,
+  replicasEnding,
+  rumorEnding,
+  valuesEnding,
+} from './endings.ts';
+import { faultMoments } from './faults.ts';
+import { membershipMoments, membershipSymptoms } from './membership.ts';
+import type { Moment } from './moment.ts';
+import { pickMoments } from './picks.ts';
+import { rumorMoments } from './spread.ts';
+import { majorities, valueMoments } from './values.ts';
+
+/** A probe turns out to matter one round later, so a round's moments are final once the next one is recorded. */
+export const LOOKAHEAD_ROUNDS = 1;
+
+export interface Story {
+  /** In time order. */
+  readonly moments: readonly Moment[];
+  /** Undefined while the run is being recorded. */
+  readonly ending: string | undefined;
+  /** Whether the moments show the mechanism, and not only faults or symptoms. */
+  readonly isExplained: boolean;
+}
+
+type FindMoments = (recording: Recording) => readonly (Moment | undefined)[];
+
+interface Narrator {
+  /** Absent for a protocol whose messages we cannot read. */
+  readonly moments?: FindMoments;
+  /** The moments of a run that hides its causes. */
+  readonly symptoms?: FindMoments;
+  readonly ending: (recording: Recording, last: Frame) => string;
+}
+
+const NARRATORS: Readonly<Record<ViewName, Narrator>> = {
+  calls: { moments: pickMoments, ending: picksEnding },
+  rumor: { moments: rumorMoments, ending: rumorEnding },
+  values: { moments: valueMoments, symptoms: majorities, ending: valuesEnding },
+  beliefs: { moments: membershipMoments, symptoms: membershipSymptoms, ending: membershipEnding },
+  replicas: { ending: replicasEnding },
+  counter: { ending: clientsEnding },
+  cart: { ending: clientsEnding },
+  profile: { ending: clientsEnding },
+};
+
+const STORIES = new WeakMap<Recording, Story>();
+
+export function storyOf(recording: Recording): Story {
+  if (!STORIES.has(recording)) {
+    const isExplained = NARRATORS[recording.view].moments !== undefined && recording.hidesCauses !== true;
+    STORIES.set(recording, { moments: momentsOf(recording), ending: endingOf(recording), isExplained });
+  }
+  return STORIES.get(recording)!;
+}
+
+function momentsOf(recording: Recording): Moment[] {
+  const { moments, symptoms } = NARRATORS[recording.view];
+  const found =
+    recording.hidesCauses === true
+      ? (symptoms?.(recording) ?? [])
+      : [...faultMoments(recording), ...(moments?.(recording) ?? [])];
+  // The round in which the code failed is incomplete.
+  const end = recording.fault?.round ?? Infinity;
+  const complete = found.filter((each) => each !== undefined).filter(({ round }) => round > 0 && round < end);
+  const distinct = new Map(complete.map((each) => [`${each.round} ${each.sentence}`, each]));
+  return [...distinct.values()].sort((a, b) => a.round - b.round || a.at - b.at);
+}
+
+function endingOf(recording: Recording): string | undefined {
+  const { view, frames, fault, isGrowing } = recording;
+  if (isGrowing === true) return undefined;
+  const { moments, ending } = NARRATORS[view];
+  const flood = moments === undefined ? undefined : describeFlood(recording);
+  if (flood !== undefined) return flood;
+  return fault === undefined ? ending(recording, frames.at(-1)!) : `The run stops early, in round ${fault.round}.`;
+}

@@ -1,0 +1,220 @@
+/** The moments at which values are written, meet, and disappear. */
+import type { NodeId } from '../../gossip/types.ts';
+import type { Write } from '../../sim/scenario.ts';
+import { isDown, latestPartitionSide, liveNodes, partitionSide, valueIn } from '../reading.ts';
+import { FRESH, STATE_BITS, WATCHED_KEY, type Flight, type Recording } from '../recording.ts';
+import { isSync } from '../views/messages.ts';
+import { groupOf } from '../views/values.ts';
+import {
+  causeOf,
+  changeBefore,
+  END_OF_ROUND,
+  findChange,
+  findFlight,
+  flightsIn,
+  leg,
+  moment,
+  nameNodes,
+  nameValue,
+  type Change,
+  type Leg,
+  type Moment,
+} from './moment.ts';
+
+/** Further writes, and further changes of the majority, are repeats. */
+const MAX_PER_KIND = 3;
+
+export function valueMoments(recording: Recording): (Moment | undefined)[] {
+  return [
+    ...writeMoments(recording),
+    firstLoss(recording),
+    firstCrossing(recording),
+    firstReplaced(recording),
+    firstKept(recording),
+    ...(recording.scenario.writes.every(({ round }) => round === 1) ? majorities(recording).slice(0, 1) : []),
+    ...tombstoneMoments(recording),
+  ];
+}
+
+export function writeMoments(recording: Recording): Moment[] {
+  const { scenario, frames, key } = recording;
+  const writes = scenario.writes.filter(
+    (write) => write.key === key && write.round < frames.length && !isDown(frames[write.round]!, write.node),
+  );
+  const rounds = [...new Set(writes.map(({ round }) => round))].sort((a, b) => a - b).slice(0, MAX_PER_KIND);
+  return rounds.map((round) =>
+    writeMoment(
+      recording,
+      round,
+      writes.filter((write) => write.round === round),
+    ),
+  );
+}
+
+function writeMoment(recording: Recording, round: number, writes: readonly Write[]): Moment {
+  const writers = writes.map(({ node }) => node);
+  const pushesOf = ({ node, value }: Write): Flight[] =>
+    flightsIn(recording, round).filter(
+      (flight) =>
+        flight.from === node &&
+        flight.depart === 0 &&
+        flight.message.type === 'push' &&
+        recording.values[flight.value] === value,
+    );
+  if (writes.length > 2)
+    return moment({ round, at: 0 }, `Clients write to the same key on ${nameNodes(writers)}.`, writers);
+  const pushes = writes.flatMap(pushesOf);
+  const when = { round, at: Math.max(0, ...pushes.map(({ arrive }) => arrive)) };
+  const legs = writes.map((write) => valueLeg(recording, pushesOf(write)));
+  if (writes.length === 2) {
+    const [first, second] = writes.map(({ node, value }) => `${nameValue(value)} on node ${node}`);
+    return moment(when, `Two clients write the same key at once: ${first}, ${second}.`, writers, legs);
+  }
+  const { node, value } = writes[0]!;
+  const peers = pushes.map(({ to }) => to);
+  const action =
+    recording.view === 'rumor' ? 'starts a rumor' : `writes ${value === '' ? 'a tombstone' : nameValue(value)}`;
+  const push = peers.length === 0 ? '' : `, which pushes it to ${nameNodes(peers)}`;
+  return moment(when, `A client ${action} on node ${node}${push}.`, [node, ...peers], legs);
+}
+
+function valueLeg(recording: Recording, flights: readonly Flight[]): Leg {
+  const [first] = flights;
+  if (recording.view !== 'values' || first === undefined || first.value === -1) return leg('hot', flights);
+  const label = `${first.message.type} ${nameValue(recording.values[first.value]!)}`;
+  return leg(groupOf(recording, first.value)!, flights, label);
+}
+
+function delivery(recording: Recording, change: Change, sentence: string): Moment {
+  return moment(change, sentence, [change.from!, change.node], [valueLeg(recording, causeOf(recording, change))]);
+}
+
+export function firstLoss(recording: Recording): Moment | undefined {
+  const round = recording.frames.findIndex(({ now }) => now.lost > 0);
+  const flight = flightsIn(recording, round).find(({ value, outcome }) => value !== -1 && outcome === 'lost');
+  if (flight === undefined) return undefined;
+  const { from, to, loss, message, depart, arrive } = flight;
+  const blocked = partitionSide(recording, round) === undefined ? 'is lost on a dead link' : 'stops at the partition';
+  const fate = { loss: 'is lost', cut: blocked, crash: 'is lost, because that node is down' }[loss!];
+  const sentence = `Node ${from}'s ${message.type} to node ${to} ${fate}.`;
+  // The simulator drops a message as it is sent, but the story first shows it leaving.
+  const at = Math.max(arrive, depart + Math.max(...[recording.scenario.latency].flat()));
+  return moment({ round, at }, sentence, [from, to], [valueLeg(recording, [flight])]);
+}
+
+function firstCrossing(recording: Recording): Moment | undefined {
+  const healed = recording.frames.findIndex(
+    ({ round }) => partitionSide(recording, round) === undefined && partitionSide(recording, round - 1) !== undefined,
+  );
+  const side = new Set(latestPartitionSide(recording, healed));
+  const change = findChange(
+    recording,
+    ({ round, from, node }) => round >= healed && from !== undefined && side.has(from) !== side.has(node),
+  );
+  if (change === undefined) return undefined;
+  const carrier = causeOf(recording, change).some(isSync) ? 'A sync' : 'Gossip';
+  const value = nameValue(recording.values[change.value - 1]!);
+  return delivery(
+    recording,
+    change,
+    `${carrier} carries ${value} across, from node ${change.from} to node ${change.node}.`,
+  );
+}
+
+function restartsIn({ scenario }: Recording, round: number, node: NodeId): boolean {
+  return scenario.faults.some((fault) => fault.type === 'restart' && fault.node === node && fault.at === round);
+}
+
+/** The index of the value that a node holds as `round` begins, or −1. */
+function heldBefore(recording: Recording, round: number, node: NodeId): number {
+  return restartsIn(recording, round, node) ? -1 : valueIn(recording.frames[round - 1]!.cells[node]!);
+}
+
+function firstReplaced(recording: Recording): Moment | undefined {
+  const change = findChange(recording, (each) => {
+    if (each.about !== WATCHED_KEY || each.from === undefined) return false;
+    const held = heldBefore(recording, each.round, each.node);
+    return held !== -1 && held !== each.value - 1 && changeBefore(recording, each)?.value === held + 1;
+  });
+  if (change === undefined) return undefined;
+  const winner = recording.values[change.value - 1]!;
+  const loser = recording.values[heldBefore(recording, change.round, change.node)]!;
+  const action = `replaces ${nameValue(loser)} with ${nameValue(winner)}`;
+  return delivery(recording, change, `Node ${change.node} ${action}${compareWrites(recording, winner, loser)}.`);
+}
+
+function firstKept(recording: Recording): Moment | undefined {
+  const { frames, values } = recording;
+  const contested = frames.findIndex(({ holders }) => holders.filter((count) => count > 0).length > 1);
+  if (contested === -1) return undefined;
+  const found = findFlight(recording, contested, ({ to, value, outcome }, round) => {
+    if (value === -1 || outcome !== 'known') return false;
+    const cell = frames[round]!.cells[to]!;
+    const isUnchanged = valueIn(cell) === heldBefore(recording, round, to) && (cell & STATE_BITS) !== FRESH;
+    return isUnchanged && valueIn(cell) !== -1 && valueIn(cell) !== value;
+  });
+  if (found === undefined) return undefined;
+  const { flight, round } = found;
+  const winner = values[heldBefore(recording, round, flight.to)]!;
+  const loser = values[flight.value]!;
+  const action = `gets ${nameValue(loser)}, but keeps ${nameValue(winner)}`;
+  const sentence = `Node ${flight.to} ${action}${compareWrites(recording, winner, loser)}.`;
+  return moment(found, sentence, [flight.from, flight.to], [valueLeg(recording, [flight])]);
+}
+
+/** How the winner differs from the loser, if each was written only once. */
+function compareWrites({ scenario, key, features }: Recording, winner: string, loser: string): string {
+  const [won, lost] = [winner, loser].map((value) => {
+    const writes = scenario.writes.filter((write) => write.key === key && write.value === value);
+    return writes.length === 1 ? writes[0] : undefined;
+  });
+  if (won === undefined || lost === undefined || !features.includes('merge')) return '';
+  if (won.version !== lost.version) return `: ${won.version > lost.version ? 'higher' : 'lower'} version`;
+  if (won.node === lost.node) return ': same version, same writer';
+  return `: same version, ${won.node > lost.node ? 'higher' : 'lower'} writer ID`;
+}
+
+/** The rounds in which another value gains the majority. They name no node, so they also suit an incident. */
+export function majorities(recording: Recording): Moment[] {
+  const moments: Moment[] = [];
+  let previous = -1;
+  for (const frame of recording.frames) {
+    const live = liveNodes(recording, frame);
+    const value = frame.holders.findIndex((count) => count > live / 2);
+    if (value === -1 || value === previous) continue;
+    previous = value;
+    const name = nameValue(recording.values[value]!);
+    const sentence = `Most live nodes now hold ${name}: ${frame.holders[value]} of ${live}.`;
+    moments.push(moment({ round: frame.round, at: END_OF_ROUND }, sentence));
+  }
+  return moments.slice(0, MAX_PER_KIND);
+}
+
+function tombstoneMoments(recording: Recording): Moment[] {
+  const { frames, values, scenario } = recording;
+  const tombstone = values.indexOf('');
+  if (tombstone === -1) return [];
+  for (const { round, cells } of frames.slice(1)) {
+    const node = cells.findIndex((cell, id) => valueIn(cell) === -1 && heldBefore(recording, round, id) === tombstone);
+    if (node === -1) continue;
+    const expiry = moment(
+      { round, at: END_OF_ROUND },
+      `The tombstone expires on node ${node}, which forgets the delete.`,
+      [node],
+    );
+    const deleted = frames.findIndex(({ holders }) => (holders[tombstone] ?? 0) > 0);
+    const isOld = (value: string): boolean =>
+      scenario.writes.every((write) => write.value !== value || write.round < deleted);
+    const back = findChange(
+      recording,
+      (each) => each.round > round && each.node === node && isOld(values[each.value - 1]!),
+    );
+    if (back?.from === undefined) return [expiry];
+    const value = nameValue(values[back.value - 1]!);
+    return [
+      expiry,
+      delivery(recording, back, `Node ${back.from} still holds the deleted ${value}, and node ${node} takes it back.`),
+    ];
+  }
+  return [];
+}

@@ -1,0 +1,106 @@
+/** Divides the rows of a frame between its picture and the text around it. */
+import type { Recording } from '../../recording/recording.ts';
+import { fitMenu } from '../../terminal/bindings.ts';
+import { ascii, cut, cutMark, inline, line, type Line, type Size } from '../../terminal/line.ts';
+import { wrap } from '../../terminal/wrap.ts';
+import { figuresOf, frameContext, type FrameContext, type FrameOptions } from '../panels/context.ts';
+import { figureRow } from '../panels/figures.ts';
+import { header } from '../panels/header.ts';
+import { filled } from '../panels/messages.ts';
+import { cueOf, type Player } from '../playing/player.ts';
+import type { Body } from './body.ts';
+import { tabularBody } from './grid.ts';
+import { networkBodies } from './network.ts';
+
+/** The story's sentences fit in this many columns. */
+const CAPTION_COLUMNS = 80;
+
+/** What a player shows now. */
+export function drawPlayer(player: Player, size: Size, options: FrameOptions): Line[] {
+  const { position, ...cue } = cueOf(player);
+  return drawFrame(player.recording, position, size, { ...options, ...cue, playing: player.isPlaying });
+}
+
+/**
+ * Returns at most `rows` − 1 lines, none wider than `columns`. Position 3.5 is halfway through round 4. The layout
+ * depends on the run and the size, so that nothing jumps from one round to the next.
+ */
+export function drawFrame(recording: Recording, position: number, size: Size, options: FrameOptions): Line[] {
+  if (size.rows < 2 || size.columns < 1) return [];
+  return layOut(frameContext(recording, position, size, options))
+    .slice(0, size.rows - 1)
+    .map((row) => (options.unicode ? row : row.map(({ text, style }) => ({ text: ascii(text), style }))))
+    .map((row) => cut(row, size.columns, cutMark(options.unicode)));
+}
+
+function layOut(context: FrameContext): Line[] {
+  const moving = { ...context, isNetwork: true };
+  for (const body of networkBodies(moving)) {
+    const lines = arrange(moving, body);
+    if (lines !== undefined) return lines;
+  }
+  // The other pictures show whole rounds.
+  const settled = { ...context, phase: 1, settled: context.position };
+  return arrange(settled, tabularBody(settled)) ?? [];
+}
+
+/** Returns undefined if the body does not fit beside the text that must be shown. */
+function arrange(context: FrameContext, body: Body): Line[] | undefined {
+  const { film, frame, size, options, isNetwork } = context;
+  const { columns } = size;
+  let rows = size.rows - 1;
+  const take = (lines: readonly Line[], reserved: number): Line[] => {
+    const taken = lines.slice(0, Math.max(0, rows - reserved));
+    rows -= taken.length;
+    return taken;
+  };
+
+  // Rows are handed out in order of importance.
+  const least = isNetwork ? 0 : body.minRows;
+  const heading = [header(film, frame, options, columns)];
+  const top = options.isInset === true ? [] : take(heading, 0);
+  const fault = take(paragraph(film.fault?.sentence, 'dead', columns), least);
+  const keys = take(keyRows(options, columns), least);
+  const { urgent, optional } = factRows(context);
+  const facts = take(urgent, least);
+  const sentence = captionRows(options, columns);
+  // Half a sentence would mislead.
+  const caption = take(isNetwork || sentence.length <= rows - least ? sentence : [], least);
+  if (isNetwork && rows < body.minRows) return undefined;
+  if (options.isInset === true && !isNetwork) top.push(...take(heading, least));
+  facts.push(...take(optional, body.wantedRows));
+  const picture = body.draw(rows);
+  return picture && [...top, ...picture.slice(0, rows), ...caption, ...facts, ...fault, ...keys];
+}
+
+/** The selected node and the counters. */
+function factRows(context: FrameContext): { urgent: Line[]; optional: Line[] } {
+  const { film, topic, settled, size, options, isNetwork } = context;
+  const words = options.mark === undefined ? [] : topic.nodeWords(film, film.frames[settled]!, options.mark);
+  const node = words.map((text, row) => cut(line(` ${text}`, row === 0 ? 'bold' : 'plain'), size.columns - 1, '...'));
+  const figures = figuresOf(context).map((figure) => figureRow(figure, size.columns));
+  // A real cluster always has a selected node, and its caption says more.
+  const urgent = film.cluster === undefined ? node.splice(0, 1) : [];
+  if (!isNetwork)
+    return { urgent: [...urgent, ...figures.slice(0, 1)], optional: [...node.slice(0, 1), ...figures.slice(1)] };
+  // Inside another screen, the caption replaces the counters.
+  if (options.isInset === true) return { urgent, optional: [] };
+  // A selected node takes the rows of the counters, so that the network keeps its size.
+  return { urgent, optional: filled([...node.slice(0, 1), ...figures], (size.rows > 31 ? 3 : 2) - urgent.length) };
+}
+
+/** A caption keeps its rows while it is short or empty. */
+function captionRows({ caption }: FrameOptions, columns: number): Line[] {
+  if (caption === undefined) return [];
+  const lines = paragraph(caption.text, caption.isCurrent ? 'bold' : 'dim', columns);
+  return filled(lines, Math.max(lines.length, columns < CAPTION_COLUMNS ? 2 : 1));
+}
+
+function keyRows({ keys = [], notice }: FrameOptions, columns: number): Line[] {
+  if (notice !== undefined) return paragraph(notice, 'bold', columns);
+  return keys.length === 0 ? [] : [line(` ${fitMenu(keys, columns).join('  ')}`, 'dim')];
+}
+
+function paragraph(text: string | undefined, style: 'bold' | 'dim' | 'dead', columns: number): Line[] {
+  return text === undefined ? [] : wrap(inline(text), columns - 1).map((row) => line(` ${row}`, style));
+}

@@ -1,0 +1,136 @@
+/** Arranges the network with its legend, and with the timeline and the chart where they fit. */
+import type { Recording } from '../../recording/recording.ts';
+import { outcomeOf } from '../../recording/views/scene.ts';
+import { beside, cut, join, line, widthOf, type Line } from '../../terminal/line.ts';
+import { wrap } from '../../terminal/wrap.ts';
+import { header, roundLabel } from '../panels/header.ts';
+import { legendColumn, legendRow } from '../panels/legend.ts';
+import { drawMemberTable } from '../panels/member-table.ts';
+import { filled } from '../panels/messages.ts';
+import { drawPickBars } from '../panels/pick-bars.ts';
+import { chartBlock, rasterBlock, type FrameContext } from '../panels/context.ts';
+import { drawsNetwork, MIN_RING_ROWS, ringSize, rowSpacing } from '../panels/network/geometry.ts';
+import { drawNetwork, restsOnOutcome, type NetworkPanel } from '../panels/network/panel.ts';
+import type { Body } from './body.ts';
+
+const LEGEND_COLUMNS = 24;
+const MIN_SIDE_COLUMNS = LEGEND_COLUMNS + 2;
+const MAX_SIDE_COLUMNS = 76;
+const MESSAGE_ROWS = 4;
+/** The arcs and the row of nodes. */
+const MIN_ARC_ROWS = 3;
+const WANTED_ARC_ROWS = 6;
+/** With this many rows, the last one is for the numbers of the nodes. */
+const ROWS_FOR_LABELS = 5;
+const MIN_CHART_ROWS = 6;
+const MAX_CHART_ROWS = 16;
+const MIN_TIMELINE_ROWS = 4;
+/** The timeline's heading, the bars of step 01 and the table of a real cluster need this much. */
+const MIN_DETAIL_COLUMNS = 44;
+
+/** The ways to draw the network, the best first. A run without recorded messages has none. */
+export function networkBodies(context: FrameContext): Body[] {
+  const { film, frame, options } = context;
+  if (options.timeline === true || options.messages === true) return [];
+  if (frame.motion === undefined || !drawsNetwork(film.view, film.scenario.nodes)) return [];
+  return [
+    { minRows: MIN_RING_ROWS, wantedRows: MIN_RING_ROWS, draw: (rows) => withRing(context, rows) },
+    { minRows: MIN_ARC_ROWS + 1, wantedRows: WANTED_ARC_ROWS + 2, draw: (rows) => withArcs(context, rows) },
+  ];
+}
+
+function withRing(context: FrameContext, rows: number): Line[] | undefined {
+  const { film, frame, size, options } = context;
+  const ring = ringSize(film.scenario.nodes, { columns: size.columns - MIN_SIDE_COLUMNS, rows });
+  if (ring === undefined) return undefined;
+  const columns = Math.min(MAX_SIDE_COLUMNS, size.columns - ring.columns - 2);
+  if (endsOnBars(context) && columns < MIN_DETAIL_COLUMNS) return undefined;
+  const panel = drawNetwork(context, { ...ring, form: 'ring' });
+  const top = [options.isInset === true ? header(film, frame, options, columns) : [], ...legendBlock(panel, columns)];
+  const side = [...top, [], ...details(context, columns, rows - top.length - 1)];
+  return filled(beside({ lines: panel.lines, columns: ring.columns + 1 }, { lines: side, columns }), rows);
+}
+
+function withArcs(context: FrameContext, available: number): Line[] | undefined {
+  const { film, frame, size, options } = context;
+  const { nodes } = film.scenario;
+  const isResting = restsOnOutcome(context);
+  if (rowSpacing(nodes, size.columns) < 1 || endsOnBars(context)) return undefined;
+  // Forty nested arcs are unreadable in ASCII.
+  if (!options.unicode && isResting && outcomeOf(film)?.kind === 'tree') return undefined;
+
+  const legendHeight = available >= WANTED_ARC_ROWS + 2 && !isResting ? 2 : 1;
+  const height = Math.min(available - legendHeight, Math.max(WANTED_ARC_ROWS, Math.floor(size.columns / 4)));
+  // In a very low picture, the numbers of the nodes that a sentence names take the legend's row.
+  const lendsRow = height < ROWS_FOR_LABELS && (options.spotlight?.moment.nodes.length ?? 0) > 0;
+  const rows = lendsRow ? height + 1 : height;
+  const sideColumns = Math.min(MAX_SIDE_COLUMNS, size.columns - Math.max(80, 2 * nodes + 2));
+  const hasSide = sideColumns >= MIN_DETAIL_COLUMNS;
+  const columns = hasSide ? size.columns - sideColumns : size.columns;
+  const panel = drawNetwork(context, { columns, rows, form: 'arcs', hasLabels: lendsRow || height >= ROWS_FOR_LABELS });
+  const body = hasSide
+    ? beside({ lines: panel.lines, columns }, { lines: details(context, sideColumns, height), columns: sideColumns })
+    : panel.lines;
+  const prefix = options.isInset === true && !isResting ? line(` ${roundLabel(film, frame)}  `) : [];
+  return lendsRow ? body : [...body, ...legendRows(panel, prefix, size.columns, legendHeight)];
+}
+
+/** What step 01 has to show for a whole run is how often each node was picked. */
+function endsOnBars(context: FrameContext): boolean {
+  return context.film.view === 'calls' && restsOnOutcome(context);
+}
+
+/** One or two rows. In one, the messages get the columns that the nodes leave. */
+function legendRows({ nodes, messages, title }: NetworkPanel, prefix: Line, columns: number, rows: number): Line[] {
+  const present = nodes.filter(({ count }) => count > 0);
+  const first = join(prefix, legendRow(present, columns - widthOf(prefix)));
+  const second = (room: number): Line =>
+    title === undefined ? legendRow(messages, room) : cut(line(` ${title}`, 'bold'), room, '...');
+  return rows > 1 ? [first, second(columns)] : [join(first, line('  '), second(columns - widthOf(first) - 2))];
+}
+
+/** Its height does not change from round to round. */
+function legendBlock({ nodes, messages, title }: NetworkPanel, columns: number): Line[] {
+  const indent = (lines: readonly Line[]): Line[] => lines.map((each) => join(line(' '), each));
+  const isSideBySide = columns >= 2 * (LEGEND_COLUMNS + 4);
+  const rows = isSideBySide ? Math.max(MESSAGE_ROWS, nodes.length) : MESSAGE_ROWS;
+  const listed = nodes.filter(({ count, isRare }) => count > 0 || isRare !== true);
+  const left = filled(indent(legendColumn(listed, LEGEND_COLUMNS)), nodes.length);
+  const right = indent(
+    title === undefined
+      ? legendColumn(messages, LEGEND_COLUMNS)
+      : wrap(title, LEGEND_COLUMNS).map((text) => line(text, 'bold')),
+  );
+  if (!isSideBySide) return [...left, ...filled(right, rows)];
+  return beside(
+    { lines: left, columns: LEGEND_COLUMNS + 4 },
+    { lines: filled(right, rows), columns: LEGEND_COLUMNS + 1 },
+  );
+}
+
+const DETAILS = new WeakMap<Recording, { readonly key: string; readonly lines: Line[] }>();
+
+/** The details change once per round, and cost more to draw than the network. */
+function details(context: FrameContext, columns: number, rows: number): Line[] {
+  const { film, position, settled, order, options } = context;
+  const key = [columns, rows, position, settled, order, options.mark, options.unicode, options.isInset].join();
+  if (DETAILS.get(film)?.key !== key) DETAILS.set(film, { key, lines: drawDetails(context, columns, rows) });
+  return DETAILS.get(film)!.lines;
+}
+
+/** The run so far: the timeline above the chart, or whichever of them fits. */
+function drawDetails(context: FrameContext, columns: number, rows: number): Line[] {
+  const { film } = context;
+  const narrowed = { ...context, size: { columns, rows } };
+  if (rows < MIN_TIMELINE_ROWS) return [];
+  if (film.cluster !== undefined)
+    return rows > film.scenario.nodes && columns >= MIN_DETAIL_COLUMNS ? drawMemberTable(narrowed, rows) : [];
+  if (film.view === 'calls') return columns >= MIN_DETAIL_COLUMNS ? drawPickBars(narrowed, rows) : [];
+  const fitsTimeline = columns >= Math.max(MIN_DETAIL_COLUMNS, film.scenario.nodes + 5);
+  const fitsBoth = fitsTimeline && rows > MIN_CHART_ROWS + MIN_TIMELINE_ROWS + 4;
+  if (fitsTimeline && !fitsBoth) return rasterBlock(context, columns, rows).lines;
+  const chartRows = Math.min(MAX_CHART_ROWS, fitsBoth ? Math.floor(rows * 0.45) : rows);
+  const timeline = fitsBoth ? [...rasterBlock(context, columns, rows - chartRows - 1).lines, []] : [];
+  const chart = chartRows < MIN_CHART_ROWS ? [] : chartBlock(context, columns - 2, chartRows);
+  return [...timeline, ...chart.map((each) => join(line(' '), each))];
+}

@@ -1,0 +1,136 @@
+/** The characters for the roles of a scene. */
+import type { NodeId } from '../../gossip/types.ts';
+import { decays, hasCrashes } from '../../recording/reading.ts';
+import { FRESH, STATE_BITS, type Recording } from '../../recording/recording.ts';
+import { DISTINCT_VALUE_SHAPES, markerOf, type Hue, type Role, type Shape } from '../../recording/views/roles.ts';
+import { categoriesOf, rolesAfter } from '../../recording/views/scene.ts';
+import type { Category, Context } from '../../recording/views/view.ts';
+import { inline, type Span, type Style } from '../../terminal/line.ts';
+
+/** A symbol, what it means, and how many nodes or messages have it. */
+export interface Entry extends Span {
+  readonly meaning: string;
+  readonly count: number;
+  /** Worth listing only while its count is above 0. */
+  readonly isRare?: boolean | undefined;
+}
+
+/** How the nodes of one frame are drawn in the grid and the timeline. */
+export interface Glyphs {
+  of(node: NodeId): Span;
+  /** One character for several nodes. */
+  ofMany(nodes: readonly NodeId[]): Span;
+  /** Its length does not change from round to round. */
+  readonly legend: readonly Entry[];
+}
+
+const STYLES: Readonly<Record<Hue, Style>> = {
+  orange: 'infective',
+  blue: 'removed',
+  red: 'dead',
+  pink: 'suspect',
+  green: 'other',
+  violet: 'accent',
+  gray: 'dim',
+  ink: 'plain',
+};
+
+/** None has an ambiguous East Asian width, as the usual ● ○ ■ ◆ ▲ do, so they take one column in every terminal. */
+const SHAPES: Readonly<Record<Shape, string>> = {
+  ring: '◌',
+  disc: '◉',
+  square: '∎',
+  diamond: '❖',
+  triangle: '◭',
+  cross: '✘',
+};
+
+const NEW: Span = { text: '@', style: 'fresh' };
+const MIXED: Span = { text: '/', style: 'other' };
+/** The roles that `ofMany` counts in tenths. */
+const COUNTED: readonly Role[] = ['hot', 'cooled', 'aware', 'right'];
+
+export function symbolOf(role: Role, unicode: boolean): Span {
+  const { hue, shape, ascii } = markerOf(role);
+  const hasShape = unicode && (typeof role !== 'number' || role < DISTINCT_VALUE_SHAPES);
+  return { text: hasShape ? SHAPES[shape] : ascii, style: role === 'down' ? 'bad' : STYLES[hue] };
+}
+
+export function lostSymbol(unicode: boolean): Span {
+  return { text: unicode ? '✕' : 'x', style: 'dead' };
+}
+
+export function legendOf(categories: readonly Category[], roles: readonly Role[], unicode: boolean): Entry[] {
+  const counts = new Map<Role, number>();
+  for (const role of roles) counts.set(role, (counts.get(role) ?? 0) + 1);
+  return categories.map(({ label, role, isRare }) => ({
+    ...symbolOf(role, unicode),
+    meaning: inline(label),
+    count: counts.get(role) ?? 0,
+    isRare,
+  }));
+}
+
+/**
+ * With `shapes`, the same symbols as in the network. Otherwise ASCII, in which a node that has just changed stands
+ * out.
+ */
+export function glyphsOf(context: Context, shapes: boolean): Glyphs {
+  const { recording, frame } = context;
+  const roles = rolesAfter(context);
+  const categories = categoriesOf(context);
+  const symbols = new Map(categories.map(({ role }) => [role, symbolOf(role, shapes)]));
+  const hasNew = !shapes && (recording.view === 'values' || symbols.has('hot') || symbols.has('aware'));
+  const before = hasNew && symbols.has('aware') ? rolesAfter(context, Math.max(0, frame.round - 1)) : [];
+  const isNew = (node: NodeId): boolean => {
+    if (!hasNew || roles[node] === 'down') return false;
+    return symbols.has('aware')
+      ? roles[node] === 'aware' && before[node] !== 'aware'
+      : (frame.cells[node]! & STATE_BITS) === FRESH;
+  };
+  const isLetter = recording.view === 'values';
+  const of = (node: NodeId): Span => {
+    const symbol = symbols.get(roles[node]!)!;
+    if (!isNew(node)) return symbol;
+    return isLetter ? { ...symbol, text: symbol.text.toUpperCase() } : NEW;
+  };
+  const ofMany = (nodes: readonly NodeId[]): Span => {
+    const first = roles[nodes[0]!]!;
+    if (nodes.every((node) => roles[node] === first) && first !== 'aware') return symbols.get(first)!;
+    if (symbols.has(0) || symbols.has(1)) return MIXED;
+    const isCounted = (role: Role): boolean => COUNTED.includes(role) || (role === 'dead' && !symbols.has('aware'));
+    return tenths(nodes.filter((node) => isCounted(roles[node]!)).length, nodes.length);
+  };
+  return {
+    of,
+    ofMany,
+    get legend() {
+      const settled = isLetter ? roles : roles.filter((_, node) => !isNew(node));
+      const legend = legendOf(
+        categories.filter((category) => mayOccur(category, recording)),
+        settled,
+        shapes,
+      );
+      const count = roles.filter((_, node) => isNew(node)).length;
+      if (!hasNew) return legend;
+      if (isLetter) return [...legend, { text: 'A', style: 'plain', meaning: 'new', count } as const];
+      return legend.toSpliced(1, 0, { ...NEW, meaning: 'new', count });
+    },
+  };
+}
+
+/** Whether a legend of fixed length needs a row for the category. */
+function mayOccur({ role, isRare }: Category, recording: Recording): boolean {
+  if (isRare !== true) return true;
+  if (role === 'down') return hasCrashes(recording);
+  if (role === 'cooled') return decays(recording);
+  if (role === 'dead') return recording.frames.some(({ falselyDead }) => falselyDead > 0);
+  return role !== 'suspect' || recording.frames.some(({ opinions }) => opinions.some(({ suspect }) => suspect > 0));
+}
+
+/** One character for a share of many nodes: none, tenths, or all. */
+function tenths(part: number, whole: number): Span {
+  if (part === 0) return symbolOf('empty', false);
+  if (part === whole) return symbolOf('hot', false);
+  return { text: String(Math.max(1, Math.floor((10 * part) / whole))), style: 'fresh' };
+}

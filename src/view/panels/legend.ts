@@ -1,0 +1,40 @@
+import type { Entry } from './glyphs.ts';
+import { cut, fit, join, line, widthOf, type Line, type Style } from '../../terminal/line.ts';
+
+/** Dim the rows whose count is 0. */
+function styleOf({ style, count }: Entry): Style {
+  return count === 0 ? 'dim' : style;
+}
+
+/** What the shapes mean, one a row, with the counts right-aligned. */
+export function legendColumn(legend: readonly Entry[], columns: number): Line[] {
+  return legend.map((entry) => {
+    const { text, meaning, count } = entry;
+    const style = styleOf(entry);
+    const number = String(count);
+    const room = columns - number.length - 1;
+    return join(fit(cut(line(`${text} ${meaning}`, style), room, '...'), room), line(` ${number}`, style));
+  });
+}
+
+/** The same in one row. To fit, it drops the unused symbols, then the counts, and then the last symbols. */
+export function legendRow(legend: readonly Entry[], columns: number): Line {
+  const counted = (entry: Entry): Line => line(`${entry.text} ${entry.meaning}: ${entry.count}`, styleOf(entry));
+  const inUse = legend.filter(({ count }) => count > 0);
+  const grayLast = inUse.toSorted((a, b) => Number(a.style === 'dim') - Number(b.style === 'dim'));
+  const bare = grayLast.map((entry) => line(`${entry.text} ${entry.meaning}`, styleOf(entry)));
+  const shortened = bare.map((_, dropped) =>
+    rowOf([...bare.slice(0, bare.length - dropped), ...(dropped > 0 ? [line('...', 'dim')] : [])], 2),
+  );
+  const rows = [
+    rowOf(legend.map(counted), 3),
+    rowOf(inUse.map(counted), 3),
+    rowOf(inUse.map(counted), 2),
+    ...shortened,
+  ];
+  return rows.find((row) => widthOf(row) <= columns) ?? [];
+}
+
+function rowOf(entries: readonly Line[], gap: number): Line {
+  return join(...entries.flatMap((entry, i) => [line(' '.repeat(i === 0 ? 1 : gap)), entry]));
+}

@@ -1,0 +1,263 @@
+/** Reads each sentence of a story back, and checks what it says against the trace. It never looks at a recording. */
+import type { Scenario } from '../../../../src/sim/scenario.ts';
+
+type Event = Record<string, any>;
+type Rule = readonly [pattern: string, isTrue: (...groups: any[]) => unknown];
+
+const PLACEHOLDERS: Record<string, string> = {
+  '#': String.raw`([\d.]*\d)`,
+  '@': String.raw`((?:[Nn]odes? [\d, and]*\d)|\d+ nodes)`,
+  '%': '("[^"]*"|(?:the|a) tombstone)',
+};
+
+function matches(event: Event, wanted: Event): boolean {
+  const fieldOf = (name: string) => (name === 'kind' ? event.message?.type : (event[name] ?? event.update?.[name]));
+  return Object.entries(wanted).every(([name, value]) => fieldOf(name) === value);
+}
+
+function names(phrase: string, nodes: number[]): boolean {
+  const numbers = phrase.match(/\d+/g)!.map(Number);
+  const distinct = new Set(nodes);
+  if (/^\d/.test(phrase)) return numbers[0] === distinct.size;
+  return numbers.length === distinct.size && numbers.every((node) => distinct.has(node));
+}
+
+/** The cluster after `events`. */
+function replay(events: Event[], { nodes }: Scenario) {
+  const all = Array.from({ length: nodes }, (_, id) => ({
+    id,
+    isUp: true,
+    isHot: false,
+    picks: 0,
+    value: undefined as string | undefined,
+    beliefs: new Map(),
+  }));
+  const wronged = new Set();
+  for (const event of events) {
+    const node = all[event.node]!;
+    if (event.type === 'sent') all[event.to]!.picks++;
+    if (event.type === 'crashed' || event.type === 'recovered') node.isUp = event.type === 'recovered';
+    if (event.type === 'restarted') Object.assign(node, { isUp: true, isHot: false, value: undefined });
+    if (event.type === 'empty') Object.assign(node, { isHot: false, value: undefined });
+    if (event.type === 'cooled' && event.key === 'rumor') node.isHot = false;
+    if (event.type === 'learned' && event.update.key === 'rumor')
+      Object.assign(node, { isHot: true, value: event.update.value });
+    if (event.type === 'believes') node.beliefs.set(event.peer, event.belief);
+    if (event.belief === 'dead' && all[event.peer]!.isUp) wronged.add(event.peer);
+  }
+  const live = all.filter(({ isUp }) => isUp);
+  const holding = (value: string | undefined) => live.filter((node) => node.value === value).length;
+  const aware = (peer: number) => live.filter(({ beliefs }) => beliefs.get(peer) === 'dead').length;
+  return {
+    all,
+    holding,
+    aware,
+    live: live.length,
+    reached: live.length - holding(undefined),
+    hot: live.filter(({ isHot }) => isHot).length,
+    wronged: wronged.size,
+    falselyDead: live.filter(({ id }) => aware(id) > 0).length,
+  };
+}
+
+function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
+  const upTo = (last: number) => trace.filter((event) => event.round <= last);
+  const after = (last: number) => replay(upTo(last), scenario);
+  const [before, now] = [after(round - 1), after(round)];
+  const ever = (type: string, wanted: Event = {}) =>
+    upTo(round).filter((event) => event.type === type && matches(event, wanted));
+  const all = (type: string, wanted: Event = {}) => ever(type, { round, ...wanted });
+  const has = (type: string, wanted: Event = {}) => all(type, wanted).length > 0;
+  const receivers = (wanted: Event) => all('sent', wanted).map(({ to }) => to);
+  const happensTo = (type: string) => (phrase: string) =>
+    names(
+      phrase,
+      all(type).map(({ node }) => node),
+    );
+  const hasFault = (wanted: Event) => scenario.faults.some((fault) => matches(fault, wanted));
+  const acksOf = (node: number, peer: number, when: number) => {
+    const pings = all('sent', { round: when, from: node, to: peer, kind: 'ping' });
+    const { seq } = pings.find(({ message }) => message.origin === node)!.message;
+    return all('delivered', { round: when, to: node, kind: 'ack' }).filter(
+      ({ message }) => message.seq === seq && message.origin === node,
+    );
+  };
+  const compares = (winner: string, loser: string, reason?: string) => {
+    const [won, lost] = [winner, loser].map((value) => ever('wrote', { value })[0]!.update);
+    if (reason === undefined) return true;
+    const difference = reason.startsWith('same')
+      ? won.version === lost.version && won.writer - lost.writer
+      : won.version - lost.version;
+    return reason.includes('higher') ? Number(difference) > 0 : Number(difference) < 0;
+  };
+  const picks = now.all.map((node) => node.picks);
+  const unpicked = ({ all: nodes }: typeof now) => nodes.filter((node) => node.picks === 0).map(({ id }) => id);
+  return [
+    ['@ crash', happensTo('crashed')],
+    ['@ restarts? with', happensTo('restarted')],
+    ['@ comes? back', happensTo('recovered')],
+    [
+      'A partition splits the network: # nodes cannot reach the other #',
+      (a, b) => hasFault({ at: round, loss: 1 }) && a + b === scenario.nodes,
+    ],
+    ['The partition heals', () => hasFault({ until: round }) && !has('lost', { reason: 'cut' })],
+    ['peers still consider # live', (count) => before.falselyDead === count],
+    ['becomes slow: its messages now take # ms', (latency) => hasFault({ at: round, latency })],
+
+    ['ode # picks @', (from, peers) => names(peers, receivers({ from }))],
+    [
+      '# nodes? picks? peers in this round. They miss #',
+      (count, missed) => new Set(all('sent').map(({ from }) => from)).size === count && unpicked(now).length === missed,
+    ],
+    [
+      'The last to be picked, in round #: @',
+      (when, nodes) => when === round && names(nodes, unpicked(before)) && unpicked(now).length === 0,
+    ],
+    ['each node was picked # to # times', (least, most) => least === Math.min(...picks) && most === Math.max(...picks)],
+    ['The run stalls', () => ever('sent').length === 0],
+
+    ['A client starts a rumor on node #', (node) => has('wrote', { node })],
+    ['A client writes % on node #', (value, node) => has('wrote', { node, value })],
+    [
+      'on node #, which pushes it to @',
+      (from, peers) => names(peers, receivers({ from, kind: 'push', at: all('round')[0]!.at })),
+    ],
+    [
+      'at once: % on node #, % on node #',
+      (a, first, b, second) => has('wrote', { node: first, value: a }) && has('wrote', { node: second, value: b }),
+    ],
+    ['^Node # (?:now spreads the rumor too, and )?tells node #', (from, node) => has('learned', { from, node })],
+    ['the last live node to hear', () => now.reached === now.live && before.reached < before.live],
+    ["Node #'s (\\S+) to node # (?:is lost|stops)", (from, kind, to) => has('lost', { from, to, kind })],
+    [
+      'Node # pushes to node #, which already knows',
+      (from, to) => has('delivered', { from, to, news: 0 }) && before.all[to]!.value !== undefined,
+    ],
+    ['Node # pushes to node #.*sends feedback', (to, from) => has('sent', { from, to, kind: 'feedback' })],
+    ['(?:reached|reaches only|rumor on) # of # nodes', (reached, live) => now.reached === reached && now.live === live],
+    ['cools on node #', (node) => has('cooled', { node })],
+    [
+      'After # redundant push(?:es)?, the rumor cools on node #',
+      (count, from) => {
+        const { at } = all('cooled', { node: from }).at(-1)!;
+        return ever('delivered', { from, kind: 'push', news: 0 }).filter((event) => event.at <= at).length === count;
+      },
+    ],
+    [
+      'node #, which stops pushing',
+      (from) =>
+        !trace.some(
+          (event) =>
+            matches(event, { round: round + 1, type: 'sent', from, kind: 'push' }) && event.message.updates.length > 0,
+        ),
+    ],
+    ['still hot on #', (count) => now.hot === count],
+    ['has cooled everywhere', () => now.hot === 0],
+    [
+      'All # live nodes know the rumor after #',
+      (live, when) => now.reached === live && now.live === live && after(when).holding(undefined) === 0,
+    ],
+
+    [
+      'Node # replaces % with %(?:: (.*))?',
+      (node, loser, value, reason) =>
+        before.all[node]!.value === loser && has('learned', { node, value }) && compares(value, loser, reason),
+    ],
+    [
+      'Node # gets %, but keeps %(?:: (.*))?',
+      (to, loser, value, reason) =>
+        all('delivered', { to }).some(({ message }) =>
+          message.updates?.some((update: Event) => update.value === loser),
+        ) &&
+        now.all[to]!.value === value &&
+        compares(value, loser, reason),
+    ],
+    ['carries % across, from node # to node #', (value, from, node) => has('learned', { from, node, value })],
+    ['Most live nodes now hold %: # of #', (value, count, live) => now.holding(value) === count && now.live === live],
+    ['every live node holds %', (value) => now.holding(value) === now.live],
+    ['No convergence: # holds? %', (count, value) => now.holding(value) === count && count < now.live],
+    ['no live node holds a value', () => now.reached === now.holding('')],
+
+    [
+      'ode # pings node #, (.*)',
+      (node, peer, outcome) =>
+        acksOf(node, peer, round).some(({ from }) => from === peer) === outcome.includes('gets an ack'),
+    ],
+    ['Node # asks @ to ping', (from, proxies) => names(proxies, receivers({ from, kind: 'ping-req' }))],
+    [
+      '(Still no|Despite an) ack. node # \\D+ #',
+      (claim, node, peer) => (acksOf(node, peer, round - 1).length === 0) === (claim === 'Still no'),
+    ],
+    [
+      'ode # (wrongly )?declares node # dead',
+      (node, wrongly, peer) =>
+        has('believes', { node, peer, belief: 'dead' }) && now.all[peer]!.isUp === (wrongly !== undefined),
+    ],
+    ['ode # suspects node #', (node, peer) => has('believes', { node, peer, belief: 'suspect' })],
+    [
+      'After # rounds? of suspicion, node # \\D+ #',
+      (rounds, node, peer) => {
+        const { at } = all('believes', { node, peer, belief: 'dead' })[0]!;
+        return ever('believes', { node, peer, belief: 'suspect' }).some(
+          (event) => Math.abs(at - event.at - 1000 * rounds) <= 50,
+        );
+      },
+    ],
+    [
+      'as a rumor: node # tells node #',
+      (from, node) => has('delivered', { from, to: node }) && has('believes', { node, belief: 'dead' }),
+    ],
+    [
+      'node # syncs with node #(, which)?',
+      (from, to, isDead) =>
+        has('delivered', { from, to, kind: 'digest' }) && (!isDead || before.all[from]!.beliefs.get(to) === 'dead'),
+    ],
+    ['Node # hears .* refutes it', (node) => has('learned', { node, key: `member/${node}`, value: 'alive' })],
+    [
+      'Node # hears that it .*(suspect|dead)',
+      (to, value) =>
+        all('delivered', { to }).some(({ message }) =>
+          message.updates?.some((update: Event) => matches(update, { key: `member/${to}`, value })),
+        ),
+    ],
+    ['node # considers node # alive again', (node, peer) => has('believes', { node, peer, belief: 'alive' })],
+    ['ends with # live nodes? wrongly', (count) => now.falselyDead === count],
+    [
+      'By round #, all # live nodes know that node #',
+      (when, live, peer) =>
+        now.aware(peer) === live && now.live === live && after(when).aware(peer) === after(when).live,
+    ],
+    [
+      'Only # of # live nodes found out that node #',
+      (count, live, peer) => now.aware(peer) === count && now.live === live,
+    ],
+    ['Node # is (down|back), ', (node, state) => now.aware(node) === 0 && now.all[node]!.isUp === (state === 'back')],
+    [
+      'Node # refuted .* never declared dead(?:; #)?',
+      (peer, others = 0) => ever('believes', { peer, belief: 'dead' }).length === 0 && now.wronged === others,
+    ],
+    [
+      '(No|\\d+) live nodes? (?:was|were) declared dead',
+      (count) => now.wronged === (count === 'No' ? 0 : count) && now.falselyDead === 0,
+    ],
+    [
+      'floods the network: # (\\S+) messages',
+      (count, kind) => ever('round').some((event) => all('sent', { round: event.round, kind }).length === count),
+    ],
+  ];
+}
+
+function parse(group: string | undefined) {
+  if (group === undefined) return group;
+  if (group.endsWith(' tombstone')) return '';
+  return /^[\d."]/.test(group) && !group.endsWith(' nodes') ? JSON.parse(group) : group;
+}
+
+/** A sentence that no rule understands counts as false, so a new sentence needs a new rule. */
+export function isTrue(sentence: string, round: number, trace: Event[], scenario: Scenario): boolean {
+  const verdicts = rulesFor(trace, scenario, round).flatMap(([pattern, check]) => {
+    const match = new RegExp(pattern.replaceAll(/[#@%]/g, (sign) => PLACEHOLDERS[sign]!)).exec(sentence);
+    return match === null ? [] : [Boolean(check(...match.slice(1).map(parse)))];
+  });
+  return verdicts.length > 0 && !verdicts.includes(false);
+}

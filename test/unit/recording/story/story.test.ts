@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import { readIncidents } from '../../../../src/course/content/incidents.ts';
+import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
+import type { CreateNode } from '../../../../src/gossip/types.ts';
+import { ROOT } from '../../../../src/platform/fs/root.ts';
+import type { Recording } from '../../../../src/recording/recording.ts';
+import { storyOf } from '../../../../src/recording/story/story.ts';
+import { plainLines } from '../../../../src/view/plain.ts';
+import { inspect, solutionWith } from '../events/load-source.ts';
+import { runOf } from '../step-runs.ts';
+
+function sentencesOf(recording: Recording): string[] {
+  const { moments, ending } = storyOf(recording);
+  return [...moments.map(({ sentence }) => sentence), ending!];
+}
+
+test('step 05 follows one failed probe, and plain text has the same sentences', async () => {
+  const recording = await runOf(5);
+  expect(sentencesOf(recording)).toEqual([
+    'A routine probe: node 14 pings node 3, and gets an ack.',
+    'Node 17 crashes. Nobody knows yet.',
+    'Node 9 pings node 17, and gets no ack.',
+    'Node 9 asks nodes 13, 37 and 14 to ping node 17 for it.',
+    'Still no ack: node 9 declares node 17 dead.',
+    'The news spreads as a rumor: node 9 tells node 21.',
+    'By round 11, all 39 live nodes know that node 17 is dead.',
+  ]);
+  for (const sentence of sentencesOf(recording)) expect(plainLines(recording).join('\n')).toContain(sentence);
+});
+
+test.each([
+  [2, /starts a rumor.*spreads the rumor too.*the last live node/],
+  [3, /Two clients.*replaces "a" with "b".*converge/],
+  [4, /sends feedback.*which stops pushing/],
+  [6, /becomes slow.*too slow.*suspects node 17.*is suspected, and refutes.*alive again/],
+  [7, /partition splits.*wrongly declares.*heals.*syncs with.*refutes.*alive again/],
+])('step %i tells its mechanism on other seeds', async (step, pattern) => {
+  for (const seed of [2, 3]) expect(sentencesOf(await runOf(step, { seed, rounds: 26 })).join(' ')).toMatch(pattern);
+});
+
+test('an expired tombstone is a moment', async () => {
+  const flags = '7 --nodes 2 --write 0=a@1 --write 0=@10 --kill 1@9 --revive 1@50 --grace-rounds 15 --rounds 60';
+  const recording = await runOf(7, runForArguments(flags.split(' '), 'solutions').request.scenario);
+  expect(sentencesOf(recording).join(' ')).toMatch(/tombstone expires on node 0.*still holds the deleted "a"/);
+});
+
+test.each([
+  [0, 'The rumor stalls: it reaches only 1 of 40 nodes.'],
+  [5, 'The code floods the network: 200 push messages in one round.'],
+])('code that sends each push %i times ends with "%s"', (times, ending) => {
+  const reference = solutionWith(2);
+  const createNode: CreateNode = (setup) => {
+    const node = reference(setup);
+    const handle = node.handle.bind(node);
+    node.handle = (event) =>
+      handle(event).flatMap((effect) => Array.from({ length: times }, () => structuredClone(effect)));
+    return node;
+  };
+  expect(storyOf(inspect('2', createNode, 0).film).ending).toBe(ending);
+});
+
+test.each(readIncidents(ROOT))('incident $number names no node and no cause', async ({ run, remedies }) => {
+  const requests = [run, ...remedies.map((remedy) => remedy.run)].map(
+    (words) => runForArguments(words, 'solutions').request,
+  );
+  expect(requests.every(({ hidesCauses }) => hidesCauses)).toBe(true);
+  const { scenario, hidesCauses } = requests[0]!;
+  const recording = await runOf(7, scenario.nodes > 100 ? { ...scenario, rounds: 8 } : scenario);
+  expect(sentencesOf({ ...recording, hidesCauses }).join(' ')).not.toMatch(
+    /node \d|slow|expire|version|restart|writes/i,
+  );
+});
