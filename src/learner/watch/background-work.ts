@@ -7,7 +7,7 @@ import { isOwnTest } from '../../course/source/test-names.ts';
 import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';
-import { record, type GrowthListener, type RecordedRun } from '../../runner/playback/record.ts';
+import { recordInBackground, type GrowthListener, type RecordedRun } from '../../runner/playback/record.ts';
 import { filmWorthShowing } from '../../runner/playback/show-run.ts';
 import { keepSpareRecorder } from '../../runner/playback/spare-recorder.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
@@ -219,7 +219,7 @@ export class BackgroundWork {
     const now = state.findings.simulation?.recording;
     const request = runBefore(step, resolve(ROOT, state.code));
     if (now === undefined || request === undefined || !isPassing(state)) return;
-    const before = (await record(request, undefined, signal)).film;
+    const before = (await recordInBackground(request, signal)).film;
     this.#dispatch({ type: 'found', findings: { comparison: before && compareRecordings(step, before, now) } }, signal);
   }
 

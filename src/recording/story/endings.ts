@@ -75,15 +75,21 @@ export function valuesEnding(recording: Recording, last: Frame): string {
 }
 
 export function membershipEnding(recording: Recording, last: Frame): string {
-  const { falselyDead, everFalselyDead, crashed, total } = last;
+  const { falsePositives, falselyDead, everFalselyDead, crashed, total } = last;
   if (total.sent === 0) return 'The run stalls: no node sends a message.';
+  const subject = recording.hidesCauses === true ? undefined : faultyNodeOf(recording, last);
+  const refutations = recording.refutations.filter(({ node }) => node === subject).length;
+  // Even correct code leaves a few, because a refutation is a rumor and can miss a node.
+  const hasFew = falsePositives > 0 && falsePositives < (liveNodes(recording, last) - 1) / 2;
+  if (hasFew && crashed === 0 && refutations > 0) {
+    const left = counted(falsePositives, 'false positive remains', 'false positives remain');
+    return `Node ${subject} refuted ${counted(refutations, 'time')} and stays in the cluster. ${left}.`;
+  }
   if (falselyDead > 0) return `The run ends with ${counted(falselyDead, 'live node')} wrongly considered dead.`;
   if (crashed > 0) return detectionEnding(recording, last);
-  const subject = recording.hidesCauses === true ? undefined : faultyNodeOf(recording, last);
   if (subject !== undefined && recording.frames.some((frame) => isDown(frame, subject))) {
     return `Node ${subject} is back, and no live node considers it dead.`;
   }
-  const refutations = recording.refutations.filter(({ node }) => node === subject).length;
   const death = findChange(recording, ({ about, value }) => about === subject && value === BELIEF_CODES.dead);
   if (refutations > 0 && death === undefined) {
     const others = everFalselyDead === 0 ? '' : `; ${counted(everFalselyDead, 'other node was', 'other nodes were')}`;

@@ -10,6 +10,8 @@ import { Supervisor, type Program } from '../supervisor.ts';
 import { type Job, type JobMessage, type RunFault } from './job.ts';
 
 const HEAP_MEGABYTES = 4096;
+/** A job that takes longer may be cut short by the next request, which must find a spare that is ready. */
+const LONG_JOB_MS = 600;
 
 export interface JobOptions<J extends Job> extends Pick<Program, 'stdout' | 'heapMegabytes' | 'nodeFlags'> {
   /** The step that the job runs and its code folder, for failure messages. */
@@ -62,6 +64,7 @@ export function runJob<J extends Job>(
   const standing = isStandard ? withSpares.get(program) : undefined;
   const child = (standing ?? superviseProgram(program, options)).take(options.isBackground);
   const kill = (): void => child.kill();
+  const replacing = standing && setTimeout(() => standing.prepare(), LONG_JOB_MS);
   let last: JobMessage<J> | undefined;
   let stuck: ProcessFailure | undefined;
 
@@ -88,6 +91,7 @@ export function runJob<J extends Job>(
         }
       },
       async onExit(failure, exitCode) {
+        clearTimeout(replacing);
         signal?.removeEventListener('abort', kill);
         await child.drained;
         resolve(outcomeOf(stuck ?? failure, exitCode));

@@ -11,7 +11,7 @@ import { fillOpenGaps } from './fill-open-gaps.ts';
 import { RECORDER } from './spare-recorder.ts';
 import { refuseIfTooLarge } from './too-large.ts';
 import { READER_GONE, type Outcome, type RunFault, type RoundProgress } from '../jobs/job.ts';
-import { runJob } from '../jobs/run-job.ts';
+import { runJob, type JobOptions } from '../jobs/run-job.ts';
 import type { RecordJob } from './child.ts';
 import { requireDemo } from '../../course/source/demos.ts';
 import { needsDemo } from '../../course/source/edition.ts';
@@ -47,11 +47,16 @@ export async function record(request: RunRequest, onBusy?: () => void, signal?: 
   if (needsDemo(request.code, step)) requireDemo(step, request.scenario);
   const stoodIn = request.isObvious ? undefined : fillOpenGaps(request.code, step);
   const played = { ...request, code: stoodIn?.folder ?? request.code };
-  const recording = await recordCode(played, onBusy, signal, onGrowth);
-  await refuseIfTooLarge(played, recording, (other) => recordCode(other, onBusy, signal));
+  const recording = await recordCode(played, { onBusy, signal }, onGrowth);
+  await refuseIfTooLarge(played, recording, (other) => recordCode(other, { onBusy, signal }));
   if (stoodIn === undefined) return recording;
   const note = `Using the reference solution for unwritten gaps: ${stoodIn.names.join(', ')}. ${recording.note ?? ''}`.trimEnd();
   return { ...recording, note, fault: recording.fault && asWritten(recording.fault, stoodIn.folder, request.code) };
+}
+
+/** For a run that nobody is waiting for. It leaves the spare process to the next save. */
+export function recordInBackground(request: RunRequest, signal: AbortSignal): Promise<RecordedRun> {
+  return recordCode(request, { signal, isBackground: true });
 }
 
 /** A fault in the folder `from`, as if it had happened in `to`. */
@@ -61,7 +66,11 @@ function asWritten(fault: RunFault, from: string, to: string): RunFault {
   return { ...fault, sentence: told(fault.sentence), ...(fault.place === undefined ? {} : { place: told(fault.place) }) };
 }
 
-async function recordCode(request: RunRequest, onBusy?: () => void, signal?: AbortSignal, onGrowth?: GrowthListener): Promise<RecordedRun> {
+async function recordCode(
+  request: RunRequest,
+  { onBusy, signal, isBackground }: Pick<JobOptions<RecordJob>, 'onBusy' | 'signal' | 'isBackground'>,
+  onGrowth?: GrowthListener,
+): Promise<RecordedRun> {
   // Only for callers that want to hear of a wait, and have no picture that shows the progress.
   const tellProgress = onBusy && onGrowth === undefined ? progressTeller(request.scenario) : undefined;
   let soFar: RunRecording | undefined;
@@ -71,6 +80,7 @@ async function recordCode(request: RunRequest, onBusy?: () => void, signal?: Abo
     stdout: request.trace ? 'inherit' : 'pipe',
     onBusy,
     signal,
+    isBackground,
     onProgress(progress) {
       tellProgress?.(progress);
       if (progress.soFar === undefined || signal?.aborted === true) return;

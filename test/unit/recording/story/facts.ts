@@ -56,6 +56,7 @@ function replay(events: Event[], { nodes }: Scenario) {
     reached: live.length - holding(undefined),
     hot: live.filter(({ isHot }) => isHot).length,
     wronged: wronged.size,
+    falsePositives: live.reduce((sum, { id }) => sum + aware(id), 0),
     falselyDead: live.filter(({ id }) => aware(id) > 0).length,
   };
 }
@@ -221,6 +222,10 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
         ),
     ],
     ['node # considers node # alive again', (node, peer) => has('believes', { node, peer, belief: 'alive' })],
+    [
+      'Node # .* stays in the cluster. # false',
+      (peer, count) => now.aware(peer) < now.live / 2 && now.falsePositives === count,
+    ],
     ['ends with # live nodes? wrongly', (count) => now.falselyDead === count],
     [
       'By round #, all # live nodes know that node #',
