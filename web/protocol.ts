@@ -51,6 +51,7 @@ export interface Article {
 /** A row of a sequence diagram, with a sentence about it and the state that it leaves the node in. */
 export type CaptionedRow = Row & {
   readonly caption?: string;
+  readonly gaps?: readonly string[] | undefined;
   readonly state?: { readonly text: string; readonly kind: string } | undefined;
 };
 

@@ -2,9 +2,10 @@ import type { NodeId } from '../../src/gossip/types.ts';
 import type { Fault } from '../../src/sim/scenario.ts';
 import { loadNode, loadStandalone } from '../model/code.ts';
 import { readSettings, scenarioOf } from '../../src/canvas/model/settings.ts';
-import { parseScript, traceWalkthrough, type Row } from '../../src/canvas/model/walkthrough.ts';
+import { parseScript, traceWalkthrough } from '../../src/canvas/model/walkthrough.ts';
 import { el } from '../../src/canvas/draw/controls.ts';
 import './walkthrough.css';
+import type { Row } from '../../src/recording/walkthrough.ts';
 
 /**
  * A sequence diagram of a simulator run, revealed one row per key press. Each row is a Reveal fragment, so clickers,

@@ -191,6 +191,8 @@ export interface Recording {
   readonly probes: ReadonlyMap<number, readonly ProbeMessage[]>;
   /** Present if the nodes are real processes. */
   readonly cluster?: ClusterState | undefined;
+  /** The reference solution ran in the gaps that the learner has not written. */
+  readonly usesReference?: boolean;
   /** More rounds are still being recorded. */
   readonly isGrowing?: boolean;
   /** The learner is to diagnose this run, so its story tells only the symptoms. */

@@ -4,12 +4,13 @@
  */
 import { test as vitestTest } from 'vitest';
 import { EndlessError, stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
-import { FURTHER, SKIP_OPEN_BONUS_VARIABLE } from '../../src/runner/tests/outcome.ts';
+import { FAILING_EVENT_VARIABLE, FURTHER, SKIP_OPEN_BONUS_VARIABLE } from '../../src/runner/tests/outcome.ts';
 import { explanationText, type Explanation as Told } from '../../src/runner/tests/explanation.ts';
 import { beat, patienceSeconds, tellFailure } from '../../src/runner/tests/heartbeat.ts';
 import { withoutWorld } from '../../src/host/node/forbid-globals.ts';
 import { underEachOuterSeed } from './seed.ts';
-import { currentInput, noteCheck, trackingInputs } from './test-input.ts';
+import { addFailingEvent, currentInput, noteCheck, trackingInputs } from './test-input.ts';
+import { classifyTodo } from '../../src/host/failure/failure.ts';
 
 /** What a failure tells the learner. The command that shows the run is asked for only when the test fails: it may write a file. */
 export interface Explanation extends Omit<Told, 'replay'> {
@@ -70,10 +71,25 @@ export function test(title: string, body: () => void): void {
       // Every runner reports the error, so the declaration travels on it.
       if (error instanceof Error) Reflect.set(error, 'exercises', gaps);
       // Who waits for the verdict need not wait for the other tests.
-      if (!title.startsWith(FURTHER)) tellFailure(title, error);
+      if (!title.startsWith(FURTHER)) {
+        tellFailure(title, error);
+        recordFirstFailure(title, error, body);
+      }
       throw error;
     }
   });
+}
+
+/** The failure whose event has been recorded. A process runs one test file. */
+let recorded: Error | undefined;
+
+/** This comes after the failure has been reported, so it does not delay the message. */
+function recordFirstFailure(title: string, error: unknown, body: () => void): void {
+  if (process.env[FAILING_EVENT_VARIABLE] === undefined || recorded !== undefined || stopped) return;
+  if (!(error instanceof Error) || classifyTodo(error.message) !== undefined) return;
+  recorded = error;
+  beat(title);
+  addFailingEvent(error, () => stopIfEndless(patienceSeconds() * 1000, () => withoutWorld(body)));
 }
 
 /** What a test says when code throws in a certain situation, or does not come back. */

@@ -5,7 +5,7 @@
 import { filterOutput, linesIn } from '../../src/host/node/output.ts';
 import { EventRecorder, notePrinted } from '../../src/recording/events/event-recorder.ts';
 import { INSPECT_VARIABLE, type FailedInput } from '../../src/runner/tests/outcome.ts';
-import type { NodeHistory } from '../../src/recording/events/history.ts';
+import { failingEventIn, type NodeHistory } from '../../src/recording/events/history.ts';
 
 const MAX_LINES = 200;
 const MAX_LINE_LENGTH = 2000;
@@ -34,9 +34,11 @@ let latestCall: Pick<TestNode, 'serial' | 'recorder'> | undefined;
 let firstLineOfCall = 0;
 let isChecked = false;
 let isRoutine = false;
+/** The test's output has been shown once already. */
+let isRepeating = false;
 
-export function trackingInputs(testTitle: string, body: () => void): void {
-  const wanted = JSON.parse(process.env[INSPECT_VARIABLE] ?? '{}') as { title?: string; serials?: number[] };
+export function trackingInputs(testTitle: string, body: () => void, inspect = process.env[INSPECT_VARIABLE]): void {
+  const wanted = JSON.parse(inspect ?? '{}') as { title?: string; serials?: number[] };
   title = testTitle;
   inspected = wanted.title === title ? wanted.serials! : [];
   lines = [];
@@ -55,6 +57,22 @@ export function trackingInputs(testTitle: string, body: () => void): void {
   }
 }
 
+/** Repeats a failed test with its nodes recorded. If it fails in the same way, the error gets the failing event. */
+export function addFailingEvent(error: Error & { input?: FailedInput }, body: () => void): void {
+  if (error.input?.inspect === undefined) return;
+  isRepeating = true;
+  try {
+    trackingInputs(title, body, error.input.inspect);
+  } catch (thrown) {
+    const { message, input } = Object(thrown) as typeof error;
+    const history = input?.histories?.at(-1);
+    if (history !== undefined && message === error.message)
+      error.input = { ...error.input, event: failingEventIn(history) };
+  } finally {
+    isRepeating = false;
+  }
+}
+
 function keep(text: string): string {
   notePrinted(text);
   leaveCheckedCall();
@@ -63,7 +81,7 @@ function keep(text: string): string {
     lines.push(line.slice(0, MAX_LINE_LENGTH));
   }
   if (lines.length > 2 * MAX_LINES) lines = lines.slice(-MAX_LINES);
-  return text;
+  return isRepeating ? '' : text;
 }
 
 /** A check has passed, so the next call of a function has a new input. */
@@ -88,9 +106,7 @@ export function trackCall<T>(name: string, args: readonly unknown[], state: obje
   latestCall = { serial, recorder };
   if (recorder === undefined) return call();
   recorder.show(() => state);
-  return recorder.record(recorder.describeCall(name, args), call, (result) => [
-    { kind: 'effect', text: `returned ${recorder.describe(result)}` },
-  ]);
+  return recorder.record(recorder.describeCall(name, args), call, (result) => [recorder.describeReturned(result)]);
 }
 
 /** Creates a node. Call `noteEvent` before each of its events. */

@@ -1,7 +1,7 @@
 /** Collects what the page displays: lessons, their walkthroughs, and articles. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { traceWalkthrough, walkthroughIn, type Row } from '../../src/canvas/model/walkthrough.ts';
+import { traceWalkthrough, walkthroughIn } from '../../src/canvas/model/walkthrough.ts';
 import { EXPERIMENT, parseExperiments } from '../../src/course/content/experiments.ts';
 import { filesIn, readText } from '../../src/course/content/material.ts';
 import { questionsOf } from '../../src/course/content/questions.ts';
@@ -15,6 +15,8 @@ import { isExcluded, readCourse } from '../../src/classroom/publish/course.ts';
 import { startersToPublish } from '../../src/classroom/publish/edition-files.ts';
 import { leakFinder } from '../../src/classroom/publish/leaks.ts';
 import { readManifest } from '../../src/course/source/edition.ts';
+import type { Row } from '../../src/recording/walkthrough.ts';
+import { readWalkthrough } from '../../src/course/content/walkthroughs.ts';
 
 /** Each subfolder with a README.md is an article, and its JSON files are scenarios that the article can quote. */
 const ARTICLE_FOLDER = 'incidents';
@@ -62,7 +64,7 @@ export function scenarioFilesIn(root: string, exclude = readCourse(root)?.exclud
   return Object.fromEntries(scenarios.map((path) => [path, readText(root, path)]));
 }
 
-/** The interactive walkthrough replaces a lesson's picture. A student edition has no deck, so it embeds the picture. */
+/** The interactive walkthrough replaces a lesson's picture. A lesson without one embeds the picture. */
 function withDiagram(markdown: string, hasWalkthrough: boolean): string {
   return markdown.replace(DIAGRAM, (_, alt: string, file: string) => {
     const svg = hasWalkthrough ? undefined : readIfThere(join(ROOT, file));
@@ -73,18 +75,20 @@ function withDiagram(markdown: string, hasWalkthrough: boolean): string {
 /** The walkthrough in the deck's section for this step: slides/content/push.md for 02-push. */
 async function walkthroughOf(step: Step, reference: Reference): Promise<Walkthrough | undefined> {
   const slides = readIfThere(join(ROOT, 'slides', 'content', `${step.folder.replace(/^\d+-/, '')}.md`)) ?? '';
-  const walkthrough = walkthroughIn(slides);
+  const script = walkthroughIn(slides);
+  const createNode = script && (await reference.nodeForRecording(step));
+  // A student edition has neither the deck nor the solution, but it has the data that was generated from them.
+  const walkthrough = createNode
+    ? { nodes: script.scenario.nodes, rows: traceWalkthrough(script.scenario, createNode, script.cues) }
+    : readWalkthrough(ROOT, step);
   if (walkthrough === undefined) return undefined;
-  const { scenario, cues } = walkthrough;
-  const createNode = await reference.nodeForRecording(step);
-  // Without the solution, the diagram has the script's events but no message contents or node states.
-  const rows = createNode
-    ? traceWalkthrough(scenario, createNode, cues)
-    : cues.map((cue) => ({ ...cue, label: cue.event, lost: false, state: undefined }));
-  return { nodes: Array.from({ length: scenario.nodes }, (_, node) => node), rows: rows.map(diagramRow) };
+  return {
+    nodes: Array.from({ length: walkthrough.nodes }, (_, node) => node),
+    rows: walkthrough.rows.map(diagramRow),
+  };
 }
 
-function diagramRow({ round, from, node, label, lost, state, caption }: Row): CaptionedRow {
-  const common = { round, text: label, state, caption };
+function diagramRow({ round, from, node, label, lost, state, caption, gaps }: Row): CaptionedRow {
+  const common = { round, text: label, state, caption, gaps };
   return from === undefined ? { ...common, node } : { ...common, from, to: node, fate: lost ? 'lost' : 'arrives' };
 }

@@ -26,6 +26,12 @@ export function showNotice(...content: (string | Node)[]): void {
   byId('tests').prepend(el('p', { class: 'notice' }, ...content));
 }
 
+/** It goes below the failure, or else below the task. */
+export function showCloseUp(closeUp: HTMLElement): void {
+  const panel = byId('tests');
+  (panel.querySelector('.failure') ?? panel.querySelector(':scope > .primary'))?.after(closeUp);
+}
+
 /** The likeliest cause of a failure goes above it. Other problems take one line until they are expanded. */
 export function showProblems(lesson: Lesson, { outcome, gap }: TestReport, problems: readonly Problem[]): void {
   const describe = ({ kind, line, message }: Problem): (string | Node)[] => [
@@ -93,7 +99,13 @@ function renderSuccess(lesson: Lesson): HTMLElement {
       button('Finish the lesson', () => revealPanel('lesson'), 'link'),
       onward,
     ),
-    guess && el('p', {}, `You guessed ${guess}). ${explainAnswer(lesson.questions.guess, guess)}`),
+    guess &&
+      el(
+        'p',
+        {},
+        lesson.questions.guess.text,
+        ` You guessed ${guess}). ${explainAnswer(lesson.questions.guess, guess)}`,
+      ),
   );
 }
 

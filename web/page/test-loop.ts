@@ -2,14 +2,15 @@
 import { workers } from 'generated:page';
 import { dependenciesOf } from '../../src/course/content/steps.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
-import type { Lesson, RunnerApi, TestReport } from '../protocol.ts';
+import type { Files, Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { language } from './editor/language.ts';
 import { emit } from './events.ts';
 import { offerHints } from './hints.ts';
-import { showNotice, showProblems, showReport, showStatus } from './panels.ts';
+import { showCloseUp, showNotice, showProblems, showReport, showStatus } from './panels.ts';
 import { currentFiles, lessonOf } from './store.ts';
 import { hasPassed, retestOtherSteps, TEST_TIMEOUT_MS, testStep } from './testing.ts';
 import { CancelledError, WorkerClient } from './worker-client.ts';
+import { renderCloseUp } from './close-up.ts';
 
 const TYPING_PAUSE_MS = 350;
 const runner = new WorkerClient<RunnerApi>(workers.runner, TEST_TIMEOUT_MS);
@@ -46,6 +47,7 @@ export async function runTests(lesson: Lesson): Promise<void> {
     showReport(lesson, report);
     offerHints({ lesson, guess: report, locate: () => runner.call('locate', files, report.outcome) });
     emit('codeSettled', report.outcome);
+    void addCloseUp(lesson, report, files, () => run === latestRun);
     await addNotices(lesson, report, () => run === latestRun);
   } catch (error) {
     if (!(error instanceof CancelledError)) throw error;
@@ -61,6 +63,19 @@ async function addNotices(lesson: Lesson, report: TestReport, isCurrent: () => b
   if (unfinished && !isDone(report.outcome)) {
     showNotice(`Step ${unfinished.number} has not passed yet. Finish it first, or use Catch up.`);
   }
+}
+
+async function addCloseUp(
+  lesson: Lesson,
+  { outcome }: TestReport,
+  files: Files,
+  isCurrent: () => boolean,
+): Promise<void> {
+  // The failure's text stands without the picture, and "Show events" reports what went wrong.
+  const closeUp = await renderCloseUp(lesson, outcome, (input) =>
+    runner.call('inspectTest', files, lesson.number, input).catch(() => []),
+  );
+  if (closeUp && isCurrent()) showCloseUp(closeUp);
 }
 
 async function addProblems(lesson: Lesson, report: TestReport, isCurrent: () => boolean): Promise<void> {

@@ -5,7 +5,7 @@ import { Picture } from '../../src/canvas/draw/picture.ts';
 import { listenToPointer } from '../../src/canvas/draw/pointer.ts';
 import { Surface } from '../../src/canvas/draw/surface.ts';
 import { Ticker } from '../../src/canvas/draw/ticker.ts';
-import { createDemoNode } from '../../src/canvas/model/demo-node.ts';
+import { createDemoNode } from '../../src/sim/demo-node.ts';
 import { Run } from '../../src/canvas/model/run.ts';
 import { readSettings } from '../../src/canvas/model/settings.ts';
 import { labelOf } from '../../src/course/content/steps.ts';

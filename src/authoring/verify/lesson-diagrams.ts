@@ -1,35 +1,45 @@
-/** Keeps each lesson's picture in step with the walkthrough on its slide. */
+/** Keeps each lesson's picture, and the data that watch mode draws, in step with the walkthrough on its slide. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { traceWalkthrough, walkthroughIn } from '../../canvas/model/walkthrough.ts';
-import { readText } from '../../course/content/material.ts';
+import { readText, solutionOf } from '../../course/content/material.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { loadCode } from '../../course/source/load-code.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import type { Finding } from './finding.ts';
 import { sequenceSvg } from './sequence-svg.ts';
+import { walkthroughFile } from '../../course/content/walkthroughs.ts';
+import { parsePartialStep } from '../../course/source/partial-step.ts';
 
 /** With `update`, redraws the picture first. A step without a walkthrough needs none. */
 export async function checkDiagram(root: string, step: Step, update: boolean): Promise<Finding[]> {
   const section = `slides/content/${step.folder.replace(/^\d+-/, '')}.md`;
   if (!existsSync(join(root, section))) return [];
-  let svg: string;
+  const file = `docs/diagrams/${step.folder}.svg`;
+  const generated = new Map<string, string>();
   try {
     const walkthrough = walkthroughIn(readText(root, section));
     if (walkthrough === undefined) return [];
     const { scenario, cues } = walkthrough;
     const rows = traceWalkthrough(scenario, await loadCode(join(root, 'solutions'), step), cues);
-    svg = sequenceSvg(scenario.nodes, rows);
+    const solution = solutionOf(root, step);
+    const known = parsePartialStep(solution, solution)?.gaps ?? [];
+    const unknown = cues.flatMap(({ gaps = [] }) => gaps).find((gap) => !known.includes(gap));
+    if (unknown !== undefined) throw new Error(`the step has no gap in ${unknown}`);
+    generated.set(file, sequenceSvg(scenario.nodes, rows));
+    const lines = rows.map((row) => JSON.stringify(row)).join(',\n');
+    generated.set(walkthroughFile(step), `{"nodes":${scenario.nodes},"rows":[\n${lines}\n]}\n`);
   } catch (error) {
     return [{ where: section, problem: `has a walkthrough that cannot be drawn: ${(error as Error).message}` }];
   }
 
-  const file = `docs/diagrams/${step.folder}.svg`;
   const lesson = `steps/${step.folder}/README.md`;
-  if (update) replaceFile(join(root, file), svg);
   const findings: Finding[] = [];
-  if (!existsSync(join(root, file)) || readText(root, file) !== svg) {
-    findings.push({ where: file, problem: `does not match ${section}; run with --update and review the new image` });
+  for (const [name, text] of generated) {
+    if (update) replaceFile(join(root, name), text);
+    if (existsSync(join(root, name)) && readText(root, name) === text) continue;
+    findings.push({ where: name, problem: `does not match ${section}; run with --update and review the new image` });
+    break;
   }
   const images = [...readText(root, lesson).matchAll(/^!\[[^\]]+\]\((.+)\)$/gm)];
   if (!images.some(([, target]) => target === `../../${file}`)) {

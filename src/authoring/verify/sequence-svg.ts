@@ -2,7 +2,7 @@
  * Draws a walkthrough as an SVG sequence diagram. It has its own background, because an image cannot tell whether the
  * page around it is light or dark. It is narrow enough for an editor's preview pane.
  */
-import type { NodeLabel, Row } from '../../canvas/model/walkthrough.ts';
+import type { NodeLabel, Row } from '../../recording/walkthrough.ts';
 
 const WIDTH = 560;
 const GUTTER = 56;

@@ -3,32 +3,7 @@ import type { TraceEvent } from '../../host/node/trace.ts';
 import { DEFAULT_KEY, type Scenario } from '../../sim/scenario.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { readSettings, scenarioOf } from './settings.ts';
-
-/** One line of a walkthrough script: the trace event to show next, and its caption. */
-export interface Cue {
-  readonly round: number;
-  /** A message type if there is a sender; otherwise `write`, `read`, `timer`, `cooled` or `believes`. */
-  readonly event: string;
-  readonly from: NodeId | undefined;
-  /** The recipient of a message, or the node where a local event happens. */
-  readonly node: NodeId;
-  readonly caption: string;
-}
-
-export interface NodeLabel {
-  readonly text: string;
-  readonly kind: 'plain' | 'updated' | 'cooled' | 'alive' | 'suspect' | 'dead';
-  /** Which of the scenario's writes the node holds, so that competing values can differ in color. */
-  readonly value?: number | undefined;
-}
-
-/** One row of the sequence diagram. Everything that is not in the cue comes from the trace. */
-export interface Row extends Cue {
-  readonly label: string;
-  readonly lost: boolean;
-  /** The state of `node` after the event, where the event concerns it. */
-  readonly state: NodeLabel | undefined;
-}
+import type { Cue, NodeLabel, Row } from '../../recording/walkthrough.ts';
 
 /** The fields that the steps add to their messages. */
 interface StepMessage extends Message {
@@ -40,7 +15,7 @@ interface StepMessage extends Message {
 
 type Writes = Scenario['writes'];
 
-const CUE = /^round (\d+), ([\w-]+) (?:(\d+) to|at) (\d+): (.+)$/;
+const CUE = /^round (\d+), ([\w-]+) (?:(\d+) to|at) (\d+)(?: \(([\w, ]+)\))?: (.+)$/;
 /** Events that the simulator records as a result of the event before them. */
 const CONSEQUENCES: readonly TraceEvent['type'][] = ['learned', 'cooled', 'believes', 'sent', 'lost', 'doubled'];
 
@@ -54,19 +29,26 @@ export function walkthroughIn(markdown: string): { scenario: Scenario; cues: Cue
   return { scenario: scenarioOf(settings), cues: parseScript(script) };
 }
 
-/** Parses lines such as `round 1, push 0 to 2: Caption` and `round 2, read at 3: Caption`. */
+/** Parses lines such as `round 1, push 0 to 2 (handle): Caption` and `round 2, read at 3: Caption`. */
 export function parseScript(script: string): Cue[] {
   const lines = script
     .split('\n')
     .map((line) => line.trim())
     .filter(Boolean);
   return lines.map((line) => {
-    const [, round, event, from, node, caption] = CUE.exec(line) ?? [];
+    const [, round, event, from, node, gaps, caption] = CUE.exec(line) ?? [];
     if (event === undefined || caption === undefined) {
       throw new Error(`Cannot read “${line}”. Expected a line like “round 1, push 0 to 2: Caption”.`);
     }
     const sender = from === undefined ? undefined : Number(from);
-    return { round: Number(round), event, from: sender, node: Number(node), caption };
+    return {
+      round: Number(round),
+      event,
+      from: sender,
+      node: Number(node),
+      caption,
+      gaps: gaps?.match(/\w+/g) ?? undefined,
+    };
   });
 }
 
@@ -145,6 +127,8 @@ function updateLabel({ key, value, version, writer }: Update, writes: Writes): s
 
 function messageLabel(message: StepMessage, writes: Writes): string {
   const { type, updates = [], versions = [], wanted = [], news, target } = message;
+  // Step 01 has no messages of its own. Its picks are sent as empty ones.
+  if (type === 'call') return 'pick';
   const contents = [
     ...updates.map((update) => updateLabel(update, writes)),
     ...versions.map(({ version }) => `v${version}`),

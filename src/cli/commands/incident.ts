@@ -78,7 +78,7 @@ async function play(chosen: Incident, remedy: Remedy | undefined, args: Argument
     keys: true,
     ...spot,
     title,
-    needsResult: true,
+    needsResult: remedy !== undefined,
   });
   if (note !== undefined) process.stdout.write(`${note}\n`);
   return fault === undefined ? film : undefined;

@@ -14,6 +14,7 @@ import { ALL_STEPS, STEPS } from '../../course/content/steps.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/export.ts';
 import { strayCopyProblem } from '../../runner/tests/source-problems.ts';
+import { hasSolutions } from '../../course/content/material.ts';
 
 export const play: Command = {
   name: 'play',
@@ -52,7 +53,8 @@ export const play: Command = {
     };
     if (files.length === 0 && !trace) {
       const { fault } = await recordAndShow(request, { plain, keys: true, ...spot, about, check });
-      if (process.stdout.isTTY) tellLink(request);
+      if (fault?.failure?.kind === 'todo') offerFinished(request);
+      else if (process.stdout.isTTY) tellLink(request);
       return fault === undefined ? 0 : 1;
     }
     const recording = await record({ ...request, trace }, tellBusy);
@@ -62,6 +64,12 @@ export const play: Command = {
     return recording.fault === undefined ? 0 : 1;
   },
 };
+
+function offerFinished({ step }: RunRequest): void {
+  // A student edition has recordings of the required steps only.
+  if (ALL_STEPS[step - 1]!.optional === true && !hasSolutions(ROOT, step)) return;
+  process.stderr.write(`To watch the finished version, run: node rumor play ${step} --code solutions\n`);
+}
 
 /** For people only: whoever reads a pipe asked for the run, and for nothing else. */
 function tellLink({ step, scenario }: RunRequest): void {

@@ -51,6 +51,20 @@ export function reusableResults(
   return results;
 }
 
+/** Adds the results of `step`, `list` and `hint` to watch mode's own. */
+export function withSavedResults(
+  root: string,
+  files: readonly Written[],
+  watched: Readonly<Record<number, Tested>>,
+): Record<number, Tested> {
+  const all = { ...watched };
+  for (const [step, { of, passed, outcome }] of reusableResults(root, files, watched)) {
+    const tests = passed ? outcome?.tests.filter((test) => test.passed).length : undefined;
+    if (all[step]?.of !== of) all[step] = { of, passed, tests };
+  }
+  return all;
+}
+
 /** Once a solution is released, it stands in for open gaps and helps to choose hints. */
 function appliesNow(root: string, step: number, { summary, hadSolution }: ListedResult): boolean {
   return typeof summary === 'string' && (hadSolution === undefined || hadSolution === hasSolutions(root, step));

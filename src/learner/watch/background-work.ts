@@ -11,7 +11,7 @@ import { recordInBackground, type GrowthListener, type RecordedRun } from '../..
 import { filmWorthShowing } from '../../runner/playback/show-run.ts';
 import { keepSpareRecorder } from '../../runner/playback/spare-recorder.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
-import { INSPECT_VARIABLE, type StepOutcome } from '../../runner/tests/outcome.ts';
+import { FAILING_EVENT_VARIABLE, INSPECT_VARIABLE, type StepOutcome } from '../../runner/tests/outcome.ts';
 import type { RunOptions, TestRunner } from '../../runner/tests/runner.ts';
 import { LanguageChecker } from '../language/check-language.ts';
 import { syncHistory } from '../progress/catch-up-history.ts';
@@ -26,6 +26,7 @@ import { isFailing, isPassing, shownFailure, stepOf } from './state.ts';
 import { compareRecordings, runBefore } from './step-comparison.ts';
 import { standardRun } from './view-run.ts';
 import { hasOwnTests } from '../../course/source/own-test-files.ts';
+import { hasFailingEvent, recordFailingEvent } from './show-events.ts';
 
 const SPARE_DELAY_MS = 250;
 /** Takes about 300 ms, and catches nine out of ten mistakes that the full search finds. */
@@ -52,6 +53,8 @@ export class BackgroundWork {
   #examplesStep: Step | undefined;
   /** The runner handles one run at a time, and a cancelled run takes a moment to end. */
   #lastTestRun: Promise<unknown> = Promise.resolve();
+  /** Resolves once the current step's complete result is in the state. */
+  #testsFinished: Promise<unknown> = Promise.resolve();
 
   constructor({ runner, session, onOutcome }: BackgroundOptions) {
     this.#runner = runner;
@@ -69,6 +72,7 @@ export class BackgroundWork {
     const step = stepOf(this.#session.state);
     this.#scheduler.schedule('result', (signal) => this.#test(step, signal));
     this.#scheduler.schedule('foreground', (signal) => this.#simulate(signal));
+    this.#scheduler.schedule('foreground', (signal) => this.#recordFailingEvent(signal));
     // Advice is urgent when it may explain a failure. Otherwise, it must not delay the picture.
     this.#scheduler.schedule('foreground', async (signal) => {
       if (isFailing(this.#session.state)) await this.#checkLanguage(step, signal);
@@ -151,13 +155,18 @@ export class BackgroundWork {
       // Printed text cannot be corrected, so plain mode waits for the complete result.
       const early: RunOptions = this.#session.host.plain
         ? {}
-        : { onFailure: (test) => show({ type: 'failing', test }), onPass: showOutcome, onTodo: showOutcome };
+        : {
+            onFailure: (test) => show({ type: 'failing', test }),
+            onPass: showOutcome,
+            onTodo: showOutcome,
+            env: { [FAILING_EVENT_VARIABLE]: '1' },
+          };
       const finished = this.#runTests(step, { ...early, onBusy }, signal).then((outcome) => {
         showOutcome(outcome);
         this.#scheduler.schedule('background', () => this.#saveResult(outcome));
         this.#onOutcome(outcome);
       });
-      finished.catch(failed);
+      this.#testsFinished = finished.catch(failed);
       this.#scheduler.schedule('foreground', () => finished);
     });
   }
@@ -199,6 +208,15 @@ export class BackgroundWork {
     const run = await recorded;
     const simulation = { recording: filmWorthShowing(run), fault: run.fault };
     this.#dispatch({ type: 'found', findings: { simulation } }, signal);
+  }
+
+  async #recordFailingEvent(signal: AbortSignal): Promise<void> {
+    await this.#testsFinished;
+    const { state, host } = this.#session;
+    if (signal.aborted || host.plain || !hasFailingEvent(state)) return;
+    // The failure's text stands without the picture, and e reports what went wrong.
+    const event = await recordFailingEvent(this.#session, signal).catch(() => undefined);
+    this.#dispatch({ type: 'found', findings: { failingEvent: event ?? null } }, signal);
   }
 
   async #checkLanguage(step: Step, signal: AbortSignal): Promise<void> {

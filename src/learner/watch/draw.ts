@@ -20,7 +20,8 @@ export function drawScreen(view: View, { columns, rows }: Size, unicode: boolean
   const compact = rows < COMPACT_BELOW;
   const sentence = (text: string): Line[] => wrapLine(line(` ${text}`, 'bold'), columns - 1);
   const rule = compact ? [] : [line('-'.repeat(columns), 'dim')];
-  const header = [...headerLines(view.state, columns, compact), ...rule];
+  const title = view.page?.title;
+  const header = [...(title === undefined ? headerLines(view.state, columns, compact) : sentence(title)), ...rule];
   const prompt = view.prompt && sentence(view.prompt.text);
   const notice = view.notice === undefined ? [] : sentence(view.notice);
   // Some Windows consoles scroll when the bottom right cell is written. Only a compact screen needs that row.

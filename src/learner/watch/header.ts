@@ -36,7 +36,7 @@ export function directionsBlock(state: WatchState, { compact }: Viewport): TextB
  * The file, with the line that failed or else the first TODO. Terminals make it clickable. A failure without a line
  * gets none, because the TODO would be in another gap.
  */
-function placeOf(state: WatchState): string {
+export function placeOf(state: WatchState): string {
   const { early, outcome } = state.tests;
   const failure = shownFailure(state);
   const place = (early === undefined ? outcome?.trouble?.place : undefined) ?? failure?.place;

@@ -7,7 +7,7 @@ import { wrapLine } from '../../terminal/wrap.ts';
 import type { RunName } from './state.ts';
 
 /** Most important first. */
-const PRIORITIES = ['essential', 'high', 'normal', 'low'] as const;
+const PRIORITIES = ['essential', 'high', 'normal', 'picture', 'low'] as const;
 
 export type Priority = (typeof PRIORITIES)[number];
 
@@ -24,10 +24,10 @@ export interface TextBlock {
 export interface PictureBlock {
   readonly priority: Priority;
   readonly minRows: number;
-  /** If it can have this many rows, it gets them before text of low priority. */
+  /** It gets up to this many rows before text of low priority. */
   readonly wantedRows?: number;
-  /** It gets as many of those rows as it can, even before text of normal priority. */
-  readonly isGreedy?: boolean;
+  /** Present while the picture has a motion of its own. It is called with the time since the previous frame. */
+  readonly animate?: ((milliseconds: number) => void) | undefined;
   /** The run that it plays. */
   readonly run?: RunName | undefined;
   draw(rows: number): Line[];
@@ -53,6 +53,7 @@ export interface Layout {
   readonly nextPosition: number;
   /** The run whose picture is on the screen. Only that run plays, and takes the playback keys. */
   readonly run?: RunName | undefined;
+  readonly animate?: PictureBlock['animate'];
 }
 
 /** The height of a picture that the learner has scrolled to. */
@@ -70,7 +71,15 @@ export function layOut(content: readonly Block[], area: Area, scroll: number): L
   const picture = blocks.find((block) => 'draw' in block);
   const summaryRun = picture !== undefined && heights[blocks.indexOf(picture)]! > 0 ? picture.run : undefined;
   if (area.rows < 1 || blocks.every((block, i) => heights[i]! >= fullRows(block))) {
-    return { lines: summary, linesBelow: 0, position: 0, lastPosition: 0, nextPosition: 0, run: summaryRun };
+    return {
+      lines: summary,
+      linesBelow: 0,
+      position: 0,
+      lastPosition: 0,
+      nextPosition: 0,
+      run: summaryRun,
+      animate: picture?.animate,
+    };
   }
 
   const pictureRows = Math.min(area.rows, SCROLLED_PICTURE_ROWS);
@@ -87,6 +96,7 @@ export function layOut(content: readonly Block[], area: Area, scroll: number): L
   return {
     lines: position === 0 ? first : whole.slice(top, top + area.rows),
     linesBelow: Math.max(0, position === 0 ? Math.max(1, whole.length - first.length) : whole.length - top - area.rows),
+    animate: picture?.animate,
     // A picture is the last block of its page.
     run: position === 0 ? summaryRun : position === lastPosition ? picture?.run : undefined,
     position,
@@ -116,11 +126,9 @@ function allocate(blocks: readonly Block[], rows: number): number[] {
   }
   const picture = blocks.findIndex((block) => 'draw' in block);
   for (const priority of PRIORITIES) {
-    if (heights[picture]) {
-      const { wantedRows = 0, isGreedy = false } = blocks[picture] as PictureBlock;
-      const missing = Math.max(0, wantedRows - heights[picture]);
-      if (priority === 'normal' && isGreedy) grant(picture, Math.min(missing, left));
-      if (priority === 'low' && missing <= left) grant(picture, missing);
+    if (priority === 'low' && heights[picture]) {
+      const missing = ((blocks[picture] as PictureBlock).wantedRows ?? 0) - heights[picture];
+      if (missing > 0) grant(picture, Math.min(missing, left));
     }
     const peers = [...blocks.entries()].filter(([, block]) => block.priority === priority);
     for (const [index, block] of peers) {

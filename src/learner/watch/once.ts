@@ -16,11 +16,13 @@ import { describeOffer, lookAt, standingsOf, type Standing, type Tested } from '
 import { syncHistory } from '../progress/catch-up-history.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { loadProgress, moveTo, STATE_FILE, type Progress } from '../progress/store.ts';
+import { isFirstStart, welcomeLines } from './pages/welcome.ts';
 
 /** Where you are, the tests of that step, and its spread. */
 export async function showOnce(code: string, plain: boolean, step?: Step): Promise<void> {
   const display = displayOf({ plain });
-  const { progress, notice } = loadProgress(joinPath(ROOT, STATE_FILE));
+  const { progress, notice, found } = loadProgress(joinPath(ROOT, STATE_FILE));
+  if (step === undefined && isFirstStart(found, lookAt(ROOT, code))) display.print(welcomeLines());
   const { current, outcome, standings } = await findCurrent(code, progress, step);
   if (step !== undefined && code === 'steps') moveTo(joinPath(ROOT, STATE_FILE), step.number);
   if (code === 'steps') syncHistory(ROOT);

@@ -27,6 +27,8 @@ export interface Viewport {
 export interface Page {
   /** The key that opened the page, which also closes it. */
   readonly key?: string;
+  /** Replaces the header, on a page that is not about the current step. */
+  readonly title?: string;
   /** The page's own keys. They hide any shortcut with the same key, in the menu too. */
   readonly bindings?: readonly Shortcut[];
   /** The menu leaves out the usual shortcuts. */

@@ -29,6 +29,7 @@ export function describeChanges(before: View | undefined, now: View, columns = I
   };
 
   if (earlier?.progress.current !== state.progress.current) lines.push(...greeting(state));
+  if (now.home !== resultPage && now.home !== before?.home) lines.push([], ...pageLines(now.home, state, columns));
   if (tests.isBusy === true && earlier?.tests.isBusy !== true) lines.push(line(BUSY_LINE));
   if (tests.outcome !== earlier?.tests.outcome) lines.push(...resultLines(state, columns));
   addIfChanged(brokenEarlierLines);
@@ -41,17 +42,12 @@ export function describeChanges(before: View | undefined, now: View, columns = I
   addIfChanged((of) => ownTestBlocks(of).flatMap((block) => block.lines));
   addIfChanged(comparisonLines);
   addIfChanged(missedBugLines);
-  const page = printedPage(now);
-  if (page !== undefined && page !== (before && printedPage(before))) lines.push([], ...pageLines(page, state, columns));
+  const { page } = now;
+  if (page !== undefined && page !== before?.page) lines.push([], ...pageLines(page, state, columns));
   if (now.prompt !== undefined && now.prompt.text !== before?.prompt?.text) lines.push(line(now.prompt.text));
   if (now.notice !== undefined && now.notice !== before?.notice) lines.push(line(now.notice));
   // A terminal would break long lines in the middle of a word.
   return lines.flatMap((each) => wrapLine(each, columns));
-}
-
-/** A question waits for the first test result, so that it is the last thing printed. */
-function printedPage({ page, home, state }: View): Page | undefined {
-  return page ?? (home === resultPage || state.tests.outcome === undefined ? undefined : home);
 }
 
 function pageLines(page: Page, state: WatchState, columns: number): Line[] {
@@ -68,7 +64,7 @@ function greeting(state: WatchState): Line[] {
     [],
     line(`Step ${positionOf(step)}: ${step.title}`, 'bold'),
     line(`Lesson: ${lessonPath(state)}`),
-    line(`Save the file to test it. Keys: h hint, e events, v view, t tests, d compare, l list,${next} ? help, q quit.`),
+    line(`Save the file to test it. Keys: h hint, p quiz, e events, v view, t tests, d compare, l list,${next} ? help, q quit.`),
   ];
 }
 

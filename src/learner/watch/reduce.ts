@@ -15,7 +15,13 @@ import type { Recording } from '../../recording/recording.ts';
 import { openPlayer, withRecording, type Player } from '../../view/playing/player.ts';
 
 export type WatchEvent =
-  | { readonly type: 'entered'; readonly step: number; readonly lesson: Lesson; readonly saved: SavedCode }
+  | {
+      readonly type: 'entered';
+      readonly step: number;
+      readonly lesson: Lesson;
+      readonly saved: SavedCode;
+      readonly tested?: Progress['tested'];
+    }
   /** A test run starts. `isSave` is false for a rerun. */
   | { readonly type: 'testing'; readonly isSave: boolean; readonly saved: SavedCode }
   | { readonly type: 'busy' }
@@ -54,7 +60,7 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
   switch (event.type) {
     case 'entered':
       return {
-        ...initialState({ ...progress, current: event.step }, state.code),
+        ...initialState({ ...progress, current: event.step, tested: event.tested ?? progress.tested }, state.code),
         room: state.room,
         playback: state.playback,
         lesson: event.lesson,

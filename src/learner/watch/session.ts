@@ -1,6 +1,6 @@
 import type { Layout } from './layout.ts';
 import type { Host, Page, Prompt, Session } from './page.ts';
-import { openingQuestion } from './pages/question.ts';
+import { openingPage } from './pages/walkthrough.ts';
 import { resultPage } from './pages/result.ts';
 import { reduce, type WatchEvent } from './reduce.ts';
 import { bindingsOn } from './shortcuts.ts';
@@ -115,7 +115,7 @@ export class WatchSession implements Session {
     const { page, prompt, notice } = this.#view;
     const closed = { page: undefined, scroll: 0 };
     const kept = prompt?.endsOnSave === true ? undefined : prompt;
-    if (event.type === 'entered') return { ...closed, home: openingQuestion(state) ?? resultPage, prompt: kept };
+    if (event.type === 'entered') return { ...closed, home: openingPage(state, this) ?? resultPage, prompt: kept };
     if (event.type === 'testing' && event.isSave) {
       const cleared = { home: resultPage, notice: undefined, prompt: kept };
       return page?.staysOpen?.(state) === true ? cleared : { ...cleared, ...closed };

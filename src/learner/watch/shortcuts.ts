@@ -19,6 +19,7 @@ import type { WatchState } from './state.ts';
 import * as actions from './step-actions.ts';
 import { available, keysOf } from '../../terminal/bindings.ts';
 import type { Layout } from './layout.ts';
+import { walkthroughShortcut } from './pages/walkthrough.ts';
 
 /** What to do after a pass comes before the playback keys in the menu, and so does help with a failure. */
 const FIRST: readonly Shortcut[] = [
@@ -32,16 +33,17 @@ const FIRST: readonly Shortcut[] = [
   hintShortcut,
   eventsShortcut,
   askInstructorShortcut,
+  walkthroughShortcut,
 ];
 
 const REST: readonly Shortcut[] = [
+  guessShortcut,
   notesShortcut,
   actions.view,
   testsShortcut,
   timelineShortcut,
   ownTestsShortcut,
   counterexampleShortcut,
-  guessShortcut,
   repeatExperimentShortcut,
   compareShortcut,
   stepsShortcut,

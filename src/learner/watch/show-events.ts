@@ -6,13 +6,14 @@ import type { Counterexample } from '../../explore/hunt/sequence-diagram.ts';
 import { eventsOfRun } from '../../runner/playback/show-run.ts';
 import { expectedBy, hasEvents, historiesIn, replayOfFailure } from '../../runner/tests/failed-input.ts';
 import { ownFailures, type OwnTest } from '../../runner/tests/own-tests.ts';
-import { openFailure } from '../../view/events/navigation.ts';
+import { openFailure, withHistory } from '../../view/events/navigation.ts';
 import { showEvents, type EventUpdate, type RecordedEvents } from '../../view/events/show.ts';
 import type { FollowSaves } from '../../view/playing/follow-saves.ts';
 import { followResults } from './live-views.ts';
 import type { Session, Shortcut } from './page.ts';
 import { search } from './search.ts';
 import { isPassing, shownFailure, shownOwnFailure, type WatchState } from './state.ts';
+import { failingEventIn, type FailingEvent } from '../../recording/events/history.ts';
 
 interface FailureEvents extends RecordedEvents {
   readonly title: string;
@@ -80,6 +81,25 @@ export function showCounterexampleEvents(session: Session, first: Counterexample
       );
     },
   });
+}
+
+/** A failure in a simulation has a failing event only if it names a node. */
+export function hasFailingEvent(state: WatchState): boolean {
+  const failure = shownFailure(state);
+  if (failure === undefined || !hasEvents(failure)) return false;
+  const replay = replayOfFailure(failure);
+  return replay === undefined || argumentsOf(replay).includes('--node');
+}
+
+/** The event on which `e` opens. A test brings its own, and a simulation is repeated for it. */
+export async function recordFailingEvent(session: Session, signal: AbortSignal): Promise<FailingEvent | undefined> {
+  const failure = shownFailure(session.state)!;
+  if (replayOfFailure(failure) === undefined) return failure.input?.event;
+  const recorded = await recordTest(session, signal);
+  if (recorded === undefined) return undefined;
+  const { navigation, run } = recorded;
+  const { at } = navigation.pending && run ? withHistory(navigation, await run.record(navigation.pending)) : navigation;
+  return at && failingEventIn(at.history, at.index);
 }
 
 function hasOwnEvents(test: OwnTest | undefined): boolean {

@@ -18,6 +18,8 @@ import type { Progress } from '../progress/store.ts';
 import type { RoomLink } from './help-request.ts';
 import type { StepComparison } from './step-comparison.ts';
 import type { Player } from '../../view/playing/player.ts';
+import type { Walkthrough } from '../../recording/walkthrough.ts';
+import type { FailingEvent } from '../../recording/events/history.ts';
 
 export interface WatchState {
   readonly progress: Progress;
@@ -50,6 +52,7 @@ export interface Lesson {
   readonly shuffled: Readonly<Record<string, readonly string[]>>;
   /** Notes on the solution, shown once the step passes. */
   readonly notes?: string;
+  readonly walkthrough?: Walkthrough | undefined;
   readonly questions?: Questions;
   readonly experiments?: readonly Experiment[];
 }
@@ -86,6 +89,8 @@ export interface Findings {
   readonly problems?: readonly Problem[];
   readonly comparison?: StepComparison;
   readonly counterexample?: Counterexample;
+  /** Null if it could not be recorded. */
+  readonly failingEvent?: FailingEvent | null;
   readonly ownTests?: OwnResults;
 }
 
@@ -115,9 +120,9 @@ export function isLastStep(state: WatchState): boolean {
   return nextStep(stepOf(state)) === undefined;
 }
 
-/** Whether the learner has neither edited the step's file nor answered its question. */
+/** Whether the learner has yet to edit the step's file. */
 export function isUntouched({ saved, progress }: WatchState): boolean {
-  return saved.files[progress.current - 1]?.file === 'starter' && progress.guesses[progress.current] === undefined;
+  return saved.files[progress.current - 1]?.file === 'starter';
 }
 
 /** The failing test that the screen explains. */

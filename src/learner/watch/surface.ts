@@ -37,7 +37,7 @@ export class Surface {
 
   constructor(options: SurfaceOptions) {
     this.#options = options;
-    this.#clock = new FrameClock(options.io, (milliseconds) => options.onTick(this.#layout!.run!, milliseconds));
+    this.#clock = new FrameClock(options.io, (milliseconds) => this.#tick(milliseconds));
     this.#screen = this.#openScreen();
     this.#stopListening = this.#listen();
   }
@@ -57,7 +57,8 @@ export class Surface {
       const player = layout.run && view.state.findings.players?.[layout.run];
       // The previous save's run stops, which leaves the processor to the tests.
       const { isRunning, early } = view.state.tests;
-      this.#clock.setRunning(player?.isPlaying === true && (!isRunning || early !== undefined));
+      const isPlaying = player?.isPlaying === true && (!isRunning || early !== undefined);
+      this.#clock.setRunning(isPlaying || layout.animate !== undefined);
       return;
     }
     const lines = describeChanges(this.#printed, view, io.stdout.columns || 80);
@@ -83,6 +84,13 @@ export class Surface {
     this.#clock.setRunning(false);
     this.#stopListening();
     this.#screen?.close();
+  }
+
+  #tick(milliseconds: number): number | void {
+    const { run, animate } = this.#layout!;
+    if (animate === undefined) return this.#options.onTick(run!, milliseconds);
+    animate(milliseconds);
+    this.draw();
   }
 
   #openScreen(): Screen | undefined {

@@ -50,6 +50,10 @@ import { Surface } from './surface.ts';
 import { titled, type RunToView } from './view-run.ts';
 import { watchFiles, type Watcher } from './watcher.ts';
 import { wantsMotion } from '../../terminal/colour.ts';
+import { readWalkthrough } from '../../course/content/walkthroughs.ts';
+import { textOf } from '../../terminal/line.ts';
+import { withSavedResults } from '../progress/listed-results.ts';
+import { isFirstStart, showWelcome, welcomeLines } from './pages/welcome.ts';
 
 export interface WatchOptions {
   /** The folder of the code, relative to the root: `steps`. */
@@ -130,7 +134,11 @@ class WatchMode implements Host {
         if (signal !== 'SIGINT' || this.#surface.lent !== 'editor') this.quit(exitCodeOf(signal));
       });
     }
-    this.#enter(this.#options.step ?? stepOf(this.#session.state));
+    const { step, code } = this.#options;
+    const isWelcome = step === undefined && isFirstStart(this.#progress.loaded.found, lookAt(ROOT, code));
+    if (isWelcome && this.plain) this.#io.stdout.write(`${welcomeLines().map(textOf).join('\n')}\n`);
+    this.#enter(step ?? stepOf(this.#session.state));
+    if (isWelcome && !this.plain) showWelcome(this.#session);
     this.#session.notify(this.#progress.loaded.notice);
     followRoom(ROOT, this.#session);
     if (this.#options.code === 'steps') this.#watchSolutions();
@@ -290,10 +298,14 @@ class WatchMode implements Host {
       hints: hintsOf(ROOT, step),
       shuffled: shuffledGaps(styledSolution(ROOT, step, 'plain') ?? ''),
       notes: whyOf(ROOT, step),
+      walkthrough: readWalkthrough(ROOT, step),
       questions: questionsOf(ROOT, step),
       experiments: experimentsOf(ROOT, step),
     };
-    this.#session.dispatch({ type: 'entered', step: step.number, lesson, saved: this.#read(step) });
+    const saved = this.#read(step);
+    const { tested } = this.#session.state.progress;
+    const results = this.#options.code === 'steps' ? withSavedResults(ROOT, saved.files, tested) : tested;
+    this.#session.dispatch({ type: 'entered', step: step.number, lesson, saved, tested: results });
     this.#work.restart(changed);
     const mayAsk = !this.#hasUpdated && this.#options.code === 'steps' && step.number >= FIRST_STEP_NEEDING_UPDATE;
     if (mayAsk && outdated(ROOT, step.number).length > 0) offerUpdate(this.#session);

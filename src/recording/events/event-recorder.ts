@@ -6,7 +6,7 @@ import { ROUND } from '../../host/node/round.ts';
 import type { TraceEvent } from '../../host/node/trace.ts';
 import { unwrap } from '../../host/node/wrapped.ts';
 import { brief } from '../../platform/text/brief.ts';
-import type { Detail, Link, NodeEvent, NodeHistory } from './history.ts';
+import type { Detail, MessageEnd, NodeEvent, NodeHistory } from './history.ts';
 import { LinkTracker } from './link-tracker.ts';
 import { StateReader } from './state-reader.ts';
 import { changesBetween, fieldsOf, inline, shareUnchanged, type Value } from './value.ts';
@@ -34,6 +34,8 @@ interface OpenEvent {
   readonly printed: Detail[];
   readonly lines: Map<string, Set<number>>;
 }
+
+type Input = Pick<NodeEvent, 'cause' | 'received'>;
 
 let running: OpenEvent | undefined;
 
@@ -151,13 +153,16 @@ export class EventRecorder {
     const cause = this.#links.causeOf(event, this.#options.now());
     if (!this.#isRecording()) return call();
     if (event.type === 'message') this.#noteKeys(event.message?.updates);
-    return this.record(this.#describeInput(event), call, (effects) => this.#describeEffects(effects), cause);
+    const received = event.type === 'message' ? this.#readMessage(event.message, event.from) : undefined;
+    const local = event.type === 'timer' ? `timer ${this.describe(event.id)} fires` : 'round starts';
+    const title = received === undefined ? local : describeMessage(received, 'from');
+    return this.record(title, call, (effects) => this.#describeEffects(effects), { cause, received });
   }
 
   /** Runs `call` as one event. A call within another event is part of that one. */
-  record<T>(title: string, call: () => T, describeResult?: (result: T) => Detail[], cause?: Link): T {
+  record<T>(title: string, call: () => T, describeResult?: (result: T) => Detail[], input?: Input): T {
     if (this.#open !== undefined || !this.#isRecording()) return call();
-    const event = this.#newEvent(title, cause);
+    const event = this.#newEvent(title, input);
     const before = this.#readState();
     const outside = this.#events.length === 0 ? [] : changesBetween(this.#state, before);
     for (const { path, text } of limited(outside)) {
@@ -189,6 +194,13 @@ export class EventRecorder {
     return `${name}(${args.map((argument) => this.describe(argument)).join(', ')})`;
   }
 
+  /** The result of a function that nodes use, which may be a list of messages to send. */
+  describeReturned(result: unknown): Detail {
+    const isSending = Array.isArray(result) && result.length > 0 && result.every((each) => each?.type === 'send');
+    const sent = isSending ? limited(result).map(({ message, to }) => this.#readMessage(message, to)) : undefined;
+    return { kind: 'effect', text: `returned ${this.describe(result)}`, sent };
+  }
+
   describe(value: unknown): string {
     return inline(this.#reader.read(value));
   }
@@ -215,10 +227,10 @@ export class EventRecorder {
     this.#reader.work += WORK_PER_EVENT;
   }
 
-  #newEvent(title: string, cause?: Link): NodeEvent {
+  #newEvent(title: string, input?: Input): NodeEvent {
     const now = this.#options.now();
     const round = Math.floor(now / ROUND);
-    return { round, offset: now % ROUND, title, cause, details: [], state: this.#state, lines: {} };
+    return { round, offset: now % ROUND, title, ...input, details: [], state: this.#state, lines: {} };
   }
 
   #readState(): Value {
@@ -244,20 +256,14 @@ export class EventRecorder {
     }
   }
 
-  #describeInput(event: GossipEvent): string {
-    if (event.type === 'message') return this.#describeMessage(event.message, `from ${event.from}`);
-    return event.type === 'timer' ? `timer ${this.describe(event.id)} fires` : 'round starts';
-  }
-
-  #describeMessage(message: Message, peer: string): string {
+  #readMessage(message: Message, id: NodeId): MessageEnd {
+    const peer = this.describe(id);
     const copy = this.#reader.read(asReceived(message));
     const at = typeof copy === 'string' ? -1 : copy.labels.indexOf('type');
-    if (typeof copy === 'string' || at === -1) return `message ${peer} ${inline(copy)}`;
+    if (typeof copy === 'string' || at === -1) return { peer, type: 'message', fields: inline(copy) };
     const type = inline(copy.values[at]!).replace(/^'([\w-]+)'$/, '$1');
     const rest = { ...copy, labels: copy.labels.toSpliced(at, 1), values: copy.values.toSpliced(at, 1) };
-    return rest.values.length === 0
-      ? `${type} ${peer}`
-      : `${type} ${peer}, ${inline(rest).slice('{ '.length, -' }'.length)}`;
+    return { peer, type, fields: rest.values.length === 0 ? '' : inline(rest).slice('{ '.length, -' }'.length) };
   }
 
   #describeEffects(effects: unknown): Detail[] {
@@ -266,14 +272,18 @@ export class EventRecorder {
     return effects.slice(0, MAX_DETAILS + 1).map((effect: Effect | undefined): Detail => {
       if (effect?.type === 'send') {
         this.#noteKeys(effect.message?.updates);
-        const text = `send ${this.#describeMessage(effect.message, `to ${this.describe(effect.to)}`)}`;
-        return this.#links.addMessage({ kind: 'effect', text });
+        const sent = this.#readMessage(effect.message, effect.to);
+        return this.#links.addMessage({ kind: 'effect', text: `send ${describeMessage(sent, 'to')}`, sent: [sent] });
       }
       if (effect?.type !== 'timer') return { kind: 'problem', text: `returned ${this.describe(effect)} as an effect` };
       const text = `set timer ${this.describe(effect.id)} for ${this.describe(effect.after)} ms`;
       return this.#links.addTimer({ kind: 'effect', text }, effect.id, this.#options.now() + effect.after);
     });
   }
+}
+
+function describeMessage({ peer, type, fields }: MessageEnd, direction: 'from' | 'to'): string {
+  return `${type} ${direction} ${peer}${fields === '' ? '' : `, ${fields}`}`;
 }
 
 function limited<T>(items: readonly T[]): T[] {

@@ -8,12 +8,21 @@ export interface Link {
   readonly id: number;
 }
 
+/** A message in parts, for drawing. They are strings, because wrong code can put anything in them. */
+export interface MessageEnd {
+  readonly peer: string;
+  readonly type: string;
+  readonly fields: string;
+}
+
 /** One fact about an event. A `call` is a read or write of step 10's store. */
 export interface Detail {
   readonly kind: 'change' | 'effect' | 'call' | 'printed' | 'problem' | 'none';
   readonly text: string;
   /** The field that changed. */
   readonly path?: string;
+  /** The messages that this effect sends. */
+  readonly sent?: readonly MessageEnd[] | undefined;
   /** What became of a message or timer. */
   fate?: string;
   /** The recipient of a message that was lost. */
@@ -28,6 +37,7 @@ export interface NodeEvent {
   readonly offset: number;
   /** What came in, such as `ping from 3, seq: 2, origin: 3`. */
   readonly title: string;
+  readonly received?: MessageEnd | undefined;
   /** Leads to the event that sent the message or set the timer. */
   readonly cause?: Link;
   readonly details: Detail[];
@@ -45,6 +55,16 @@ export interface NodeHistory {
   readonly notes: readonly string[];
   /** The index of the event that a test's failure is about. By default, it is the last one. */
   readonly focus?: number;
+}
+
+/** The event that a failure is about, without the node's state. */
+export interface FailingEvent extends Pick<NodeEvent, 'title' | 'received' | 'details'> {
+  readonly node: NodeId;
+}
+
+export function failingEventIn({ node, events, focus }: NodeHistory, index = focus ?? -1): FailingEvent {
+  const { title, received, details } = events.at(index)!;
+  return { node, title, received, details };
 }
 
 /** A link, and which way it is being followed. */

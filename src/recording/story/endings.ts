@@ -31,7 +31,8 @@ export function describeFlood({ frames, kinds, scenario: { nodes, fanout, proxie
 export function picksEnding(_: Recording, last: Frame): string {
   const { least, most, neglected, favoured } = sharesOf(last);
   if (last.total.sent === 0) return 'The run stalls: no node picks a peer.';
-  const range = `each node was picked ${last.called[least]} to ${last.called[most]} times`;
+  const bounds = new Set([last.called[least], last.called[most]]);
+  const range = `each node was picked ${[...bounds].join(' to ')} times`;
   return neglected + favoured > 0
     ? `The picks are unfair: ${range}.`
     : `In ${counted(last.round, 'round')}, ${range}, with no outliers.`;
@@ -43,14 +44,16 @@ export function rumorEnding(recording: Recording, last: Frame): string {
   const live = liveNodes(recording, last);
   const round = knownByAll(recording);
   if (round !== undefined) {
-    const hot = spreading === 0 ? '' : `, and it is still hot on ${spreading}`;
+    const hot = spreading === 0 ? '' : `, and ${spreading} still spread it`;
     return `All ${live} live nodes know the rumor after ${counted(round, 'round')}${hot}.`;
   }
   const share = `${knowing} of ${live} nodes`;
   if (knowing > 1 && spreading === 0 && features.includes('decay')) {
     return `The rumor has cooled everywhere. It reached ${share}, and missed ${susceptible}.`;
   }
-  const hasStalled = ending !== 'rounds' || frames.at(-1 - STALLED_ROUNDS)?.knowing === knowing;
+  // Correct code can miss the last node or two for many rounds.
+  const isStuck = susceptible > 2 && frames.at(-1 - STALLED_ROUNDS)?.knowing === knowing;
+  const hasStalled = ending !== 'rounds' || isStuck;
   return hasStalled ? `The rumor stalls: it reaches only ${share}.` : `The run ends with the rumor on ${share}.`;
 }
 
@@ -82,8 +85,8 @@ export function membershipEnding(recording: Recording, last: Frame): string {
   // Even correct code leaves a few, because a refutation is a rumor and can miss a node.
   const hasFew = falsePositives > 0 && falsePositives < (liveNodes(recording, last) - 1) / 2;
   if (hasFew && crashed === 0 && refutations > 0) {
-    const left = counted(falsePositives, 'false positive remains', 'false positives remain');
-    return `Node ${subject} refuted ${counted(refutations, 'time')} and stays in the cluster. ${left}.`;
+    const declared = `${everFalselyDead} of ${recording.scenario.nodes} nodes`;
+    return `Node ${subject} refuted ${counted(refutations, 'time')}. Peers still declared ${declared} dead at some point.`;
   }
   if (falselyDead > 0) return `The run ends with ${counted(falselyDead, 'live node')} wrongly considered dead.`;
   if (crashed > 0) return detectionEnding(recording, last);

@@ -24,19 +24,25 @@ const { alive: ALIVE, suspect: SUSPECT, dead: DEAD } = BELIEF_CODES;
 
 export function membershipMoments(recording: Recording): (Moment | undefined)[] {
   const { followed, features } = recording;
-  const isFollowed = (node: NodeId): boolean => followed.length === 0 || followed.includes(node);
+  const side = latestPartitionSide(recording, Infinity) ?? [];
+  // From the edge of its side, a node's message would reach the partition too soon to be seen.
+  const margin = Math.floor(side.length / 4);
+  const inner = side.slice(margin, side.length - margin);
+  const isFeatured = ({ node, about }: Change): boolean =>
+    followed.length > 0 ? followed.includes(about) : margin === 0 || inner.includes(node);
   const hasSuspicion = features.includes('suspicion');
   // A passing suspicion of a bystander is routine, but declaring one dead at once is not.
-  const doubt = findChange(recording, (change) => isLocalDoubt(change) && (!hasSuspicion || isFollowed(change.about)));
+  const doubt = findChange(recording, (change) => isLocalDoubt(change) && (!hasSuspicion || isFeatured(change)));
   const death = findChange(recording, (change) => {
     if (!isLocalDoubt(change) || change.value !== DEAD) return false;
-    return hasSuspicion ? isFollowed(change.about) : !isUp(recording, change);
+    return hasSuspicion ? isFeatured(change) : !isUp(recording, change);
   });
   // Earlier steps have shown the probe and the suspicion, so a run with anti-entropy spends its time on the repair.
-  const isAboutRepair = features.includes('sync') && latestPartitionSide(recording, Infinity) !== undefined;
+  const isAboutRepair = features.includes('sync') && side.length > 0;
   const verdicts = [isAboutRepair ? undefined : doubt, death];
   return [
-    features.includes('sync') ? undefined : routineProbe(recording),
+    // It must not interrupt a probe that fails in the first round.
+    features.includes('sync') || doubt?.round === 2 ? undefined : routineProbe(recording),
     ...writeMoments(recording),
     ...(doubt === undefined ? [] : failedProbe(recording, doubt)),
     ...verdicts.map((change) => change && verdict(recording, change)),
@@ -116,7 +122,7 @@ function failedProbe(recording: Recording, { index, round: next, node, about }: 
     direct,
     moment(
       { round, at },
-      `Node ${node} asks ${nameNodes(proxies)} to ping node ${about} for it.`,
+      `In case its own link is bad, node ${node} asks ${nameNodes(proxies)} to try.`,
       [node, about, ...proxies],
       legs,
     ),
@@ -147,8 +153,12 @@ function roundsBetween(earlier: Change, later: Change): number {
 function newsOfDeath(recording: Recording, { node, about }: Change): Moment | undefined {
   const change = findChange(recording, (each) => each.from === node && each.about === about && each.value === DEAD);
   if (change === undefined) return undefined;
-  const sentence = `The news spreads as a rumor: node ${node} tells node ${change.node}.`;
-  return moment(change, sentence, [node, change.node], [leg('aware', causeOf(recording, change), `${about} is dead`)]);
+  const pushes = flightsIn(recording, change.round).filter(
+    ({ from, arrive, news }) => from === node && arrive === change.at && news.some((each) => each.about === about),
+  );
+  const told = [change.node, ...pushes.map(({ to }) => to)];
+  const sentence = `The news spreads as a rumor: node ${node} tells ${nameNodes(told)}.`;
+  return moment(change, sentence, [node, ...told], [leg('aware', pushes, `${about} is dead`)]);
 }
 
 /** The message that made a node refute. */

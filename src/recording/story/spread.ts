@@ -78,7 +78,8 @@ function firstCooled(recording: Recording): Moment | undefined {
   const node = cells.findIndex((cell) => (cell & STATE_BITS) === REMOVED);
   const at = motion?.changes.findLast((change) => change.node === node)?.at ?? END_OF_ROUND;
   const rounds = Array.from({ length: round }, (_, index) => index + 1);
-  if (!rounds.every((each) => hasAllFlights(recording, each))) {
+  // A blind variant counts every push, so the redundant ones would not explain it.
+  if (recording.scenario.decay.startsWith('blind') || !rounds.every((each) => hasAllFlights(recording, each))) {
     return moment({ round, at }, `The rumor cools on node ${node}.`, [node]);
   }
   const pushesIn = (each: number): Flight[] =>

@@ -46,12 +46,13 @@ export async function record(request: RunRequest, onBusy?: () => void, signal?: 
   const step = ALL_STEPS[request.step - 1]!;
   if (needsDemo(request.code, step)) requireDemo(step, request.scenario);
   const stoodIn = request.isObvious ? undefined : fillOpenGaps(request.code, step);
+  const usesReference = stoodIn !== undefined;
   const played = { ...request, code: stoodIn?.folder ?? request.code };
-  const recording = await recordCode(played, { onBusy, signal }, onGrowth);
+  const recording = await recordCode(played, { onBusy, signal }, onGrowth && ((soFar) => onGrowth({ ...soFar, usesReference })));
   await refuseIfTooLarge(played, recording, (other) => recordCode(other, { onBusy, signal }));
   if (stoodIn === undefined) return recording;
   const note = `Using the reference solution for unwritten gaps: ${stoodIn.names.join(', ')}. ${recording.note ?? ''}`.trimEnd();
-  return { ...recording, note, fault: recording.fault && asWritten(recording.fault, stoodIn.folder, request.code) };
+  return { ...recording, film: recording.film && { ...recording.film, usesReference }, note, fault: recording.fault && asWritten(recording.fault, stoodIn.folder, request.code) };
 }
 
 /** For a run that nobody is waiting for. It leaves the spare process to the next save. */

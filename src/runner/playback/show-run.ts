@@ -46,6 +46,7 @@ export interface RecordAndShowOptions extends ShowOptions {
 export async function recordAndShow(request: RunRequest, options: RecordAndShowOptions): Promise<RecordedRun> {
   const titled = (recording: Recording): Recording => ({ ...recording, title: options.title ?? recording.title });
   const left = new AbortController();
+  let latest: Recording | undefined;
   let viewing: Promise<void> | undefined;
   let grow: ((recording: Recording | undefined) => void) | undefined;
   const open = async (film: Recording): Promise<void> => {
@@ -53,6 +54,7 @@ export async function recordAndShow(request: RunRequest, options: RecordAndShowO
     if (options.needsResult !== true || played?.interrupted === true) left.abort();
   };
   const onGrowth = (soFar: Recording): void => {
+    latest = soFar;
     if (viewing === undefined) viewing = open(titled(soFar));
     else grow?.(titled(soFar));
   };
@@ -62,7 +64,7 @@ export async function recordAndShow(request: RunRequest, options: RecordAndShowO
     run = await record(request, tellBusy, left.signal, streams ? onGrowth : undefined);
     options.check?.(run);
   } catch (error) {
-    if (left.signal.aborted) return { printed: '' };
+    if (left.signal.aborted) return { printed: '', film: options.needsResult === true ? undefined : latest };
     grow?.(undefined);
     throw error;
   }

@@ -2,7 +2,7 @@ import type { Place } from '../../course/source/stack-location.ts';
 import type { PartialStep } from '../../course/source/partial-step.ts';
 import type { Diagnosis } from '../../course/source/diagnosis.ts';
 import type { Failure } from '../../host/failure/failure.ts';
-import type { NodeHistory } from '../../recording/events/history.ts';
+import type { FailingEvent, NodeHistory } from '../../recording/events/history.ts';
 
 /** How the title of a further task begins: shown, and not needed to go on. */
 export const FURTHER = 'bonus: ';
@@ -12,6 +12,9 @@ export const SKIP_OPEN_BONUS_VARIABLE = 'RUMOR_SKIP_OPEN_BONUS';
 
 /** Set this to a failure's `input.inspect` and run the tests again. That failure then has `input.histories`. */
 export const INSPECT_VARIABLE = 'RUMOR_INSPECT';
+
+/** With this set, the first failure has `input.event`. */
+export const FAILING_EVENT_VARIABLE = 'RUMOR_FAILING_EVENT';
 
 /** What became of one test. */
 export interface TestOutcome {
@@ -37,6 +40,7 @@ export interface FailedInput {
   readonly printedCount: number;
   /** Present if the test drove nodes by hand, or called `push` or `merge`. See `INSPECT_VARIABLE`. */
   readonly inspect?: string;
+  readonly event?: FailingEvent;
   /** The node that acted last comes last. */
   readonly histories?: readonly NodeHistory[];
   /** The `play` command of a simulation in which the code threw. */

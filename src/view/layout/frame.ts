@@ -86,7 +86,8 @@ function factRows(context: FrameContext): { urgent: Line[]; optional: Line[] } {
   // Inside another screen, the caption replaces the counters.
   if (options.isInset === true) return { urgent, optional: [] };
   // A selected node takes the rows of the counters, so that the network keeps its size.
-  return { urgent, optional: filled([...node.slice(0, 1), ...figures], (size.rows > 31 ? 3 : 2) - urgent.length) };
+  const height = size.rows > 31 ? 3 : options.caption === undefined || film.cluster !== undefined ? 2 : 1;
+  return { urgent, optional: filled([...node.slice(0, 1), ...figures], height - urgent.length) };
 }
 
 /** A caption keeps its rows while it is short or empty. */

@@ -30,7 +30,8 @@ export function drawPickBars(context: FrameContext, rows: number): Line[] {
     return line((isSelected ? '^' : flag.text).padEnd(width), isSelected ? 'bold' : flag.style);
   });
   const axis = context.topic.orderWords?.(context.order) ?? nodeAxis(groups, width);
-  const above = rows >= 3 ? [line(` ${heading(groups)}`, 'dim')] : [];
+  const title = heading(groups).length < size.columns ? heading(groups) : `mean picks, ${groups[0]!.length} per bar`;
+  const above = rows >= 3 ? [line(` ${title}`, 'dim')] : [];
   const below = [
     ...(rows >= 9 ? [join(label(''), ...flagRow)] : []),
     ...(rows >= 5 ? [join(label('node'), line(axis, 'dim'))] : []),

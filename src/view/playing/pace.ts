@@ -28,7 +28,7 @@ const READING = { start: 600, word: 170 };
 /** The time to see what a message did. */
 const ARRIVAL_MS = 700;
 /** After each moment, the rounds that repeat it get faster and faster. */
-const REPEAT = { first: 650, factor: 0.7, shortest: 120, run: 12_000 };
+const REPEAT = { first: 600, factor: 0.65, shortest: 120, run: 12_000 };
 const QUIET = { round: 50, run: 3000 };
 /** For a run that the learner must read alone, because its story does not explain it. */
 const UNEXPLAINED = { round: 600, run: 20_000 };
@@ -54,6 +54,9 @@ function roundDuration(recording: Recording, round: number): number {
   if (round > 1 && isQuiet(recording, round)) return shareOf(QUIET, recording);
   const { moments, isExplained } = storyOf(recording);
   if (!isExplained) return shareOf(UNEXPLAINED, recording);
+  const { frames, scenario } = recording;
+  // The rounds in which many nodes recover are the point of a repair.
+  if (frames[round - 1]!.falselyDead - frames[round]!.falselyDead > scenario.nodes / 8) return REPEAT.first;
   const repeats = round - 1 - (moments.findLast((moment) => moment.round < round)?.round ?? 0);
   const shortest = shareOf({ round: REPEAT.shortest, run: REPEAT.run }, recording);
   return Math.max(shortest, REPEAT.first * REPEAT.factor ** repeats);

@@ -18,6 +18,8 @@ export interface Player {
   /** How long it has played, in milliseconds at normal speed. Infinity once it is over. */
   readonly elapsed: number;
   readonly isPlaying: boolean;
+  /** A round that the learner has asked for, and that has not been recorded yet. */
+  readonly awaitedRound?: number | undefined;
   readonly pace: Pace;
   readonly speed: number;
   /** Without motion, each beat is a still of its end. */
@@ -59,6 +61,7 @@ export function isAtEnd(player: Player): boolean {
 /** Keeps the place in a recording that has grown, or that was recorded again. */
 export function withRecording(player: Player, recording: Recording): Player {
   const next = { ...player, recording };
+  if (next.awaitedRound !== undefined) return seek(next, next.awaitedRound);
   return next.round > lastRound(next) ? seek(next, Infinity) : next;
 }
 
@@ -81,7 +84,14 @@ export function advance(player: Player, milliseconds: number): Player {
 
 /** Pauses at the end of `round`, or of the last one that there is. */
 export function seek(player: Player, round: number): Player {
-  return { ...player, round: Math.max(0, Math.min(round, lastRound(player))), elapsed: ROUND_OVER, isPlaying: false };
+  const awaitedRound = player.recording.isGrowing === true && round > lastRound(player) ? round : undefined;
+  return {
+    ...player,
+    awaitedRound,
+    round: Math.max(0, Math.min(round, lastRound(player))),
+    elapsed: ROUND_OVER,
+    isPlaying: false,
+  };
 }
 
 /** Another pace divides a round differently, so the current round ends. */
@@ -109,7 +119,10 @@ export function step(from: Player, direction: 1 | -1): Player {
     const previous = stopsIn(round).findLast((stop) => stop < start);
     return previous === undefined ? seek(player, round - 1) : { ...player, elapsed: previous };
   }
-  const next = stopsIn(round).find((stop) => stop > elapsed);
+  // A still already shows the end of its moment.
+  const beat = player.hasMotion ? undefined : currentBeat(player);
+  const shown = Math.max(elapsed, beat === undefined ? 0 : arrivalOf(beat));
+  const next = stopsIn(round).find((stop) => stop > shown);
   if (next !== undefined) return { ...player, elapsed: next };
   return round === lastRound(player) ? player : { ...player, round: round + 1, elapsed: stopsIn(round + 1)[0]! };
 }
@@ -121,7 +134,7 @@ export function changeSpeed(player: Player, direction: 1 | -1): Player {
 
 /** A learner who takes control of a quick run wants to see its story. */
 function underControl(player: Player): Player {
-  return player.pace === 'quick' ? withPace(player, 'story') : player;
+  return { ...withPace(player, player.pace === 'quick' ? 'story' : player.pace), awaitedRound: undefined };
 }
 
 export function cueOf(player: Player): Cue {
@@ -160,7 +173,7 @@ function captionBetweenMoments(player: Player): Caption {
   if (isAtEnd(player)) return { text: ending!, isCurrent: true };
   const reached = elapsed === ROUND_OVER ? END_OF_ROUND : 0;
   const latest = moments.findLast((each) => each.round < round || (each.round === round && each.at <= reached));
-  return { text: latest?.sentence ?? '', isCurrent: latest?.round === round };
+  return { text: latest?.sentence ?? '', isCurrent: latest?.round === round && !isPlaying };
 }
 
 interface TimedBeat extends Beat {

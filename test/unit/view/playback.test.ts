@@ -36,7 +36,7 @@ function stopsOf(start: Player): Player[] {
 test.each(runs)('$title gives each message a second, and each sentence time to be read', (recording) => {
   const cues = cuesOf(openPlayer(recording));
   expect(cues.length * TICK).toBeGreaterThan(13_000);
-  expect(cues.length * TICK).toBeLessThan(26_000);
+  expect(cues.length * TICK).toBeLessThan(27_000);
   expect(cues.map(({ position }) => position)).toEqual(cues.map(({ position }) => position).sort((a, b) => a - b));
   for (const moment of storyOf(recording).moments) {
     const shown = cues.filter(({ spotlight }) => spotlight?.moment === moment);
@@ -83,6 +83,7 @@ test('a player waits for a growing recording, and then continues', async () => {
   const waiting = advance(openPlayer({ ...(await runOf(5, { rounds: 5 })), isGrowing: true }), 60_000);
   expect(waiting).toMatchObject({ round: 4, isPlaying: true });
   expect(cueOf(advance(withRecording(waiting, crash), TICK)).caption!.text).toContain('Node 17 crashes');
+  expect(isAtEnd(withRecording(seek(waiting, Infinity), crash))).toBe(true);
 });
 
 test('the clock skips frames on a slow terminal, and leaves half of the time for keys', () => {

@@ -23,9 +23,7 @@ export function renderLesson(lesson: Lesson): HTMLElement {
   for (const [index, place] of root.querySelectorAll('.experiment').entries()) {
     place.append(...renderExperiment(lesson.experiments[index]!));
   }
-  const headings = [...root.querySelectorAll('h2')];
-  const idea = headings.findIndex(({ textContent }) => textContent === 'The idea');
-  if (lesson.walkthrough && idea !== -1) headings[idea + 1]?.before(renderWalkthrough(lesson.walkthrough));
+  if (lesson.walkthrough) root.querySelector('h2')?.before(renderWalkthrough(lesson.walkthrough));
   return root;
 }
 
@@ -46,7 +44,7 @@ function renderWalkthrough(walkthrough: Walkthrough): HTMLElement {
   select(0);
   const back = button('Back', () => select(current - 1));
   const next = button('Next', () => select(current + 1), 'primary');
-  const title = el('figcaption', {}, el('strong', {}, 'Message by message'), count, back, next);
+  const title = el('figcaption', {}, el('strong', {}, 'How it works'), count, back, next);
   return el('figure', { class: 'walkthrough' }, title, caption, diagram);
 }
 

@@ -177,8 +177,8 @@ function returnToOwnCode(): void {
 function refreshIfShown(): void {
   const isShown = incident !== undefined || sidePanel() === 'simulation';
   if (!isStale || !isShown) return;
-  isQuick = stage.recording !== undefined;
   void rerun(command, undefined, { spot: inspector.spot });
+  isQuick = stage.recording !== undefined;
 }
 
 function playOnPass(outcome: StepOutcome): void {
@@ -217,6 +217,7 @@ async function rerun(
   recorder.cancel();
   command = flagValue(wanted, 'scenario') === SCENARIO_FILE ? wanted : { args: wanted.args };
   isStale = false;
+  isQuick = false;
   isRecording = true;
   flags.value = command.args;
   byId('run-title').textContent = incident?.titleOf(command) ?? '';
@@ -242,7 +243,6 @@ async function rerun(
     recordedFiles = files;
     stage.said = said;
     stage.show(recording, head ?? requested, { compare, isQuick });
-    isQuick = false;
     showSliders(lessons[recording.step - 1]!);
     updateAddress();
   } catch (error) {

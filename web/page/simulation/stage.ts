@@ -272,6 +272,7 @@ export class Stage {
     const { position } = this.#message ?? cue;
     run.moveTo({ position, playing });
     picture.cue = cue;
+    this.element.classList.toggle('telling', playing && run.chosen === undefined);
     setText(this.#sentence, cue.caption?.text ?? '');
     this.#sentence.classList.toggle('past', cue.caption?.isCurrent !== true);
     const { round, phase } = run.now;

@@ -7,10 +7,11 @@ import type { Counterexample } from '../../../explore/hunt/sequence-diagram.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { textBlock } from '../layout.ts';
 import { pageKey, type Page, type Shortcut } from '../page.ts';
-import { diagramWidth } from '../picture.ts';
 import { search } from '../search.ts';
 import { showCounterexampleEvents } from '../show-events.ts';
 import { isPassing, shownFailure, stepOf, type WatchState } from '../state.ts';
+
+const MAX_DIAGRAM_COLUMNS = 80;
 
 export const counterexampleShortcut: Shortcut = {
   keys: ['w'],
@@ -48,7 +49,7 @@ function counterexamplePage(found: Counterexample): Page {
   return {
     key: 'w',
     bindings: [pageKey(['e'], 'events', (session) => showCounterexampleEvents(session, found))],
-    content: (_state, { columns }) => [textBlock(failureLines(found, diagramWidth(columns)))],
+    content: (_state, { columns }) => [textBlock(failureLines(found, Math.min(MAX_DIAGRAM_COLUMNS, columns)))],
   };
 }
 

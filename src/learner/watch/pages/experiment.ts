@@ -135,11 +135,10 @@ class ExperimentRun {
     concludeAtEnd();
   }
 
-  /** Rests on the round that the question asked about. Before the run has been measured, this takes effect later. */
+  /** Rests on the round that the question asked about. The result follows once the run has been measured. */
   #showResult(): void {
     this.#isSkipped = true;
-    if (this.#conclusion === undefined) return;
-    this.#session.show(this.#resultPage(this.#conclusion));
+    if (this.#conclusion !== undefined) this.#session.show(this.#resultPage(this.#conclusion));
     const player = this.#session.state.findings.players?.experiment;
     if (player === undefined) return;
     this.#session.dispatch({

@@ -16,10 +16,11 @@ import { directionsBlock } from '../header.ts';
 import type { Block, Priority, TextBlock } from '../layout.ts';
 import type { Page, Viewport } from '../page.ts';
 import { pictureBlock } from '../picture.ts';
-import { isFailing, isPassing, problemsOf, shownFailure, stepOf, type WatchState } from '../state.ts';
+import { isFailing, isLastStep, isPassing, problemsOf, shownFailure, stepOf, type WatchState } from '../state.ts';
 import { experimentOfferLines } from './experiment.ts';
 import { ownTestBlocks } from './own-tests.ts';
-import { guessLines } from './question.ts';
+import { isAtEnd } from '../../../view/playing/player.ts';
+import { unfinishedPicture } from '../unfinished-picture.ts';
 
 /** The last printed lines matter most, and a low window would show only the first. */
 const FEW_LINES = 2;
@@ -31,28 +32,32 @@ export const resultPage: Page = {
     // The result of the previous save must not be mistaken for the new one.
     const shown =
       isRunning && early === undefined ? text.map((block) => ({ ...block, lines: block.lines.map(dimmed) })) : text;
-    const picture = pictureBlock(state, viewport, isPassing(state) ? 'essential' : 'low');
+    const picture = isPassing(state) ? pictureBlock(state, viewport, 'essential') : unfinishedPicture(state, viewport);
     return picture === undefined ? shown : [...shown, picture];
   },
 };
 
 function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextBlock[] {
   const outcome = state.tests.outcome!;
-  const offer = experimentOfferLines(state);
-  // Beside the offer, a low window has one row left, and a learner who guessed is waiting for the answer.
-  const isAnswerFirst = offer.length > 0 && state.progress.guesses[state.progress.current] !== undefined;
+  const player = state.findings.players?.standard;
+  // The header has the count of the required tests.
+  const [, ...bonus] = verdictParts(outcome, { width: columns, keys: true }).counted;
+  const afterRun = compact || player === undefined || !isAtEnd(player) ? [] : [...comparisonLines(state), ...bonus];
   return [
-    { priority: 'low', lines: verdictParts(outcome, { width: columns, keys: true }).counted, minRows: 1 },
     ...ownTestBlocks(state),
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
-    { priority: isAnswerFirst ? 'low' : 'normal', lines: comparisonLines(state) },
-    { priority: 'low', lines: guessLines(state).slice(0, -1) },
-    { priority: 'normal', lines: guessLines(state).slice(-1), minRows: 1 },
-    { priority: 'high', lines: offer },
-    { priority: 'low', lines: problemSummaryLines(state), minRows: 1 },
+    { priority: 'high', lines: nextActionLines(state) },
+    { priority: 'low', lines: afterRun },
+    { priority: 'low', lines: problemSummaryLines(state) },
     { priority: 'high', lines: faultLines(state), minRows: 1 },
     printedBlock(outcome.printed, compact),
   ];
+}
+
+function nextActionLines(state: WatchState): Line[] {
+  const offer = experimentOfferLines(state);
+  if (offer.length > 0) return offer;
+  return [line(`  This step is done. Press n ${isLastStep(state) ? 'to finish' : 'for the next one'}.`, 'good')];
 }
 
 function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
@@ -69,9 +74,7 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
     ...(isStarter ? [directions] : []),
     { priority: 'essential', lines: warningLines(outcome, telling), minRows: 2 },
     ...above,
-    ...(isFailing(state)
-      ? explanationBlocks(explained)
-      : [{ priority: 'essential', lines: trimmed(explained), minRows: 2 } as const]),
+    ...(isFailing(state) ? explanationBlocks(explained) : taskBlocks(trimmed(explained))),
     { priority: 'essential', lines: brokenEarlierLines(state), minRows: 1 },
     { priority: 'low', lines: counted },
     ...below,
@@ -79,6 +82,15 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
     { ...printedBlock(printed, viewport.compact), keepsFirstRow: true },
     ...(isStarter ? [] : [{ ...directions, priority: 'low' } as const]),
     ...ownTestBlocks(state),
+  ];
+}
+
+/** The dim note on the other gaps gives way to the picture, which says so too. */
+function taskBlocks(lines: readonly Line[]): TextBlock[] {
+  const end = lines.findLastIndex((each) => each.some(({ style }) => style !== 'dim')) + 1;
+  return [
+    { priority: 'essential', lines: lines.slice(0, end), minRows: 2 },
+    { priority: 'low', lines: lines.slice(end) },
   ];
 }
 

@@ -56,7 +56,7 @@ function replay(events: Event[], { nodes }: Scenario) {
     reached: live.length - holding(undefined),
     hot: live.filter(({ isHot }) => isHot).length,
     wronged: wronged.size,
-    falsePositives: live.reduce((sum, { id }) => sum + aware(id), 0),
+
     falselyDead: live.filter(({ id }) => aware(id) > 0).length,
   };
 }
@@ -114,7 +114,10 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       'The last to be picked, in round #: @',
       (when, nodes) => when === round && names(nodes, unpicked(before)) && unpicked(now).length === 0,
     ],
-    ['each node was picked # to # times', (least, most) => least === Math.min(...picks) && most === Math.max(...picks)],
+    [
+      'each node was picked #(?: to #)? times',
+      (least, most = least) => least === Math.min(...picks) && most === Math.max(...picks),
+    ],
     ['The run stalls', () => ever('sent').length === 0],
 
     ['A client starts a rumor on node #', (node) => has('wrote', { node })],
@@ -152,6 +155,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
             matches(event, { round: round + 1, type: 'sent', from, kind: 'push' }) && event.message.updates.length > 0,
         ),
     ],
+    ['# still spread it', (count) => now.hot === count],
     ['still hot on #', (count) => now.hot === count],
     ['has cooled everywhere', () => now.hot === 0],
     [
@@ -184,7 +188,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       (node, peer, outcome) =>
         acksOf(node, peer, round).some(({ from }) => from === peer) === outcome.includes('gets an ack'),
     ],
-    ['Node # asks @ to ping', (from, proxies) => names(proxies, receivers({ from, kind: 'ping-req' }))],
+    ['node # asks @ to try', (from, proxies) => names(proxies, receivers({ from, kind: 'ping-req' }))],
     [
       '(Still no|Despite an) ack. node # \\D+ #',
       (claim, node, peer) => (acksOf(node, peer, round - 1).length === 0) === (claim === 'Still no'),
@@ -205,7 +209,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       },
     ],
     [
-      'as a rumor: node # tells node #',
+      'as a rumor: node # tells nodes? #',
       (from, node) => has('delivered', { from, to: node }) && has('believes', { node, belief: 'dead' }),
     ],
     [
@@ -222,10 +226,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
         ),
     ],
     ['node # considers node # alive again', (node, peer) => has('believes', { node, peer, belief: 'alive' })],
-    [
-      'Node # .* stays in the cluster. # false',
-      (peer, count) => now.aware(peer) < now.live / 2 && now.falsePositives === count,
-    ],
+    ['still declared # of', (count) => now.wronged === count],
     ['ends with # live nodes? wrongly', (count) => now.falselyDead === count],
     [
       'By round #, all # live nodes know that node #',

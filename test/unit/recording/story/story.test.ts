@@ -20,9 +20,9 @@ test('step 05 follows one failed probe, and plain text has the same sentences', 
     'A routine probe: node 14 pings node 3, and gets an ack.',
     'Node 17 crashes. Nobody knows yet.',
     'Node 9 pings node 17, and gets no ack.',
-    'Node 9 asks nodes 13, 37 and 14 to ping node 17 for it.',
+    'In case its own link is bad, node 9 asks nodes 13, 37 and 14 to try.',
     'Still no ack: node 9 declares node 17 dead.',
-    'The news spreads as a rumor: node 9 tells node 21.',
+    'The news spreads as a rumor: node 9 tells nodes 21 and 22.',
     'By round 11, all 39 live nodes know that node 17 is dead.',
   ]);
   for (const sentence of sentencesOf(recording)) expect(plainLines(recording).join('\n')).toContain(sentence);
@@ -36,6 +36,15 @@ test.each([
   [7, /partition splits.*wrongly declares.*heals.*syncs with.*refutes.*alive again/],
 ])('step %i tells its mechanism on other seeds', async (step, pattern) => {
   for (const seed of [2, 3]) expect(sentencesOf(await runOf(step, { seed, rounds: 26 })).join(' ')).toMatch(pattern);
+});
+
+test.each([
+  [6, { suspicionTimeout: 2500 }, /declared 28 of 40 nodes dead/],
+  [5, { loss: 0.05, proxies: 0 }, /^Node \d+ pings[^.]*\. Still no ack/],
+  [2, { rounds: 12 }, /The run ends with the rumor on 39 of 40/],
+  [4, { decay: 'blind-counter' }, /\. The rumor cools on node/],
+] as const)('step %i with %o says %s', async (step, changes, pattern) => {
+  expect(sentencesOf(await runOf(step, changes)).join(' ')).toMatch(pattern);
 });
 
 test('an expired tombstone is a moment', async () => {

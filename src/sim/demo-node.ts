@@ -1,6 +1,6 @@
-import type { CreateNode, Update } from '../../gossip/types.ts';
+import type { CreateNode, Update } from '../gossip/types.ts';
 
-const HOT_ROUNDS = 7;
+const HOT_ROUNDS = 8;
 
 /** Spreads one rumor for a few rounds. It illustrates gossip without containing the solution to any step. */
 export const createDemoNode: CreateNode = ({ id, members, random }) => {

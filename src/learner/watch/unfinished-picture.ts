@@ -1,0 +1,86 @@
+/** The picture below a task or a failure: a close-up of the gap or of the failing event, and the learner's spread. */
+import { line, type Line } from '../../terminal/line.ts';
+import { wrap } from '../../terminal/wrap.ts';
+import { drawEvent } from '../../view/close-up/event.ts';
+import { drawWalkthrough } from '../../view/close-up/walkthrough.ts';
+import { filled } from '../../view/panels/messages.ts';
+import { drawStrip } from '../../view/panels/strip.ts';
+import type { PictureBlock } from './layout.ts';
+import type { Viewport } from './page.ts';
+import { drawRun, MIN_NETWORK_ROWS } from './picture.ts';
+import { hasFailingEvent } from './show-events.ts';
+import { currentGap, isFailing, shownFailure, type WatchState } from './state.ts';
+
+/** With their headings. */
+const EVENT_ROWS = 5;
+const GAP_ROWS = 7;
+/** A lower close-up has no heading. */
+const ROWS_FOR_HEADING = 3;
+
+interface CloseUp {
+  readonly heading: string;
+  readonly wantedRows: number;
+  draw(rows: number): Line[];
+}
+
+/** It gets only the rows that the task or the failure leaves. */
+export function unfinishedPicture(state: WatchState, viewport: Viewport): PictureBlock | undefined {
+  const { simulation, players } = state.findings;
+  const closeUp = isFailing(state) ? eventCloseUp(state, viewport) : gapCloseUp(state, viewport);
+  // A failure keeps rows for the run that is being recorded, so that nothing moves when it arrives.
+  const hasSpread = players?.standard !== undefined || (simulation === undefined && shownFailure(state) !== undefined);
+  if (closeUp === undefined && !hasSpread) return undefined;
+  const draw = (rows: number): Line[] => {
+    // A single row goes to the spread under a failure, and to the close-up under a task.
+    const reserved = hasSpread && (rows > 1 || isFailing(state)) ? 1 : 0;
+    const gap = viewport.compact || rows <= GAP_ROWS + reserved ? [] : [[]];
+    const height = Math.min(closeUp?.wantedRows ?? 0, rows - reserved);
+    const top = closeUp === undefined || height === 0 ? gap : [...gap, ...drawCloseUp(closeUp, height)];
+    if (closeUp !== undefined && rows > top.length + MIN_NETWORK_ROWS + 2) top.push([]);
+    return hasSpread && rows > top.length ? [...top, ...drawSpread(state, viewport, rows - top.length)] : top;
+  };
+  const wantedRows = (closeUp?.wantedRows ?? MIN_NETWORK_ROWS) + 1;
+  return { priority: 'picture', minRows: 1, wantedRows, run: players?.standard && 'standard', draw };
+}
+
+function drawCloseUp({ heading, draw }: CloseUp, rows: number): Line[] {
+  return filled(rows < ROWS_FOR_HEADING ? draw(rows) : [line(`  ${heading}`, 'dim'), ...draw(rows - 1)], rows);
+}
+
+function eventCloseUp(state: WatchState, { columns, unicode }: Viewport): CloseUp | undefined {
+  const { failingEvent } = state.findings;
+  if (failingEvent === null || !hasFailingEvent(state)) return undefined;
+  return {
+    heading: 'Where this test failed (e shows every event):',
+    wantedRows: EVENT_ROWS,
+    draw: (rows) => (failingEvent === undefined ? [] : drawEvent(failingEvent, { columns, rows }, unicode)),
+  };
+}
+
+function gapCloseUp(state: WatchState, { columns, unicode }: Viewport): CloseUp | undefined {
+  const { walkthrough } = state.lesson;
+  const gap = currentGap(state);
+  const index = walkthrough?.rows.findIndex(({ gaps }) => gap !== undefined && gaps?.includes(gap)) ?? -1;
+  if (walkthrough === undefined || index === -1) return undefined;
+  return {
+    heading: `An example of ${gap} at work:`,
+    wantedRows: GAP_ROWS,
+    draw: (rows) => drawWalkthrough(walkthrough, index, { columns, rows, unicode }),
+  };
+}
+
+/** The network if it fits, and otherwise one row of nodes. */
+function drawSpread(state: WatchState, viewport: Viewport, rows: number): Line[] {
+  const { columns, unicode } = viewport;
+  const player = state.findings.players?.standard;
+  if (player === undefined) return drawRun(state, 'standard', viewport, rows);
+  const { usesReference = false } = player.recording;
+  const author = usesReference ? 'Your code, with the reference in open gaps' : 'Your code in a whole cluster';
+  const caveat = isFailing(state) ? '. The failure may not show here' : '';
+  const heading = wrap(`  ${author}${caveat}:`, columns).map((text) => line(text, 'dim'));
+  if (rows >= heading.length + MIN_NETWORK_ROWS)
+    return [...heading, ...drawRun(state, 'standard', viewport, rows - heading.length)];
+  const hasHeading = rows > heading.length;
+  const note = usesReference && !hasHeading ? 'partly reference' : 'v to enlarge';
+  return [...(hasHeading ? heading : []), drawStrip(player.recording, player.round, { columns, unicode, note })];
+}
