@@ -1,8 +1,9 @@
 /** Both ends of a process that runs one member, in a local cluster or in a classroom. */
 import { fork, type ChildProcess } from 'node:child_process';
-import { onInfiniteLoop } from './watchdog.ts';
+import { onInfiniteLoop, REPORT_FD } from './watchdog.ts';
 import { reportsOutOfMemory, formatExit } from '../host/failure/failure.ts';
 import type { MemberFailure } from '../host/failure/describe.ts';
+import { announceExit, enforceExit } from '../host/watchdog/stalled-exit.ts';
 
 const OUTPUT_TAIL_LENGTH = 2_000;
 
@@ -59,9 +60,12 @@ export function spawnMember<Command extends object, Report>(
     kill();
   });
   child.on('message', (report) => onReport(report as Report));
+  const enforcedCode = enforceExit(child, REPORT_FD);
   const exited = new Promise<void>((resolve) => {
-    child.once('close', (code, signal) => {
-      onExit(blocked ?? { kind, exit: formatExit(code, signal) }, tail.trim().split('\n').at(-1) ?? '');
+    child.once('close', (ownCode, signal) => {
+      const code = enforcedCode() ?? ownCode;
+      const exit = formatExit(code, code === null ? signal : null);
+      onExit(blocked ?? { kind, exit }, tail.trim().split('\n').at(-1) ?? '');
       resolve();
     });
   });
@@ -70,6 +74,7 @@ export function spawnMember<Command extends object, Report>(
 
 /** Handles the parent's commands until the parent disconnects. */
 export function serveMember<Command>(onCommand: (command: Command) => void, onError: (error: unknown) => void): void {
+  announceExit(REPORT_FD);
   process.on('message', (command) => onCommand(command as Command));
   process.on('disconnect', () => process.exit(0));
   process.on('uncaughtException', onError);

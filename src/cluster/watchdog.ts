@@ -3,9 +3,10 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { Worker } from 'node:worker_threads';
+import { EXIT_ANNOUNCEMENT } from '../host/watchdog/stalled-exit.ts';
 
 /** The watchdog thread's file descriptor, which follows the three standard streams and the IPC channel. */
-const REPORT_FD = 4;
+export const REPORT_FD = 4;
 /** The watchdog thread's entry point. Bundled code lives in another folder, so it must be passed this path. */
 export const WATCHDOG = join(import.meta.dirname, 'watchdog-thread.cjs');
 const HEARTBEAT_MS = 200;
@@ -25,5 +26,7 @@ export function startWatchdog(watchdog: string, timeout: number): (timeout: numb
 
 /** Calls back once, with the stack trace, if the child's watchdog reports an infinite loop. */
 export function onInfiniteLoop(child: ChildProcess, callback: (stack: string) => void): void {
-  createInterface({ input: child.stdio[REPORT_FD] as Readable }).once('line', callback);
+  createInterface({ input: child.stdio[REPORT_FD] as Readable }).once('line', (line) => {
+    if (!EXIT_ANNOUNCEMENT.test(line)) callback(line);
+  });
 }

@@ -3,6 +3,7 @@ import { fork, type ChildProcess } from 'node:child_process';
 import { classifyExit, formatExit, type ProcessFailure } from '../host/failure/failure.ts';
 import { seconds } from '../host/watchdog/cpu-limit.ts';
 import { hearChild, reporting } from '../host/watchdog/hear-child.ts';
+import { enforceExit } from '../host/watchdog/stalled-exit.ts';
 import { lowerPriority } from '../platform/process/priority.ts';
 import { SPARE } from './jobs/job.ts';
 
@@ -52,7 +53,11 @@ export class Child {
       });
     }
     child.on('message', (message) => this.#listener?.onMessage(message));
-    child.on('exit', (code, signal) => this.#exited(formatExit(code, signal), code));
+    const enforcedCode = enforceExit(child, reporting.descriptor);
+    child.on('exit', (ownCode, signal) => {
+      const code = enforcedCode() ?? ownCode;
+      this.#exited(formatExit(code, code === null ? signal : null), code);
+    });
     // A process that could not be started has no exit event.
     child.on('error', (error) => this.#exited(error.message, null));
   }

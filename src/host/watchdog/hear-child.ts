@@ -15,6 +15,7 @@ export interface Listener {
 /** Where a child is told to report to, for `fork`: the file after its three streams and its channel. */
 const FILE = 4;
 export const reporting = {
+  descriptor: FILE,
   env: { [REPORT_TO]: String(FILE) },
   stdio: (...streams: ('pipe' | 'inherit' | 'ignore')[]): ('pipe' | 'inherit' | 'ignore' | 'ipc')[] => [...streams, 'ipc', 'pipe'],
 };

@@ -1,5 +1,6 @@
 import { url as debuggerUrl } from 'node:inspector';
 import { isMainThread, Worker } from 'node:worker_threads';
+import { announceExit } from './stalled-exit.ts';
 
 /**
  * No verdict on code comes from a clock on the wall: on a busy machine right code would be told that it
@@ -85,6 +86,7 @@ function start(): Words {
   const words: Words = new Int32Array(new SharedArrayBuffer(Object.keys(WORD).length * Int32Array.BYTES_PER_ELEMENT));
   Atomics.store(words, WORD.patience, OURS);
   const reportTo = process.env[REPORT_TO];
+  if (reportTo !== undefined && isMainThread) announceExit(Number(reportTo));
   const isDebugged = canWatch && debuggerUrl() !== undefined;
   const workerData = { words, WORD, turn: TURN, reportTo: reportTo === undefined ? undefined : Number(reportTo) };
   // What this process was told to load first is no business of the second thread.

@@ -1,3 +1,5 @@
+import { reporting } from '../../host/watchdog/hear-child.ts';
+import { announceExit } from '../../host/watchdog/stalled-exit.ts';
 import { watch, weRun, WORD } from '../../host/watchdog/watch.ts';
 import { SPARE, type Job, type JobMessage } from './job.ts';
 
@@ -17,6 +19,7 @@ export function serveJob<J extends Job>(
   { watchdog = true, warmUp }: ServeOptions = {},
 ): void {
   if (watchdog) watch();
+  else announceExit(reporting.descriptor);
   const respond = async (request: J['request']): Promise<void> => {
     process.send!({ type: 'started' } satisfies JobMessage<J>);
     const result = await handler(request);

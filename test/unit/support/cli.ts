@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process';
 import { join, resolve } from 'node:path';
-import { vi } from 'vitest';
+import { TestRunner, vi } from 'vitest';
 import { runPolitely } from '../../../src/cli/cli.ts';
 import { BUSY_TOLD } from '../../../src/terminal/progress.ts';
+import { killTree } from './processes.ts';
 
 export const ROOT = resolve(import.meta.dirname, '..', '..', '..');
 
@@ -29,6 +30,12 @@ export function rumor(args: readonly string[], env: NodeJS.ProcessEnv = {}, root
   let stderr = '';
   child.stdout.on('data', (data: Buffer) => (stdout += data.toString()));
   child.stderr.on('data', (data: Buffer) => (stderr += data.toString()));
+  // There is no current test in `beforeAll`.
+  TestRunner.getCurrentTest()?.context.onTestFailed(() => {
+    if (child.stdout.closed) return;
+    console.error(`node rumor ${args.join(' ')} was still running. It printed:\n${stdout}${stderr}`);
+    killTree(child);
+  });
   return new Promise((done) => child.on('close', (code) => done({ code, stdout, stderr: withoutBusy(stderr) })));
 }
 

@@ -7,6 +7,7 @@ import { ScreenModel } from '../../../src/terminal/screen-model.ts';
 import { ROOT } from './cli.ts';
 import { putStarters } from './code-folder.ts';
 import { reusedFolder } from './reused-folder.ts';
+import { killTree } from './processes.ts';
 
 /**
  * Is there a `script` that lends us a pseudo-terminal, with the options of Linux? In CI on Linux there has to
@@ -53,14 +54,17 @@ export function drive(root: string, args: readonly string[], wrapper = '', { col
     env: { ...env, TERM: 'xterm-256color', LANG: 'C.UTF-8', SHELL: '/bin/sh' },
   });
   const model = new ScreenModel(columns, rows);
-  onTestFailed(() => console.error(`The terminal showed:\n${model.rows().join('\n')}`));
-  onTestFinished(() => void child.kill('SIGKILL'));
-  const waiting = new Set<() => void>();
+  const waiting = new Map<() => void, string | RegExp>();
+  onTestFailed(() => {
+    const awaited = [...waiting.values()].map((text) => `Still waiting for: ${String(text)}\n`).join('');
+    console.error(`${awaited}The terminal showed:\n${model.rows().join('\n')}`);
+  });
+  onTestFinished(() => killTree(child));
   let raw = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     raw += text;
     model.feed(text);
-    for (const look of waiting) look();
+    for (const look of waiting.keys()) look();
   });
   const ended = new Promise<number | null>((resolve) => child.on('close', resolve));
   const screen = (): string => model.rows().join('\n');
@@ -78,7 +82,7 @@ export function drive(root: string, args: readonly string[], wrapper = '', { col
           waiting.delete(look);
           resolve(now);
         };
-        waiting.add(look);
+        waiting.set(look, text);
         void ended.then((code) => reject(new Error(`ended with ${code} before it showed ${String(text)}:\n${screen()}`)));
         look();
       }),

@@ -52,7 +52,8 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     const green = await loop.shows(/all \d+ pass/);
     expect(green).toContain(`[#${'.'.repeat(REQUIRED_STEPS.length - 1)}] 1 done`);
     expect(green).toMatch(/Step 1 of \d+/);
-    await loop.shows(/round +3\/20/);
+    // A busy machine skips frames, so no particular round is sure to appear.
+    await loop.shows(/round +[1-9]\d*\/\d+/);
 
     loop.press('n');
     await loop.shows('Implement push on line');

@@ -31,3 +31,12 @@ test('a process killed by the system is not reported as having exited on its own
   const { stderr } = await rumor(['play', '3', '--code', solutionsWith('03-merge/merge.ts', killed)]);
   expect(stderr).toMatch(process.platform === 'win32' ? 'exit code' : 'probably ran out of memory');
 });
+
+test('a child that stalls while exiting is ended, and keeps its exit code', async () => {
+  // As in Node's deadlock, the exit handlers have run, and no thread uses the CPU or reports anything.
+  const stall = "process.on('exit', () => process.kill(process.pid, 'SIGSTOP'));";
+  const exiting = (code: string): string =>
+    code.replace(/.*your code starts/, `${process.platform === 'win32' ? '' : stall}process.exit(7);$&`);
+  const { stderr } = await rumor(['lab', '--code', solutionsWith('03-merge/merge.ts', exiting)]);
+  expect(stderr).toMatch(/terminated the process.*exit code 7/);
+});
