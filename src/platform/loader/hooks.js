@@ -1,6 +1,7 @@
 // @ts-check
 /** Module hooks that load TypeScript, and resolve a learner's imports the way Vite does for the tests. */
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import { compile, compileSync } from './compile.js';
 
 const COMPILED = /\.(m?ts|json)$/;
@@ -38,6 +39,9 @@ function needsCompiling(url) {
  * @param {(specifier: string) => T} nextResolve
  */
 export function resolve(specifier, context, nextResolve) {
+  // Vitest imports external modules by path, which Node reads as a URL, where a percent sign starts an escape.
+  const isPath = specifier.startsWith('/') && specifier.includes('%') && existsSync(specifier);
+  if (isPath) return nextResolve(pathToFileURL(specifier).href);
   return nextResolve(complete(specifier, context.parentURL));
 }
 
