@@ -153,6 +153,19 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     expect(Math.min(...sizes)).toBeGreaterThanOrEqual(28);
   });
 
+  test('a long listing shrinks to fit its box', async () => {
+    const page = await open('Addition 2: probe one peer at a time');
+    const overflow = await page.$eval('.present .excerpt', (box: HTMLElement) => {
+      const code = box.querySelector('code')!;
+      code.innerHTML = code.innerHTML.repeat(4);
+      box.style.setProperty('--rows', String(4 * Number(box.style.getPropertyValue('--rows'))));
+      const text = document.createRange();
+      text.selectNodeContents(code);
+      return text.getBoundingClientRect().height - box.getBoundingClientRect().height;
+    });
+    expect(overflow).toBeLessThanOrEqual(0);
+  });
+
   test('a slide starts over after a rehearsal', async () => {
     const page = await open(FANOUT);
     for (let i = 0; i < 4; i++) await page.keyboard.press('PageDown');
