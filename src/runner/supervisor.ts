@@ -132,6 +132,11 @@ export class Supervisor {
 
   close(): void {
     this.#isClosed = true;
+    this.discardSpares();
+  }
+
+  /** Call this when files that a spare may have loaded have changed. */
+  discardSpares(): void {
     for (const spare of this.#spares.splice(0)) spare.kill();
   }
 

@@ -1,10 +1,10 @@
 /** The files that make up a step's tests, and what in them the grader cannot run. */
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import type { Problem } from './step-problems.ts';
-import { isIsolated, type Step } from './steps.ts';
+import { ALL_STEPS, isIsolated, type Step } from './steps.ts';
 import { withoutComments, withoutText } from './without-comments.ts';
 import { importGraph, type FileReader } from '../source/imported-files.ts';
 import { findImports } from '../source/imports.ts';
@@ -35,6 +35,55 @@ export function testSources(read: FileReader, step: Step): Map<string, string> {
   const { files } = importGraph(entries, read, (name) => !name.startsWith('steps/'));
   if (files.get(entries[0]!) === undefined) return new Map();
   return new Map([...files].flatMap(([name, text]) => (text === undefined ? [] : [[name, text]])));
+}
+
+/** One version of all steps' tests. */
+export interface TestSuite {
+  /** The {@link testSources} of each step, by its number. */
+  readonly sources: ReadonlyMap<number, ReadonlyMap<string, string>>;
+  /** The size and times of each file before it was read, by absolute path. */
+  readonly stamps: ReadonlyMap<string, string>;
+}
+
+const suites = new Map<string, TestSuite>();
+
+/** Returns the same object until a file changes, as in a pull. Checking that is cheap enough for every save. */
+export function currentTests(root: string): TestSuite {
+  const known = suites.get(root);
+  if (known !== undefined && [...known.stamps].every(([file, stamp]) => stampOf(file) === stamp)) return known;
+  const stamps = new Map<string, string>();
+  const read = readerOf(root);
+  const stampAndRead: FileReader = (name) => {
+    const file = join(root, name);
+    if (!stamps.has(file)) stamps.set(file, stampOf(file));
+    return read(name);
+  };
+  const suite = { sources: new Map(ALL_STEPS.map((step) => [step.number, testSources(stampAndRead, step)])), stamps };
+  suites.set(root, suite);
+  return suite;
+}
+
+function stampOf(file: string): string {
+  try {
+    const { size, mtimeMs, ctimeMs } = statSync(file);
+    return `${size} ${mtimeMs} ${ctimeMs}`;
+  } catch {
+    return 'missing';
+  }
+}
+
+/** Calls back within a second after the tests have changed. */
+export function watchTests(root: string, onChange: () => void): void {
+  let tests = currentTests(root);
+  setInterval(() => {
+    const before = tests;
+    try {
+      tests = currentTests(root);
+    } catch {
+      // On Windows, a file is locked while git replaces it. The next check reads it.
+    }
+    if (tests !== before) onChange();
+  }, 1000).unref();
 }
 
 /** Whether a file in `test/support` loads step code. The workshop's own files import only its types. */

@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { knownStarters } from '../../course/source/edition.ts';
-import { importGraph, readSource, type FileReader } from '../../course/source/imported-files.ts';
+import { importGraph, readSource } from '../../course/source/imported-files.ts';
 import { earlierSolutionsOf } from '../../course/content/material.ts';
 import { isCopyOf } from '../../course/source/starter-origin.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ALL_STEPS, fileOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
-import { readerOf, testSources } from '../../course/content/test-files.ts';
+import { currentTests } from '../../course/content/test-files.ts';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 
@@ -69,7 +69,7 @@ export function lookAt(root: string, code: string): Written[] {
   // Code that needs a newer Node passes only there.
   const hash = createHash('sha256').update(process.versions.node.split('.')[0]!);
   const hashed = new Set<string>();
-  const readTestFile = readerOf(root);
+  const { sources } = currentTests(root);
   let allReference = true;
   return ALL_STEPS.map((step) => {
     const path = resolve(root, code, fileOf(step));
@@ -79,22 +79,9 @@ export function lookAt(root: string, code: string): Written[] {
     const others = isComplete ? [] : filesBelow(resolve(root, code)).map((name) => read(resolve(root, code, name)));
     for (const name of files.keys()) hashed.add(name);
     hash.update(joinTexts([...files.values(), ...others]));
-    const tests = testsChecksum(root, step, readTestFile);
+    const tests = [...sources.get(step.number)!.values()].map(checksumOfTestSource).join();
     return { fingerprint: hash.copy().update(tests).digest('hex').slice(0, 16), file, allReference };
   });
-}
-
-const testsChecksums = new Map<string, { readonly testFile: string | undefined; readonly checksum: string }>();
-
-/** The files that tests import change only with an upgrade or a `git pull`, so a save does not read them again. */
-function testsChecksum(root: string, step: Step, readTestFile: FileReader): string {
-  const name = `test/${step.folder}.test.ts`;
-  const [key, testFile] = [resolve(root, name), readTestFile(name)];
-  const known = testsChecksums.get(key);
-  if (known !== undefined && known.testFile === testFile) return known.checksum;
-  const checksum = [...testSources(readTestFile, step).values()].map(checksumOfTestSource).join();
-  testsChecksums.set(key, { testFile, checksum });
-  return checksum;
 }
 
 /** The steps' tests share most of their files. */

@@ -5,7 +5,7 @@ import type { PoolOptions, TestCase, TestModule, Vitest } from 'vitest/node';
 import { codeFrom } from './code-plugin.ts';
 import { placeAmong, placeIn, type Place } from '../../course/source/stack-location.ts';
 import { markerProblems } from '../../course/content/gaps.ts';
-import { supportImportsSteps } from '../../course/content/test-files.ts';
+import { currentTests, supportImportsSteps, type TestSuite } from '../../course/content/test-files.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { readPartialStep, isBegun } from '../../course/source/partial-step.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
@@ -104,6 +104,7 @@ export class TestRunner {
   #vitest!: Vitest;
   /** Undefined until the first run, when Vitest says how to start its workers. */
   #supervisor: Supervisor | undefined;
+  #tests: TestSuite | undefined;
   #current: FileRun | undefined;
   /** What stood in each file when it was last run. */
   readonly #run = new Map<string, string | undefined>();
@@ -294,12 +295,21 @@ export class TestRunner {
   /** A file may have been read in the very moment in which it changed: what is run is what is there now. */
   #forgetChanged(step: Step): void {
     const steps = ALL_STEPS.slice(0, step.number).map((each) => resolve(this.#root, this.#code, fileOf(each)));
-    // A `git pull` can change the tests while watch mode runs.
-    for (const file of [...steps, resolve(this.#root, 'test', `${step.folder}.test.ts`)]) {
+    this.#forgetOldTests();
+    for (const file of steps) {
       const text = readIfThere(file);
       if (text !== this.#run.get(file)) this.invalidate(file);
       this.#run.set(file, text);
     }
+  }
+
+  /** A pull can change the tests while watch mode runs, after Vite has cached them or a spare has loaded them. */
+  #forgetOldTests(): void {
+    const before = this.#tests;
+    this.#tests = currentTests(this.#root);
+    if (before === undefined || before === this.#tests) return;
+    this.#supervisor?.discardSpares();
+    for (const file of [...before.stamps.keys(), ...this.#tests.stamps.keys()]) this.invalidate(file);
   }
 
   /** Forgets what was read of a file that has changed. */
