@@ -54,6 +54,8 @@ export interface StepResult {
   readonly inDoubt?: true;
   /** The learner's student edition contained this step's solution. It does not affect the points. */
   readonly hadSolution?: true;
+  /** The submission lacks an earlier step that this one needs, so only the `reference` run says anything about it. */
+  readonly lacksEarlier?: true;
   /** On their own earlier steps. */
   readonly own: Marked;
   /** On the reference solutions of the earlier steps. */
@@ -140,7 +142,8 @@ export function pointsOf(step: StepResult): number | null {
 }
 
 /** The run that determines a step's score, in every report format. */
-export function countedRun({ own, reference }: StepResult): Marked {
+export function countedRun({ own, reference, lacksEarlier }: StepResult): Marked {
+  if (lacksEarlier && reference.points === own.points) return reference;
   return reference.points > own.points ? reference : own;
 }
 

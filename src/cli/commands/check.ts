@@ -1,3 +1,4 @@
+import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkAll, checkPage, problemOfSlides, type StepCheck } from '../../classroom/check.ts';
 import { displayOf } from '../../terminal/display.ts';
@@ -12,6 +13,9 @@ import { pickStep } from '../../course/content/pick-step.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { parseStepRanges } from '../../grade/step-ranges.ts';
+import { isFile } from '../../course/source/imported-files.ts';
+import { IS_WEB_PAGE, WEB_PAGE } from '../../grade/submissions/part.ts';
+import { stepOfFile } from '../../grade/submissions/people.ts';
 
 /** Raised when a reader of the old shape would misread the new one. */
 const VERSION = 1;
@@ -22,15 +26,16 @@ const RANGE = /^\d\d?([-,]\d\d?)+$/;
 export const check: Command = {
   name: 'check',
   summary: "Test a step or a learner's work. Without an argument, check the course material before class.",
-  usage: '[<step> | <zip or folder>] [flags]',
+  usage: '[<step> | <file, zip or folder>] [flags]',
   flags: {
-    steps: { type: 'string', value: 'LIST', help: 'steps to test, such as 1-5 (default for a zip or folder: the required steps)' },
+    steps: { type: 'string', value: 'LIST', help: 'steps to test, such as 1-5 (default: the step of a single file, or else the required steps)' },
     tests: { type: 'boolean', help: 'list every test, and whether it counts toward the points' },
     json: { type: 'boolean', help: 'print only the results, as JSON' },
   },
   examples: [
     'node rumor check 4                      test your step 04, like node rumor step 4',
     "node rumor check ann.zip --steps 1-3    score Ann's work, like node rumor grade",
+    'node rumor check merge.ts               test one file, on the solutions of the earlier steps',
     'node rumor check                        check the solutions, starters, lessons, slides and handouts',
   ],
   unused: (args) => (isCourseCheck(args) && args.on('tests') ? ['--tests'] : []),
@@ -42,7 +47,8 @@ export const check: Command = {
     };
     const work = args.positionals.filter((word) => !namesSteps(word));
     const ranges = args.positionals.filter(namesSteps).map((word) => (RANGE.test(word) ? word : pickStep(word, ALL_STEPS).number));
-    const steps = [...ranges, args.text('steps') ?? []].flat().join(',');
+    const ownStep = work.length === 1 ? stepOfPastedFile(work[0]!) : undefined;
+    const steps = [...ranges, args.text('steps') ?? []].flat().join(',') || String(ownStep ?? '');
     const flags = ['tests', 'json'].filter((flag) => args.on(flag)).map((flag) => `--${flag}`);
     // Only the grader has these two formats.
     if (work.length > 0 || flags.length > 0) {
@@ -54,6 +60,17 @@ export const check: Command = {
     return exitCode;
   },
 };
+
+/** Undefined for anything else that the grader may be able to read. */
+function stepOfPastedFile(path: string): number | undefined {
+  if (!isFile(path)) return undefined;
+  if (WEB_PAGE.test(path)) throw new UsageError(`${path}: ${IS_WEB_PAGE}`);
+  const step = stepOfFile(realpathSync(path));
+  if (step === undefined && /\.[jt]s$/i.test(path)) {
+    throw new UsageError(`${path}: expected the code of one step, with its header comment or under its file name, such as merge.ts`);
+  }
+  return step?.number;
+}
 
 function isCourseCheck(args: Arguments): boolean {
   return args.positionals.length === 0 && args.text('steps') === undefined;

@@ -80,6 +80,7 @@ function detailsOf(step: StepResult): string[] {
     `${explainTests(run)}.${bonusPassed > 0 ? ` Bonus tests, which earn no points: ${bonusPassed} of ${of}.` : ''}`,
   );
   if (run === step.own) return [...lines, ...describeFailure('First failure', run, '')];
+  if (step.lacksEarlier) return [...lines, ...describeFailure('First failure', run, step.folder)];
   return [
     ...lines,
     // A line number in a reference solution would point to the wrong line of the student's file.

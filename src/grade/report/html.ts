@@ -1,4 +1,4 @@
-import { pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
+import { countedRun, pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
 import { BASELINE_RULE, baselineTests, partialScores } from './explain-score.ts';
 import { mostPoints, notesOf, worthTelling, type Report } from './report.ts';
 
@@ -82,8 +82,8 @@ function renderCommonFailures({ steps, results }: Report): string[] {
   const items = steps.flatMap(({ folder, title }, i) => {
     const begun = results.flatMap((result) => (result.steps[i]!.state === 'graded' ? [result.steps[i]!] : []));
     const failed = new Map<string, number>();
-    for (const { own, reference } of begun) {
-      const better = own.points >= reference.points ? own : reference;
+    for (const result of begun) {
+      const better = countedRun(result);
       for (const test of better.tests)
         if (!test.passed && !test.further) failed.set(test.title, (failed.get(test.title) ?? 0) + 1);
     }

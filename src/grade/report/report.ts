@@ -27,12 +27,15 @@ export function mostPoints({ steps }: Pick<Report, 'steps'>): number {
 /** What to tell the learner first: the first thing that is wrong, in the order of the steps. */
 export function firstFailure({ problem, steps }: SubmissionResult): { readonly step?: string; readonly text: string; readonly place?: string } | undefined {
   if (problem !== undefined) return { text: problem };
-  for (const { folder, state, own, reference } of steps) {
+  const lastOnReference = steps.findLast(({ lacksEarlier }) => lacksEarlier)?.step ?? 0;
+  for (const { step, folder, state, own, reference, lacksEarlier } of steps) {
     const refusal = own.refusal ?? reference.refusal;
     if (refusal !== undefined) return { step: folder, text: `refused: ${refusal}` };
-    if (state === 'caught-up') continue;
+    if (state === 'caught-up' || (state === 'missing' && step < lastOnReference)) continue;
     if (own.trouble !== undefined && state !== 'graded') return { step: folder, text: own.trouble.message };
-    const failure = failureOf(own);
+    const failure = failureOf(lacksEarlier ? reference : own);
+    // A line of a reference solution is not in the submission.
+    if (failure !== undefined && lacksEarlier && !failure.place?.startsWith(folder)) return { step: folder, text: failure.text };
     if (failure !== undefined) return { step: folder, ...failure };
   }
   return undefined;

@@ -2,7 +2,7 @@ import { hasSolutions, solutionOf } from '../../course/content/material.ts';
 import { testProblems } from '../../course/content/test-files.ts';
 import { currentStarter, knownSolutions, knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, dependenciesOf, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { compileAll, compileModule, type Compiled } from '../sandbox/compile.ts';
 import { readHelpers, withoutProvided, withReference } from './course-helpers.ts';
@@ -206,6 +206,7 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
     ...doubts.flatMap((why, i) => (why === undefined ? [] : [{ text: why, feedback: `Step ${why}.`, steps: [steps[i]!.step] }])),
     ...authorshipNotes(authorship),
     ...releaseNotes(steps),
+    ...missingEarlierNotes(steps),
     ...ungradedFileNotes(steps, submission),
   ];
   return {
@@ -236,6 +237,13 @@ function borrowingNote(step: Step): Note {
   return { text, feedback: `${text}.`, steps: [step.number] };
 }
 
+function missingEarlierNotes(results: readonly StepResult[]): Note[] {
+  const steps = results.filter(({ lacksEarlier }) => lacksEarlier).map(({ step }) => step);
+  if (steps.length === 0) return [];
+  const fact = 'tested on the reference solutions of the earlier steps, which the submission lacks';
+  return [{ text: `${steps.map(labelOf).join(', ')}: ${fact}`, feedback: `This step was ${fact}.`, steps }];
+}
+
 function releaseNotes(results: readonly StepResult[]): Note[] {
   const steps = results.filter(({ state, hadSolution }) => state === 'graded' && hadSolution).map(({ step }) => step);
   if (steps.length === 0) return [];
@@ -259,7 +267,10 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   const settled = step === ALL_STEPS[0] || (earlier.every((each) => isDoneHere(each.own)) && first.points > 0 && isDoneHere(first) && first.further.passed === first.further.of);
   const second = settled ? first : mark(explain(await runUnit(bench, cell, step, mixed), mixed), rubric);
   const refused = first.refusal ?? second.refusal;
-  return { step: step.number, folder: step.folder, state: refused === undefined ? 'graded' : 'refused', own: first, reference: second };
+  const result: StepResult = { step: step.number, folder: step.folder, state: refused === undefined ? 'graded' : 'refused', own: first, reference: second };
+  const missing = dependenciesOf(step).map(fileOf).filter((name) => !submission.files.has(name) && !submission.unread?.has(name));
+  const lacksEarlier = first.trouble !== undefined && missing.length > 0 && missing.every((name) => bench.reference.has(name));
+  return lacksEarlier && refused === undefined ? { ...result, lacksEarlier } : result;
 }
 
 /** A student's step and helpers, on the reference solutions of the earlier steps. */

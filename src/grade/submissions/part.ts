@@ -43,6 +43,8 @@ export interface Candidate {
 }
 
 export const NO_STEPS = 'it contains no step files; expected `steps/` or its subfolders (01-peer-selection, …)';
+export const WEB_PAGE = /\.html?$/i;
+export const IS_WEB_PAGE = 'it is a web page. If it came from Save for home, open it in a browser, click Download, and use that zip';
 export const NO_SUBMISSION = 'it is neither a folder nor an archive (.zip, .tar, .tar.gz, .tgz)';
 export const IS_LINK = 'it is a link, which is not followed';
 export const IS_SPECIAL = 'it is a pipe or a device, which is not read';

@@ -1,5 +1,5 @@
 import { lstatSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { attemptSortKey, readAttempts, readTogether } from './attempts.ts';
 import { regroupByLearner } from './regroup-by-learner.ts';
 import { crowded } from './crowd.ts';
@@ -14,13 +14,14 @@ import { classifyUnownedFiles } from './unowned-files.ts';
 import { joinPieces, withSiblingFiles } from './combine-uploads.ts';
 import { groupByPerson, withGroupWarning, isGenericName, sharedFolder, shortestLabel } from './group-by-name.ts';
 import { NoStepsError, otherFilesIn, withOtherFiles, estimateAuthorCount } from './ungraded-files.ts';
-import { IS_LINK, IS_SPECIAL, isSeen, itemOf, NO_STEPS, NO_SUBMISSION, type Item, type Part } from './part.ts';
+import { IS_LINK, IS_SPECIAL, IS_WEB_PAGE, isSeen, itemOf, NO_STEPS, NO_SUBMISSION, WEB_PAGE, type Item, type Part } from './part.ts';
 import type { Person } from './person.ts';
 import { readSteps, type Steps } from './read-steps.ts';
 import { looksLikeArchive } from './detect-archive.ts';
 import { isTarFile, tarEntries } from '../archives/tar.ts';
 import { findExtractedExports, separateExtractedSteps } from './extracted-archives.ts';
 import { zipEntries } from '../archives/zip.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 
 /** Told while people are looked for. */
 export interface Listener {
@@ -49,8 +50,18 @@ export function* peopleAt({ path, only, isOneLearner }: Handed, listener: Listen
   }
 }
 
+/** The step of a single source file, by its header comment or else its name. */
+export function stepOfFile(path: string): Step | undefined {
+  const [found] = otherFilesIn(folderEntries(dirname(path), [basename(path)]).map(itemOf));
+  return found?.code === undefined ? undefined : ALL_STEPS.find((step) => fileOf(step) === found.file);
+}
+
 function fileEntries(path: string, size: number): Entry[] {
-  if (!looksLikeArchive({ name: path, kind: 'file', bytes: (most) => readPlain(path, path, most) })) throw new IntakeError(NO_SUBMISSION);
+  if (!looksLikeArchive({ name: path, kind: 'file', bytes: (most) => readPlain(path, path, most) })) {
+    const step = stepOfFile(path);
+    if (step === undefined) throw new IntakeError(WEB_PAGE.test(path) ? IS_WEB_PAGE : NO_SUBMISSION);
+    return folderEntries(dirname(path), [basename(path)]).map((entry) => ({ ...entry, name: `steps/${fileOf(step)}` }));
+  }
   if (size > MOST_ARCHIVE) throw new IntakeError(`it is ${megabytes(size)}; the limit is ${megabytes(MOST_ARCHIVE)}. Submit only \`steps/\``);
   return archiveEntries(path, readPlain(path, basename(path), MOST_ARCHIVE), WHOLE_SHARE);
 }
@@ -176,6 +187,8 @@ function* eachOnce(copies: readonly Opened[], listener: Listener): Generator<Per
 }
 
 function noStepsIn(entries: readonly Entry[]): string {
+  const page = entries.find(({ name }) => WEB_PAGE.test(name));
+  if (page !== undefined) return `${NO_STEPS}. ${basename(page.name)}: ${IS_WEB_PAGE}`;
   const linked = entries.some(({ name, kind }) => kind === 'link' && (/(^|\/)steps$/.test(name) || stepFileOf(`${name}/x.ts`) !== undefined));
   return linked ? 'its steps folder is a link, which is not followed; pass its target instead' : NO_STEPS;
 }
@@ -189,7 +202,7 @@ function withNote(person: Person, inside: string): Person {
 
 function* openPart(part: Part, files: FileAssignment['files'], nested: number, share: Share, listener: Listener): Generator<Person> {
   const { label, inside, content } = part;
-  if ('problem' in content && content.problem === NO_STEPS) yield withoutSteps(label, inside, NO_STEPS, files.get(part));
+  if ('problem' in content && content.problem === NO_STEPS) yield withoutSteps(label, inside, noStepsIn((files.get(part) ?? []).map(({ entry }) => entry)), files.get(part));
   else if ('problem' in content) yield unread(label, [inside], new IntakeError(content.problem));
   else if ('files' in content) {
     const times = [...content.files, ...content.near.values()].flatMap(({ entry }) => entry.time?.() ?? []).sort();
