@@ -4,7 +4,6 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { describeMissingFile } from '../platform/fs/missing-file.js';
-import { describeManualConflicts } from '../platform/process/git-conflicts.js';
 import { describeBuildFailure } from './bootstrap/build-failure.js';
 import { tellWhatIsMissing } from './bootstrap/packages.js';
 import { refusePath, refuseTempFolder } from './bootstrap/folders.js';
@@ -59,7 +58,7 @@ export async function launch(argv) {
   }
   const refusal = refusePath(ROOT) ?? refuseTempFolder();
   if (refusal !== undefined) return tell(refusal);
-  const conflicts = command === 'update' && !rest.includes('--help') ? describeManualConflicts(ROOT) : undefined;
+  const conflicts = command === 'update' && !rest.includes('--help') ? await adviseOnConflicts() : undefined;
   const spoiled = conflicts ?? findConfigProblem(ROOT);
   if (spoiled !== undefined) return tell(spoiled, 2);
   if (NOT_FOR_STUDENTS.test(command) && existsSync(join(ROOT, 'edition', 'edition.json'))) {
@@ -76,6 +75,19 @@ export async function launch(argv) {
     const failure = describeBuildFailure(error) ?? tellMissingModule(error);
     if (failure === undefined) throw error;
     tell(failure, 2);
+  }
+}
+
+/** A conflict may keep the rest of `update` from loading. The advice replaces files, so it needs a backup. */
+async function adviseOnConflicts() {
+  const { describeManualConflicts } = await import('../learner/git/conflicts.js');
+  const { backUpWork } = await import('../learner/git/back-up-work.js');
+  const advice = describeManualConflicts(ROOT);
+  try {
+    if (advice !== undefined) backUpWork(ROOT);
+    return advice;
+  } catch (error) {
+    return `A pull left a conflict, and your work cannot be backed up: ${error.message}. Fix that, and try again.`;
   }
 }
 

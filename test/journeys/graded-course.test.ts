@@ -103,7 +103,7 @@ test('a course is upgraded from 3aec7061 between two assignments', async () => {
   expect(existsSync(join(folder, 'docs', 'exam.md'))).toBe(false);
   commitAll(edition, 'Upgrade');
 
-  const commands = /^git fetch .*\ngit checkout .*/m.exec(edition.read('README.md'))![0];
+  const commands = /^git fetch .*\ngit checkout .*/m.exec(student.read('README.md'))![0];
   for (const command of commands.replaceAll('"', '').split('\n')) {
     const words = command.split(' ').map((word) => (word === 'COURSE_URL' ? folder : word));
     student.git(...words.slice(1));

@@ -1,6 +1,6 @@
 /**
- * A repository made from a template is updated with `git checkout`, which deletes nothing and must skip the code in
- * step folders. Each edition therefore carries what `update` needs to finish the job.
+ * A repository made from a template may be updated with `git checkout`, which deletes nothing and must skip the code
+ * in step folders. Each edition therefore carries what `update` needs to finish the job.
  */
 import { readdirSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
@@ -13,13 +13,13 @@ import { removeFile, removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { testFileBeside } from '../../platform/fs/write-with-backup.ts';
-import { git } from '../../platform/process/git-conflicts.js';
+import { git } from '../../platform/process/git.js';
 import { parseFields } from '../live/badge.ts';
 import { checksum, checksumOf, STEP_FILES } from './release-files.ts';
 
 const HISTORY_FILE = `${EDITION_FOLDER}/file-history.json`;
 const VERSION = 1;
-/** What the `git checkout` in docs/student-edition.md skips. */
+/** What the `git checkout` in earlier editions' instructions skips. */
 const SKIPPED_BY_CHECKOUT = /^steps\/.+\/.+\.ts$/;
 
 interface FileHistory {

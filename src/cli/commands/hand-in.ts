@@ -14,6 +14,7 @@ import { RECORD_FILE } from '../../course/content/submission-record.ts';
 import { catchUpHistory, syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { parseStepRanges } from '../../grade/step-ranges.ts';
 import type { Step } from '../../course/content/steps.ts';
+import { checkRepository } from '../../learner/git/repository-state.ts';
 
 export const handIn: Command = {
   name: 'hand-in',
@@ -30,6 +31,7 @@ export const handIn: Command = {
     const file = archiveFor(name ?? userName());
     const ranges = args.text('steps');
     const due = ranges === undefined ? undefined : parseStepRanges(ranges);
+    const warning = checkRepository(ROOT);
     announceRenumbering(ROOT);
     syncHistory(ROOT);
     const packed = packSteps(ROOT, catchUpHistory(ROOT));
@@ -37,6 +39,7 @@ export const handIn: Command = {
     const earlier = writeWithBackup(resolve(file), packed.bytes);
     const lines = [...told(packed), '', `Submit this file: ${resolve(file)}`, ...(earlier === undefined ? [] : [`The previous file was renamed to ${earlier}.`]), ...(name === undefined ? ['It is named after your username. To change that, run node rumor hand-in <your name>.'] : [])];
     process.stdout.write(`${lines.join('\n')}\n`);
+    process.stderr.write(warning);
     return 0;
   },
 };

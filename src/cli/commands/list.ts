@@ -13,6 +13,7 @@ import { isDone } from '../../runner/tests/outcome.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { rootCause } from '../../course/source/diagnosis.ts';
+import { checkRepository } from '../../learner/git/repository-state.ts';
 
 export const list: Command = {
   name: 'list',
@@ -22,6 +23,7 @@ export const list: Command = {
   async run(args) {
     const code = args.text('code') ?? 'steps';
     const folder = codeFolder(code, ALL_STEPS[0]!);
+    if (code === 'steps') process.stderr.write(checkRepository(ROOT));
     announceRenumbering(ROOT);
     const files = lookAt(ROOT, folder);
     const tested: Record<number, Tested> = {};

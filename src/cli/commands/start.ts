@@ -10,6 +10,7 @@ import { refreshStarters } from '../../learner/progress/refresh-starters.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { displayOf } from '../../terminal/display.ts';
 import type { Arguments, Command } from '../../terminal/usage.ts';
+import { checkRepository } from '../../learner/git/repository-state.ts';
 
 export const start: Command = {
   name: 'start',
@@ -34,6 +35,7 @@ export const start: Command = {
       const { runWatchMode } = await import('../../learner/watch/watch-mode.ts');
       return runWatchMode({ code, step, plain: !display.animated, poll: args.on('poll'), open: !args.on('no-open'), editor: editorIn(args) });
     }
+    if (code === 'steps') process.stderr.write(checkRepository(ROOT));
     await showOnce(code, args.on('plain'), step);
     return 0;
   },

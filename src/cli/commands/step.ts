@@ -24,6 +24,7 @@ import { TestRunner } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { renderVerdict, tellBrokenEarlier } from '../../runner/tests/render-outcome.ts';
 import { hasOwnTests } from '../../course/source/own-test-files.ts';
+import { checkRepository } from '../../learner/git/repository-state.ts';
 
 /** The language check usually ends before the tests. If it is later than this, its advice follows the result. */
 const ADVICE_WAIT_MS = 1000;
@@ -39,6 +40,7 @@ export const step: Command = {
   },
   examples: ['node rumor step 3', 'node rumor step 3 --code solutions'],
   async run(args) {
+    if ((args.text('code') ?? 'steps') === 'steps') process.stderr.write(checkRepository(ROOT));
     announceRenumbering(ROOT);
     const wanted = onlyStep(orCurrentStep(ROOT, args.positionals), ALL_STEPS);
     if (args.on('debug')) return (await debugFirstFailure(wanted, codeFolder(args.text('code') ?? 'steps', wanted))) ? 0 : 1;

@@ -39,7 +39,7 @@ export function listed(root: string): string[] {
   const way = wayBack(backups);
   return backups.toReversed().flatMap((backup) => {
     const note = backup === way[0] ? '   <- next undo' : way.includes(backup) || backup.undid !== undefined ? '' : '   (already restored)';
-    return [`${backup.name}  ${whenOf(backup.name)}, before ${backup.why}${note}`, ...backup.steps.map((step) => `    steps/${fileOf(step)}`)];
+    return [`${backup.name}  ${whenOf(backup.name)}, before ${backup.why}${note}`, ...backup.steps.map((step) => `    steps/${fileOf(step)}`), ...backup.others.map((name) => `    ${name}`)];
   });
 }
 

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,7 +17,8 @@ import { stepsToKeep } from '../../learner/progress/steps-to-keep.ts';
 import { lookThrough, type Far } from '../../learner/progress/test-steps.ts';
 import { BEFORE_UTF8, tellLeft, tellSpared, update as putGivenCode } from '../../learner/progress/update.ts';
 import { tellChange } from '../../learner/progress/change-summary.ts';
-import { describeBlockedPull, finishPull } from '../../learner/progress/finish-pull.ts';
+import { updateRepository } from '../../learner/git/pull.ts';
+import { inspectRepository } from '../../learner/git/repository-state.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { COURSE_FILE, describeRelease, importCourse } from '../../classroom/publish/course.ts';
@@ -28,25 +30,33 @@ import { followRenumbering, formerFolders } from '../../learner/progress/renumbe
 import { describeChangedTests, takeTestChanges } from '../../classroom/publish/changed-tests.ts';
 import { deliverHelpers, removeWithdrawn, supersededIn } from '../../classroom/publish/file-history.ts';
 import { importSession } from '../../classroom/live/session.ts';
+import { IS_WEB_PAGE, WEB_PAGE } from '../../grade/submissions/part.ts';
+
+/** Tells the new release's `update` that it continues one which has already changed files. */
+const CONTINUED_VARIABLE = 'RUMOR_UPDATE_CONTINUED';
 
 export const update: Command = {
   name: 'update',
-  summary: 'Finish a git pull, and update the starter code around your gaps, keeping the code you wrote.',
+  summary: 'Update the course and the starter code around your gaps, keeping the code you wrote.',
   usage: '[flags]',
-  flags: { from: { type: 'string', value: 'FOLDER', help: 'first import your work from an older copy of the workshop, or a zip' } },
-  examples: ['node rumor update --from ../old-folder'],
+  flags: {
+    pull: { type: 'boolean', help: "first fetch and merge the course's latest commit; without this, update uses no network" },
+    from: { type: 'string', value: 'FOLDER', help: 'first import your work from an older copy of the workshop, or a zip' },
+  },
+  examples: ['node rumor update --pull', 'node rumor update --from ../old-folder'],
   unused(args) {
     const folder = args.text('from') === undefined ? args.positionals.findIndex(isFolder) : -1;
     return args.positionals.filter((_, index) => index !== folder);
   },
   async run(args) {
     const from = args.text('from') ?? args.positionals.find(isFolder);
-    let isQuiet = true;
+    if (args.on('pull') && from !== undefined) throw new UsageError(`--pull cannot be combined with importing ${from}; run one after the other`);
+    let isQuiet = process.env[CONTINUED_VARIABLE] === undefined;
     function report(sentences: readonly string[]): void {
       isQuiet &&= sentences.length === 0;
       print(sentences);
     }
-    finishPull(ROOT, (sentence) => report([sentence]));
+    if (updateRepository(ROOT, { fetch: args.on('pull') }, report)) return continueInNewRelease(from);
     // Helpers come first, because the merged steps are tested with them.
     report([...deliverHelpers(ROOT), ...followRenumbering(ROOT)]);
     const kept = from === undefined ? 0 : await importFrom(from);
@@ -64,14 +74,21 @@ export const update: Command = {
       return 0;
     }
     report(takeTestChanges(ROOT));
-    const blocked = describeBlockedPull(ROOT);
-    if (blocked !== undefined) throw new UsageError(blocked);
+    // A stash that the student made is theirs to restore, and was reported above.
+    const problem = inspectRepository(ROOT).find(({ kind }) => kind !== 'stashed');
+    if (problem !== undefined) throw new UsageError(problem.message);
     if (spared.length > 0 || !hasStarters) print(['Some steps were not updated; see above.']);
     else if (isQuiet && change.changed.length === 0) tellChange(change, 'up to date');
     else print(['Update complete.']);
     return 0;
   },
 };
+
+/** This process has loaded the previous release's steps and code. A new one also installs any missing packages. */
+function continueInNewRelease(from: string | undefined): number {
+  const args = [join(ROOT, 'rumor.js'), 'update', ...(from === undefined ? [] : ['--from', from])];
+  return spawnSync(process.execPath, args, { stdio: 'inherit', env: { ...process.env, [CONTINUED_VARIABLE]: '1' } }).status ?? 1;
+}
 
 /** A word that is no step can only be a folder, so --from may be left out. */
 function isFolder(word: string): boolean {
@@ -83,6 +100,7 @@ function print(sentences: readonly string[]): void {
 }
 
 async function importFrom(from: string): Promise<number> {
+  if (WEB_PAGE.test(from) && isFile(from)) throw new UsageError(`--from ${from}: ${IS_WEB_PAGE}`);
   if (!/\.zip$/i.test(from) || !isFile(from)) return copyFrom(workshopIn(from));
   const folder = mkdtempSync(join(tmpdir(), 'rumor-import-'));
   try {

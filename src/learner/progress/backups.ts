@@ -2,14 +2,15 @@
  * Copies of the learner's files, made before something replaces them: `.workshop/backups/<number>_<time>/`.
  * The number says which is later. A clock does not: it may be set back.
  */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { filesIn } from '../../course/content/material.ts';
 import { fileTrouble } from '../../platform/fs/file-errors.ts';
 import { makeFolder } from '../../platform/fs/files.ts';
 import { removeFile, removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ABOUT, backupNames, BACKUPS, nextFolder, numberOf, pathInBackup, readAbout } from './backup-folders.js';
+import { RECORD_FILE } from '../../course/content/submission-record.ts';
 
 /** What a backup was made for. */
 export interface Reason {
@@ -25,22 +26,23 @@ export interface Backup extends Reason {
   readonly name: string;
   /** The steps whose files it holds. */
   readonly steps: readonly Step[];
+  /** Its other files, such as tests and helpers, relative to the root. */
+  readonly others: readonly string[];
 }
 
-export const BACKUPS = '.workshop/backups';
-const ABOUT = 'about.json';
+export { BACKUPS };
 
 /**
  * Copies the files of `steps`. Answers with the folder, relative to the root; undefined if none of them is
  * there. What the backup is for is written last: one that does not say it is half-made, and no backup.
  */
-export function backUp(root: string, steps: readonly Step[], now: Date, reason: Reason): string | undefined {
-  const there = steps.filter((step) => existsSync(join(root, 'steps', fileOf(step))));
+export function backUp(root: string, steps: readonly Step[], now: Date, reason: Reason, others: readonly string[] = []): string | undefined {
+  const there = [...steps.map(pathOfStep), ...others].filter((file) => existsSync(join(root, file)));
   if (there.length === 0) return undefined;
   const folder = newFolder(root, now);
   try {
-    for (const step of there) replaceFile(join(root, folder, fileOf(step)), readFileSync(join(root, 'steps', fileOf(step))));
-    replaceFile(join(root, folder, ABOUT), `${JSON.stringify(reason, null, 2)}\n`);
+    for (const file of there) replaceFile(join(root, folder, pathInBackup(file)), readFileSync(join(root, file)));
+    replaceFile(join(root, folder, ABOUT), `${JSON.stringify({ ...reason, files: others.length > 0 ? there : undefined }, null, 2)}\n`);
     return folder;
   } catch (error) {
     dropBackup(root, folder);
@@ -61,25 +63,32 @@ export function dropBackup(root: string, folder: string): void {
 
 /** All backups, the oldest first. */
 export function backupsIn(root: string): Backup[] {
-  return names(root)
+  return backupNames(root)
     .filter((name) => numberOf(name) === 0 || existsSync(join(root, BACKUPS, name, ABOUT)))
     .map((name) => ({
       name,
       steps: ALL_STEPS.filter((step) => existsSync(join(root, BACKUPS, name, fileOf(step)))),
-      ...reasonIn(join(root, BACKUPS, name, ABOUT)),
+      others: othersIn(root, name),
+      ...reasonIn(root, name),
     }))
-    .filter(({ steps }) => steps.length > 0);
+    .filter(({ steps, others }) => steps.length + others.length > 0);
 }
 
-/** In the order in which they were made. */
-function names(root: string): string[] {
-  if (statSync(join(root, BACKUPS), { throwIfNoEntry: false })?.isDirectory() !== true) return [];
-  return filesIn(root, BACKUPS).sort((a, b) => numberOf(a) - numberOf(b) || (a < b ? -1 : 1));
+function pathOfStep(step: Step): string {
+  return `steps/${fileOf(step)}`;
 }
 
-/** Older versions of the workshop gave no numbers: 0. */
-function numberOf(name: string): number {
-  return Number(/^(\d+)_/.exec(name)?.[1] ?? 0);
+function othersIn(root: string, name: string): string[] {
+  const files = [readAbout(root, name).files].flat().filter((file) => typeof file === 'string');
+  // The catch-up history is restored step by step, with the step files.
+  const managed = [...ALL_STEPS.map(pathOfStep), `steps/${RECORD_FILE}`];
+  return files
+    .filter((file) => !managed.includes(file) && !file.split(/[\\/]/).includes('..'))
+    .filter((file) => existsSync(join(root, BACKUPS, name, pathInBackup(file))));
+}
+
+export function otherContents(root: string, { name, others }: Backup): Map<string, Buffer> {
+  return new Map(others.map((file) => [file, readFileSync(join(root, BACKUPS, name, pathInBackup(file)))]));
 }
 
 /** The file of a step as a backup holds it, byte for byte: it may be in any encoding. */
@@ -88,21 +97,15 @@ export function bytesIn(root: string, { name }: Backup, step: Step): Buffer {
 }
 
 /** A backup of an older version says nothing about itself. */
-function reasonIn(file: string): Reason {
-  try {
-    const { why, undid, at } = JSON.parse(readFileSync(file, 'utf8')) as { why?: unknown; undid?: unknown; at?: unknown };
-    return { why: typeof why === 'string' ? why : 'unknown', undid: typeof undid === 'string' ? undid : undefined, at: ALL_STEPS.find(({ number }) => number === at)?.number };
-  } catch {
-    return { why: 'unknown' };
-  }
+function reasonIn(root: string, name: string): Reason {
+  const { why, undid, at } = readAbout(root, name);
+  return { why: typeof why === 'string' ? why : 'unknown', undid: typeof undid === 'string' ? undid : undefined, at: ALL_STEPS.find(({ number }) => number === at)?.number };
 }
 
 /** A folder with the next number. The time in its name is for people. */
 function newFolder(root: string, now: Date): string {
-  const time = now.toISOString().replace('T', '_').replaceAll(':', '-').replace('Z', '');
   try {
-    const number = Math.max(0, ...names(root).map(numberOf)) + 1;
-    const folder = `${BACKUPS}/${String(number).padStart(4, '0')}_${time}`;
+    const folder = nextFolder(root, now);
     makeFolder(join(root, folder));
     return folder;
   } catch (error) {

@@ -17,6 +17,7 @@ import { backUp, BACKUPS, backupsIn, bytesIn, type Backup, type Reason } from '.
 import { activeSteps, lookAt, standingsOf } from './standing.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 import { releasedSolutions } from '../../course/source/edition.ts';
+import { readAbout } from './backup-folders.js';
 
 const OWN_WORK: StepRecord = { caughtUp: false };
 /** In a backup, the record as it was before the change, which undo restores. */
@@ -158,7 +159,8 @@ function advance(state: StepRecord, { why }: Reason, attempt: () => string | und
 
 /** A step's record as it was when the backup `name` was made. */
 function recordIn(root: string, name: string, step: Step): StepRecord {
-  const stored = parseRecord(readIfThere(join(root, BACKUPS, name, PREVIOUS_RECORD)) ?? '');
+  const hasCopy = [readAbout(root, name).files].flat().includes(`steps/${RECORD_FILE}`);
+  const stored = parseRecord(readIfThere(join(root, BACKUPS, name, hasCopy ? RECORD_FILE : PREVIOUS_RECORD)) ?? '');
   if (stored !== undefined) return stored.get(fileOf(step)) ?? OWN_WORK;
   const changes = backupsIn(root).filter(({ steps }) => steps.includes(step));
   const earlier = changes.slice(

@@ -16,12 +16,13 @@ export function describeKept(kept: readonly Step[]): string[] {
 }
 
 /** Prints which files changed, and how to get the old ones back. */
-export function tellChange({ changed, backup }: Change, became: string, { way = 'node rumor undo', then }: ChangeTelling = {}): void {
+export function tellChange({ changed, others = [], backup }: Change, became: string, { way = 'node rumor undo', then }: ChangeTelling = {}): void {
   const lines =
-    changed.length === 0
+    changed.length + others.length === 0
       ? ['No changes needed: the files already match.']
       : [
           ...changed.map((step) => `steps/${fileOf(step)} is ${became}.`),
+          ...others.map((name) => `${name} is ${became}.`),
           ...(backup === undefined ? [] : [`The previous version is backed up in ${backup}; run ${way} to restore it.`]),
         ];
   process.stdout.write(`${[...lines, ...(then === undefined ? [] : [then])].join('\n')}\n`);

@@ -20,6 +20,8 @@ import { insteadOf } from '../../course/source/misplaced-files.ts';
 /** What was done: which step files changed, and where the old ones are. */
 export interface Change {
   readonly changed: readonly Step[];
+  /** Changed files that are not step files, relative to the root. */
+  readonly others?: readonly string[];
   /** Relative to the root; absent when nothing had to change, or nothing was there to keep. */
   readonly backup?: string;
 }
@@ -46,18 +48,20 @@ export function reset(root: string, steps: readonly Step[], now: Date): Change {
 }
 
 /** Puts other files in place, after a backup of those that differ: all of them, or none and a FileTrouble. */
-export function replace(root: string, steps: readonly Step[], wanted: (step: Step) => string | Buffer, now: Date, reason: Reason): Change {
+export function replace(root: string, steps: readonly Step[], wanted: (step: Step) => string | Buffer, now: Date, reason: Reason, otherFiles: ReadonlyMap<string, Buffer> = new Map()): Change {
   for (const step of steps) refuseMisnamed(root, step);
   const files = steps.map((step) => [step, wanted(step)] as const);
   const different = files.filter(([step, content]) => !isThere(root, step, content));
-  if (different.length === 0) return { changed: [] };
+  const others = [...otherFiles].filter(([name, bytes]) => bytesOf(join(root, name))?.equals(bytes) !== true).map(([name]) => name);
+  if (different.length + others.length === 0) return { changed: [] };
   const changed = different.map(([step]) => step);
-  const before = changed.map((step) => ({ file: fileIn(root, step), bytes: bytesOf(fileIn(root, step)) }));
+  const before = [...changed.map((step) => fileIn(root, step)), ...others.map((name) => join(root, name))].map((file) => ({ file, bytes: bytesOf(file) }));
   let backup: string | undefined;
   try {
     const recordChange = trackChange(root, changed, reason);
-    backup = backUp(root, changed, now, reason);
+    backup = backUp(root, changed, now, reason, others);
     for (const [step, content] of different) replaceFile(fileIn(root, step), content);
+    for (const name of others) replaceFile(join(root, name), otherFiles.get(name)!);
     recordChange(backup);
   } catch (error) {
     if (!(error instanceof FileTrouble)) throw error;
@@ -65,7 +69,7 @@ export function replace(root: string, steps: readonly Step[], wanted: (step: Ste
     if (backup !== undefined) dropBackup(root, backup);
     throw new FileTrouble(`nothing was changed: ${error.message}`);
   }
-  return { changed, backup };
+  return { changed, backup, others: others.length > 0 ? others : undefined };
 }
 
 /** A second file beside a misnamed one would hide the learner's work. A backup of a deleted file is no such case. */

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { UsageError } from '../../terminal/usage.ts';
-import { BACKUPS, backupsIn, bytesIn, type Backup } from './backups.ts';
+import { BACKUPS, backupsIn, bytesIn, otherContents, type Backup } from './backups.ts';
 import { replace, type Change } from './replace-files.ts';
 import { lookAt } from './standing.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
@@ -26,7 +26,7 @@ export function undo(root: string, now: Date): Undone {
   if (backups.length === 0) throw new UsageError('there is no backup to restore; catch-up, reset, update and undo each create one');
   for (const backup of wayBack(backups)) {
     const undone = bringBack(root, backup, now, true);
-    if (undone.changed.length > 0) return undone;
+    if (undone.changed.length > 0 || undone.others !== undefined) return undone;
   }
   throw new UsageError('every backup has already been restored; node rumor undo --list lists them, and node rumor undo <backup> restores one');
 }
@@ -46,7 +46,7 @@ function bringBack(root: string, backup: Backup, now: Date, walking: boolean): U
   // If this undo leads to another step, taking it back leads here again.
   const { found, progress } = loadProgress(join(root, STATE_FILE));
   const here = at !== undefined && found ? progress.current : undefined;
-  const change = replace(root, backup.steps, (step) => bytesIn(root, backup, step), now, { ...reason, at: here });
+  const change = replace(root, backup.steps, (step) => bytesIn(root, backup, step), now, { ...reason, at: here }, otherContents(root, backup));
   return { ...change, from: `${BACKUPS}/${backup.name}`, at };
 }
 

@@ -1,79 +1,7 @@
-import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { describeBlockedPull, finishPull, mergeTests } from '../../../../src/learner/progress/finish-pull.ts';
-import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
-import { describeManualConflicts, PULL, unfinishedOperation } from '../../../../src/platform/process/git-conflicts.js';
-import { temporaryFolder } from '../../support/code-folder.ts';
-
-const EXAMPLES = 'steps/03-merge/examples.test.ts';
-const STEP = 'steps/03-merge/merge.ts';
-const LESSON = 'steps/03-merge/README.md';
-
-const testsOf = (...titles: string[]): string =>
-  titles.map((title) => `test('${title}', () => {\n  expect(1).toBe(1);\n});\n`).join('\n');
-
-class Repository {
-  readonly root = temporaryFolder();
-
-  constructor(...create: string[]) {
-    this.git(...create, '.');
-    this.git('config', 'user.name', 'Test');
-    this.git('config', 'user.email', 'test@example.org');
-  }
-
-  git(...args: string[]): void {
-    execFileSync('git', args, { cwd: this.root, stdio: 'pipe' });
-  }
-
-  /** Runs a command as it is printed, and returns whether it succeeded. */
-  run(command: string): boolean {
-    return spawnSync(command, { cwd: this.root, shell: true }).status === 0;
-  }
-
-  read(name: string): string {
-    return readFileSync(join(this.root, name), 'utf8').replaceAll('\r\n', '\n');
-  }
-
-  write(files: Record<string, string>): void {
-    for (const [name, text] of Object.entries(files)) replaceFile(join(this.root, name), text);
-  }
-
-  commit(files: Record<string, string>): void {
-    this.write(files);
-    this.git('add', '--', ...Object.keys(files));
-    this.git('commit', '-m', 'Change');
-  }
-
-  finishPull(): string {
-    const sentences: string[] = [];
-    finishPull(this.root, (sentence) => sentences.push(sentence));
-    return sentences.join('\n');
-  }
-
-  follow(advice: string | undefined): void {
-    const commands = advice?.match(/(?<=^ {2})git .*/gm) ?? [];
-    expect(commands).not.toEqual([]);
-    for (const command of commands) this.run(command);
-  }
-
-  followAdvice(): void {
-    let advice: string | undefined;
-    try {
-      this.finishPull();
-    } catch (error) {
-      advice = (error as Error).message;
-    }
-    this.follow(advice);
-  }
-}
-
-function startCourse(): [course: Repository, student: Repository] {
-  const course = new Repository('init');
-  course.commit({ [EXAMPLES]: testsOf('given'), [STEP]: 'starter', [LESSON]: 'lesson' });
-  return [course, new Repository('clone', course.root)];
-}
+import { describeManualConflicts, unfinishedOperation } from '../../../../src/learner/git/conflicts.js';
+import { mergeTests } from '../../../../src/learner/git/merge-file.ts';
+import { EXAMPLES, LESSON, PULL, startCourse, STEP, testsOf, type Repository } from './repository.ts';
 
 function expectNextPullToArrive(course: Repository, student: Repository): void {
   course.commit({ 'news.md': 'next week' });
@@ -137,10 +65,8 @@ test('the course adds a test file that the student already has', () => {
   student.write({ [name]: testsOf('mine') });
   course.commit({ [name]: testsOf('lecture') });
   expect(student.run(PULL)).toBe(false);
-  student.follow(describeBlockedPull(student.root));
-  const [ownFile] = /steps\S+-mine-\w+\.test\.ts/.exec(student.finishPull())!;
+  const [ownFile] = /steps\S+-mine-\w+\.test\.ts/.exec(student.pull())!;
   expect([student.read(name), student.read(ownFile)]).toEqual([testsOf('lecture'), testsOf('mine')]);
-  expect(describeBlockedPull(student.root)).toBeUndefined();
   expectNextPullToArrive(course, student);
 });
 
@@ -153,11 +79,11 @@ test.each(['merge', 'rebase', 'cherry-pick'])("the student's own %s is left alon
   student.run(`git ${operation} experiment`);
   const conflicted = student.read(EXAMPLES);
   expect(describeManualConflicts(student.root)).toBeUndefined();
-  expect(student.finishPull()).toContain(`git ${operation} --continue`);
+  expect(() => student.finishPull()).toThrow(`git ${operation} --continue`);
   expect(student.read(EXAMPLES)).toBe(conflicted);
   student.write({ [EXAMPLES]: testsOf('given'), [LESSON]: 'both notes' });
   student.git('add', '.');
-  student.finishPull();
+  expect(() => student.finishPull()).toThrow('unfinished');
   expect(unfinishedOperation(student.root)).toBe(operation);
 });
 

@@ -1,14 +1,14 @@
 // @ts-check
 // Plain JavaScript, because a conflict in the workshop's own files keeps TypeScript from loading.
-import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { git, isAncestor, resolveRevision } from '../../platform/process/git.js';
+import { fetchedCommits, isInLargerRepository, rebaseDetail } from './course-branch.js';
 
-export const PULL = 'git pull --no-rebase --no-edit --autostash';
+export const PULL = 'node rumor update --pull';
+export const BACKED_UP = 'Your work is backed up, and node rumor undo restores it.';
 /** Matches a conflict marker, both in JavaScript and in `git grep -E`. */
 export const MARKER = '^(<{7} |>{7} |={7}\r?$)';
-/** Variables of a git that started us, as from a hook, would lead to another repository. */
-const LOCATION = /^GIT_(DIR|WORK_TREE|INDEX_FILE|COMMON_DIR|OBJECT_DIRECTORY|PREFIX)$/;
 
 /**
  * A file that git could not merge. Each version is a blob ID, and is absent if that side has no such file.
@@ -21,17 +21,19 @@ const LOCATION = /^GIT_(DIR|WORK_TREE|INDEX_FILE|COMMON_DIR|OBJECT_DIRECTORY|PRE
  */
 
 /**
- * Returns undefined if git is missing or the command fails.
- * @param {string} root
- * @param {...string} args
+ * Whether a file is code in a step's folder, where the student's version wins a conflict.
+ * @param {string} name
  */
-export function git(root, ...args) {
-  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !LOCATION.test(name)));
-  try {
-    return execFileSync('git', args, { cwd: root, env, encoding: 'utf8', stdio: 'pipe', maxBuffer: 64 << 20 });
-  } catch {
-    return undefined;
-  }
+export function isStepCode(name) {
+  return /^steps\/.+\/.+\.[cm]?[jt]sx?$/.test(name);
+}
+
+/**
+ * The work that a pull has put aside and not yet restored. `git stash list` does not show it.
+ * @param {string} root
+ */
+export function pendingAutostash(root) {
+  return rebaseDetail(root, 'autostash') ?? resolveRevision(root, 'MERGE_AUTOSTASH');
 }
 
 /** Each operation's entry in the git folder, while it is unfinished. */
@@ -61,11 +63,15 @@ export function unrelatedOperation(root) {
   const operation = unfinishedOperation(root);
   if (operation === undefined) return undefined;
   // In a larger repository, a pull also brings changes that have nothing to do with the course.
-  if (git(root, 'rev-parse', '--show-prefix')?.trim() !== '') return operation;
-  if (operation === 'rebase' && git(root, 'reflog', '-1', '--format=%gs')?.startsWith('pull')) return undefined;
-  if (operation !== 'merge') return operation;
-  // An editor may have fetched newer commits since the pull.
-  return git(root, 'merge-base', '--is-ancestor', 'MERGE_HEAD', '@{upstream}') === undefined ? operation : undefined;
+  if (isInLargerRepository(root) || (operation !== 'merge' && operation !== 'rebase')) return operation;
+  if (operation === 'rebase') {
+    const start = git(root, 'reflog', '-1', '--format=%gs', '--grep-reflog=: checkout ');
+    if (!start?.startsWith('pull')) return operation;
+  }
+  const incoming = rebaseDetail(root, 'onto') ?? 'MERGE_HEAD';
+  // An editor may have fetched newer or amended commits since the pull.
+  const isPull = ['@{upstream}', ...fetchedCommits(root)].some((commit) => isAncestor(root, incoming, commit));
+  return isPull ? undefined : operation;
 }
 
 /**
@@ -88,46 +94,39 @@ export function unmergedFiles(root) {
 
 /**
  * The commands that settle the conflicts which `update` cannot settle itself. Undefined if there are none.
+ * Call `backUpWork` before printing them.
  * @param {string} root
  */
 export function describeManualConflicts(root) {
   const unmerged = unmergedFiles(root);
   if (unmerged.length === 0 || unrelatedOperation(root) !== undefined) return undefined;
   const operation = unfinishedOperation(root);
-  if (operation === 'rebase') {
-    return withCommands('A git rebase stopped at a conflict. To pull with a merge instead, run:', [
-      'git rebase --abort',
-      PULL,
-    ]);
-  }
   const names = unmerged
     .filter(({ name, hasMarkers }) => hasMarkers && !/^steps\/.+\.(test|spec)\.[cm]?[jt]sx?$/.test(name))
     .map(({ name }) => name);
   if (names.length === 0) return undefined;
   const [local, incoming] = operation === 'merge' ? ['--ours', '--theirs'] : ['--theirs', '--ours'];
-  /** @param {string} name */
-  const isWork = (name) => /^steps\/.+\/.+\.ts$/.test(name);
   const choices = [
-    ...(names.some(isWork) ? ['keep your code in steps/'] : []),
-    ...(names.every(isWork) ? [] : [`take the incoming version${names.some(isWork) ? ' of the rest' : ''}`]),
+    ...(names.some(isStepCode) ? ['keep your code in steps/'] : []),
+    ...(names.every(isStepCode) ? [] : [`take the incoming version${names.some(isStepCode) ? ' of the rest' : ''}`]),
   ];
-  const kept = names.every(isWork) ? '' : ` (yours stays in git's ${operation === 'merge' ? 'history' : 'stash'})`;
-  const hasStash = git(root, 'rev-parse', '--verify', 'MERGE_AUTOSTASH') !== undefined;
+  const hasStash = pendingAutostash(root) !== undefined;
   return withCommands(
-    `git pull left a conflict in ${names.join(', ')}.\n` +
+    `git pull left a conflict in ${names.join(', ')}.\n${BACKED_UP}\n` +
       (hasStash ? 'Your uncommitted work is put aside, and comes back once this is resolved.\n' : '') +
       'Either edit out the conflict markers (<<<<<<<, =======, >>>>>>>) and run node rumor update again,\n' +
-      `or ${choices.join(' and ')}${kept}:`,
-    names.map((name) => `git checkout ${isWork(name) ? local : incoming} -- ${quotePath(name)}`),
+      `or ${choices.join(' and ')}:`,
+    names.map((name) => `git checkout ${isStepCode(name) ? local : incoming} -- ${quotePath(name)}`),
   );
 }
 
 /**
  * @param {string} advice
  * @param {readonly string[]} commands
+ * @param {string} [last] the command that continues the update
  */
-export function withCommands(advice, commands) {
-  return [advice, ...[...commands, 'node rumor update'].map((command) => `  ${command}`)].join('\n');
+export function withCommands(advice, commands, last = 'node rumor update') {
+  return [advice, ...[...commands, last].map((command) => `  ${command}`)].join('\n');
 }
 
 /**

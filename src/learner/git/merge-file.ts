@@ -1,0 +1,58 @@
+/** Three-way merges of one file, which never produce conflict markers. */
+import { isUtf8 } from 'node:buffer';
+import { diff3Merge } from 'node-diff3';
+import { tryTransform } from '../../course/source/esbuild.ts';
+import { isOwnTest } from '../../course/source/test-names.ts';
+import { testFileBeside } from '../../platform/fs/write-with-backup.ts';
+
+export interface Versions {
+  readonly mine: Buffer;
+  readonly base: Buffer | undefined;
+  readonly theirs: Buffer;
+}
+
+/**
+ * Returns the files to write, or undefined for a conflict. Tests in `steps/` never conflict: if both versions cannot
+ * share the file, `mine` gets a second one.
+ */
+export function mergeFile(
+  name: string,
+  { mine, base = Buffer.alloc(0), theirs }: Versions,
+): Map<string, Buffer> | undefined {
+  const isTest = name.startsWith('steps/') && isOwnTest(name);
+  const isText = [mine, base, theirs].every((bytes) => isUtf8(bytes) && !bytes.includes(0));
+  const texts = [mine.toString(), base.toString(), theirs.toString()] as const;
+  const merged = isText ? (mergeLines(...texts) ?? (isTest ? mergeTests(...texts) : undefined)) : undefined;
+  if (merged !== undefined) return new Map([[name, Buffer.from(merged)]]);
+  if (!isTest) return undefined;
+  return new Map([
+    [name, theirs],
+    [testFileBeside(name, 'mine', mine), mine],
+  ]);
+}
+
+/** A sentence about the second file that {@link mergeFile} returned, if any. */
+export function describeSplit(files: ReadonlyMap<string, Buffer>): string[] {
+  const [name, second] = files.keys();
+  return second === undefined ? [] : [`Your version of ${name} conflicts with the new one, and is now ${second}.`];
+}
+
+function mergeLines(mine: string, base: string, theirs: string): string | undefined {
+  const regions = diff3Merge(mine.split(/\r?\n/), base.split(/\r?\n/), theirs.split(/\r?\n/));
+  return regions.some(({ conflict }) => conflict) ? undefined : regions.flatMap(({ ok }) => ok).join('\n');
+}
+
+/** Keeps the lines that both sides added in the same place. Undefined if their changes cannot share one file. */
+export function mergeTests(mine: string, before: string, theirs: string): string | undefined {
+  const linesOf = (text: string): string[] => text.trimEnd().split(/\r?\n/);
+  const lines: string[] = [];
+  for (const { ok, conflict } of diff3Merge(linesOf(mine), linesOf(before), linesOf(theirs))) {
+    if (conflict !== undefined && conflict.o.length > 0) return undefined;
+    // With the learner's lines last, the course's next addition has a line of its own to follow.
+    lines.push(...(ok ?? [...conflict!.b, ...conflict!.a]));
+  }
+  const text = `${lines.join('\n')}\n`;
+  // Both sides may have declared the same name. esbuild reports that for imports only in JavaScript.
+  const { code } = tryTransform(text, { tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } } });
+  return code !== undefined && tryTransform(code, { loader: 'js' }).code !== undefined ? text : undefined;
+}

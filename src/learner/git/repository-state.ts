@@ -1,0 +1,93 @@
+/** The one check of whether git has left `steps/` different from what the student expects. It changes nothing. */
+import { statSync } from 'node:fs';
+import { git, GitError, isAncestor, resolveRevision } from '../../platform/process/git.js';
+import { UsageError } from '../../terminal/usage.ts';
+import { pendingAutostash, PULL, unfinishedOperation, unmergedFiles, unrelatedOperation } from './conflicts.js';
+import { courseBranch, gitFolder, isInLargerRepository } from './course-branch.js';
+import { missingWork, unsettledStashes } from './stashes.ts';
+
+const POLL_MS = 1000;
+
+export interface RepositoryProblem {
+  /** `put-aside` is work that a pull has hidden, and `stashed` is work that the student has. */
+  readonly kind: 'put-aside' | 'unfinished' | 'stashed' | 'behind';
+  readonly message: string;
+}
+
+/** The most urgent problem comes first. */
+export function inspectRepository(root: string): RepositoryProblem[] {
+  if (gitFolder(root) === undefined) return [];
+  try {
+    return [findHiddenWork(root), findMissingCommit(root)].filter((problem) => problem !== undefined);
+  } catch (error) {
+    // A damaged repository must not keep a student from testing or submitting.
+    if (error instanceof GitError) return [];
+    throw error;
+  }
+}
+
+function findHiddenWork(root: string): RepositoryProblem | undefined {
+  const putAside = {
+    kind: 'put-aside',
+    message: 'A pull has put aside your work. To get it back, run node rumor update',
+  } as const;
+  const operation = unfinishedOperation(root);
+  if (operation !== undefined && unrelatedOperation(root) !== undefined) {
+    return {
+      kind: 'unfinished',
+      message: `Your ${operation} is unfinished, so steps/ may lack some of your work. Run node rumor update`,
+    };
+  }
+  const pending = pendingAutostash(root);
+  // A rebase also hides the commits that it has yet to replay.
+  if (operation === 'rebase' || (pending !== undefined && missingWork(root, pending).length > 0)) return putAside;
+  const stashes = unsettledStashes(root).filter(({ hidden }) => hidden.length > 0);
+  if (stashes.some(({ isAutomatic }) => isAutomatic)) return putAside;
+  if (operation !== undefined || pending !== undefined || unmergedFiles(root).length > 0) {
+    return { kind: 'unfinished', message: 'A pull is unfinished. To finish it, run node rumor update' };
+  }
+  const names = [...new Set(stashes.flatMap(({ hidden }) => hidden))].join(', ');
+  if (names === '') return undefined;
+  return { kind: 'stashed', message: `Your work on ${names} is in git's stash, not in steps/. Run node rumor update` };
+}
+
+function findMissingCommit(root: string): RepositoryProblem | undefined {
+  const ref = courseBranch(root)?.ref;
+  if (ref === undefined || resolveRevision(root, ref) === undefined || isAncestor(root, ref, 'HEAD')) return undefined;
+  const isPart = isInLargerRepository(root);
+  if (isPart && git(root, 'diff', '--quiet', `HEAD...${ref}`, '--', '.') !== undefined) return undefined;
+  const advice = isPart ? 'Pull it, then run node rumor update' : `Run ${PULL}`;
+  return { kind: 'behind', message: `A course update is fetched, but not merged. ${advice}` };
+}
+
+/** For commands that judge `steps/`. Throws if a pull has hidden work, and returns a warning about anything else. */
+export function checkRepository(root: string): string {
+  const [problem] = inspectRepository(root);
+  if (problem?.kind === 'put-aside') throw new UsageError(problem.message);
+  return problem === undefined ? '' : `Warning: ${problem.message}\n`;
+}
+
+/** Reports the most urgent problem, now and whenever it changes. Returns a function that checks again at once. */
+export function watchRepository(
+  root: string,
+  onChange: (problem: RepositoryProblem | undefined) => void,
+): () => RepositoryProblem | undefined {
+  const folder = gitFolder(root);
+  if (folder === undefined) return () => undefined;
+  let problem: RepositoryProblem | undefined;
+  let inspectedAt: number | undefined;
+  // Git creates a lock file here for every change, so an ordinary save costs no git process.
+  const changedAt = (): number | undefined => statSync(folder, { throwIfNoEntry: false })?.mtimeMs;
+  function inspect(): RepositoryProblem | undefined {
+    const before = problem;
+    inspectedAt = changedAt();
+    [problem] = inspectRepository(root);
+    if (problem?.message !== before?.message) onChange(problem);
+    return problem;
+  }
+  inspect();
+  setInterval(() => {
+    if (changedAt() !== inspectedAt) inspect();
+  }, POLL_MS).unref();
+  return () => (changedAt() !== inspectedAt || (problem && problem.kind !== 'behind') ? inspect() : problem);
+}

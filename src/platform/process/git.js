@@ -1,0 +1,185 @@
+// @ts-check
+// Runs git, and reads and writes its objects. Plain JavaScript, because a conflict can keep TypeScript from loading.
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { removeFolder } from '../fs/remove.js';
+
+/** Variables of a git that started us, as from a hook, would lead to another repository. */
+const LOCATION = /^GIT_(DIR|WORK_TREE|INDEX_FILE|COMMON_DIR|OBJECT_DIRECTORY|PREFIX)$/;
+const TIMEOUT_MINUTES = 3;
+const FALLBACK_IDENTITY = ['-c', 'user.name=Rumor Has It', '-c', 'user.email=update@rumor-has-it.invalid'];
+
+/** @typedef {{ mode: string, id: string }} TreeEntry */
+/** @typedef {Map<string, TreeEntry | undefined>} Files The entries by path. As a change, undefined deletes the file. */
+
+export class GitError extends Error {}
+
+/**
+ * Throws a {@link GitError} with git's own message, in English, if the command fails.
+ * @param {string} root
+ * @param {readonly string[]} args
+ * @param {{ input?: string | Buffer, index?: string }} [options] `index` is a file to use instead of the real index
+ * @returns {Buffer}
+ */
+export function runGit(root, args, { input, index } = {}) {
+  const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !LOCATION.test(name)));
+  const env = { ...inherited, GIT_INDEX_FILE: index, LC_ALL: 'C' };
+  const options = { cwd: root, env, input, maxBuffer: 1 << 30, timeout: TIMEOUT_MINUTES * 60_000 };
+  const { status, stdout, stderr, error } = spawnSync('git', ['-c', 'core.safecrlf=false', ...args], options);
+  if (status === 0) return stdout;
+  if (error && 'code' in error && error.code === 'ETIMEDOUT') {
+    throw new GitError(`no answer within ${TIMEOUT_MINUTES} minutes`);
+  }
+  const text = stderr?.toString().trim() || error?.message || `exit code ${status}`;
+  throw new GitError(/^(?:fatal|error): (.*)/m.exec(text)?.[1] ?? text);
+}
+
+/**
+ * Returns undefined if git is missing or the command fails.
+ * @param {string} root
+ * @param {...string} args
+ */
+export function git(root, ...args) {
+  try {
+    return runGit(root, args).toString();
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Runs a command that prints one object ID.
+ * @param {Parameters<typeof runGit>} args
+ */
+export function gitId(...args) {
+  return String(runGit(...args)).trim();
+}
+
+/**
+ * Runs a command with `-z` among its arguments, and returns the fields that it prints.
+ * @param {string} root
+ * @param {...string} args
+ */
+export function gitFields(root, ...args) {
+  return runGit(root, args).toString().split('\0').filter(Boolean);
+}
+
+/**
+ * @param {string} root
+ * @param {string} revision
+ */
+export function resolveRevision(root, revision) {
+  return git(root, 'rev-parse', '--quiet', '--verify', revision)?.trim();
+}
+
+/**
+ * @param {string} root
+ * @param {string} ancestor
+ * @param {string} commit
+ */
+export function isAncestor(root, ancestor, commit) {
+  return git(root, 'merge-base', '--is-ancestor', ancestor, commit) !== undefined;
+}
+
+/**
+ * Empty if there is no such tree or commit.
+ * @param {string} root
+ * @param {string | undefined} tree
+ * @returns {Files}
+ */
+export function readTree(root, tree) {
+  const listing = tree === undefined ? '' : runGit(root, ['ls-tree', '-rz', tree]).toString();
+  const entries = [...listing.matchAll(/(\d+) \w+ (\w+)\t([^\0]+)/g)];
+  return new Map(entries.map(([, mode = '', id = '', name = '']) => [name, { mode, id }]));
+}
+
+/**
+ * @param {string} root
+ * @param {string} id
+ */
+export function readBlob(root, id) {
+  return runGit(root, ['cat-file', 'blob', id]);
+}
+
+/**
+ * The new name of each file that was renamed between two commits.
+ * @param {string} root
+ * @param {string} from
+ * @param {string} to
+ */
+export function renamesBetween(root, from, to) {
+  const listing = runGit(root, [
+    'diff-tree',
+    '-r',
+    '-z',
+    '-M',
+    '--relative',
+    '--name-status',
+    '--diff-filter=R',
+    from,
+    to,
+  ]);
+  const entries = [...listing.toString().matchAll(/R\d+\0([^\0]+)\0([^\0]+)/g)];
+  return new Map(entries.map(([, before = '', after = '']) => [before, after]));
+}
+
+/**
+ * Calls `use` with a temporary index that holds `tree`.
+ * @template T
+ * @param {string} root
+ * @param {string} tree
+ * @param {(index: string) => T} use
+ */
+export function withIndex(root, tree, use) {
+  const folder = mkdtempSync(join(tmpdir(), 'rumor-index-'));
+  try {
+    const index = join(folder, 'index');
+    runGit(root, ['read-tree', tree], { index });
+    return use(index);
+  } finally {
+    removeFolder(folder);
+  }
+}
+
+/**
+ * Returns the ID of a copy of `tree` with these changes.
+ * @param {string} root
+ * @param {string} tree
+ * @param {Files} changes
+ */
+export function changeTree(root, tree, changes) {
+  const removed = { mode: '0', id: gitId(root, ['rev-parse', tree]) };
+  const input = [...changes].map(([name, { mode, id } = removed]) => `${mode} ${id}\t${name}\0`).join('');
+  return withIndex(root, tree, (index) => {
+    runGit(root, ['update-index', '-z', '--index-info'], { index, input });
+    return gitId(root, ['write-tree'], { index });
+  });
+}
+
+/**
+ * Returns the ID of a tree with the tracked files and `untracked`, as they are on disk.
+ * @param {string} root
+ * @param {readonly string[]} untracked
+ */
+export function snapshot(root, untracked) {
+  const names = new Set([...readTree(root, 'HEAD').keys(), ...gitFields(root, 'ls-files', '-z'), ...untracked]);
+  const input = [...names].map((name) => `${name}\0`).join('');
+  return withIndex(root, 'HEAD', (index) => {
+    runGit(root, ['update-index', '--add', '--remove', '--replace', '-z', '--stdin'], { index, input });
+    return gitId(root, ['write-tree'], { index });
+  });
+}
+
+/**
+ * Creates a commit without moving any branch. It needs no identity, editor or signing key.
+ * @param {string} root
+ * @param {string} tree
+ * @param {readonly string[]} parents
+ * @param {string} message
+ */
+export function commitTree(root, tree, parents, message) {
+  const args = ['commit-tree', '--no-gpg-sign', '-m', message, ...parents.flatMap((id) => ['-p', id]), tree];
+  return git(root, ...args)?.trim() ?? gitId(root, [...FALLBACK_IDENTITY, ...args]);
+}
