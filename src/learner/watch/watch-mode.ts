@@ -35,6 +35,7 @@ import { choosingEditor } from '../progress/store.ts';
 import { outdated, tellLeft, tellSpared, update, type Updated } from '../progress/update.ts';
 import { followRoom } from './ask-instructor.ts';
 import { BackgroundWork } from './background-work.ts';
+import { followCourse } from './follow-course.ts';
 import { followLearner } from './follow-learner.ts';
 import { followInViewer } from './live-views.ts';
 import { openInEditor } from './open-in-editor.ts';
@@ -131,6 +132,7 @@ class WatchMode implements Host {
     this.#enter(this.#options.step ?? stepOf(this.#session.state));
     this.#session.notify(this.#progress.loaded.notice);
     followRoom(ROOT, this.#session);
+    followCourse(ROOT, this.#session);
     if (this.#options.code === 'steps') this.#watchSolutions();
   }
 
