@@ -103,11 +103,9 @@ test('a course is upgraded from 3aec7061 between two assignments', async () => {
   expect(existsSync(join(folder, 'docs', 'exam.md'))).toBe(false);
   commitAll(edition, 'Upgrade');
 
-  const commands = /^git fetch .*\ngit checkout .*/m.exec(student.read('README.md'))![0];
-  for (const command of commands.replaceAll('"', '').split('\n')) {
-    const words = command.split(' ').map((word) => (word === 'COURSE_URL' ? folder : word));
-    student.git(...words.slice(1));
-  }
+  // Editions without `update --pull` give these commands for a template.
+  student.git('fetch', folder);
+  student.git('checkout', 'FETCH_HEAD', '--', '.', ':(exclude)steps/*/*.ts');
   rmSync(join(copy, 'steps', fileOf(decay!)));
   const { stdout: updated } = await student.run('update');
   expect(updated).toContain(`Added steps/${fileOf(decay!)}`);

@@ -66,7 +66,7 @@ export function refuseLocked(root: string): void {
   const lock = paths?.map((path) => `${path}.lock`).find((path) => existsSync(resolve(root, path)));
   if (lock === undefined) return;
   throw new UsageError(
-    `nothing was changed, because the repository is locked. If no other git program is running, delete ${lock} and try again`,
+    `nothing was changed, because the repository is locked. If git is not running, delete ${lock} and try again`,
   );
 }
 

@@ -138,7 +138,7 @@ export function restoreStash(root: string, id: string, { isNewest = false } = {}
 }
 
 function describeLeftAside(names: readonly string[], backup: string | undefined): string {
-  return `Git's stash has other work of yours in ${names.join(', ')}. To use that version, run node rumor undo ${backup}`;
+  return `Git's stash has other work of yours in ${names.join(', ')}. To use it, run node rumor undo ${backup}`;
 }
 
 function isUnstarted(root: string, name: string): boolean {
