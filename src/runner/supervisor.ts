@@ -81,6 +81,10 @@ export class Child {
     });
   }
 
+  lowerPriority(): void {
+    lowerPriority(this.#process);
+  }
+
   stopWatchdog(): void {
     this.#stopWatchdog?.();
   }

@@ -21,7 +21,7 @@ export async function warmUps(): Promise<(() => void)[]> {
     };
     const plays = [
       ...numbered(12).map((seed) => () => spread(seed)),
-      ...numbered(20).map((seed) => () => void run(5, detection.createNode, { seed })),
+      ...numbered(8).map((seed) => () => void run(5, detection.createNode, { seed })),
     ];
     return plays.map((play) => () => stopIfEndless(MOST_MILLISECONDS, play));
   } catch {

@@ -55,7 +55,8 @@ export function currentTests(root: string): TestSuite {
   const read = readerOf(root);
   const stampAndRead: FileReader = (name) => {
     const file = join(root, name);
-    if (!stamps.has(file)) stamps.set(file, stampOf(file));
+    // Step files are read only to resolve imports. A save must not count as a change of the tests.
+    if (!stamps.has(file) && !name.startsWith('steps/')) stamps.set(file, stampOf(file));
     return read(name);
   };
   const suite = { sources: new Map(ALL_STEPS.map((step) => [step.number, testSources(stampAndRead, step)])), stamps };

@@ -11,7 +11,8 @@ import { type Job, type JobMessage, type RunFault } from './job.ts';
 
 const HEAP_MEGABYTES = 4096;
 /** A job that takes longer may be cut short by the next request, which must find a spare that is ready. */
-const LONG_JOB_MS = 600;
+const LONG_JOB_MS = 1500;
+const URGENT_MS = 300;
 
 export interface JobOptions<J extends Job> extends Pick<Program, 'stdout' | 'heapMegabytes' | 'nodeFlags'> {
   /** The step that the job runs and its code folder, for failure messages. */
@@ -22,6 +23,8 @@ export interface JobOptions<J extends Job> extends Pick<Program, 'stdout' | 'hea
   readonly onBusy?: () => void;
   /** The result is not urgent, so the job gets a low priority. */
   readonly isBackground?: boolean;
+  /** Only the job's first reports are urgent. After them, it leaves the processor to the next save's spares. */
+  readonly yieldsSoon?: boolean;
   /** Aborting kills the child. */
   readonly signal?: AbortSignal;
 }
@@ -65,6 +68,7 @@ export function runJob<J extends Job>(
   const child = (standing ?? superviseProgram(program, options)).take(options.isBackground);
   const kill = (): void => child.kill();
   const replacing = standing && setTimeout(() => standing.prepare(), LONG_JOB_MS);
+  const yielding = standing && options.yieldsSoon ? setTimeout(() => child.lowerPriority(), URGENT_MS) : undefined;
   let last: JobMessage<J> | undefined;
   let stuck: ProcessFailure | undefined;
 
@@ -92,6 +96,7 @@ export function runJob<J extends Job>(
       },
       async onExit(failure, exitCode) {
         clearTimeout(replacing);
+        clearTimeout(yielding);
         signal?.removeEventListener('abort', kill);
         await child.drained;
         resolve(outcomeOf(stuck ?? failure, exitCode));

@@ -82,6 +82,7 @@ async function recordCode(
     onBusy,
     signal,
     isBackground,
+    yieldsSoon: onGrowth !== undefined,
     onProgress(progress) {
       tellProgress?.(progress);
       if (progress.soFar === undefined || signal?.aborted === true) return;

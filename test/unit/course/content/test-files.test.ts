@@ -1,9 +1,11 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
-import { testProblems } from '../../../../src/course/content/test-files.ts';
+import { currentTests, testProblems } from '../../../../src/course/content/test-files.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
+import { ROOT } from '../../../../src/platform/fs/root.ts';
+import { slashed } from '../../../../src/platform/fs/slashed.ts';
 
 function problemsIn(source: string): string[] {
   const root = temporaryFolder();
@@ -23,4 +25,10 @@ test.each([
 test('accepts test, types and unused imports', () => {
   const source = "import { test, expect, type Mock } from 'vitest';\n// expect(1)\ntest('as you expect.', f);";
   expect(problemsIn(source)).toEqual([]);
+});
+
+test('saving a step is not a change of the tests, which would discard the spare process', () => {
+  const watched = [...currentTests(ROOT).stamps.keys()].map((file) => slashed(file.slice(ROOT.length)));
+  expect(watched).toContain('/test/support/step-test.ts');
+  expect(watched.filter((file) => file.startsWith('/steps/'))).toEqual([]);
 });
