@@ -26,9 +26,11 @@ test.runIf(HAS_TERMINAL)('the picture is of the saved code, whatever came before
       .match(/^round \d+/gm)!
       .at(-1)!
       .slice(6);
-    await watch.shows(new RegExp(`all \\d+ pass[^]*who told whom[^]*all reached in round ${rounds}\\b`));
+    await watch.shows(new RegExp(`all \\d+ pass[^]*who told whom[^]*know the rumor after ${rounds}\\b`));
     return rounds;
   };
+  await watch.shows('space pause');
+  watch.press('++++');
   const first = await finalRound();
 
   save(PUSH, `${push}\nwhile (true);`);

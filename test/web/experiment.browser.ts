@@ -5,6 +5,7 @@ import { ROOT } from '../../src/platform/fs/root.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
 import { expectText } from './expect-text.ts';
 import { launch, replaceCode } from './support.ts';
+import { fillGaps, starterOf } from '../../src/course/content/gaps.ts';
 
 const browser = await launch();
 const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
@@ -35,4 +36,26 @@ test("a pass offers the lesson's experiment, which reports on the learner's code
 
   await page.click('.experiment figcaption button');
   await expect.poll(() => page.inputValue('#flags')).toContain('--partition 20@14-30');
+});
+
+test('a skip counts even before the run has been recorded', async () => {
+  await page.goto(`${inject('page')}#2`);
+  await expectText(page, '.experiment', 'drop packets');
+  await page.locator('.experiment').evaluate((experiment) => {
+    experiment.querySelector('button')!.click();
+    experiment.querySelector<HTMLElement>('button.link')!.click();
+  });
+  await page.locator('.experiment .stage:not(.empty)').waitFor();
+  expect(await page.innerText('.experiment .sentence')).toContain('All 40 live nodes know the rumor');
+});
+
+test('an open gap and a failure each have a close-up', async () => {
+  const source = styledSolution(ROOT, ALL_STEPS[1]!, 'plain')!;
+  await replaceCode(page, starterOf(source, 2));
+  await expectText(page, '.close-up', 'An example of push at work');
+  await replaceCode(
+    page,
+    fillGaps(source, (_, index) => (index === 1 ? ['return [];'] : undefined)),
+  );
+  await expectText(page, '.close-up', 'sent nothing');
 });

@@ -47,7 +47,8 @@ function questionPage(heading: string, question: Question, onAnswer: Shortcut['r
     key: KEY,
     bindings: [pageKey(LETTERS, 'answer', onAnswer)],
     content: (_state, { columns }) => [
-      textBlock([line(`  ${heading}: ${question.text}`, 'bold'), ...optionLines(question, columns)]),
+      textBlock([line(`  ${heading}: ${question.text}`, 'bold')]),
+      { priority: 'essential', lines: optionLines(question, columns) },
     ],
   };
 }

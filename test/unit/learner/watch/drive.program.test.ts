@@ -32,6 +32,10 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     const save = (file: string, text: string): void => writeFileSync(join(root, file), text);
     const loop = drive(root, ['start', '--no-open']);
 
+    await loop.shows('Press any key');
+    loop.press('x');
+    await loop.shows('How it works');
+    loop.press('\r');
     const first = await loop.shows('Implement selectPeers on line');
     expect(first).toMatch(/Step 1 of \d+: Peer selection/);
     expect(first).toContain(`${STEP_1}:`);
@@ -55,7 +59,7 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     // A busy machine skips frames, so no particular round is sure to appear.
     await loop.shows(/round +[1-9]\d*\/\d+/);
 
-    loop.press('n');
+    loop.press('n\r');
     await loop.shows('Implement push on line');
     loop.press('h');
     await loop.shows(/Hint 1 of \d/);
@@ -82,6 +86,8 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     const rumor = (...args: string[]): string => execFileSync(process.execPath, ['rumor.js', ...args], { cwd: root, encoding: 'utf8' });
     const loop = drive(root, ['start', '--no-open']);
 
+    await loop.shows('Press any key');
+    loop.press(' p');
     // As long as the lesson's question stands there, c answers it.
     await loop.shows('Guess first');
     loop.press('b');
@@ -106,7 +112,7 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     await loop.shows(/Step 2 of \d+: Push +all \d+ pass/);
     await loop.shows(/round +\d+\//);
     loop.press('v');
-    await loop.shows('space');
+    await loop.shows('q back');
     loop.press(' ');
     await loop.shows('PAUSED');
     expect(await loop.shows('q back')).toContain('Push, standard run');
@@ -134,12 +140,12 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     const root = workshopCopy();
     const editor = join(root, 'editor.sh');
     writeFileSync(editor, 'printf "\\033[1;1Hyou edit $1"\nread line\necho "$line" >> "$1"\n');
-    const loop = drive(root, ['start', `--editor 'sh ${editor}'`]);
+    const loop = drive(root, ['start', '1', `--editor 'sh ${editor}'`]);
     await loop.shows(/Step 1 of \d+/);
     loop.press('l2');
     await loop.shows(`you edit ${join(root, STEP_2)}`);
     loop.press('// by hand\r');
-    await loop.shows('Implement push on line');
+    await loop.shows(/Step 2 of \d+: Push +0 of/);
     expect(readFileSync(join(root, STEP_2), 'utf8')).toMatch(/^\/\/ by hand$/m);
     loop.signal('SIGHUP');
     expect(await loop.ended).toBe(129);
@@ -160,7 +166,7 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
   });
 
   test('gives the terminal back on SIGTERM', async () => {
-    const loop = drive(workshopCopy(), ['start', '--no-open']);
+    const loop = drive(workshopCopy(), ['start', '1', '--no-open']);
     await loop.shows(/Step 1 of \d+/);
     loop.signal('SIGTERM');
     expect(await loop.ended).toBe(143);

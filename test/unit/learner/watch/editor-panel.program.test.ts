@@ -33,7 +33,9 @@ describe.skipIf(!HAS_TERMINAL)("in an editor's terminal", () => {
     async (size) => {
       const { root, path, fillFirstGap } = workshop(2);
       const watch = drive(root, ['start', '3', '--no-open'], '', size);
-      expect(await watch.shows(/0 of \d written/)).toMatch(/(?=[^]*README\.md)(?=[^]*merge\.ts:\d+)[^]* {4}c {2}\w/);
+      expect(await watch.shows(/0 of \d written/)).toMatch(/merge\.ts:\d+[^]*\[node 2\]/);
+      watch.press('\r');
+      expect(await watch.shows('Implement isNewer')).toContain('README.md');
       fillFirstGap(3, README_EXAMPLE);
       const failure = (await watch.shows(/written, failing[^]*x breaks ties/)).replaceAll(/\s+/g, ' ');
       expect(failure).toMatch(/your code isNewer.*expected true.*because if neither.*never converge/);
@@ -68,7 +70,7 @@ describe.skipIf(!HAS_TERMINAL)("in an editor's terminal", () => {
     await watch.shows('You saved solutions/01-peer-selection/select-peers.ts');
 
     fillFirstGap(1, INDEXING);
-    expect(await watch.shows(/all \d+ pass[^]*fair share/)).not.toContain('Hint 1');
+    expect(await watch.shows(/all \d+ pass[^]*picked/)).not.toContain('Hint 1');
     watch.press('n');
     await watch.shows(/code command was not found[^]*PATH/);
     watch.press('q');

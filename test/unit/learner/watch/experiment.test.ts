@@ -54,11 +54,12 @@ test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every p
   expect(watch.after('b').words()).toContain(watch.experiments[0]!.question.text);
 });
 
-test('the offer leaves room for the answer to the guess, and for the comparison with the paper', () => {
+test('a passing screen has the next action, the run and its sentence, and nothing to scroll to', () => {
   const comparison = { what: 'messages', before: 9, now: 1 };
   const watch = passingStep(4, { progress: { guesses: { 4: 'b' } } }).after(found({ comparison }));
   watch.session.play('standard', 60_000);
-  expect(watch.screen()).toMatch(/You guessed b[^]*Now break it[^]*g compare with paper/);
+  expect(watch.screen()).toMatch(/Now break it[^]*each node was picked[^]*g compare with paper/);
+  expect(watch.screen()).not.toMatch(/You guessed|more line/);
 });
 
 describe('an experiment', () => {

@@ -110,12 +110,12 @@ describe.each(ALL_STEPS)('step $number', (step) => {
   test.each(SIZES)('its questions have all their options at %ix%i', (columns, rows) => {
     const watch = openSession({ ...setup, files: [] }).resize(columns, rows);
     if (columns > 80) expect(watch.screen()).toMatch(/README\.md[^]*\.ts:11|\.ts:11[^]*README\.md/);
-    for (const question of [lesson.questions.last ?? [], lesson.questions.guess].flat()) {
+    for (const question of [lesson.questions.guess, lesson.questions.last ?? []].flat()) {
+      watch.after(question === lesson.questions.guess ? 'p' : 'f');
       // In the smallest windows, long options are on the second screen. They are never split.
       if (rows < 10 && !watch.words().includes(`a ${question.answers[0]}`)) watch.after('end');
       else if (rows >= 10) expect(watch.words()).toContain(question.text);
       for (const answer of question.answers) expect(watch.words()).toContain(answer);
-      watch.after('a');
     }
   });
 });

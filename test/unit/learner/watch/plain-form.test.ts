@@ -4,6 +4,9 @@ import { describeChanges } from '../../../../src/learner/watch/plain-form.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
 import { found, GREEN, openSession, RED, tested, type Setup } from './fake-session.ts';
 import type { WatchEvent } from '../../../../src/learner/watch/reduce.ts';
+import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { readWalkthrough } from '../../../../src/course/content/walkthroughs.ts';
+import { ROOT } from '../../../../src/platform/fs/root.ts';
 
 /** What is printed at the start, and after each action. */
 function printed(setup: Setup, ...actions: (string | WatchEvent)[]) {
@@ -53,11 +56,11 @@ test('a page is printed each time that its key is pressed', () => {
   expect(again).toBe(list);
 });
 
-test('the opening question follows the first result, with its keys', () => {
-  const guess = { text: 'How many?', answers: ['one', 'two', 'three'], right: 'a', because: '' } as const;
-  const [start, result] = printed({ files: [], lesson: { questions: { guess } } }, tested(RED));
-  expect(start).not.toContain('How many?');
-  expect(result).toMatch(/never returns self[^]*How many\?[^]*c {2}three\nKeys: a\/b\/c answer, enter skip$/);
+test('an untouched step prints its walkthrough once, before the first result', () => {
+  const walkthrough = readWalkthrough(ROOT, ALL_STEPS[0]!);
+  const [start, result] = printed({ files: [], lesson: { walkthrough } }, tested(RED));
+  expect(start).toMatch(/How it works:\n {2}1\. Node 0 picks/);
+  expect(result).not.toContain('How it works');
 });
 
 test('help describes only keys that work in plain mode', () => {

@@ -301,20 +301,14 @@ describe('the questions of a lesson', () => {
   const lesson = { questions: { last, guess } };
   const untouched = (progress = {}) => openSession({ files: ['starter'], lesson, progress });
 
-  test('are a review, and then a guess that is saved', () => {
+  test('wait behind p: a review, and a guess that is saved', () => {
     const watch = untouched();
-    expect(watch.screen()).toMatch(/From last time: When did it stop\?\n {4}a {2}soon\n/);
-    expect(watch.after('a').screen()).toMatch(/The answer is b\. It took long\.[^]*Guess first: And now\?/);
+    expect(watch.screen()).not.toMatch(/When did it stop|And now/);
+    expect(watch.after('p', 'f').screen()).toMatch(/From last time: When did it stop\?\n {4}a {2}soon\n/);
+    expect(watch.after('a').words()).toMatch(/When did it stop\?.*The answer is b\).*It took long\./);
+    expect(watch.after('q', 'p').screen()).toContain('Guess first: And now?');
     expect(watch.after('c').screen()).not.toContain('And now?');
     expect(watch.session.state.progress.guesses).toEqual({ 1: 'c' });
-  });
-
-  test('can be skipped, give way to the first save, and return after a hint', () => {
-    expect(untouched().after('escape').screen()).toContain('And now?');
-    expect(untouched().after('escape', 'return').screen()).not.toContain('And now?');
-    expect(untouched().save().screen()).not.toContain('When did it stop?');
-    expect(untouched().after('h', 'q').screen()).toContain('When did it stop?');
-    expect(untouched().after('q').host.quit).toHaveBeenCalledOnce();
   });
 
   test('are not asked again once the learner has started or guessed, except with p', () => {
@@ -326,14 +320,15 @@ describe('the questions of a lesson', () => {
   });
 
   test.each([
-    ['a', 'You guessed a) at once. The answer is b. So it is.'],
-    ['b', 'You guessed b, which is correct. So it is.'],
-    ['About 12', 'You guessed "About 12". The answer is b.'],
-    [undefined, 'The lesson asked: And now? The answer is b. So it is.'],
+    ['a', 'You guessed a) at once. The answer is b) later. So it is.'],
+    ['b', 'You guessed b) later, which is correct. So it is.'],
+    ['About 12', 'You guessed "About 12". The answer is b) later.'],
+    [undefined, 'The answer is b) later. So it is.'],
   ])('the guess %j is judged once the step passes', (letter, sentence) => {
     const watch = openSession({ lesson, progress: { guesses: letter === undefined ? {} : { 1: letter } } });
     expect(watch.after(tested(RED)).words()).not.toContain('So it is');
-    expect(watch.after(tested(GREEN)).words()).toContain(sentence);
+    expect(watch.after(tested(GREEN)).words()).not.toContain('So it is');
+    expect(watch.after('p').words()).toContain(`And now? ${sentence}`);
   });
 
   test('the answer gets a row before its question does', () => {

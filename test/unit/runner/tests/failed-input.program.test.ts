@@ -3,7 +3,7 @@ import { solutionOf } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { hasEvents, historiesIn, printedFor } from '../../../../src/runner/tests/failed-input.ts';
-import { INSPECT_VARIABLE } from '../../../../src/runner/tests/outcome.ts';
+import { FAILING_EVENT_VARIABLE, INSPECT_VARIABLE } from '../../../../src/runner/tests/outcome.ts';
 import { firstFailure } from '../../../../src/runner/tests/render-outcome.ts';
 import { TestRunner } from '../../../../src/runner/tests/runner.ts';
 
@@ -75,4 +75,14 @@ test.each([
   const env = { [INSPECT_VARIABLE]: firstFailure(await runWith(step, original, replacement))!.input!.inspect! };
   const { events, focus } = historiesIn(await runWith(step, original, replacement, env)).at(-1)!;
   expect(events[focus!]!.title).toMatch(title);
+});
+
+test('on request, the first failure brings its event, and prints nothing twice', async () => {
+  const edit = ['if (updates.length === 0) return [];', "console.log('updates:', updates.length);"] as const;
+  const outcome = await runWith(2, ...edit, { [FAILING_EVENT_VARIABLE]: '1' });
+  expect(firstFailure(outcome)!.input!.event!.details.flatMap(({ sent = [] }) => sent)[0]).toMatchObject({
+    type: 'push',
+    fields: 'updates: []',
+  });
+  expect(outcome.printed).toBe((await runWith(2, ...edit)).printed);
 });
