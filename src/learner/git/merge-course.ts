@@ -13,6 +13,7 @@ import {
   GitError,
   gitFields,
   gitId,
+  isAncestor,
   readBlob,
   readTree,
   renamesBetween,
@@ -21,6 +22,7 @@ import {
   type Files,
 } from '../../platform/process/git.js';
 import { UsageError } from '../../terminal/usage.ts';
+import { backUpContents } from '../progress/backup-folders.js';
 import { backUpWork, isRegularFile, snapshotWork } from './back-up-work.js';
 import { BACKED_UP, isStepCode, PULL, quotePath, withCommands } from './conflicts.js';
 import { courseBase } from './course-branch.js';
@@ -67,11 +69,31 @@ export function mergeCourse(root: string, incoming: string, onConflict: 'refuse'
   const staged = mergeTree(root, gitId(root, ['write-tree']), change);
   const commit =
     head === base ? incoming : commitTree(root, mergeTree(root, head, change).to, [head, incoming], MERGE_MESSAGE);
+  const withdrawn = backUpWithdrawn(root, base, incoming, working.changes);
   apply(root, working, staged, { from: head, to: commit });
   const replaced = working.conflicts.map(
     (name) => `Took the course's version of ${name}; node rumor undo restores yours.`,
   );
-  return [...working.notes, ...replaced];
+  return [...working.notes, ...replaced, ...withdrawn];
+}
+
+/**
+ * A fetched commit that the remote no longer has is usually one that the instructor amended. But it is the student's
+ * own work if the remote used to be their fork, and `backUpWork` skips whatever was fetched.
+ */
+function backUpWithdrawn(root: string, base: string, incoming: string, changes: Files): string[] {
+  if (isAncestor(root, base, incoming)) return [];
+  const withdrawn = readTree(root, base);
+  const common = readTree(root, git(root, 'merge-base', base, incoming)?.trim());
+  const names = [...changes.keys()].filter(
+    (name) => isStepCode(name) && withdrawn.get(name)?.id !== common.get(name)?.id && isRegularFile(join(root, name)),
+  );
+  if (names.length === 0) return [];
+  const backup = backUpContents(root, new Map(names.map((name) => [name, readFileSync(join(root, name))])), 'update');
+  return [
+    `Removed changes to ${names.join(', ')} that came from commits which the course does not have.`,
+    `If those changes were yours, run node rumor undo ${backup}`,
+  ];
 }
 
 /** Git guesses renames from similar contents, and a solution resembles its starter. Work never leaves `steps/`. */

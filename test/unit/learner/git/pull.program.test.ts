@@ -186,3 +186,14 @@ test('the course renames its branch', () => {
   expect(student.pull()).toContain('default branch');
   expect(student.read('news.md')).toBe('week 2');
 });
+
+test("work cloned from the student's fork is backed up when origin becomes the course", () => {
+  const [course, fork] = startCourse();
+  fork.commit({ [STEP]: 'my work', [HELPER]: 'my helper' });
+  const student = new Repository('clone', fork.root);
+  student.git('remote', 'set-url', 'origin', course.root);
+  course.commit(NEWS);
+  expect(student.pull()).toContain('node rumor undo 0001_');
+  undo(student.root, new Date(0));
+  expect([student.read(STEP), student.read(HELPER)]).toEqual(['my work', 'my helper']);
+});
