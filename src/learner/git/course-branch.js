@@ -62,12 +62,20 @@ export function fetchedCommits(root) {
   const ref = courseBranch(root)?.ref;
   const latest = ref && resolveRevision(root, ref);
   if (!ref || !latest) return [];
-  const log = [...(git(root, 'reflog', 'show', '--format=%H %gs', ref, '--') ?? '').matchAll(/^(\w+) (.*)/gm)];
   // Commits that the student pushed are not the course's to withdraw.
-  if (log.some(([, , reason]) => reason === 'update by push')) return [latest];
+  if (hasPushedTo(root, ref)) return [latest];
+  const log = git(root, 'reflog', 'show', '--format=%H', ref, '--')?.match(/^\w+/gm) ?? [];
   // A clone writes no entry, so its commit appears only as the value before the first one.
   const cloned = resolveRevision(root, `${ref}@{${log.length}}`) ?? latest;
-  return [...new Set([latest, ...log.map(([, id = '']) => id), cloned])];
+  return [...new Set([latest, ...log, cloned])];
+}
+
+/**
+ * @param {string} root
+ * @param {string} ref a remote-tracking branch
+ */
+export function hasPushedTo(root, ref) {
+  return /^update by push$/m.test(git(root, 'reflog', 'show', '--format=%gs', ref, '--') ?? '');
 }
 
 /**

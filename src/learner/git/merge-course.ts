@@ -32,6 +32,7 @@ export const MERGE_MESSAGE = 'Merge the course update';
 const MAX_SEARCHED_COMMITS = 200;
 
 interface CourseChange {
+  readonly incoming: string;
   readonly before: Files;
   readonly after: Files;
   readonly renames: ReadonlyMap<string, string>;
@@ -53,6 +54,7 @@ export function mergeCourse(root: string, incoming: string, onConflict: 'refuse'
   const onDisk = snapshotWork(root, incoming);
   const base = courseBase(root, incoming) ?? closestCommit(root, incoming, onDisk);
   const change = {
+    incoming,
     before: readTree(root, base),
     after: readTree(root, incoming),
     renames: followedRenames(root, base, incoming),
@@ -112,7 +114,7 @@ function closestCommit(root: string, incoming: string, tree: string): string {
   return commits[distances.lastIndexOf(Math.min(...distances))]!;
 }
 
-function mergeTree(root: string, tree: string, { before, after, renames }: CourseChange): MergedTree {
+function mergeTree(root: string, tree: string, { incoming, before, after, renames }: CourseChange): MergedTree {
   const [local, bases] = [readTree(root, tree), new Map(before)];
   const changes: Files = new Map();
   const conflicts: string[] = [];
@@ -146,6 +148,8 @@ function mergeTree(root: string, tree: string, { before, after, renames }: Cours
     } else if (isStepCode(name)) {
       // The rest of `update` brings the course's code around the student's gaps.
       notes.push(`Kept your ${name}, where the course changed the same lines.`);
+      // If the remote is the student's own, the other version is their work from another computer.
+      notes.push(`To see the other version, run git show ${quotePath(`${incoming.slice(0, 12)}:${name}`)}`);
     } else {
       changes.set(name, theirs);
       conflicts.push(name);

@@ -1,7 +1,7 @@
 /** The git half of `update`. */
 import { git, GitError, gitId, isAncestor, resolveRevision, runGit } from '../../platform/process/git.js';
 import { UsageError } from '../../terminal/usage.ts';
-import { COURSE_REMOTE, courseBranch, gitFolder, isInLargerRepository } from './course-branch.js';
+import { COURSE_REMOTE, courseBranch, gitFolder, hasPushedTo, isInLargerRepository } from './course-branch.js';
 import { finishPull, refuseLocked, type Report } from './finish-pull.ts';
 import { mergeCourse } from './merge-course.ts';
 
@@ -76,6 +76,12 @@ function fetchCourse(root: string, report: Report): { readonly commit: string; r
   fetch(source);
   if (resolveRevision(root, `${ref}:rumor.js`) === undefined)
     refuse(`${address} does not contain this workshop; ${SEE_README}`);
+  if (remote !== COURSE_REMOTE && hasPushedTo(root, ref)) {
+    report([
+      `Warning: you have pushed to ${address}, so it may be your own repository, without the course's updates.`,
+      `To get those, run git remote add ${COURSE_REMOTE} COURSE_URL with the course's address, and update again.`,
+    ]);
+  }
   return { commit: gitId(root, ['rev-parse', ref]), address };
 }
 

@@ -197,3 +197,15 @@ test("work cloned from the student's fork is backed up when origin becomes the c
   undo(student.root, new Date(0));
   expect([student.read(STEP), student.read(HELPER)]).toEqual(['my work', 'my helper']);
 });
+
+test("a pull from the student's fork says so, and where their conflicting version is", () => {
+  const [, fork] = startCourse();
+  fork.git('config', 'receive.denyCurrentBranch', 'updateInstead');
+  const student = new Repository('clone', fork.root);
+  student.commit({ [OTHER_STEP]: 'my work' });
+  student.git('push');
+  expect(student.pull()).toContain('git remote add course');
+  fork.commit({ [STEP]: 'written in the lab' });
+  student.write({ [STEP]: 'written at home' });
+  expect(student.git('show', /git show "(.*)"/.exec(student.pull())![1]!)).toBe('written in the lab');
+});
