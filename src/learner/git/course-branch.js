@@ -49,7 +49,10 @@ export function courseBranch(root) {
   const [remote, source, ref] = (git(root, 'for-each-ref', format, branch) ?? '').trim().split(' ');
   const defaultBranch = { source: 'HEAD', ref: 'refs/rumor/course' };
   if (remote !== COURSE_REMOTE && git(root, 'remote', 'get-url', COURSE_REMOTE) !== undefined) {
-    return { remote: COURSE_REMOTE, ...defaultBranch };
+    // A fetch or pull that the student runs by hand updates only this ref.
+    const tracking = branch.replace('refs/heads/', `refs/remotes/${COURSE_REMOTE}/`);
+    const isFetched = resolveRevision(root, tracking) !== undefined;
+    return { remote: COURSE_REMOTE, ...(isFetched ? { source: branch, ref: tracking } : defaultBranch) };
   }
   return remote && source && ref && remote !== '.' ? { remote, source, ref } : { remote: 'origin', ...defaultBranch };
 }

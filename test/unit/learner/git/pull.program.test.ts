@@ -209,3 +209,19 @@ test("a pull from the student's fork says so, and where their conflicting versio
   student.write({ [STEP]: 'written at home' });
   expect(student.git('show', /git show "(.*)"/.exec(student.pull())![1]!)).toBe('written in the lab');
 });
+
+test('a failed pull by hand from the remote named course is noticed and finished', () => {
+  const [course, student] = startCourse();
+  student.git('remote', 'add', 'course', course.root);
+  const pull = `git pull --no-rebase course ${course.git('branch', '--show-current')}`;
+  course.commit({ [EXAMPLES]: testsOf('given', 'lecture') });
+  student.write({ [EXAMPLES]: testsOf('given', 'mine') });
+  expect(student.run(pull)).toBe(false);
+  expect(inspectRepository(student.root)).toMatchObject([{ kind: 'behind' }]);
+  student.git('commit', '-am', 'My test');
+  expect(student.run(pull)).toBe(false);
+  expect(student.finishPull()).toContain('Committed the merge');
+  course.commit(NEWS, '--amend');
+  student.pull();
+  expect([student.read('news.md'), inspectRepository(student.root)]).toEqual(['week 2', []]);
+});
