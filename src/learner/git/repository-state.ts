@@ -1,5 +1,6 @@
 /** The one check of whether git has left `steps/` different from what the student expects. It changes nothing. */
 import { statSync } from 'node:fs';
+import { join } from 'node:path';
 import { git, GitError, isAncestor, resolveRevision } from '../../platform/process/git.js';
 import { UsageError } from '../../terminal/usage.ts';
 import { pendingAutostash, PULL, unfinishedOperation, unmergedFiles, unrelatedOperation } from './conflicts.js';
@@ -12,6 +13,8 @@ export interface RepositoryProblem {
   /** `put-aside` is work that a pull has hidden, and `stashed` is work that the student has. */
   readonly kind: 'put-aside' | 'unfinished' | 'stashed' | 'behind';
   readonly message: string;
+  /** The files that the student can edit to resolve the problem without git. */
+  readonly files?: readonly string[];
 }
 
 /** The most urgent problem comes first. */
@@ -46,9 +49,10 @@ function findHiddenWork(root: string): RepositoryProblem | undefined {
   if (operation !== undefined || pending !== undefined || unmergedFiles(root).length > 0) {
     return { kind: 'unfinished', message: 'A pull is unfinished. To finish it, run node rumor update' };
   }
-  const names = [...new Set(stashes.flatMap(({ hidden }) => hidden))].join(', ');
-  if (names === '') return undefined;
-  return { kind: 'stashed', message: `Your work on ${names} is in git's stash, not in steps/. Run node rumor update` };
+  const files = [...new Set(stashes.flatMap(({ hidden }) => hidden))];
+  if (files.length === 0) return undefined;
+  const message = `Your work on ${files.join(', ')} is in git's stash, not in steps/. Run node rumor update`;
+  return { kind: 'stashed', message, files };
 }
 
 function findMissingCommit(root: string): RepositoryProblem | undefined {
@@ -78,10 +82,14 @@ export function watchRepository(
   let inspectedAt: number | undefined;
   // Git creates a lock file here for every change, so an ordinary save costs no git process.
   const changedAt = (): number | undefined => statSync(folder, { throwIfNoEntry: false })?.mtimeMs;
+  let inspectedFiles = '';
+  const fileTimes = (): string =>
+    (problem?.files ?? []).map((name) => statSync(join(root, name), { throwIfNoEntry: false })?.mtimeMs).join();
   function inspect(): RepositoryProblem | undefined {
     const before = problem;
     inspectedAt = changedAt();
     [problem] = inspectRepository(root);
+    inspectedFiles = fileTimes();
     if (problem?.message !== before?.message) onChange(problem);
     return problem;
   }
@@ -89,5 +97,9 @@ export function watchRepository(
   setInterval(() => {
     if (changedAt() !== inspectedAt) inspect();
   }, POLL_MS).unref();
-  return () => (changedAt() !== inspectedAt || (problem && problem.kind !== 'behind') ? inspect() : problem);
+  return () => {
+    // `update` can restore work that was put aside without changing the git folder.
+    const isStale = changedAt() !== inspectedAt || fileTimes() !== inspectedFiles || problem?.kind === 'put-aside';
+    return isStale ? inspect() : problem;
+  };
 }

@@ -1,8 +1,8 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
-import { checkRepository, inspectRepository } from '../../../../src/learner/git/repository-state.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { checkRepository, inspectRepository, watchRepository } from '../../../../src/learner/git/repository-state.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { EXAMPLES, LESSON, OTHER_STEP, PULL, Repository, startCourse, STEP, testsOf } from './repository.ts';
 
@@ -224,4 +224,19 @@ test('a failed pull by hand from the remote named course is noticed and finished
   course.commit(NEWS, '--amend');
   student.pull();
   expect([student.read('news.md'), inspectRepository(student.root)]).toEqual(['week 2', []]);
+});
+
+test('watch mode inspects a stash again only when one of its files is saved', () => {
+  const [, student] = startCourse();
+  vi.useFakeTimers({ toFake: ['setInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  student.write({ [STEP]: 'an abandoned attempt' });
+  student.git('stash');
+  const check = watchRepository(student.root, () => {});
+  const problem = check();
+  expect(problem?.kind).toBe('stashed');
+  student.write({ [OTHER_STEP]: 'my work' });
+  expect(check()).toBe(problem);
+  student.write({ [STEP]: 'a new attempt' });
+  expect(check()).toBeUndefined();
 });
