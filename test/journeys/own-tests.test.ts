@@ -31,7 +31,7 @@ function afterStep3(): Workshop {
 test.runIf(HAS_TERMINAL)('watch mode runs a new test file, and opens its failure in the event view', async () => {
   const workshop = afterStep3();
   const terminal = workshop.terminal('start', '3');
-  await terminal.shows('tests pass');
+  await terminal.shows(/all \d+ pass/);
   terminal.press('m');
   await terminal.shows('Example tests: 3 passing');
   terminal.press('m');

@@ -24,6 +24,8 @@ test.runIf(HAS_TERMINAL)(
   async () => {
     const workshop = Workshop.fresh();
     const watch = workshop.terminal('start', '--no-open');
+    await watch.shows('This is gossip');
+    watch.press('x');
 
     for (const step of ALL_STEPS) {
       await watch.shows(new RegExp(`Step ${step.number}\\b.*0 of \\d written`));

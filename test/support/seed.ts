@@ -39,6 +39,8 @@ export function underEachOuterSeed(body: () => void): void {
       failures.set(outer, error);
     }
   }
+  // A failed test is repeated to record its events, and needs the same seeds.
+  outer = FIRST;
   const [first] = failures;
   if (first === undefined) return;
   if (failures.size === LAST - FIRST + 1) throw first[1];

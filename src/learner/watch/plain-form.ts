@@ -7,6 +7,7 @@ import { BUSY_LINE } from '../../terminal/progress.ts';
 import { wrapLine } from '../../terminal/wrap.ts';
 import { plainStory } from '../../view/plain.ts';
 import { allLines } from '../language/problem-lines.ts';
+import { placeOf } from './header.ts';
 import type { Page } from './page.ts';
 import { experimentOfferLines, experimentShortcut } from './pages/experiment.ts';
 import { ownTestBlocks } from './pages/own-tests.ts';
@@ -60,11 +61,13 @@ function pageLines(page: Page, state: WatchState, columns: number): Line[] {
 function greeting(state: WatchState): Line[] {
   const step = stepOf(state);
   const next = isLastStep(state) ? '' : ' n next step,';
+  const walkthrough = state.lesson.walkthrough === undefined ? '' : ' i how it works,';
   return [
     [],
     line(`Step ${positionOf(step)}: ${step.title}`, 'bold'),
     line(`Lesson: ${lessonPath(state)}`),
-    line(`Save the file to test it. Keys: h hint, p quiz, e events, v view, t tests, d compare, l list,${next} ? help, q quit.`),
+    line(`Edit: ${placeOf(state)}`),
+    line(`Save the file to test it. Keys: h hint,${walkthrough} p quiz, e events, v view, t tests, d compare, l list,${next} ? help, q quit.`),
   ];
 }
 

@@ -81,6 +81,7 @@ function drawSpread(state: WatchState, viewport: Viewport, rows: number): Line[]
   if (rows >= heading.length + MIN_NETWORK_ROWS)
     return [...heading, ...drawRun(state, 'standard', viewport, rows - heading.length)];
   const hasHeading = rows > heading.length;
-  const note = usesReference && !hasHeading ? 'partly reference' : 'v to enlarge';
+  const shortHeading = usesReference ? 'partly reference' : isFailing(state) ? 'may hide the bug' : undefined;
+  const note = (hasHeading ? undefined : shortHeading) ?? 'v to enlarge';
   return [...(hasHeading ? heading : []), drawStrip(player.recording, player.round, { columns, unicode, note })];
 }

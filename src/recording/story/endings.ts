@@ -86,7 +86,7 @@ export function membershipEnding(recording: Recording, last: Frame): string {
   const hasFew = falsePositives > 0 && falsePositives < (liveNodes(recording, last) - 1) / 2;
   if (hasFew && crashed === 0 && refutations > 0) {
     const declared = `${everFalselyDead} of ${recording.scenario.nodes} nodes`;
-    return `Node ${subject} refuted ${counted(refutations, 'time')}. Peers still declared ${declared} dead at some point.`;
+    return `Node ${subject} refuted ${counted(refutations, 'time')}. Even so, peers declared ${declared} dead.`;
   }
   if (falselyDead > 0) return `The run ends with ${counted(falselyDead, 'live node')} wrongly considered dead.`;
   if (crashed > 0) return detectionEnding(recording, last);

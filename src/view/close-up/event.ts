@@ -6,6 +6,7 @@ import { lostSymbol } from '../panels/glyphs.ts';
 /** More rows of messages would hide the rest. */
 const MAX_ARROWS = 3;
 const MAX_PEERS = 5;
+const ROWS_FOR_CHANGES = 3;
 
 export function nodeName(name: string): Line {
   return line(`[${name}]`, 'bold');
@@ -30,7 +31,11 @@ export function drawEvent(
       : join(nodeName(`node ${received.peer}`), arrow(received.type, unicode));
   const isFunction = call !== null && details.some(({ kind }) => kind === 'effect');
   const left = join(line('  '), input, line(isFunction ? '[your code]' : `[your node ${node}]`, 'marked'));
+  const changes = details.flatMap(({ kind, text }) => (kind === 'change' ? text : [])).join('; ');
   const outputs = outputsOf(details, unicode);
+  // Where there is no row for the changes, "sent nothing" alone would read as the mistake.
+  const isChangeInline = outputs.length === 0 && changes !== '' && rows < ROWS_FOR_CHANGES;
+  if (outputs.length === 0) outputs.push(line(isChangeInline ? ` changed ${plain(changes)}` : ' sent nothing', 'bold'));
   const shown = outputs.slice(0, Math.min(MAX_ARROWS, rows));
   if (shown.length < outputs.length)
     shown.push(join(shown.pop()!, line(` +${outputs.length - shown.length - 1} more`)));
@@ -40,7 +45,7 @@ export function drawEvent(
   const facts = [
     ['got', received?.fields ?? call?.[2] ?? ''],
     ['sent', [...new Set(sent.map(({ fields }) => fields))].filter(Boolean).join('; ')],
-    ['changed', details.flatMap(({ kind, text }) => (kind === 'change' ? text : [])).join('; ')],
+    ['changed', isChangeInline ? '' : changes],
   ] as const;
   const notes = facts
     .filter(([, text]) => text !== '')
@@ -59,8 +64,7 @@ function outputsOf(details: readonly Detail[], unicode: boolean): Line[] {
   const others = details
     .filter((each) => each.kind === 'effect' && each.sent === undefined)
     .map(({ text }) => line(` ${plain(text)}`));
-  const outputs = [...problems, ...messages, ...others];
-  return outputs.length === 0 ? [line(' sent nothing', 'bold')] : outputs;
+  return [...problems, ...messages, ...others];
 }
 
 function receivers(messages: readonly MessageEnd[]): Line {

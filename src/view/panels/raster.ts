@@ -147,7 +147,7 @@ function withStops(
 const KEPT = new WeakMap<Recording, { key: string; rows: Map<number, Line> }>();
 
 function keptRow(film: Recording, at: number, plan: RasterPlan, pointed: Pointed): Line {
-  const key = `${plan.order} ${plan.columns} ${plan.bucket} ${pointed.about} ${pointed.isSubjectOnly} ${pointed.hasShapes}`;
+  const key = [plan.order, plan.columns, plan.bucket, pointed.about, pointed.isSubjectOnly, pointed.hasShapes].join();
   let kept = KEPT.get(film);
   if (kept?.key !== key) KEPT.set(film, (kept = { key, rows: new Map() }));
   if (!kept.rows.has(at)) kept.rows.set(at, drawRow(film, at, plan, pointed));

@@ -34,7 +34,7 @@ function outcomeSoFar(context: Context): string {
     case 'beliefs':
       if (frame.falselyDead > 0 || subject === undefined || !isDown(frame, subject))
         return `${frame.falselyDead} falsely dead`;
-      return `${opinionOf(recording, frame, subject).dead} see ${subject} dead`;
+      return `crash seen by ${opinionOf(recording, frame, subject).dead}`;
     default:
       return `right on ${rolesAfter(context).filter((role) => role === 'right').length} of ${live}`;
   }

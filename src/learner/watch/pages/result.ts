@@ -42,7 +42,8 @@ function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextB
   const player = state.findings.players?.standard;
   // The header has the count of the required tests.
   const [, ...bonus] = verdictParts(outcome, { width: columns, keys: true }).counted;
-  const afterRun = compact || player === undefined || !isAtEnd(player) ? [] : [...comparisonLines(state), ...bonus];
+  const isRunOver = player === undefined ? state.findings.simulation !== undefined : isAtEnd(player);
+  const afterRun = compact || !isRunOver ? [] : [...comparisonLines(state), ...bonus];
   return [
     ...ownTestBlocks(state),
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
@@ -85,9 +86,10 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
   ];
 }
 
-/** The dim note on the other gaps gives way to the picture, which says so too. */
+/** A bonus task and the dim note on the other gaps give way to the directions and the picture. */
 function taskBlocks(lines: readonly Line[]): TextBlock[] {
-  const end = lines.findLastIndex((each) => each.some(({ style }) => style !== 'dim')) + 1;
+  const bonus = lines.findIndex((each) => textOf(each).trimStart().startsWith('Bonus task'));
+  const end = bonus > 0 ? bonus : lines.findLastIndex((each) => each.some(({ style }) => style !== 'dim')) + 1;
   return [
     { priority: 'essential', lines: lines.slice(0, end), minRows: 2 },
     { priority: 'low', lines: lines.slice(end) },

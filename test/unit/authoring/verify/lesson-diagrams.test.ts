@@ -15,7 +15,7 @@ const IMAGE = 'docs/diagrams/02-push.svg';
 function copyWithEdit(file: string, from: string | RegExp, to: string): string {
   const root = mkdtempSync(join(tmpdir(), 'rumor-diagram-'));
   onTestFinished(() => rmSync(root, { recursive: true, force: true }));
-  for (const name of ['package.json', 'solutions', 'tsconfig.json', SECTION, LESSON, IMAGE]) {
+  for (const name of ['package.json', 'solutions', 'tsconfig.json', SECTION, LESSON, 'docs/diagrams']) {
     cpSync(join(ROOT, name), join(root, name), { recursive: true });
   }
   writeFileSync(join(root, file), readText(root, file).replace(from, to));

@@ -9,6 +9,7 @@ import { solutionOf } from '../../../../src/course/content/material.ts';
 import { gapsOf } from '../../../../src/runner/tests/hint-choice.ts';
 import { runOf } from '../../recording/step-runs.ts';
 import { FAILURE, found, GREEN, openSession, RED, tested } from './fake-session.ts';
+import { drawEvent } from '../../../../src/view/close-up/event.ts';
 
 const spread = await runOf(2, { rounds: 2 });
 
@@ -68,6 +69,13 @@ test('a failure comes whole, then its event, and then the spread', () => {
     .after(tested({ ...RED, tests: [failure] }), found({ failingEvent, simulation: { recording: spread } }));
   watch.session.play('standard', 1000);
   expect(watch.words()).toMatch(/to need two.*\[node 3\].* ping .*\[your node 0\] sent nothing.*reached 4 of 40/);
+  expect(watch.words()).toMatch(/may hide the bug|may not show here/);
   expect(watch.resize(100, 30).words()).toMatch(/sent nothing got seq: 2.*not reached/);
   expect(watch.resize(81, 8).words()).toContain('to need two');
+});
+
+test.each([1, 2, 3])('a node that sent nothing shows its change in %i rows', (rows) => {
+  const received = { peer: '1', type: 'ack', fields: 'seq: 9' };
+  const event = { node: 0, title: 'ack', received, details: [{ kind: 'change' as const, text: 'probe' }] };
+  expect(drawEvent(event, { columns: 81, rows }, true).map(textOf).join()).toMatch(/changed +probe/);
 });

@@ -116,7 +116,7 @@ describe('the menu', () => {
   test('offers reset and catch-up to a learner who is stuck, and the next step to one who is not', () => {
     expect(openSession().after(tested(RED)).screen()).toMatch(/\n h hint.*x reset {2}c catch up {2}\? help {2}q quit$/);
     expect(openSession().after(tested(GREEN)).screen()).toContain('n next step');
-    expect(openSession({ files: ['starter'] }).screen()).toContain('t tests  p guess  ');
+    expect(openSession({ files: ['starter'] }).screen()).toContain('  p guess  ');
   });
 
   test('gives way to a question, but not to a notice', () => {
@@ -144,7 +144,7 @@ describe('the result page', () => {
       message: 'no',
     }));
     const withBonus = (outcome: typeof RED) =>
-      openSession().after(tested({ ...outcome, tests: [...outcome.tests, ...bonus] }));
+      openSession().after(tested({ ...outcome, tests: [...outcome.tests, ...bonus] }), found({ simulation: {} }));
     expect(withBonus(GREEN).screen()).toContain('Bonus tasks: 1 of 2 done (press t to list them)');
     expect(withBonus(GREEN).after('t').screen()).toMatch(/ok task 0: part 1\n {2}\. {2}task 1: part 2\n {4}no/);
     expect(withBonus(RED).screen()).not.toContain('Bonus');

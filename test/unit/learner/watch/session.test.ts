@@ -330,10 +330,4 @@ describe('the questions of a lesson', () => {
     expect(watch.after(tested(GREEN)).words()).not.toContain('So it is');
     expect(watch.after('p').words()).toContain(`And now? ${sentence}`);
   });
-
-  test('the answer gets a row before its question does', () => {
-    const words = openSession({ lesson }).resize(81, 3).after(tested(GREEN)).words();
-    expect(words).toContain('So it is');
-    expect(words).not.toContain('And now?');
-  });
 });

@@ -226,7 +226,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
         ),
     ],
     ['node # considers node # alive again', (node, peer) => has('believes', { node, peer, belief: 'alive' })],
-    ['still declared # of', (count) => now.wronged === count],
+    ['peers declared # of', (count) => now.wronged === count],
     ['ends with # live nodes? wrongly', (count) => now.falselyDead === count],
     [
       'By round #, all # live nodes know that node #',

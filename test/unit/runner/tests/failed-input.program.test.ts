@@ -6,6 +6,7 @@ import { hasEvents, historiesIn, printedFor } from '../../../../src/runner/tests
 import { FAILING_EVENT_VARIABLE, INSPECT_VARIABLE } from '../../../../src/runner/tests/outcome.ts';
 import { firstFailure } from '../../../../src/runner/tests/render-outcome.ts';
 import { TestRunner } from '../../../../src/runner/tests/runner.ts';
+import { mistakesOf } from '../../../../src/course/content/variants.ts';
 
 const runner = await TestRunner.open({ root: ROOT, code: 'solutions' });
 afterAll(() => runner.close());
@@ -85,4 +86,13 @@ test('on request, the first failure brings its event, and prints nothing twice',
     fields: 'updates: []',
   });
   expect(outcome.printed).toBe((await runWith(2, ...edit)).printed);
+});
+
+test('that event comes from the same random choices as the event view', async () => {
+  const step = ALL_STEPS[1]!;
+  const { source } = mistakesOf(ROOT, step).find(({ title }) => title.startsWith('Selects one extra peer'))!;
+  const run = (env: Record<string, string>) => runner.run(step, { source: source!, env, untilFailure: true });
+  const failure = firstFailure(await run({ [FAILING_EVENT_VARIABLE]: '1' }))!;
+  const { events, focus } = historiesIn(await run({ [INSPECT_VARIABLE]: failure.title })).at(-1)!;
+  expect(failure.input!.event!.details).toEqual(events.at(focus ?? -1)!.details);
 });
