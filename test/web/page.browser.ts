@@ -389,7 +389,7 @@ test('a figure of step 10 takes its application along to the simulation', async 
   await expectText(page, '#filename', 'applications');
   const figure = page.locator('figure.run').first();
   await figure.scrollIntoViewIfNeeded();
-  await figure.locator('select').selectOption('cart');
+  await figure.locator('.title select').selectOption('cart');
   await figure.getByText('Explore').click();
   await expectText(page, '#simulation .counts', 'the cart should be');
   expect(await page.inputValue('#flags')).toBe('10 --design obvious --app cart');

@@ -15,6 +15,7 @@ import { plainLines } from '../../src/view/plain.ts';
 import { record } from '../../src/runner/playback/record.ts';
 import { runForArguments } from '../../src/course/scenario/wanted-run.ts';
 import { runOf } from '../unit/slides/runs.ts';
+import type { Recording } from '../../src/recording/recording.ts';
 
 const solutions = Object.fromEntries(STEPS.map((step) => [`steps/${fileOf(step)}`, solutionOf(ROOT, step)]));
 const browser = await launch();
@@ -44,6 +45,11 @@ function call<T>(method: keyof RunnerApi, ...args: unknown[]): Promise<T> {
       }),
     { kind: 'call', method, args },
   );
+}
+
+/** The plain transcript without its story, which needs the animation and a Map that Playwright does not copy. */
+function figuresOf(recording: Recording): string[] {
+  return plainLines({ ...recording, probes: new Map() }).filter((row) => !row.startsWith('story ('));
 }
 
 const lessonRuns = new Map<string, Promise<PageRecording>>();
@@ -92,7 +98,7 @@ test('the page reports the runs that the lessons quote', async () => {
   for (const { lines } of quotes.filter(({ mistake }) => mistake === undefined)) {
     const args = /rumor play (.*) --plain/.exec(lines[0]!)?.[1];
     if (args === undefined) continue;
-    const transcript = plainLines(await lessonRun(args));
+    const transcript = figuresOf(await lessonRun(args));
     expect.soft(compareQuote(lines.slice(1), transcript), args).toBeUndefined();
   }
 });
@@ -126,10 +132,10 @@ test('one scenario gives the same figures in the terminal, the deck and the page
   const { film: inTerminal } = await record(runForArguments(args, 'solutions').request);
   const inDeck = runOf({ ...settings, step: '7', view: 'values', writes: '1:0:a 8:9:b' });
   inDeck.seek(25);
-  const expected = plainLines(inTerminal!);
+  const expected = figuresOf(inTerminal!);
   expect(expected).toContainEqual(expect.stringContaining('not converged: 5 hold "a", 6 hold "b"'));
-  expect(plainLines(await lessonRun(args.join(' ')))).toEqual(expected);
-  expect(plainLines({ ...inDeck.film!, title: inTerminal!.title })).toEqual(expected);
+  expect(figuresOf(await lessonRun(args.join(' ')))).toEqual(expected);
+  expect(figuresOf({ ...inDeck.film!, title: inTerminal!.title })).toEqual(expected);
 });
 
 test('a run with too many messages to draw is sampled, and keeps its figures', async () => {

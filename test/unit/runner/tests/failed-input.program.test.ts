@@ -93,6 +93,6 @@ test('that event comes from the same random choices as the event view', async ()
   const { source } = mistakesOf(ROOT, step).find(({ title }) => title.startsWith('Selects one extra peer'))!;
   const run = (env: Record<string, string>) => runner.run(step, { source: source!, env, untilFailure: true });
   const failure = firstFailure(await run({ [FAILING_EVENT_VARIABLE]: '1' }))!;
-  const { events, focus } = historiesIn(await run({ [INSPECT_VARIABLE]: failure.title })).at(-1)!;
+  const { events, focus } = historiesIn(await run({ [INSPECT_VARIABLE]: failure.input!.inspect! })).at(-1)!;
   expect(failure.input!.event!.details).toEqual(events.at(focus ?? -1)!.details);
 });
