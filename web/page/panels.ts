@@ -29,7 +29,7 @@ export function showNotice(...content: (string | Node)[]): void {
 /** It goes below the failure, or else below the task. */
 export function showCloseUp(closeUp: HTMLElement): void {
   const panel = byId('tests');
-  (panel.querySelector('.failure') ?? panel.querySelector(':scope > .primary'))?.after(closeUp);
+  panel.querySelector('.failure, .gap-task')?.after(closeUp);
 }
 
 /** The likeliest cause of a failure goes above it. Other problems take one line until they are expanded. */
@@ -57,10 +57,10 @@ export function showReport(lesson: Lesson, report: TestReport): void {
   if (next && !outcome.trouble && tests.every((test) => test.passed || isWaiting(outcome.gaps, test))) {
     showStatus(`Next: write ${next.name}`, 'dim');
     panel.replaceChildren(
+      button(`Go to line ${next.line}`, () => focusEditor(next.line), 'primary beside-task'),
       el('h2', {}, holds(outcome) ? 'So far, so good. Now write ' : 'Write ', el('code', {}, next.name)),
-      el('p', {}, ...withInlineCode(next.about)),
+      el('p', { class: 'gap-task' }, ...withInlineCode(next.about)),
       el('p', { class: 'dim' }, 'Replace the TODO line with your code. The tests run as you type.'),
-      button(`Go to line ${next.line}`, () => focusEditor(next.line), 'primary'),
     );
   } else {
     const { failure } = tests.find((test) => !test.passed && !isWaiting(outcome.gaps, test)) ?? {};

@@ -27,5 +27,7 @@ test("reference code runs on the solutions' helpers, and a student's on their ow
   expect(stdout, stderr).not.toBe('');
   const { submissions } = JSON.parse(stdout);
   expect(submissions).toMatchObject([{ total: 10 }, { total: 10 }, { total: 0 }]);
-  expect(submissions[2].note).toBeUndefined();
+  expect(submissions[2].note).toBe(
+    '02: tested on the reference solutions of the earlier steps, which the submission lacks',
+  );
 });
