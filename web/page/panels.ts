@@ -55,12 +55,12 @@ export function showReport(lesson: Lesson, report: TestReport): void {
   const next = outcome.gaps?.open[0];
   const panel = byId('tests');
   if (next && !outcome.trouble && tests.every((test) => test.passed || isWaiting(outcome.gaps, test))) {
+    const howToStart = el('span', { class: 'dim' }, ' Replace the TODO line with your code. Tests run as you type.');
     showStatus(`Next: write ${next.name}`, 'dim');
     panel.replaceChildren(
       button(`Go to line ${next.line}`, () => focusEditor(next.line), 'primary beside-task'),
       el('h2', {}, holds(outcome) ? 'So far, so good. Now write ' : 'Write ', el('code', {}, next.name)),
-      el('p', { class: 'gap-task' }, ...withInlineCode(next.about)),
-      el('p', { class: 'dim' }, 'Replace the TODO line with your code. The tests run as you type.'),
+      el('p', { class: 'gap-task' }, ...withInlineCode(next.about), lesson.number === 1 ? howToStart : ''),
     );
   } else {
     const { failure } = tests.find((test) => !test.passed && !isWaiting(outcome.gaps, test)) ?? {};

@@ -26,7 +26,7 @@ const NEXT_FRAME = found({ players: {} });
 
 test('the start names the step, the lesson and the keys', () => {
   expect(printed({})[0]).toMatch(
-    /Step 1 of \d+: Peer selection\nLesson: steps\/01-peer-selection\/README\.md\nEdit: .*select-peers\.ts:11\n.*h hint/,
+    /Step 1 of \d+: Peer selection\nLesson: steps\/01-peer-selection\/README\.md\nEdit: .*peers\.ts:11\n.*h hint/,
   );
 });
 
