@@ -35,7 +35,8 @@ export function drawEvent(
   const outputs = outputsOf(details, unicode);
   // Where there is no row for the changes, "sent nothing" alone would read as the mistake.
   const isChangeInline = outputs.length === 0 && changes !== '' && rows < ROWS_FOR_CHANGES;
-  if (outputs.length === 0) outputs.push(line(isChangeInline ? ` changed ${plain(changes)}` : ' sent nothing', 'bold'));
+  if (outputs.length === 0)
+    outputs.push(line(isChangeInline ? ` sent nothing; changed ${plain(changes)}` : ' sent nothing', 'bold'));
   const shown = outputs.slice(0, Math.min(MAX_ARROWS, rows));
   if (shown.length < outputs.length)
     shown.push(join(shown.pop()!, line(` +${outputs.length - shown.length - 1} more`)));

@@ -77,5 +77,5 @@ test('a failure comes whole, then its event, and then the spread', () => {
 test.each([1, 2, 3])('a node that sent nothing shows its change in %i rows', (rows) => {
   const received = { peer: '1', type: 'ack', fields: 'seq: 9' };
   const event = { node: 0, title: 'ack', received, details: [{ kind: 'change' as const, text: 'probe' }] };
-  expect(drawEvent(event, { columns: 81, rows }, true).map(textOf).join()).toMatch(/changed +probe/);
+  expect(drawEvent(event, { columns: 81, rows }, true).map(textOf).join()).toMatch(/sent nothing.*changed +probe/);
 });
