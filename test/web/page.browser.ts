@@ -409,6 +409,23 @@ test('in step 10, Write is one more request to the application', async () => {
   await expectText(page, '#simulation .counts', 'the cart should be');
 });
 
+test.each([PHONE.viewport, { width: 740, height: 360 }])(
+  'at %j, the network stays in view of its controls',
+  async (viewport) => {
+    const page = await open('', { ...PHONE, viewport });
+    await page.goto(`${url}#4?play=4`);
+    await page.locator('#stage .transport input').waitFor();
+    for (const control of ['#partition', '#more', '#flags']) {
+      await page.tap(control);
+      const isInView = await page.locator('#stage .network').evaluate((network) => {
+        const { left, width, top, bottom } = network.getBoundingClientRect();
+        return [top + 5, bottom - 5].every((y) => network.contains(document.elementFromPoint(left + width / 2, y)));
+      });
+      expect(isInView, control).toBe(true);
+    }
+  },
+);
+
 test('on a phone, a swipe scrolls and a tapped node opens on screen', async () => {
   const page = await open('', PHONE);
   await page.goto(`${url}#2?play=2`);
