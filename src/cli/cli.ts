@@ -4,6 +4,7 @@ import { endWithReader } from '../terminal/signals.ts';
 import { describeUnused, helpOf, parse, UsageError, type Commands } from '../terminal/usage.ts';
 import { refuseLostFlags, withoutStrayQuote, withPlainDashes } from './arguments/shell-repairs.ts';
 import { overview } from './overview.ts';
+import { charsetProblem } from '../terminal/charset.js';
 
 /** The commands, loaded when they are asked for: a help page should not wait for a test runner. */
 export const COMMANDS: Commands = {
@@ -89,6 +90,8 @@ export async function run([name = 'start', ...rest]: readonly string[]): Promise
     return 0;
   }
   refuseLostFlags(command, argv, process.env);
+  const problem = charsetProblem(process.env);
+  if (problem !== undefined) throw new UsageError(problem);
   // The README offers --plain for every command.
   const isAsked = !('plain' in command.flags) && argv.includes('--plain');
   if (isAsked) process.env.ACCESSIBLE = '1';

@@ -1,3 +1,5 @@
+import { charsetIn } from './charset.js';
+
 /** As chalk counts: none, 16, 256, or 16 million colours. */
 export type ColourLevel = 0 | 1 | 2 | 3;
 
@@ -30,8 +32,12 @@ function forcedLevel(value: string): ColourLevel {
   return value === '2' ? 2 : value === '3' ? 3 : 1;
 }
 
+export const CHARSET_HELP = 'If the picture has boxes or gaps, set RUMOR_CHARSET=ascii. RUMOR_CHARSET=unicode forces Unicode.';
+
 /** Are block characters known to be drawn one column wide here? When in doubt, no. */
 export function knowsUnicode(env: Env, platform: string): boolean {
+  const forced = charsetIn(env);
+  if (forced !== undefined) return forced === 'unicode';
   if (env['TERM'] === 'linux' || env['TERM'] === 'dumb') return false;
   if (platform === 'win32') return env['WT_SESSION'] !== undefined || env['TERM_PROGRAM'] === 'vscode';
   const locale = env['LC_ALL'] || env['LC_CTYPE'] || env['LANG'] || '';

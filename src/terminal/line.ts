@@ -5,7 +5,7 @@ export type Style =
   | 'plain'
   | 'bold'
   | 'dim'
-  | 'susceptible'
+  | 'faint'
   | 'fresh'
   | 'infective'
   | 'removed'

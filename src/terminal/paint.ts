@@ -119,7 +119,7 @@ function full(chalk: ChalkInstance): Colours {
     bold: chalk.bold,
     dim,
     marked: chalk.inverse,
-    susceptible: dim,
+    faint: dim,
     fresh: infective.bold,
     infective,
     removed,
@@ -139,13 +139,14 @@ function basic(chalk: ChalkInstance): Colours {
     bold: chalk.bold,
     dim: chalk.dim,
     marked: chalk.inverse,
-    susceptible: chalk.dim,
-    // Bold yellow is bright yellow on many terminals, and cannot be read on white.
+    // Some terminals dim by darkening, which leaves black text on white as bold as it was.
+    faint: chalk.gray,
     fresh: chalk.bold,
-    infective: chalk.yellow,
+    // Yellow is the nearest, but it can hardly be seen on white.
+    infective: chalk.magenta,
     removed: chalk.cyan,
     dead: chalk.red,
-    suspect: chalk.magenta,
+    suspect: chalk.magentaBright,
     other: chalk.green,
     accent: chalk.blueBright,
     good: chalk.green.bold,

@@ -27,7 +27,7 @@ const COLOURS: Record<Style, string> = {
   bold: PLAIN,
   marked: SCREEN.back,
   dim: DIM,
-  susceptible: DIM,
+  faint: DIM,
   fresh: ORANGE,
   good: PALETTE.other.hex,
   bad: PALETTE.dead.hex,

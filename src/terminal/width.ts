@@ -1,7 +1,7 @@
 import { eastAsianWidth } from 'get-east-asian-width';
 
 /** What our own text is made of: one column for each unit of the string. Everything else is looked up. */
-const SIMPLE = /^[\x20-\x7e…\u2500-\u259f\u2800-\u28ff◌◉∎❖◭✘✕▸◂▾▴]*$/;
+const SIMPLE = /^[\x20-\x7e…\u2500-\u259f\u2800-\u28ff❍◉∎❖◭✘✕▸◂▾▴]*$/;
 const INVISIBLE = /^[\p{M}\p{Cf}\p{Cc}\p{Default_Ignorable_Code_Point}]/u;
 /** Drawn as a picture, two columns wide: by itself, or because a variation selector asks for it. */
 const PICTURE = /^[\p{Emoji_Presentation}\p{Regional_Indicator}]|\ufe0f/u;

@@ -17,6 +17,7 @@ import { IF_AGAIN, missingPackages, readPackage, tellWhatIsBlocked } from './pac
 import { PLUG_AND_PLAY } from './set-up.js';
 import { findConfigProblem } from './check-config.js';
 import { isTunnel, PHYSICAL } from '../../wire/network-interfaces.js';
+import { charsetIn, charsetProblem } from '../../terminal/charset.js';
 
 const SCREEN = { columns: 80, rows: 24 };
 const OLDEST_CLOCK = Date.UTC(2025, 0, 1);
@@ -82,6 +83,17 @@ function terminal({ screen }) {
   const depth = screen.getColorDepth();
   if (depth < 4) return fair('terminal', `${columns} x ${rows}, no color`, 'symbols carry the same information. For color, unset NO_COLOR');
   return good('terminal', `${columns} x ${rows}, color`);
+}
+
+/**
+ * No program can see the terminal's font, so the learner judges a sample.
+ * @returns {Finding}
+ */
+function symbols({ env, screen }) {
+  const problem = charsetProblem(env);
+  if (problem !== undefined) return bad('symbols', problem, 'correct the variable, or unset it');
+  if (charsetIn(env) === 'ascii') return good('symbols', 'ASCII, because RUMOR_CHARSET=ascii');
+  return good('symbols', `if ${screen.isTTY ? '◉⠒⠒▸❍ is not two nodes and an arrow' : 'pictures have boxes or gaps'}, set RUMOR_CHARSET=ascii`);
 }
 
 /** @returns {Finding} */
@@ -186,7 +198,7 @@ export async function examine(facts, flags, write) {
   const findings = [];
   // With broken settings, the tools would fail too, and blame the install.
   const installed = facts.spoiled === undefined ? [packages, tools] : [() => bad('settings', 'broken', facts.spoiled)];
-  for (const check of [node, npm, path, ...installed, terminal, writing, memory, port, sockets, clock]) findings.push(await check(facts));
+  for (const check of [node, npm, path, ...installed, terminal, symbols, writing, memory, port, sockets, clock]) findings.push(await check(facts));
   write(flags.includes('--json') ? `${JSON.stringify(findings, null, 2)}\n` : render(findings));
   return findings.some(({ state }) => state === 'bad') ? 1 : 0;
 }

@@ -2,6 +2,7 @@
 import { helpLines, type KeyHelp } from '../../terminal/bindings.ts';
 import { cut, line, type Line, type Size } from '../../terminal/line.ts';
 import { wrap } from '../../terminal/wrap.ts';
+import { CHARSET_HELP } from '../../terminal/colour.ts';
 
 /** `page` counts from 0, and wraps around. */
 export function drawHelp(
@@ -12,8 +13,10 @@ export function drawHelp(
 ): Line[] {
   const height = rows - 1;
   if (height < 1 || columns < 1) return [];
-  const paragraphs = notes.flatMap((text) => wrap(text, columns - 2)).map((text) => line(` ${text}`));
-  const body = [...helpLines(keys, columns), ...(notes.length > 0 ? [[], ...paragraphs] : [])];
+  const paragraphs = [...notes, CHARSET_HELP]
+    .flatMap((text) => wrap(text, columns - 2))
+    .map((text) => line(` ${text}`));
+  const body = [...helpLines(keys, columns), [], ...paragraphs];
   const room = Math.max(1, height - 2);
   const pages = Math.ceil(body.length / room);
   const shown = ((page % pages) + pages) % pages;

@@ -33,6 +33,8 @@ describe('block characters', () => {
     [{ LANG: 'C.utf8', TERM: 'linux' }, 'linux', false],
     [{ WT_SESSION: 'x' }, 'win32', true],
     [{}, 'win32', false],
+    [{ RUMOR_CHARSET: 'unicode' }, 'win32', true],
+    [{ RUMOR_CHARSET: 'ASCII ', WT_SESSION: 'x' }, 'win32', false],
   ])('with %j on %s: %s', (env, platform, known) => {
     expect(knowsUnicode(env, platform)).toBe(known);
   });

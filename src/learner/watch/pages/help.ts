@@ -3,6 +3,7 @@ import { line, type Line } from '../../../terminal/line.ts';
 import { textBlock } from '../layout.ts';
 import type { Shortcut, Viewport } from '../page.ts';
 import type { WatchState } from '../state.ts';
+import { CHARSET_HELP } from '../../../terminal/colour.ts';
 
 const INTRODUCTION = 'Save the file to run its tests and watch a simulation of your code.';
 const BACKUPS =
@@ -30,5 +31,13 @@ function pageLines(shortcuts: readonly Shortcut[], { columns, plain, compact }: 
     ? shortcuts.map((each) => line(`  ${nameOf(each)}  ${each.plainHelp ?? each.help}`))
     : helpLines(shortcuts, columns);
   const control = plain ? 'Ctrl-C always quits.' : 'Ctrl-C always quits, and Ctrl-L repaints the screen.';
-  return [line(`  ${INTRODUCTION}`), ...blank, ...keys, ...blank, line(`  ${BACKUPS}`), line(`  ${control}`)];
+  return [
+    line(`  ${INTRODUCTION}`),
+    ...blank,
+    ...keys,
+    ...blank,
+    line(`  ${BACKUPS}`),
+    line(`  ${control}`),
+    line(`  ${CHARSET_HELP}`),
+  ];
 }
