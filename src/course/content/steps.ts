@@ -37,6 +37,8 @@ export interface Step {
   readonly membership?: boolean;
   /** The figure that watch mode compares with the previous step's, on this step's scenario. */
   readonly improves?: 'values' | 'messages' | 'awareness' | 'accused' | 'falsePositives';
+  /** The simulator replaces this step's code, so a simulation runs only the node of the step with this number. */
+  readonly simulates?: number;
   /** What the g key offers in watch mode. */
   readonly reward?: 'paper' | 'incidents' | 'cluster' | 'scorecard';
 }
@@ -166,6 +168,7 @@ export const ALL_STEPS: readonly Step[] = [
     entry: 'node',
     settings: REPAIR,
     membership: true,
+    simulates: 7,
     reward: 'cluster',
   },
   {

@@ -1,5 +1,5 @@
 import type { Decay, CreateNode, Message } from '../../gossip/types.ts';
-import type { Step } from '../content/steps.ts';
+import { labelOf, type Step } from '../content/steps.ts';
 import { SeededRandom } from '../../host/node/random.ts';
 import { DEFAULTS } from '../../sim/scenario.ts';
 
@@ -13,13 +13,20 @@ export function asksForVariant(step: Step, decay: Decay): boolean {
 
 /** The title of a run. It names the variant where it is a further task, and what is played in its place where that is not written. */
 export function runTitle(step: Step, decay: Decay, written: boolean): string {
-  if (!asksForVariant(step, decay)) return step.title;
-  return written ? `${step.title}, ${decay}` : `${step.title}, ${REQUIRED} (no ${decay} yet)`;
+  const title = step.simulates === undefined ? step.title : `Step ${labelOf(step.simulates)}'s node, simulated`;
+  if (!asksForVariant(step, decay)) return title;
+  return written ? `${title}, ${decay}` : `${title}, ${REQUIRED} (no ${decay} yet)`;
 }
 
 /** The same as a sentence, for those who see no title. */
 export function unwrittenNote(decay: Decay): string {
   return `This code does not implement ${decay} yet (a bonus task in step 04). Running ${REQUIRED} instead.`;
+}
+
+/** Undefined if a simulation runs the step's own code. */
+export function simulatedNote({ number, simulates }: Step): string | undefined {
+  if (simulates === undefined) return undefined;
+  return `This simulates step ${labelOf(simulates)}'s node. Step ${labelOf(number)}'s code runs only in its tests and in a real cluster (node rumor cluster).`;
 }
 
 /** That none of so many coins comes up has probability 2^−64. */

@@ -198,6 +198,12 @@ export class BackgroundWork {
   }
 
   async #simulate(signal: AbortSignal): Promise<void> {
+    if (stepOf(this.#session.state).simulates !== undefined) {
+      // A picture of an earlier step would look healthy however wrong this one is.
+      this.#dispatch({ type: 'found', findings: { simulation: { recording: undefined, fault: undefined } } }, signal);
+      await this.#testsFinished;
+      return this.#runner.prepare();
+    }
     const request = standardRun(this.#session.state);
     const onGrowth: GrowthListener = (recording) =>
       this.#dispatch({ type: 'recorded', run: 'standard', recording }, signal);

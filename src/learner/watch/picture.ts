@@ -1,5 +1,4 @@
 /** The run below a page's text, and the keys that control it. */
-import { CLUSTER_STEP } from '../../course/content/steps.ts';
 import { line, type Line } from '../../terminal/line.ts';
 import { BUSY } from '../../terminal/progress.ts';
 import { drawPlayer } from '../../view/layout/frame.ts';
@@ -7,7 +6,7 @@ import { MIN_RING_ROWS } from '../../view/panels/network/geometry.ts';
 import { PAUSE, SPEED, STEP } from '../../view/playing/playback-keys.ts';
 import type { PictureBlock, Priority } from './layout.ts';
 import type { Shortcut, Viewport } from './page.ts';
-import { stepOf, type RunName, type WatchState } from './state.ts';
+import { type RunName, type WatchState } from './state.ts';
 
 export const MIN_NETWORK_ROWS = 6;
 /** The ring, and its caption. */
@@ -52,8 +51,7 @@ export function drawRun(state: WatchState, run: RunName, { columns, unicode }: V
   const player = state.findings.players?.[run];
   if (player === undefined)
     return [line(`  simulating your code …${state.tests.isBusy === true ? ` ${BUSY}` : ''}`, 'dim')];
-  const status = stepOf(state) === CLUSTER_STEP ? 'SIMULATED' : '';
-  const options = { unicode, brief: true, isInset: true, status, timeline: state.showsTimeline };
+  const options = { unicode, brief: true, isInset: true, timeline: state.showsTimeline };
   // A frame leaves its last row empty.
   return drawPlayer(player, { columns, rows: rows + 1 }, options);
 }

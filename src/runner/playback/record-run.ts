@@ -1,7 +1,7 @@
 /** Turns a request into a recording of untrusted code. It runs in a child process or a browser worker. */
 import { join } from 'node:path';
 import { ALL_STEPS, viewsOf, exportsOf, fileOf, STORE_STEP, kindOf, type Step } from '../../course/content/steps.ts';
-import { asksForVariant, runTitle, unwrittenNote } from '../../course/scenario/variant.ts';
+import { asksForVariant, runTitle, simulatedNote, unwrittenNote } from '../../course/scenario/variant.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 import type { NodeHistory } from '../../recording/events/history.ts';
@@ -84,7 +84,11 @@ export async function loadRun(
   if (!kindOf(step).hasApplications) {
     const createNode = loadDemo?.() ?? (await loadGuarded(code, step, nodes));
     const isWritten = !asksForVariant(step, decay) || hasDecay(createNode, decay);
-    return { createNode, title: runTitle(step, decay, isWritten), note: isWritten ? undefined : unwrittenNote(decay) };
+    return {
+      createNode,
+      title: runTitle(step, decay, isWritten),
+      note: isWritten ? simulatedNote(step) : unwrittenNote(decay),
+    };
   }
   const { folder, note } = storeCode(code);
   const name = `${isObvious ? 'The obvious' : 'The'} ${request.app ?? step.topic}`;

@@ -47,15 +47,12 @@ function endLines(state: WatchState, written: number): Line[] {
   const sentences: string[] = [];
   if (standings.includes('done')) sentences.push(`You built: ${titlesOf('done')}.`);
   if (standings.includes('caught up')) sentences.push(`From the reference solutions: ${titlesOf('caught up')}.`);
-  sentences.push(`${written} lines written, ${tests} tests passed, ${progress.rounds} rounds simulated.`);
-  sentences.push('Consul and Cassandra use gossip like this to keep track of their servers.');
+  const challenges = ALL_STEPS.filter(({ number, optional }) => optional === true && number !== progress.current);
   if (reward === 'scorecard') sentences.push('Your own protocol passes every level. Press g for its scorecard.');
-  if (reward === 'cluster') sentences.push('Press g to restart your cluster of real processes (node rumor cluster).');
-  for (const { number, title, optional } of ALL_STEPS) {
-    if (optional !== true || number === progress.current) continue;
+  for (const { number, title } of challenges)
     sentences.push(`Press ${number} for an optional challenge: ${title.toLowerCase()}.`);
-  }
   sentences.push('Export your code as a library: node rumor take-home ../my-gossip');
-  sentences.push('See docs/next-steps.md for what to try next, or press l to revisit a step.');
+  sentences.push('Consul and Cassandra gossip like this. docs/next-steps.md has more to try.');
+  sentences.push(`${written} lines written, ${tests} tests passed, ${progress.rounds} rounds simulated.`);
   return [line('  You finished the last step.', 'good'), ...sentences.map((text) => line(`  ${text}`))];
 }

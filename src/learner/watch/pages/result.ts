@@ -24,6 +24,7 @@ import { unfinishedPicture } from '../unfinished-picture.ts';
 
 /** The last printed lines matter most, and a low window would show only the first. */
 const FEW_LINES = 2;
+const CLUSTER_AHEAD = line('  Once the tests pass, this code runs as a cluster of real processes.', 'dim');
 
 export const resultPage: Page = {
   content(state, viewport) {
@@ -58,7 +59,10 @@ function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextB
 function nextActionLines(state: WatchState): Line[] {
   const offer = experimentOfferLines(state);
   if (offer.length > 0) return offer;
-  return [line(`  This step is done. Press n ${isLastStep(state) ? 'to finish' : 'for the next one'}.`, 'good')];
+  const cluster = stepOf(state).reward === 'cluster' ? ', or g to run your cluster' : '';
+  return [
+    line(`  This step is done. Press n ${isLastStep(state) ? 'to finish' : 'for the next one'}${cluster}.`, 'good'),
+  ];
 }
 
 function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
@@ -78,6 +82,7 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
     ...(isFailing(state) ? explanationBlocks(explained) : taskBlocks(trimmed(explained))),
     { priority: 'essential', lines: brokenEarlierLines(state), minRows: 1 },
     { priority: 'low', lines: counted },
+    { priority: 'low', lines: stepOf(state).reward === 'cluster' ? [CLUSTER_AHEAD] : [] },
     ...below,
     { priority: 'normal', lines: faultLines(state), minRows: 1 },
     { ...printedBlock(printed, viewport.compact), keepsFirstRow: true },
