@@ -1,6 +1,9 @@
-import { STEPS } from '../../src/course/content/steps.ts';
+import { STEPS, viewsOf, type Step } from '../../src/course/content/steps.ts';
 import { el } from '../../src/canvas/draw/controls.ts';
 import { attributesIn } from '../model/url-attributes.ts';
+import { readSettings, scenarioOf } from '../../src/canvas/model/settings.ts';
+import { runTitle } from '../../src/course/scenario/variant.ts';
+import { DEFAULTS } from '../../src/sim/scenario.ts';
 
 /** Builds the slide for a URL that describes a run, such as `?step=5&kill=17@5`. Undefined for other URLs. */
 export function linkedRunSlide(query: URLSearchParams): HTMLElement | undefined {
@@ -10,13 +13,22 @@ export function linkedRunSlide(query: URLSearchParams): HTMLElement | undefined 
   if (step === undefined) return slide(`There is no step ${requested}. Choose a step from 1 to ${STEPS.length}.`);
   const attributes = {
     step: requested,
-    view: step.topic,
+    view: viewOf(step, attributesIn(query, step)),
     tools: 'tell kill cut',
     knobs: ['fanout', 'loss', ...step.settings.filter((name) => name === 'k' || name === 'proxies')].join(' '),
     speed: '1.6',
   };
   const sim = el('gossip-sim' as 'div', { ...attributesIn(query, step), ...attributes });
-  return slide(`Step 0${step.number}: ${step.title}`, el('div', { class: 'stage' }, sim));
+  return slide(`Step 0${step.number}: ${runTitle(step, DEFAULTS.decay, true)}`, el('div', { class: 'stage' }, sim));
+}
+
+/** The view that `play` opens. The slide itself reports invalid attributes. */
+function viewOf(step: Step, attributes: Record<string, string>): string {
+  try {
+    return viewsOf(step, scenarioOf(readSettings({ getAttribute: (name) => attributes[name] ?? null })))[0]!;
+  } catch {
+    return step.topic;
+  }
 }
 
 function slide(title: string, ...content: HTMLElement[]): HTMLElement {

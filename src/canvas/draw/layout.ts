@@ -33,6 +33,7 @@ export class Layout {
   readonly network = new Surface();
   readonly chart = new Surface();
   readonly tools: Tools;
+  readonly #isStandalone: boolean;
   readonly #bar: Bar;
   readonly #legend = new Legend();
   readonly #panel: Panel;
@@ -46,6 +47,7 @@ export class Layout {
   readonly #status = el('p', { class: 'unseen', role: 'status' });
 
   constructor(root: ShadowRoot, run: Run, offer: Offer, actions: Actions) {
+    this.#isStandalone = root.host.hasAttribute('standalone');
     this.tools = new Tools(run, offer.tools, actions);
     const more = button('…', () => root.host.toggleAttribute('more'), '', 'More controls: …');
     this.#bar = new Bar(run, more, actions);
@@ -93,17 +95,18 @@ export class Layout {
   }
 
   /** The same run elsewhere: in the terminal, and at an address of its own. */
-  #tellRun({ film, settings }: Run): void {
+  #tellRun({ film, settings, usual }: Run): void {
     const step = STEPS.find(({ number }) => number === settings.step);
     if (film === undefined || step === undefined) return;
-    // `play` runs applications only on step 07, so no command or link reproduces this run.
-    if (isApplication(settings.view)) {
+    // A command or a link runs a step's own code, and `play` runs applications only on step 07.
+    if (isApplication(settings.view) || settings.mistake !== undefined || settings.chooser === 'coin' || this.#isStandalone) {
       this.#link.hidden = true;
+      setText(this.#command, '');
       return;
     }
     const query = runQuery(step, film.scenario);
     this.#link.hidden = query === undefined;
-    this.#link.href = `?${query ?? ''}`;
+    this.#link.href = `?${query ?? ''}${usual ? '' : '&code=steps'}`;
     setText(this.#command, runCommand(step, film.scenario) ?? '');
   }
 

@@ -52,9 +52,11 @@ export const play: Command = {
       if (beside !== undefined) throw new UsageError(beside.message);
     };
     if (files.length === 0 && !trace) {
-      const { fault } = await recordAndShow(request, { plain, keys: true, ...spot, about, check });
+      let { scenario } = request;
+      const onClose = (shown: Recording): void => void (scenario = shown.scenario);
+      const { fault } = await recordAndShow(request, { plain, keys: true, ...spot, about, check, onClose });
       if (fault?.failure?.kind === 'todo') offerFinished(request);
-      else if (process.stdout.isTTY) tellLink(request);
+      else if (process.stdout.isTTY) tellLink({ ...request, scenario });
       return fault === undefined ? 0 : 1;
     }
     const recording = await record({ ...request, trace }, tellBusy);
@@ -72,10 +74,13 @@ function offerFinished({ step }: RunRequest): void {
 }
 
 /** For people only: whoever reads a pipe asked for the run, and for nothing else. */
-function tellLink({ step, scenario }: RunRequest): void {
+function tellLink({ step, scenario, code }: RunRequest): void {
   const inDeck = STEPS[step - 1];
+  const folder = relative(ROOT, code);
+  // The deck cannot load any other folder.
+  if (folder !== 'steps' && folder !== 'solutions') return;
   const link = inDeck && runLink(inDeck, scenario);
-  if (link !== undefined) process.stdout.write(`Open this run in the slides (needs node rumor slides): ${link}\n`);
+  if (link !== undefined) process.stdout.write(`Open this run in the slides (needs node rumor slides): ${link}${folder === 'steps' ? '&code=steps' : ''}\n`);
 }
 
 /** A file that the run is to be written to, and what is in it. */

@@ -32,6 +32,8 @@ export interface ShowOptions extends Pick<PlayOptions, 'followGrowth'> {
   /** The peer whose belief is traced. */
   readonly about?: NodeId | undefined;
   readonly follow?: FollowSaves<string> | undefined;
+  /** Gets the run that was last on screen, which the viewer's keys may have changed. */
+  readonly onClose?: (shown: Recording) => void;
 }
 
 export interface RecordAndShowOptions extends ShowOptions {
@@ -97,6 +99,7 @@ export async function showRun(recording: RecordedRun, request: RunRequest, optio
     await showEvents(navigation, processIo(), { plain, run });
   }
   viewing.abort();
+  if (played !== undefined) options.onClose?.(played.film);
   tellAbout(recording, film !== undefined);
   return played;
 }

@@ -343,7 +343,8 @@ function stepper(label: string, method: 'stepRound' | 'stepMessage'): HTMLElemen
 
 function share(): void {
   stage.pause();
-  let shared = withoutSpot();
+  // A newer command may still be recording.
+  let shared = withoutFlags(stage.run === undefined ? command : recorded, 'round', 'node');
   if (stage.run?.chosen !== undefined) shared = withFlag(shared, 'node', stage.run.chosen);
   if (stage.run && stage.run.now.round < stage.run.end) shared = withFlag(shared, 'round', stage.run.now.round);
   const link = el('input', { readonly: '', autofocus: '', 'aria-label': 'Link', value: linkTo({ ...shared, view }) });
