@@ -21,7 +21,10 @@ export function figuresOf(recording: Recording, frame: Frame): Figure[] {
     case 'values':
       return [figure(sent, 'pushes')];
     case 'rumor':
-      return [figure(sent, 'pushes'), lost > 0 ? figure(lost, 'lost') : figure(duplicates, 'redundant')];
+      return [
+        figure(sent, 'pushes'),
+        lost > 0 ? figure(lost, others > 0 ? 'pushes lost' : 'lost') : figure(duplicates, 'redundant'),
+      ];
     case 'beliefs':
       return [figure(frame.falsePositives, 'false positives')];
     default:

@@ -101,6 +101,10 @@ export function finalRound({ frames, scenario, isGrowing }: Recording): number {
   return isGrowing === true ? scenario.rounds : frames.at(-1)!.round;
 }
 
+export function isFinal({ frames, ending }: Recording, frame: Frame): boolean {
+  return ending !== undefined && frame === frames.at(-1);
+}
+
 export function isDown(frame: Frame, node: NodeId): boolean {
   return (frame.cells[node]! & CRASHED) !== 0;
 }

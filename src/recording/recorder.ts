@@ -102,7 +102,7 @@ export class Recorder {
       case 'recovered':
       case 'restarted':
         this.#setDown(event.node, event.type === 'crashed');
-        if (event.type === 'restarted') this.#hold(event.node, -1);
+        if (event.type === 'restarted') this.#restart(event.node);
         break;
     }
     this.#motion?.listen(event);
@@ -162,6 +162,16 @@ export class Recorder {
   #hold(node: NodeId, index: number, from: NodeId = -1): void {
     this.#values.hold(node, index);
     if (index !== -1) this.#changes.add(this.#round, this.#motion?.at ?? 0, node, from, index + 1);
+  }
+
+  #restart(node: NodeId): void {
+    this.#hold(node, -1);
+    // The simulator reports the beliefs that a restart erases, but a new process knows nothing about them.
+    if (this.#options.motion !== 'live') return;
+    this.#delivery = undefined;
+    for (const [peer, { beliefs }] of this.#beliefs.subjects) {
+      if (beliefs[node] !== BELIEF_CODES.alive) this.#believes(node, peer, BELIEF_CODES.alive);
+    }
   }
 
   #setDown(node: NodeId, isDown: boolean): void {

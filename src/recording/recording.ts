@@ -163,6 +163,8 @@ export type Ending = 'agreed' | 'silent' | 'quiet' | 'rounds';
 /** The current faults of a real cluster, which no scenario describes. */
 export interface ClusterState {
   readonly paused: readonly NodeId[];
+  /** The node that the latest action was about. */
+  readonly subject?: NodeId | undefined;
   /** One side of the partition, if there is one. */
   readonly partitioned?: readonly NodeId[] | undefined;
 }

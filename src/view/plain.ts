@@ -26,7 +26,7 @@ function plainRaster(film: Recording): string[] {
   const about = topic.about?.(film, last, undefined);
   const plan = planRaster(film, topic.order, COLUMNS, film.frames.length);
   if (plan === undefined || film.frames.length < 2) return [];
-  const pointed: Pointed = { mark: undefined, way: [], about, isSubjectOnly: true, hasShapes: false };
+  const pointed: Pointed = { mark: undefined, way: [], about, hasShapes: false };
   const stride = Math.ceil(film.frames.length / MOST_ROWS);
   const shown = film.frames.flatMap((_, at) => (at % stride === 0 || at === film.frames.length - 1 ? [at] : []));
   const every = stride === 1 ? '' : `, every ${stride} rounds`;

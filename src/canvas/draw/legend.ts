@@ -44,10 +44,12 @@ export class Legend {
 export class SceneLegend {
   readonly list = el('ul', { class: 'legend' });
   #looks: readonly Look[] | undefined;
+  #sent = 0;
 
   /** `looks` must be a new array whenever anything has changed, as `Picture.looksAt` returns it. */
   show({ all }: Looks, looks: readonly Look[], sent: readonly SceneMessage[], curves: () => readonly Line[]): void {
-    if (looks === this.#looks) return;
+    if (looks === this.#looks && sent.length === this.#sent) return;
+    this.#sent = sent.length;
     this.#looks = looks;
     const present = all.filter((look) => looks.includes(look));
     const nodes = countsOf(present, looks).map((total, index) => {

@@ -19,7 +19,8 @@ export interface Looks {
   readonly rare: readonly Look[];
 }
 
-export function lookOf({ label, role }: Category): Look {
+/** On a canvas, bright empty nodes would outshine the news. They are bright only as the residue of a dying rumor. */
+export function lookOf({ label, role }: Category, isResidue = false): Look {
   const { shape, hue } = markerOf(role);
-  return { word: label, shape, color: COLORS[hue] };
+  return { word: label, shape, color: COLORS[role === 'empty' && !isResidue ? 'gray' : hue] };
 }

@@ -136,7 +136,9 @@ export class Picture {
     const shows = [scene, scene.changes.findIndex((change) => change.at > at)];
     const known = this.#looks;
     if (known !== undefined && shows.every((each, i) => each === known.shows[i])) return known;
-    const byRole = new Map(scene.categories.map((category) => [category.role, lookOf(category)]));
+    const { recording, frame } = scene.context;
+    const isDying = recording.view === 'rumor' && frame.removed > frame.spreading;
+    const byRole = new Map(scene.categories.map((category) => [category.role, lookOf(category, isDying)]));
     const rare = scene.categories.filter(({ isRare }) => isRare).map(({ role }) => byRole.get(role)!);
     this.#looks = { shows, kinds: { all: [...byRole.values()], rare }, looks: rolesAt(scene, at).map((role) => byRole.get(role)!) };
     return this.#looks;

@@ -1,5 +1,5 @@
 import type { Look, Shape } from './looks.ts';
-import { GROUND, INK } from './palette.ts';
+import { GROUND, INK, NAVY } from './palette.ts';
 
 /** Puts one shape around `x`, `y` into the path. */
 function traceShape(ctx: CanvasRenderingContext2D, shape: Shape, x: number, y: number, radius: number): void {
@@ -42,7 +42,7 @@ export function paintShape(ctx: CanvasRenderingContext2D, { shape, color }: Pick
   else ctx.fill();
 }
 
-export function paintNumber(ctx: CanvasRenderingContext2D, { shape }: Look, node: number, x: number, y: number, radius: number): void {
+export function paintNumber(ctx: CanvasRenderingContext2D, { shape, color }: Look, node: number, x: number, y: number, radius: number): void {
   if (shape === 'cross') return;
   // Lines end at a node's center, and would strike out the number in a ring.
   if (shape === 'ring') paintShape(ctx, { shape: 'disc', color: GROUND }, x, y, radius * 0.9);
@@ -52,6 +52,6 @@ export function paintNumber(ctx: CanvasRenderingContext2D, { shape }: Look, node
   ctx.font = `600 ${Math.round(radius * (isTight ? 0.85 : 1.15))}px system-ui, sans-serif`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
-  ctx.fillStyle = shape === 'ring' ? INK : GROUND;
+  ctx.fillStyle = shape === 'ring' || color === NAVY ? INK : GROUND;
   ctx.fillText(String(node), x, y + radius * drop);
 }

@@ -45,8 +45,8 @@ const BY_TOPIC: Readonly<Record<string, (recording: Recording, last: Frame) => M
   rumor: (recording, last) => ({
     'rounds to reach all nodes': knownByAll(recording) ?? 'never',
     'nodes never reached': last.susceptible,
-    'messages sent in the last round': last.now.sent,
-    'messages sent per node': (last.total.sent / recording.scenario.nodes).toFixed(2),
+    'messages sent in the last round': last.now.sent + last.now.others,
+    'messages sent per node': ((last.total.sent + last.total.others) / recording.scenario.nodes).toFixed(2),
   }),
   values: ({ values, changes }, { holders }) => ({
     ...Object.fromEntries(values.map((value, i) => [`nodes that end with "${value}"`, holders[i] ?? 0])),

@@ -16,7 +16,7 @@ interface Metric {
 
 const METRICS: Readonly<Record<NonNullable<Step['improves']>, Metric>> = {
   values: { what: 'distinct values at the end', of: ({ holders }) => holders.filter((count) => count > 0).length },
-  messages: { what: 'messages in 100 rounds', of: ({ total }) => total.sent },
+  messages: { what: 'messages in 100 rounds', of: ({ total }) => total.sent + total.others },
   awareness: {
     what: 'nodes aware of the failure',
     of: ({ opinions }) => Math.max(0, ...opinions.map(({ dead }) => dead)),

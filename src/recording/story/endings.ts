@@ -12,6 +12,7 @@ import {
 import { BELIEF_CODES, type Frame, type Recording } from '../recording.ts';
 import { pageVerdict } from '../views/clients.ts';
 import { counted, findChange, nameValue } from './moment.ts';
+import { splitIn } from '../camps.ts';
 
 /** A rumor that reaches no further node for this many rounds has stalled. */
 const STALLED_ROUNDS = 5;
@@ -80,13 +81,16 @@ export function valuesEnding(recording: Recording, last: Frame): string {
 export function membershipEnding(recording: Recording, last: Frame): string {
   const { falsePositives, falselyDead, everFalselyDead, crashed, total } = last;
   if (total.sent === 0) return 'The run stalls: no node sends a message.';
+  const split = splitIn(recording, last);
+  if (split !== undefined)
+    return `The cluster stays split: each camp considers ${split.isComplete ? '' : 'most of '}the other dead.`;
   const subject = recording.hidesCauses === true ? undefined : faultyNodeOf(recording, last);
   const refutations = recording.refutations.filter(({ node }) => node === subject).length;
   // Even correct code leaves a few, because a refutation is a rumor and can miss a node.
   const hasFew = falsePositives > 0 && falsePositives < (liveNodes(recording, last) - 1) / 2;
   if (hasFew && crashed === 0 && refutations > 0) {
-    const declared = `${everFalselyDead} of ${recording.scenario.nodes} nodes`;
-    return `Node ${subject} refuted ${counted(refutations, 'time')}. Even so, peers declared ${declared} dead.`;
+    const declared = counted(everFalselyDead, 'live node was', 'live nodes were');
+    return `Despite refutations, ${declared} declared dead, and ${counted(falselyDead, 'still is', 'still are')}.`;
   }
   if (falselyDead > 0) return `The run ends with ${counted(falselyDead, 'live node')} wrongly considered dead.`;
   if (crashed > 0) return detectionEnding(recording, last);

@@ -1,46 +1,66 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { isPartition } from '../../sim/changes.ts';
-import { faultyNodeOf, holdsSince, isDown, latestPartitionSide, liveNodes, opinionOf } from '../reading.ts';
+import {
+  faultyNodeOf,
+  hasManyFalseDeaths,
+  holdsSince,
+  isDown,
+  isFinal,
+  latestPartitionSide,
+  liveNodes,
+  opinionOf,
+  partitionSide,
+} from '../reading.ts';
 import type { Frame, Recording } from '../recording.ts';
 import { describeMembership } from './membership-messages.ts';
 import { membershipOutcome } from './outcomes.ts';
 import { describeHolders } from './values.ts';
 import { allTraffic, type Category, type Chart, type Series, type View } from './view.ts';
+import { splitIn } from '../camps.ts';
 
 /** A summary describes this many of the followed nodes. */
 const MAX_DESCRIBED = 3;
 const FALSELY_DEAD: Category = { label: 'falsely dead', role: 'dead', isRare: true };
 /** By belief code. */
 const BELIEF_ROLES = ['empty', 'suspect', 'aware'] as const;
+const CAMPS = ['firstCamp', 'secondCamp'] as const;
 
-/** Are failures detected, and are live nodes left alone? */
+/**
+ * Are failures detected, and are live nodes left alone? A picture answers one of the two. With a subject, each node
+ * shows what it believes about the subject. Without one, it shows what is believed about it.
+ */
 export const BELIEFS_VIEW: View = {
   messages: 'all',
   detail: 'causes',
-  legend({ recording, subject, isSubjectOnly }) {
+  legend({ recording, subject, split }) {
+    if (split !== undefined) return split.camps.map(([node], i) => ({ label: `node ${node}'s camp`, role: CAMPS[i]! }));
     const isRare = !recording.features.includes('suspicion');
     if (subject === undefined) {
       return [{ label: 'seen alive', role: 'empty' }, { label: 'suspected', role: 'suspect', isRare }, FALSELY_DEAD];
     }
     return [
       { label: `sees ${subject} alive`, role: 'empty' },
-      { label: `suspects ${subject}`, role: 'suspect', isRare },
+      { label: `sees ${subject} as suspect`, role: 'suspect', isRare },
       { label: `sees ${subject} dead`, role: 'aware' },
-      ...(isSubjectOnly ? [] : [FALSELY_DEAD]),
     ];
   },
   subject(recording, frame) {
+    if (recording.cluster?.subject !== undefined) return recording.cluster.subject;
     // A partition between groups is about the whole cluster, even if a node also crashes.
     const side = latestPartitionSide(recording, Infinity);
     if (side !== undefined && side.length > 1 && side.length < recording.scenario.nodes - 1) return undefined;
+    if (harmsBystanders(recording, frame)) return undefined;
     return latestCrash(recording, frame) ?? faultyNodeOf(recording, frame);
   },
-  classify({ subject, isSubjectOnly }) {
-    return ({ seenAs }, _, belief) => {
-      if (seenAs === 'dead' && !isSubjectOnly) return 'dead';
-      if (subject === undefined) return seenAs === 'suspect' ? 'suspect' : 'empty';
-      return BELIEF_ROLES[belief]!;
-    };
+  split(recording, frame) {
+    // Without anti-entropy, nothing will bring the camps together again.
+    const isLasting = !recording.features.includes('sync') && partitionSide(recording, frame.round) === undefined;
+    return isLasting || isFinal(recording, frame) ? splitIn(recording, frame) : undefined;
+  },
+  classify({ subject, split }) {
+    if (split !== undefined) return (_, node) => CAMPS[split.camps[0].includes(node) ? 0 : 1];
+    if (subject !== undefined) return (_state, _node, belief) => BELIEF_ROLES[belief]!;
+    return ({ seenAs }) => (seenAs === 'alive' ? 'empty' : seenAs);
   },
   describeMessages: describeMembership,
   outcome: membershipOutcome,
@@ -59,6 +79,17 @@ export const BELIEFS_VIEW: View = {
     ];
   },
 };
+
+/** Whether false positives about nodes without a fault have become the story of the run. */
+function harmsBystanders(recording: Recording, frame: Frame): boolean {
+  const { features, followed, frames, cluster } = recording;
+  const isFalselyDead = (node: NodeId): boolean => !isDown(frame, node) && opinionOf(recording, frame, node).dead > 0;
+  const isPermanent = !features.includes('suspicion') || isFinal(recording, frame);
+  if (isPermanent && frame.falselyDead > followed.filter(isFalselyDead).length) return true;
+  // A simulation keeps to the new question, so that its legend does not flicker. A real cluster runs without end.
+  const past = cluster === undefined ? frames.slice(0, frame.round + 1) : [frame];
+  return past.some((each) => hasManyFalseDeaths(recording, each));
+}
 
 /** The node that went down last, among those that are down now. */
 function latestCrash({ followed, frames }: Recording, frame: Frame): NodeId | undefined {
@@ -87,7 +118,7 @@ function chart(recording: Recording): Chart {
   const [crashed] = followed;
   if (crashed !== undefined) add(`sees ${crashed} dead`, 'aware', (frame) => opinionOf(recording, frame, crashed).dead);
   if (crashed === undefined || frames.at(-1)!.everFalselyDead > 0) {
-    add('falsely declared dead', 'dead', (frame) => frame.falselyDead);
+    add(FALSELY_DEAD.label, 'dead', (frame) => frame.falselyDead);
   }
   return { series, outOf: scenario.nodes - Math.min(1, followed.length) };
 }

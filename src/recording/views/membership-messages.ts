@@ -16,7 +16,7 @@ import {
 import type { Category, Context, MessageLook } from './view.ts';
 
 /** By belief code. */
-export const MEMBERSHIP_NEWS: readonly Category[] = [
+const MEMBERSHIP_NEWS: readonly Category[] = [
   { label: 'refutation', role: 'refutation' },
   { label: 'suspicion', role: 'suspect' },
   { label: 'news of death', role: 'aware' },

@@ -1,64 +1,51 @@
 /** The pictures that finished runs rest on. */
 import type { NodeId } from '../../gossip/types.ts';
-import { hasManyFalseDeaths, isDown, latestPartitionSide, partitionSide } from '../reading.ts';
+import { isDown, latestPartitionSide, partitionSide } from '../reading.ts';
 import { BELIEF_CODES, WATCHED_KEY, type Recording } from '../recording.ts';
-import { MEMBERSHIP_NEWS } from './membership-messages.ts';
 import { crosses, isSync } from './messages.ts';
 import type { Role } from './roles.ts';
 import type { Context, Link, Outcome } from './view.ts';
 
-/** How each node got the value that it ends with. */
-export function valueTree({ recording }: Context, roleOf: (value: number) => Role): Outcome {
-  return {
-    kind: 'tree',
-    title: 'who told whom',
-    links: finalChanges(recording, WATCHED_KEY, (code) => roleOf(code - 1)),
-  };
+/** How each node got the value that it ends with. After a partition, the two sides say more than a tree. */
+export function valueTree({ recording, frame }: Context, roleOf: (value: number) => Role): Outcome | undefined {
+  if (latestPartitionSide(recording, frame.round) !== undefined) return undefined;
+  const links = finalChanges(recording, WATCHED_KEY, (code) => roleOf(code - 1));
+  const { key, scenario } = recording;
+  const isWrite = ({ to, round }: Link): boolean =>
+    scenario.writes.some((write) => write.key === key && write.node === to && write.round === round);
+  if (links?.every((link) => link.from !== undefined || isWrite(link)) !== true) return undefined;
+  return { kind: 'tree', title: 'who told whom', links };
 }
 
 export function membershipOutcome({ recording, frame, subject }: Context): Outcome | undefined {
-  const crossing = firstCrossing(recording);
-  if (crossing !== undefined || subject === undefined || hasManyFalseDeaths(recording, frame)) return crossing;
-  if (!isDown(frame, subject) && recording.refutations.some(({ node }) => node === subject)) {
-    const title = `${subject}'s first refutation spreads`;
-    const categories = [
-      { label: 'heard it', role: 'refutation' },
-      { label: 'did not hear it', role: 'empty' },
-    ] as const;
-    return { kind: 'tree', title, categories, links: firstRefutation(recording, subject) };
-  }
+  if (frame.falselyDead > 0) return undefined;
+  if (subject === undefined || !isDown(frame, subject)) return firstCrossing(recording);
   const links = finalChanges(recording, subject, (code) => (code === BELIEF_CODES.dead ? 'aware' : undefined));
-  return { kind: 'tree', title: `who told whom that ${subject} is dead`, links };
+  return links && { kind: 'tree', title: `who told whom that ${subject} is dead`, links };
 }
 
-/** A link for each node's last change. A node whose source has changed since then is shown as a root. */
-function finalChanges({ changes }: Recording, subject: NodeId, roleOf: (code: number) => Role | undefined): Link[] {
+/**
+ * A link for each node's last change. Undefined if a sender has changed again since, as after a restart: a tree has
+ * only one place for each node, so it would show the sender's receivers as sources.
+ */
+function finalChanges(
+  { changes }: Recording,
+  subject: NodeId,
+  roleOf: (code: number) => Role | undefined,
+): Link[] | undefined {
   const { rounds, nodes, froms, values, about } = changes;
   const last = new Map<NodeId, number>();
   for (let i = 0; i < nodes.length; i++) if (about[i] === subject) last.set(nodes[i]!, i);
-  return [...last.values()]
-    .sort((a, b) => a - b)
-    .flatMap((i): Link[] => {
-      const role = roleOf(values[i]!);
-      const source = last.get(froms[i]!);
-      const hasSource = source !== undefined && source < i && values[source] === values[i];
-      return role === undefined
-        ? []
-        : [{ from: hasSource ? froms[i] : undefined, to: nodes[i]!, round: rounds[i]!, role }];
-    });
-}
-
-function firstRefutation({ frames, refutations }: Recording, subject: NodeId): Link[] {
-  const { role } = MEMBERSHIP_NEWS[BELIEF_CODES.alive]!;
-  const start = refutations.find(({ node }) => node === subject)!.round;
-  const links = new Map<NodeId, Link>([[subject, { from: undefined, to: subject, round: start, role }]]);
-  for (const { round, motion } of frames.slice(start)) {
-    for (const { from, to, news } of (motion?.flights ?? []).toSorted((a, b) => a.arrive - b.arrive)) {
-      const isRefutation = news.some(({ about, belief }) => about === subject && belief === BELIEF_CODES.alive);
-      if (isRefutation && links.has(from) && !links.has(to)) links.set(to, { from, to, round, role });
-    }
+  const links: Link[] = [];
+  for (const i of [...last.values()].sort((a, b) => a - b)) {
+    const role = roleOf(values[i]!);
+    if (role === undefined) continue;
+    const from = froms[i] === -1 ? undefined : froms[i];
+    const source = last.get(froms[i]!) ?? Infinity;
+    if (from !== undefined && (source >= i || values[source] !== values[i])) return undefined;
+    links.push({ from, to: nodes[i]!, round: rounds[i]!, role });
   }
-  return [...links.values()];
+  return links;
 }
 
 /** The syncs that first crossed a partition after it ended. */
@@ -78,7 +65,7 @@ function firstCrossing(recording: Recording): Outcome | undefined {
       if (!links.has(`${to} ${from}`)) links.set(`${from} ${to}`, { from, to, round, role: 'sync' });
     }
     const title = `the first syncs to cross, in round ${round}`;
-    return { kind: 'crossing', title, links: [...links.values()], side };
+    return { kind: 'crossing', title, links: [...links.values()] };
   }
   return undefined;
 }

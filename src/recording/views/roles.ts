@@ -3,7 +3,7 @@
 /** What a node, a message or a curve means. A number is a group of values. */
 export type Role = keyof typeof MARKERS | number;
 
-export type Hue = 'orange' | 'blue' | 'red' | 'pink' | 'green' | 'violet' | 'gray' | 'ink';
+export type Hue = 'orange' | 'blue' | 'navy' | 'red' | 'pink' | 'green' | 'violet' | 'gray' | 'ink';
 export type Shape = 'ring' | 'disc' | 'square' | 'diamond' | 'triangle' | 'cross';
 
 export interface Marker {
@@ -11,10 +11,12 @@ export interface Marker {
   readonly shape: Shape;
   /** Replaces the shape in plain text, in the grid of a large cluster, and where Unicode is not available. */
   readonly ascii: string;
+  /** Rides on a message in the terminal, so that its kind shows without color. */
+  readonly badge?: string;
 }
 
 const MARKERS = {
-  empty: { hue: 'gray', shape: 'ring', ascii: '.' },
+  empty: { hue: 'ink', shape: 'ring', ascii: '.' },
   down: { hue: 'red', shape: 'cross', ascii: 'x' },
 
   picked: { hue: 'green', shape: 'disc', ascii: '#' },
@@ -22,14 +24,16 @@ const MARKERS = {
   favored: { hue: 'red', shape: 'diamond', ascii: '+' },
 
   hot: { hue: 'orange', shape: 'disc', ascii: '#' },
-  cooled: { hue: 'blue', shape: 'square', ascii: 'o' },
-  reached: { hue: 'ink', shape: 'disc', ascii: '*' },
+  cooled: { hue: 'navy', shape: 'square', ascii: 'o' },
+  reached: { hue: 'blue', shape: 'disc', ascii: '*' },
 
-  suspect: { hue: 'pink', shape: 'triangle', ascii: '?' },
+  suspect: { hue: 'pink', shape: 'triangle', ascii: '?', badge: '?' },
   /** The node has declared the subject dead. */
-  aware: { hue: 'violet', shape: 'square', ascii: 'D' },
+  aware: { hue: 'violet', shape: 'square', ascii: 'D', badge: 'D' },
   /** The node is up, but a peer has declared it dead. */
   dead: { hue: 'red', shape: 'diamond', ascii: '!' },
+  firstCamp: { hue: 'green', shape: 'disc', ascii: 'A' },
+  secondCamp: { hue: 'orange', shape: 'square', ascii: 'B' },
 
   right: { hue: 'green', shape: 'disc', ascii: '#' },
   wrong: { hue: 'red', shape: 'square', ascii: '!' },
@@ -38,9 +42,9 @@ const MARKERS = {
   // These are for messages only.
   message: { hue: 'gray', shape: 'disc', ascii: '.' },
   probe: { hue: 'ink', shape: 'ring', ascii: '.' },
-  indirect: { hue: 'blue', shape: 'ring', ascii: '.' },
-  refutation: { hue: 'green', shape: 'disc', ascii: '.' },
-  sync: { hue: 'green', shape: 'square', ascii: '.' },
+  indirect: { hue: 'blue', shape: 'ring', ascii: '.', badge: 'i' },
+  refutation: { hue: 'green', shape: 'disc', ascii: '.', badge: '+' },
+  sync: { hue: 'green', shape: 'square', ascii: '.', badge: '=' },
 } as const satisfies Record<string, Marker>;
 
 /** The second value is often the corrupt or conflicting one, so it must not be green. */

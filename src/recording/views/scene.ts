@@ -31,7 +31,7 @@ export interface RoundScene {
 
 export function contextOf(recording: Recording, frame: Frame, { about }: Focus = {}): Context {
   const subject = about ?? VIEWS[recording.view].subject?.(recording, frame);
-  return { recording, frame, subject, isSubjectOnly: about !== undefined };
+  return { recording, frame, subject };
 }
 
 export function categoriesOf(context: Context): Category[] {
@@ -60,7 +60,9 @@ export function sceneOf(recording: Recording, round: number, focus: Focus = {}):
   const key = `${round} ${focus.selected} ${focus.about}`;
   const latest = LATEST.get(recording);
   if (latest?.key === key) return latest.scene;
-  const context = contextOf(recording, recording.frames[round]!, focus);
+  const frame = recording.frames[round]!;
+  const split = focus.about === undefined ? VIEWS[recording.view].split?.(recording, frame) : undefined;
+  const context = { ...contextOf(recording, frame, focus), split };
   const start = rolesAfter(context, Math.max(0, round - 1));
   const scene = {
     context,
@@ -80,10 +82,12 @@ function messagesIn(context: Context, selected?: NodeId): SceneMessage[] {
   const describe = VIEWS[recording.view].describeMessages(flights, context);
   // A real cluster always has a selected node, and selecting the subject asks for more about it, not less.
   const dimsOthers = selected !== undefined && selected !== context.subject && recording.cluster === undefined;
+  // There, the selected node's probes would cover the spread of a value.
+  const showsTraffic = recording.cluster === undefined || recording.view === 'beliefs';
   const messages: SceneMessage[] = [];
   for (const flight of flights) {
     const look = describe(flight);
-    if (flight.from === selected || flight.to === selected) {
+    if (showsTraffic && (flight.from === selected || flight.to === selected)) {
       const own = look === undefined || look.isFaint ? describeAnyMessage(flight) : look;
       messages.push({ ...own, flight, isFaint: false, isSelected: true });
     } else if (look !== undefined) {

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Flight, Frame, NodeState, Recording } from '../recording.ts';
 import type { Role } from './roles.ts';
+import type { Split } from '../camps.ts';
 
 export interface Category {
   readonly label: string;
@@ -28,8 +29,8 @@ export interface Context {
   readonly frame: Frame;
   /** The node that the beliefs are about, if they are about one. */
   readonly subject: NodeId | undefined;
-  /** Leave out the beliefs about every other node. */
-  readonly isSubjectOnly: boolean;
+  /** The cluster stays split, and each node shows its camp. */
+  readonly split?: Split | undefined;
 }
 
 export interface MessageLook extends Category {
@@ -58,10 +59,6 @@ export interface Outcome {
   readonly kind: 'tree' | 'crossing';
   readonly title: string;
   readonly links: readonly Link[];
-  /** For a tree from earlier in the run: the categories of the nodes in it, and of the rest. */
-  readonly categories?: readonly [inside: Category, outside: Category];
-  /** One side of the partition that the links cross. */
-  readonly side?: readonly NodeId[];
 }
 
 /** One question about a run, and the data that answers it in every front end. */
@@ -74,6 +71,7 @@ export interface View {
   readonly legend: (context: Context) => readonly Category[];
   /** The node that the run is about, if the view follows one. */
   readonly subject?: (recording: Recording, frame: Frame) => NodeId | undefined;
+  readonly split?: (recording: Recording, frame: Frame) => Split | undefined;
   /** Returns the role of a live node. `belief` is the code of what it believes about the subject. */
   readonly classify: (context: Context) => (state: NodeState, node: NodeId, belief: number) => Role;
   /** Returns how a message of the round is drawn, or undefined to leave it out. */
@@ -104,11 +102,16 @@ export function describeSent({ view }: Recording, { sent, others }: Frame['total
   return `${sent} of ${sent + others} messages carried the ${view === 'rumor' ? 'rumor' : 'key'}`;
 }
 
+/** Says which messages the count covers, if it leaves any out. */
+export function describeLost({ sent, lost, others }: Frame['total']): string {
+  return others === 0 ? `${lost} lost` : `${lost} of the ${sent} lost`;
+}
+
 export function watchedTraffic(recording: Recording, { total }: Frame): string[] {
   return [
     `${describeSent(recording, total)} (${(total.sent / recording.scenario.nodes).toFixed(2)} per node)`,
     ...(total.doubled === 0 ? [] : [`${total.doubled} duplicated`]),
     `${total.duplicates} redundant`,
-    `${total.lost} lost`,
+    describeLost(total),
   ];
 }

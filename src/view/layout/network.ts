@@ -1,10 +1,10 @@
 /** Arranges the network with its legend, and with the timeline and the chart where they fit. */
 import type { Recording } from '../../recording/recording.ts';
-import { outcomeOf } from '../../recording/views/scene.ts';
+import { sceneOf } from '../../recording/views/scene.ts';
 import { beside, cut, join, line, widthOf, type Line } from '../../terminal/line.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { header, roundLabel } from '../panels/header.ts';
-import { legendColumn, legendRow } from '../panels/legend.ts';
+import { legendBars, legendColumn, legendRow } from '../panels/legend.ts';
 import { drawMemberTable } from '../panels/member-table.ts';
 import { filled } from '../panels/messages.ts';
 import { drawPickBars } from '../panels/pick-bars.ts';
@@ -56,8 +56,6 @@ function withArcs(context: FrameContext, available: number): Line[] | undefined 
   const { nodes } = film.scenario;
   const isResting = restsOnOutcome(context);
   if (rowSpacing(nodes, size.columns) < 1 || endsOnBars(context)) return undefined;
-  // Forty nested arcs are unreadable in ASCII.
-  if (!options.unicode && isResting && outcomeOf(film)?.kind === 'tree') return undefined;
 
   const legendHeight = available >= WANTED_ARC_ROWS + 2 && !isResting ? 2 : 1;
   const height = Math.min(available - legendHeight, Math.max(WANTED_ARC_ROWS, Math.floor(size.columns / 4)));
@@ -68,11 +66,32 @@ function withArcs(context: FrameContext, available: number): Line[] | undefined 
   const hasSide = sideColumns >= MIN_DETAIL_COLUMNS;
   const columns = hasSide ? size.columns - sideColumns : size.columns;
   const panel = drawNetwork(context, { columns, rows, form: 'arcs', hasLabels: lendsRow || height >= ROWS_FOR_LABELS });
+  if (isResting && panel.title === undefined) return resultInRow(context, available);
   const body = hasSide
     ? beside({ lines: panel.lines, columns }, { lines: details(context, sideColumns, height), columns: sideColumns })
     : panel.lines;
   const prefix = options.isInset === true && !isResting ? line(` ${roundLabel(film, frame)}  `) : [];
   return lendsRow ? body : [...body, ...legendRows(panel, prefix, size.columns, legendHeight)];
+}
+
+/** With no messages to draw, the rows above the nodes show how many of them ended in each state. */
+function resultInRow(context: FrameContext, rows: number): Line[] {
+  const {
+    size: { columns },
+    options,
+  } = context;
+  const { lines, nodes } = drawNetwork(context, { columns, rows: 2, form: 'arcs', hasLabels: true });
+  const room = rows - lines.length;
+  const present = nodes.filter(({ count }) => count > 0);
+  // That no node holds some value is a result too.
+  const listed = nodes.filter(({ count, isRare }) => count > 0 || isRare !== true);
+  const entries = listed.length < room ? listed : present;
+  const bars = entries.length > room ? [legendRow(present, columns)] : legendBars(entries, columns, options.unicode);
+  return [
+    ...filled([], Math.max(0, room - bars.length - 1)),
+    ...filled(bars, Math.min(room, bars.length + 1)),
+    ...lines,
+  ];
 }
 
 /** What step 01 has to show for a whole run is how often each node was picked. */
@@ -123,10 +142,13 @@ function drawDetails(context: FrameContext, columns: number, rows: number): Line
   const { film } = context;
   const narrowed = { ...context, size: { columns, rows } };
   if (rows < MIN_TIMELINE_ROWS) return [];
-  if (film.cluster !== undefined)
+  if (film.cluster !== undefined && film.view === 'beliefs')
     return rows > film.scenario.nodes && columns >= MIN_DETAIL_COLUMNS ? drawMemberTable(narrowed, rows) : [];
   if (film.view === 'calls') return columns >= MIN_DETAIL_COLUMNS ? drawPickBars(narrowed, rows) : [];
-  const fitsTimeline = columns >= Math.max(MIN_DETAIL_COLUMNS, film.scenario.nodes + 5);
+  // The legend of two camps would not explain the timeline's symbols.
+  const hasCamps = sceneOf(film, context.position, context.focus).context.split !== undefined;
+  const fitsTimeline =
+    !hasCamps && film.cluster === undefined && columns >= Math.max(MIN_DETAIL_COLUMNS, film.scenario.nodes + 5);
   const fitsBoth = fitsTimeline && rows > MIN_CHART_ROWS + MIN_TIMELINE_ROWS + 4;
   if (fitsTimeline && !fitsBoth) return rasterBlock(context, columns, rows).lines;
   const chartRows = Math.min(MAX_CHART_ROWS, fitsBoth ? Math.floor(rows * 0.45) : rows);

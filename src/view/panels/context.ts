@@ -124,7 +124,6 @@ export function rasterBlock(
     mark: options.mark,
     way,
     about: subject,
-    isSubjectOnly: focus.about !== undefined,
     hasShapes: isNetwork && options.unicode,
   };
   const heading = cut(rasterHeading(film, plan, pointed), columns - 1, cutMark(options.unicode));

@@ -1,15 +1,21 @@
 /** The characters for the roles of a scene. */
 import type { NodeId } from '../../gossip/types.ts';
-import { decays, hasCrashes } from '../../recording/reading.ts';
-import { FRESH, STATE_BITS, type Recording } from '../../recording/recording.ts';
+import { decays, hasCrashes, valueIn } from '../../recording/reading.ts';
+import { CRASHED, FRESH, STATE_BITS, type Recording } from '../../recording/recording.ts';
 import { DISTINCT_VALUE_SHAPES, markerOf, type Hue, type Role, type Shape } from '../../recording/views/roles.ts';
 import { categoriesOf, rolesAfter } from '../../recording/views/scene.ts';
 import type { Category, Context } from '../../recording/views/view.ts';
-import { inline, type Span, type Style } from '../../terminal/line.ts';
+import { ascii, inline, type Span, type Style } from '../../terminal/line.ts';
+import { groupOf } from '../../recording/views/values.ts';
 
-/** A symbol, what it means, and how many nodes or messages have it. */
-export interface Entry extends Span {
+/** A symbol, and what it means. */
+export interface Key extends Span {
   readonly meaning: string;
+  readonly count?: number;
+}
+
+/** The same with the number of nodes that have it. */
+export interface Entry extends Key {
   readonly count: number;
   /** Worth listing only while its count is above 0. */
   readonly isRare?: boolean | undefined;
@@ -27,6 +33,7 @@ export interface Glyphs {
 const STYLES: Readonly<Record<Hue, Style>> = {
   orange: 'infective',
   blue: 'removed',
+  navy: 'removed',
   red: 'dead',
   pink: 'suspect',
   green: 'other',
@@ -37,7 +44,7 @@ const STYLES: Readonly<Record<Hue, Style>> = {
 
 /** None has an ambiguous East Asian width, as the usual ● ○ ■ ◆ ▲ do, so they take one column in every terminal. */
 const SHAPES: Readonly<Record<Shape, string>> = {
-  ring: '◌',
+  ring: '❍',
   disc: '◉',
   square: '∎',
   diamond: '❖',
@@ -45,19 +52,40 @@ const SHAPES: Readonly<Record<Shape, string>> = {
   cross: '✘',
 };
 
+const MAX_TAG_LENGTH = 5;
 const NEW: Span = { text: '@', style: 'fresh' };
 const MIXED: Span = { text: '/', style: 'other' };
 /** The roles that `ofMany` counts in tenths. */
 const COUNTED: readonly Role[] = ['hot', 'cooled', 'aware', 'right'];
 
 export function symbolOf(role: Role, unicode: boolean): Span {
-  const { hue, shape, ascii } = markerOf(role);
+  const { hue, shape, ascii: letter } = markerOf(role);
   const hasShape = unicode && (typeof role !== 'number' || role < DISTINCT_VALUE_SHAPES);
-  return { text: hasShape ? SHAPES[shape] : ascii, style: role === 'down' ? 'bad' : STYLES[hue] };
+  return { text: hasShape ? SHAPES[shape] : letter, style: role === 'down' ? 'bad' : STYLES[hue] };
+}
+
+/** The character that tells a message from other kinds without color. For a value, it is the first letter. */
+export function badgeOf({ role, label }: Category): string | undefined {
+  return typeof role === 'number' ? /"(\w)/.exec(label)?.[1] : markerOf(role).badge;
 }
 
 export function lostSymbol(unicode: boolean): Span {
   return { text: unicode ? '✕' : 'x', style: 'dead' };
+}
+
+/** The value that each live node holds `at` milliseconds into a round, in one column per character. */
+export function valueTags(recording: Recording, round: number, at = Infinity): (Span | undefined)[] {
+  const { frames, values, scenario } = recording;
+  const cells = [...frames[at === Infinity ? round : Math.max(0, round - 1)]!.cells];
+  const changes = at === Infinity ? [] : (frames[round]!.motion?.changes ?? []);
+  for (const change of changes) if (change.at <= at) cells[change.node] = change.state.cell;
+  return cells.slice(0, scenario.nodes).map((cell) => {
+    const role = (cell & CRASHED) === 0 ? groupOf(recording, valueIn(cell)) : undefined;
+    if (role === undefined) return undefined;
+    const value = ascii(inline(values[valueIn(cell)]!));
+    const text = value.length > MAX_TAG_LENGTH ? `${value.slice(0, MAX_TAG_LENGTH - 2)}..` : value;
+    return { text: `"${text}"`, style: symbolOf(role, false).style };
+  });
 }
 
 export function legendOf(categories: readonly Category[], roles: readonly Role[], unicode: boolean): Entry[] {
@@ -105,16 +133,16 @@ export function glyphsOf(context: Context, shapes: boolean): Glyphs {
     of,
     ofMany,
     get legend() {
-      const settled = isLetter ? roles : roles.filter((_, node) => !isNew(node));
       const legend = legendOf(
         categories.filter((category) => mayOccur(category, recording)),
-        settled,
+        roles,
         shapes,
       );
       const count = roles.filter((_, node) => isNew(node)).length;
       if (!hasNew) return legend;
-      if (isLetter) return [...legend, { text: 'A', style: 'plain', meaning: 'new', count } as const];
-      return legend.toSpliced(1, 0, { ...NEW, meaning: 'new', count });
+      // The new nodes also count in their category, so that it agrees with the sentences below the picture.
+      const symbol: Span = isLetter ? { text: 'A', style: 'plain' } : NEW;
+      return [...legend, { ...symbol, meaning: 'just changed', count }];
     },
   };
 }

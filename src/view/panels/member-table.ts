@@ -3,7 +3,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import { beside, cut, cutMark, fit, join, line, type Line } from '../../terminal/line.ts';
 import { BELIEF_CODES } from '../../recording/recording.ts';
 import { beliefsAbout, isDown } from '../../recording/reading.ts';
-import { symbolOf } from './glyphs.ts';
+import { symbolOf, valueTags } from './glyphs.ts';
 import { chartBlock, type FrameContext } from './context.ts';
 import { upOrPaused } from '../topics/believer.ts';
 
@@ -12,6 +12,7 @@ const MIN_CHART_WIDTH = 36;
 const MAX_CHART_ROWS = 14;
 const NAME_WIDTH = 12;
 const STATE_WIDTH = 12;
+const VALUE_WIDTH = 8;
 /** In a low window, the table is split into columns of at least this width. */
 const MIN_COLUMN_WIDTH = 26;
 
@@ -19,7 +20,7 @@ export function drawMemberTable(context: FrameContext, rows: number): Line[] {
   const { columns } = context.size;
   const { nodes } = context.film.scenario;
   if (nodes >= rows && Math.ceil(nodes / rows) * MIN_COLUMN_WIDTH <= columns) return inColumns(context, rows);
-  const table = tableRows(context, rows);
+  const table = tableRows(context, rows).map((row) => cut(row, columns, cutMark(context.options.unicode)));
   const chartWidth = columns - TABLE_WIDTH - 3;
   if (chartWidth < MIN_CHART_WIDTH) {
     const chart = chartBlock(context, columns - 3, Math.min(MAX_CHART_ROWS, rows - table.length - 1));
@@ -41,7 +42,15 @@ function inColumns(context: FrameContext, rows: number): Line[] {
   return Array.from({ length: height }, (_, row) => join(...cells.filter((_cell, node) => node % height === row)));
 }
 
-function memberRows({ film, frame, options }: FrameContext, isTight: boolean): Line[] {
+/** Beside the network, the nodes show their values themselves. */
+function hasValueColumn({ film, isNetwork }: FrameContext): boolean {
+  return film.values.length > 0 && !isNetwork;
+}
+
+function memberRows(context: FrameContext, isTight: boolean): Line[] {
+  const { film, settled, options } = context;
+  const frame = film.frames[settled]!;
+  const values = valueTags(film, settled);
   const beliefs = film.subjects.map((subject) => beliefsAbout(film, subject, frame.round));
   const believed = (node: NodeId, code: number): NodeId[] =>
     film.subjects.filter((peer, i) => peer !== node && beliefs[i]![node] === code).sort((a, b) => a - b);
@@ -52,11 +61,10 @@ function memberRows({ film, frame, options }: FrameContext, isTight: boolean): L
     if (isDown(frame, node)) return join(name, line('DOWN', 'dead'));
     const state = upOrPaused(film, node);
     const view = describeView(believed(node, BELIEF_CODES.dead), believed(node, BELIEF_CODES.suspect));
-    return join(
-      name,
-      line(isTight ? `${state}, ` : state.padEnd(STATE_WIDTH), state === 'up' ? 'other' : 'infective'),
-      view,
-    );
+    const condition = line(state, state === 'up' ? 'other' : 'infective');
+    const value = values[node] === undefined ? [] : [values[node]];
+    if (isTight) return join(name, condition, line(value.length > 0 ? ' ' : ''), value, line(', '), view);
+    return join(name, fit(condition, STATE_WIDTH), hasValueColumn(context) ? fit(value, VALUE_WIDTH) : [], view);
   });
 }
 
@@ -65,7 +73,8 @@ function tableRows(context: FrameContext, rows: number): Line[] {
   const count = nodes < rows ? nodes : Math.max(1, rows - 2);
   const first = Math.max(0, Math.min(nodes - count, (context.options.mark ?? 0) - Math.floor(count / 2)));
   const members = memberRows(context, false).slice(first, first + count);
-  const heading = line(`${''.padEnd(NAME_WIDTH)}${'real state'.padEnd(STATE_WIDTH)}view of its peers`, 'dim');
+  const holds = hasValueColumn(context) ? 'holds'.padEnd(VALUE_WIDTH) : '';
+  const heading = line(`${''.padEnd(NAME_WIDTH)}${'real state'.padEnd(STATE_WIDTH)}${holds}view of its peers`, 'dim');
   const more = count < nodes ? [line(`   ${nodes - count} more: the arrow keys scroll`, 'dim')] : [];
   return [heading, ...members, ...more].slice(0, rows);
 }
@@ -73,10 +82,8 @@ function tableRows(context: FrameContext, rows: number): Line[] {
 function describeView(dead: readonly NodeId[], suspects: readonly NodeId[]): Line {
   if (dead.length + suspects.length === 0) return line('sees no failures', 'dim');
   return join(
-    dead.length > 0
-      ? line(`believes ${dead.join(', ')} ${dead.length === 1 ? 'is' : 'are'} dead`, symbolOf('aware', false).style)
-      : [],
+    dead.length > 0 ? line(`sees ${dead.join(',')} dead`, symbolOf('aware', false).style) : [],
     dead.length > 0 && suspects.length > 0 ? line('; ') : [],
-    suspects.length > 0 ? line(`suspects ${suspects.join(', ')}`, 'suspect') : [],
+    suspects.length > 0 ? line(`suspects ${suspects.join(',')}`, 'suspect') : [],
   );
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { join, line, textOf, type Line, type Span } from '../../terminal/line.ts';
 import type { Recording } from '../../recording/recording.ts';
-import { glyphsOf } from './glyphs.ts';
+import { glyphsOf, symbolOf } from './glyphs.ts';
 import { filled } from './messages.ts';
 import { inOrder, ORDER_WORDS, type Order, type Stop } from './order.ts';
 import { topicOf } from '../topics/topics.ts';
@@ -38,7 +38,6 @@ export interface Pointed {
   readonly way: readonly Stop[];
   /** Whom the news is about, where the topic has somebody. */
   readonly about: NodeId | undefined;
-  readonly isSubjectOnly: boolean;
   readonly hasShapes: boolean;
 }
 
@@ -117,14 +116,16 @@ export function drawRow(
   film: Recording,
   at: number,
   { order, columns, bucket }: RasterPlan,
-  { about, isSubjectOnly, hasShapes }: Pointed,
+  { about, hasShapes }: Pointed,
 ): Line {
-  const signs = glyphsOf({ recording: film, frame: film.frames[at]!, subject: about, isSubjectOnly }, hasShapes);
+  const signs = glyphsOf({ recording: film, frame: film.frames[at]!, subject: about }, hasShapes);
   const nodes = layoutOf(film, order, about);
   const cells = Array.from({ length: columns }, (_, column): Span =>
     bucket === 1 ? signs.of(nodes[column]!) : signs.ofMany(nodes.slice(column * bucket, (column + 1) * bucket)),
   );
-  return join(...cells.map((cell) => [cell]));
+  // Hundreds of unchanged nodes are the background of a timeline.
+  const empty = symbolOf('empty', hasShapes).text;
+  return join(...cells.map((cell) => (cell.text === empty ? line(empty, 'dim') : [cell])));
 }
 
 /** The news was here, in this round. */
@@ -147,7 +148,7 @@ function withStops(
 const KEPT = new WeakMap<Recording, { key: string; rows: Map<number, Line> }>();
 
 function keptRow(film: Recording, at: number, plan: RasterPlan, pointed: Pointed): Line {
-  const key = [plan.order, plan.columns, plan.bucket, pointed.about, pointed.isSubjectOnly, pointed.hasShapes].join();
+  const key = [plan.order, plan.columns, plan.bucket, pointed.about, pointed.hasShapes].join();
   let kept = KEPT.get(film);
   if (kept?.key !== key) KEPT.set(film, (kept = { key, rows: new Map() }));
   if (!kept.rows.has(at)) kept.rows.set(at, drawRow(film, at, plan, pointed));

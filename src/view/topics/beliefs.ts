@@ -2,7 +2,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import { inline, plural } from '../../terminal/line.ts';
 import { lineChart } from '../panels/figures.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
-import { hasManyFalseDeaths, isDown, latestPartitionSide, subjectOf, opinionOf } from '../../recording/reading.ts';
+import { isDown, latestPartitionSide, subjectOf, opinionOf } from '../../recording/reading.ts';
 import { named, kindWords, MOST_NAMED } from './words.ts';
 import { believerWords, denialsOf, hasSuspects } from './believer.ts';
 import type { Figure, Topic } from './topic.ts';
@@ -11,7 +11,7 @@ import { describeHolders } from '../../recording/views/values.ts';
 
 /** Who is believed dead, by whom, and whether it is true. */
 export const BELIEFS: Topic = {
-  note: 'If one node has a fault, every other node shows what it believes about that one; "is up" and "is DOWN" give its actual state. Select a suspected or dead node to switch to it. A "falsely dead" node is up, but a peer considers it dead. False positives and suspicions are counted in pairs: 3 nodes that each consider 2 live nodes dead make 6 false positives.',
+  note: 'If one node has a fault, every other node shows what it believes about that one; "is up" and "is DOWN" give its actual state. Select a suspected or dead node to switch to it. Otherwise, or once healthy nodes are declared dead, each node shows what is believed about it. A "falsely dead" node is up, but a peer considers it dead. False positives and suspicions are counted in pairs: 3 nodes that each consider 2 live nodes dead make 6 false positives.',
   signs: { screen: '(> delivered  ! lost)', plain: '3>7 delivered, 3!7 lost', duplicates: false, kinds: true },
   order: 'heard',
   about: subjectOf,
@@ -37,7 +37,7 @@ const MOST_SUBJECT_ROWS = 2;
 function figures(film: Recording, position: number, about: NodeId | undefined): Figure[] {
   const frame = film.frames[position]!;
   const { subjects } = film;
-  const written = writtenWords(film, frame).map((words): Figure => ({ words: [words] }));
+  const written = writtenWords(film, frame).map((words): Figure => ({ words: [words], repeatsLegend: film.cluster !== undefined }));
   if (about === undefined) return [{ words: ['no nodes down or declared dead'] }, ...written];
   const peak = peakOf(film, position);
   const wrong =
@@ -51,11 +51,11 @@ function figures(film: Recording, position: number, about: NodeId | undefined): 
   const kept = Array.from<Figure>({ length: Math.min(subjects.length, MOST_SUBJECT_ROWS) - shown.length }).fill({ words: [], isDetail: true });
   const nodeRows = shown.map((other) => ({ ...truthOf(film, frame, other), isDetail: other !== about, repeatsLegend: true }));
   // A short terminal shows only the first row. Unless a fault singles out a node, that is the whole cluster's.
-  const isClusterFirst = (film.followed.length === 0 || hasManyFalseDeaths(film, frame)) && film.cluster === undefined;
+  const isClusterFirst = BELIEFS_VIEW.subject!(film, frame) === undefined && film.cluster === undefined;
   const hasTotal = isClusterFirst && frame.everFalselyDead > 0;
   const clusterRow: Figure = {
     words: [
-      ...(hasTotal ? [`${plural(frame.everFalselyDead, 'live node')} declared dead so far`] : []),
+      ...(hasTotal ? [`${plural(frame.everFalselyDead, 'node')} ever declared dead while up`] : []),
       wrong,
       ...(hasSuspects(film) ? [`refuted ${denialsOf(film, frame).length}`] : []),
       `sent ${frame.total.sent}`,
@@ -108,6 +108,6 @@ function denialSentence({ refutations }: Recording, { round }: Frame): string {
 }
 
 function writtenWords(film: Recording, frame: Frame): string[] {
-  if (film.scenario.writes.length === 0) return [];
+  if (film.values.length === 0) return [];
   return [frame.knowing === 0 && frame.latest === -1 ? 'no value has been written yet' : inline(`for "${film.key}", ${describeHolders(film, frame)}`)];
 }

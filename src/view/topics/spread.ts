@@ -6,7 +6,7 @@ import { wayTo, wayWords } from '../panels/order.ts';
 import { named, kindWords } from './words.ts';
 import type { MessageSigns, News } from './topic.ts';
 import { valueName } from '../../recording/views/values.ts';
-import { describeSent } from '../../recording/views/view.ts';
+import { describeLost, describeSent } from '../../recording/views/view.ts';
 
 /** What the topics say alike in which something spreads: one rumor, or several values. */
 export const SPREAD_SIGNS: MessageSigns = {
@@ -17,14 +17,14 @@ export const SPREAD_SIGNS: MessageSigns = {
 };
 
 export function spreadNews({ now: { duplicates, lost, others } }: Frame): News {
-  const rest = [`${duplicates} redundant`, ...(lost > 0 ? [`${lost} lost`] : []), ...(others > 0 ? [plural(others, 'other message')] : [])];
+  const rest = [`${duplicates} redundant`, ...(lost > 0 ? [`${lost} ${others > 0 ? 'lost with the key' : 'lost'}`] : []), ...(others > 0 ? [plural(others, 'other message')] : [])];
   return { told: 'new', rest };
 }
 
 export function trafficSentence(film: Recording, frame: Frame): string {
-  const { doubled, duplicates, lost, others } = frame.now;
+  const { doubled, duplicates, others } = frame.now;
   const kinds = others === 0 ? '' : `. sent ${kindWords(film, frame).join(', ')}`;
-  return `${describeSent(film, frame.now)}, ${doubled === 0 ? '' : `${doubled} duplicated, `}${duplicates} redundant, ${lost} lost${kinds}`;
+  return `${describeSent(film, frame.now)}, ${doubled === 0 ? '' : `${doubled} duplicated, `}${duplicates} redundant, ${describeLost(frame.now)}${kinds}`;
 }
 
 export function newcomers(frame: Frame): string {

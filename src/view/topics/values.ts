@@ -36,6 +36,8 @@ function valueShape(role: number): Span {
 
 function figures(film: Recording, position: number): Figure[] {
   const frame = film.frames[position]!;
+  // A real cluster's header has its traffic, and its caption has the result.
+  if (film.cluster !== undefined) return [];
   const most = frame.holders.reduce((top, count) => Math.max(top, count), 0);
   const common = valueName(film.values[frame.holders.indexOf(most)] ?? '');
   const progress = most === 0 ? 'no values' : `${most} of ${liveNodes(film, frame)} hold ${common}`;

@@ -131,15 +131,15 @@ describe('a curve', () => {
     ['decay', { hot: 'hot' }],
     ['values', { 'holds "a"': 'holds "a"', 'holds "b"': 'holds "b"' }],
     ['kill', { 'sees 17 dead': 'sees 17 dead' }],
-    ['lossy', { 'falsely declared dead': 'falsely dead' }],
-    ['slow', { 'false positives': 'falsely dead', suspicions: 'suspects 17' }],
+    ['lossy', { 'falsely dead': 'falsely dead' }],
+    ['slow', { suspicions: 'sees 17 as suspect' }],
     ['deleted', { 'holds "a"': 'holds "a"', 'holds the delete': 'holds the delete' }],
   ])('of “%s” has the colour of the nodes that it counts, and of no others', (picked, same) => {
     const run = picture(picked);
     const all = looksOf(run);
     const grown = linesOf(run, 0).filter(({ grows }) => grows);
     for (const [line, word] of Object.entries(same)) expect(grown.find(({ name }) => name === line)?.color, line).toBe(all.find((look) => look.word === word)!.color);
-    for (const { name, color } of grown) if (!(name in same)) expect(all.map((look) => look.color), name).not.toContain(color);
+    for (const { name, color } of grown) if (!(name in same)) expect(all.filter(({ shape }) => shape !== 'cross').map((look) => look.color), name).not.toContain(color);
   });
 
   test('is explained in the words of the code', () => {

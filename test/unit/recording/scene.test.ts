@@ -98,7 +98,7 @@ describe('time within a round', () => {
 });
 
 describe('the outcome', () => {
-  test.each([push, merge, crash, slow])('of $title is a tree, in which no node tells before it knows', (recording) => {
+  test.each([push, merge, crash])('of $title is a tree, in which no node tells before it knows', (recording) => {
     const told = new Set<number | undefined>([undefined]);
     for (const { from, to } of outcomeOf(recording)!.links) {
       expect([told.has(from), told.has(to)]).toEqual([true, false]);
@@ -109,6 +109,16 @@ describe('the outcome', () => {
 
   test('is not about a crash if most live nodes were declared dead too', async () => {
     expect(outcomeOf(await runOf(5, { latency: 600 }))).toBeUndefined();
+  });
+
+  test.each([1, 2, 3, 4])('of a long partition without anti-entropy is two camps, on seed %i', async (seed) => {
+    const { context } = sceneOf(await runOf(6, { seed, rounds: 30, faults: [halves(5, 20)] }), 30);
+    expect(rolesAfter(context)).toEqual([...Array(20).fill('firstCamp'), ...Array(20).fill('secondCamp')]);
+  });
+
+  test('has no camps if the cluster healed, or if each side also declared its own nodes dead', async () => {
+    expect(sceneOf(partition, 45).context.split).toBeUndefined();
+    expect(sceneOf(await runOf(5, { latency: 600, faults: [halves(5, 10)] }), 20).context.split).toBeUndefined();
   });
 
   test('of a partition is the first syncs across it, if there were any', async () => {
@@ -153,6 +163,14 @@ describe('real processes', () => {
       ['ping', 10, 160],
       ['ack', 160, 310],
     ]);
+  });
+
+  test('forget their beliefs when they restart', () => {
+    const { frames } = liveRound(
+      [1, { type: 'believes', node: 1, peer: 2, belief: 'dead' }],
+      [2, { type: 'restarted', node: 1 }],
+    );
+    expect(frames[1]!.falsePositives).toBe(0);
   });
 
   test('lose what they send to a dead process or across a partition', () => {

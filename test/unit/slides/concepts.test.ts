@@ -7,6 +7,7 @@ import { ROOT } from '../../../src/platform/fs/root.ts';
 import { SeededRandom } from '../../../src/host/node/random.ts';
 import { roundsToReachAll } from '../sim/phone-call-model.ts';
 import { endOf, looksOf, picture } from './runs.ts';
+import { Picture } from '../../../src/canvas/draw/picture.ts';
 
 test.each(['push', 'pull', 'push-pull'] as const)('the slide gives the simulated mean rounds for %s', (style) => {
   const row = new RegExp(`^\\| \\*${style}\\* .* (\\d+) \\|$`, 'im').exec(readText(ROOT, 'slides/content/push.md'))!;
@@ -14,10 +15,10 @@ test.each(['push', 'pull', 'push-pull'] as const)('the slide gives the simulated
   expect(Number(row[1])).toBe(Math.round(runs.reduce((sum, rounds) => sum + rounds) / runs.length));
 });
 
-test('blue means only "cooled", in every view', () => {
+test('dark blue means only "cooled", in every view', () => {
   const names = ['calls', 'values', 'decay', 'kill', 'slow'] as const;
   const looks = names.flatMap((name) => looksOf(picture(name, { writes: '1:0:a 2:0:b 3:0:c 4:0:d' })));
-  expect(looks.filter(({ color }) => color === COLORS.blue).map(({ word }) => word)).toEqual(['cooled']);
+  expect(looks.filter(({ color }) => color === COLORS.navy).map(({ word }) => word)).toEqual(['cooled']);
 });
 
 test('"reached" has one color, which no node has in any view', () => {
@@ -41,4 +42,18 @@ test('with probes and syncs, the counter includes every message', () => {
   run.restart();
   const frame = endOf(run);
   expect(figuresOf(run.film!, frame)[0]).toEqual({ number: messages.toLocaleString('en'), label: 'messages' });
+});
+
+test('the residue has a contrast of at least 4:1 with the cooled nodes', () => {
+  const run = picture('decay');
+  run.seek(1000);
+  const { all } = new Picture(run).kindsAt(run.head.position);
+  const luminance = (word: string) => {
+    const channels = Buffer.from(all.find((look) => look.word === word)!.color.slice(1), 'hex');
+    return [0.2126, 0.7152, 0.0722].reduce(
+      (sum, weight, i) => sum + weight * ((channels[i]! / 255 + 0.055) / 1.055) ** 2.4,
+      0.05,
+    );
+  };
+  expect(luminance('not reached') / luminance('cooled')).toBeGreaterThan(4);
 });

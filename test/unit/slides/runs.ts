@@ -52,5 +52,5 @@ export function endOf(run: Run): Frame {
 
 /** How the nodes of a run can look. */
 export function looksOf(run: Run) {
-  return sceneOf(run.film!, 0).categories.map(lookOf);
+  return sceneOf(run.film!, 0).categories.map((category) => lookOf(category));
 }

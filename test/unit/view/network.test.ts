@@ -15,7 +15,7 @@ const runs = await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map((step) => runOf(step
 const [picks, push, , decay, crash, , partition] = runs as [Recording, ...Recording[]] &
   Record<1 | 3 | 4 | 6, Recording>;
 const SIZES = ['81x10', '80x24', '160x45'];
-const NODE = /[◌◉∎❖◭✘]/g;
+const NODE = /[❍◉∎❖◭✘]/g;
 
 function draw(recording: Recording, position: number, size: string, options: Partial<FrameOptions> = {}): string[] {
   const [columns, rows] = size.split('x').map(Number) as [number, number];
@@ -28,8 +28,12 @@ function draw(recording: Recording, position: number, size: string, options: Par
 /** The rows between the header and the words, without the panel beside a ring. */
 function networkIn(rows: string[], size: string): string {
   const width = { '80x24': 49, '160x45': 86 }[size];
-  const legend = rows.findIndex((row) => /: \d/.test(row));
-  return (width === undefined ? rows.slice(1, legend) : rows.slice(1, -3).map((row) => row.slice(0, width))).join('\n');
+  const isLegend = (row: string) => /[❍◉∎❖◭✘] [a-z]{3}|no value/.test(row);
+  return (
+    width === undefined
+      ? rows.slice(1, -1).filter((row) => !isLegend(row))
+      : rows.slice(1, -3).map((row) => row.slice(0, width))
+  ).join('\n');
 }
 
 describe.each(SIZES)('at %s', (size) => {
@@ -82,13 +86,15 @@ test('no character of the network has an ambiguous width', () => {
 test('selecting a node does not move the ring', () => {
   const placesIn = (options: Partial<FrameOptions>) =>
     networkIn(draw(push, 0, '80x24', options), '80x24')
-      .replaceAll(/[^◌\n]/g, ' ')
+      .replaceAll(/[^❍\n]/g, ' ')
       .replaceAll(/ +$/gm, '');
   expect(placesIn({ mark: 7 })).toBe(placesIn({}));
 });
 
-test('the tree of a refutation shows who heard it, and not later suspicions', () => {
-  expect(networkIn(draw(runs[5]!, Infinity, '80x24'), '80x24')).not.toContain('◭');
+test('a low window ends on the nodes in their usual order, below a bar for each state', () => {
+  const screen = draw(crash, Infinity, '81x10').join('\n');
+  expect(screen).toMatch(/sees 17 dead +39 ⠶+\n/);
+  expect(screen).toContain(`\n${' ∎'.repeat(17)} ✘${' ∎'.repeat(22)}\n`);
 });
 
 test('the picture follows the latest crash', async () => {

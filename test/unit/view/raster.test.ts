@@ -8,7 +8,7 @@ import { drawOverview, drawRaster, planRaster, rasterHeading, type Pointed, type
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { filmOf, finish } from './films.ts';
 
-const NOBODY: Pointed = { mark: undefined, way: [], about: undefined, isSubjectOnly: false, hasShapes: false };
+const NOBODY: Pointed = { mark: undefined, way: [], about: undefined, hasShapes: false };
 
 /** Who hears when, and from whom, as it is written: node, round, teller. */
 function told(nodes: number, ...news: readonly (readonly [node: number, round: number, from: number | undefined])[]): Recording {
@@ -110,7 +110,7 @@ describe('the raster', () => {
 
   it('marks the column of a node, and the way of the news in the rounds it took', () => {
     const way = wayTo(film, 17, last);
-    const pointed: Pointed = { mark: 17, way, about: undefined, isSubjectOnly: false, hasShapes: false };
+    const pointed: Pointed = { mark: 17, way, about: undefined, hasShapes: false };
     const rows = text(drawRaster(film, last, planOf(60, 20), pointed));
     const column = 4 + inOrder(film, 'heard').indexOf(17);
     expect(textOf(rasterHeading(film, planOf(60, 20), pointed))).toBe(`${' '.repeat(column)}v node 17`);

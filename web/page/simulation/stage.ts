@@ -271,7 +271,9 @@ export class Stage {
     const playing = this.#player.isPlaying;
     const { position } = this.#message ?? cue;
     run.moveTo({ position, playing });
-    picture.cue = cue;
+    // The last frame shows the result, which the last round's routine messages would cover.
+    const isResting = this.isAtEnd && run.chosen === undefined && this.#message === undefined;
+    picture.cue = isResting && run.end > 1 && recording.fault === undefined ? { hidesMessages: true } : cue;
     this.element.classList.toggle('telling', playing && run.chosen === undefined);
     setText(this.#sentence, cue.caption?.text ?? '');
     this.#sentence.classList.toggle('past', cue.caption?.isCurrent !== true);
@@ -292,7 +294,12 @@ export class Stage {
       picture.paintChart(context, width / CHART_SCALE, height / CHART_SCALE, position, { hasKey: false });
     });
     const curves = (): Line[] => (recording.view === 'calls' ? [] : linesOf(run, round));
-    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), picture.messagesAt(position), curves);
+    this.#legend.show(
+      picture.kindsAt(position),
+      picture.looksAt(position),
+      picture.cue === cue ? picture.messagesAt(position) : [],
+      curves,
+    );
     setText(this.#conditions, describeConditions(recording.scenario, inEffect).join('\n'));
     setText(this.#toggle, playing ? 'Pause' : 'Play');
     setText(this.#caption, this.#captionOf(recording));
@@ -328,7 +335,10 @@ function countsIn(recording: PageRecording, round: number): string[] {
   const nodes = plural(frame.everFalselyDead, 'live node');
   if (frame.falsePositives === 0)
     return [`no false positives now; earlier in the run, ${nodes} had been declared dead`];
-  return [`${counts.join(', ')}, one for each node and live peer it considers dead;`, `${nodes} declared dead so far`];
+  return [
+    `${counts.join(', ')}, one for each node and live peer it considers dead;`,
+    `${plural(frame.everFalselyDead, 'node')} ever declared dead while up`,
+  ];
 }
 
 function paused(player: Player): Player {

@@ -16,10 +16,11 @@ import { paintSpread } from './rumor-arrows.ts';
 const LOOKS: Readonly<Record<View['dots'][number]['belief'], Look>> = {
   alive: lookOf({ label: 'alive', role: 'empty' }),
   suspect: lookOf({ label: 'suspected', role: 'suspect' }),
-  dead: lookOf({ label: 'declared dead', role: 'down' }),
+  // The projector knows only what is believed. The laptop may well be running, so it gets no cross.
+  dead: lookOf({ label: 'declared dead', role: 'dead' }),
 };
-const KNOWS = lookOf({ label: 'knows', role: 'hot' });
-const KINDS = { all: Object.values(LOOKS), rare: [], of: () => LOOKS.alive };
+const KNOWS = lookOf({ label: 'alive, knows', role: 'hot' });
+const KINDS = { all: [...Object.values(LOOKS), KNOWS], rare: [KNOWS] };
 const ACTS: Readonly<Record<ActName, readonly [key: string, label: string]>> = {
   rumor: ['r', 'Rumor'],
   lid: ['l', 'Close a laptop'],
@@ -69,7 +70,7 @@ function draw(): void {
     paintSpread(ctx, viewOf(width, height, positions.length), { x: width / 2, y: height / 2 }, positions, view!);
     placeNames(view!, width, height);
   });
-  legend.show(KINDS, looks);
+  legend.show(KINDS, drawn);
   showPanel(view);
   showTotals(view);
 }

@@ -3,9 +3,9 @@ import type { NodeId } from '../../../gossip/types.ts';
 import type { Flight } from '../../../recording/recording.ts';
 import type { Role } from '../../../recording/views/roles.ts';
 import type { Link, SceneMessage } from '../../../recording/views/view.ts';
-import { ascii, type Size } from '../../../terminal/line.ts';
+import { ascii, type Size, type Span } from '../../../terminal/line.ts';
 import type { Pen, Point, Sketch } from '../../../terminal/sketch.ts';
-import { lostSymbol, symbolOf } from '../glyphs.ts';
+import { badgeOf, lostSymbol, symbolOf } from '../glyphs.ts';
 import type { Geometry } from './geometry.ts';
 import type { MovingMessage } from '../../../recording/story/spotlight.ts';
 
@@ -13,6 +13,8 @@ const RANKS = { faint: 1, trail: 2, line: 3, partition: 4, text: 5, head: 6, lab
 /** The solid part behind a moving message, as a share of its path and in dots at least. */
 const TAIL = { share: 0.45, dots: 8 };
 const FAINT_TAIL_DOTS = 14;
+/** How far a badge follows behind the arrowhead. */
+const BADGE_DOTS = 5;
 /** One message for this many cells. More would merge into a blot. */
 const CELLS_PER_MESSAGE = 24;
 const CELLS_PER_FAINT_MESSAGE = 30;
@@ -47,10 +49,9 @@ export function drawMessage(sketch: Sketch, geometry: Geometry, message: MovingM
   const { style } = symbolOf(role, sketch.unicode);
   const isLost = progress >= 1 && flight.outcome === 'lost';
   if (isFaint) {
-    const pen: Pen = { style: 'dim', rank: RANKS.faint, spacing: 2 };
+    const pen: Pen = { style: 'faint', rank: RANKS.faint, spacing: 2 };
     sketch.stroke(points, Math.max(0, head - FAINT_TAIL_DOTS), head + 1, pen);
     if (isLost) sketch.text(points[head]!, lostSymbol(sketch.unicode).text, pen);
-    else if (progress >= 1) sketch.arrowhead(points, head, pen);
     return;
   }
   // ASCII has no lighter stroke, so there the whole line is solid.
@@ -60,6 +61,9 @@ export function drawMessage(sketch: Sketch, geometry: Geometry, message: MovingM
   sketch.stroke(points, tail, head + 1, { style, rank: RANKS.line });
   if (message.isLabeled === true)
     drawMessageLabel(sketch, geometry, points.slice(0, endOf(points, flight, geometry) + 1), message);
+  const badge = message.isLabeled === true ? undefined : badgeOf(message);
+  if (badge !== undefined)
+    sketch.text(points[Math.max(head >> 1, head - BADGE_DOTS)]!, badge, { style, rank: RANKS.text });
   if (!isLost) return sketch.arrowhead(points, head, { style, rank: RANKS.head });
   const cross = lostSymbol(sketch.unicode);
   sketch.text(points[head]!, cross.text, { style: cross.style, rank: RANKS.label });
@@ -144,6 +148,8 @@ export interface NodeMarks {
   readonly named?: readonly NodeId[] | undefined;
   /** The nodes have been moved from their usual order, so a few numbers would mislead. */
   readonly isReordered: boolean;
+  /** The value that each node holds, to print beside it where there is room. */
+  readonly values?: readonly (Span | undefined)[] | undefined;
 }
 
 export function drawNodes(sketch: Sketch, geometry: Geometry, roles: readonly Role[], marks: NodeMarks): void {
@@ -163,8 +169,7 @@ export function drawNodes(sketch: Sketch, geometry: Geometry, roles: readonly Ro
     const text = node === selected ? `[${node}]` : String(node);
     const { x, y } = places[node]!;
     const inside = { x, y: y < geometry.rows / 2 ? y + 1 : y - 1 };
-    const isRequired = node === selected || named.includes(node);
-    const at = [geometry.label(node, text.length), isRequired ? inside : undefined]
+    const at = [geometry.label(node, text.length), inside]
       .flatMap((start) =>
         start === undefined ? [] : LABEL_SHIFTS.map((shift) => ({ x: start.x + shift, y: start.y })),
       )
@@ -176,14 +181,26 @@ export function drawNodes(sketch: Sketch, geometry: Geometry, roles: readonly Ro
   roles.forEach((role, node) => {
     const { text, style } = symbolOf(role, sketch.unicode);
     sketch.text(places[node]!, text, {
-      style: style === 'dim' && named.includes(node) ? 'bold' : style,
+      style: style === 'plain' && named.includes(node) ? 'bold' : style,
       rank: RANKS.node,
     });
     const isMilestone = node % LABEL_EVERY === 0 && !marks.isReordered;
     if (named.length > 0 || pointedOut.includes(node) || !(labelsAll || isMilestone)) return;
     const at = geometry.label(node, String(node).length);
-    if (at !== undefined && isFree(at, String(node).length))
-      sketch.text(at, String(node), { style: 'dim', rank: RANKS.label });
+    if (at === undefined || !isFree(at, String(node).length)) return;
+    taken.push({ at, width: String(node).length, margin: 0 });
+    sketch.text(at, String(node), { style: 'dim', rank: RANKS.label });
+  });
+  marks.values?.forEach((value, node) => {
+    if (value === undefined) return;
+    const { x, y } = places[node]!;
+    const width = value.text.length;
+    const at = (geometry.isRow === true ? [x + 1, x + 3, x + 5] : [x + 1, x - width])
+      .map((left) => ({ x: left, y }))
+      .find((each) => isFree(each, width));
+    if (at === undefined) return;
+    taken.push({ at, width, margin: 0 });
+    sketch.text(at, value.text, { style: value.style, rank: RANKS.label });
   });
 }
 

@@ -30,6 +30,8 @@ export interface Geometry extends Size {
   label(node: NodeId, width: number): Point | undefined;
   /** Every node has room for its number. Otherwise, only some do. */
   readonly labelsAll: boolean;
+  /** The nodes are in one row, so text on the left of a node would seem to belong to its neighbor. */
+  readonly isRow?: boolean;
   /** The column between the first `split` nodes of the order and the rest. */
   readonly divider?: number;
 }
@@ -151,6 +153,7 @@ export function arcs({ order, split }: Seating, size: Size, hasLabels: boolean):
     ...size,
     places,
     labelsAll: spacing >= 3,
+    isRow: true,
     divider: Math.floor(1.5 + (split - 0.5) * spacing),
     path: cached((from, to) => {
       const [a, b] = [places[from]!, places[to]!];

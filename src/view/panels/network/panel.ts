@@ -1,19 +1,19 @@
 /** The network at one moment of a run, with its legend. */
-import { latestPartitionSide } from '../../../recording/reading.ts';
+import { isFinal, latestPartitionSide } from '../../../recording/reading.ts';
 import type { Recording } from '../../../recording/recording.ts';
 import { outcomeOf, rolesAt, sceneOf, type RoundScene } from '../../../recording/views/scene.ts';
-import type { Outcome, SceneMessage } from '../../../recording/views/view.ts';
+import type { SceneMessage } from '../../../recording/views/view.ts';
 import { warpOf, type Warp } from '../../../recording/warp.ts';
 import { inline, type Line, type Size } from '../../../terminal/line.ts';
 import { Sketch } from '../../../terminal/sketch.ts';
-import { legendOf, lostSymbol, symbolOf, type Entry } from '../glyphs.ts';
+import { badgeOf, legendOf, lostSymbol, symbolOf, valueTags, type Entry, type Key } from '../glyphs.ts';
 import type { FrameContext } from '../context.ts';
 import { drawAxis, drawLinks, drawMessage, drawNodes, drawPartition, sampleLinks, sampleMessages } from './draw.ts';
 import { arcs, ring, seatingOf, type Geometry, type Seating } from './geometry.ts';
-import { tree, treeSeating } from './tree.ts';
-import { spotlightMessages } from '../../../recording/story/spotlight.ts';
+import { tree } from './tree.ts';
+import { spotlightMessages, type MovingMessage } from '../../../recording/story/spotlight.ts';
 
-const MIN_TREE_ROWS = 9;
+const MIN_OUTCOME_ROWS = 9;
 
 export interface Area extends Size {
   readonly form: 'ring' | 'arcs';
@@ -24,22 +24,22 @@ export interface Area extends Size {
 export interface NetworkPanel {
   readonly lines: Line[];
   readonly nodes: readonly Entry[];
-  /** The messages sent so far in this round, including those that are not drawn. */
-  readonly messages: readonly Entry[];
+  /** The kinds of messages on screen. They have no counts, because the picture shows only some of the traffic. */
+  readonly messages: readonly Key[];
   /** What the picture shows, once the run has finished. */
-  readonly title?: string;
+  readonly title?: string | undefined;
 }
 
 export function drawNetwork(context: FrameContext, area: Area): NetworkPanel {
   const { film, frame, phase, focus, options } = context;
   const round = sceneOf(film, frame.round, focus);
-  const outcome = restsOnOutcome(context) ? outcomeOf(film) : undefined;
-  if (outcome !== undefined) return drawOutcome(context, round, outcome, area);
+  if (restsOnOutcome(context)) return drawResult(context, round, area);
 
   const { geometry, shown, warp } = stageOf(round, area);
   const sketch = new Sketch(area.columns, area.rows, options.unicode);
   const { spotlight, hidesMessages = false } = options;
-  const roles = rolesAt(round, spotlight?.at ?? warp.timeOf(phase));
+  const at = spotlight?.at ?? warp.timeOf(phase);
+  const roles = rolesAt(round, at);
   const routine = hidesMessages
     ? []
     : shown.map((each) => ({ ...each, progress: warp.progressOf(each.flight, phase) }));
@@ -51,45 +51,55 @@ export function drawNetwork(context: FrameContext, area: Area): NetworkPanel {
   }
   for (const message of moving) drawMessage(sketch, geometry, message);
   const marks = { selected: options.mark, subject: round.context.subject, named: spotlight?.moment.nodes };
-  drawNodes(sketch, geometry, roles, { ...marks, isReordered: false });
+  drawNodes(sketch, geometry, roles, {
+    ...marks,
+    isReordered: false,
+    values: film.cluster && valueTags(film, frame.round, at),
+  });
   return {
     lines: sketch.lines(),
     nodes: legendOf(round.categories, roles, options.unicode),
-    messages: spotlight !== undefined || hidesMessages ? [] : messageLegend(context, round, warp),
+    messages: spotlight === undefined ? messageLegend(routine, options.unicode) : [],
   };
 }
 
 /** Selecting a node asks for its traffic instead. */
 export function restsOnOutcome({ film, frame, phase, options }: FrameContext): boolean {
   if (options.spotlight !== undefined) return false;
-  return frame === film.frames.at(-1) && phase >= 1 && film.ending !== undefined && options.mark === undefined;
+  return isFinal(film, frame) && phase >= 1 && options.mark === undefined;
 }
 
 function hasHadPartition({ film, frame }: FrameContext): boolean {
   return latestPartitionSide(film, frame.round) !== undefined;
 }
 
-function drawOutcome({ film, options }: FrameContext, round: RoundScene, outcome: Outcome, area: Area): NetworkPanel {
-  const { nodes } = film.scenario;
-  const { kind, links, title, side, categories } = outcome;
+/** The nodes as they end, without the last round's messages. With enough room, it also shows how they got there. */
+function drawResult(context: FrameContext, round: RoundScene, area: Area): NetworkPanel {
+  const { film, frame, options } = context;
   const sketch = new Sketch(area.columns, area.rows, options.unicode);
-  const upright = kind === 'tree' && area.rows >= MIN_TREE_ROWS ? tree(nodes, links, area) : undefined;
-  const geometry = upright ?? geometryOf(kind === 'tree' ? treeSeating(nodes, links) : seatingOf(nodes, side), area);
-  const linked = new Set(links.map(({ to }) => to));
-  const roles = rolesAt(round, Infinity).map((role, node) => categories?.[linked.has(node) ? 0 : 1].role ?? role);
-  if (upright !== undefined) drawAxis(sketch, upright.axis);
-  if (kind === 'crossing') drawPartition(sketch, geometry, true);
-  drawLinks(sketch, geometry, kind === 'tree' ? links : sampleLinks(links, area), kind === 'crossing');
+  const outcome = area.rows >= MIN_OUTCOME_ROWS ? outcomeOf(film) : undefined;
+  const upright = outcome?.kind === 'tree' ? tree(film.scenario.nodes, outcome.links, area) : undefined;
+  const geometry = upright ?? geometryOf(seatingIn(film, frame.round), area);
+  const roles = rolesAt(round, Infinity);
+  const isCrossing = outcome?.kind === 'crossing';
+  if (upright !== undefined) {
+    drawAxis(sketch, upright.axis);
+    drawLinks(sketch, geometry, outcome!.links, false);
+  }
+  if (isCrossing) drawLinks(sketch, geometry, sampleLinks(outcome.links, area), true);
+  if (round.side !== undefined || isCrossing || (hasHadPartition(context) && new Set(roles).size > 1)) {
+    drawPartition(sketch, geometry, round.side === undefined);
+  }
   drawNodes(sketch, geometry, roles, {
     selected: undefined,
     subject: round.context.subject,
-    isReordered: kind === 'tree',
+    isReordered: upright !== undefined,
   });
   return {
     lines: sketch.lines(),
-    nodes: legendOf(categories ?? round.categories, roles, options.unicode),
+    nodes: legendOf(round.categories, roles, options.unicode),
     messages: [],
-    title,
+    title: isCrossing || upright !== undefined ? outcome?.title : undefined,
   };
 }
 
@@ -125,28 +135,18 @@ function geometryOf(seating: Seating, area: Area): Geometry {
   return area.form === 'ring' ? ring(seating, area) : arcs(seating, area, area.hasLabels === true);
 }
 
-function messageLegend(
-  { frame, phase, options: { unicode } }: FrameContext,
-  { messages }: RoundScene,
-  warp: Warp,
-): Entry[] {
-  const entries = new Map<string, Entry>();
-  let lost = 0;
-  for (const { flight, label, role, isFaint } of messages.toSorted((a, b) => Number(a.isFaint) - Number(b.isFaint))) {
-    const progress = warp.progressOf(flight, phase);
-    if (progress <= 0) continue;
-    if (progress >= 1 && flight.outcome === 'lost') lost++;
-    const text = isFaint ? (unicode ? '⠂⠂' : '::') : unicode ? '⠒▸' : '->';
-    const style = isFaint ? 'dim' : symbolOf(role, unicode).style;
-    const count = 1 + (entries.get(label)?.count ?? 0);
-    entries.set(label, { text, style, meaning: inline(label), ...entries.get(label), count });
-  }
-  const omitted = frame.motion?.omitted ?? 0;
-  const isBright = ({ style }: Entry): boolean => style !== 'dim';
-  return [
-    ...(omitted > 0 ? [{ text: '+', style: 'dim', meaning: 'not drawn', count: omitted } as const] : []),
-    ...[...entries.values()].filter(isBright),
-    ...(lost > 0 ? [{ ...lostSymbol(unicode), meaning: 'lost', count: lost }] : []),
-    ...[...entries.values()].filter((entry) => !isBright(entry)),
-  ];
+function messageLegend(messages: readonly MovingMessage[], unicode: boolean): Key[] {
+  const sent = messages.filter(({ progress }) => progress > 0);
+  const [shaft, head, dots] = unicode ? ['⠒', '▸', '⠂⠂'] : ['-', '>', '::'];
+  const keys: Key[] = sent
+    .filter(({ isFaint }) => !isFaint)
+    .map((each) => ({
+      text: (badgeOf(each) ?? shaft) + head,
+      style: symbolOf(each.role, unicode).style,
+      meaning: inline(each.label),
+    }));
+  if (sent.some(({ flight, progress }) => progress >= 1 && flight.outcome === 'lost'))
+    keys.push({ ...lostSymbol(unicode), meaning: 'lost' });
+  for (const { label, isFaint } of sent) if (isFaint) keys.push({ text: dots, style: 'dim', meaning: inline(label) });
+  return keys.filter((key, i) => keys.findIndex(({ meaning }) => meaning === key.meaning) === i);
 }

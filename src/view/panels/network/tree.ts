@@ -3,23 +3,15 @@ import type { NodeId } from '../../../gossip/types.ts';
 import type { Link } from '../../../recording/views/view.ts';
 import type { Size } from '../../../terminal/line.ts';
 import { traceCurve, type Point } from '../../../terminal/sketch.ts';
-import { cached, type Geometry, type Seating } from './geometry.ts';
+import { cached, type Geometry } from './geometry.ts';
 
-const AXIS_COLUMNS = 6;
+const AXIS_COLUMNS = 7;
 const MAX_SPACING = 8;
 const MAX_STRIDE = 5;
 
 export interface Tree extends Geometry {
   /** The round that each row stands for. */
   readonly axis: ReadonlyMap<number, number>;
-}
-
-/** For a row of nodes: every node is followed by all that it reached, so the arcs nest. */
-export function treeSeating(nodes: number, links: readonly Link[]): Seating {
-  const children = childrenOf(links);
-  const below = (parent: NodeId | undefined): NodeId[] =>
-    (children.get(parent) ?? []).toReversed().flatMap((child) => [child, ...below(child)]);
-  return { order: [...below(undefined), ...unreached(nodes, links)], split: 0 };
 }
 
 /** Rounds run from top to bottom. Returns undefined if the tree does not fit. */

@@ -226,7 +226,6 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
         ),
     ],
     ['node # considers node # alive again', (node, peer) => has('believes', { node, peer, belief: 'alive' })],
-    ['peers declared # of', (count) => now.wronged === count],
     ['ends with # live nodes? wrongly', (count) => now.falselyDead === count],
     [
       'By round #, all # live nodes know that node #',
@@ -238,6 +237,20 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       (count, live, peer) => now.aware(peer) === count && now.live === live,
     ],
     ['Node # is (down|back), ', (node, state) => now.aware(node) === 0 && now.all[node]!.isUp === (state === 'back')],
+    ['Despite refutations, # .* and # still', (ever, still) => now.wronged === ever && now.falselyDead === still],
+    [
+      'The cluster stays split: each camp considers (most of the|the) other',
+      (share) => {
+        const side = scenario.faults.find((fault) => fault.type === 'link')!.from as number[];
+        const beliefs = now.all.flatMap((node) =>
+          now.all
+            .filter(({ id }) => side.includes(id) !== side.includes(node.id))
+            .map(({ id }) => node.beliefs.get(id)),
+        );
+        const dead = beliefs.filter((belief) => belief === 'dead').length;
+        return share === 'the' ? dead === beliefs.length : dead > beliefs.length / 2;
+      },
+    ],
     [
       'Node # refuted .* never declared dead(?:; #)?',
       (peer, others = 0) => ever('believes', { peer, belief: 'dead' }).length === 0 && now.wronged === others,

@@ -39,7 +39,7 @@ test.each([
 });
 
 test.each([
-  [6, { suspicionTimeout: 2500 }, /declared 28 of 40 nodes dead/],
+  [6, { suspicionTimeout: 2500 }, /28 live nodes were declared dead/],
   [5, { loss: 0.05, proxies: 0 }, /^Node \d+ pings[^.]*\. Still no ack/],
   [2, { rounds: 12 }, /The run ends with the rumor on 39 of 40/],
   [4, { decay: 'blind-counter' }, /\. The rumor cools on node/],
