@@ -3,11 +3,10 @@ import { percent } from '../platform/text/brief.ts';
 import { colourLevel, knowsUnicode, wantsMotion } from '../terminal/colour.ts';
 import { processIo } from '../terminal/io.ts';
 import { listenToKeys } from '../terminal/keys.ts';
-import { plural } from '../terminal/line.ts';
 import { painter } from '../terminal/paint.ts';
 import { openScreen } from '../terminal/screen.ts';
 import type { Recorder } from '../recording/recorder.ts';
-import type { Recording } from '../recording/recording.ts';
+import type { Frame, Recording } from '../recording/recording.ts';
 import { drawFrame } from '../view/layout/frame.ts';
 import { FrameClock } from '../view/playing/clock.ts';
 import type { FrameOptions } from '../view/panels/context.ts';
@@ -19,6 +18,9 @@ import type { Told } from './notices.ts';
 import { bindingFor, DIGITS, menuOf, type Binding } from '../terminal/bindings.ts';
 import { drawHelp, pressInHelp } from '../view/panels/help.ts';
 import { FIRST_PHASE } from '../view/playing/player.ts';
+import { MOVING } from '../recording/warp.ts';
+import { Guide } from './guide.ts';
+import { liveNodes } from '../recording/reading.ts';
 
 /** In milliseconds. A shorter round has time for too few frames. */
 const SHORTEST_ANIMATED_ROUND = 200;
@@ -51,6 +53,7 @@ export async function showLive(options: LiveOptions): Promise<void> {
   const reporter = new Reporter(cluster);
   let film: Recording | undefined;
   let partitioned: readonly NodeId[] | undefined;
+  let drawnFor = '';
   let phase = 1;
   const clock = new FrameClock(io, (milliseconds) => {
     phase = Math.min(1, phase + milliseconds / round);
@@ -60,15 +63,18 @@ export async function showLive(options: LiveOptions): Promise<void> {
   const draw = (): void => {
     if (hand.helpPage !== undefined) return screen.draw(drawHelp(CLUSTER_KEYS, [], hand.helpPage, screen.size()));
     const paused = cluster.members.filter(({ state }) => state === 'stopped').map(({ id }) => id);
-    const isCurrent = film !== undefined && film.cluster?.paused.join() === paused.join() && film.scenario.nodes === cluster.members.length;
-    if (!isCurrent) film = { ...maker.soFar(cluster.members.length), cluster: { paused, partitioned } };
-    const position = Math.max(0, film!.frames.length - 2 + phase);
-    if (film!.frames.length > 0) screen.draw(drawFrame(film!, position, screen.size(), { unicode, brief: true, order: 'number', ...hand.told() }));
+    const { view, subject } = hand.guide;
+    const now = [view, subject, cluster.members.length, ...paused].join();
+    if (film === undefined || now !== drawnFor) film = { ...maker.soFar(cluster.members.length), view, cluster: { paused, partitioned, subject } };
+    drawnFor = now;
+    const position = Math.max(0, film.frames.length - 2 + phase);
+    const settled = film.frames[phase < MOVING ? Math.floor(position) : Math.ceil(position)];
+    if (settled !== undefined) screen.draw(drawFrame(film, position, screen.size(), { unicode, brief: true, order: 'number', ...hand.told(film, settled) }));
   };
   // The round that has just ended plays while the next one runs.
   const playRound = (): void => {
     clock.setRunning(false);
-    [film, partitioned, phase] = [undefined, hand.partitioned, 1];
+    [film, partitioned, phase] = [undefined, hand.guide.partitioned, 1];
     if (!wantsMotion(io.env) || round < SHORTEST_ANIMATED_ROUND) return draw();
     phase = FIRST_PHASE;
     clock.setRunning(true);
@@ -123,6 +129,7 @@ class Hand {
     { keys: ['q'], aliases: ['ctrl-c'], help: 'stop the cluster', label: (hand) => (hand.#options.inLoop ? 'back' : 'quit'), run: (hand) => (hand.hasQuit = true) },
   ];
 
+  readonly guide: Guide;
   helpPage: number | undefined;
   hasQuit = false;
   #report: RoundReport | undefined;
@@ -134,31 +141,23 @@ class Hand {
   /** In which round it was said; undefined for what stays until a key is pressed. */
   #saidIn: number | undefined;
   #invitation: string | undefined;
-  #hasActed = false;
+  /** The picture is a round behind the reports, so the header waits for a second one without errors. */
+  #cleanReports = 0;
   #showsTable = false;
-  /** One side of the partition, while there is one. */
-  partitioned: readonly NodeId[] | undefined;
-  /** The last kill, until everybody knows of it. */
-  #killed: { readonly id: NodeId; readonly round: number } | undefined;
   #loss = 0;
-  #writes = 0;
 
   constructor(options: LiveOptions) {
     this.#options = options;
+    this.guide = new Guide(options.inLoop);
     this.#invitation = this.#invite();
     this.#said = this.#invitation;
     // The invitation leads to node 0, so the first k should kill another one.
     if (options.invite !== undefined) this.#mark = options.cluster.members.length - 1;
   }
 
-  /** Tells how long it took when the last node has found out about a kill. */
   see(report: RoundReport): void {
     this.#report = report;
-    if (this.#killed === undefined || report.round <= this.#killed.round || report.errors.length > 0) return;
-    const { id, round } = this.#killed;
-    this.#killed = undefined;
-    if (report.up === 0 || this.#options.cluster.members[id]?.state !== 'gone') return;
-    this.hear(`After ${plural(report.round - round, 'round')}, every peer has declared node ${id} dead. b restarts it.`);
+    this.#cleanReports = report.errors.length === 0 ? this.#cleanReports + 1 : 0;
   }
 
   /** What was done is told for a round or two. */
@@ -181,18 +180,10 @@ class Hand {
     [this.#said, this.#saidIn] = [sentence, undefined];
   }
 
-  told(): Omit<FrameOptions, 'unicode'> {
+  told(recording: Recording, frame: Frame): Omit<FrameOptions, 'unicode'> {
     const { round } = this.#options;
     const keys = menuOf<Hand>(Hand.keys, this);
-    return { mark: this.#mark, timeline: this.#showsTable, status: 'LIVE', speed: `${round} ms/round`, facts: this.#facts(), keys, caption: { text: this.#said ?? this.#prompt(), isCurrent: true } };
-  }
-
-  /** What to do first, or what to wait for. */
-  #prompt(): string {
-    const { cluster, inLoop } = this.#options;
-    if (this.#killed !== undefined) return `Node ${this.#killed.id} was killed without warning. Watch its peers detect the failure.`;
-    if (this.#hasActed) return '';
-    return `${inLoop ? 'Step 8 is done! ' : ''}Each of these ${cluster.members.length} nodes is a real process. k kills node ${this.#mark}.`;
+    return { mark: this.#mark, timeline: this.#showsTable, status: 'LIVE', speed: `${round} ms/round`, facts: this.#facts(frame.holders.includes(liveNodes(recording, frame))), keys, caption: { text: this.#said ?? this.guide.sentence({ recording, frame, selected: this.#mark }), isCurrent: true } };
   }
 
   press(key: string): void {
@@ -231,36 +222,33 @@ class Hand {
 
   #kill(): void {
     const isSeed = this.#mark === 0 && this.#options.invite !== undefined;
-    this.#perform({ do: 'kill', ...this.#target }, `node ${this.#mark} was killed${isSeed ? '; j shows the new join command' : ''}`);
+    this.#perform({ do: 'kill', ...this.#target }, isSeed ? 'node 0 was killed; j shows the new join command' : undefined);
   }
 
   #pauseOrResume(): void {
-    if (this.#options.cluster.members[this.#mark]?.state === 'stopped') this.#perform({ do: 'go', ...this.#target }, `node ${this.#mark} resumed`);
-    else this.#perform({ do: 'stop', ...this.#target }, `node ${this.#mark} is paused; s resumes it`);
+    if (this.#options.cluster.members[this.#mark]?.state === 'stopped') this.#perform({ do: 'go', ...this.#target });
+    else this.#perform({ do: 'stop', ...this.#target });
   }
 
   #restart(): void {
-    this.#perform({ do: 'start', ...this.#target }, `node ${this.#mark} restarted with empty state`);
+    this.#perform({ do: 'start', ...this.#target }, `Node ${this.#mark} restarted with empty state.`);
   }
 
   #write(): void {
-    const value = String.fromCharCode(97 + (this.#writes++ % 26));
-    this.#perform({ do: 'write', ...this.#target, value }, `node ${this.#mark} wrote a value`);
+    this.#perform({ do: 'write', ...this.#target, value: this.guide.nextValue });
   }
 
   #startOneMore(): void {
     const { cluster, capacity } = this.#options;
     const id = cluster.members.length;
-    if (id < capacity) this.#perform({ do: 'start', id, round: cluster.round }, `node ${id} started and is joining`);
+    if (id < capacity) this.#perform({ do: 'start', id, round: cluster.round });
     else this.#say(`the cluster is limited to ${capacity} nodes`);
   }
 
   #cutOrHeal(): void {
     const { members, round } = this.#options.cluster;
     const half = Math.ceil(members.length / 2);
-    this.partitioned = this.partitioned === undefined ? Array.from({ length: half }, (_, id) => id) : undefined;
-    if (this.partitioned !== undefined) this.#perform({ do: 'cut', first: 0, last: half - 1, round }, 'the network is partitioned into two halves');
-    else this.#perform({ do: 'heal', round }, 'the partition healed');
+    this.#perform(this.guide.partitioned === undefined ? { do: 'cut', first: 0, last: half - 1, round } : { do: 'heal', round });
   }
 
   #lose(): void {
@@ -268,29 +256,27 @@ class Hand {
     this.#perform({ do: 'loss', share: this.#loss, round: this.#options.cluster.round }, `packet loss is now ${percent(this.#loss, 1)}`);
   }
 
-  #perform(deed: Deed, done: string): void {
+  #perform(deed: Deed, done?: string): void {
     const refusal = this.#options.cluster.perform(deed);
     this.#say(refusal ?? done);
-    if (refusal !== undefined) return;
-    this.#hasActed = true;
-    // Whatever else is done changes how long it takes.
-    this.#killed = deed.do === 'kill' ? deed : undefined;
+    if (refusal === undefined) this.guide.note(deed);
   }
 
-  #say(sentence: string): void {
+  #say(sentence: string | undefined): void {
     this.#said = sentence;
     this.#saidIn = this.#options.cluster.round;
   }
 
   #faults(): string[] {
-    return [...(this.partitioned !== undefined ? ['PARTITIONED'] : []), ...(this.#loss > 0 ? [`loss ${percent(this.#loss, 1)}`] : [])];
+    return [...(this.guide.partitioned !== undefined ? ['PARTITIONED'] : []), ...(this.#loss > 0 ? [`loss ${percent(this.#loss, 1)}`] : [])];
   }
 
   /** What is so, the most important first: how many live, what they do not know, and what it costs. */
-  #facts(): string[] {
+  #facts(hasOneValue: boolean): string[] {
     if (this.#report === undefined) return ['starting'];
-    const { up, stopped, gone, errors, datagrams, bytes, others } = this.#report;
-    const truth = errors.length === 0 ? 'converged' : 'still converging';
+    const { up, stopped, gone, datagrams, bytes, others } = this.#report;
+    const converging = hasOneValue ? 'membership converging' : 'still converging';
+    const truth = this.#cleanReports > 1 ? 'converged' : converging;
     const perSecond = 1_000 / this.#options.round;
     return [
       [`${up} up`, ...(stopped > 0 ? [`${stopped} paused`] : []), ...(gone > 0 ? [`${gone} down`] : []), truth, ...this.#faults()].join(', '),

@@ -73,7 +73,7 @@ export const cluster: Command = {
     const settings = await settingsOf(args);
     const { round, capacity } = settings;
     const live = !args.on('json') && args.text('script') === undefined && displayOf({ plain: args.on('plain') }).animated && displayOf({ plain: false }).keys;
-    const scenario = defineScenario({ nodes: capacity, writes: [{ round: 1, node: 0, key: 'rumor', value: 'a', version: 1 }] });
+    const scenario = defineScenario({ nodes: capacity, writes: [] });
     const maker = new Recorder({ scenario, view: 'beliefs', features: CLUSTER_STEP.features, title: 'Cluster', motion: live ? 'live' : undefined });
     const told = new Told();
     if (isHeavy(settings)) process.stderr.write(`${HEAVY}\n`);

@@ -1,0 +1,151 @@
+/** The sentence below a live cluster: what has just happened, and what to try next. */
+import type { NodeId } from '../gossip/types.ts';
+import { isDown, liveNodes, opinionOf } from '../recording/reading.ts';
+import type { Frame, Recording } from '../recording/recording.ts';
+import { nameValue } from '../recording/story/moment.ts';
+import { plural } from '../terminal/line.ts';
+import type { Deed } from './script.ts';
+
+/** Correct code converges well within this many rounds. */
+const OVERDUE_ROUNDS = 40;
+const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
+
+type Write = Extract<Deed, { do: 'write' }>;
+
+/** What is on the screen. The guide reads the same round as the picture, so it never runs ahead of it. */
+export interface Situation {
+  readonly recording: Recording;
+  readonly frame: Frame;
+  readonly selected: NodeId;
+}
+
+/** Leads through a crash, a restart, a write and conflicting writes. The learner may press any key at any time. */
+export class Guide {
+  /** The question that the picture should answer. */
+  view: 'beliefs' | 'values' = 'beliefs';
+  /** One side of the partition, while there is one. */
+  partitioned: readonly NodeId[] | undefined;
+  readonly #isInWatchMode: boolean;
+  readonly #writes: Write[] = [];
+  /** The latest write on each side of the latest partition, the older one first. */
+  #rivals: Write[] = [];
+  #latest: Deed | undefined;
+
+  constructor(isInWatchMode: boolean) {
+    this.#isInWatchMode = isInWatchMode;
+  }
+
+  /** The node whose fate the sentence follows. */
+  get subject(): NodeId | undefined {
+    return this.#latest !== undefined && 'id' in this.#latest ? this.#latest.id : undefined;
+  }
+
+  get nextValue(): string {
+    return LETTERS[this.#writes.length % LETTERS.length]!;
+  }
+
+  /** Call this for every action that the cluster has accepted. */
+  note(action: Deed): void {
+    if (action.do === 'loss') return;
+    this.#latest = action;
+    if (action.do === 'heal') this.partitioned = undefined;
+    if (action.do === 'cut') {
+      this.partitioned = Array.from({ length: action.last - action.first + 1 }, (_, i) => action.first + i);
+      this.#rivals = [];
+    }
+    if (action.do === 'write') {
+      this.#writes.push(action);
+      this.#rivals = [...this.#rivals.filter(({ id }) => this.#areApart(id, action.id)), action];
+    }
+    const isAboutData = action.do === 'write' || (!('id' in action) && this.#writes.length > 0);
+    this.view = isAboutData ? 'values' : 'beliefs';
+  }
+
+  sentence(situation: Situation): string {
+    const { recording, frame, selected } = situation;
+    const latest = this.#latest;
+    if (latest === undefined) {
+      const start = `Each of these ${recording.scenario.nodes} nodes is a real process. k kills node ${selected}.`;
+      return this.#isInWatchMode ? `Step 8 is done! ${start}` : start;
+    }
+    if (latest.do === 'start' && frame.round < latest.round) return joining(latest.id);
+    if (liveNodes(recording, frame) === 0) return `Every node is down. Press b to restart node ${selected}.`;
+    if (latest.do === 'kill') return afterKill(situation, latest.id, latest.round);
+    const [paused] = recording.cluster?.paused ?? [];
+    if (paused !== undefined) return `Node ${paused} is paused. ${press('s', paused, situation)} to resume it.`;
+    if (this.partitioned !== undefined) return this.#duringPartition(situation);
+    if (latest.do === 'start' || latest.do === 'go') {
+      const { dead, suspect } = opinionOf(recording, frame, latest.id);
+      if (dead + suspect > 0 || frame.round <= latest.round || isDown(frame, latest.id)) return joining(latest.id);
+      if (this.#rivals.length < 2)
+        return `Node ${latest.id} is up, and no peer doubts it. ${this.#offerWrite(situation)}.`;
+    }
+    if (this.#writes.length === 0) return `The partition has healed. ${this.#offerWrite(situation)}.`;
+    return this.#convergence(situation, latest);
+  }
+
+  #duringPartition(situation: Situation): string {
+    const [first, second] = this.#rivals;
+    if (first === undefined) return `The network is partitioned into two halves. ${this.#offerWrite(situation)}.`;
+    if (second !== undefined) {
+      return `One side wrote "${first.value}", and the other "${second.value}". Which will survive? Press c to heal.`;
+    }
+    const across = upNodes(situation).filter((node) => this.#areApart(node, first.id));
+    if (across.length === 0) return 'No node is up on the other side. Press c to heal the partition.';
+    return `"${first.value}" cannot cross. ${this.#offerWrite(situation, across)} on the other side.`;
+  }
+
+  #convergence(situation: Situation, latest: Deed): string {
+    const { recording, frame } = situation;
+    const write = this.#writes.at(-1)!;
+    const live = liveNodes(recording, frame);
+    const common = recording.values[frame.holders.indexOf(live)];
+    // Until the writer has reported its write, the nodes still seem to agree on the previous value.
+    const isReported = frame.holders[recording.values.indexOf(write.value)] !== undefined && frame.round > write.round;
+    if (isReported && frame.knowing === 0) return `No live node holds a value. ${this.#offerWrite(situation)}.`;
+    if (common === undefined || !isReported) {
+      const rounds = frame.round - latest.round;
+      if (rounds >= OVERDUE_ROUNDS) return `After ${rounds} rounds, the replicas have still not converged.`;
+      if (latest.do === 'write')
+        return `Node ${write.id} writes "${write.value}". Watch it spread from process to process.`;
+      return 'The network is whole again. Watch the nodes sync until they converge.';
+    }
+    const agreement = `Every live node holds ${nameValue(common)}`;
+    if (this.#rivals.length < 2) return `${agreement}. Press c to partition the network.`;
+    const end = `q ${this.#isInWatchMode ? 'continues' : 'quits'}.`;
+    if (common !== write.value) return `${agreement}. The last write, "${write.value}", is lost. ${end}`;
+    return `All hold "${common}": the last writer wins, and "${this.#rivals[0]!.value}" is silently lost. ${end}`;
+  }
+
+  #offerWrite(situation: Situation, candidates = upNodes(situation)): string {
+    const node = candidates.includes(situation.selected) ? situation.selected : candidates[0]!;
+    return `${press('w', node, situation)} to write "${this.nextValue}"`;
+  }
+
+  #areApart(node: NodeId, peer: NodeId): boolean {
+    return this.partitioned?.includes(node) !== this.partitioned?.includes(peer);
+  }
+}
+
+function afterKill(situation: Situation, node: NodeId, round: number): string {
+  const { recording, frame } = situation;
+  const detected = recording.frames
+    .slice(round, frame.round + 1)
+    .find((each) => opinionOf(recording, each, node).dead === liveNodes(recording, each));
+  if (detected === undefined) return `Node ${node} was killed without warning. Watch its peers detect the failure.`;
+  const rounds = plural(detected.round - round, 'round');
+  return `After ${rounds}, all peers see node ${node} dead. ${press('b', node, situation)} to restart it.`;
+}
+
+function joining(node: NodeId): string {
+  return `Node ${node} is joining the cluster. Watch its peers learn that it is alive.`;
+}
+
+function upNodes({ recording, frame }: Situation): NodeId[] {
+  return [...Array(recording.scenario.nodes).keys()].filter((node) => !isDown(frame, node));
+}
+
+/** Keys act on the selected node, so another one must be selected first. */
+function press(key: string, node: NodeId, { selected }: Situation): string {
+  return node === selected ? `Press ${key}` : `Press ${node}, then ${key},`;
+}
