@@ -11,7 +11,7 @@ export interface Marker {
   readonly shape: Shape;
   /** Replaces the shape in plain text, in the grid of a large cluster, and where Unicode is not available. */
   readonly ascii: string;
-  /** Rides on a message in the terminal, so that its kind shows without color. */
+  /** Rides on a message in the terminal, so that its kind shows without color. It must not look like a node. */
   readonly badge?: string;
 }
 
@@ -27,9 +27,9 @@ const MARKERS = {
   cooled: { hue: 'navy', shape: 'square', ascii: 'o' },
   reached: { hue: 'blue', shape: 'disc', ascii: '*' },
 
-  suspect: { hue: 'pink', shape: 'triangle', ascii: '?', badge: '?' },
+  suspect: { hue: 'pink', shape: 'triangle', ascii: '?', badge: 's' },
   /** The node has declared the subject dead. */
-  aware: { hue: 'violet', shape: 'square', ascii: 'D', badge: 'D' },
+  aware: { hue: 'violet', shape: 'square', ascii: 'D', badge: 'd' },
   /** The node is up, but a peer has declared it dead. */
   dead: { hue: 'red', shape: 'diamond', ascii: '!' },
   firstCamp: { hue: 'green', shape: 'disc', ascii: 'A' },

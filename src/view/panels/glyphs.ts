@@ -64,9 +64,16 @@ export function symbolOf(role: Role, unicode: boolean): Span {
   return { text: hasShape ? SHAPES[shape] : letter, style: role === 'down' ? 'bad' : STYLES[hue] };
 }
 
+/** In the network, an ASCII period would get lost among the lines. */
+export function nodeSymbol(role: Role, unicode: boolean): Span {
+  return role === 'empty' && !unicode ? { text: 'O', style: 'plain' } : symbolOf(role, unicode);
+}
+
 /** The character that tells a message from other kinds without color. For a value, it is the first letter. */
-export function badgeOf({ role, label }: Category): string | undefined {
-  return typeof role === 'number' ? /"(\w)/.exec(label)?.[1] : markerOf(role).badge;
+export function badgeOf({ role, label }: Category, unicode: boolean): string | undefined {
+  if (typeof role !== 'number') return markerOf(role).badge;
+  // In ASCII, the nodes are letters themselves.
+  return unicode ? /"(\w)/.exec(label)?.[1] : undefined;
 }
 
 export function lostSymbol(unicode: boolean): Span {
@@ -88,11 +95,16 @@ export function valueTags(recording: Recording, round: number, at = Infinity): (
   });
 }
 
-export function legendOf(categories: readonly Category[], roles: readonly Role[], unicode: boolean): Entry[] {
+export function legendOf(
+  categories: readonly Category[],
+  roles: readonly Role[],
+  unicode: boolean,
+  symbol = nodeSymbol,
+): Entry[] {
   const counts = new Map<Role, number>();
   for (const role of roles) counts.set(role, (counts.get(role) ?? 0) + 1);
   return categories.map(({ label, role, isRare }) => ({
-    ...symbolOf(role, unicode),
+    ...symbol(role, unicode),
     meaning: inline(label),
     count: counts.get(role) ?? 0,
     isRare,
@@ -137,6 +149,7 @@ export function glyphsOf(context: Context, shapes: boolean): Glyphs {
         categories.filter((category) => mayOccur(category, recording)),
         roles,
         shapes,
+        symbolOf,
       );
       const count = roles.filter((_, node) => isNew(node)).length;
       if (!hasNew) return legend;

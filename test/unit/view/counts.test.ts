@@ -100,5 +100,5 @@ test('without color, a suspicion and a refutation have different symbols', async
   const screen = drawFrame(await runOf(6), 9, { columns: 100, rows: 30 }, { unicode: true })
     .map(textOf)
     .join('\n');
-  for (const symbol of [/\?▸ suspicion/, /\+▸ refutation/, /[⠁-⣿]\?/, /[⠁-⣿]\+/]) expect(screen).toMatch(symbol);
+  for (const symbol of [/s▸ suspicion/, /\+▸ refutation/, /[⠁-⣿]s/, /[⠁-⣿]\+/]) expect(screen).toMatch(symbol);
 });

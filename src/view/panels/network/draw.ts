@@ -5,7 +5,7 @@ import type { Role } from '../../../recording/views/roles.ts';
 import type { Link, SceneMessage } from '../../../recording/views/view.ts';
 import { ascii, type Size, type Span } from '../../../terminal/line.ts';
 import type { Pen, Point, Sketch } from '../../../terminal/sketch.ts';
-import { badgeOf, lostSymbol, symbolOf } from '../glyphs.ts';
+import { badgeOf, lostSymbol, nodeSymbol, symbolOf } from '../glyphs.ts';
 import type { Geometry } from './geometry.ts';
 import type { MovingMessage } from '../../../recording/story/spotlight.ts';
 
@@ -61,7 +61,7 @@ export function drawMessage(sketch: Sketch, geometry: Geometry, message: MovingM
   sketch.stroke(points, tail, head + 1, { style, rank: RANKS.line });
   if (message.isLabeled === true)
     drawMessageLabel(sketch, geometry, points.slice(0, endOf(points, flight, geometry) + 1), message);
-  const badge = message.isLabeled === true ? undefined : badgeOf(message);
+  const badge = message.isLabeled === true ? undefined : badgeOf(message, sketch.unicode);
   if (badge !== undefined)
     sketch.text(points[Math.max(head >> 1, head - BADGE_DOTS)]!, badge, { style, rank: RANKS.text });
   if (!isLost) return sketch.arrowhead(points, head, { style, rank: RANKS.head });
@@ -179,7 +179,7 @@ export function drawNodes(sketch: Sketch, geometry: Geometry, roles: readonly Ro
     sketch.text(at, text, { style: named.includes(node) ? 'marked' : 'bold', rank: RANKS.label });
   }
   roles.forEach((role, node) => {
-    const { text, style } = symbolOf(role, sketch.unicode);
+    const { text, style } = nodeSymbol(role, sketch.unicode);
     sketch.text(places[node]!, text, {
       style: style === 'plain' && named.includes(node) ? 'bold' : style,
       rank: RANKS.node,

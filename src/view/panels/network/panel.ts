@@ -141,7 +141,7 @@ function messageLegend(messages: readonly MovingMessage[], unicode: boolean): Ke
   const keys: Key[] = sent
     .filter(({ isFaint }) => !isFaint)
     .map((each) => ({
-      text: (badgeOf(each) ?? shaft) + head,
+      text: (badgeOf(each, unicode) ?? shaft) + head,
       style: symbolOf(each.role, unicode).style,
       meaning: inline(each.label),
     }));
