@@ -9,14 +9,28 @@ import type { Finding } from './finding.ts';
 import { modulesIn } from './modules.ts';
 import { runProgram } from './programs.ts';
 
-/** Lets the tests that compare what is drawn with a file write those files anew. */
+/** The test files that record a snapshot, themselves or through a helper that they import. */
+export function snapshotTests(root: string): string[] {
+  const modules = modulesIn(root, ['test/unit', 'test/journeys', 'test/support']);
+  const recording = new Set(modules.filter(({ text }) => /\.to\w+Snapshot\(/.test(text)).map(({ where }) => where));
+  for (const file of recording) {
+    for (const { where, imports } of modules) {
+      if (imports.some(({ target }) => target === file)) recording.add(where);
+    }
+  }
+  return [...recording].filter((file) => file.endsWith('.test.ts'));
+}
+
+/** Rewrites the snapshots, and reports the tests in the same files that still fail. */
 export async function updateSnapshots(root: string): Promise<Finding[]> {
-  const tests = modulesIn(root, ['test/unit']).map(({ where }) => where);
-  const comparing = tests.filter((where) => readText(root, where).includes('toMatchFileSnapshot('));
-  // The flag comes last: Vitest takes a path behind it for its value.
-  const { code } = await runProgram(process.execPath, [join(root, 'rumor.js'), 'test', ...comparing, '--update'], root);
+  const otherSuites = ['programs', 'instructor', 'journeys'].map((name) => `--project=${name}`);
+  // `--update` comes last, because Vitest would take a path after it for its value.
+  const args = ['test', ...snapshotTests(root), ...otherSuites, '--reporter=tap-flat', '--update'];
+  const { code, stdout } = await runProgram(process.execPath, [join(root, 'rumor.js'), ...args], root);
   if (code === 0) return [];
-  return [{ where: 'test/unit', problem: 'a test still fails with the new golden files; npm test shows which' }];
+  const failures = [...stdout.matchAll(/^not ok \d+ - (\S+) > (.*?)(?: # time=.*)?$/gm)];
+  if (failures.length === 0) return [{ where: 'test', problem: 'the snapshot tests did not finish; npm test shows why' }];
+  return failures.map(([, file, title]) => ({ where: file!, problem: `“${title}” still fails with the new snapshots` }));
 }
 
 /** Where the picture lies that README.md and WORKSHOP.md show: written by `--update`. */

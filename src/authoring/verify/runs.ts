@@ -7,7 +7,7 @@ import type { StepOutcome } from '../../runner/tests/outcome.ts';
 import type { Finding } from './finding.ts';
 import { judgeDeclarations, judgeGap, judgeMistake, judgeRight, judgeStarter, seenFailure } from './judge.ts';
 import { isHintRight } from './hint-accuracy.ts';
-import { messageLinesOf, type MessageLines } from './mistake-messages.ts';
+import { messageLinesOf, updateMessages, type MessageLines } from './mistake-messages.ts';
 import type { Trial } from '../../runner/quick/run-tests.ts';
 import type { Runners } from './pooled-test-runner.ts';
 
@@ -112,6 +112,27 @@ export async function runStep(root: string, step: Step, runners: Runners, option
     alternatives: alternatives.length,
     seen: await Promise.all(withHints),
   };
+}
+
+/** Runs only a step's known mistakes, and records their messages. Reports the mistakes that produce none. */
+export async function recordMessages(root: string, step: Step, runners: Runners): Promise<Finding[]> {
+  const messages = new Map<string, MessageLines>();
+  const runs = mistakesOf(root, step).map(async (mistake): Promise<Finding[]> => {
+    const { source, where } = mistake;
+    if (source === undefined) return [{ where, problem: `changes a line that is not in the solution: ${mistake.lost}` }];
+    const trial = { source, untilFailure: true, env: { [OUTER_SEED]: SEEN_BY_LEARNERS } };
+    // A changed message counts as a problem here, so that Vitest confirms it before it is recorded.
+    const problems = await runners.judge(step, trial, (outcome) => {
+      const failure = seenFailure(outcome);
+      if (failure === undefined) messages.delete(where);
+      else messages.set(where, messageLinesOf(root, step, source, failure));
+      return judgeMistake(mistake, outcome, messages.get(where) ?? []);
+    });
+    return messages.has(where) ? [] : problems.map((problem) => ({ where, problem }));
+  });
+  const findings = (await Promise.all(runs)).flat();
+  if (messages.size > 0) updateMessages(root, step, messages);
+  return findings;
 }
 
 /** Runs the solution of a step alone. */

@@ -68,6 +68,16 @@ export interface Caught {
 
 const DOCUMENTS = ['README.md', 'CONTRIBUTING.md', 'WORKSHOP.md', 'AGENTS.md'];
 
+/** The pages that belong to no step. */
+export function generalPages(root: string): string[] {
+  const manual = filesIn(root, 'docs').filter((name) => name.endsWith('.md')).map((name) => `docs/${name}`);
+  return [...DOCUMENTS, ...manual, INCIDENT_INDEX, ...incidentPages(root)];
+}
+
+export function stepPages(step: Step): string[] {
+  return ['README.md', 'hints.md'].map((name) => `steps/${step.folder}/${name}`);
+}
+
 /** Whom all parts of the work share. */
 interface Staff {
   readonly inSteps: boolean;
@@ -158,7 +168,7 @@ async function verifyTests(step: Step, { runners, smallWorlds }: Staff, options:
 }
 
 async function verifyLesson(step: Step, { printer }: Staff, { root, quotes, commands, update }: VerifyOptions): Promise<Report> {
-  const documents = await readDocuments(['README.md', 'hints.md'].map((name) => `steps/${step.folder}/${name}`), root, update && quotes ? printer : undefined);
+  const documents = await readDocuments(stepPages(step), root, update && quotes ? printer : undefined);
   const snippets = documents.flatMap((document) => snippetsIn(step, document));
   const findings = await Promise.all([
     ...documents.map((document) => (document.where.endsWith('hints.md') ? checkHints(step, document) : checkLesson(step, document))),
@@ -174,8 +184,7 @@ async function verifyLesson(step: Step, { printer }: Staff, { root, quotes, comm
 async function verifyWhole({ inSteps, printer }: Staff, { root, steps, quotes, commands, update }: VerifyOptions): Promise<Report> {
   const failing = update && quotes ? await updateSnapshots(root) : [];
   const reference = await checkCommandReference(root, commands, update);
-  const manual = filesIn(root, 'docs').filter((name) => name.endsWith('.md')).map((name) => `docs/${name}`);
-  const documents = await readDocuments([...DOCUMENTS, ...manual, INCIDENT_INDEX, ...incidentPages(root)], root, update && quotes ? printer : undefined);
+  const documents = await readDocuments(generalPages(root), root, update && quotes ? printer : undefined);
   const findings = await Promise.all([
     ...documents.map((document) => checkLinks(root, document, commands)),
     failing,

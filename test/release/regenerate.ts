@@ -1,0 +1,95 @@
+/** Rewrites every generated file, without the checks of `verify`. See "Regenerate files" in CONTRIBUTING.md. */
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { checkCommandReference } from '../../src/authoring/verify/command-reference.ts';
+import { tellFinding, type Finding } from '../../src/authoring/verify/finding.ts';
+import { checkPicture, updateSnapshots } from '../../src/authoring/verify/golden-files.ts';
+import { checkDiagram } from '../../src/authoring/verify/lesson-diagrams.ts';
+import { Runners } from '../../src/authoring/verify/pooled-test-runner.ts';
+import { Printer } from '../../src/authoring/verify/quotes/command-output.ts';
+import { updateQuotes } from '../../src/authoring/verify/quotes/quotes.ts';
+import { recordMessages } from '../../src/authoring/verify/runs.ts';
+import { archiveSolution } from '../../src/authoring/verify/solution-archive.ts';
+import { addMissingStarter, stepsAreUntouched, updateStarter } from '../../src/authoring/verify/starters.ts';
+import { generalPages, stepPages } from '../../src/authoring/verify/verify.ts';
+import { checkVsCodeTask } from '../../src/authoring/verify/vscode-task.ts';
+import { COMMANDS } from '../../src/cli/cli.ts';
+import { readDocument } from '../../src/course/content/markdown.ts';
+import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { ROOT } from '../../src/platform/fs/root.ts';
+
+/** In the order in which they run: later parts show the starters and the diagrams. */
+const PARTS: Record<string, () => Finding[] | Promise<Finding[]>> = {
+  starters: writeStarters,
+  diagrams: drawDiagrams,
+  commands: () => checkCommandReference(ROOT, COMMANDS, true),
+  messages: recordAllMessages,
+  quotes: updateAllQuotes,
+  snapshots: () => updateSnapshots(ROOT),
+  images: async () => [...(await checkPicture(ROOT, true)), ...takeScreenshot()],
+};
+
+function writeStarters(): Finding[] {
+  for (const step of ALL_STEPS) {
+    addMissingStarter(ROOT, step);
+    archiveSolution(ROOT, step);
+  }
+  if (stepsAreUntouched(ROOT)) {
+    for (const step of ALL_STEPS) updateStarter(ROOT, step);
+  } else {
+    console.log('The code in steps/ has edits, so the starters were not rewritten.');
+  }
+  return ALL_STEPS.flatMap((step) => checkVsCodeTask(ROOT, step, true));
+}
+
+async function drawDiagrams(): Promise<Finding[]> {
+  return (await Promise.all(ALL_STEPS.map((step) => checkDiagram(ROOT, step, true)))).flat();
+}
+
+async function recordAllMessages(): Promise<Finding[]> {
+  const runners = new Runners(ROOT);
+  try {
+    return (await Promise.all(ALL_STEPS.map((step) => recordMessages(ROOT, step, runners)))).flat();
+  } finally {
+    await runners.close();
+  }
+}
+
+async function updateAllQuotes(): Promise<Finding[]> {
+  const pages = [...ALL_STEPS.flatMap(stepPages), ...generalPages(ROOT)].filter((page) => existsSync(join(ROOT, page)));
+  const printer = new Printer(ROOT);
+  try {
+    for (const page of pages) await updateQuotes(ROOT, readDocument(ROOT, page), printer);
+    return [];
+  } finally {
+    printer.close();
+  }
+}
+
+/** Runs in its own process, so that the other parts work without the browser suite's packages. */
+function takeScreenshot(): Finding[] {
+  const where = 'docs/browser.png';
+  const missing = ['web', 'test/slides'].filter((folder) => !existsSync(join(ROOT, folder, 'node_modules')));
+  if (missing.length > 0) return missing.map((folder) => ({ where, problem: `first run npm ci --prefix ${folder}` }));
+  const args = ['--import', 'tsx', join(ROOT, 'test', 'web', 'screenshot.ts'), where];
+  const { status } = spawnSync(process.execPath, args, { cwd: ROOT, stdio: 'inherit' });
+  return status === 0 ? [] : [{ where, problem: 'was not retaken; see the error above' }];
+}
+
+const requested = process.argv.slice(2);
+const unknown = requested.find((name) => !Object.hasOwn(PARTS, name));
+if (unknown !== undefined) {
+  console.error(`unknown part ${unknown}; expected any of ${Object.keys(PARTS).join(', ')}, or none for all`);
+  process.exit(2);
+}
+
+for (const [name, regenerate] of Object.entries(PARTS)) {
+  if (requested.length > 0 && !requested.includes(name)) continue;
+  const started = performance.now();
+  const findings = await regenerate();
+  console.log(`${name}: ${Math.round((performance.now() - started) / 1000)} s`);
+  for (const finding of findings) console.log(`  x ${tellFinding(finding)}`);
+  if (findings.length > 0) process.exitCode = 1;
+}
+console.log('Review the changes with git diff.');
