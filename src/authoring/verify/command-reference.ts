@@ -43,8 +43,7 @@ export async function checkCommandReference(root: string, commands: Commands, up
 }
 
 function renderIndex(commands: readonly Command[]): string {
-  const rows = commands.map(({ name, summary }) => [`[${name}](#${name})`, escapeMarkdown(summary)]);
-  return table(['Command', 'Description'], rows);
+  return commands.map(({ name }) => `[${name}](#${name})`).join(', ');
 }
 
 /** A key that depends on the step or its result has all of its meanings in one row. */
@@ -76,7 +75,8 @@ function renderCommand(
   { name, summary, usage, flags, examples }: Command,
   shared: ReadonlyMap<string, string[]>,
 ): string[] {
-  const blocks = [`## ${name}`, escapeMarkdown(summary), codeBlock([`node rumor ${name} ${usage}`.trimEnd()])];
+  const syntax = `node rumor ${name} ${usage}`.trimEnd();
+  const blocks = [`## ${name}`, escapeMarkdown(summary), codeBlock([syntax, ...(examples ? ['', ...examples] : [])])];
   const rows: string[][] = [];
   const sharedNames: string[] = [];
   for (const [flagName, flag] of Object.entries(flags)) {
@@ -86,7 +86,6 @@ function renderCommand(
   }
   if (rows.length > 0) blocks.push(table(FLAG_HEADER, rows));
   if (sharedNames.length > 0) blocks.push(`[Shared flags](#shared-flags): ${sharedNames.join(', ')}.`);
-  if (examples !== undefined) blocks.push('Examples:', codeBlock(examples));
   return blocks;
 }
 
