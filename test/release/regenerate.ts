@@ -1,6 +1,7 @@
 /** Rewrites every generated file, without the checks of `verify`. See "Regenerate files" in CONTRIBUTING.md. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { checkCommandReference } from '../../src/authoring/verify/command-reference.ts';
 import { tellFinding, type Finding } from '../../src/authoring/verify/finding.ts';
@@ -18,6 +19,8 @@ import { COMMANDS } from '../../src/cli/cli.ts';
 import { readDocument } from '../../src/course/content/markdown.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
+
+const MAX_PRINTERS = 4;
 
 /** In the order in which they run: later parts show the starters and the diagrams. */
 const PARTS: Record<string, () => Finding[] | Promise<Finding[]>> = {
@@ -58,10 +61,16 @@ async function recordAllMessages(): Promise<Finding[]> {
 
 async function updateAllQuotes(): Promise<Finding[]> {
   const pages = [...ALL_STEPS.flatMap(stepPages), ...generalPages(ROOT)].filter((page) => existsSync(join(ROOT, page)));
+  const length = Math.min(availableParallelism(), MAX_PRINTERS);
+  await Promise.all(Array.from({ length }, () => updateQueuedPages(pages)));
+  return [];
+}
+
+/** A printer runs one command at a time, so several share the queue. */
+async function updateQueuedPages(queue: string[]): Promise<void> {
   const printer = new Printer(ROOT);
   try {
-    for (const page of pages) await updateQuotes(ROOT, readDocument(ROOT, page), printer);
-    return [];
+    while (queue.length > 0) await updateQuotes(ROOT, readDocument(ROOT, queue.shift()!), printer);
   } finally {
     printer.close();
   }

@@ -20,7 +20,6 @@ async function openEvent(page: Page, url: string): Promise<void> {
     await replaceCode(page, solutionOf(ROOT, step));
     await page.waitForSelector(`#tests :text("Step ${step.number} is done")`);
   }
-  await page.keyboard.press('ControlOrMeta+Home');
   // Round 5 has a caption of its own, so the caption and the legend count the same nodes.
   await page.goto(`${url}#2?play=2 --node 32 --round 5`);
   await page.waitForSelector('#inspector li[aria-current]:has-text("push from")');
@@ -30,6 +29,9 @@ async function openEvent(page: Page, url: string): Promise<void> {
 
 /** Students get this image too, so it may show only the provided code below the last gap. */
 async function scrollPastGaps(page: Page): Promise<void> {
+  // This moves the cursor's highlight out of the picture.
+  await page.press('.cm-content', 'ControlOrMeta+Home');
+  await page.waitForFunction(() => document.querySelector('#editor .cm-scroller')!.scrollTop < 20);
   const showsGap = await page.locator('#editor .cm-scroller').evaluate(async (scroller) => {
     (document.activeElement as HTMLElement).blur();
     scroller.scrollTop = scroller.scrollHeight;
