@@ -1,9 +1,12 @@
 import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { snapshotTests } from '../../../../src/authoring/verify/golden-files.ts';
 import { readText } from '../../../../src/course/content/material.ts';
+import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { mistakesFile } from '../../../../src/course/content/variants.ts';
 import { ROOT } from '../../support/cli.ts';
-import { keepSteps } from '../../support/code-folder.ts';
 import { treeWith } from './copied-tree.ts';
 
 const MISTAKES = 'test/mistakes/01-peer-selection.md';
@@ -22,7 +25,7 @@ test('the snapshot tests include those that record through a helper', () => {
 
 test('a named part is regenerated alone', () => {
   const root = treeWith([MISTAKES, '  your code  ', '  outdated  '], ['docs/commands.md', '## Index', '## Outdated']);
-  keepSteps(root, 1);
+  for (const step of ALL_STEPS.slice(1)) writeFileSync(join(root, mistakesFile(step)), '');
   expect(regenerate(root, 'messages')).toMatchObject({ status: 0, stderr: '' });
   expect(readText(root, MISTAKES)).toBe(readText(ROOT, MISTAKES));
   expect(readText(root, 'docs/commands.md')).toContain('## Outdated');
