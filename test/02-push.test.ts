@@ -325,7 +325,7 @@ test('lets the given merge function decide what to store', () => {
     };
     oneNode<Push>((setup) => createNode(setup, recording)).tell(7, pushOf(...updates));
     ensure(updates.every((update) => merged.some((other) => same([other], [update]))), () => ({
-      did: `received ${text} of one key in one message,\nand passed only ${describeVersions(merged) || 'nothing'} to this.merge`,
+      did: `received one message with these updates for one key: ${text},\nand passed only ${describeVersions(merged) || 'nothing'} to this.merge`,
       expected: 'every update goes to this.merge',
       because: 'a message can hold several versions of a key, in any order. Only the merge knows which one wins',
     }));

@@ -13,10 +13,13 @@ import { replayOf } from './support/run.ts';
 import { seeded, seeds } from './support/seed.ts';
 import { numbered } from './support/show.ts';
 import { deferInputChanges, reportInputChanges } from './support/guard-inputs.ts';
+import { checkGaps } from './support/gap-checks.ts';
+import { RUMOR_CHECKS } from './support/step-gap-checks.ts';
 import { ensure, exercises, inSituation, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 
 deferInputChanges();
+checkGaps(() => start().node, RUMOR_CHECKS);
 
 type Rumors = OneNode<Push | Feedback>;
 
@@ -215,7 +218,7 @@ test('replies to each update in a push, with the same key, version and writer', 
     const held = describeVersions([receiver.node.read('rumor')]);
     const isAnswered = updates.every((update) => describeVersions(replies).includes(describeVersions([update])));
     ensure(held === describeVersions([newest]) && isAnswered, () => ({
-      did: `received ${text} of one key,\nthen held ${held}, and replied to ${describeVersions(replies) || 'none'}`,
+      did: `received ${updates.length} updates for one key: ${text}.\nIt then held ${held}, and replied to ${describeVersions(replies) || 'none'}`,
       expected: `to hold ${describeVersions([newest])}, and to reply to each update`,
       because: 'a push can hold several versions of a key, in any order. Pass them all to `learn`',
     }));
@@ -242,8 +245,9 @@ test('cools a rumor after exactly k redundant pushes in a row', () => {
     const sent = one.round();
     ensure(sent.length === 0, () => ({
       did: `${told(sent)}\nafter its only rumor had cooled`,
+      gap: 'spread',
       expected: 'nothing sent',
-      because: 'the point of this step is that the network goes quiet when there is no news',
+      because: 'the point of this step is that the network goes quiet, so `spread` pushes only hot rumors',
     }));
   }
 });
@@ -280,6 +284,7 @@ test('keeps a cooled update, and replies news: false to it', () => {
   const sent = tellStale(one, [RUMOR], when);
   ensure(newsOf(sent) === 'false' && !one.node.isHot('rumor'), () => ({
     did: `${told(sent)}, and ${one.node.isHot('rumor') ? 'spread it again' : 'left it cooled'},\nwhen ${when}`,
+    gap: 'hear',
     expected: 'one reply to node 7, with news: false, and the rumor stays cooled',
     because: 'a cooled rumor is still known. If it became hot again, the gossip would never stop',
   }));
@@ -393,6 +398,7 @@ function getsPush(model: Model, choice: Choice): void {
   const news = update === model.known && model.fresh;
   model.story.ensure(newsOf(sent) === String(news), () => ({
     did: `as node 0, ${told(sent)}`,
+    gap: 'hear',
     expected: `one reply, with news: ${news}`,
     because:
       sent.length === 0
@@ -438,6 +444,7 @@ function playsRound(model: Model): void {
   const right = isHot(model) ? Math.min(model.fanout, model.peers) : 0;
   model.story.ensure(calls === right, () => ({
     did: `with k = ${model.k} and fanout ${model.fanout}, sent 'rumor' to ${calls} of its ${model.peers} peers`,
+    gap: 'spread',
     expected: `${right} of them: ${isHot(model) ? 'the rumor is still hot' : 'the rumor is not hot'}`,
     because: 'send a rumor with the full fanout until it has cooled, then stop',
   }));

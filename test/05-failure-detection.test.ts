@@ -16,12 +16,15 @@ import { run } from './support/run.ts';
 import { seeded } from './support/seed.ts';
 import { KEEP_SELF, numbered, snapshot } from './support/show.ts';
 import { deferInputChanges, reportInputChanges } from './support/guard-inputs.ts';
+import { checkGaps } from './support/gap-checks.ts';
+import { DETECTOR_CHECKS } from './support/step-gap-checks.ts';
 import { ensure, exercises, inSituation, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 import { RoundRobinCheck } from './support/round-robin.ts';
 import { asRoutine } from './support/test-input.ts';
 
 deferInputChanges();
+checkGaps(() => start().node, DETECTOR_CHECKS);
 
 type AnyMessage = Ping | PingReq | Ack | Push | Feedback;
 type Detector = OneNode<AnyMessage>;
@@ -109,6 +112,24 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
     });
   });
 }
+
+// The tests below ack each ping to keep its target alive, so a failure to handle that ack must show here first.
+exercises('answer', 'askOthers', 'startProbe');
+
+test('ends a probe when its ack arrives', () => {
+  const one = start();
+  const { target, ping } = probe(one);
+  answered(one, target, ping);
+  const isStillProbing = only('ping-req', one.round()).length > 0;
+  ensure(!isStillProbing && !deadFor(one).includes(target), {
+    did: `got node ${target}'s ack in time, but still ${isStillProbing ? 'sent ping-reqs for it' : 'declared it dead'}`,
+    about: /^ack from/,
+    expected: `the ack to end the probe, so that node ${target} stays alive`,
+    because: "`answer` must clear `this.probe` when an ack has that probe's seq, and your ID as its origin",
+  });
+});
+
+exercises('startProbe', 'nextTarget');
 
 test('gives every ping its own sequence number', () => {
   const one = start();
@@ -372,22 +393,25 @@ test('starts an indirect probe after the timeout, and not before', () => {
     const early = one.wait(pingTimeout - 1);
     ensure(early.length === 0, {
       did: `${told(early)}\nbefore ${pingTimeout} ms had passed without an ack`,
+      gap: 'startProbe',
       expected: `nothing sent: pingTimeout is ${pingTimeout} ms`,
       because: 'the ack may still be in flight. Most arrive in time, and then you need no proxies',
     });
     const sent = one.wait(1);
     const ids = one.timers.gone.map((id) => `'${id}'`).join(', ');
+    const isMisnamed = !one.timers.gone.includes(`ping ${ping.seq}`);
     const ignored = ids !== '' && sent.length === 0 && deadFor(one).length === 0;
     ensure(only('ping-req', sent).length > 0 && deadFor(one).length === 0, {
       did:
         `${told(sent)}, and considered ${list(deadFor(one))} dead,\n` +
         `when ${pingTimeout} ms had passed without an ack, ` +
         `${ids === '' ? 'and no timer had fired' : `and its timer ${ids} fired`}`,
+      gap: ids === '' || (ignored && (isUnrecorded || isMisnamed)) ? 'startProbe' : undefined,
       expected: `ping-reqs to proxies, and no peer declared dead yet: pingTimeout is ${pingTimeout} ms`,
       because: ignored
         ? isUnrecorded
           ? '`this.probe` was still undefined after the ping. startProbe must record the target and seq there'
-          : `the timer was ignored. Do its ID and \`this.probe\` both match the ping, which had seq ${ping.seq}?`
+          : isMisnamed ? `the timer was ignored. The ping had seq ${ping.seq}: do startProbe and askOthers both use timerId(${ping.seq})?` : 'askOthers got the timer of the probe in progress, and returned no ping-req'
         : ids === ''
           ? 'a node has no clock, only timers. Does startProbe set one, with after: this.setup.pingTimeout?'
           : 'the problem may be just the link between these two nodes, so a proxy may get through',
@@ -493,6 +517,7 @@ test('ignores the timer of an earlier ping', () => {
     const present = one.timers.set.at(-1)!;
     ensure(!/^suspect \d+ \d+$/.test(present), {
       did: `named the timer of its ping '${present}'`,
+      gap: 'startProbe',
       expected: 'the ID that `timerId` returns, in startProbe and askOthers',
       because: 'step 06 uses IDs of that form for its own timers, so this one would never reach askOthers',
     });
@@ -503,6 +528,7 @@ test('ignores the timer of an earlier ping', () => {
           `${sent.length === 0 ? `declared ${list(deadFor(one))} dead` : `asked proxies to ping node ${target}`} ` +
           `when the timer '${id}' of an earlier ping fired late;\n` +
           `its current ping has seq ${ping.seq} and timer '${present}'`,
+        gap: id === present ? 'startProbe' : undefined,
         expected: `nothing sent, and no peer declared dead: ping ${ping.seq} has not timed out yet`,
         because:
           id === present
@@ -558,6 +584,7 @@ test('gives a peer until the next round to answer', () => {
     one.wait(999);
     ensure(deadFor(one).length === 0, {
       did: `declared ${list(deadFor(one))} dead before the round was over${where}`,
+      gap: 'askOthers',
       expected: 'no peer declared dead before the next round',
       because:
         where === ''
@@ -860,6 +887,7 @@ const HAPPENINGS = {
     );
     story.ensure(right.length === sent.length && new Set(right.map(({ to }) => to)).size === count, () => ({
       did: told(sent),
+      gap: 'askOthers',
       expected: count === 0 ? 'nothing sent' : `ping-req ${seq} about node ${target} to ${count} of ${list(helpers)}`,
       because:
         target === 0 && sent.length === 0
@@ -893,6 +921,7 @@ const HAPPENINGS = {
     const right = pings.length === 1 && living.has(target) && ping!.origin === setup.id && isNew;
     story.ensure(living.peers.length === 0 ? pings.length === 0 : right, () => ({
       did: told(pings),
+      gap: target !== undefined && !living.has(target) ? 'nextTarget' : 'startProbe',
       expected:
         living.peers.length === 0
           ? 'no ping: by now it should consider all peers dead'
@@ -918,6 +947,7 @@ const HAPPENINGS = {
     const passedOver = living.take(target);
     story.ensure(setup.probeOrder === 'random' || passedOver === undefined, () => ({
       did: `pinged node ${target} for the third time since node ${passedOver} was last probed`,
+      gap: 'nextTarget',
       expected: 'each peer once per pass, in any order',
       because: 'if you skip a peer, its failure goes unnoticed',
     }));

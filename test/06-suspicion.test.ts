@@ -9,12 +9,15 @@ import { LARGE_ID, WHY_LARGE_ID } from './support/large-values.ts';
 import { run } from './support/run.ts';
 import { numbered } from './support/show.ts';
 import { deferInputChanges, reportInputChanges } from './support/guard-inputs.ts';
+import { checkGaps } from './support/gap-checks.ts';
+import { SUSPICION_CHECKS } from './support/step-gap-checks.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 import { RoundRobinCheck } from './support/round-robin.ts';
 import { asRoutine } from './support/test-input.ts';
 
 deferInputChanges();
+checkGaps(() => start().node, SUSPICION_CHECKS);
 
 type Node = OneNode<SuspicionMessage>;
 
@@ -358,7 +361,7 @@ test('suspects an unresponsive peer instead of declaring it dead', () => {
     did: `considered node ${silent} ${beliefOf(one, silent)} when its ping still had no ack at the next round`,
     expected: 'suspect',
     because:
-      beliefOf(one, silent) === 'alive'
+      one.node.read(`member/${silent}`) === undefined ? '`suspect` stored no membership update about that peer' : beliefOf(one, silent) === 'alive'
         ? 'writing to the detector does not update your own `beliefs`. Do you also call `hear`?'
         : 'the peer may just be slow. A suspect gets time to refute',
   });
@@ -437,6 +440,7 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
         `when ${suspicionTimeout} ms had passed without a ` +
         `refutation${timers.length === 0 ? '; it had set no timer for the suspicion' : `;\n${firedTimers(one)}`}`,
       about: SUSPICION,
+      gap: written || timers.includes(timerId) ? undefined : timers.length === 0 ? 'suspect' : 'hear',
       expected: `dead, and ${inWords(right)}, in the incarnation that was suspect`,
       because: written
         ? 'writing to the detector does not update your own `beliefs`. Do you also call `hear`?'
@@ -444,7 +448,7 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
           ? '`hear` returns the timer in an array. Does `suspect` return that array?'
           : timers.includes(timerId)
             ? 'a node that really is dead never refutes, so you cannot wait forever'
-            : `the timer ID must name the member and the version of the suspicion: '${timerId}'`,
+            : `the timer ID in \`hear\` must name the member and the version of the suspicion: '${timerId}'`,
     });
     const sent = numbered(9).flatMap(() => answeredRound(one));
     const wasted = sent.filter(({ to }) => to === silent);
@@ -475,13 +479,16 @@ test('does not let an old timer end a new suspicion', () => {
     pass(one, 1000);
     hears(one, memberUpdate(member, first + 1, 'suspect'));
     pass(one, TIMEOUT - 1000 + 500);
+    const hasTimers = [2, 5].every((version) => one.timers.set.includes(`suspect ${member} ${3 * first + version}`));
+    const whyNoTimers = hasTimers ? undefined : '`hear` must set a timer for each suspicion, with its version in the ID';
     ensure(beliefOf(one, member) === 'suspect', {
       did:
         `${story}, and considered it ${beliefOf(one, member)}\n` +
         `when only the first had timed out; ${firedTimers(one)}`,
       about: /beliefs\[/,
+      gap: hasTimers ? undefined : 'hear',
       expected: 'suspect: it refuted the first suspicion, and gets the full timeout for the second',
-      because: 'the timer ID holds the version it was set for. Is that still the latest version?',
+      because: whyNoTimers ?? 'the timer ID holds the version it was set for. Is that still the latest version?',
     });
     pass(one, 500);
     const right = memberUpdate(member, first + 1, 'dead');
@@ -491,7 +498,8 @@ test('does not let an old timer end a new suspicion', () => {
         `when the second suspicion had timed out, too; ${firedTimers(one)}`,
       expected: inWords(right),
       about: SUSPICION,
-      because: 'the second suspicion timed out without a refutation',
+      gap: hasTimers ? undefined : 'hear',
+      because: whyNoTimers ?? 'the second suspicion timed out without a refutation',
     });
   }
 });
@@ -580,6 +588,7 @@ function ensurePiggybacked({ story, setup, holds }: Model, sent: readonly Sent<S
     // A member does not need to be told that it is alive.
     if (told.length === 0 && (right === undefined || (message.type === 'ping' && right.value === 'alive'))) continue;
     story.ensure(right !== undefined && told.length === 1 && same(told[0], right), () => ({
+      gap: 'alongWith',
       did: `sent node ${to} the ${message.type} with ${told.map(label).join(' and ') || 'nothing'} in its updates`,
       expected:
         right === undefined ? 'nothing: no membership update yet' : `${label(right)} about node ${right.writer}`,
@@ -611,6 +620,7 @@ const HAPPENINGS = {
     const pings = only('ping', sent).filter(({ to }) => to === silent).length - (ping?.to === silent ? 1 : 0);
     story.ensure(silent === undefined || holds.get(silent)!.value !== 'suspect' || pings > 0, () => ({
       did: `${told(sent)}\njust after node ${silent} failed a probe`,
+      gap: 'suspect',
       expected: `an extra ping to node ${silent} right away: \`this.pingOnce(peer)\``,
       because: 'the sooner a suspect finds out, the sooner it can refute',
     }));

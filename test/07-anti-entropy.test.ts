@@ -12,11 +12,14 @@ import { replayOf, scenarioOf } from './support/run.ts';
 import { seeded } from './support/seed.ts';
 import { KEEP_SELF, lostInAnObject, numbered, snapshot } from './support/show.ts';
 import { deferInputChanges, reportInputChanges } from './support/guard-inputs.ts';
+import { checkGaps } from './support/gap-checks.ts';
+import { REPAIR_CHECKS } from './support/step-gap-checks.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 import { asRoutine } from './support/test-input.ts';
 
 deferInputChanges();
+checkGaps(() => start().node, REPAIR_CHECKS);
 
 type Node = OneNode<RepairMessage>;
 
@@ -102,7 +105,7 @@ function comparison(one: Node): { readonly to: NodeId; readonly message: Digest 
 }
 
 // ---- offered
-exercises('offered', 'repair');
+exercises('repair', 'offered');
 
 test('puts every known key in the digest, without values', () => {
   const known = [updateOf('news'), updateOf('old', 7, 2), updateOf('__proto__'), { key: 'member/3', value: 'suspect', version: 2, writer: 3 }, updateOf('its own', 1, 0), { key: 'member/0', value: 'alive', version: 4, writer: 0 }];
@@ -160,7 +163,7 @@ test('sends a digest to one other node every `repairEvery` rounds', () => {
     }
     const right = when.length === 4 && when.every((at, i) => i === 0 || at - when[i - 1]! === repairEvery);
     const given = `repairEvery ${repairEvery}${members.length === 2 ? ' and one other node' : ''}`;
-    const digests = when.length === 0 ? 'no digest' : `digests in round ${when.slice(0, 12).join(', ')}`;
+    const digests = when.length === 0 ? 'no digest' : `${when.length === 1 ? 'a digest in round' : 'digests in rounds'} ${when.slice(0, 12).join(', ')}`;
     ensure(right, () => ({
       did: `with ${given}, sent ${digests} over ${4 * repairEvery} rounds`,
       about: /^send digest/,
@@ -284,9 +287,10 @@ test('answers a digest with its newer updates, and requests the ones it lacks', 
   const sent = one.tell(6, digest);
   const { updates, wanted } = delta(sent);
   ensure(sent.length === 1 && sent[0]!.to === 6, {
-    did: `${toldKeys(sent)}\nwhen node 6 sent a digest that differs`,
+    did: `${toldKeys(sent)}\nwhen node 6 sent a digest that is ahead on some keys and behind on others`,
+    gap: 'answer',
     expected: 'one message, a delta to node 6',
-    because: 'one message can hold all of it',
+    because: '`answer` replies to a digest with one delta, which holds everything that `compare` finds',
   });
   const toZero = one.tell(0, digest);
   ensure(toZero.length === 1 && toZero[0]!.to === 0, {
@@ -321,23 +325,32 @@ test('answers a digest with its newer updates, and requests the ones it lacks', 
   });
 });
 
+function heldBy({ node }: Node, key: string): string {
+  const update = node.read(key);
+  return update === undefined ? 'nothing' : `version ${update.version} by writer ${update.writer}`;
+}
+
 // ---- answer
 exercises('answer', 'delta');
 
 test('stores the updates in a delta, and sends the wanted ones', () => {
-  const one = knowing([updateOf('mine', 2), updateOf('old', 1), updateOf('ahead', 9), updateOf('tie', 2, 1)]);
+  const one = knowing([updateOf('mine', 2), updateOf('color', 1), updateOf('shape', 9), updateOf('tie', 2, 1)]);
   // It has asked somebody else for something, too; that exchange is still under way.
   one.tell(7, digestOf(updateOf('asked of 7')));
-  const brought = [updateOf('old', 3), updateOf('new', 1), updateOf('ahead', 4), updateOf('tie', 2, 5)];
+  const brought = [updateOf('color', 3), updateOf('size', 1), updateOf('shape', 4), updateOf('tie', 2, 5)];
   const sent = one.tell(6, deltaOf(brought, ['mine', 'nobody knows this']));
-  const versions = ['old', 'new', 'ahead'].map((key) => one.node.read(key)?.version);
-  ensure(versions.join() === '3,1,9', {
-    did: `got old 3, new 1 and ahead 4 while it held old 1 and ahead 9, and then held old ${versions[0]}, new ${versions[1]}, ahead ${versions[2]}`,
-    expected: 'old 3, new 1, ahead 9: write each to your node from step 06, which merges them',
-    because: 'something newer may have arrived in the meantime. Your merge decides',
-  });
+  for (const [key, before, received] of [['color', 1, 3], ['size', undefined, 1], ['shape', 9, 4]] as const) {
+    const after = one.node.read(key)?.version;
+    const newest = Math.max(before ?? 0, received);
+    const describe = (version: number | undefined): string => (version === undefined ? 'no version' : `version ${version}`);
+    ensure(after === newest, {
+      did: `held ${describe(before)} of the key “${key}”, got version ${received} in a delta,\nand ${after === before ? 'still' : 'then'} held ${describe(after)}`,
+      expected: `version ${newest}, the newest one`,
+      because: '`answer` must pass each update in a delta to `this.node.write`, which keeps the newer version',
+    });
+  }
   ensure(one.node.read('tie')?.writer === 5, {
-    did: `held version 2 of “tie” by writer 1, got version 2 by writer 5, and then held ${brief(one.node.read('tie'))}`,
+    did: `held version 2 of “tie” by writer 1, got version 2 by writer 5, and then held ${heldBy(one, 'tie')}`,
     expected: 'writer 5 wins: write every update in a delta, and let your node from step 06 merge',
     because: 'if the versions are equal, the higher writer ID wins, as in step 03',
   });
@@ -352,7 +365,7 @@ test('stores the updates in a delta, and sends the wanted ones', () => {
     const reply = delta(receiver.tell(6, deltaOf(batch, ['key']))).updates;
     const [held, right] = [describeVersions([receiver.node.read('key')]), describeVersions([newest])];
     ensure(held === right && describeVersions(reply) === right, () => ({
-      did: `got ${text} of one key in a delta that also wants it,\nthen held ${held}, and sent ${describeVersions(reply) || 'nothing'}`,
+      did: `got a delta that wants a key and also holds ${batch.length} updates for it:\n${text}.\nIt then held ${held}, and sent ${describeVersions(reply) || 'nothing'}`,
       expected: `to hold and send ${right}`,
       because: 'a delta can hold several versions of a key, in any order. Write them all, and your merge decides',
     }));
@@ -363,10 +376,10 @@ test('applies the membership updates in a delta', () => {
   const one = start({ id: 2, suspicionTimeout: 2000 });
   one.tell(6, deltaOf([{ key: 'member/3', value: 'dead', version: 3, writer: 3 }, { key: 'member/4', value: 'suspect', version: 2, writer: 4 }, { key: 'member/2', value: 'dead', version: 6, writer: 2 }]));
   const own = one.node.read('member/2');
-  const beliefs = [...(one.node.beliefs ?? [])].map(([peer, belief]) => `${peer} ${belief}`).sort().join(', ');
-  ensure(beliefs === '3 dead, 4 suspect' && own?.value === 'alive' && own.version === 7, {
-    did: `was told that 3 is dead, 4 is suspect, and that it is dead itself; its beliefs were ${beliefs || 'empty'}, and it held ${brief(own)} about itself`,
-    expected: '3 dead, 4 suspect, and itself alive in incarnation 2',
+  const beliefs = [...(one.node.beliefs ?? [])].map(([peer, belief]) => `node ${peer} ${belief}`).sort().join(' and ');
+  ensure(beliefs === 'node 3 dead and node 4 suspect' && own?.value === 'alive' && own.version === 7, {
+    did: `got a delta that marks node 3 dead, node 4 suspect and itself dead,\nthen considered ${beliefs || 'every peer alive'}, and held ${own === undefined ? 'no update' : `“${own.value}” (version ${own.version})`} about itself`,
+    expected: 'node 3 dead, node 4 suspect, and a refutation: “alive” (version 7)',
     because: 'your step 06 acts on every membership update written with `this.node.write`',
   });
   for (let i = 0; i < 4; i++) round(one);
@@ -380,7 +393,7 @@ test('applies the membership updates in a delta', () => {
   for (const [i, value] of ['alive', 'suspect', 'dead'].entries()) {
     one.tell(3, deltaOf([{ key: 'member/7', value, version: i + 1, writer: 7 }]));
     ensure(one.node.read('member/7')?.value === value, {
-      did: `did not store ${value}(0) about node 7, which came in a delta from node 3, a peer it considered dead`,
+      did: `did not store the update that marks node 7 ${value}. It came in a delta from node 3, a peer it considered dead`,
       expected: 'every update in a delta is written to `this.node`, no matter who sent it',
       because: 'after a partition, the nodes you consider dead have the updates you missed',
     });
@@ -400,6 +413,8 @@ test('sends nothing when the replicas already match', () => {
     });
   }
 });
+
+exercises('answer', 'delta');
 
 test('ends a sync after three messages', () => {
   const one = knowing([updateOf('a')]);
@@ -483,6 +498,7 @@ function ensureDelta({ story, one }: Life, sent: readonly Sent<RepairMessage>[],
   }));
   story.ensure(updates.every((update) => update !== one.node.read(update.key)), () => ({
     did: 'put a stored update object into a delta',
+    gap: 'delta',
     expected: 'a copy of each update: `{ ...update }`',
     because: 'two nodes must not share an object',
   }));
@@ -507,6 +523,7 @@ const HAPPENINGS = {
     }
     story.ensure(isRight, () => ({
       did: toldKeys(sent),
+      gap: 'repair',
       expected: `one digest every ${setup.repairEvery === 1 ? 'round' : `${setup.repairEvery} rounds`}, to node ${[...others].join(' or ')}`,
       because: 'only the round number decides when a digest is due',
     }));
@@ -514,6 +531,7 @@ const HAPPENINGS = {
     const same = versions.length === knows.size && versions.every((entry) => !isLater(entry, knows.get(entry.key)) && !isLater(knows.get(entry.key)!, entry));
     story.ensure(same, () => ({
       did: `sent a digest with ${versionsOf(versions)}`,
+      gap: 'repair',
       expected: versionsOf([...knows.values()]),
       because: 'if you leave a key out, the other node thinks you need it',
     }));

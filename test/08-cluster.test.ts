@@ -8,8 +8,12 @@ import { LARGE_ID, WHY_LARGE_ID } from './support/large-values.ts';
 import { seeded } from './support/seed.ts';
 import { KEEP_SELF, numbered } from './support/show.ts';
 import { SmallNetwork, type Place } from './support/small-world.ts';
+import { checkGaps } from './support/gap-checks.ts';
+import { MEMBER_CHECKS } from './support/step-gap-checks.ts';
 import { ensure, exercises, inSituation, test } from './support/step-test.ts';
 import { ALMOST, anyMessage, MESSAGES, spoiled } from './support/wire-messages.ts';
+
+checkGaps(() => alone().member, MEMBER_CHECKS);
 
 const ROUND = 1_000;
 
@@ -167,7 +171,7 @@ test('runs one round after another', () => {
   ensure(times.length >= 90 && times.length <= 112, {
     did: `ran ${times.length} ${times.length === 1 ? 'round' : 'rounds'} in 100 seconds${times.length > 0 ? `, the first after ${Math.round(times[0]!)} ms` : ''}`,
     expected: 'about a hundred: each schedules the next one',
-    because: times.length < 90 ? '`world.after` calls back once. For another round, call it again' : 'this node sends more than its share',
+    because: times.length === 0 ? 'no round event reached the node. Does a `world.after` callback pass one on?' : times.length < 90 ? '`world.after` calls back once. For another round, call it again' : 'this node sends more than its share',
   });
 });
 
@@ -518,20 +522,34 @@ test('stays silent after it has left, even if timers are still set', () => {
   const late = place.sent.slice(before.sent);
   ensure(late.length === 0, () => ({
     did: `sent ${late.length} ${late.length === 1 ? 'message' : 'messages'} after it had left:\n${lines(late)}`,
+    gap: late.every(({ to }) => to === 'a') ? 'join' : undefined,
     expected: 'nothing sent after leave(), not even a retry to a seed node',
-    because: late.every(({ to }) => to === 'a') ? '`join` keeps retrying its seed node. Do you check `this.left` before each attempt?' : 'its peers would think that it is still a member',
+    because: late.every(({ to }) => to === 'a') ? '`join` keeps retrying its seed node. Do you check `this.left` before each attempt?' : 'its peers would think that it is still a member. Events must stop once `this.left` is set',
   }));
   ensure(after.events === before.events, {
     did: `passed ${after.events - before.events} events to its node after it had left: ${heard(events.slice(before.events))}`,
     expected: 'none',
     because: 'a node that has left must receive no more events',
   });
-  ensure(place.asked() === asked, {
-    did: `called world.after ${place.asked() - asked} more times in the ten seconds after it had left`,
-    expected: 'no more calls: stop scheduling rounds once you have left',
-    because: 'a process exits only when no timers are pending',
+  ensure(place.asked() === asked, () => {
+    const gap = schedulesRoundsAfterLeaving() ? 'waitForRound' : 'join';
+    return {
+      did: `called world.after ${place.asked() - asked} more times in the ten seconds after it had left`,
+      gap,
+      expected: `no more calls: \`${gap}\` must stop setting timers once you have left`,
+      because: 'a process exits only when no timers are pending',
+    };
   });
 });
+
+/** Only selects a message. This member never joins, so all of its timers are for rounds. */
+function schedulesRoundsAfterLeaving(): boolean {
+  const { network, place } = left({ known: [about(3, 'alive', 1)] });
+  network.pass(1.5 * ROUND);
+  const asked = place.asked();
+  network.pass(2 * ROUND);
+  return place.asked() > asked;
+}
 
 // ---- clusters of your nodes
 exercises('join', 'happen', 'waitForRound');

@@ -11,7 +11,7 @@ const VERSIONS = [
 export interface Batch {
   readonly updates: readonly Update[];
   readonly newest: Update;
-  /** Such as `v1 by 4, v3 by 1, v2 by 4`. */
+  /** Such as `version 1 by writer 4, version 3 by writer 1`. */
   readonly text: string;
 }
 
@@ -33,5 +33,5 @@ export function batchesOf(key: string): Batch[] {
 }
 
 export function describeVersions(updates: readonly (Pick<Update, 'version' | 'writer'> | undefined)[]): string {
-  return updates.map((update) => (update ? `v${update.version} by ${update.writer}` : 'nothing')).join(', ');
+  return updates.map((update) => (update ? `version ${update.version} by writer ${update.writer}` : 'nothing')).join(', ');
 }

@@ -5,11 +5,12 @@
 import { test as vitestTest } from 'vitest';
 import { EndlessError, stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
 import { FAILING_EVENT_VARIABLE, FURTHER, SKIP_OPEN_BONUS_VARIABLE } from '../../src/runner/tests/outcome.ts';
-import { explanationText, type Explanation as Told } from '../../src/runner/tests/explanation.ts';
+import { explanationIn, explanationText, type Explanation as Told } from '../../src/runner/tests/explanation.ts';
 import { beat, patienceSeconds, tellFailure } from '../../src/runner/tests/heartbeat.ts';
 import { withoutWorld } from '../../src/host/node/forbid-globals.ts';
 import { underEachOuterSeed } from './seed.ts';
-import { addFailingEvent, currentInput, noteCheck, trackingInputs } from './test-input.ts';
+import { findGapFault, noteFailure, type GapFault } from './gap-checks.ts';
+import { addFailingEvent, currentInput, noteCheck, repeatFailure, trackingInputs } from './test-input.ts';
 import { classifyTodo } from '../../src/host/failure/failure.ts';
 
 /** What a failure tells the learner. The command that shows the run is asked for only when the test fails: it may write a file. */
@@ -17,6 +18,8 @@ export interface Explanation extends Omit<Told, 'replay'> {
   readonly replay?: () => string;
   /** The event view opens on the last event with a line that matches. Without it, on the last event. */
   readonly about?: RegExp;
+  /** The gap that this failure points to, if it is not the first one that the test declares. */
+  readonly gap?: string | undefined;
 }
 
 class Explained extends Error {
@@ -33,12 +36,14 @@ export function ensure(condition: boolean, explanation: Explanation | (() => Exp
 }
 
 /** The failure that tells the learner so. */
-export function explained({ replay, about, ...rest }: Explanation): Error {
+export function explained({ replay, about, gap, ...rest }: Explanation): Error {
   const error = new Explained(explanationText({ ...rest, replay: replay?.() }));
   // The reader is the author of a step, not of this file: no frame of ours helps.
   error.stack = error.message;
   // A test that shrinks its input throws this error only after it has tried others.
   Reflect.set(error, 'input', currentInput(about));
+  if (gap !== undefined) Reflect.set(error, 'gap', gap);
+  noteFailure(error);
   return error;
 }
 
@@ -69,27 +74,59 @@ export function test(title: string, body: () => void): void {
         context.skip(`open bonus task: ${error instanceof Error ? error.message : String(error)}`);
       }
       // Every runner reports the error, so the declaration travels on it.
-      if (error instanceof Error) Reflect.set(error, 'exercises', gaps);
-      // Who waits for the verdict need not wait for the other tests.
-      if (!title.startsWith(FURTHER)) {
-        tellFailure(title, error);
-        recordFirstFailure(title, error, body);
-      }
+      if (error instanceof Error) Reflect.set(error, 'exercises', startingWith(Reflect.get(error, 'gap'), gaps));
+      if (title.startsWith(FURTHER)) throw error;
+      if (isFirstFailure(error)) throw reportFirstFailure(title, error, body);
+      tellFailure(title, error);
       throw error;
     }
   });
 }
 
-/** The failure whose event has been recorded. A process runs one test file. */
-let recorded: Error | undefined;
+function startingWith(gap: string | undefined, gaps: readonly string[]): readonly string[] {
+  return gap === undefined ? gaps : [...new Set([gap, ...gaps])];
+}
 
-/** This comes after the failure has been reported, so it does not delay the message. */
-function recordFirstFailure(title: string, error: unknown, body: () => void): void {
-  if (process.env[FAILING_EVENT_VARIABLE] === undefined || recorded !== undefined || stopped) return;
-  if (!(error instanceof Error) || classifyTodo(error.message) !== undefined) return;
-  recorded = error;
-  beat(title);
-  addFailingEvent(error, () => stopIfEndless(patienceSeconds() * 1000, () => withoutWorld(body)));
+/** A process runs one test file. */
+let hasReportedFailure = false;
+
+/** Only the failure that the learner sees is worth repeating. */
+function isFirstFailure(error: unknown): error is Error {
+  return !hasReportedFailure && !stopped && error instanceof Error && classifyTodo(error.message) === undefined;
+}
+
+/** Reports the failure without waiting for the other tests, and returns the error to throw. */
+function reportFirstFailure(title: string, error: Error, body: () => void): Error {
+  hasReportedFailure = true;
+  const repeat = (prepare?: () => void): void => {
+    beat(title);
+    stopIfEndless(patienceSeconds() * 1000, () =>
+      withoutWorld(() => {
+        prepare?.();
+        body();
+      }),
+    );
+  };
+  const fault = findGapFault((prepare) => repeatFailure(error, () => repeat(prepare)));
+  const reported = fault === undefined ? error : attributed(error, fault);
+  tellFailure(title, reported);
+  // This comes after the report, so it does not delay the message.
+  if (process.env[FAILING_EVENT_VARIABLE] !== undefined) {
+    addFailingEvent(error, repeat);
+    Reflect.set(reported, 'input', Reflect.get(error, 'input'));
+  }
+  return reported;
+}
+
+/** Points a failure to the faulty gap. That drops the line that threw, which may be in a correct one. */
+function attributed(error: Error, { gap, problem }: GapFault): Error {
+  const gaps: readonly string[] = Reflect.get(error, 'exercises');
+  const told = explanationIn(error.message);
+  // A test has the better explanation for the gap that it is about.
+  if (told !== undefined && error.cause === undefined && gaps[0] === gap) return error;
+  const symptom = told ?? { did: `threw ${error.name}: ${error.message}`, expected: 'no error' };
+  const result = new Explained(explanationText({ ...symptom, because: `check \`${gap}\` first: it ${problem}` }));
+  return Object.assign(result, { stack: result.message, input: Reflect.get(error, 'input'), exercises: startingWith(gap, gaps) });
 }
 
 /** What a test says when code throws in a certain situation, or does not come back. */

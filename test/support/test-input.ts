@@ -57,20 +57,26 @@ export function trackingInputs(testTitle: string, body: () => void, inspect = pr
   }
 }
 
-/** Repeats a failed test with its nodes recorded. If it fails in the same way, the error gets the failing event. */
-export function addFailingEvent(error: Error & { input?: FailedInput }, body: () => void): void {
-  if (error.input?.inspect === undefined) return;
+type TestError = Error & { input?: FailedInput };
+
+/** Repeats a failed test without its output. Returns the new error if it fails in the same way. */
+export function repeatFailure(error: Error, body: () => void, inspect = '{}'): TestError | undefined {
   isRepeating = true;
   try {
-    trackingInputs(title, body, error.input.inspect);
+    trackingInputs(title, body, inspect);
+    return undefined;
   } catch (thrown) {
-    const { message, input } = Object(thrown) as typeof error;
-    const history = input?.histories?.at(-1);
-    if (history !== undefined && message === error.message)
-      error.input = { ...error.input, event: failingEventIn(history) };
+    return thrown instanceof Error && thrown.message === error.message ? thrown : undefined;
   } finally {
     isRepeating = false;
   }
+}
+
+/** Repeats a failed test with its nodes recorded. If it fails in the same way, the error gets the failing event. */
+export function addFailingEvent(error: TestError, body: () => void): void {
+  if (error.input?.inspect === undefined) return;
+  const history = repeatFailure(error, body, error.input.inspect)?.input?.histories?.at(-1);
+  if (history !== undefined) error.input = { ...error.input, event: failingEventIn(history) };
 }
 
 function keep(text: string): string {

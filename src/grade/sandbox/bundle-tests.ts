@@ -69,6 +69,8 @@ const STAND_INS: Readonly<Record<string, string>> = {
   [resolve(ROOT, 'src/host/watchdog/cpu-limit.ts')]: 'export class EndlessError extends Error {} export const stopIfEndless = (_, body) => body();',
   [resolve(ROOT, 'src/host/node/forbid-globals.ts')]: 'export const withoutWorld = (body) => body();',
   [resolve(ROOT, 'src/runner/tests/heartbeat.ts')]: 'export const beat = () => {}; export const tellFailure = () => {}; export const patienceSeconds = () => 2;',
+  // Repeating a failed test would count against its time limit, and could change the state that later tests see.
+  [resolve(ROOT, 'test/support/gap-checks.ts')]: 'export const checkGaps = () => {}; export const findGapFault = () => {}; export const noteFailure = () => {};',
   // Replays name paths and hashes; those that need a file are left out of the message afterwards.
   [resolve(ROOT, 'src/platform/fs/replace-file.ts')]: 'export const replaceFile = () => {};',
   'node:path': "export const join = (...parts) => parts.join('/'); export const resolve = join;",
