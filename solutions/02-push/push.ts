@@ -10,8 +10,8 @@ import { selectPeers } from '../01-peer-selection/select-peers.ts';
 export type Push = { readonly type: 'push'; readonly updates: readonly Update[] };
 
 /**
- * Send `updates` to `setup.fanout` peers, one message per peer. A receiver may modify what it gets, so give each
- * message its own copy of every update. If there are no updates, send nothing.
+ * Send `updates` to `setup.fanout` peers from your `selectPeers`, one message per peer. A receiver may modify what it
+ * gets, so give each message its own copy of every update. If there are no updates, send nothing.
  */
 export function push(setup: NodeSetup, updates: readonly Update[]): Effect<Push>[] {
   // --- your code starts here: send each chosen peer its own copy of the updates ---
@@ -39,9 +39,9 @@ class PushNode implements GossipNode<Push> {
   }
 
   /**
-   * Handle one event. At the start of a round, push every update you know. When a message arrives, pass its updates to
-   * `this.merge`, which decides which ones to store. Don't forward them until the next round. Ignore timers: they are
-   * for later steps.
+   * Handle one event. At the start of a round, `push` every update in `this.known`. When a message arrives, pass its
+   * updates to `this.merge`, which decides which ones to store. Don't forward them until the next round. Ignore
+   * timers: they are for later steps.
    */
   handle(event: GossipEvent<Push>): Effect<Push>[] {
     // --- your code starts here: push each round, and merge incoming updates ---

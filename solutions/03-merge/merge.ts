@@ -20,8 +20,8 @@ export function isNewer(update: Update, current: Update | undefined): boolean {
 }
 
 /**
- * Store each newer update in `known`, and return the ones you stored, in arrival order. `incoming` may hold several
- * updates for the same key. The array and its updates are shared, so don't modify them.
+ * Store each update in `known` if it `isNewer`, and return the ones you stored, in arrival order. `incoming` may hold
+ * several updates for the same key. The array and its updates are shared, so don't modify them.
  */
 export const merge: Merge = (known, incoming) => {
   // --- your code starts here: store the newer updates and return them ---

@@ -52,7 +52,8 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * At the start of a round, send each chosen peer one message with all hot updates. Use your `push` from step 02.
+   * At the start of a round, send each chosen peer one message with the updates of all rumors in `this.hot`. Use your
+   * `push` from step 02.
    *
    * Bonus task: a blind `setup.decay` has no feedback, so count each push as redundant as soon as you send it.
    */
@@ -67,8 +68,9 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * A push has arrived. Learn its updates, and reply with one `Feedback` for each. An update counts as news while your
-   * rumor for it is `fresh`, so two senders in the same round can both be told "news".
+   * A push has arrived. Pass its updates to `this.learn`, and reply with one `Feedback` for each. An update counts as
+   * news while `this.rumorAbout` finds a `fresh` rumor for it, so two senders in the same round can both be told
+   * "news".
    *
    * Bonus task: with a blind `setup.decay`, send no feedback.
    */
@@ -86,8 +88,9 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * A peer has replied to your push. If it was news, reset that rumor's counter. Otherwise, ask `losesInterest`
-   * whether to stop spreading the rumor. Ignore late feedback for rumors that are no longer hot.
+   * A peer has replied to your push. Find the rumor with `this.rumorAbout`. If it was news, reset its counter,
+   * `unnecessary`. Otherwise, ask `this.losesInterest` whether to remove it from `this.hot`. Ignore late feedback for
+   * rumors that are no longer hot.
    *
    * Bonus task: with a blind `setup.decay`, ignore all feedback.
    */
@@ -102,9 +105,10 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * Count one more redundant push of this rumor, and return true once there have been `setup.k` in a row.
+   * Count one more redundant push in `rumor.unnecessary`, and return true once there have been `setup.k` in a row.
    *
-   * Bonus task: if `setup.decay` is a coin variant, don't count. Return true with probability 1/k instead.
+   * Bonus task: if `setup.decay` is a coin variant, don't count. Use `setup.random` to return true with probability
+   * 1/k instead.
    */
   private losesInterest(rumor: Rumor): boolean {
     // --- your code starts here: decide whether the rumor cools ---

@@ -59,8 +59,8 @@ class DetectorNode implements Detector {
   }
 
   /**
-   * Start this round's probe: ping the next target. Set a timer for `setup.pingTimeout`, named with `timerId`, so you
-   * notice if no ack arrives. An ack for an earlier probe must not count for this one.
+   * Ping `this.nextTarget()`, if there is one, with a new `this.seq`. Record both in `this.probe`. Also return a timer
+   * effect for `setup.pingTimeout`, named with `timerId`, so you notice if no ack arrives.
    */
   private startProbe(): Effect<DetectorMessage>[] {
     // --- your code starts here: ping the next peer, and set a timer ---
@@ -76,10 +76,10 @@ class DetectorNode implements Detector {
   }
 
   /**
-   * Return the next peer to probe. Go through all peers in random order, one per call, and reshuffle after each pass.
-   * Skip peers you consider dead, and return undefined if none are left.
+   * Return the next peer to probe, so that each gets one turn per pass. Take it from `this.turns`, which you refill
+   * from `this.alive` using `shuffled`. Skip yourself and dead peers, and return undefined if no peer is alive.
    *
-   * If `setup.probeOrder` is `'random'`, there are no passes: pick a random live peer each time.
+   * If `setup.probeOrder` is `'random'`, there are no passes: pick a live peer with `selectPeers` each time.
    */
   private nextTarget(): NodeId | undefined {
     // --- your code starts here: pick the next peer to probe ---
@@ -95,8 +95,9 @@ class DetectorNode implements Detector {
   }
 
   /**
-   * Handle a ping, a ping-req (a request to ping a peer as a proxy) or an ack. An ack retraces the path of its ping
-   * and ends the matching probe. A proxy stores nothing: `seq` and `origin` tell it all it needs.
+   * Handle a ping, a ping-req (a request to ping a peer as a proxy) or an ack. An ack retraces the path of its ping,
+   * and at its `origin` it clears `this.probe` if the `seq` matches. A proxy stores nothing: the message tells it all
+   * it needs.
    */
   private answer(from: NodeId, message: Ping | PingReq | Ack): Effect<DetectorMessage>[] {
     // --- your code starts here: handle pings, ping-reqs and acks ---
@@ -114,8 +115,9 @@ class DetectorNode implements Detector {
   }
 
   /**
-   * A timer has fired. If its probe still has no ack, the problem may be just your link to that peer. Start an
-   * indirect probe: send a ping-req to `setup.proxies` other nodes, picked at random.
+   * A timer has fired. If it has the `timerId` of `this.probe`, the ack is late, and the problem may be just your link
+   * to that peer. Start an indirect probe: send a ping-req to `setup.proxies` other nodes in `this.alive`, picked with
+   * `selectPeers`.
    */
   private askOthers(timer: string): Effect<DetectorMessage>[] {
     // --- your code starts here: start an indirect probe ---
@@ -130,7 +132,10 @@ class DetectorNode implements Detector {
     // --- your code ends here ---
   }
 
-  /** The round ended with no ack from this peer, direct or indirect. Mark it dead, and spread that as a rumor. */
+  /**
+   * The round ended with no ack from this peer, direct or indirect. Mark it dead with `this.bury`. Then spread that as
+   * a rumor: `verdictOn` builds the update, and `this.rumors.write` makes it hot.
+   */
   private declareDead(peer: NodeId): void {
     // --- your code starts here: declare the peer dead and spread the update ---
     this.bury(peer);

@@ -18,8 +18,8 @@ export type State = (typeof STATES)[number];
 const MOST_INCARNATIONS = 2 ** 50;
 
 /**
- * Build the membership update that marks `member` alive, suspect or dead. In incarnation 0, those states have versions
- * 1, 2 and 3. In incarnation 1 they have 4, 5 and 6, and so on. The writer is always `member`, so two nodes that
+ * Build the update that gives `member` one of the three `STATES`, under `keyOf(member)`. Alive, suspect and dead are
+ * versions 1, 2 and 3 in incarnation 0, then 4, 5 and 6, and so on. The writer is always `member`, so two nodes that
  * suspect the same peer write the same update.
  */
 export function statement(member: NodeId, incarnation: number, state: State): Update {
@@ -54,8 +54,8 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 
   /**
-   * `peer` has failed a probe. Mark it suspect in its current incarnation. Every node should hear that, especially the
-   * peer itself: notify it with `pingOnce`, even if it was already suspect.
+   * `peer` has failed a probe. Write a `statement` that it is suspect in `this.incarnationOf(peer)`. The peer itself
+   * should hear that soon: notify it with `this.pingOnce`, even if it was already suspect.
    *
    * `this.write` stores a membership update, spreads it, and calls `hear` for you.
    */
@@ -67,8 +67,9 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 
   /**
-   * The suspicion timeout has expired. `version` is the version of the update that made `peer` suspect. Declare the
-   * peer dead, unless a newer update has replaced that one.
+   * The suspicion timeout has expired. `version` is the version of the update that made `peer` suspect. Unless
+   * `this.versionOf(peer)` is newer, declare the peer dead in `this.incarnationOf(peer)`: pass that `statement` to
+   * `this.write`.
    */
   private condemn(peer: NodeId, version: number): Effect<SuspicionMessage>[] {
     // --- your code starts here: declare the suspect dead unless it has refuted ---
@@ -79,12 +80,12 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 
   /**
-   * A new update about `member` has been stored. If it says that you are suspect or dead, refute it.
+   * A new update about `member` is stored: see `stateOf`, `incarnationOf` and `versionOf`. If you are suspect or dead,
+   * `write` a `statement` to refute it.
    *
-   * If it is about a peer, update `beliefs`, which lists only suspect and dead peers. Your `detector` must keep
-   * contacting every peer that isn't dead: see its `bury` and `welcome`.
-   *
-   * A suspect has `setup.suspicionTimeout` to refute. Set a timer named with `timerId`: it will call `condemn`.
+   * For a peer, update `beliefs`, which lists only suspect and dead peers. Call `detector.bury` if it is dead, and
+   * `detector.welcome` if not. Give a suspect `setup.suspicionTimeout` to refute: a timer named with `timerId` will
+   * call `condemn`.
    */
   private hear(member: NodeId): Effect<SuspicionMessage>[] {
     // --- your code starts here: apply or refute a membership update ---
@@ -104,7 +105,8 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
 
   /**
    * Return the membership update to piggyback on a ping or ack to node `to`. A ping carries the latest update about
-   * its receiver, and an ack the latest one about you. Return undefined if there is none.
+   * its receiver, and an ack the latest one about you. Look it up with `this.read` and `keyOf`, and return undefined
+   * if there is none.
    */
   private alongWith(type: 'ping' | 'ack', to: NodeId): Update | undefined {
     // --- your code starts here: pick the update to piggyback ---

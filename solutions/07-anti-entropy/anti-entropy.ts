@@ -50,7 +50,7 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * Return the updates to offer in a sync: everything this node knows.
+   * Return the updates to offer in a sync: everything this node knows, which `this.node.readAll` lists.
    *
    * Bonus task: an update with the value `DELETED` is a tombstone, which marks its key as deleted. Leave it out once
    * its `ageOf` exceeds `setup.graceRounds`.
@@ -62,8 +62,9 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * This runs once per round. Every `setup.repairEvery` rounds, send a digest of `offered()` to one random peer. Pick
-   * from `everybody()`, which includes peers you consider dead.
+   * This runs once per round, and `this.round` counts them. Every `setup.repairEvery` rounds, send a digest of
+   * `this.offered()` to one peer. Pick it with `selectPeers` from `this.everybody()`, which includes peers you
+   * consider dead.
    */
   private repair(): Effect<RepairMessage>[] {
     // --- your code starts here: send a digest when a sync is due ---
@@ -75,8 +76,9 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * Compare a peer's digest with your own state. `updates` are the entries of `offered()` where the peer is behind.
-   * `wanted` are the keys where you are behind. A missing key counts as being behind.
+   * Compare a peer's digest with your own state, using `newer`. `updates` are the entries of `this.offered()` where
+   * the peer is behind. `wanted` are the keys where `this.node.read` shows that you are behind. A missing key counts
+   * as being behind.
    */
   private compare(versions: readonly Version[]): { readonly updates: Update[]; readonly wanted: string[] } {
     // --- your code starts here: find where each replica is behind ---
@@ -88,8 +90,9 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * Reply to a digest with a `delta` of what `compare` finds. When you receive a delta, write its updates first, then
-   * send the ones it wants. Request nothing in return, so that the sync ends.
+   * Reply to a digest with what `this.compare` finds. When you receive a delta, first store its updates with
+   * `this.node.write`, then send the ones it wants, from `this.node.read`. Request nothing in return, so that the sync
+   * ends. `this.delta` builds both replies.
    */
   private answer(from: NodeId, message: Digest | Delta): Effect<RepairMessage>[] {
     // --- your code starts here: reply to a digest, or apply a delta ---

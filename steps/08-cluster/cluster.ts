@@ -28,8 +28,9 @@ export function encode(message: RepairMessage): Uint8Array {
 }
 
 /**
- * Decode a datagram, or return undefined if it isn't a valid message. Expect any input, even invalid UTF-8, and never
- * throw. A valid message has a `type`, plus `exactly` the fields that `SHAPES` lists for it.
+ * Decode a datagram with `TextDecoder` and `JSON.parse`, or return undefined if it isn't a valid message. Expect any
+ * input, even invalid UTF-8, and never throw. A valid message has a `type` that `isText`, plus `exactly` the fields
+ * that `SHAPES` lists for it.
  */
 export function decode(bytes: Uint8Array): RepairMessage | undefined {
   // --- your code starts here: parse and validate a datagram ---
@@ -52,8 +53,9 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Wait, pass a round event to `happen`, and repeat. Each wait is a random time between 0.9 and 1.1 times `ROUND`.
-   * This jitter keeps nodes from all sending at once. Stop once you have `left`.
+   * Wait with `this.world.after`, pass a round event to `this.happen`, and repeat. Each wait is between 0.9 and 1.1
+   * times `ROUND`, picked with `this.world.random`. This jitter keeps nodes from all sending at once. Stop once you
+   * have `left`.
    */
   private waitForRound(): void {
     // --- your code starts here: schedule the next round ---
@@ -62,8 +64,9 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Pass an event to your node, and carry out its effects with `this.world`. When a timer fires, that is another
-   * event. Once you have `left`, do nothing.
+   * Pass an event to `this.node.handle`, and carry out its effects: `encode` each message for `this.world.send`, and
+   * set each timer with `this.world.after`. When a timer fires, that is another event. Once you have `left`, do
+   * nothing.
    */
   private happen(event: GossipEvent<RepairMessage>): void {
     // --- your code starts here: dispatch the event and carry out its effects ---
@@ -79,9 +82,10 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Announce yourself. Store a `statement` that you are alive in incarnation 0, and immediately send a digest to the
-   * first address in `seeds`. Then try one seed node per round, in order, each with a new digest. Keep cycling until a
-   * peer has `answered` or you have `left`. The array may be empty.
+   * Announce yourself: pass `this.node.write` a `statement` that you are alive in incarnation 0. At once, `encode` a
+   * digest of `this.node.readAll()` and send it to the first of `seeds`, if any, with `this.world.send`. Use
+   * `this.world.after` to try the next seed node every `ROUND`, with a new digest. Keep cycling until a peer has
+   * `answered` or you have `left`.
    */
   join(seeds: readonly string[]): void {
     // --- your code starts here: announce yourself and contact the seed nodes ---
@@ -90,8 +94,9 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Leave gracefully, so peers don't have to detect a failure. Push to `TOLD` random peers from `living()`, with an
-   * update that declares you dead in your current `incarnation()`. Then stop sending.
+   * Leave gracefully, so peers don't have to detect a failure. `encode` a push with a `statement` that you are dead in
+   * `this.incarnation()`. Pick `TOLD` peers from `this.living()` with `selectPeers` and `this.world.random`, and
+   * notify each with `this.world.send`. Then set `this.left`.
    */
   leave(): void {
     // --- your code starts here: notify a few peers and stop ---
