@@ -411,7 +411,9 @@ test('starts an indirect probe after the timeout, and not before', () => {
       because: ignored
         ? isUnrecorded
           ? '`this.probe` was still undefined after the ping. startProbe must record the target and seq there'
-          : isMisnamed ? `the timer was ignored. The ping had seq ${ping.seq}: do startProbe and askOthers both use timerId(${ping.seq})?` : 'askOthers got the timer of the probe in progress, and returned no ping-req'
+          : isMisnamed
+            ? `the timer was ignored. The ping had seq ${ping.seq}: do startProbe and askOthers both use timerId(${ping.seq})?`
+            : 'askOthers got the timer of the probe in progress, and returned no ping-req'
         : ids === ''
           ? 'a node has no clock, only timers. Does startProbe set one, with after: this.setup.pingTimeout?'
           : 'the problem may be just the link between these two nodes, so a proxy may get through',

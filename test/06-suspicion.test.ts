@@ -361,9 +361,11 @@ test('suspects an unresponsive peer instead of declaring it dead', () => {
     did: `considered node ${silent} ${beliefOf(one, silent)} when its ping still had no ack at the next round`,
     expected: 'suspect',
     because:
-      one.node.read(`member/${silent}`) === undefined ? '`suspect` stored no membership update about that peer' : beliefOf(one, silent) === 'alive'
-        ? 'writing to the detector does not update your own `beliefs`. Do you also call `hear`?'
-        : 'the peer may just be slow. A suspect gets time to refute',
+      one.node.read(`member/${silent}`) === undefined
+        ? '`suspect` stored no membership update about that peer'
+        : beliefOf(one, silent) === 'alive'
+          ? 'writing to the detector does not update your own `beliefs`. Do you also call `hear`?'
+          : 'the peer may just be slow. A suspect gets time to refute',
   });
 });
 
@@ -480,7 +482,9 @@ test('does not let an old timer end a new suspicion', () => {
     hears(one, memberUpdate(member, first + 1, 'suspect'));
     pass(one, TIMEOUT - 1000 + 500);
     const hasTimers = [2, 5].every((version) => one.timers.set.includes(`suspect ${member} ${3 * first + version}`));
-    const whyNoTimers = hasTimers ? undefined : '`hear` must set a timer for each suspicion, with its version in the ID';
+    const whyNoTimers = hasTimers
+      ? undefined
+      : '`hear` must set a timer for each suspicion, with its version in the ID';
     ensure(beliefOf(one, member) === 'suspect', {
       did:
         `${story}, and considered it ${beliefOf(one, member)}\n` +

@@ -237,14 +237,17 @@ const WHY_CARRIED_OUT = {
 
 /** Fails unless what the node answered to this was sent. */
 function ensureCarriedOut(on: Happening): void {
-  const { place } = answering(on, SENT.map((one) => ({ type: 'send', ...one })));
+  const effects = SENT.map((one) => ({ type: 'send', ...one }) as const);
+  const { place } = answering(on, effects);
   const sent = place.sent.map(({ to, bytes }) => ({ to, message: valueIn(bytes) }));
   const without = (id: NodeId): boolean => sent.length > 0 && sameValue(sent, SENT.filter(({ to }) => to !== id));
   const left = without(0) ? ZERO : without(5) || without(8) ? 'the node picks the receivers. Your step 07 syncs with dead peers, and your step 06 pings suspects' : undefined;
+  const failsOnlyForRounds = on === 'round' && sent.length === 0 && answering('message', effects).place.sent.length > 0;
   ensure(sameValue(sent, SENT), {
+    gap: failsOnlyForRounds ? 'waitForRound' : undefined,
     did: `sent ${sent.map(({ to, message }) => `a ${(message as RepairMessage | undefined)?.type} to ${brief(to)}`).join(', ') || 'nothing'},\nwhen the node answered a ${on} with messages to 5 (dead), 8 (suspect), 0 and 4`,
     expected: 'all four, immediately and in that order: world.send(to, encode(message))',
-    because: left ?? WHY_CARRIED_OUT[on],
+    because: failsOnlyForRounds ? 'this works for other events. Does `waitForRound` pass its round event to `this.happen`?' : (left ?? WHY_CARRIED_OUT[on]),
   });
 }
 

@@ -33,5 +33,7 @@ export function batchesOf(key: string): Batch[] {
 }
 
 export function describeVersions(updates: readonly (Pick<Update, 'version' | 'writer'> | undefined)[]): string {
-  return updates.map((update) => (update ? `version ${update.version} by writer ${update.writer}` : 'nothing')).join(', ');
+  return updates
+    .map((update) => (update ? `version ${update.version} by writer ${update.writer}` : 'nothing'))
+    .join(', ');
 }

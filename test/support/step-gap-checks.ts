@@ -2,7 +2,15 @@
  * The checks for steps 04 to 08; see `gap-checks.ts`. They cover only what can surface in another gap's test. A gap is
  * judged by what it was given, so that it is not blamed for passing on another gap's result.
  */
-import type { Effect, GossipEvent, GossipNode, NodeId, StoringNode, Update } from '../../src/gossip/types.ts';
+import type {
+  Effect,
+  GossipEvent,
+  GossipNode,
+  NodeId,
+  NodeSetup,
+  StoringNode,
+  Update,
+} from '../../src/gossip/types.ts';
 import { brief } from '../../src/platform/text/brief.ts';
 import { sortsAfter } from '../../src/platform/tuple-order.ts';
 import type { GapCall, GapChecks, Problem } from './gap-checks.ts';
@@ -27,13 +35,24 @@ const keysOf = (entries: readonly Version[]): string[] => entries.map(({ key }) 
 
 const idOf = ({ key, version, writer }: Version): string => `${version} ${writer} ${key}`;
 
+const contentOf = (update: Update): string => `${idOf(update)} ${update.value}`;
+
 function firstMissing(keys: readonly string[], from: readonly string[]): string | undefined {
   const present = new Set(from);
   return keys.find((key) => !present.has(key));
 }
 
+interface Rumor {
+  readonly update: Update;
+  readonly unnecessary: number;
+}
+
+/** Each rumor's counter when `losesInterest` was last asked about it. */
+const countersWhenAsked = new WeakMap<Rumor, number>();
+
 interface RumorState extends GossipNode {
-  readonly hot: readonly { readonly update: Update }[];
+  readonly setup: NodeSetup;
+  readonly hot: readonly Rumor[];
 }
 
 export const RUMOR_CHECKS: GapChecks<RumorState> = {
@@ -44,19 +63,26 @@ export const RUMOR_CHECKS: GapChecks<RumorState> = {
       return (call) => {
         const pushed = sentBy<Difference>(call, 'push').flatMap(({ updates }) => keysOf(updates));
         const cooled = firstMissing(pushed, hot);
-        return cooled && `pushed '${cooled}', which is not in \`this.hot\``;
+        if (cooled !== undefined) return `pushed '${cooled}', which is not in \`this.hot\``;
+        const missing = self.setup.members.length > 1 ? firstMissing(hot, pushed) : undefined;
+        return missing && `did not push '${missing}', which is in \`this.hot\``;
       };
     },
   },
   hear: { returnsArray: true },
   judge: {
     checkCall(self, feedback: Version & { readonly news: boolean }) {
-      const isHot = (): boolean => self.hot.some(({ update }) => idOf(update) === idOf(feedback));
-      const wasHot = isHot();
+      const isAbout = ({ update }: Rumor): boolean => idOf(update) === idOf(feedback);
+      const isHot = (): boolean => self.hot.some(isAbout);
+      const rumor = self.hot.find(isAbout);
+      const counter = rumor?.unnecessary;
       return (call) => {
-        if (!wasHot || feedback.news) return undefined;
+        if (rumor === undefined || feedback.news) return undefined;
         const asked = lastCallOf('losesInterest', call);
         if (asked === undefined) return 'got news: false for a hot rumor, and did not ask `losesInterest`';
+        if (asked.args[0] !== rumor) return 'must pass `losesInterest` the rumor that `rumorAbout` finds';
+        if (countersWhenAsked.get(rumor) !== counter)
+          return 'changed the counter on news: false. `losesInterest` does the counting';
         if (asked.result !== isHot()) return undefined;
         return `${isHot() ? 'kept' : 'dropped'} the hot rumor although \`losesInterest\` returned ${isHot()}`;
       };
@@ -65,6 +91,10 @@ export const RUMOR_CHECKS: GapChecks<RumorState> = {
   losesInterest: {
     checkArguments: (rumor: unknown) =>
       rumor === undefined ? 'passed undefined to `losesInterest`. Late feedback has no hot rumor' : undefined,
+    checkCall(_self, rumor: Rumor) {
+      countersWhenAsked.set(rumor, rumor.unnecessary);
+      return () => undefined;
+    },
   },
 };
 
@@ -97,6 +127,8 @@ export const DETECTOR_CHECKS: GapChecks<DetectorState> = {
           return 'removed a peer from `this.alive`, perhaps through another variable. Rumors use that array, too';
         }
         if (result === self.id) return "returned the node's own ID. `this.alive` includes the node itself";
+        if (typeof result === 'number' && !members.includes(result))
+          return `returned ${result}, which is not in \`this.alive\``;
         const hasPeer = members.some((member) => member !== self.id);
         if (hasPeer ? typeof result === 'number' : result === undefined) return undefined;
         return `returned ${brief(result)} when ${hasPeer ? 'there was a live peer to probe' : 'no peer was alive'}`;
@@ -156,8 +188,11 @@ function checkDelta(call: GapCall, to: NodeId, { updates, wanted }: Difference, 
   if (deltas.length !== 1 || deltas[0]!.to !== to) {
     return `got ${updates.length > 0 ? 'updates' : 'wanted keys'} from ${source}, and must return one delta for node ${to}`;
   }
-  const mismatch = describeMismatch(deltas[0]!, keysOf(updates), wanted);
-  return mismatch && `must send the same \`updates\` and \`wanted\` that it got from ${source}`;
+  const given = new Set(updates.map(contentOf));
+  const isSame =
+    describeMismatch(deltas[0]!, keysOf(updates), wanted) === undefined &&
+    deltas[0]!.updates.every((update) => given.has(contentOf(update)));
+  return isSame ? undefined : `must send the same \`updates\` and \`wanted\` that it got from ${source}`;
 }
 
 export const REPAIR_CHECKS: GapChecks<StoringNode> = {
@@ -173,6 +208,8 @@ export const REPAIR_CHECKS: GapChecks<StoringNode> = {
   },
   repair: { returnsArray: true },
   compare: {
+    checkArguments: (versions: unknown) =>
+      Array.isArray(versions) ? undefined : "must pass `compare` a digest's `versions`. A delta has none",
     checkCall: (self, versions: readonly Version[]) => (call) => {
       const found = call.result as Difference | undefined;
       if (!Array.isArray(found?.updates) || !Array.isArray(found.wanted)) {
@@ -196,11 +233,12 @@ export const REPAIR_CHECKS: GapChecks<StoringNode> = {
     returnsArray: true,
     checkArguments(_to: NodeId, updates: unknown, wanted: unknown) {
       if (!Array.isArray(updates) || !Array.isArray(wanted)) return 'must pass `delta` a node ID and two arrays';
-      return updates.includes(undefined) ? 'passed undefined as an update. `read` returns that for an unknown key' : undefined;
+      return updates.includes(undefined)
+        ? 'passed undefined as an update. `read` returns that for an unknown key'
+        : undefined;
     },
-    checkCall: (_self, to: NodeId, updates: readonly Update[], wanted: readonly string[]) => (call) => {
-      return checkDelta(call, to, { updates, wanted }, 'its caller');
-    },
+    checkCall: (_self, to: NodeId, updates: readonly Update[], wanted: readonly string[]) => (call) =>
+      checkDelta(call, to, { updates, wanted }, 'its caller'),
   },
 };
 
