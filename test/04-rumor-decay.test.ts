@@ -218,7 +218,9 @@ test('replies to each update in a push, with the same key, version and writer', 
     const held = describeVersions([receiver.node.read('rumor')]);
     const isAnswered = updates.every((update) => describeVersions(replies).includes(describeVersions([update])));
     ensure(held === describeVersions([newest]) && isAnswered, () => ({
-      did: `received ${updates.length} updates for one key: ${text}.\nIt then held ${held}, and replied to ${describeVersions(replies) || 'none'}`,
+      did:
+        `received ${updates.length} updates for one key: ${text}.\n` +
+        `It then held ${held}, and replied to ${describeVersions(replies) || 'none'}`,
       expected: `to hold ${describeVersions([newest])}, and to reply to each update`,
       because: 'a push can hold several versions of a key, in any order. Pass them all to `learn`',
     }));

@@ -412,7 +412,8 @@ test('starts an indirect probe after the timeout, and not before', () => {
         ? isUnrecorded
           ? '`this.probe` was still undefined after the ping. startProbe must record the target and seq there'
           : isMisnamed
-            ? `the timer was ignored. The ping had seq ${ping.seq}: do startProbe and askOthers both use timerId(${ping.seq})?`
+            ? `the timer was ignored. The ping had seq ${ping.seq}: ` +
+              `do startProbe and askOthers both use timerId(${ping.seq})?`
             : 'askOthers got the timer of the probe in progress, and returned no ping-req'
         : ids === ''
           ? 'a node has no clock, only timers. Does startProbe set one, with after: this.setup.pingTimeout?'

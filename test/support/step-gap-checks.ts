@@ -186,7 +186,8 @@ function checkDelta(call: GapCall, to: NodeId, { updates, wanted }: Difference, 
   const deltas = sentBy<Difference>(call, 'delta');
   if (updates.length + wanted.length === 0) return deltas.length > 0 ? 'sent a delta when none was needed' : undefined;
   if (deltas.length !== 1 || deltas[0]!.to !== to) {
-    return `got ${updates.length > 0 ? 'updates' : 'wanted keys'} from ${source}, and must return one delta for node ${to}`;
+    const contents = updates.length > 0 ? 'updates' : 'wanted keys';
+    return `got ${contents} from ${source}, and must return one delta for node ${to}`;
   }
   const given = new Set(updates.map(contentOf));
   const isSame =
@@ -259,7 +260,8 @@ export const MEMBER_CHECKS: GapChecks<MemberState> = {
       return () => {
         node.handle = handle;
         if (left !== false || count === 1) return undefined;
-        return `got a ${type} event, and ${count === 0 ? 'did not pass it' : `passed it ${count} times`} to \`this.node.handle\``;
+        const action = count === 0 ? 'did not pass it' : `passed it ${count} times`;
+        return `got a ${type} event, and ${action} to \`this.node.handle\``;
       };
     },
   },
