@@ -92,6 +92,17 @@ describe.each(STEPS)('$folder', (step) => {
   });
 });
 
+test('a half-written gap is named on every run, although the failing test is about another', async () => {
+  const step = STEPS[4]!;
+  const source = solutionOf(ROOT, step).replace('return this.turns.pop();', '');
+  for (const untilFailure of [true, false]) {
+    const files = { ...solutions, [`steps/${fileOf(step)}`]: source };
+    const failure = seenFailure((await call<TestReport>('test', files, step.number, untilFailure)).outcome)!;
+    expect(failure.message).toContain('check `nextTarget` first');
+    expect(failure.exercises![0]).toBe('nextTarget');
+  }
+});
+
 test('the page reports the runs that the lessons quote', async () => {
   expect.hasAssertions();
   const quotes = STEPS.flatMap(({ folder }) => quotesIn(readDocument(ROOT, `steps/${folder}/README.md`)));
