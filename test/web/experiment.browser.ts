@@ -23,16 +23,16 @@ test("a pass offers the lesson's experiment, which reports on the learner's code
   await page.click('.experiment button:has-text("b) an error")');
   await expectText(page, '.experiment .author', 'Your code');
   await page.click('text=Skip to the result');
-  await expectText(page, '.experiment figcaption', '21 of 40 replicas still returned the old value');
+  await expectText(page, '.experiment figcaption', '20 of 40 replicas still returned the old value');
   await expectText(page, '.experiment .round', 'Round 29 of');
   await expectText(page, '.experiment', 'You predicted b) an error. The answer is c) the old value.');
   await axeIn(page);
   expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
 
-  // A node that keeps its first value never receives the overwrite.
+  // A node that keeps its first value never converges, but the question asked only about the read.
   await replaceCode(page, source.replace('if (isNewer(update, known.get(update.key)))', 'if (!known.has(update.key))'));
-  await expectText(page, '.experiment', 'This run is unusual');
   await expectText(page, '.experiment figcaption', '40 of 40 replicas');
+  await expectText(page, '.experiment', 'The answer is c) the old value.');
 
   await page.click('.experiment figcaption button');
   await expect.poll(() => page.inputValue('#flags')).toContain('--partition 20@14-30');
@@ -47,6 +47,7 @@ test('a skip counts even before the run has been recorded', async () => {
   });
   await page.locator('.experiment .stage:not(.empty)').waitFor();
   expect(await page.innerText('.experiment .sentence')).toContain('All 40 live nodes know the rumor');
+  await expectText(page, '.experiment figcaption', 'in 22 rounds. Without loss, it took 13.');
 });
 
 test('an open gap and a failure each have a close-up', async () => {

@@ -1,5 +1,6 @@
 /** The only place where learner code runs. */
-import { conclude, type Conclusion, type Experiment } from '../../src/course/content/experiments.ts';
+import type { Figure } from '../../src/course/claims/measures.ts';
+import { conclude, runsToMeasure, type Conclusion, type Experiment } from '../../src/course/content/experiments.ts';
 import { hintsOf } from '../../src/course/content/hints.ts';
 import { ALL_STEPS, fileOf, kindOf } from '../../src/course/content/steps.ts';
 import { orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints.ts';
@@ -44,7 +45,9 @@ serve<RunnerApi>(
 );
 
 async function concludeExperiment(experiment: Experiment, prediction: string): Promise<Conclusion> {
-  return conclude(experiment, prediction, await measure(experiment.run.join(' '), experiment.readings));
+  const figures: Figure[] = [];
+  for (const { run, readings } of runsToMeasure(experiment)) figures.push(...(await measure(run.join(' '), readings)));
+  return conclude(experiment, prediction, figures);
 }
 
 function cancel(): void {

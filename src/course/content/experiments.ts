@@ -25,6 +25,8 @@ export interface Experiment {
   readonly conditions: readonly Condition[];
   /** What to measure: the conditions, followed by the caption's figures. */
   readonly readings: readonly Reading[];
+  /** The caption's `{standard measure}` figures, which are taken from the step's standard run for comparison. */
+  readonly standardReadings: readonly Reading[];
 }
 
 /** What a learner is told after the run. */
@@ -38,7 +40,7 @@ export interface Conclusion {
 
 /** Matches one experiment. The groups are its title, its question with the options, and its collapsed part. */
 export const EXPERIMENT = /^\*\*Experiment: (.+?)\.\*\* ([^]*?)^<details>$([^]*?)^<\/details>$/gm;
-const PLACEHOLDER = /\{(.*?)\}/g;
+const PLACEHOLDER = /\{(standard )?(.*?)\}/g;
 
 /** A lesson that the learner has deleted or damaged has no experiments. */
 export function experimentsOf(root: string, { folder }: Pick<Step, 'folder'>): Experiment[] {
@@ -68,7 +70,11 @@ function parseExperiment(title: string, prompt: string, details: string): Experi
   const words = /^(?:\$ )?node rumor play (.+)$/m.exec(details)?.[1]?.match(/\S+/g);
   if (!words) throw missing('a play command');
   const caption = /^<!-- caption: (.+) -->/m.exec(details)?.[1] ?? '';
-  const figures = [...caption.matchAll(PLACEHOLDER)].map(([, name]) => parseReading(name!));
+  const figures: Reading[] = [];
+  const standardReadings: Reading[] = [];
+  for (const [, standard, name] of caption.matchAll(PLACEHOLDER)) {
+    (standard ? standardReadings : figures).push(parseReading(name!));
+  }
   if (figures.length === 0) throw missing('a caption with a figure of the run, such as {missed}');
   const claims = details.split('\n').flatMap((line) => parseClaim(line) ?? []);
   const conditions = claims
@@ -77,17 +83,25 @@ function parseExperiment(title: string, prompt: string, details: string): Experi
     .filter(({ isMedian }) => !isMedian);
   if (conditions.length === 0) throw missing('a claim that holds on every seed');
   const run = words.filter((word) => word !== '--plain');
-  return { title, question, run, caption, round: figures[0]!.round, conditions, readings: [...conditions, ...figures] };
+  const readings = [...conditions, ...figures];
+  return { title, question, run, caption, round: figures[0]!.round, conditions, readings, standardReadings };
+}
+
+/** The experiment's own run, followed by the step's standard run if the caption compares the two. */
+export function runsToMeasure({ run, readings, standardReadings }: Experiment): Pick<Experiment, 'run' | 'readings'>[] {
+  const standard = { run: run.slice(0, 1), readings: standardReadings };
+  return [{ run, readings }, ...(standardReadings.length > 0 ? [standard] : [])];
 }
 
 /**
- * `figures` has one entry for each of the experiment's readings. Code that passes its tests can still behave
+ * `figures` has one entry for each reading of `runsToMeasure`. Code that passes its tests can still behave
  * differently from the lesson, and then the prediction is not judged.
  */
 export function conclude(experiment: Experiment, prediction: string, figures: readonly Figure[]): Conclusion {
-  const { question, caption, conditions } = experiment;
-  const remaining = figures.slice(conditions.length);
-  const result = caption.replace(PLACEHOLDER, () => String(remaining.shift()));
+  const { question, caption, conditions, readings } = experiment;
+  const own = figures.slice(conditions.length, readings.length);
+  const standard = figures.slice(readings.length);
+  const result = caption.replace(PLACEHOLDER, (_, prefix?: string) => String((prefix ? standard : own).shift()));
   const predicted = `You predicted ${labeledAnswer(question, prediction)}.`;
   const answer = labeledAnswer(question, question.right);
   const explanation = question.because;

@@ -33,7 +33,7 @@ export const FAULT_FLAGS: readonly FaultFlag[] = [
   {
     name: 'slow',
     value: 'NODE@ROUND:MS',
-    help: 'set the latency to and from a node, starting in ROUND; 17@5-20:600 ends in round 20',
+    help: 'set the latency to and from a node (or all), starting in ROUND; 17@5-20:600 ends in round 20',
     read: slowOf,
     write: slowText,
   },
@@ -83,17 +83,17 @@ function cutText(fault: Fault, nodes: number): string | undefined {
 }
 
 function slowOf(text: string, nodes: number): LinkFault {
-  const match = /^(\d+)@(\d+)(?:-(\d+))?:(\d+)$/.exec(text);
+  const match = /^(\d+|all)@(\d+)(?:-(\d+))?:(\d+)$/.exec(text);
   if (match === null) throw new ScenarioError(`--slow ${text}: expected NODE@ROUND:MS, for example --slow 17@5:600`);
   const at = Number(match[2]);
-  const node = existing(Number(match[1]), nodes, `--slow ${text}`);
+  const from = match[1] === 'all' ? 'all' : [existing(Number(match[1]), nodes, `--slow ${text}`)];
   wholeNumber(`--slow ${text}: MS`, Number(match[4]), 1, MOST_MS);
-  return { type: 'link', from: [node], to: 'all', latency: Number(match[4]), at, ...until(match[3], at, `--slow ${text}`) };
+  return { type: 'link', from, to: 'all', latency: Number(match[4]), at, ...until(match[3], at, `--slow ${text}`) };
 }
 
 function slowText(fault: Fault): string | undefined {
-  if (fault.type !== 'link' || fault.latency === undefined || fault.from === 'all') return undefined;
-  return `${fault.from[0]}@${span(fault)}:${fault.latency}`;
+  if (fault.type !== 'link' || fault.latency === undefined) return undefined;
+  return `${fault.from === 'all' ? 'all' : fault.from[0]}@${span(fault)}:${fault.latency}`;
 }
 
 /** Without an end, it lasts. */

@@ -1,5 +1,6 @@
 /** The lesson's experiment on a passing step: a prediction, the run, what happened, and why. */
-import { conclude, type Conclusion, type Experiment } from '../../../course/content/experiments.ts';
+import type { Figure } from '../../../course/claims/measures.ts';
+import { conclude, runsToMeasure, type Conclusion, type Experiment } from '../../../course/content/experiments.ts';
 import { labeledAnswer, LETTERS } from '../../../course/content/questions.ts';
 import { runForArguments, type RunRequest } from '../../../course/scenario/wanted-run.ts';
 import { join, line, type Line } from '../../../terminal/line.ts';
@@ -10,6 +11,7 @@ import { pictureBlock } from '../picture.ts';
 import { isPassing, type WatchState } from '../state.ts';
 import { optionLines } from './question.ts';
 import type { Recording } from '../../../recording/recording.ts';
+import type { Measurement } from '../../../runner/claims/child.ts';
 import { filmWorthShowing } from '../../../runner/playback/show-run.ts';
 import { wrap } from '../../../terminal/wrap.ts';
 import { isAtEnd, seek } from '../../../view/playing/player.ts';
@@ -60,7 +62,7 @@ function openExperiment(session: Session): void {
   });
 }
 
-function requestFor({ run }: Experiment, { code }: WatchState): RunRequest {
+function requestFor({ run }: Pick<Experiment, 'run'>, { code }: WatchState): RunRequest {
   return runForArguments(run, code).request;
 }
 
@@ -120,7 +122,7 @@ class ExperimentRun {
     show(filmWorthShowing(run));
     const measurement =
       run.fault === undefined
-        ? await host.measure(request, this.#experiment.readings, signal)
+        ? await this.#measure(signal)
         : { fault: run.fault.sentence };
     if (signal.aborted || session.page !== page) return;
     if ('fault' in measurement) return session.show(this.#failurePage(measurement.fault, run.fault?.place));
@@ -133,6 +135,17 @@ class ExperimentRun {
     };
     const unsubscribe = session.subscribe(concludeAtEnd);
     concludeAtEnd();
+  }
+
+  async #measure(signal: AbortSignal): Promise<Measurement> {
+    const { host, state } = this.#session;
+    const figures: Figure[] = [];
+    for (const run of runsToMeasure(this.#experiment)) {
+      const measurement = await host.measure(requestFor(run, state), run.readings, signal);
+      if (signal.aborted || 'fault' in measurement) return measurement;
+      figures.push(...measurement.figures);
+    }
+    return { figures };
   }
 
   /** Rests on the round that the question asked about. The result follows once the run has been measured. */

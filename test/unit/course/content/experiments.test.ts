@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkExperiments } from '../../../../src/authoring/verify/lessons.ts';
-import { conclude, experimentsOf } from '../../../../src/course/content/experiments.ts';
+import { conclude, experimentsOf, runsToMeasure } from '../../../../src/course/content/experiments.ts';
 import { readDocument } from '../../../../src/course/content/markdown.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
@@ -81,4 +81,12 @@ test.each([
     verdict,
     explanation: 'A later push makes up for a lost one.',
   });
+});
+
+test("a caption can compare the run with the step's standard run", () => {
+  expect(runsToMeasure(read(LESSON).experiments[0]!)).toHaveLength(1);
+  const [experiment] = read(LESSON.replace('caption: ', 'caption: Not {standard missed@4}: ')).experiments;
+  expect(experiment!.round).toBe(5);
+  expect(runsToMeasure(experiment!)[1]).toEqual({ run: ['2'], readings: [{ measure: 'missed', round: 4 }] });
+  expect(conclude(experiment!, 'a', [0, 31, 0, 25]).result).toMatch(/^Not 25: 31 had .* 0 at the end/);
 });

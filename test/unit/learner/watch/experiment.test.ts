@@ -27,8 +27,11 @@ function passingStep(number: number, setup: Setup = {}) {
   watch.after(tested({ ...GREEN, step: number }), found({ simulation }));
   const finish = async (milliseconds = 60_000): Promise<void> => {
     await settled();
-    await watch.host.measure.mock.results.at(-1)?.value;
-    await settled();
+    // One measurement may start another, which extends this array.
+    for (const { value } of watch.host.measure.mock.results) {
+      await value;
+      await settled();
+    }
     watch.session.play('experiment', milliseconds);
   };
   return { ...watch, finish, experiments: lesson.experiments };
@@ -63,11 +66,19 @@ test('a passing screen has the next action, the run and its sentence, and nothin
 });
 
 describe('an experiment', () => {
+  test('on a slow network has no other fault', async () => {
+    const watch = passingStep(5);
+    watch.after('b', 'c');
+    await watch.finish();
+    const [{ scenario }] = watch.host.measure.mock.lastCall!;
+    expect(scenario.faults).toEqual([{ type: 'link', from: 'all', to: 'all', latency: 600, at: 5 }]);
+  });
+
   test("closes with the run's own figures, and opens the viewer on the round that it asked about", async () => {
     const watch = passingStep(3);
     watch.after('b', 'a');
     await watch.finish();
-    expect(watch.words()).toContain('21 of 40 replicas still returned the old value');
+    expect(watch.words()).toContain('20 of 40 replicas still returned the old value');
     watch.after('v');
     const { request, spot } = await watch.host.view.mock.lastCall![0]();
     expect(request).toMatchObject({ code: join(ROOT, 'steps'), scenario: { faults: [{ at: 14, until: 30 }] } });
@@ -94,7 +105,7 @@ describe('an experiment', () => {
     expect(watch.words()).toContain(watch.experiments[0]!.question.text);
     expect(watch.screen()).toContain('enter skip');
     watch.after('return');
-    expect(watch.words()).toContain('reached 40 of 40 nodes');
+    expect(watch.words()).toContain('reached 40 of 40 nodes in 22 rounds. Without loss, it took 13.');
   });
 
   test.each(['q', 'save'])('does not come back after %s', async (action) => {
