@@ -7,8 +7,8 @@ const PROPAGATION_MS = 5_000;
 const BELIEFS: readonly Dot['belief'][] = ['alive', 'suspect', 'dead'];
 
 export const lid: Act = {
-  question: `A laptop is closed for ${CLOSED_MS / 1_000} seconds. What is the worst status it gets on the projector?`,
-  answers: ['alive', 'suspected', 'declared dead'],
+  question: `A laptop is closed for ${CLOSED_MS / 1_000} seconds. What does the projector node make of that?`,
+  answers: ['it never notices', 'it notices, but waits', 'it declares the laptop dead'],
   begin({ dots: before, closed }) {
     const wasAlive = new Set(before.flatMap(({ id, belief }) => (belief === 'alive' ? [id] : [])));
     let worst = 0;
@@ -30,7 +30,7 @@ export const lid: Act = {
 };
 
 function caption({ name, belief }: Dot, worst: number, isOver: boolean): string {
-  if (belief === 'suspect') return `${name} is suspected, and a closed laptop cannot refute that. What happens next?`;
+  if (belief === 'suspect') return `${name} is suspected of crashing, after a failed probe. What happens next?`;
   if (belief === 'dead') return `${name} has been declared dead. What happens when the laptop reopens?`;
   if (!isOver) return `${name}'s laptop is closed. When will the projector node notice?`;
   if (worst === 0) return `${name}'s laptop is open again, and the projector node never noticed.`;
