@@ -50,6 +50,11 @@ test('a skip counts even before the run has been recorded', async () => {
   await expectText(page, '.experiment figcaption', 'in 22 rounds. Without loss, it took 13.');
 });
 
+test("each of the lesson's questions has its own options", async () => {
+  const groups = await page.locator('#lesson [role=radiogroup]').allInnerTexts();
+  expect(groups).toEqual([expect.stringContaining('about 18 rounds'), expect.stringContaining('one peer short')]);
+});
+
 test('an open gap and a failure each have a close-up', async () => {
   const source = styledSolution(ROOT, ALL_STEPS[1]!, 'plain')!;
   await replaceCode(page, starterOf(source, 2));

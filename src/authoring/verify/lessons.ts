@@ -6,9 +6,8 @@ import { PLACES, questionIn } from '../../course/content/questions.ts';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import type { Finding } from './finding.ts';
 
-/** What a lesson has, in this order. */
+/** What a lesson has, in this order. Its review question can go anywhere. */
 const PARTS = [
-  PLACES.last.heading,
   'The problem',
   PLACES.guess.heading,
   'The idea',
@@ -26,7 +25,7 @@ const numberOf = (step: Step): string => String(step.number).padStart(2, '0');
 export function checkLesson(step: Step, lesson: Document): Finding[] {
   return [
     ...checkTitle(lesson, `Step ${numberOf(step)}: ${step.title}`),
-    ...checkParts(step, lesson),
+    ...checkParts(lesson),
     ...checkQuestions(step, lesson),
   ];
 }
@@ -41,12 +40,10 @@ export function checkExperiments(root: string, { where }: Document): Finding[] {
   }
 }
 
-function checkParts(step: Step, { where, headings }: Document): Finding[] {
-  const found = headings.filter(({ level }) => level === 2);
+function checkParts({ where, headings }: Document): Finding[] {
+  const found = headings.filter(({ level, text }) => level === 2 && text !== PLACES.last.heading);
   const names = found.map(({ text }) => text);
-  // Before the first step there is nothing to remember.
-  const parts = step === ALL_STEPS[0] ? PARTS.slice(1) : PARTS;
-  const expected = parts.filter((part) => !NOT_ALWAYS.includes(part) || names.includes(part));
+  const expected = PARTS.filter((part) => !NOT_ALWAYS.includes(part) || names.includes(part));
   const wrong = names.findIndex((name, i) => name !== expected[i]);
   if (wrong !== -1) {
     const instead = expected[wrong] === undefined ? 'nothing' : `“## ${expected[wrong]}”`;

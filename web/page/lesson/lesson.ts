@@ -16,15 +16,21 @@ export function renderArticle({ id, markdown }: Omit<Article, 'title'>, lesson: 
 
 export function renderLesson(lesson: Lesson): HTMLElement {
   const root = renderArticle({ id: `steps/${lesson.folder}`, markdown: lesson.markdown }, lesson);
-  const choices = [...root.querySelectorAll('p')].filter((p) => p.innerHTML.startsWith('a) '));
   const { last, guess } = lesson.questions;
-  if (last) choices.shift()?.replaceWith(renderChoices(last, `review:${lesson.number}`, true));
-  choices.shift()?.replaceWith(renderChoices(guess, `guess:${lesson.number}`, false));
+  if (last) optionsUnder(root, 'From last time')?.replaceWith(renderChoices(last, `review:${lesson.number}`, true));
+  optionsUnder(root, 'Guess first')?.replaceWith(renderChoices(guess, `guess:${lesson.number}`, false));
   for (const [index, place] of root.querySelectorAll('.experiment').entries()) {
     place.append(...renderExperiment(lesson.experiments[index]!));
   }
   if (lesson.walkthrough) root.querySelector('h2')?.before(renderWalkthrough(lesson.walkthrough));
   return root;
+}
+
+/** The paragraph with the options of the question under this heading. */
+function optionsUnder(root: HTMLElement, heading: string): Element | undefined {
+  const elements = [...root.querySelectorAll('h2, p')];
+  const start = elements.findIndex(({ textContent }) => textContent === heading);
+  return start === -1 ? undefined : elements.slice(start).find(({ innerHTML }) => innerHTML.startsWith('a) '));
 }
 
 /** A sequence diagram that is explained one row at a time. */
