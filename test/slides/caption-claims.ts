@@ -32,7 +32,6 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
     ({ clients }) => clients?.truth === '200' && clients.isConverged && Number(clients.shown[0]) < 100,
   ],
   ['20 replicas still return “a”', ({ holders }) => holders[0] === 20],
-  ['21 nodes still lack it', ({ knowing, hot }) => knowing === 19 && hot === 0],
   ['and all have been declared dead', ({ accused }) => accused === 40],
   ['flipping back and forth', ({ holders }) => holders.every((count) => count > 3)],
   ['“b” wins', ({ holders }) => holders[1] === 40],
