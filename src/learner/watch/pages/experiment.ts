@@ -120,10 +120,7 @@ class ExperimentRun {
     };
     const run = await host.record(request, signal, show);
     show(filmWorthShowing(run));
-    const measurement =
-      run.fault === undefined
-        ? await this.#measure(signal)
-        : { fault: run.fault.sentence };
+    const measurement = run.fault === undefined ? await this.#measure(signal) : { fault: run.fault.sentence };
     if (signal.aborted || session.page !== page) return;
     if ('fault' in measurement) return session.show(this.#failurePage(measurement.fault, run.fault?.place));
     this.#conclusion = conclude(this.#experiment, this.#prediction, measurement.figures);
