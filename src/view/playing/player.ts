@@ -173,7 +173,9 @@ function captionBetweenMoments(player: Player): Caption {
   if (isAtEnd(player)) return { text: ending!, isCurrent: true };
   const reached = elapsed === ROUND_OVER ? END_OF_ROUND : 0;
   const latest = moments.findLast((each) => each.round < round || (each.round === round && each.at <= reached));
-  return { text: latest?.sentence ?? '', isCurrent: latest?.round === round && !isPlaying };
+  // Below a paused picture, a sentence about an earlier round would read as a description of this one.
+  if (latest === undefined || (!isPlaying && latest.round < round)) return { text: '', isCurrent: false };
+  return { text: latest.sentence, isCurrent: !isPlaying };
 }
 
 interface TimedBeat extends Beat {
