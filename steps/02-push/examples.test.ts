@@ -23,7 +23,7 @@ test('a node stores a pushed update, and passes it on in the next round', () => 
   expect(node.round()).toHaveLength(2);
 });
 
-test('a write reaches every node despite packet loss', () => {
+test('a write spreads through a whole cluster', () => {
   forEachSeed(5, () => {
     const cluster = createCluster(createNode, { fanout: 2, loss: 0.2 });
     cluster.write(0, 'color', 'red');
