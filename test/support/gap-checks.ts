@@ -28,7 +28,10 @@ export type GapChecks<T> = Readonly<Record<string, GapCheck<T>>>;
 export interface GapFault {
   readonly gap: string;
   readonly problem: string;
+  readonly isMissingArray: boolean;
 }
+
+const MISSING_ARRAY = 'must return an array in every case, even an empty one';
 
 let declared: { readonly create: () => object; readonly checks: GapChecks<never> } | undefined;
 
@@ -103,7 +106,7 @@ class GapObserver {
       const call = { gap, args, result: run(), calls };
       caller?.calls.push(call);
       if (check.returnsArray && !Array.isArray(call.result)) {
-        this.note(self, gap, () => 'must return an array in every case, even an empty one');
+        this.note(self, gap, () => MISSING_ARRAY);
       }
       this.note(self, gap, () => checkResult?.(call));
       return call.result;
@@ -115,7 +118,7 @@ class GapObserver {
   /** Later problems may only be consequences of the first. */
   private note(self: object, gap: string, check: () => Problem): void {
     const problem = this.faults.has(self) ? undefined : attempt(check);
-    if (problem !== undefined) this.faults.set(self, { gap, problem });
+    if (problem !== undefined) this.faults.set(self, { gap, problem, isMissingArray: problem === MISSING_ARRAY });
   }
 }
 

@@ -119,11 +119,11 @@ function reportFirstFailure(title: string, error: Error, body: () => void): Erro
 }
 
 /** Points a failure to the faulty gap. That drops the line that threw, which may be in a correct one. */
-function attributed(error: Error, { gap, problem }: GapFault): Error {
+function attributed(error: Error, { gap, problem, isMissingArray }: GapFault): Error {
   const gaps: readonly string[] = Reflect.get(error, 'exercises');
   const told = explanationIn(error.message);
-  // A test has the better explanation for the gap that it is about.
-  if (told !== undefined && error.cause === undefined && gaps[0] === gap) return error;
+  // A test has the better explanation for the gap that it is about, but sees a missing array only in `handle`.
+  if (told !== undefined && error.cause === undefined && gaps[0] === gap && !isMissingArray) return error;
   const symptom = told ?? { did: `threw ${error.name}: ${error.message}`, expected: 'no error' };
   const result = new Explained(explanationText({ ...symptom, because: `check \`${gap}\` first: it ${problem}` }));
   return Object.assign(result, { stack: result.message, input: Reflect.get(error, 'input'), exercises: startingWith(gap, gaps) });

@@ -33,6 +33,7 @@ const HALF_WRITTEN: [step: number, gap: string, state: string, code: string][] =
     'handles only pings',
     "return message.type === 'ping' ? [{ type: 'send', to: from, message: { ...message, type: 'ack' } }] : [];",
   ],
+  [5, 'answer', 'returns nothing for an ack', "if (message.type !== 'ack') return [];"],
   [5, 'askOthers', 'returns nothing', 'if (this.probe === undefined) return;'],
   [6, 'alongWith', 'returns only the key', 'return keyOf(to);'],
   [7, 'offered', 'drops every tombstone', 'return this.node.readAll().filter(({ value }) => value !== DELETED);'],
