@@ -7,9 +7,14 @@ import type { Recording } from '../../../src/recording/recording.ts';
 import { Session } from '../../../src/recording/session.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
 import { RECIPES } from '../view/films.ts';
+import type { TraceListener } from '../../../src/host/node/trace.ts';
 
 /** A step's standard run on the reference solution, with motion. */
-export async function runOf(number: number, changes: Partial<Scenario> = {}): Promise<Recording> {
+export async function runOf(
+  number: number,
+  changes: Partial<Scenario> = {},
+  listener?: TraceListener,
+): Promise<Recording> {
   const step = ALL_STEPS[number - 1]!;
   const scenario = { ...standardScenario(step), ...changes };
   const solution = await import(pathToFileURL(join(ROOT, 'solutions', fileOf(step))).href);
@@ -17,7 +22,7 @@ export async function runOf(number: number, changes: Partial<Scenario> = {}): Pr
   const view = viewsOf(step, scenario)[0]!;
   const { features, title } = step;
   const endsEarly = view !== 'beliefs';
-  const session = new Session({ scenario, view, features, title, endsEarly, motion: 'outline' }, createNode);
+  const session = new Session({ scenario, view, features, title, endsEarly, motion: 'outline', listener }, createNode);
   session.record();
   return session.recording;
 }

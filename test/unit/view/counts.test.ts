@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { runForArguments } from '../../../src/course/scenario/wanted-run.ts';
 import type { TraceEvent } from '../../../src/host/node/trace.ts';
 import { outcomeOf } from '../../../src/recording/views/scene.ts';
-import { recordRun } from '../../../src/runner/playback/record-run.ts';
 import { textOf } from '../../../src/terminal/line.ts';
 import { drawFrame } from '../../../src/view/layout/frame.ts';
 import { runOf } from '../recording/step-runs.ts';
@@ -73,7 +72,7 @@ test('the counts on a screen match the trace, and a tree starts only at writers'
     const { request } = runForArguments(flags.match(/\S+/g)!, 'solutions');
     const trace: TraceEvent[] = [];
     const listener = (event: TraceEvent) => void trace.push(structuredClone(event));
-    const recording = await recordRun(request, { motion: 'outline', listener, onRound() {} });
+    const recording = await runOf(step, request.scenario, listener);
     expect(recording.fault).toBeUndefined();
     for (const { round } of recording.frames.filter((_, i, { length }) => (length - i) % 3 === 1)) {
       const screens = [

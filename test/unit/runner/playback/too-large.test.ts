@@ -1,7 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { RunRequest } from '../../../../src/course/scenario/wanted-run.ts';
 import { patienceForAccused } from '../../../../src/runner/jobs/guard.ts';
-import { progressTeller } from '../../../../src/runner/playback/record.ts';
 import { rerun } from '../../../../src/runner/playback/show-run.ts';
 import { refuseIfTooLarge } from '../../../../src/runner/playback/too-large.ts';
 import { toggleCut } from '../../../../src/sim/changes.ts';
@@ -48,7 +47,10 @@ test('a key of the viewer cannot start a run that the command line would refuse'
   await expect(film).rejects.toThrow(/too many membership updates; .* at most \d+ nodes/);
 });
 
-test('a long run reports progress periodically, whatever its size', () => {
+test('a long run reports progress periodically, whatever its size', async () => {
+  // Test files share modules, and an earlier one may have turned status lines off.
+  vi.resetModules();
+  const { progressTeller } = await import('../../../../src/runner/playback/record.ts');
   onTestFinished(() => void vi.restoreAllMocks());
   const now = vi.spyOn(performance, 'now').mockReturnValue(0);
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
