@@ -30,9 +30,9 @@ export const lid: Act = {
 };
 
 function caption({ name, belief }: Dot, worst: number, isOver: boolean): string {
-  if (belief === 'suspect') return `${name} is suspected of crashing, after a failed probe. What happens next?`;
+  if (belief === 'suspect') return `${name} missed a probe, and the projector node is waiting. What happens next?`;
   if (belief === 'dead') return `${name} has been declared dead. What happens when the laptop reopens?`;
   if (!isOver) return `${name}'s laptop is closed. When will the projector node notice?`;
   if (worst === 0) return `${name}'s laptop is open again, and the projector node never noticed.`;
-  return `${name} is alive again. How did the projector node find out?`;
+  return `${name} is alive again: the laptop told its peers that it is back.`;
 }

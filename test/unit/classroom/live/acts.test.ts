@@ -70,5 +70,8 @@ test('infers which laptop was closed from the member that becomes suspected', ()
   expect(statusAt(4, 'asaa').say).toMatch(/^Ann 1 is suspected of crashing,/);
   expect(statusAt(5, 'aasa')).toMatchObject({ right: 1 });
   expect(statusAt(9, 'aada').say).toMatch(/^Ann 2 has been declared dead\./);
-  expect(statusAt(12, 'aaaa')).toEqual({ say: 'Ann 2 is alive again. How did the projector node find out?', right: 2 });
+  expect(statusAt(12, 'aaaa')).toEqual({
+    say: 'Ann 2 is alive again: the laptop told its peers that it is back.',
+    right: 2,
+  });
 });

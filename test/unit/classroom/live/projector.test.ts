@@ -15,9 +15,9 @@ test('the selected simulated member closes its laptop, is declared dead, and rec
   const views = advance(25);
   expect([...new Set(views.map(({ say }) => say))]).toEqual([
     "Ben's laptop is closed. When will the projector node notice?",
-    'Ben is suspected, and a closed laptop cannot refute that. What happens next?',
+    'Ben missed a probe, and the projector node is waiting. What happens next?',
     'Ben has been declared dead. What happens when the laptop reopens?',
-    'Ben is alive again. How did the projector node find out?',
+    'Ben is alive again: the laptop told its peers that it is back.',
   ]);
   // The laptop suspects no other node, either while it sleeps or after it wakes.
   expect(new Set(views.flatMap(notAlive))).toEqual(new Set(['Ben']));
