@@ -8,7 +8,8 @@ import type { Deed } from './script.ts';
 
 /** Correct code converges well within this many rounds. */
 const OVERDUE_ROUNDS = 40;
-const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
+/** The picture has a symbol for each of these, so they are reused. */
+const VALUES = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
 
 type Write = Extract<Deed, { do: 'write' }>;
 
@@ -41,7 +42,8 @@ export class Guide {
   }
 
   get nextValue(): string {
-    return LETTERS[this.#writes.length % LETTERS.length]!;
+    const start = VALUES.indexOf(this.#writes.at(-1)?.value ?? '') + 1;
+    return [...VALUES.slice(start), ...VALUES].find((value) => this.#rivals.every((rival) => rival.value !== value))!;
   }
 
   /** Call this for every action that the cluster has accepted. */
@@ -70,15 +72,14 @@ export class Guide {
     }
     if (latest.do === 'start' && frame.round < latest.round) return joining(latest.id);
     if (liveNodes(recording, frame) === 0) return `Every node is down. Press b to restart node ${selected}.`;
-    if (latest.do === 'kill') return afterKill(situation, latest.id, latest.round);
     const [paused] = recording.cluster?.paused ?? [];
     if (paused !== undefined) return `Node ${paused} is paused. ${press('s', paused, situation)} to resume it.`;
+    if (latest.do === 'kill') return afterKill(situation, latest.id, latest.round);
     if (this.partitioned !== undefined) return this.#duringPartition(situation);
     if (latest.do === 'start' || latest.do === 'go') {
       const { dead, suspect } = opinionOf(recording, frame, latest.id);
       if (dead + suspect > 0 || frame.round <= latest.round || isDown(frame, latest.id)) return joining(latest.id);
-      if (this.#rivals.length < 2)
-        return `Node ${latest.id} is up, and no peer doubts it. ${this.#offerWrite(situation)}.`;
+      return `Node ${latest.id} is up, and no peer doubts it. ${this.#offerWrite(situation)}.`;
     }
     if (this.#writes.length === 0) return `The partition has healed. ${this.#offerWrite(situation)}.`;
     return this.#convergence(situation, latest);
@@ -101,7 +102,9 @@ export class Guide {
     const live = liveNodes(recording, frame);
     const common = recording.values[frame.holders.indexOf(live)];
     // Until the writer has reported its write, the nodes still seem to agree on the previous value.
-    const isReported = frame.holders[recording.values.indexOf(write.value)] !== undefined && frame.round > write.round;
+    const isReported = recording.frames
+      .slice(write.round, frame.round + 1)
+      .some((each) => (each.holders[recording.values.indexOf(write.value)] ?? 0) > 0 || isDown(each, write.id));
     if (isReported && frame.knowing === 0) return `No live node holds a value. ${this.#offerWrite(situation)}.`;
     if (common === undefined || !isReported) {
       const rounds = frame.round - latest.round;
@@ -133,8 +136,8 @@ function afterKill(situation: Situation, node: NodeId, round: number): string {
     .slice(round, frame.round + 1)
     .find((each) => opinionOf(recording, each, node).dead === liveNodes(recording, each));
   if (detected === undefined) return `Node ${node} was killed without warning. Watch its peers detect the failure.`;
-  const rounds = plural(detected.round - round, 'round');
-  return `After ${rounds}, all peers see node ${node} dead. ${press('b', node, situation)} to restart it.`;
+  const when = detected.round === round ? 'Already' : `After ${plural(detected.round - round, 'round')}`;
+  return `${when}, all peers see node ${node} dead. ${press('b', node, situation)} to restart it.`;
 }
 
 function joining(node: NodeId): string {

@@ -275,7 +275,7 @@ class Hand {
   #facts(hasOneValue: boolean): string[] {
     if (this.#report === undefined) return ['starting'];
     const { up, stopped, gone, datagrams, bytes, others } = this.#report;
-    const converging = hasOneValue ? 'membership converging' : 'still converging';
+    const converging = this.guide.partitioned !== undefined ? 'diverged' : hasOneValue ? 'membership converging' : 'still converging';
     const truth = this.#cleanReports > 1 ? 'converged' : converging;
     const perSecond = 1_000 / this.#options.round;
     return [

@@ -20,19 +20,19 @@ test("a pass offers the lesson's experiment, which reports on the learner's code
   await page.click('#tests button:has-text("Now break it")');
   expect(await page.innerText('#lesson')).not.toContain('That is a stale read');
 
-  await page.click('.experiment button:has-text("b) an error")');
+  await page.click('.experiment button:has-text("b) reads on the other side")');
   await expectText(page, '.experiment .author', 'Your code');
   await page.click('text=Skip to the result');
   await expectText(page, '.experiment figcaption', '20 of 40 replicas still returned the old value');
   await expectText(page, '.experiment .round', 'Round 29 of');
-  await expectText(page, '.experiment', 'You predicted b) an error. The answer is c) the old value.');
+  await expectText(page, '.experiment', 'You predicted b) reads on the other side. The answer is c) none.');
   await axeIn(page);
   expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
 
   // A node that keeps its first value never converges, but the question asked only about the read.
   await replaceCode(page, source.replace('if (isNewer(update, known.get(update.key)))', 'if (!known.has(update.key))'));
   await expectText(page, '.experiment figcaption', '40 of 40 replicas');
-  await expectText(page, '.experiment', 'The answer is c) the old value.');
+  await expectText(page, '.experiment', 'The answer is c) none.');
 
   await page.click('.experiment figcaption button');
   await expect.poll(() => page.inputValue('#flags')).toContain('--partition 20@14-30');

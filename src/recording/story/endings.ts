@@ -7,12 +7,14 @@ import {
   latestHolders,
   liveNodes,
   opinionOf,
+  partitionSide,
   sharesOf,
 } from '../reading.ts';
 import { BELIEF_CODES, type Frame, type Recording } from '../recording.ts';
 import { pageVerdict } from '../views/clients.ts';
 import { counted, findChange, nameValue } from './moment.ts';
 import { splitIn } from '../camps.ts';
+import { leastKnownCrash } from '../views/beliefs.ts';
 
 /** A rumor that reaches no further node for this many rounds has stalled. */
 const STALLED_ROUNDS = 5;
@@ -82,8 +84,9 @@ export function membershipEnding(recording: Recording, last: Frame): string {
   const { falsePositives, falselyDead, everFalselyDead, crashed, total } = last;
   if (total.sent === 0) return 'The run stalls: no node sends a message.';
   const split = splitIn(recording, last);
+  const state = partitionSide(recording, last.round) === undefined ? 'stays split' : 'is partitioned';
   if (split !== undefined)
-    return `The cluster stays split: each camp considers ${split.isComplete ? '' : 'most of '}the other dead.`;
+    return `The cluster ${state}: each camp considers ${split.isComplete ? '' : 'most of '}the other dead.`;
   const subject = recording.hidesCauses === true ? undefined : faultyNodeOf(recording, last);
   const refutations = recording.refutations.filter(({ node }) => node === subject).length;
   // Even correct code leaves a few, because a refutation is a rumor and can miss a node.
@@ -107,10 +110,9 @@ export function membershipEnding(recording: Recording, last: Frame): string {
   return `${declared} declared dead, but none is considered dead anymore.`;
 }
 
-/** Of several crashed nodes, this describes the one that the fewest peers know about. */
 function detectionEnding(recording: Recording, last: Frame): string {
   const awareOf = (node: number, frame = last): number => opinionOf(recording, frame, node).dead;
-  const node = recording.followed.filter((each) => isDown(last, each)).sort((a, b) => awareOf(a) - awareOf(b))[0]!;
+  const node = leastKnownCrash(recording, last)!;
   const live = liveNodes(recording, last);
   if (awareOf(node) === 0) return `Node ${node} is down, but no live node has declared it dead.`;
   if (awareOf(node) < live) return `Only ${awareOf(node)} of ${live} live nodes found out that node ${node} is dead.`;

@@ -50,7 +50,9 @@ export const BELIEFS_VIEW: View = {
     const side = latestPartitionSide(recording, Infinity);
     if (side !== undefined && side.length > 1 && side.length < recording.scenario.nodes - 1) return undefined;
     if (harmsBystanders(recording, frame)) return undefined;
-    return latestCrash(recording, frame) ?? faultyNodeOf(recording, frame);
+    return (
+      (isFinal(recording, frame) ? leastKnownCrash : latestCrash)(recording, frame) ?? faultyNodeOf(recording, frame)
+    );
   },
   split(recording, frame) {
     // Without anti-entropy, nothing will bring the camps together again.
@@ -89,6 +91,14 @@ function harmsBystanders(recording: Recording, frame: Frame): boolean {
   // A simulation keeps to the new question, so that its legend does not flicker. A real cluster runs without end.
   const past = cluster === undefined ? frames.slice(0, frame.round + 1) : [frame];
   return past.some((each) => hasManyFalseDeaths(recording, each));
+}
+
+/** The crashed node that the fewest peers consider dead. The last picture and its sentence are both about it. */
+export function leastKnownCrash(recording: Recording, frame: Frame): NodeId | undefined {
+  const latest = latestCrash(recording, frame);
+  const aware = (node: NodeId): number => opinionOf(recording, frame, node).dead;
+  const down = recording.followed.filter((node) => isDown(frame, node));
+  return down.sort((a, b) => aware(a) - aware(b) || Number(b === latest) - Number(a === latest))[0];
 }
 
 /** The node that went down last, among those that are down now. */

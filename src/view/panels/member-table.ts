@@ -82,7 +82,7 @@ function tableRows(context: FrameContext, rows: number): Line[] {
 function describeView(dead: readonly NodeId[], suspects: readonly NodeId[]): Line {
   if (dead.length + suspects.length === 0) return line('sees no failures', 'dim');
   return join(
-    dead.length > 0 ? line(`sees ${dead.join(',')} dead`, symbolOf('aware', false).style) : [],
+    dead.length > 0 ? line(`dead: ${dead.join(',')}`, symbolOf('aware', false).style) : [],
     dead.length > 0 && suspects.length > 0 ? line('; ') : [],
     suspects.length > 0 ? line(`suspects ${suspects.join(',')}`, 'suspect') : [],
   );

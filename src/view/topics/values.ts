@@ -13,7 +13,7 @@ const MAX_NAME_COLUMNS = 12;
 
 /** Several values of one key: who holds which. */
 export const VALUES: Topic = {
-  note: 'The count is for the most common value. The higher version wins, and your tie-breaker decides between equal versions.',
+  note: 'The count is for the most common value. The higher version wins, and the writer ID decides between equal versions.',
   signs: SPREAD_SIGNS,
   order: 'teller',
   ramp: '. no value   a b ... all hold that value   / mixed',

@@ -7,14 +7,14 @@ import { defineScenario } from '../../../src/sim/scenario.ts';
 import { textOf } from '../../../src/terminal/line.ts';
 import { drawFrame } from '../../../src/view/layout/frame.ts';
 
-function cluster() {
+function cluster(paused: number[] = []) {
   const guide = new Guide(true);
   const recorder = new Recorder({
     scenario: defineScenario({ nodes: 4, writes: [] }),
     view: 'beliefs',
     motion: 'live',
   });
-  const recording = () => ({ ...recorder.soFar(), view: guide.view, cluster: { paused: [] } });
+  const recording = () => ({ ...recorder.soFar(), view: guide.view, cluster: { paused } });
   let round = 0;
   return {
     screen: (columns: number, rows: number) =>
@@ -73,4 +73,20 @@ test('it announces no result before a write is reported, and says when one is ov
   const sentences = Array.from({ length: 40 }, () => after(undefined));
   expect(sentences[0]).toContain('writes "b"');
   expect(sentences.at(-1)).toContain('still not converged');
+});
+
+test('it asks to resume a paused node, which could never detect a crash', () => {
+  expect(cluster([2]).after({ do: 'kill', id: 0 }, { type: 'crashed', node: 0 })).toContain('Press 2, then s');
+});
+
+test('the two sides never write the same value', () => {
+  const guide = new Guide(false);
+  for (const action of [PARTITION, write(0, 'a'), write(3, 'g')]) guide.note({ ...action, round: 1 } as Deed);
+  expect(guide.nextValue).toBe('b');
+});
+
+test('in a tight row, each value stays beside its own node', () => {
+  const { after, screen } = cluster();
+  after(write(0, 'a'), ...hold('a', 0, 2));
+  expect(screen(12, 10)).toContain('◉a ❍  ◉a ❍');
 });

@@ -7,6 +7,7 @@ import { outcomeOf, rolesAfter, rolesAt, sceneOf } from '../../../src/recording/
 import { warpOf } from '../../../src/recording/warp.ts';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { halves, runOf } from './step-runs.ts';
+import { storyOf } from '../../../src/recording/story/story.ts';
 
 const [push, merge, crash, slow, partition] = await Promise.all([runOf(2), runOf(3), runOf(5), runOf(6), runOf(7)]);
 
@@ -114,6 +115,16 @@ describe('the outcome', () => {
   test.each([1, 2, 3, 4])('of a long partition without anti-entropy is two camps, on seed %i', async (seed) => {
     const { context } = sceneOf(await runOf(6, { seed, rounds: 30, faults: [halves(5, 20)] }), 30);
     expect(rolesAfter(context)).toEqual([...Array(20).fill('firstCamp'), ...Array(20).fill('secondCamp')]);
+  });
+
+  test('of two crashes is about the same node as the last sentence', async () => {
+    const recording = await runOf(5, {
+      faults: [
+        { type: 'crash', node: 3, at: 2 },
+        { type: 'crash', node: 9, at: 6 },
+      ],
+    });
+    expect(storyOf(recording).ending).toContain(`node ${sceneOf(recording, 20).context.subject} is dead`);
   });
 
   test('has no camps if the cluster healed, or if each side also declared its own nodes dead', async () => {

@@ -70,6 +70,6 @@ describe.each(SIZES)('at $columns by $rows', (size) => {
       keys: ['q quit'],
     };
     const screen = drawFrame(cluster, 12, size, options).map(textOf).join('\n');
-    expect(screen.match(/node \d +(DOWN|up,? +sees 3 dead)/g)).toHaveLength(8);
+    expect(screen.match(/node \d +(DOWN|up,? +dead: 3)/g)).toHaveLength(8);
   });
 });

@@ -41,8 +41,8 @@ function liveCluster(nodes: number): Recording {
 test("the cluster view shows a node's real state apart from what it believes", () => {
   const text = screen(liveCluster(8), 0);
   expect(text).toMatch(/> node 0 +DOWN *$/m);
-  expect(text).toMatch(/node 1 +up +sees 0 dead/);
-  expect(text).toMatch(/node 2 +paused +sees 0 dead/);
+  expect(text).toMatch(/node 1 +up +dead: 0/);
+  expect(text).toMatch(/node 2 +paused +dead: 0/);
   expect(text).not.toMatch(/\dD/);
 });
 

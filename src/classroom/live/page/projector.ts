@@ -19,7 +19,7 @@ const LOOKS: Readonly<Record<View['dots'][number]['belief'], Look>> = {
   // The projector knows only what is believed. The laptop may well be running, so it gets no cross.
   dead: lookOf({ label: 'declared dead', role: 'dead' }),
 };
-const KNOWS = lookOf({ label: 'alive, knows', role: 'hot' });
+const KNOWS = lookOf({ label: 'knows', role: 'hot' });
 const KINDS = { all: [...Object.values(LOOKS), KNOWS], rare: [KNOWS] };
 const ACTS: Readonly<Record<ActName, readonly [key: string, label: string]>> = {
   rumor: ['r', 'Rumor'],
@@ -70,7 +70,8 @@ function draw(): void {
     paintSpread(ctx, viewOf(width, height, positions.length), { x: width / 2, y: height / 2 }, positions, view!);
     placeNames(view!, width, height);
   });
-  legend.show(KINDS, drawn);
+  // A node that knows the rumor also counts as alive.
+  legend.show(KINDS, [...looks, ...drawn.filter((look) => look === KNOWS)]);
   showPanel(view);
   showTotals(view);
 }

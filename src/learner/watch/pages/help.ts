@@ -5,7 +5,7 @@ import type { Shortcut, Viewport } from '../page.ts';
 import type { WatchState } from '../state.ts';
 import { CHARSET_HELP } from '../../../terminal/colour.ts';
 
-const INTRODUCTION = 'Save the file to run its tests and watch a simulation of your code.';
+const INTRODUCTION = 'Save the file to run its tests and see what your code does.';
 const BACKUPS =
   'Catch-up and reset back up your files to .workshop/backups first. ' +
   'Run `node rumor undo` to restore the latest backup.';

@@ -148,7 +148,7 @@ export interface NodeMarks {
   readonly named?: readonly NodeId[] | undefined;
   /** The nodes have been moved from their usual order, so a few numbers would mislead. */
   readonly isReordered: boolean;
-  /** The value that each node holds, to print beside it where there is room. */
+  /** The value that each node holds, in quotes, to print beside it where there is room. */
   readonly values?: readonly (Span | undefined)[] | undefined;
 }
 
@@ -194,13 +194,15 @@ export function drawNodes(sketch: Sketch, geometry: Geometry, roles: readonly Ro
   marks.values?.forEach((value, node) => {
     if (value === undefined) return;
     const { x, y } = places[node]!;
-    const width = value.text.length;
-    const at = (geometry.isRow === true ? [x + 1, x + 3, x + 5] : [x + 1, x - width])
-      .map((left) => ({ x: left, y }))
-      .find((each) => isFree(each, width));
-    if (at === undefined) return;
-    taken.push({ at, width, margin: 0 });
-    sketch.text(at, value.text, { style: value.style, rank: RANKS.label });
+    const neighbor = Math.min(...places.filter((other) => other.y === y && other.x > x).map((other) => other.x));
+    for (const text of [value.text, value.text.slice(1, -1)]) {
+      const width = text.length;
+      const starts = geometry.isRow === true ? [x + 1, x + 2, x + 4] : [x + 1, x - width];
+      const start = starts.find((left) => left + width < neighbor && isFree({ x: left, y }, width));
+      if (start === undefined) continue;
+      taken.push({ at: { x: start, y }, width, margin: 0 });
+      return sketch.text({ x: start, y }, text, { style: value.style, rank: RANKS.label });
+    }
   });
 }
 

@@ -67,7 +67,7 @@ test('the chart counts only the initial members, and does not wait for dead ones
 test('infers which laptop was closed from the member that becomes suspected', () => {
   const statusAt = begin('lid');
   expect(statusAt(1, 'aaaa').say).toMatch(/^One volunteer: close your laptop/);
-  expect(statusAt(4, 'asaa').say).toMatch(/^Ann 1 is suspected of crashing,/);
+  expect(statusAt(4, 'asaa').say).toMatch(/^Ann 1 missed a probe,/);
   expect(statusAt(5, 'aasa')).toMatchObject({ right: 1 });
   expect(statusAt(9, 'aada').say).toMatch(/^Ann 2 has been declared dead\./);
   expect(statusAt(12, 'aaaa')).toEqual({
