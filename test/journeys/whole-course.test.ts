@@ -45,7 +45,7 @@ test.runIf(HAS_TERMINAL)(
         watch.press('q');
       }
       await watch.shows(/all \d+ pass/);
-      await watch.shows(/round +\d+\/\d+/);
+      if (step.simulates === undefined) await watch.shows(/round +\d+\/\d+/);
 
       if (step.reward === 'incidents') await tryRemedies(watch);
 

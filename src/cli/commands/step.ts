@@ -65,9 +65,9 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   const runner = await TestRunner.open({ root: ROOT, code: name, secondOpinion: createSandboxCheck(name) });
   const outcome = await runner.run(step, { onBusy: tellBusy });
   const done = isDone(outcome);
-  // The standard run has no faults, so it would converge right below a level that failed.
-  const hasFailedLevel = kindOf(step).hasLevels && !done;
-  if (hasFailedLevel || isWaitingForAll(outcome)) unwanted.abort();
+  // The standard run would look healthy below the failure if it lacks a level's faults, or runs another step's code.
+  const wouldMislead = !done && (kindOf(step).hasLevels || step.simulates !== undefined);
+  if (wouldMislead || isWaitingForAll(outcome)) unwanted.abort();
   const inTime = await Promise.race([problems, sleep(ADVICE_WAIT_MS, undefined, { ref: false })]);
   const { above, below } = aroundResult(inTime ?? [], step, outcome);
   displayOf(options).print([...renderVerdict(step, outcome, code, above), ...below]);

@@ -26,7 +26,7 @@ export function unwrittenNote(decay: Decay): string {
 /** Undefined if a simulation runs the step's own code. */
 export function simulatedNote({ number, simulates }: Step): string | undefined {
   if (simulates === undefined) return undefined;
-  return `This simulates step ${labelOf(simulates)}'s node. Step ${labelOf(number)}'s code runs only in its tests and in a real cluster (node rumor cluster).`;
+  return `Simulates step ${labelOf(simulates)}'s node. To run step ${labelOf(number)}'s code: node rumor cluster`;
 }
 
 /** That none of so many coins comes up has probability 2^−64. */
