@@ -1,3 +1,4 @@
+import type { RoundScene } from '../../recording/views/scene.ts';
 import { markerOf, type Shape as NodeShape } from '../../recording/views/roles.ts';
 import type { Category } from '../../recording/views/view.ts';
 import { COLORS } from './palette.ts';
@@ -17,6 +18,11 @@ export interface Looks {
   readonly all: readonly Look[];
   /** Those that are listed only while some node looks like that. */
   readonly rare: readonly Look[];
+}
+
+/** Whether most of the nodes that heard the rumor have stopped spreading it. */
+export function isDying({ context: { recording, frame } }: RoundScene): boolean {
+  return recording.view === 'rumor' && frame.removed > frame.spreading;
 }
 
 /** On a canvas, bright empty nodes would outshine the news. They are bright only as the residue of a dying rumor. */

@@ -7,7 +7,8 @@ import { ROOT } from '../../../src/platform/fs/root.ts';
 import { SeededRandom } from '../../../src/host/node/random.ts';
 import { roundsToReachAll } from '../sim/phone-call-model.ts';
 import { endOf, looksOf, picture } from './runs.ts';
-import { Picture } from '../../../src/canvas/draw/picture.ts';
+import { isDying, lookOf } from '../../../src/canvas/draw/looks.ts';
+import { sceneOf } from '../../../src/recording/views/scene.ts';
 
 test.each(['push', 'pull', 'push-pull'] as const)('the slide gives the simulated mean rounds for %s', (style) => {
   const row = new RegExp(`^\\| \\*${style}\\* .* (\\d+) \\|$`, 'im').exec(readText(ROOT, 'slides/content/push.md'))!;
@@ -46,8 +47,9 @@ test('with probes and syncs, the counter includes every message', () => {
 
 test('the residue has a contrast of at least 4:1 with the cooled nodes', () => {
   const run = picture('decay');
-  run.seek(1000);
-  const { all } = new Picture(run).kindsAt(run.head.position);
+  const { round } = endOf(run);
+  const scene = sceneOf(run.film!, round);
+  const all = scene.categories.map((category) => lookOf(category, isDying(scene)));
   const luminance = (word: string) => {
     const channels = Buffer.from(all.find((look) => look.word === word)!.color.slice(1), 'hex');
     return [0.2126, 0.7152, 0.0722].reduce(
