@@ -10,7 +10,7 @@ const PACKAGE_FOLDER = join('node_modules', 'rumor-has-it');
 /** Creates a folder with the workshop installed as a package. */
 function installed(): string {
   const home = join(temporaryFolder(), 'Übung 1');
-  const modules = ['src/cli', 'src/course', 'src/platform', 'src/wire'];
+  const modules = ['src/cli', 'src/course', 'src/platform', 'src/terminal', 'src/wire'];
   for (const part of ['rumor.js', 'rumor.cmd', 'package.json', 'steps', ...modules]) {
     cpSync(join(ROOT, part), join(home, PACKAGE_FOLDER, part), { recursive: true });
   }

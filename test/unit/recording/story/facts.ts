@@ -256,7 +256,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       (peer, others = 0) => ever('believes', { peer, belief: 'dead' }).length === 0 && now.wronged === others,
     ],
     [
-      '(No|\\d+) live nodes? (?:was|were) declared dead',
+      '^(No|\\d+) live nodes? (?:was|were) declared dead',
       (count) => now.wronged === (count === 'No' ? 0 : count) && now.falselyDead === 0,
     ],
     [
