@@ -11,12 +11,13 @@ import type { Scorecard } from '../src/explore/scorecard/designs.ts';
 import type { RunFault } from '../src/runner/jobs/job.ts';
 import type { StepOutcome } from '../src/runner/tests/outcome.ts';
 import type { Line } from '../src/terminal/line.ts';
-import type { Row, Sequence } from '../src/view/sequence/diagram.ts';
-import type { ViewName } from '../src/recording/recording.ts';
+import type { Sequence } from '../src/view/sequence/diagram.ts';
+import type { Gain, ViewName } from '../src/recording/recording.ts';
 import type { RunRecording } from '../src/runner/playback/record-run.ts';
 import type { Spot } from '../src/course/scenario/replay.ts';
 import type { NodeHistory } from '../src/recording/events/history.ts';
 import type { Inspection } from '../src/recording/session.ts';
+import type { Walkthrough } from '../src/recording/walkthrough.ts';
 
 /** File contents, by path from the workshop's root. */
 export type Files = Readonly<Record<string, string>>;
@@ -46,17 +47,6 @@ export interface Article {
   readonly id: string;
   readonly title: string;
   readonly markdown: string;
-}
-
-/** A row of a sequence diagram, with a sentence about it and the state that it leaves the node in. */
-export type CaptionedRow = Row & {
-  readonly caption?: string;
-  readonly gaps?: readonly string[] | undefined;
-  readonly state?: { readonly text: string; readonly kind: string } | undefined;
-};
-
-export interface Walkthrough extends Sequence {
-  readonly rows: readonly CaptionedRow[];
 }
 
 export interface GapHints {
@@ -120,6 +110,8 @@ export interface RunnerApi {
   /** Finds the gap that caused `outcome`, by swapping in one reference function at a time. */
   locate: (files: Files, outcome: StepOutcome) => Promise<GapHints>;
   play: (files: Files, args: string, view?: ViewName) => Promise<PageRecording>;
+  /** Compares a step's standard run with the previous step's code. Undefined for any other run. */
+  compare: (files: Files, args: string) => Promise<Gain | undefined>;
   /** Repeats an experiment's run to measure it. */
   conclude: (files: Files, experiment: Experiment, prediction: string) => Promise<Conclusion>;
   /** These three repeat a run, a failing test or a search, and record events with the lines that ran. */

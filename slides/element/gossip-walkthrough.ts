@@ -1,15 +1,17 @@
-import type { NodeId } from '../../src/gossip/types.ts';
-import type { Fault } from '../../src/sim/scenario.ts';
 import { loadNode, loadStandalone } from '../model/code.ts';
-import { readSettings, scenarioOf } from '../../src/canvas/model/settings.ts';
 import { parseScript, traceWalkthrough } from '../../src/canvas/model/walkthrough.ts';
+import { renderCards, renderPicture } from '../../src/canvas/draw/cards.ts';
 import { el } from '../../src/canvas/draw/controls.ts';
+import '../../src/canvas/draw/cards.css';
 import './walkthrough.css';
-import type { Row } from '../../src/recording/walkthrough.ts';
+import { cardHeight, partOf } from '../../src/recording/walkthrough.ts';
+
+/** The latest messages that fit between the cards and the caption. */
+const MAX_MESSAGES = 7;
 
 /**
- * A sequence diagram of a simulator run, revealed one row per key press. Each row is a Reveal fragment, so clickers,
- * the speaker view, reloads and printing need no code of their own.
+ * The nodes' cards above a sequence diagram, one event per key press. Each event is a Reveal fragment that holds its
+ * whole picture, so clickers, the speaker view and reloads need no code of their own.
  */
 export class GossipWalkthrough extends HTMLElement {
   /** Resolves once the diagram, or the reason why there is none, is on the page. */
@@ -27,51 +29,19 @@ export class GossipWalkthrough extends HTMLElement {
     const items = cues.map(({ caption }) => el('div', { class: 'row fragment' }, el('p', {}, caption)));
     this.replaceChildren(...items);
 
-    const settings = readSettings(this);
     // The captions describe one run. The presenter's own code may pick different peers.
-    const createNode = await (this.hasAttribute('standalone')
-      ? loadStandalone(this.getAttribute('additions'))
-      : loadNode(settings, 'solutions'));
-    const rows = traceWalkthrough(scenarioOf(settings), createNode, cues);
-    for (const [index, row] of rows.entries()) {
-      const round = row.round === rows[index - 1]?.round ? '' : String(row.round);
-      items[index]!.prepend(el('span', { class: 'round' }, round), drawRow(row));
-    }
-    this.style.setProperty('--nodes', String(settings.nodes));
-    const names = Array.from({ length: settings.nodes }, (_, node) =>
-      isDownThroughout(settings.faults, node)
-        ? atNode(node, 'name crashed', `✕ node ${node}`)
-        : atNode(node, 'name', `node ${node}`),
+    const walkthrough = await traceWalkthrough({ attributes: this, cues }, (settings) =>
+      this.hasAttribute('standalone')
+        ? loadStandalone(this.getAttribute('additions'))
+        : loadNode(settings, 'solutions'),
     );
-    const lanes = el('div', { class: 'lanes' }, ...names);
-    this.prepend(el('div', { class: 'row head' }, el('span', { class: 'round' }, 'round'), lanes));
+    for (const [index, row] of walkthrough.rows.entries()) {
+      items[index]!.prepend(el('div', { class: 'picture' }, ...renderPicture(walkthrough, index, MAX_MESSAGES)));
+      if (row.isProblem === true) items[index]!.querySelector('p')!.dataset['part'] = partOf(row);
+    }
+    const [first] = walkthrough.rows;
+    if (first === undefined) return;
+    const blank = { ...first, node: undefined, cards: first.cards.map(({ node }) => ({ node, entries: [] })) };
+    this.prepend(el('div', { class: 'head' }, renderCards(blank, cardHeight(walkthrough))));
   }
-}
-
-function isDownThroughout(faults: readonly Fault[], node: NodeId): boolean {
-  const own = faults.filter((fault) => 'node' in fault && fault.node === node);
-  return own.length === 1 && own[0]!.type === 'crash' && own[0]!.at <= 1;
-}
-
-function atNode(node: NodeId, className: string, text: string): HTMLElement {
-  return el('span', { class: className, style: `--at: ${node}` }, text);
-}
-
-function drawRow({ from, node, label, lost, state }: Row): HTMLElement {
-  const route = from === undefined ? `at node ${node}` : `from node ${from} to node ${node}`;
-  const description = [label, route, lost ? 'lost' : state?.text].filter(Boolean).join(', ');
-  const lanes = el('div', { class: 'lanes', role: 'img', 'aria-label': description });
-  if (from !== undefined) {
-    const arrow = el('i', { class: 'arrow', style: `--at: ${Math.min(from, node)}; --span: ${Math.abs(node - from)}` });
-    arrow.classList.toggle('leftward', node < from);
-    arrow.classList.toggle('lost', lost);
-    lanes.append(arrow);
-  }
-  lanes.append(atNode(((from ?? node) + node) / 2, 'label', label));
-  if (lost) lanes.append(atNode(node, 'state lost', '✕ lost'));
-  if (state !== undefined) {
-    const color = state.value === undefined ? '' : ` value-${state.value % 2}`;
-    lanes.append(atNode(node, `state ${state.kind}${color}`, state.text));
-  }
-  return lanes;
 }

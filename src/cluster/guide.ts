@@ -2,9 +2,9 @@
 import type { NodeId } from '../gossip/types.ts';
 import { isDown, liveNodes, opinionOf } from '../recording/reading.ts';
 import type { Frame, Recording } from '../recording/recording.ts';
-import { nameValue } from '../recording/story/moment.ts';
 import { plural } from '../terminal/line.ts';
 import type { Deed } from './script.ts';
+import { valueText } from '../host/node/notation.ts';
 
 /** Correct code converges well within this many rounds. */
 const OVERDUE_ROUNDS = 40;
@@ -113,7 +113,7 @@ export class Guide {
         return `Node ${write.id} writes "${write.value}". Watch it spread from process to process.`;
       return 'The network is whole again. Watch the nodes sync until they converge.';
     }
-    const agreement = `Every live node holds ${nameValue(common)}`;
+    const agreement = `Every live node holds ${valueText(common, recording.values)}`;
     if (this.#rivals.length < 2) return `${agreement}. Press c to partition the network.`;
     const end = `q ${this.#isInWatchMode ? 'continues' : 'quits'}.`;
     if (common !== write.value) return `${agreement}. The last write, "${write.value}", is lost. ${end}`;

@@ -5,6 +5,7 @@ import type { Scenario } from '../sim/scenario.ts';
 import type { Probe, ProbeMessage } from './probes.ts';
 import type { ClientReport } from '../sim/clients/clients.ts';
 import type { ApplicationName } from '../sim/clients/workloads.ts';
+import type { CardHistory } from './cards/card-log.ts';
 
 export type ViewName = 'calls' | 'rumor' | 'values' | 'beliefs' | 'replicas' | ApplicationName;
 
@@ -169,6 +170,19 @@ export interface ClusterState {
   readonly partitioned?: readonly NodeId[] | undefined;
 }
 
+/** The figure that a step improves. */
+export type Metric = 'picks' | 'reach' | 'values' | 'messages' | 'awareness' | 'accused' | 'falsePositives';
+
+/** Marks a step's standard run, which ends on what the step has improved. */
+export interface Gain {
+  readonly metric: Metric;
+  readonly step: number;
+  /** The code is the learner's. */
+  readonly isOwn: boolean;
+  /** The figure of the previous step's code in the same scenario. */
+  readonly before: number;
+}
+
 export interface Recording {
   readonly scenario: Scenario;
   readonly view: ViewName;
@@ -191,6 +205,9 @@ export interface Recording {
   readonly refutations: readonly Refutation[];
   /** The failed probe behind each local entry in `changes`, by index. */
   readonly probes: ReadonlyMap<number, readonly ProbeMessage[]>;
+  /** Recorded only for front ends that tell the story, and for a step that declares a card. */
+  readonly cards?: CardHistory | undefined;
+  readonly gain?: Gain | undefined;
   /** Present if the nodes are real processes. */
   readonly cluster?: ClusterState | undefined;
   /** The reference solution ran in the gaps that the learner has not written. */

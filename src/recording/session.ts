@@ -16,9 +16,13 @@ import type { Applications } from '../sim/clients/applications.ts';
 import { Clients } from '../sim/clients/clients.ts';
 import { OBVIOUS_DESIGNS } from '../sim/clients/obvious.ts';
 import { isApplication, WORKLOADS } from '../sim/clients/workloads.ts';
+import type { CardField } from './cards/card.ts';
+import { CardLog } from './cards/card-log.ts';
 
 /** A run is silent after this many rounds without a message or timer, or after a sync interval if that is longer. */
 const SILENT_ROUNDS = 5;
+/** A larger cluster has no close-ups. */
+const MAX_NODES_WITH_CARDS = 200;
 
 /** The node whose events to record, and the round that matters most if they are too many. */
 export interface Inspection {
@@ -28,6 +32,10 @@ export interface Inspection {
 
 export interface SessionOptions extends RecorderOptions {
   readonly inspect?: Inspection | undefined;
+  /** The step's card. It is recorded for the inspected node, or else with `motion`, for every node. */
+  readonly card?: readonly CardField[] | undefined;
+  /** Discard what the nodes print. */
+  readonly isSilent?: boolean | undefined;
   /** End once the writes have converged or the nodes have stopped sending. An idle cluster always ends the run. */
   readonly endsEarly?: boolean;
   readonly minRounds?: number;
@@ -48,6 +56,7 @@ export class Session {
   readonly #createNode: CreateNode;
   readonly #recorder: Recorder;
   readonly #events: EventRecorder | undefined;
+  readonly #cards: CardLog | undefined;
   readonly #keys: readonly string[];
   readonly #lastScripted: number;
   #simulation: Simulation<Message> | undefined;
@@ -60,20 +69,24 @@ export class Session {
   #pushes = 0;
 
   constructor(options: SessionOptions, createNode: CreateNode) {
-    const { scenario, inspect } = options;
+    const { scenario, inspect, card, motion } = options;
     this.#options = options;
     this.#createNode = createNode;
     this.#recorder = new Recorder(options);
     this.#keys = [...new Set(scenario.writes.map(({ key }) => key))];
     const now = (): number => this.#simulation?.now ?? 0;
-    this.#events = inspect && new EventRecorder(inspect.node, { now, round: inspect.round, keys: this.#keys });
+    this.#events = inspect && new EventRecorder(inspect.node, { now, round: inspect.round, keys: this.#keys, card });
+    if (card !== undefined && motion !== undefined && inspect === undefined && scenario.nodes <= MAX_NODES_WITH_CARDS) {
+      const { key, values } = this.#recorder.soFar();
+      this.#cards = new CardLog(scenario.nodes, card, { keys: this.#keys.includes(key) ? [key] : [], values });
+    }
     this.#lastScripted = lastScripted(scenario, (fault) => (fault.type === 'link' && fault.until) || fault.at);
     this.#frame = this.#recorder.closeRound();
   }
 
   /** The same object until another round is recorded. */
   get recording(): Recording {
-    this.#recording ??= { ...this.#recorder.soFar(), ...this.#outcome };
+    this.#recording ??= { ...this.#recorder.soFar(), cards: this.#cards?.history, ...this.#outcome };
     return this.#recording;
   }
 
@@ -124,7 +137,7 @@ export class Session {
 
   /** An inspection repeats a run whose output has been shown, so it prints nothing. */
   #attribute(text: string): string {
-    if (this.#events !== undefined) {
+    if (this.#events !== undefined || this.#options.isSilent === true) {
       notePrinted(text);
       return '';
     }
@@ -140,6 +153,8 @@ export class Session {
       listener?.(event);
       this.#recorder.listen(event);
       this.#events?.listen(event);
+      if (event.type === 'believes')
+        this.#cards?.noteMembers(event.at, event.node, simulation.nodes[event.node]!, [event.peer]);
       if (event.type === 'sent' || event.type === 'timer') this.#lastActive = event.round;
       if (event.type === 'sent' && event.message.type === 'push') this.#pushes++;
     };
@@ -149,12 +164,19 @@ export class Session {
       this.#clients = new Clients<unknown>(scenario, WORKLOADS[view](observed));
     }
     const createNode = this.#clients?.hostedOn(this.#create) ?? this.#create;
-    this.#simulation = new Simulation(scenario, createNode, listen, polledKey);
+    const simulation = new Simulation(scenario, createNode, listen, polledKey);
+    const cards = this.#cards;
+    simulation.onHandled = cards && ((id, event) => cards.note(simulation.now, id, simulation.nodes[id]!, event));
+    this.#simulation = simulation;
   }
 
   readonly #create: CreateNode = (setup) => {
     this.#creating = setup.id;
-    if (setup.id !== this.#events?.node) return this.#createNode(setup);
+    if (setup.id !== this.#events?.node) {
+      const node = this.#createNode(setup);
+      this.#cards?.created(this.#simulation?.now ?? 0, setup.id, node);
+      return node;
+    }
     // An application shows its keys, and not the fields of the store below it.
     return this.#events.create(() => this.#createNode(setup), this.#clients === undefined);
   };

@@ -1,4 +1,5 @@
 import type { NodeId } from '../gossip/types.ts';
+import { DEFAULT_KEY } from '../host/node/notation.ts';
 import { noOtherFields, object, oneOf, probability, refuse, wholeNumber } from './checks.ts';
 import { checkKnobs, KNOB_DEFAULTS, MOST_MS, type Knobs } from './knobs.ts';
 
@@ -46,7 +47,7 @@ export interface Scenario extends Knobs {
   readonly faults: readonly Fault[];
 }
 
-export const DEFAULT_KEY = 'rumor';
+export { DEFAULT_KEY };
 
 export const DEFAULTS: Scenario = {
   ...KNOB_DEFAULTS,

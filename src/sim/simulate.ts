@@ -33,6 +33,8 @@ export class Simulation<M extends Message> {
   /** The node that was handed something last: the one to name if it never comes back. */
   current: NodeId = 0;
   delivered = 0;
+  /** Called after a node has handled an event, or without one, after a client's write. */
+  onHandled: ((id: NodeId, event?: GossipEvent<M>) => void) | undefined;
 
   #scenario: Scenario;
   readonly #createNode: CreateNode<M>;
@@ -188,6 +190,7 @@ export class Simulation<M extends Message> {
       const before = this.#observer?.remember(node, [update]);
       this.#caller.write(id, node, update);
       if (before !== undefined) this.#observer?.learned(node, this.#observer.news(node, [update], before));
+      this.onHandled?.(id);
       if (!this.#caller.isIdle(id, node)) this.#awake.add(id);
     }
   }
@@ -249,6 +252,7 @@ export class Simulation<M extends Message> {
   }
 
   #carryOut(id: NodeId, event: GossipEvent<M>, effects: Effect<M>[]): void {
+    this.onHandled?.(id, event);
     this.#caller.carryOut(id, event, effects);
     const node = this.#nodes[id]!;
     if (this.#caller.isIdle(id, node)) this.#awake.delete(id);

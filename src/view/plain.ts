@@ -41,7 +41,7 @@ function plainRaster(film: Recording): string[] {
 /** When half of them had heard, nine tenths, and the last: the shape of the raster in words. */
 function spreadSentence(film: Recording, about: number | undefined): string {
   const { nodes } = film.scenario;
-  const heard = [...firstHeard(film, about ?? -1).first.values()];
+  const heard = [...firstHeard(film, about ?? -1).values()];
   if (heard.length < 2) return '';
   const roundOf = (share: number): number | undefined => heard[Math.ceil(share * nodes) - 1];
   const parts = ([['half', 0.5], ['90%', 0.9]] as const).flatMap(([name, share]) => (roundOf(share) === undefined ? [] : [`${name} by round ${roundOf(share)}`]));
@@ -65,8 +65,8 @@ export function plainStory(film: Recording): string[] {
 }
 
 function plainMoments(recording: Recording): string[] {
-  const { moments, ending = '' } = storyOf(recording);
-  return [...moments.map(({ round, sentence }) => `story (round ${round}): ${sentence}`), `story (result): ${ending}`].map(inline);
+  const { moments, ending = '', detail } = storyOf(recording);
+  return [...moments.map(({ round, sentence }) => `story (round ${round}): ${sentence}`), `story (result): ${ending}${detail === undefined ? '' : ` ${detail}`}`].map(inline);
 }
 
 function plainTitle(film: Recording): string {

@@ -1,5 +1,5 @@
 /** Runs a level of step 09 as a test, and explains its first violation. */
-import { abbreviate, type CreateReplica } from '../../src/course/challenge/json-node.ts';
+import { type CreateReplica } from '../../src/course/challenge/json-node.ts';
 import { createLevel, type Level, type Period } from '../../src/course/challenge/levels.ts';
 import { runLevel, totalBytes, type Usage, type Violation } from '../../src/course/challenge/run-level.ts';
 import type { Update } from '../../src/gossip/types.ts';
@@ -8,6 +8,7 @@ import { patienceSeconds } from '../../src/runner/tests/heartbeat.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';
 import { seed } from './seed.ts';
 import { explained, type Explanation } from './step-test.ts';
+import { updateText } from '../../src/host/node/notation.ts';
 
 export function ensureLevel(number: number, createReplica: CreateReplica, seeds: readonly number[] = [1, 2, 3]): void {
   for (const levelSeed of seeds.map(seed)) {
@@ -55,8 +56,7 @@ function rangeOf({ from, to }: Period): string {
 }
 
 function describe(update: Update | undefined): string {
-  if (update === undefined) return 'no value';
-  return `${JSON.stringify(abbreviate(update.value))} (version ${update.version}, writer ${update.writer})`;
+  return update === undefined ? 'no value' : updateText(update);
 }
 
 /** The three message types that used the most bytes. */

@@ -16,7 +16,7 @@ import { classifyTodo } from '../../src/host/failure/failure.ts';
 /** What a failure tells the learner. The command that shows the run is asked for only when the test fails: it may write a file. */
 export interface Explanation extends Omit<Told, 'replay'> {
   readonly replay?: () => string;
-  /** The event view opens on the last event with a line that matches. Without it, on the last event. */
+  /** The failure is about the last event with a line that matches. Without it, about the last event. */
   readonly about?: RegExp;
   /** The gap that this failure points to, if it is not the first one that the test declares. */
   readonly gap?: string | undefined;
@@ -111,8 +111,9 @@ function reportFirstFailure(title: string, error: Error, body: () => void): Erro
   const reported = fault === undefined ? error : attributed(error, fault);
   tellFailure(title, reported);
   // This comes after the report, so it does not delay the message.
-  if (process.env[FAILING_EVENT_VARIABLE] !== undefined) {
-    addFailingEvent(error, repeat);
+  const card = process.env[FAILING_EVENT_VARIABLE];
+  if (card !== undefined) {
+    addFailingEvent(error, repeat, JSON.parse(card));
     Reflect.set(reported, 'input', Reflect.get(error, 'input'));
   }
   return reported;

@@ -4,12 +4,20 @@
  */
 import { filterOutput, linesIn } from '../../src/host/node/output.ts';
 import { EventRecorder, notePrinted } from '../../src/recording/events/event-recorder.ts';
-import { INSPECT_VARIABLE, type FailedInput } from '../../src/runner/tests/outcome.ts';
-import { failingEventIn, type NodeHistory } from '../../src/recording/events/history.ts';
+import { INSPECT_VARIABLE, withCard, type FailedInput } from '../../src/runner/tests/outcome.ts';
+import type { NodeHistory } from '../../src/recording/events/history.ts';
+import { failingEventIn } from '../../src/recording/events/failing-event.ts';
+import type { CardField } from '../../src/recording/cards/card.ts';
+import type { Update } from '../../src/gossip/types.ts';
 
 const MAX_LINES = 200;
 const MAX_LINE_LENGTH = 2000;
 const MAX_NODES = 8;
+/** A check that follows more events than this sums them up, so the last one is not its subject. */
+const MAX_EVENTS_PER_CHECK = 12;
+
+/** For the `about` of a failure that no single event shows. */
+export const NO_EVENT = /(?!)/;
 
 interface TestNode {
   /** Counts the nodes that one test creates, and its tracked calls. */
@@ -24,6 +32,7 @@ interface TestNode {
 
 let title = '';
 let inspected: readonly number[] = [];
+let card: readonly CardField[] | undefined;
 let lines: string[] = [];
 let lineCount = 0;
 let nodes: TestNode[] = [];
@@ -33,19 +42,21 @@ let latest: TestNode | undefined;
 let latestCall: Pick<TestNode, 'serial' | 'recorder'> | undefined;
 let firstLineOfCall = 0;
 let isChecked = false;
+let eventsSinceCheck = 0;
 let isRoutine = false;
 /** The test's output has been shown once already. */
 let isRepeating = false;
 
 export function trackingInputs(testTitle: string, body: () => void, inspect = process.env[INSPECT_VARIABLE]): void {
-  const wanted = JSON.parse(inspect ?? '{}') as { title?: string; serials?: number[] };
+  const wanted = JSON.parse(inspect ?? '{}') as { title?: string; serials?: number[]; card?: CardField[] };
   title = testTitle;
   inspected = wanted.title === title ? wanted.serials! : [];
+  card = wanted.card;
   lines = [];
   nodes = [];
   isRoutine = false;
   latest = latestCall = undefined;
-  lineCount = serial = firstLineOfCall = 0;
+  lineCount = serial = firstLineOfCall = eventsSinceCheck = 0;
   const stopFiltering = filterOutput(keep);
   try {
     body();
@@ -73,9 +84,9 @@ export function repeatFailure(error: Error, body: () => void, inspect = '{}'): T
 }
 
 /** Repeats a failed test with its nodes recorded. If it fails in the same way, the error gets the failing event. */
-export function addFailingEvent(error: TestError, body: () => void): void {
+export function addFailingEvent(error: TestError, body: () => void, fields: readonly CardField[]): void {
   if (error.input?.inspect === undefined) return;
-  const history = repeatFailure(error, body, error.input.inspect)?.input?.histories?.at(-1);
+  const history = repeatFailure(error, body, withCard(error.input.inspect, fields))?.input?.histories?.at(-1);
   if (history !== undefined) error.input = { ...error.input, event: failingEventIn(history) };
 }
 
@@ -93,6 +104,7 @@ function keep(text: string): string {
 /** A check has passed, so the next call of a function has a new input. */
 export function noteCheck(): void {
   isChecked = true;
+  eventsSinceCheck = 0;
 }
 
 export function noteCall(): void {
@@ -105,13 +117,28 @@ function leaveCheckedCall(): void {
   isChecked = false;
 }
 
+/** The updates that a function's caller holds, and those that it is deciding about. */
+interface Holding {
+  readonly known: ReadonlyMap<string, Update>;
+  readonly incoming: readonly Update[];
+}
+
 /** Calls a function that nodes use, as one event. `state` holds the arguments that the function is meant to change. */
-export function trackCall<T>(name: string, args: readonly unknown[], state: object, call: () => T): T {
+export function trackCall<T>(
+  name: string,
+  args: readonly unknown[],
+  state: object,
+  call: () => T,
+  holding?: Holding,
+): T {
   serial++;
-  const recorder = inspected.includes(serial) ? new EventRecorder(0, { now: () => 0 }) : undefined;
+  const recorder = inspected.includes(serial) ? new EventRecorder(0, { now: () => 0, card }) : undefined;
   latestCall = { serial, recorder };
+  latest = undefined;
+  eventsSinceCheck++;
   if (recorder === undefined) return call();
   recorder.show(() => state);
+  if (holding !== undefined) recorder.showCard((key) => holding.known.get(key), holding.incoming);
   return recorder.record(recorder.describeCall(name, args), call, (result) => [recorder.describeReturned(result)]);
 }
 
@@ -122,7 +149,7 @@ export function trackNode<N extends { readonly handle: unknown }>(
   now: () => number,
 ): { readonly node: N; readonly noteEvent: () => void } {
   serial++;
-  const recorder = inspected.includes(serial) ? new EventRecorder(id, { now }) : undefined;
+  const recorder = inspected.includes(serial) ? new EventRecorder(id, { now, card }) : undefined;
   const tracked: TestNode = {
     serial,
     firstLine: lineCount,
@@ -132,12 +159,14 @@ export function trackNode<N extends { readonly handle: unknown }>(
   };
   if (nodes.push(tracked) > MAX_NODES) nodes.shift();
   latest = tracked;
+  eventsSinceCheck = 0;
   return {
     node: recorder ? recorder.create(create) : create(),
     noteEvent() {
       latest = tracked;
       tracked.usedUntil = serial;
       if (isRoutine) tracked.routine?.add(recorder!.eventCount);
+      else eventsSinceCheck++;
     },
   };
 }
@@ -161,7 +190,8 @@ function focusedHistory(
     (event) => about?.test(event.title) || event.details.some(({ text }) => about?.test(text)),
   );
   const focus = named === -1 ? history.events.findLastIndex((_, index) => !routine?.has(index)) : named;
-  return { ...history, focus };
+  const isSummary = named === -1 && (about !== undefined || eventsSinceCheck > MAX_EVENTS_PER_CHECK);
+  return { ...history, focus, isSummary, isCall: routine === undefined };
 }
 
 /** The input consists of the node that acted last, and of any others that were in use at the same time. */

@@ -45,7 +45,8 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
       workers: { runner, language, intake },
     }),
   });
-  const style = STYLES.map((name) => readText(ROOT, `web/page/style/${name}.css`)).join('\n');
+  const sheets = ['src/canvas/draw/cards.css', ...STYLES.map((name) => `web/page/style/${name}.css`)];
+  const style = sheets.map((path) => readText(ROOT, path)).join('\n');
   // esbuild escapes closing script tags, but an HTML comment opener also changes how a script element is parsed.
   const inline = script.replaceAll('<!--', '\\x3c!--');
   return readText(ROOT, 'web/page/index.html')

@@ -3,20 +3,21 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { traceWalkthrough, walkthroughIn } from '../../src/canvas/model/walkthrough.ts';
 import { EXPERIMENT, parseExperiments } from '../../src/course/content/experiments.ts';
-import { filesIn, readText } from '../../src/course/content/material.ts';
+import { filesIn, hasSolutions, readText } from '../../src/course/content/material.ts';
 import { questionsOf } from '../../src/course/content/questions.ts';
 import { fileOf, ALL_STEPS, type Step } from '../../src/course/content/steps.ts';
 import { EXAMPLES_FILE } from '../../src/course/source/own-test-files.ts';
 import { readIfThere } from '../../src/platform/fs/files.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
-import type { Article, CaptionedRow, Files, Lesson, Walkthrough } from '../protocol.ts';
+import type { Article, Files, Lesson } from '../protocol.ts';
 import type { Reference } from './reference.ts';
 import { isExcluded, readCourse } from '../../src/classroom/publish/course.ts';
 import { startersToPublish } from '../../src/classroom/publish/edition-files.ts';
 import { leakFinder } from '../../src/classroom/publish/leaks.ts';
 import { readManifest } from '../../src/course/source/edition.ts';
-import type { Row } from '../../src/recording/walkthrough.ts';
+import type { Walkthrough } from '../../src/recording/walkthrough.ts';
 import { readWalkthrough } from '../../src/course/content/walkthroughs.ts';
+import { loadCode } from '../../src/course/source/load-code.ts';
 
 /** Each subfolder with a README.md is an article, and its JSON files are scenarios that the article can quote. */
 const ARTICLE_FOLDER = 'incidents';
@@ -25,7 +26,7 @@ const DIAGRAM = /^!\[(.+)\]\(\.\.\/\.\.\/(docs\/diagrams\/.+\.svg)\)$/gm;
 export async function lessonOf(step: Step, reference: Reference): Promise<Lesson> {
   const course = readCourse(ROOT);
   const released = ALL_STEPS.filter((each) => reference.solution(each) !== undefined).length;
-  const walkthrough = await walkthroughOf(step, reference);
+  const walkthrough = await walkthroughOf(step);
   const markdown = readText(ROOT, `steps/${step.folder}/README.md`);
   return {
     ...step,
@@ -73,22 +74,11 @@ function withDiagram(markdown: string, hasWalkthrough: boolean): string {
 }
 
 /** The walkthrough in the deck's section for this step: slides/content/push.md for 02-push. */
-async function walkthroughOf(step: Step, reference: Reference): Promise<Walkthrough | undefined> {
+async function walkthroughOf(step: Step): Promise<Walkthrough | undefined> {
   const slides = readIfThere(join(ROOT, 'slides', 'content', `${step.folder.replace(/^\d+-/, '')}.md`)) ?? '';
   const script = walkthroughIn(slides);
-  const createNode = script && (await reference.nodeForRecording(step));
   // A student edition has neither the deck nor the solution, but it has the data that was generated from them.
-  const walkthrough = createNode
-    ? { nodes: script.scenario.nodes, rows: traceWalkthrough(script.scenario, createNode, script.cues) }
-    : readWalkthrough(ROOT, step);
-  if (walkthrough === undefined) return undefined;
-  return {
-    nodes: Array.from({ length: walkthrough.nodes }, (_, node) => node),
-    rows: walkthrough.rows.map(diagramRow),
-  };
-}
-
-function diagramRow({ round, from, node, label, lost, state, caption, gaps }: Row): CaptionedRow {
-  const common = { round, text: label, state, caption, gaps };
-  return from === undefined ? { ...common, node } : { ...common, from, to: node, fate: lost ? 'lost' : 'arrives' };
+  if (script === undefined || !hasSolutions(ROOT, step.number)) return readWalkthrough(ROOT, step);
+  // Only the recorded cards go into the page, so it does not matter whether the solution is released.
+  return traceWalkthrough(script, (run) => loadCode(join(ROOT, 'solutions'), ALL_STEPS[run.step - 1]!));
 }

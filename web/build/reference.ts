@@ -13,8 +13,6 @@ import {
 import { ALL_STEPS, fileOf, type Step } from '../../src/course/content/steps.ts';
 import { styledSolution } from '../../src/course/content/variants.ts';
 import { helpersOf, isFile, solutionHelpers } from '../../src/course/source/imported-files.ts';
-import { loadCode } from '../../src/course/source/load-code.ts';
-import type { CreateNode } from '../../src/gossip/types.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { slashed } from '../../src/platform/fs/slashed.ts';
 import type { Files } from '../protocol.ts';
@@ -80,10 +78,5 @@ export class Reference {
       demos.set(`${DEMO_FOLDER}/${name}`, readFileSync(join(ROOT, DEMO_FOLDER, name)));
     }
     return Object.fromEntries([...demos].map(([path, bytes]) => [path, bytes.toString('base64')]));
-  }
-
-  /** For recording a run during the build. Only the recording goes into the page, so release does not matter. */
-  async nodeForRecording(step: Step): Promise<CreateNode | undefined> {
-    return hasSolutions(ROOT, step.number) ? loadCode(join(ROOT, 'solutions'), step) : undefined;
   }
 }

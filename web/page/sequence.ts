@@ -1,17 +1,17 @@
 /** Draws sequence diagrams: a column for each node, with time running downward. */
 import { el } from '../../src/canvas/draw/controls.ts';
 import type { NodeId } from '../../src/gossip/types.ts';
-import type { CaptionedRow, Walkthrough } from '../protocol.ts';
+import type { Row, Sequence } from '../../src/view/sequence/diagram.ts';
 
 const FATES = { arrives: '', lost: 'lost', leaves: 'still in flight', comes: 'arrives late' };
 
-export function renderSequence({ nodes, rows }: Walkthrough): HTMLElement {
+export function renderSequence({ nodes, rows }: Sequence): HTMLElement {
   // Each node has two grid columns, and its lifeline runs between them.
   const lifeline = (node: NodeId): number => 2 * nodes.indexOf(node) + 2;
   const atNode = (node: NodeId, className: string, text: string): HTMLElement =>
     el('span', { class: className, style: `grid-column: ${lifeline(node) - 1} / span 2` }, text);
 
-  function marksOf(row: CaptionedRow): HTMLElement[] {
+  function marksOf(row: Row): HTMLElement[] {
     const marks: HTMLElement[] = [];
     if ('from' in row) {
       const [from, to] = [lifeline(row.from), lifeline(row.to)];
@@ -20,7 +20,6 @@ export function renderSequence({ nodes, rows }: Walkthrough): HTMLElement {
     } else if (row.text !== '') {
       marks.push(atNode(row.node, 'note', row.text.replace(/^\* /, '')));
     }
-    if (row.state) marks.push(atNode('from' in row ? row.to : row.node, `state ${row.state.kind}`, row.state.text));
     return marks;
   }
 
@@ -38,7 +37,7 @@ export function renderSequence({ nodes, rows }: Walkthrough): HTMLElement {
   return el('div', { ...attributes, class: 'sequence', style: `--nodes: ${nodes.length}` }, head, ...events);
 }
 
-function describeRow(row: CaptionedRow): string {
+function describeRow(row: Row): string {
   const place = 'from' in row ? [`from node ${row.from} to node ${row.to}`, FATES[row.fate]] : [`at node ${row.node}`];
-  return [`Round ${row.round}`, row.text, ...place, row.state?.text].filter(Boolean).join(', ');
+  return [`Round ${row.round}`, row.text, ...place].filter(Boolean).join(', ');
 }

@@ -3,7 +3,7 @@ import { measureRun, type Reading } from '../../src/course/claims/claims.ts';
 import type { Figure } from '../../src/course/claims/measures.ts';
 import type { NodeHistory } from '../../src/recording/events/history.ts';
 import type { Inspection } from '../../src/recording/session.ts';
-import type { Flight, Frame, Motion, ViewName } from '../../src/recording/recording.ts';
+import type { Flight, Frame, Gain, Motion, ViewName } from '../../src/recording/recording.ts';
 import { ALL_STEPS, viewsOf, kindOf, type Step } from '../../src/course/content/steps.ts';
 import type { Spot } from '../../src/course/scenario/replay.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../src/course/scenario/wanted-run.ts';
@@ -15,6 +15,7 @@ import { chooseCode } from './choose-code.ts';
 import { hasDemo, loadDemo } from './demos.ts';
 import { captureConsole } from './learner-code.ts';
 import { loadRun, recordRun, type RecordOptions, type RunRecording } from '../../src/runner/playback/record-run.ts';
+import { hasGain, measureGain } from '../../src/runner/playback/measure-gain.ts';
 
 /** A recording is copied to the page, which must stay responsive. */
 const MAX_MESSAGES = 100_000;
@@ -51,6 +52,12 @@ export async function record(text: string, view?: ViewName): Promise<PageRecordi
     isSampled: sample.isPartial,
     printed: printer.text,
   };
+}
+
+export async function compare(text: string): Promise<Gain | undefined> {
+  const { request, author, loadDemo: demo } = planOf(text);
+  if (!hasGain(request) || demo !== undefined || author === 'mixed') return undefined;
+  return measureGain(request, () => beat('round'));
 }
 
 /** Repeats the run, which is deterministic, and follows one node. */

@@ -12,7 +12,7 @@ import { findFaultyGap } from '../../src/runner/tests/find-faulty-gap.ts';
 import { gapToHint } from '../../src/runner/tests/hint-choice.ts';
 import { historiesIn } from '../../src/runner/tests/failed-input.ts';
 import type { NodeHistory } from '../../src/recording/events/history.ts';
-import { INSPECT_VARIABLE, type StepOutcome, type Trouble } from '../../src/runner/tests/outcome.ts';
+import { INSPECT_VARIABLE, withCard, type StepOutcome, type Trouble } from '../../src/runner/tests/outcome.ts';
 import { verdictLines } from '../../src/runner/tests/render-outcome.ts';
 import { markerProblems } from '../../src/course/content/gaps.ts';
 import { partialOutcome } from '../../src/runner/tests/partial-outcome.ts';
@@ -24,7 +24,7 @@ import { fillOpenGaps, trustIfReference } from './choose-code.ts';
 import { explore, inspectHunt } from './explore.ts';
 import { inspectWithFallback, recordWithFallback } from './incident-fallback.ts';
 import { captureConsole, rejectingSyntaxErrors, setLineMarks } from './learner-code.ts';
-import { measure } from './record.ts';
+import { compare, measure } from './record.ts';
 import { serve, CompileError } from './serve.ts';
 import { createTestLoader, skipRemainingTests } from './test-loader.ts';
 
@@ -37,6 +37,7 @@ serve<RunnerApi>(
     play: withFiles(recordWithFallback),
     conclude: withFiles(concludeExperiment),
     inspect: withFiles(inspectWithFallback, { marksLines: true }),
+    compare: withFiles(compare),
     inspectTest: withFiles(inspectTest, { marksLines: true }),
     inspectHunt: withFiles(inspectHunt, { marksLines: true }),
     explore: withFiles(explore),
@@ -105,7 +106,7 @@ async function test(files: Files, number: number, untilFailure = false): Promise
 async function inspectTest(number: number, inspect: string): Promise<readonly NodeHistory[]> {
   const step = ALL_STEPS[number - 1]!;
   fillOpenGaps(step);
-  process.env[INSPECT_VARIABLE] = inspect;
+  process.env[INSPECT_VARIABLE] = withCard(inspect, step.card);
   return historiesIn(await runTests(ROOT, step, createTestLoader(), {}));
 }
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { traceWalkthrough, walkthroughIn } from '../../canvas/model/walkthrough.ts';
 import { readText, solutionOf } from '../../course/content/material.ts';
-import type { Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { loadCode } from '../../course/source/load-code.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import type { Finding } from './finding.ts';
@@ -18,17 +18,24 @@ export async function checkDiagram(root: string, step: Step, update: boolean): P
   const file = `docs/diagrams/${step.folder}.svg`;
   const generated = new Map<string, string>();
   try {
-    const walkthrough = walkthroughIn(readText(root, section));
-    if (walkthrough === undefined) return [];
-    const { scenario, cues } = walkthrough;
-    const rows = traceWalkthrough(scenario, await loadCode(join(root, 'solutions'), step), cues);
+    const script = walkthroughIn(readText(root, section));
+    if (script === undefined) return [];
+    const { nodes, rows } = await traceWalkthrough(script, (run) =>
+      loadCode(join(root, 'solutions'), ALL_STEPS[run.step - 1]!),
+    );
     const solution = solutionOf(root, step);
     const known = parsePartialStep(solution, solution)?.gaps ?? [];
-    const unknown = cues.flatMap(({ gaps = [] }) => gaps).find((gap) => !known.includes(gap));
+    const unknown = rows.flatMap(({ gaps = [] }) => gaps).find((gap) => !known.includes(gap));
     if (unknown !== undefined) throw new Error(`the step has no gap in ${unknown}`);
-    generated.set(file, sequenceSvg(scenario.nodes, rows));
+    generated.set(
+      file,
+      sequenceSvg(
+        nodes,
+        rows.filter(({ isProblem }) => isProblem !== true),
+      ),
+    );
     const lines = rows.map((row) => JSON.stringify(row)).join(',\n');
-    generated.set(walkthroughFile(step), `{"nodes":${scenario.nodes},"rows":[\n${lines}\n]}\n`);
+    generated.set(walkthroughFile(step), `{"nodes":${nodes},"rows":[\n${lines}\n]}\n`);
   } catch (error) {
     return [{ where: section, problem: `has a walkthrough that cannot be drawn: ${(error as Error).message}` }];
   }

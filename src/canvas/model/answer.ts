@@ -9,6 +9,7 @@ import type { Run } from './run.ts';
 import type { Asked } from './run-state.ts';
 import { warpOf } from '../../recording/warp.ts';
 import { Session } from '../../recording/session.ts';
+import { messageText } from '../../host/node/notation.ts';
 
 /** A message in a list to choose from. */
 interface Choice {
@@ -127,15 +128,5 @@ export function describeFlight(flight: Flight, at = Infinity): string {
   const { from, to, depart, arrive } = flight;
   const outcome = outcomeBy(flight, at);
   const way = outcome === 'lost' ? 'was lost' : outcome === 'under way' || arrive >= ROUND ? 'is still in flight' : `arrived at ${arrive} ms: ${OUTCOMES[outcome]}`;
-  return `${flight.message.type} from ${from} to ${to}, sent ${depart < 0 ? 'in an earlier round' : `at ${depart} ms`}, ${way}. ${contentWords(flight.message)}`;
-}
-
-/** What a message carries: its updates, or whatever else stands in it. */
-function contentWords(message: Message): string {
-  if (message.updates !== undefined) {
-    const updates = message.updates.map(({ key, value, version, writer }) => `${key} “${value}”, version ${version}, writer ${writer}`);
-    return updates.length === 0 ? 'It carries no updates.' : `It carries ${updates.join('; ')}.`;
-  }
-  const fields = Object.entries(message).filter(([name]) => name !== 'type');
-  return fields.length === 0 ? '' : `Fields: ${fields.map(([name, value]) => `${name} ${typeof value === 'object' ? brief(value) : String(value)}`).join(', ')}.`;
+  return `${messageText(flight.message)} from ${from} to ${to}, sent ${depart < 0 ? 'in an earlier round' : `at ${depart} ms`}, ${way}.`;
 }

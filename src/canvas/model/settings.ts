@@ -95,14 +95,15 @@ function numeric<T>(name: string, text: string, value: T): T {
   return value;
 }
 
-/** `writes="1:0:a 1:20:b"`: round, node, value; an empty value deletes. `writes="none"`: nobody has a rumor yet. */
+/** `writes="1:0:a 1:20:b"`: round, node, value; an empty value deletes. `:v1` sets the version, and then `:key=x` the key. `writes="none"`: nobody has a rumor yet. */
 function readWrites(text: string | null): readonly Write[] {
   if (text === null) return DEFAULTS.writes;
   if (text === 'none') return [];
   return withDefaultVersions(text.split(' ').map((write) => {
     const [round, node, value] = write.split(':');
-    const version = /^(?:[^:]*:){3}v(\d+)$/.exec(write)?.[1];
-    return { round: Number(round), node: Number(node), key: DEFAULT_KEY, value: value ?? 'a', version: version === undefined ? undefined : Number(version) };
+    const version = /^(?:[^:]*:){3}v(\d+)(?::key=|$)/.exec(write)?.[1];
+    const key = /:key=(\w+)$/.exec(write)?.[1] ?? DEFAULT_KEY;
+    return { round: Number(round), node: Number(node), key, value: value ?? 'a', version: version === undefined ? undefined : Number(version) };
   }));
 }
 

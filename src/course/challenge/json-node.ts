@@ -88,8 +88,3 @@ function labelOf(message: unknown): string {
   const label = type ?? kind;
   return typeof label === 'string' && /^[ -~]+$/.test(label) ? label.slice(0, 24) : 'untyped';
 }
-
-/** Shortens a value the same way in failure messages and replays. */
-export function abbreviate(value: string): string {
-  return value.length < 16 ? value : `${value.slice(0, 5)}…`;
-}

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../gossip/types.ts';
-import type { Feature, ViewName } from '../../recording/recording.ts';
+import type { CardField } from '../../recording/cards/card.ts';
+import type { Feature, Metric, ViewName } from '../../recording/recording.ts';
 import type { NodeKnobs } from '../../sim/knobs.ts';
 import { DEFAULTS, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
 import { STEP_KINDS, type StepKind } from './step-kinds.ts';
@@ -23,6 +24,8 @@ export interface Step {
   readonly otherViews?: readonly ViewName[];
   /** The mechanisms that its nodes have. Views and the invariants of `hunt` depend on them. */
   readonly features?: readonly Feature[];
+  /** The state that a close-up shows for each node. In a small terminal, a card has room for three rows. */
+  readonly card?: readonly CardField[];
   /** The run that is shown when nobody asks for another. */
   readonly scenario: Partial<Scenario>;
   /** The kind of step, which says what the file exports and how that is run. Read it with {@link kindOf}. */
@@ -35,8 +38,8 @@ export interface Step {
   readonly standalone?: boolean;
   /** Each node keeps a full membership list, which limits the size of a run. */
   readonly membership?: boolean;
-  /** The figure that watch mode compares with the previous step's, on this step's scenario. */
-  readonly improves?: 'values' | 'messages' | 'awareness' | 'accused' | 'falsePositives';
+  /** The figure that its standard run ends on, beside that of the previous step's code in the same scenario. */
+  readonly improves?: Metric;
   /** The simulator replaces this step's code, so a simulation runs only the node of the step with this number. */
   readonly simulates?: number;
   /** What the g key offers in watch mode. */
@@ -71,10 +74,12 @@ export const ALL_STEPS: readonly Step[] = [
     file: 'select-peers.ts',
     title: 'Peer selection',
     topic: 'calls',
+    card: [{ field: 'picked' }],
     scenario: { fanout: 2, rounds: 20, writes: [] },
     entry: 'picker',
     settings: PUSH,
     standalone: true,
+    improves: 'picks',
   },
   {
     number: 2,
@@ -83,9 +88,11 @@ export const ALL_STEPS: readonly Step[] = [
     title: 'Push',
     topic: 'rumor',
     dataView: 'values',
+    card: ['update'],
     scenario: { rounds: 30 },
     entry: 'node',
     settings: PUSH,
+    improves: 'reach',
   },
   {
     number: 3,
@@ -94,6 +101,7 @@ export const ALL_STEPS: readonly Step[] = [
     title: 'Merge',
     topic: 'values',
     features: ['merge'],
+    card: ['update'],
     scenario: { rounds: 30, writes: TWO_WRITERS },
     entry: 'node',
     settings: PUSH,
@@ -107,6 +115,7 @@ export const ALL_STEPS: readonly Step[] = [
     topic: 'rumor',
     dataView: 'values',
     features: ['merge', 'decay'],
+    card: ['update', 'heat'],
     scenario: { rounds: 100, k: 2 },
     entry: 'node',
     settings: DECAY,
@@ -121,6 +130,7 @@ export const ALL_STEPS: readonly Step[] = [
     topic: 'beliefs',
     dataView: 'values',
     features: ['merge', 'decay', 'probes'],
+    card: ['update', 'probe', 'belief'],
     scenario: { rounds: 20, fanout: 2, k: 3, writes: [], faults: [{ type: 'crash', node: 17, at: 5 }] },
     entry: 'node',
     settings: PROBING,
@@ -135,6 +145,7 @@ export const ALL_STEPS: readonly Step[] = [
     topic: 'beliefs',
     dataView: 'values',
     features: ['merge', 'decay', 'probes', 'suspicion'],
+    card: ['update', 'member'],
     scenario: { rounds: 40, fanout: 2, k: 3, writes: [], faults: [{ type: 'link', from: [17], to: 'all', latency: 600, at: 5 }] },
     entry: 'node',
     settings: SUSPICION,
@@ -149,6 +160,7 @@ export const ALL_STEPS: readonly Step[] = [
     topic: 'beliefs',
     dataView: 'values',
     features: ['merge', 'decay', 'probes', 'suspicion', 'sync'],
+    card: ['update', 'member'],
     scenario: { rounds: 45, fanout: 2, k: 3, writes: [], faults: [TWO_HALVES] },
     entry: 'node',
     settings: REPAIR,
@@ -164,6 +176,7 @@ export const ALL_STEPS: readonly Step[] = [
     topic: 'beliefs',
     dataView: 'values',
     features: ['merge', 'decay', 'probes', 'suspicion', 'sync'],
+    card: ['update', 'member'],
     scenario: { rounds: 40, fanout: 2, k: 3, writes: [], faults: STARTED_AGAIN },
     entry: 'node',
     settings: REPAIR,

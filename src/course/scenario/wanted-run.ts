@@ -28,6 +28,8 @@ export interface RunRequest {
   readonly minRounds?: number;
   /** The run is an incident or the liar's, which the learner is to diagnose. */
   readonly hidesCauses?: boolean;
+  /** The step's tests do not pass yet, so the run is not compared with the previous step's. */
+  readonly isUnfinished?: boolean;
   /** Also record the events of one node. */
   readonly inspect?: Inspection | undefined;
   /** Print the trace as JSON Lines on standard output, instead of making a film. */

@@ -1,5 +1,5 @@
 import type { Effect } from '../../gossip/types.ts';
-import type { StepMessage } from '../../view/sequence/message-labels.ts';
+import type { StepMessage } from '../../host/node/notation.ts';
 import type { ObservedState } from './node-snapshot.ts';
 
 /** Tracks objects that a node has received or sent, which it must not modify afterward. */

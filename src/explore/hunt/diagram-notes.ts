@@ -1,5 +1,5 @@
 /** The notes in a sequence diagram that show what happens inside a node. */
-import { updateLabel, memberIn } from '../../view/sequence/message-labels.ts';
+import { beliefText, updateText } from '../../host/node/notation.ts';
 import {
   historyOf,
   receivedUpdates,
@@ -11,7 +11,7 @@ import {
 } from './node-snapshot.ts';
 import { SUSPICION_TIMER } from './invariants/suspicion.ts';
 import { probesIn } from './invariants/probe-history.ts';
-import { incarnationOf, memberKey } from '../../host/node/membership.ts';
+import { memberIn, memberKey } from '../../host/node/membership.ts';
 
 /** Describes how the event changed the node's state. */
 export function changesIn({ node, event, before, view }: Snapshot): string[] {
@@ -26,16 +26,14 @@ export function changesIn({ node, event, before, view }: Snapshot): string[] {
   const self = view.known.get(memberKey(node));
   const members = new Set([...old.beliefs.keys(), ...view.beliefs.keys()]);
   return [
-    ...(event.type === 'write' ? [] : learned.map(updateLabel)),
+    ...(event.type === 'write' ? [] : learned.map(updateText)),
     ...[...old.known.keys()].filter((key) => !view.known.has(key)).map((key) => `forgets ${key}`),
     ...cooled.map((key) => `${key} has cooled`),
     ...reheated.map((key) => `${key} is hot again`),
-    ...(self === undefined || isSameVersion(self, old.known.get(self.key))
-      ? []
-      : [self.value === 'alive' ? `my incarnation is ${incarnationOf(self.version)}` : `I am ${self.value}`]),
+    ...(self === undefined || isSameVersion(self, old.known.get(self.key)) ? [] : [updateText(self)]),
     ...[...members]
       .filter((peer) => old.beliefs.get(peer) !== view.beliefs.get(peer))
-      .map((peer) => `${peer} is ${view.beliefs.get(peer) ?? 'alive'}`),
+      .map((peer) => beliefText(peer, view.beliefs.get(peer) ?? 'alive')),
   ];
 }
 
@@ -48,8 +46,8 @@ export function omissions(snapshot: Snapshot, showsSent: boolean): string[] {
   if (answered !== undefined && view.hot.has(answered)) return [`${answered} stays hot`];
   return receivedUpdates(snapshot).flatMap((update) => {
     const known = view.known.get(update.key);
-    if (known === undefined) return [`drops ${updateLabel(update)}`];
-    return isSameVersion(known, update) ? [] : [`keeps ${updateLabel(known)}`];
+    if (known === undefined) return [`drops ${updateText(update)}`];
+    return isSameVersion(known, update) ? [] : [`keeps ${updateText(known)}`];
   });
 }
 

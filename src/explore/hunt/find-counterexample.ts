@@ -1,7 +1,7 @@
 import type { CreateNode } from '../../gossip/types.ts';
 import { EndlessError } from '../../host/watchdog/cpu-limit.ts';
 import { callOf } from '../../host/node/node-fault.ts';
-import type { StepMessage } from '../../view/sequence/message-labels.ts';
+import type { StepMessage } from '../../host/node/notation.ts';
 import type { NodeConfig } from './node-snapshot.ts';
 import { NodeReplayer } from './node-replayer.ts';
 import { shrinkTrace, traceOf, type TraceEntry } from './shrink-trace.ts';

@@ -1,7 +1,7 @@
 import type { CreateNode, Effect, GossipNode, NodeId, Update } from '../../gossip/types.ts';
 import { NodeFault } from '../../host/node/node-fault.ts';
 import { NodeCaller, type Surroundings } from '../../host/node/validate-effects.ts';
-import type { StepMessage } from '../../view/sequence/message-labels.ts';
+import type { StepMessage } from '../../host/node/notation.ts';
 import { ScriptedRandom } from './scripted-random.ts';
 import {
   historyOf,

@@ -1,6 +1,6 @@
 import type { Belief, Effect, GossipEvent, NodeId, NodeSetup, Update } from '../../gossip/types.ts';
 import { sortsAfter } from '../../platform/tuple-order.ts';
-import type { StepMessage, Version } from '../../view/sequence/message-labels.ts';
+import type { StepMessage, Version } from '../../host/node/notation.ts';
 
 /**
  * A node's state is a function of its event history. So instead of copying node objects, the search represents a node

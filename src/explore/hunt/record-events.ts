@@ -5,7 +5,7 @@ import { ROUND } from '../../host/node/round.ts';
 import type { Happening, TraceEvent } from '../../host/node/trace.ts';
 import { EventRecorder, notePrinted } from '../../recording/events/event-recorder.ts';
 import type { NodeHistory } from '../../recording/events/history.ts';
-import type { StepMessage } from '../../view/sequence/message-labels.ts';
+import type { StepMessage } from '../../host/node/notation.ts';
 import type { FailingRun, Guard } from './find-counterexample.ts';
 import { ScriptedRandom } from './scripted-random.ts';
 

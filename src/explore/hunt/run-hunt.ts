@@ -3,7 +3,7 @@ import { ALL_STEPS } from '../../course/content/steps.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 import { faultOutside, guarded, loadGuarded } from '../../runner/jobs/guard.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
-import type { StepMessage } from '../../view/sequence/message-labels.ts';
+import type { StepMessage } from '../../host/node/notation.ts';
 import { findCounterexample } from './find-counterexample.ts';
 import { printedIn, recordEvents } from './record-events.ts';
 import { STATES_PER_YIELD } from './breadth-first-search.ts';

@@ -1,7 +1,7 @@
 import type { Update, NodeId } from '../../gossip/types.ts';
 import { ROUND } from '../../host/node/round.ts';
 import type { Arrow, Note, Row, Sequence } from '../../view/sequence/diagram.ts';
-import { updateLabel, messageLabel } from '../../view/sequence/message-labels.ts';
+import { updateText, messageLabel } from '../../host/node/notation.ts';
 import type { NodeHistory } from '../../recording/events/history.ts';
 import type { FailingRun } from './find-counterexample.ts';
 import { receivedUpdates, isSameVersion, type Snapshot } from './node-snapshot.ts';
@@ -70,10 +70,6 @@ function rowsOf(entry: TraceEntry, i: number, trace: readonly TraceEntry[], viol
   ];
 }
 
-function updatesIn(trace: readonly TraceEntry[]): Update[] {
-  return trace.flatMap(({ transition }) => receivedUpdates(transition));
-}
-
 function faultNotes({ node, fate }: Transition): Note[] {
   if (fate === 'crash') return [{ node, text: '# crashes', style: 'dead', ends: true }];
   return fate === 'slow' ? [{ node, text: '# is slow from now on', style: 'dead' }] : [];
@@ -84,22 +80,19 @@ function eventRows(i: number, trace: readonly TraceEntry[], isRelevant: boolean)
   const { transition, snapshot } = trace[i]!;
   const { node, event } = transition;
   const unresponsive = pendingProbe(snapshot!.before)?.target;
-  const [updates, delivery] = [updatesIn(trace), arrival(i, trace)];
+  const delivery = arrival(i, trace);
   switch (event.type) {
     case 'message':
       return [
         {
           from: event.from,
           to: node,
-          text: delivery.prefix + messageLabel(event.message, event.from, node, updates),
+          text: delivery.prefix + messageLabel(event.message),
           fate: delivery.fate,
         },
       ];
-    case 'write': {
-      const { update } = event;
-      const hasConflict = updates.some((other) => other.key === update.key && !isSameVersion(other, update));
-      return [{ node, text: `* writes ${updateLabel(update)}${hasConflict ? ` v${update.version}` : ''}` }];
-    }
+    case 'write':
+      return [{ node, text: `* writes ${updateText(event.update)}` }];
     case 'timer':
       return isRelevant ? [{ node, text: `* ${describeTimer(event.id, snapshot!)}` }] : [];
     default:
@@ -117,7 +110,7 @@ function outgoingArrows(snapshot: Snapshot, i: number, trace: readonly TraceEntr
   return causedBy(snapshot).flatMap(({ to, event, name }): Arrow[] => {
     if (event.type !== 'message') return [];
     const { message } = event;
-    const arrow = { from: snapshot.node, to, text: messageLabel(message, snapshot.node, to, updatesIn(trace)) };
+    const arrow = { from: snapshot.node, to, text: messageLabel(message) };
     const isProbe = message.seq !== undefined && message.seq !== NOTIFY_SEQ;
     const end = trace.findIndex(
       ({ transition }, j) =>

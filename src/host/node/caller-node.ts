@@ -14,18 +14,23 @@ type Call = { readonly type: 'call' };
  * answer is of no use, it is `selectPeers` that is blamed.
  */
 export function callerNode(selectPeers: SelectPeers): (setup: NodeSetup) => GossipNode<Call> {
-  return ({ id, members, fanout, random }) => ({
-    id,
-    // Step 01 has no state to show.
-    [WRAPPED]: NO_STATE,
-    handle(event) {
-      if (event.type !== 'round') return [];
-      return peersOf(selectPeers, id, members, fanout, random).map((to) => ({ type: 'send', to, message: { type: 'call' } }));
-    },
-    write() {},
-    read: () => undefined,
-    isHot: () => false,
-  });
+  return ({ id, members, fanout, random }) => {
+    const node: GossipNode<Call> & { picked: readonly NodeId[]; [WRAPPED]: object } = {
+      id,
+      // Step 01 has no state. Its card shows what `selectPeers` returned last.
+      [WRAPPED]: NO_STATE,
+      picked: [],
+      handle(event) {
+        if (event.type !== 'round') return [];
+        node.picked = peersOf(selectPeers, id, members, fanout, random);
+        return node.picked.map((to) => ({ type: 'send', to, message: { type: 'call' } }));
+      },
+      write() {},
+      read: () => undefined,
+      isHot: () => false,
+    };
+    return node;
+  };
 }
 
 function peersOf(selectPeers: SelectPeers, id: NodeId, members: readonly NodeId[], fanout: number, random: Random): NodeId[] {

@@ -2,7 +2,7 @@
  * How steps 06 to 08 store membership: one update per member, whose version encodes an incarnation and a state.
  * The steps and the take-home library must stand alone, so they have their own copies of this format.
  */
-import type { NodeId } from '../../gossip/types.ts';
+import type { NodeId, Update } from '../../gossip/types.ts';
 
 const KEY_PREFIX = 'member/';
 
@@ -25,8 +25,24 @@ export function memberOfKey(key: string): NodeId | undefined {
   return /^\d+$/.test(id) ? Number(id) : undefined;
 }
 
+/** Step 05 has no incarnations, and records only deaths, under these keys. */
+export function deathKey(member: NodeId): string {
+  return `dead/${member}`;
+}
+
+/** The member that a key of step 05 or a later step describes. */
+export function memberIn(key: string): NodeId | undefined {
+  const id = /^dead\/(\d+)$/.exec(key)?.[1];
+  return id === undefined ? memberOfKey(key) : Number(id);
+}
+
 export function versionOf(incarnation: number, state: MemberState): number {
   return VERSIONS_PER_INCARNATION * incarnation + STATES.indexOf(state) + 1;
+}
+
+/** The only valid update about a member that has this version. */
+export function memberUpdate(member: NodeId, version: number): Update {
+  return { key: memberKey(member), value: stateOf(version) ?? '', version, writer: member };
 }
 
 export function incarnationOf(version: number): number {

@@ -1,5 +1,4 @@
 /** The work that follows a save, in the order that the learner needs it. */
-import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
@@ -7,7 +6,7 @@ import { isOwnTest } from '../../course/source/test-names.ts';
 import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';
-import { recordInBackground, type GrowthListener, type RecordedRun } from '../../runner/playback/record.ts';
+import type { GrowthListener, RecordedRun } from '../../runner/playback/record.ts';
 import { filmWorthShowing } from '../../runner/playback/show-run.ts';
 import { keepSpareRecorder } from '../../runner/playback/spare-recorder.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
@@ -23,7 +22,6 @@ import { Recordings } from './recordings.ts';
 import type { WatchEvent } from './reduce.ts';
 import { Scheduler, type Task } from './scheduler.ts';
 import { isFailing, isPassing, shownFailure, stepOf } from './state.ts';
-import { compareRecordings, runBefore } from './step-comparison.ts';
 import { standardRun } from './view-run.ts';
 import { hasOwnTests } from '../../course/source/own-test-files.ts';
 import { hasFailingEvent, recordFailingEvent } from './show-events.ts';
@@ -82,7 +80,6 @@ export class BackgroundWork {
     const isTestSaved = changed.some(isOwnTest);
     const runOwnTests: Task = (signal) => this.#runOwnTests(step, signal);
     if (isTestSaved) this.#scheduler.schedule('background', runOwnTests);
-    this.#scheduler.schedule('background', (signal) => this.#compare(step, signal));
     this.#scheduler.schedule('background', (signal) => this.#search(step, signal));
     if (!isTestSaved) this.#scheduler.schedule('background', runOwnTests);
     this.#scheduler.schedule('background', (signal) => this.#testOtherSteps(signal));
@@ -159,7 +156,7 @@ export class BackgroundWork {
             onFailure: (test) => show({ type: 'failing', test }),
             onPass: showOutcome,
             onTodo: showOutcome,
-            env: { [FAILING_EVENT_VARIABLE]: '1' },
+            env: { [FAILING_EVENT_VARIABLE]: JSON.stringify(step.card ?? []) },
           };
       const finished = this.#runTests(step, { ...early, onBusy }, signal).then((outcome) => {
         showOutcome(outcome);
@@ -235,16 +232,6 @@ export class BackgroundWork {
   #saveResult(outcome: StepOutcome): void {
     const { code, saved } = this.#session.state;
     if (code === 'steps') saveResults(ROOT, saved.files, [{ outcome }]);
-  }
-
-  /** The same run through the previous step shows what this one improves. */
-  async #compare(step: Step, signal: AbortSignal): Promise<void> {
-    const { state } = this.#session;
-    const now = state.findings.simulation?.recording;
-    const request = runBefore(step, resolve(ROOT, state.code));
-    if (now === undefined || request === undefined || !isPassing(state)) return;
-    const before = (await recordInBackground(request, signal)).film;
-    this.#dispatch({ type: 'found', findings: { comparison: before && compareRecordings(step, before, now) } }, signal);
   }
 
   /** A mistake is easier to see in a few messages between three nodes than in a run of forty. */

@@ -28,6 +28,8 @@ export interface PictureBlock {
   readonly wantedRows?: number;
   /** Present while the picture has a motion of its own. It is called with the time since the previous frame. */
   readonly animate?: ((milliseconds: number) => void) | undefined;
+  /** Replaces the picture in a window that is too low for it. */
+  readonly fallback?: readonly Line[];
   /** The run that it plays. */
   readonly run?: RunName | undefined;
   draw(rows: number): Line[];
@@ -65,7 +67,9 @@ export function textBlock(lines: readonly Line[]): TextBlock {
 }
 
 export function layOut(content: readonly Block[], area: Area, scroll: number): Layout {
-  const blocks = content.map((block) => wrapped(block, area.columns)).filter((block) => fullRows(block) > 0);
+  const blocks = content
+    .map((block) => wrapped(fitting(block, content, area), area.columns))
+    .filter((block) => fullRows(block) > 0);
   const heights = allocate(blocks, area.rows);
   const summary = blocks.flatMap((block, i) => render(block, heights[i]!, area));
   const picture = blocks.find((block) => 'draw' in block);
@@ -103,6 +107,15 @@ export function layOut(content: readonly Block[], area: Area, scroll: number): L
     lastPosition,
     nextPosition: Math.min(lastPosition, position === 0 ? Math.max(0, firstHidden) + summaries : position + area.rows),
   };
+}
+
+function fitting(block: Block, content: readonly Block[], area: Area): Block {
+  if (!('draw' in block) || block.fallback === undefined) return block;
+  const heights = allocate(
+    content.map((each) => wrapped(each, area.columns)),
+    area.rows,
+  );
+  return heights[content.indexOf(block)] === 0 ? textBlock(block.fallback) : block;
 }
 
 function wrapped(block: Block, columns: number): Block {

@@ -7,6 +7,7 @@ import { PAUSE, SPEED, STEP } from '../../view/playing/playback-keys.ts';
 import type { PictureBlock, Priority } from './layout.ts';
 import type { Shortcut, Viewport } from './page.ts';
 import { type RunName, type WatchState } from './state.ts';
+import { concludeGain } from '../../recording/story/gain.ts';
 
 export const MIN_NETWORK_ROWS = 6;
 /** The ring, and its caption. */
@@ -44,7 +45,9 @@ export function pictureBlock(
   if (player === undefined && run === 'standard' && simulation !== undefined) return undefined;
   const draw = (rows: number): Line[] =>
     rows > WANTED_ROWS ? [[], ...drawRun(state, run, viewport, rows - 1)] : drawRun(state, run, viewport, rows);
-  return { priority, minRows: MIN_NETWORK_ROWS, wantedRows: WANTED_ROWS, run: player && run, draw };
+  const gain = player && concludeGain(player.recording);
+  const fallback = gain && [line(`  ${gain.sentence}`, 'bold')];
+  return { priority, minRows: MIN_NETWORK_ROWS, wantedRows: WANTED_ROWS, run: player && run, draw, fallback };
 }
 
 export function drawRun(state: WatchState, run: RunName, { columns, unicode }: Viewport, rows: number): Line[] {

@@ -12,7 +12,7 @@ import type { Page } from './page.ts';
 import { experimentOfferLines, experimentShortcut } from './pages/experiment.ts';
 import { ownTestBlocks } from './pages/own-tests.ts';
 import { guessLines } from './pages/question.ts';
-import { brokenEarlierLines, comparisonLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from './pages/result.ts';
+import { brokenEarlierLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from './pages/result.ts';
 import type { View } from './session.ts';
 import { shortcutsOn } from './shortcuts.ts';
 import { isLastStep, isPassing, lessonPath, positionOf, problemsOf, stepOf, type WatchState } from './state.ts';
@@ -41,7 +41,6 @@ export function describeChanges(before: View | undefined, now: View, columns = I
     lines.push(...plainStory(recording).map((text) => line(text)));
   }
   addIfChanged((of) => ownTestBlocks(of).flatMap((block) => block.lines));
-  addIfChanged(comparisonLines);
   addIfChanged(missedBugLines);
   const { page } = now;
   if (page !== undefined && page !== before?.page) lines.push([], ...pageLines(page, state, columns));

@@ -13,7 +13,7 @@ import { followResults } from './live-views.ts';
 import type { Session, Shortcut } from './page.ts';
 import { search } from './search.ts';
 import { isPassing, shownFailure, shownOwnFailure, type WatchState } from './state.ts';
-import { failingEventIn, type FailingEvent } from '../../recording/events/history.ts';
+import { failingEventIn, type FailingEvent } from '../../recording/events/failing-event.ts';
 
 interface FailureEvents extends RecordedEvents {
   readonly title: string;
@@ -83,12 +83,11 @@ export function showCounterexampleEvents(session: Session, first: Counterexample
   });
 }
 
-/** A failure in a simulation has a failing event only if it names a node. */
+/** A failure in a simulation sums up the run, unless the code threw. */
 export function hasFailingEvent(state: WatchState): boolean {
   const failure = shownFailure(state);
   if (failure === undefined || !hasEvents(failure)) return false;
-  const replay = replayOfFailure(failure);
-  return replay === undefined || argumentsOf(replay).includes('--node');
+  return replayOfFailure(failure) === failure.input?.replay;
 }
 
 /** The event on which `e` opens. A test brings its own, and a simulation is repeated for it. */
@@ -99,7 +98,7 @@ export async function recordFailingEvent(session: Session, signal: AbortSignal):
   if (recorded === undefined) return undefined;
   const { navigation, run } = recorded;
   const { at } = navigation.pending && run ? withHistory(navigation, await run.record(navigation.pending)) : navigation;
-  return at && failingEventIn(at.history, at.index);
+  return at && failingEventIn({ ...at.history, isSummary: true }, at.index);
 }
 
 function hasOwnEvents(test: OwnTest | undefined): boolean {

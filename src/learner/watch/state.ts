@@ -16,10 +16,9 @@ import { problemLines, type ProblemLines } from '../language/problem-lines.ts';
 import type { Written } from '../progress/standing.ts';
 import type { Progress } from '../progress/store.ts';
 import type { RoomLink } from './help-request.ts';
-import type { StepComparison } from './step-comparison.ts';
 import type { Player } from '../../view/playing/player.ts';
 import type { Walkthrough } from '../../recording/walkthrough.ts';
-import type { FailingEvent } from '../../recording/events/history.ts';
+import type { FailingEvent } from '../../recording/events/failing-event.ts';
 
 export interface WatchState {
   readonly progress: Progress;
@@ -53,6 +52,8 @@ export interface Lesson {
   /** Notes on the solution, shown once the step passes. */
   readonly notes?: string;
   readonly walkthrough?: Walkthrough | undefined;
+  /** What a step without a walkthrough opens with. */
+  readonly problem?: string | undefined;
   readonly questions?: Questions;
   readonly experiments?: readonly Experiment[];
 }
@@ -87,9 +88,8 @@ export interface Findings {
   readonly players?: { readonly [Run in RunName]?: Player | undefined };
   /** Language mistakes and type errors. Undefined until the code has been checked. */
   readonly problems?: readonly Problem[];
-  readonly comparison?: StepComparison;
   readonly counterexample?: Counterexample;
-  /** Null if it could not be recorded. */
+  /** Null if no single event shows the failure, or it could not be recorded. */
   readonly failingEvent?: FailingEvent | null;
   readonly ownTests?: OwnResults;
 }

@@ -12,10 +12,8 @@ import { hasFailingEvent } from './show-events.ts';
 import { currentGap, isFailing, shownFailure, type WatchState } from './state.ts';
 
 /** With their headings. */
-const EVENT_ROWS = 5;
-const GAP_ROWS = 7;
-/** A lower close-up has no heading. */
-const ROWS_FOR_HEADING = 3;
+const EVENT_ROWS = 7;
+const GAP_ROWS = 9;
 
 interface CloseUp {
   readonly heading: string;
@@ -43,8 +41,10 @@ export function unfinishedPicture(state: WatchState, viewport: Viewport): Pictur
   return { priority: 'picture', minRows: 1, wantedRows, run: players?.standard && 'standard', draw };
 }
 
+/** The heading gets a row only if the close-up has no use for it. */
 function drawCloseUp({ heading, draw }: CloseUp, rows: number): Line[] {
-  return filled(rows < ROWS_FOR_HEADING ? draw(rows) : [line(`  ${heading}`, 'dim'), ...draw(rows - 1)], rows);
+  const lines = draw(rows);
+  return filled(lines.length > 0 && lines.length < rows ? [line(`  ${heading}`, 'dim'), ...lines] : lines, rows);
 }
 
 function eventCloseUp(state: WatchState, { columns, unicode }: Viewport): CloseUp | undefined {
@@ -65,7 +65,7 @@ function gapCloseUp(state: WatchState, { columns, unicode }: Viewport): CloseUp 
   return {
     heading: `An example of ${gap} at work:`,
     wantedRows: GAP_ROWS,
-    draw: (rows) => drawWalkthrough(walkthrough, index, { columns, rows, unicode }),
+    draw: (rows) => drawWalkthrough(walkthrough, index, { columns, rows, unicode, isAlone: true }),
   };
 }
 

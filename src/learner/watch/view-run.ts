@@ -6,7 +6,7 @@ import { runForArguments, type RunRequest } from '../../course/scenario/wanted-r
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { WORKLOADS, type ApplicationName } from '../../sim/clients/workloads.ts';
-import { replayOf, shownFailure, stepOf, type WatchState } from './state.ts';
+import { isPassing, replayOf, shownFailure, stepOf, type WatchState } from './state.ts';
 
 /** A run to open in the viewer. */
 export interface RunToView {
@@ -35,7 +35,8 @@ export function failingRun(replay: string, state: WatchState): RunToView {
 export function standardRun(state: WatchState): RunRequest {
   const step = stepOf(state);
   const run = { step: step.number, code: resolve(ROOT, state.code), scenario: standardScenario(step), trace: false };
-  return kindOf(step).hasApplications ? { ...run, app: currentApplication(state) } : run;
+  if (kindOf(step).hasApplications) return { ...run, app: currentApplication(state) };
+  return isPassing(state) ? run : { ...run, isUnfinished: true };
 }
 
 /** The application whose test fails, or else the one edited last, or else the last one written. Each has one gap. */

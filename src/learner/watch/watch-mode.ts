@@ -51,7 +51,7 @@ import { Surface } from './surface.ts';
 import { titled, type RunToView } from './view-run.ts';
 import { watchFiles, type Watcher } from './watcher.ts';
 import { wantsMotion } from '../../terminal/colour.ts';
-import { readWalkthrough } from '../../course/content/walkthroughs.ts';
+import { readProblem, readWalkthrough } from '../../course/content/walkthroughs.ts';
 import { textOf } from '../../terminal/line.ts';
 import { withSavedResults } from '../progress/listed-results.ts';
 import { isFirstStart, showWelcome, welcomeLines } from './pages/welcome.ts';
@@ -301,6 +301,7 @@ class WatchMode implements Host {
       shuffled: shuffledGaps(styledSolution(ROOT, step, 'plain') ?? ''),
       notes: whyOf(ROOT, step),
       walkthrough: readWalkthrough(ROOT, step),
+      problem: readProblem(ROOT, step),
       questions: questionsOf(ROOT, step),
       experiments: experimentsOf(ROOT, step),
     };

@@ -10,6 +10,10 @@ import type { Detail, MessageEnd, NodeEvent, NodeHistory } from './history.ts';
 import { LinkTracker } from './link-tracker.ts';
 import { StateReader } from './state-reader.ts';
 import { changesBetween, fieldsOf, inline, shareUnchanged, type Value } from './value.ts';
+import { messageParts, type StepMessage } from '../../host/node/notation.ts';
+import type { CardField } from '../cards/card.ts';
+import { EventCards } from '../cards/event-cards.ts';
+import type { ReadableNode } from '../cards/read-card.ts';
 
 /** The methods that change a node, besides `handle`. */
 const COMMANDS = new Set<unknown>(['write', 'forget', 'bury', 'welcome']);
@@ -63,6 +67,8 @@ export interface EventRecorderOptions {
   readonly round?: number | undefined;
   /** Keys to ask a node with hidden state about, besides those in its messages. */
   readonly keys?: readonly string[];
+  /** Also read the node's card after each event. */
+  readonly card?: readonly CardField[] | undefined;
 }
 
 export class EventRecorder {
@@ -72,7 +78,11 @@ export class EventRecorder {
   readonly #options: EventRecorderOptions;
   readonly #reader = new StateReader();
   readonly #links: LinkTracker;
+  readonly #cards: EventCards | undefined;
   #subject: () => unknown = () => ({});
+  #holder: ReadableNode | undefined;
+  /** The keys in the current event's messages. */
+  #concerned: string[] = [];
   #events: NodeEvent[] = [];
   #state = NO_STATE;
   #open: OpenEvent | undefined;
@@ -83,6 +93,7 @@ export class EventRecorder {
     this.node = node;
     this.#options = options;
     this.#links = new LinkTracker(node);
+    this.#cards = options.card && new EventCards(options.card);
     for (const key of options.keys ?? []) this.#reader.keys.add(key);
   }
 
@@ -122,7 +133,9 @@ export class EventRecorder {
     this.show(() => ({}));
     this.record(title, () => {
       node = createNode();
-      if (showsFields) this.#subject = () => unwrap(Object(node));
+      if (!showsFields) return;
+      this.#subject = () => unwrap(Object(node));
+      this.#holder = Object(node);
     });
     return typeof node?.handle === 'function' ? this.#standInFor(node) : node!;
   }
@@ -131,6 +144,13 @@ export class EventRecorder {
   show(subject: () => unknown): void {
     this.#subject = subject;
     this.#state = this.#readState();
+  }
+
+  /** Shows the card of a function's caller, which holds what `read` returns. `updates` are the call's subject. */
+  showCard(read: ReadableNode['read'], updates: unknown): void {
+    this.#holder = { read };
+    this.#noteKeys(updates);
+    this.#cards?.after(this.#holder, this.#reader.keys, []);
   }
 
   /** The proxy has its own target, because a frozen one would not let it replace methods. */
@@ -152,7 +172,7 @@ export class EventRecorder {
   #handle(event: GossipEvent, call: () => unknown): unknown {
     const cause = this.#links.causeOf(event, this.#options.now());
     if (!this.#isRecording()) return call();
-    if (event.type === 'message') this.#noteKeys(event.message?.updates);
+    if (event.type === 'message') this.#noteMessage(event.message);
     const received = event.type === 'message' ? this.#readMessage(event.message, event.from) : undefined;
     const local = event.type === 'timer' ? `timer ${this.describe(event.id)} fires` : 'round starts';
     const title = received === undefined ? local : describeMessage(received, 'from');
@@ -224,6 +244,8 @@ export class EventRecorder {
     for (const [file, numbers] of lines) event.lines[file] = [...numbers];
     event.state = this.#state = state;
     running = this.#open = undefined;
+    if (this.#holder !== undefined) event.card = this.#cards?.after(this.#holder, this.#reader.keys, this.#concerned);
+    this.#concerned = [];
     this.#reader.work += WORK_PER_EVENT;
   }
 
@@ -252,18 +274,19 @@ export class EventRecorder {
 
   #noteKeys(updates: unknown): void {
     for (const update of Array.isArray(updates) ? updates : []) {
-      if (typeof update?.key === 'string') this.#reader.keys.add(update.key);
+      if (typeof update?.key !== 'string') continue;
+      this.#reader.keys.add(update.key);
+      this.#concerned.push(update.key);
     }
   }
 
+  #noteMessage(message: StepMessage | undefined): void {
+    for (const named of [message?.updates, message?.versions, [message]]) this.#noteKeys(named);
+  }
+
   #readMessage(message: Message, id: NodeId): MessageEnd {
-    const peer = this.describe(id);
-    const copy = this.#reader.read(asReceived(message));
-    const at = typeof copy === 'string' ? -1 : copy.labels.indexOf('type');
-    if (typeof copy === 'string' || at === -1) return { peer, type: 'message', fields: inline(copy) };
-    const type = inline(copy.values[at]!).replace(/^'([\w-]+)'$/, '$1');
-    const rest = { ...copy, labels: copy.labels.toSpliced(at, 1), values: copy.values.toSpliced(at, 1) };
-    return { peer, type, fields: rest.values.length === 0 ? '' : inline(rest).slice('{ '.length, -' }'.length) };
+    const { type, contents } = messageParts(asReceived(message), (value) => this.describe(value));
+    return { peer: this.describe(id), type, fields: contents };
   }
 
   #describeEffects(effects: unknown): Detail[] {
@@ -271,7 +294,7 @@ export class EventRecorder {
     if (effects.length === 0) return [{ kind: 'none', text: 'no effects' }];
     return effects.slice(0, MAX_DETAILS + 1).map((effect: Effect | undefined): Detail => {
       if (effect?.type === 'send') {
-        this.#noteKeys(effect.message?.updates);
+        this.#noteMessage(effect.message);
         const sent = this.#readMessage(effect.message, effect.to);
         return this.#links.addMessage({ kind: 'effect', text: `send ${describeMessage(sent, 'to')}`, sent: [sent] });
       }
@@ -283,7 +306,7 @@ export class EventRecorder {
 }
 
 function describeMessage({ peer, type, fields }: MessageEnd, direction: 'from' | 'to'): string {
-  return `${type} ${direction} ${peer}${fields === '' ? '' : `, ${fields}`}`;
+  return `${type} ${direction} ${peer}${fields === '' ? '' : ` ${fields}`}`;
 }
 
 function limited<T>(items: readonly T[]): T[] {

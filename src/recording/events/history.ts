@@ -1,5 +1,6 @@
 /** What one node did, event by event, as plain data. Every front end presents this. */
 import type { NodeId } from '../../gossip/types.ts';
+import type { CardEntry } from '../cards/card.ts';
 import { fieldsOf, type Field, type Value } from './value.ts';
 
 /** One end of a message or timer. `node` is at the other end, where a link has the same `id`. */
@@ -35,7 +36,7 @@ export interface NodeEvent {
   readonly round: number;
   /** Milliseconds since the start of the round. */
   readonly offset: number;
-  /** What came in, such as `ping from 3, seq: 2, origin: 3`. */
+  /** What came in, such as `ping from 3 {seq: 2, origin: 3}`. */
   readonly title: string;
   readonly received?: MessageEnd | undefined;
   /** Leads to the event that sent the message or set the timer. */
@@ -43,6 +44,8 @@ export interface NodeEvent {
   readonly details: Detail[];
   /** The node's fields afterward. Events share the parts that did not change. */
   state: Value;
+  /** The node's card afterward, for the keys and members that the event concerns. */
+  card?: readonly CardEntry[];
   /** The lines that ran, by file, in the order they first did. Only the browser edition records them. */
   readonly lines: Record<string, number[]>;
 }
@@ -55,16 +58,10 @@ export interface NodeHistory {
   readonly notes: readonly string[];
   /** The index of the event that a test's failure is about. By default, it is the last one. */
   readonly focus?: number;
-}
-
-/** The event that a failure is about, without the node's state. */
-export interface FailingEvent extends Pick<NodeEvent, 'title' | 'received' | 'details'> {
-  readonly node: NodeId;
-}
-
-export function failingEventIn({ node, events, focus }: NodeHistory, index = focus ?? -1): FailingEvent {
-  const { title, received, details } = events.at(index)!;
-  return { node, title, received, details };
+  /** The failure sums up many events, and none of them shows it. */
+  readonly isSummary?: boolean;
+  /** Its only event is the call of a function. */
+  readonly isCall?: boolean;
 }
 
 /** A link, and which way it is being followed. */

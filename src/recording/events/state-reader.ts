@@ -3,6 +3,7 @@ import type { NodeSetup, StoringNode } from '../../gossip/types.ts';
 import { PLAYBACK } from '../../host/node/wrapped.ts';
 import { brief } from '../../platform/text/brief.ts';
 import type { Container, Value } from './value.ts';
+import { isUpdate, isVersion, keyText, updateText } from '../../host/node/notation.ts';
 
 const MAX_DEPTH = 10;
 const MAX_ENTRIES = 500;
@@ -11,10 +12,7 @@ const MAX_LIST_ITEMS = 2000;
 const MAX_VALUES = 10_000;
 const FEW_ENTRIES = 12;
 const MAX_STRING_LENGTH = 200;
-const VERSION_FIELDS = ['key', 'version', 'writer'];
-const UPDATE_FIELDS = [...VERSION_FIELDS, 'value'];
 
-type Fields = Readonly<Record<string, unknown>>;
 type Entry = readonly [label: string, value: unknown];
 
 export class StateReader {
@@ -33,11 +31,10 @@ export class StateReader {
   read(value: unknown): Value {
     this.#limit = this.work + MAX_VALUES;
     this.#ancestors.length = 0;
-    return this.#copy(value, '');
+    return this.#copy(value);
   }
 
-  /** `key` is the nearest label, which an update with that key need not repeat. */
-  #copy(value: unknown, key: string): Value {
+  #copy(value: unknown): Value {
     this.work++;
     if (typeof value === 'number') return String(value);
     if (typeof value !== 'object' || value === null) return literal(value);
@@ -48,7 +45,7 @@ export class StateReader {
     }
     this.#ancestors.push(value);
     try {
-      return this.#copyObject(value, key);
+      return this.#copyObject(value);
     } catch {
       return '(throws when read)';
     } finally {
@@ -56,9 +53,9 @@ export class StateReader {
     }
   }
 
-  #copyObject(value: object, key: string): Value {
+  #copyObject(value: object): Value {
     if (value instanceof Map) {
-      const entries = take(value, MAX_ENTRIES).map(([name, item]): Entry => [labelOf(name), item]);
+      const entries = take(value, MAX_ENTRIES).map(([name, item]): Entry => [keyText(name), item]);
       return this.#container('map', entries, value.size);
     }
     if (value instanceof Set) return this.#list(take(value, MAX_LIST_ITEMS), value.size);
@@ -68,22 +65,14 @@ export class StateReader {
     }
     if (value instanceof WeakMap || value instanceof WeakSet) return '(weak references cannot be listed)';
     if (value instanceof Error || value instanceof Promise) return brief(value);
+    if (isUpdate(value) || (isVersion(value) && !isNode(this.#ancestors[0]))) return updateText(value);
     const entries = dataFieldsOf(value);
-    if (isUpdate(entries)) return updateText(value as Fields, key);
     if (isNode(value)) return this.#node(value, entries);
-    const rest = entries.filter(([name]) => !VERSION_FIELDS.includes(name));
-    // Feedback and digests name an update by these three fields, which would fill a line.
-    if (rest.length === entries.length - VERSION_FIELDS.length && !isNode(this.#ancestors[0])) {
-      const { labels, values } = this.#container('object', rest, rest.length, key);
-      const { key: name, version, writer } = value as Fields;
-      const text = `${labelOf(name)} v${literal(version)} writer ${literal(writer)}`;
-      return rest.length === 0 ? text : { kind: 'object', labels: ['', ...labels], values: [text, ...values] };
-    }
     if (this.#hasPrivateFields(value)) {
       this.hasHiddenState = true;
       entries.push(['#private', HIDDEN]);
     }
-    return this.#container('object', entries, entries.length, key);
+    return this.#container('object', entries, entries.length);
   }
 
   /** Items that have keys are listed by key, so that they keep their names when an earlier one is removed. */
@@ -92,18 +81,18 @@ export class StateReader {
     const isKeyed = keys.length > 0 && !keys.includes(undefined) && new Set(keys).size === keys.length;
     // A message is never compared, and is easier to read without labels.
     if (isKeyed && isNode(this.#ancestors[0])) {
-      const entries = items.slice(0, MAX_ENTRIES).map((item, index): Entry => [labelOf(keys[index]), item]);
+      const entries = items.slice(0, MAX_ENTRIES).map((item, index): Entry => [keyText(keys[index]), item]);
       return this.#container('map', entries, size);
     }
-    const values = this.#affordable(items).map((item) => this.#copy(item, ''));
+    const values = this.#affordable(items).map((item) => this.#copy(item));
     if (values.length < size) values.push(this.#omitted(size - values.length));
     return { kind: 'list', labels: [], values };
   }
 
-  #container(kind: Container['kind'], entries: readonly Entry[], size: number, key?: string): Container {
+  #container(kind: Container['kind'], entries: readonly Entry[], size: number): Container {
     const shown = this.#affordable(entries.slice(0, MAX_ENTRIES));
     const labels = shown.map(([label]) => label);
-    const values = shown.map(([label, item]) => this.#copy(item, key ?? label));
+    const values = shown.map(([, item]) => this.#copy(item));
     if (shown.length < size) {
       labels.push('…');
       values.push(this.#omitted(size - shown.length));
@@ -128,7 +117,7 @@ export class StateReader {
     this.isPlayback ||= PLAYBACK in node;
     const visible = isHidden ? this.#publicState(node).filter(([name]) => !own.some(([label]) => label === name)) : [];
     const all = [...own, ...visible, ...entries.filter(([, item]) => isNode(item))];
-    return this.#container('node', all, all.length, '');
+    return this.#container('node', all, all.length);
   }
 
   #publicState(node: Partial<StoringNode>): Entry[] {
@@ -163,11 +152,6 @@ function literal(value: unknown): string {
   return `${brief(value.slice(0, MAX_STRING_LENGTH), MAX_STRING_LENGTH)} (${value.length} characters)`;
 }
 
-/** A key needs no quotes, unless it could be mistaken for a number or has unusual characters. */
-function labelOf(key: unknown): string {
-  return typeof key === 'string' && /^[a-z_$][\w$/:.-]{0,60}$/i.test(key) ? key : literal(key);
-}
-
 function take<T>(items: Iterable<T>, count: number): T[] {
   const taken: T[] = [];
   for (const item of items) {
@@ -183,7 +167,7 @@ function dataFieldsOf(value: object): Entry[] {
   for (const name of Object.keys(value)) {
     const descriptor = Object.getOwnPropertyDescriptor(value, name)!;
     if ('value' in descriptor && typeof descriptor.value !== 'function')
-      entries.push([labelOf(name), descriptor.value]);
+      entries.push([keyText(name), descriptor.value]);
   }
   return entries;
 }
@@ -194,15 +178,6 @@ function dataField(value: unknown, name: string): unknown {
 
 function keyOf(item: unknown): unknown {
   return dataField(item, 'key') ?? dataField(dataField(item, 'update'), 'key');
-}
-
-function isUpdate(entries: readonly Entry[]): boolean {
-  return entries.length === UPDATE_FIELDS.length && entries.every(([name]) => UPDATE_FIELDS.includes(name));
-}
-
-function updateText({ key, value, version, writer }: Fields, knownKey: string): string {
-  const name = labelOf(key);
-  return `${name === knownKey ? '' : `${name}=`}${literal(value)} v${literal(version)} writer ${literal(writer)}`;
 }
 
 function isNode(value: unknown): boolean {

@@ -5,7 +5,7 @@ export type Value = string | Container;
 export interface Container {
   /** A `node` is an object whose fields are listed one per line. A `map` is anything whose entries have keys. */
   readonly kind: 'node' | 'object' | 'map' | 'list';
-  /** Empty for a list. An empty label marks a value that names itself. */
+  /** Empty for a list. */
   readonly labels: readonly string[];
   readonly values: Value[];
 }
@@ -32,7 +32,7 @@ export function inline(value: Value, maxItems = MAX_INLINE_ITEMS): string {
     }
     const text = inline(item, maxItems);
     length += text.length;
-    parts.push(kind === 'list' || labels[index] === '' ? text : `${labels[index]}: ${text}`);
+    parts.push(kind === 'list' ? text : `${labels[index]}: ${text}`);
   }
   if (kind === 'list') return `[${parts.join(', ')}]`;
   return parts.length === 0 ? '{}' : `{ ${parts.join(', ')} }`;

@@ -12,9 +12,10 @@ import {
 } from '../reading.ts';
 import { BELIEF_CODES, type Frame, type Recording } from '../recording.ts';
 import { pageVerdict } from '../views/clients.ts';
-import { counted, findChange, nameValue } from './moment.ts';
+import { counted, findChange } from './moment.ts';
 import { splitIn } from '../camps.ts';
 import { leastKnownCrash } from '../views/beliefs.ts';
+import { valueText } from '../../host/node/notation.ts';
 
 /** A rumor that reaches no further node for this many rounds has stalled. */
 const STALLED_ROUNDS = 5;
@@ -68,14 +69,14 @@ export function valuesEnding(recording: Recording, last: Frame): string {
     .sort((a, b) => b.count - a.count);
   if (held.every(({ value }) => value === '')) return 'In the end, no live node holds a value for the key.';
   if (held.length === 1 && last.susceptible === 0) {
-    const agreement = `every live node holds ${nameValue(held[0]!.value)}`;
+    const agreement = `every live node holds ${valueText(held[0]!.value, values)}`;
     if (divergedKeys.includes(key)) return `No convergence: ${agreement}, but from different writes.`;
     return divergedKeys.length > 0
       ? `Other keys still differ, but ${agreement}.`
       : `The replicas converge: ${agreement}.`;
   }
   if (held.length > 2) return `No convergence: the nodes hold ${held.length} different values.`;
-  const camps = held.map(({ value, count }) => `${counted(count, 'holds', 'hold')} ${nameValue(value)}`);
+  const camps = held.map(({ value, count }) => `${counted(count, 'holds', 'hold')} ${valueText(value, values)}`);
   if (last.susceptible > 0) camps.push(`${counted(last.susceptible, 'holds', 'hold')} nothing`);
   return `No convergence: ${camps.join(', ')}.`;
 }

@@ -11,20 +11,28 @@ import {
   END_OF_ROUND,
   findChange,
   flightsIn,
+  hasAllFlights,
   leg,
   moment,
   nameNodes,
   type Change,
+  type Leg,
   type Moment,
 } from './moment.ts';
 import { writeMoments } from './values.ts';
 import { ROUND } from '../../host/node/round.ts';
+import { beliefText, outlineText } from '../../host/node/notation.ts';
+import type { Role } from '../views/roles.ts';
 
 const { alive: ALIVE, suspect: SUSPECT, dead: DEAD } = BELIEF_CODES;
 
 export function membershipMoments(recording: Recording): (Moment | undefined)[] {
   const { followed, features } = recording;
   const side = latestPartitionSide(recording, Infinity) ?? [];
+  // Earlier steps have shown the probe and the suspicion, so a run with anti-entropy spends its time on the repair.
+  if (features.includes('sync') && side.length > 0) {
+    return [...writeMoments(recording), setback(recording, side), ...repair(recording)];
+  }
   // From the edge of its side, a node's message would reach the partition too soon to be seen.
   const margin = Math.floor(side.length / 4);
   const inner = side.slice(margin, side.length - margin);
@@ -35,19 +43,60 @@ export function membershipMoments(recording: Recording): (Moment | undefined)[] 
   const doubt = findChange(recording, (change) => isLocalDoubt(change) && (!hasSuspicion || isFeatured(change)));
   const death = findChange(recording, (change) => {
     if (!isLocalDoubt(change) || change.value !== DEAD) return false;
-    return hasSuspicion ? isFeatured(change) : !isUp(recording, change);
+    return hasSuspicion ? followed.length > 0 || isFeatured(change) : !isUp(recording, change);
   });
-  // Earlier steps have shown the probe and the suspicion, so a run with anti-entropy spends its time on the repair.
-  const isAboutRepair = features.includes('sync') && side.length > 0;
-  const verdicts = [isAboutRepair ? undefined : doubt, death];
   return [
     // It must not interrupt a probe that fails in the first round.
-    features.includes('sync') || doubt?.round === 2 ? undefined : routineProbe(recording),
+    hasSuspicion || doubt?.round === 2 ? undefined : routineProbe(recording),
     ...writeMoments(recording),
-    ...(doubt === undefined ? [] : failedProbe(recording, doubt)),
-    ...verdicts.map((change) => change && verdict(recording, change)),
-    ...(hasSuspicion ? recovery(recording, isAboutRepair, doubt) : [doubt && newsOfDeath(recording, doubt)]),
+    ...(doubt === undefined || (hasSuspicion && wasTooSlow(recording, doubt)) ? [] : failedProbe(recording, doubt)),
+    ...[doubt, death].map((change) => change && verdict(recording, change)),
+    ...(hasSuspicion
+      ? [slowAccuser(recording), ...recovery(recording, doubt)]
+      : [doubt && newsOfDeath(recording, doubt)]),
   ];
+}
+
+/** Why healthy nodes die beside a slow one: it gets their acks too late. */
+function slowAccuser(recording: Recording): Moment | undefined {
+  const { followed, faulty } = recording;
+  const change = findChange(
+    recording,
+    (each) =>
+      isLocalDoubt(each) &&
+      each.value === SUSPECT &&
+      followed.includes(each.node) &&
+      !faulty.includes(each.about) &&
+      isUp(recording, each) &&
+      wasTooSlow(recording, each),
+  );
+  if (change === undefined) return undefined;
+  const { node, about } = change;
+  return moment(change, `Node ${node} gets late acks too, and suspects healthy node ${about}.`, [node, about]);
+}
+
+/** Why a healed partition first causes more false positives: each side believes the other's verdicts. */
+function setback(recording: Recording, side: readonly NodeId[]): Moment | undefined {
+  const isSameSide = (one: NodeId, other: NodeId): boolean => side.includes(one) === side.includes(other);
+  const change = findChange(
+    recording,
+    (each) =>
+      each.value === DEAD &&
+      each.about !== WATCHED_KEY &&
+      each.from !== undefined &&
+      !isSameSide(each.node, each.from) &&
+      isSameSide(each.node, each.about) &&
+      latestPartitionSide(recording, each.round) !== undefined &&
+      isUp(recording, each),
+  );
+  if (change === undefined) return undefined;
+  const { node, from, about } = change;
+  const sentence = `It gets worse: the other side tells node ${node} that its neighbor ${about} is dead.`;
+  return moment(change, sentence, [node, from!, about], [newsLeg('aware', causeOf(recording, change), about, 'dead')]);
+}
+
+function newsLeg(role: Role, flights: readonly Flight[], member: NodeId, state: string): Leg {
+  return leg(role, flights, outlineText(flights[0]?.message.type ?? '', beliefText(member, state)));
 }
 
 /** What an operator would notice, without saying where it comes from. */
@@ -75,7 +124,7 @@ function routineProbe(recording: Recording): Moment | undefined {
   if (ping === undefined || ack === undefined) return undefined;
   const sentence = `A routine probe: node ${ping.from} pings node ${ping.to}, and gets an ack.`;
   return moment(
-    { round: 1, at: ack.arrive },
+    { round: 1, at: ack.arrive, about: ping.to },
     sentence,
     [ping.from, ping.to],
     [leg('probe', [ping]), leg('probe', [ack])],
@@ -84,6 +133,12 @@ function routineProbe(recording: Recording): Moment | undefined {
 
 function acksTo(node: NodeId, probe: readonly ProbeMessage[]): ProbeMessage[] {
   return probe.filter(({ to, message }) => message.type === 'ack' && to === node);
+}
+
+/** Whether the probe behind a doubt failed only because its acks were still in flight. */
+function wasTooSlow({ probes }: Recording, { node, index }: Change): boolean {
+  const acks = acksTo(node, probes.get(index) ?? []);
+  return acks.length > 0 && acks.every(({ fate }) => fate === 'leaves');
 }
 
 /** The probe takes place in the round before the doubt that it causes. */
@@ -105,7 +160,7 @@ function failedProbe(recording: Recording, { index, round: next, node, about }: 
   };
   const sentence = `Node ${node} pings node ${about}, ${ack === undefined ? 'and gets no ack' : outcomes[ack.fate]}.`;
   const direct = moment(
-    { round, at: pings[0]?.arrive ?? 0 },
+    { round, at: pings[0]?.arrive ?? 0, about },
     sentence,
     [node, about],
     [leg('probe', pings), leg('probe', acks)],
@@ -121,7 +176,7 @@ function failedProbe(recording: Recording, { index, round: next, node, about }: 
   return [
     direct,
     moment(
-      { round, at },
+      { round, at, about },
       `In case its own link is bad, node ${node} asks ${nameNodes(proxies)} to try.`,
       [node, about, ...proxies],
       legs,
@@ -134,16 +189,30 @@ function verdict(recording: Recording, change: Change): Moment {
   const probe = recording.probes.get(index) ?? [];
   const before = changeBefore(recording, change);
   const wrongly = isUp(recording, change) ? 'wrongly ' : '';
-  const action =
-    value === DEAD
-      ? `${wrongly}declares node ${about} dead`
-      : `suspects node ${about}, but does not declare it dead yet`;
-  let subject = 'Node';
-  if (before?.value === SUSPECT)
-    subject = `After ${counted(roundsBetween(before, change), 'round')} of suspicion, node`;
-  else if (acksTo(node, probe).some(({ fate }) => fate === 'arrives')) subject = 'Despite an ack, node';
-  else if (probe.length > 0) subject = 'Still no ack: node';
-  return moment(change, `${subject} ${node} ${action}.`, [node, about]);
+  const action = value === DEAD ? `${wrongly}declares node ${about} dead` : `only suspects node ${about}`;
+  let subject = `Node ${node}`;
+  if (before?.value === SUSPECT) {
+    const rounds = counted(roundsBetween(before, change), 'round');
+    subject = missedRefutation(recording, before, change)
+      ? `No refutation reaches node ${node} in ${rounds}: it`
+      : `After ${rounds} of suspicion, node ${node}`;
+  } else if (acksTo(node, probe).some(({ fate }) => fate === 'arrives')) {
+    subject = `Despite an ack, node ${node}`;
+  } else if (value === SUSPECT && wasTooSlow(recording, change)) {
+    subject = `The ack is too slow, but node ${node}`;
+  } else if (probe.length > 0) {
+    subject = `Still no ack: node ${node}`;
+  }
+  return moment(change, `${subject} ${action}.`, [node, about]);
+}
+
+function missedRefutation(recording: Recording, suspicion: Change, { round, node, about }: Change): boolean {
+  const isRefutation = ({ to, news }: Flight): boolean =>
+    to === node && news.some((each) => each.about === about && each.belief === ALIVE);
+  for (let each = suspicion.round; each <= round; each++) {
+    if (!hasAllFlights(recording, each) || flightsIn(recording, each).some(isRefutation)) return false;
+  }
+  return true;
 }
 
 function roundsBetween(earlier: Change, later: Change): number {
@@ -158,7 +227,7 @@ function newsOfDeath(recording: Recording, { node, about }: Change): Moment | un
   );
   const told = [change.node, ...pushes.map(({ to }) => to)];
   const sentence = `The news spreads as a rumor: node ${node} tells ${nameNodes(told)}.`;
-  return moment(change, sentence, [node, ...told], [leg('aware', pushes, `${about} is dead`)]);
+  return moment(change, sentence, [node, ...told], [newsLeg('aware', pushes, about, 'dead')]);
 }
 
 /** The message that made a node refute. */
@@ -170,22 +239,27 @@ function triggerOf(recording: Recording, { round, node }: Refutation): Flight | 
     .sort((a, b) => a.arrive - b.arrive)[0];
 }
 
-function recovery(recording: Recording, isAboutRepair: boolean, doubt: Change | undefined): (Moment | undefined)[] {
+function recovery(recording: Recording, doubt: Change | undefined): (Moment | undefined)[] {
+  const refutation = recording.refutations.find(({ node }) => node === doubt?.about);
+  if (refutation === undefined) return [];
+  const [sync, refuted] = refutationMoments(recording, refutation);
+  return [sync, refuted, cleared(recording, refutation.node, refuted)];
+}
+
+/** The first refutation that a sync causes after a partition has healed. */
+function repair(recording: Recording): (Moment | undefined)[] {
   const refutation = recording.refutations.find((each) => {
-    if (!isAboutRepair) return each.node === doubt?.about;
     const hasHealed =
       partitionSide(recording, each.round) === undefined && latestPartitionSide(recording, each.round) !== undefined;
     const trigger = hasHealed ? triggerOf(recording, each) : undefined;
     return hasHealed && (trigger === undefined || isSync(trigger));
   });
-  if (refutation === undefined) return [];
+  return refutation === undefined ? [] : refutationMoments(recording, refutation);
+}
+
+function refutationMoments(recording: Recording, refutation: Refutation): [Moment | undefined, Moment] {
   const trigger = triggerOf(recording, refutation);
-  const refuted = refuting(recording, refutation, trigger);
-  return [
-    trigger && syncBefore(recording, refutation.round, trigger),
-    refuted,
-    cleared(recording, refutation.node, refuted),
-  ];
+  return [trigger && syncBefore(recording, refutation.round, trigger), refuting(recording, refutation, trigger)];
 }
 
 function syncBefore(recording: Recording, round: number, delta: Flight): Moment | undefined {
@@ -198,7 +272,7 @@ function syncBefore(recording: Recording, round: number, delta: Flight): Moment 
   const { from, to, arrive } = digest;
   const ending =
     beliefsAbout(recording, to, round - 1)[from] === DEAD ? ', which it considers dead' : ' to compare their state';
-  return moment({ round, at: arrive }, `Anti-entropy: node ${from} syncs with node ${to}${ending}.`, pair, [
+  return moment({ round, at: arrive, about: to }, `Anti-entropy: node ${from} syncs with node ${to}${ending}.`, pair, [
     leg('sync', [digest]),
   ]);
 }
@@ -206,7 +280,7 @@ function syncBefore(recording: Recording, round: number, delta: Flight): Moment 
 function refuting(recording: Recording, { round, node, incarnation }: Refutation, trigger: Flight | undefined): Moment {
   const answer = `refutes it with incarnation ${incarnation}`;
   if (trigger === undefined)
-    return moment({ round, at: 0 }, `Node ${node} hears a rumor about itself, and ${answer}.`, [node]);
+    return moment({ round, at: 0, about: node }, `Node ${node} hears a rumor about itself, and ${answer}.`, [node]);
   const { rounds, times, nodes, about, values } = recording.changes;
   const wasSent = (index: number): boolean =>
     rounds[index]! < round || (rounds[index] === round && times[index]! <= trigger.depart);
@@ -214,10 +288,11 @@ function refuting(recording: Recording, { round, node, incarnation }: Refutation
     (_, index) => nodes[index] === trigger.from && about[index] === node && wasSent(index),
   );
   const news = ['a rumor about itself', 'that it is suspected', 'that it was declared dead'][belief ?? ALIVE]!;
-  const claim = ['', `: ${node} is suspect`, `: ${node} is dead`][belief ?? ALIVE]!;
-  const message = leg(belief === DEAD ? 'aware' : 'suspect', [trigger], trigger.message.type + claim);
+  const message = belief
+    ? newsLeg(belief === DEAD ? 'aware' : 'suspect', [trigger], node, belief === DEAD ? 'dead' : 'suspect')
+    : leg('suspect', [trigger]);
   return moment(
-    { round, at: trigger.arrive },
+    { round, at: trigger.arrive, about: node },
     `Node ${node} hears ${news}, and ${answer}.`,
     [trigger.from, node],
     [message],
@@ -233,6 +308,6 @@ function cleared(recording: Recording, subject: NodeId, refuted: Moment): Moment
   );
   if (change === undefined) return undefined;
   const sentence = `The refutation spreads: node ${change.node} considers node ${subject} alive again.`;
-  const message = leg('refutation', causeOf(recording, change), `${subject} is alive`);
+  const message = newsLeg('refutation', causeOf(recording, change), subject, 'alive');
   return moment(change, sentence, [change.from!, change.node, subject], [message]);
 }

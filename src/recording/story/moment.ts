@@ -1,13 +1,13 @@
 /** A key moment of a run, and the queries that find one. */
 import type { NodeId } from '../../gossip/types.ts';
-import type { Flight, Recording } from '../recording.ts';
+import { WATCHED_KEY, type Flight, type Recording } from '../recording.ts';
 import type { Role } from '../views/roles.ts';
+import { nodesText } from '../../host/node/notation.ts';
 
 /** The time of a moment that describes the state after its round. */
 export const END_OF_ROUND = Infinity;
 
-const MAX_NAMED = 4;
-const MAX_VALUE_LENGTH = 12;
+const MAX_LABELED = 8;
 
 export interface Moment {
   readonly round: number;
@@ -17,6 +17,8 @@ export interface Moment {
   readonly sentence: string;
   /** The nodes to label. */
   readonly nodes: readonly NodeId[];
+  /** The member that their cards are about. */
+  readonly about?: NodeId | undefined;
   /** Its messages, in the order that they are shown. */
   readonly legs: readonly Leg[];
 }
@@ -40,13 +42,14 @@ export interface Change {
   readonly about: NodeId;
 }
 
-type When = Pick<Moment, 'round' | 'at'>;
+type When = Pick<Moment, 'round' | 'at' | 'about'>;
 
 /** A large run records few messages or none, so a leg may be empty. The sentence then stands alone. */
 export function moment(when: When, sentence: string, nodes: readonly NodeId[] = [], legs: readonly Leg[] = []): Moment {
   const { round, at } = when;
-  const labeled = [...new Set(nodes)].slice(0, 2 * MAX_NAMED);
-  return { round, at, sentence, nodes: labeled, legs: legs.filter(({ flights }) => flights.length > 0) };
+  const about = when.about === WATCHED_KEY ? undefined : when.about;
+  const labeled = [...new Set(nodes)].slice(0, MAX_LABELED);
+  return { round, at, sentence, nodes: labeled, about, legs: legs.filter(({ flights }) => flights.length > 0) };
 }
 
 export function leg(role: Role, flights: readonly Flight[], label = flights[0]?.message.type ?? ''): Leg {
@@ -114,19 +117,8 @@ export function causeOf(recording: Recording, change: Change): Flight[] {
   return flightsIn(recording, change.round).filter(isCause).slice(0, 1);
 }
 
-/** `node 3`, `nodes 3, 5 and 8`, or `12 nodes`. */
 export function nameNodes(ids: readonly NodeId[]): string {
-  const nodes = [...new Set(ids)];
-  if (nodes.length === 1) return `node ${nodes[0]}`;
-  if (nodes.length > MAX_NAMED) return `${nodes.length} nodes`;
-  return `nodes ${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;
-}
-
-export function nameValue(value: string): string {
-  if (value === '') return 'the tombstone';
-  const characters = Array.from(value);
-  if (characters.length <= MAX_VALUE_LENGTH) return `"${value}"`;
-  return `"${characters.slice(0, MAX_VALUE_LENGTH - 3).join('')}..."`;
+  return nodesText([...new Set(ids)]);
 }
 
 export function counted(count: number, singular: string, plural = `${singular}s`): string {

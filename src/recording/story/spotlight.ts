@@ -1,5 +1,9 @@
 /** What the network shows during a key moment. Every front end draws this. */
-import type { Flight } from '../recording.ts';
+import { ROUND } from '../../host/node/round.ts';
+import { withChanges, withoutRoutine, type Card, type CardEntry } from '../cards/card.ts';
+import { entriesAt } from '../cards/card-log.ts';
+import { isDown } from '../reading.ts';
+import type { Flight, Recording } from '../recording.ts';
 import { bright } from '../views/messages.ts';
 import type { RoundScene } from '../views/scene.ts';
 import type { SceneMessage } from '../views/view.ts';
@@ -44,4 +48,21 @@ export function spotlightMessages(scene: RoundScene, { moment: { legs, at }, flo
     .filter(({ flight }) => !legs[0]!.flights.includes(flight))
     .slice(0, MAX_FAINT);
   return [...others.map((message) => ({ ...message, isFaint: true, progress: flown })), ...featured];
+}
+
+/** The cards of the nodes that a moment names, without those that have nothing to show. They change on arrival. */
+export function spotlightCards({ cards, frames }: Recording, { moment, flown }: Spotlight): Card[] {
+  if (cards === undefined) return [];
+  const { round, about, nodes, legs } = moment;
+  const flights = legs.flatMap((each) => each.flights).filter(({ outcome }) => outcome !== 'under way');
+  const at = Math.min(ROUND - 1, Math.max(moment.at, ...flights.map(({ arrive }) => arrive)));
+  return nodes.flatMap((node, index) => {
+    const [before, after] = [at - 1, at].map((offset) => {
+      const entries = entriesAt(cards, node, about, round * ROUND + offset);
+      return index === 0 && legs.length > 0 ? entries : withoutRoutine(entries);
+    }) as [CardEntry[], CardEntry[]];
+    if (isDown(frames[round]!, node)) return { node, entries: [], isDown: true };
+    const entries = flown < legs.length ? before : withChanges(before, after);
+    return after.length === 0 ? [] : { node, entries };
+  });
 }

@@ -1,4 +1,5 @@
 /** The story of a run: its few key moments, and how it ended. */
+import { latestPartitionSide } from '../reading.ts';
 import type { Frame, Recording, ViewName } from '../recording.ts';
 import {
   clientsEnding,
@@ -10,6 +11,7 @@ import {
   valuesEnding,
 } from './endings.ts';
 import { faultMoments } from './faults.ts';
+import { concludeGain, type Conclusion } from './gain.ts';
 import { membershipMoments, membershipSymptoms } from './membership.ts';
 import type { Moment } from './moment.ts';
 import { pickMoments } from './picks.ts';
@@ -24,6 +26,8 @@ export interface Story {
   readonly moments: readonly Moment[];
   /** Undefined while the run is being recorded. */
   readonly ending: string | undefined;
+  /** What the ending leaves to explain. */
+  readonly detail: string | undefined;
   /** Whether the moments show the mechanism, and not only faults or symptoms. */
   readonly isExplained: boolean;
 }
@@ -54,9 +58,21 @@ const STORIES = new WeakMap<Recording, Story>();
 export function storyOf(recording: Recording): Story {
   if (!STORIES.has(recording)) {
     const isExplained = NARRATORS[recording.view].moments !== undefined && recording.hidesCauses !== true;
-    STORIES.set(recording, { moments: momentsOf(recording), ending: endingOf(recording), isExplained });
+    const { sentence: ending, detail } = endingOf(recording) ?? {};
+    STORIES.set(recording, { moments: momentsOf(recording), ending, detail, isExplained });
   }
   return STORIES.get(recording)!;
+}
+
+/** What the nodes' symbols cannot show between the key moments, as of the end of `round`. It may be empty. */
+export function runningTotal(recording: Recording, round: number): string {
+  const { view, frames, hidesCauses } = recording;
+  const { falsePositives, everFalselyDead } = frames[round]!;
+  if (view !== 'beliefs' || hidesCauses === true || everFalselyDead === 0) return '';
+  if (latestPartitionSide(recording, round) === undefined)
+    return `Live nodes declared dead so far: ${everFalselyDead}.`;
+  const trend = [', falling', '', ', rising'][Math.sign(falsePositives - frames[round - 1]!.falsePositives) + 1];
+  return `False positives (pairs where one live node holds the other dead): ${falsePositives}${trend}.`;
 }
 
 function momentsOf(recording: Recording): Moment[] {
@@ -72,11 +88,12 @@ function momentsOf(recording: Recording): Moment[] {
   return [...distinct.values()].sort((a, b) => a.round - b.round || a.at - b.at);
 }
 
-function endingOf(recording: Recording): string | undefined {
+function endingOf(recording: Recording): Conclusion | undefined {
   const { view, frames, fault, isGrowing } = recording;
   if (isGrowing === true) return undefined;
   const { moments, ending } = NARRATORS[view];
   const flood = moments === undefined ? undefined : describeFlood(recording);
-  if (flood !== undefined) return flood;
-  return fault === undefined ? ending(recording, frames.at(-1)!) : `The run stops early, in round ${fault.round}.`;
+  if (flood !== undefined) return { sentence: flood };
+  if (fault !== undefined) return { sentence: `The run stops early, in round ${fault.round}.` };
+  return concludeGain(recording) ?? { sentence: ending(recording, frames.at(-1)!) };
 }

@@ -15,11 +15,11 @@ import {
   leg,
   moment,
   nameNodes,
-  nameValue,
   type Change,
   type Leg,
   type Moment,
 } from './moment.ts';
+import { outlineText, valueText } from '../../host/node/notation.ts';
 
 /** Further writes, and further changes of the majority, are repeats. */
 const MAX_PER_KIND = 3;
@@ -67,13 +67,15 @@ function writeMoment(recording: Recording, round: number, writes: readonly Write
   const when = { round, at: Math.max(0, ...pushes.map(({ arrive }) => arrive)) };
   const legs = writes.map((write) => valueLeg(recording, pushesOf(write)));
   if (writes.length === 2) {
-    const [first, second] = writes.map(({ node, value }) => `${nameValue(value)} on node ${node}`);
+    const [first, second] = writes.map(({ node, value }) => `${valueText(value, recording.values)} on node ${node}`);
     return moment(when, `Two clients write the same key at once: ${first}, ${second}.`, writers, legs);
   }
   const { node, value } = writes[0]!;
   const peers = pushes.map(({ to }) => to);
   const action =
-    recording.view === 'rumor' ? 'starts a rumor' : `writes ${value === '' ? 'a tombstone' : nameValue(value)}`;
+    recording.view === 'rumor'
+      ? 'starts a rumor'
+      : `writes ${value === '' ? 'a tombstone' : valueText(value, recording.values)}`;
   const push = peers.length === 0 ? '' : `, which pushes it to ${nameNodes(peers)}`;
   return moment(when, `A client ${action} on node ${node}${push}.`, [node, ...peers], legs);
 }
@@ -81,7 +83,7 @@ function writeMoment(recording: Recording, round: number, writes: readonly Write
 function valueLeg(recording: Recording, flights: readonly Flight[]): Leg {
   const [first] = flights;
   if (recording.view !== 'values' || first === undefined || first.value === -1) return leg('hot', flights);
-  const label = `${first.message.type} ${nameValue(recording.values[first.value]!)}`;
+  const label = outlineText(first.message.type, valueText(recording.values[first.value]!, recording.values));
   return leg(groupOf(recording, first.value)!, flights, label);
 }
 
@@ -113,7 +115,7 @@ function firstCrossing(recording: Recording): Moment | undefined {
   );
   if (change === undefined) return undefined;
   const carrier = causeOf(recording, change).some(isSync) ? 'A sync' : 'Gossip';
-  const value = nameValue(recording.values[change.value - 1]!);
+  const value = valueText(recording.values[change.value - 1]!, recording.values);
   return delivery(
     recording,
     change,
@@ -139,7 +141,7 @@ function firstReplaced(recording: Recording): Moment | undefined {
   if (change === undefined) return undefined;
   const winner = recording.values[change.value - 1]!;
   const loser = recording.values[heldBefore(recording, change.round, change.node)]!;
-  const action = `replaces ${nameValue(loser)} with ${nameValue(winner)}`;
+  const action = `replaces ${valueText(loser, recording.values)} with ${valueText(winner, recording.values)}`;
   return delivery(recording, change, `Node ${change.node} ${action}${compareWrites(recording, winner, loser)}.`);
 }
 
@@ -157,7 +159,7 @@ function firstKept(recording: Recording): Moment | undefined {
   const { flight, round } = found;
   const winner = values[heldBefore(recording, round, flight.to)]!;
   const loser = values[flight.value]!;
-  const action = `gets ${nameValue(loser)}, but keeps ${nameValue(winner)}`;
+  const action = `gets ${valueText(loser, recording.values)}, but keeps ${valueText(winner, recording.values)}`;
   const sentence = `Node ${flight.to} ${action}${compareWrites(recording, winner, loser)}.`;
   return moment(found, sentence, [flight.from, flight.to], [valueLeg(recording, [flight])]);
 }
@@ -183,7 +185,7 @@ export function majorities(recording: Recording): Moment[] {
     const value = frame.holders.findIndex((count) => count > live / 2);
     if (value === -1 || value === previous) continue;
     previous = value;
-    const name = nameValue(recording.values[value]!);
+    const name = valueText(recording.values[value]!, recording.values);
     const sentence = `Most live nodes now hold ${name}: ${frame.holders[value]} of ${live}.`;
     moments.push(moment({ round: frame.round, at: END_OF_ROUND }, sentence));
   }
@@ -210,7 +212,7 @@ function tombstoneMoments(recording: Recording): Moment[] {
       (each) => each.round > round && each.node === node && isOld(values[each.value - 1]!),
     );
     if (back?.from === undefined) return [expiry];
-    const value = nameValue(values[back.value - 1]!);
+    const value = valueText(values[back.value - 1]!, recording.values);
     return [
       expiry,
       delivery(recording, back, `Node ${back.from} still holds the deleted ${value}, and node ${node} takes it back.`),

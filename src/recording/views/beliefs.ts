@@ -82,15 +82,18 @@ export const BELIEFS_VIEW: View = {
   },
 };
 
-/** Whether false positives about nodes without a fault have become the story of the run. */
-function harmsBystanders(recording: Recording, frame: Frame): boolean {
+/**
+ * Whether false positives about nodes without a fault are the story of the run. A simulation is judged as a whole, so
+ * that its symbols keep one meaning. A real cluster runs without end, and is judged by the round on screen.
+ */
+function harmsBystanders(recording: Recording, shown: Frame): boolean {
   const { features, followed, frames, cluster } = recording;
-  const isFalselyDead = (node: NodeId): boolean => !isDown(frame, node) && opinionOf(recording, frame, node).dead > 0;
-  const isPermanent = !features.includes('suspicion') || isFinal(recording, frame);
-  if (isPermanent && frame.falselyDead > followed.filter(isFalselyDead).length) return true;
-  // A simulation keeps to the new question, so that its legend does not flicker. A real cluster runs without end.
-  const past = cluster === undefined ? frames.slice(0, frame.round + 1) : [frame];
-  return past.some((each) => hasManyFalseDeaths(recording, each));
+  const isPermanent = !features.includes('suspicion');
+  return (cluster === undefined ? frames : [shown]).some((frame) => {
+    const isFalselyDead = (node: NodeId): boolean => !isDown(frame, node) && opinionOf(recording, frame, node).dead > 0;
+    if (isPermanent && frame.falselyDead > followed.filter(isFalselyDead).length) return true;
+    return hasManyFalseDeaths(recording, frame);
+  });
 }
 
 /** The crashed node that the fewest peers consider dead. The last picture and its sentence are both about it. */

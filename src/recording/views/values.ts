@@ -3,6 +3,7 @@ import type { Frame, Recording } from '../recording.ts';
 import { describeOpaque, describeSpread } from './messages.ts';
 import { valueTree } from './outcomes.ts';
 import { allTraffic, watchedTraffic, type Category, type Series, type View } from './view.ts';
+import { valueText } from '../../host/node/notation.ts';
 
 /** Front ends have symbols for this many values, and one more for all other values together. */
 const VALUE_SYMBOLS = 7;
@@ -19,8 +20,12 @@ export const VALUES_VIEW: View = {
   },
   describeMessages(flights, context) {
     return describeSpread(flights, context, (index) => {
-      const { value, role = VALUE_SYMBOLS } = valueGroups(context.recording).find((each) => each.value === index) ?? {};
-      return { label: value === undefined ? 'other values' : valueName(context.recording.values[value]!), role };
+      const { recording } = context;
+      const { value, role = VALUE_SYMBOLS } = valueGroups(recording).find((each) => each.value === index) ?? {};
+      return {
+        label: value === undefined ? 'other values' : valueText(recording.values[value]!, recording.values),
+        role,
+      };
     });
   },
   outcome: (context) => valueTree(context, (value) => groupOf(context.recording, value)!),
@@ -70,7 +75,7 @@ export function valueGroups(recording: Recording): ValueGroup[] {
   const named = ranked.slice(0, VALUE_SYMBOLS).sort((a, b) => a - b);
   const isRare = values.length > FEW_VALUES;
   const groups = named.map((value, role): ValueGroup => {
-    const label = view === 'replicas' ? values[value]! : `holds ${valueName(values[value]!)}`;
+    const label = view === 'replicas' ? values[value]! : `holds ${valueText(values[value]!, recording.values)}`;
     return { label, role, value, isRare, counts: frames.map((frame) => frame.holders[value] ?? 0) };
   });
   if (values.length > VALUE_SYMBOLS) {
@@ -88,14 +93,12 @@ export function groupOf(recording: Recording, held: number): number | undefined 
   return held === -1 ? undefined : (valueGroups(recording).find(({ value }) => value === held)?.role ?? VALUE_SYMBOLS);
 }
 
-/** An empty value is a tombstone. */
-export function valueName(value: string): string {
-  return value === '' ? 'the delete' : `"${value}"`;
-}
-
 /** For example, `5 hold "left", 4 hold "right", 1 holds nothing`. */
 export function describeHolders(recording: Recording, frame: Frame): string {
-  const held = recording.values.map((value, i) => ({ name: valueName(value), count: frame.holders[i] ?? 0 }));
+  const held = recording.values.map((value, i) => ({
+    name: valueText(value, recording.values),
+    count: frame.holders[i] ?? 0,
+  }));
   const parts = held.filter(({ count }) => count > 0);
   if (parts.length > VALUE_SYMBOLS + 1) {
     const rest = parts.sort((a, b) => b.count - a.count).splice(VALUE_SYMBOLS);
@@ -126,5 +129,6 @@ function convergence(recording: Recording, last: Frame): string {
   }
   if (divergedKeys.length > 0) return `for "${key}", ${holders}`;
   const tombstones = last.knowing < live ? ` (${last.knowing} of ${live} hold its tombstone)` : '';
-  return `all ${last.crashed > 0 ? `${live} live ` : ''}replicas converged on ${valueName(common ?? '')}${tombstones}`;
+  const outcome = isDeleted ? 'the delete' : valueText(common!, values);
+  return `all ${last.crashed > 0 ? `${live} live ` : ''}replicas converged on ${outcome}${tombstones}`;
 }

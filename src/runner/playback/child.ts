@@ -18,6 +18,7 @@ import { drawsNetwork } from '../../view/panels/network/geometry.ts';
 import { recordRun, type RunRecording } from './record-run.ts';
 import { warmUp } from './warm-up.ts';
 import { LOOKAHEAD_ROUNDS } from '../../recording/story/story.ts';
+import { hasGain, measureGain } from './measure-gain.ts';
 
 export interface RecordJob {
   /** With `streams`, the rounds so far are sent while later ones are recorded. */
@@ -38,27 +39,31 @@ async function play(request: RecordJob['request']): Promise<RecordJob['result']>
   const start = performance.now();
   let due = FIRST_PIECE_MS;
   let sentFrames = 0;
+  const isDemo = needsDemo(request.code, step);
+  const isCompared = hasGain(request) && !isDemo;
   const recording = await recordRun(request, {
     listener: request.trace ? tracePrinter() : undefined,
     motion: !request.trace && drawsNetwork(step.topic, request.scenario.nodes) ? 'outline' : undefined,
-    loadDemo: needsDemo(request.code, step) ? () => loadDemo(step, request.scenario) : undefined,
+    loadDemo: isDemo ? () => loadDemo(step, request.scenario) : undefined,
     async onRound(session, round) {
-      if (session.isOver) return;
+      // The comparison must not delay the first frame, so the whole run is sent before it.
+      if (session.isOver && !isCompared) return;
       let soFar: Packed<RunRecording> | undefined;
       const elapsed = performance.now() - start;
-      if (request.streams === true && round > LOOKAHEAD_ROUNDS && elapsed >= due) {
+      if (request.streams === true && round > LOOKAHEAD_ROUNDS && (elapsed >= due || session.isOver)) {
         soFar = packRecording({ ...session.recording, isGrowing: true }, sentFrames);
         sentFrames = round + 1;
         due = elapsed * INTERVAL_FACTOR;
       }
-      reportProgress<RecordJob>({ type: 'playing', round: round + 1, soFar });
+      if (!session.isOver || soFar !== undefined) reportProgress<RecordJob>({ type: 'playing', round: round + 1, soFar });
       // A message that is larger than the pipe's buffer is written only while the event loop runs.
       if (sentFrames > 0) await nextTurn();
     },
   });
+  const gain = isCompared && recording.fault === undefined ? await measureGain(request, () => undefined) : undefined;
   weRun();
   const fault = recording.fault && { ...recording.fault, sentence: `step ${labelOf(step.number)}, ${recording.fault.sentence}` };
-  return { film: request.trace ? undefined : packRecording({ ...recording, fault }, sentFrames), fault, note: recording.note };
+  return { film: request.trace ? undefined : packRecording({ ...recording, gain, fault }, sentFrames), fault, note: recording.note };
 }
 
 /** Printing is our work, so after so many lines the code gets its time back. */

@@ -14,7 +14,7 @@ import { Recorder } from '../../recording/recorder.ts';
 import { storeCode } from '../../course/source/store-code.ts';
 import { loadIsolated } from '../../course/challenge/load-isolated.ts';
 
-export interface RecordOptions extends Partial<Pick<SessionOptions, 'view' | 'motion' | 'listener'>> {
+export interface RecordOptions extends Partial<Pick<SessionOptions, 'view' | 'motion' | 'listener' | 'isSilent'>> {
   /** Loads published nodes that replace a withheld solution. */
   readonly loadDemo?: () => CreateNode;
   /** Called before the first round and after each one. Returning a fault stops the run. */
@@ -45,6 +45,8 @@ export async function recordRun(request: RunRequest, options: RecordOptions): Pr
     title: step.title,
     hidesCauses: request.hidesCauses,
     motion: options.motion,
+    card: step.card,
+    isSilent: options.isSilent,
     // A run about membership is not over just because its writes have converged.
     endsEarly: whole !== true && views[0] !== 'beliefs',
     listener(event) {

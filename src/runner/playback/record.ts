@@ -55,11 +55,6 @@ export async function record(request: RunRequest, onBusy?: () => void, signal?: 
   return { ...recording, film: recording.film && { ...recording.film, usesReference }, note, fault: recording.fault && asWritten(recording.fault, stoodIn.folder, request.code) };
 }
 
-/** For a run that nobody is waiting for. It leaves the spare process to the next save. */
-export function recordInBackground(request: RunRequest, signal: AbortSignal): Promise<RecordedRun> {
-  return recordCode(request, { signal, isBackground: true });
-}
-
 /** A fault in the folder `from`, as if it had happened in `to`. */
 function asWritten(fault: RunFault, from: string, to: string): RunFault {
   const [stoodIn, written] = [from, to].map((folder) => slashed(relative(ROOT, folder)));
@@ -69,7 +64,7 @@ function asWritten(fault: RunFault, from: string, to: string): RunFault {
 
 async function recordCode(
   request: RunRequest,
-  { onBusy, signal, isBackground }: Pick<JobOptions<RecordJob>, 'onBusy' | 'signal' | 'isBackground'>,
+  { onBusy, signal }: Pick<JobOptions<RecordJob>, 'onBusy' | 'signal'>,
   onGrowth?: GrowthListener,
 ): Promise<RecordedRun> {
   // Only for callers that want to hear of a wait, and have no picture that shows the progress.
@@ -81,7 +76,6 @@ async function recordCode(
     stdout: request.trace ? 'inherit' : 'pipe',
     onBusy,
     signal,
-    isBackground,
     yieldsSoon: onGrowth !== undefined,
     onProgress(progress) {
       tellProgress?.(progress);

@@ -2,7 +2,9 @@ import type { Place } from '../../course/source/stack-location.ts';
 import type { PartialStep } from '../../course/source/partial-step.ts';
 import type { Diagnosis } from '../../course/source/diagnosis.ts';
 import type { Failure } from '../../host/failure/failure.ts';
-import type { FailingEvent, NodeHistory } from '../../recording/events/history.ts';
+import type { CardField } from '../../recording/cards/card.ts';
+import type { FailingEvent } from '../../recording/events/failing-event.ts';
+import type { NodeHistory } from '../../recording/events/history.ts';
 
 /** How the title of a further task begins: shown, and not needed to go on. */
 export const FURTHER = 'bonus: ';
@@ -13,7 +15,12 @@ export const SKIP_OPEN_BONUS_VARIABLE = 'RUMOR_SKIP_OPEN_BONUS';
 /** Set this to a failure's `input.inspect` and run the tests again. That failure then has `input.histories`. */
 export const INSPECT_VARIABLE = 'RUMOR_INSPECT';
 
-/** With this set, the first failure has `input.event`. */
+/** With this instead of `inspect`, each event also has the node's card. */
+export function withCard(inspect: string, card: readonly CardField[] = []): string {
+  return JSON.stringify({ ...JSON.parse(inspect), card });
+}
+
+/** Set this to the step's card, as JSON. The first failure then has `input.event`, if one event shows it. */
 export const FAILING_EVENT_VARIABLE = 'RUMOR_FAILING_EVENT';
 
 /** What became of one test. */
@@ -38,9 +45,9 @@ export interface FailedInput {
   /** The last lines that it printed, out of `printedCount`. */
   readonly printed: readonly string[];
   readonly printedCount: number;
-  /** Present if the test drove nodes by hand, or called `push` or `merge`. See `INSPECT_VARIABLE`. */
+  /** Present if the test drove nodes by hand, or called a function such as `merge`. See `INSPECT_VARIABLE`. */
   readonly inspect?: string;
-  readonly event?: FailingEvent;
+  readonly event?: FailingEvent | undefined;
   /** The node that acted last comes last. */
   readonly histories?: readonly NodeHistory[];
   /** The `play` command of a simulation in which the code threw. */

@@ -1,7 +1,7 @@
 /** Divides the rows of a frame between its picture and the text around it. */
 import type { Recording } from '../../recording/recording.ts';
 import { fitMenu } from '../../terminal/bindings.ts';
-import { ascii, cut, cutMark, inline, line, type Line, type Size } from '../../terminal/line.ts';
+import { cut, cutMark, inline, line, type Line, type Size, type Style } from '../../terminal/line.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { figuresOf, frameContext, type FrameContext, type FrameOptions } from '../panels/context.ts';
 import { figureRow } from '../panels/figures.ts';
@@ -11,6 +11,8 @@ import { cueOf, type Player } from '../playing/player.ts';
 import type { Body } from './body.ts';
 import { tabularBody } from './grid.ts';
 import { networkBodies } from './network.ts';
+import { restsOnOutcome } from '../panels/network/panel.ts';
+import { narrow } from '../panels/glyphs.ts';
 
 /** The story's sentences fit in this many columns. */
 const CAPTION_COLUMNS = 80;
@@ -29,7 +31,7 @@ export function drawFrame(recording: Recording, position: number, size: Size, op
   if (size.rows < 2 || size.columns < 1) return [];
   return layOut(frameContext(recording, position, size, options))
     .slice(0, size.rows - 1)
-    .map((row) => (options.unicode ? row : row.map(({ text, style }) => ({ text: ascii(text), style }))))
+    .map((row) => (options.unicode ? row : row.map(({ text, style }) => ({ text: narrow(inline(text)), style }))))
     .map((row) => cut(row, size.columns, cutMark(options.unicode)));
 }
 
@@ -63,13 +65,15 @@ function arrange(context: FrameContext, body: Body): Line[] | undefined {
   const keys = take(keyRows(options, columns), least);
   const { urgent, optional } = factRows(context);
   const facts = take(urgent, least);
-  const sentence = captionRows(options, columns);
-  // Half a sentence would mislead.
-  const caption = take(isNetwork || sentence.length <= rows - least ? sentence : [], least);
+  const [full, short] = [true, false].map((hasDetail) => captionRows(options, columns, hasDetail)) as [Line[], Line[]];
+  const sentence = full.length <= rows - body.minRows ? full : short;
+  // What a step has gained matters more than the picture. Half a sentence would mislead.
+  const reserved = film.gain !== undefined && restsOnOutcome(context) ? 0 : least;
+  const caption = take(isNetwork || sentence.length <= rows - reserved ? sentence : [], reserved);
   if (isNetwork && rows < body.minRows) return undefined;
   if (options.isInset === true && !isNetwork) top.push(...take(heading, least));
   facts.push(...take(optional, body.wantedRows));
-  const picture = body.draw(rows);
+  const picture = rows === 0 && !isNetwork ? [] : body.draw(rows);
   return picture && [...top, ...picture.slice(0, rows), ...caption, ...facts, ...fault, ...keys];
 }
 
@@ -91,9 +95,14 @@ function factRows(context: FrameContext): { urgent: Line[]; optional: Line[] } {
 }
 
 /** A caption keeps its rows while it is short or empty. */
-function captionRows({ caption }: FrameOptions, columns: number): Line[] {
+function captionRows({ caption, unicode }: FrameOptions, columns: number, hasDetail: boolean): Line[] {
   if (caption === undefined) return [];
-  const lines = paragraph(caption.text, caption.isCurrent ? 'bold' : 'dim', columns);
+  const lines = paragraph(
+    unicode ? caption.text : narrow(inline(caption.text)),
+    caption.isCurrent ? 'bold' : 'dim',
+    columns,
+  );
+  if (hasDetail) lines.push(...paragraph(caption.detail, 'plain', columns));
   return filled(lines, Math.max(lines.length, columns < CAPTION_COLUMNS ? 2 : 1));
 }
 
@@ -102,6 +111,6 @@ function keyRows({ keys = [], notice }: FrameOptions, columns: number): Line[] {
   return keys.length === 0 ? [] : [line(` ${fitMenu(keys, columns).join('  ')}`, 'dim')];
 }
 
-function paragraph(text: string | undefined, style: 'bold' | 'dim' | 'dead', columns: number): Line[] {
+function paragraph(text: string | undefined, style: Style, columns: number): Line[] {
   return text === undefined ? [] : wrap(inline(text), columns - 1).map((row) => line(` ${row}`, style));
 }

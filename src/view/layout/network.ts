@@ -1,7 +1,7 @@
 /** Arranges the network with its legend, and with the timeline and the chart where they fit. */
 import type { Recording } from '../../recording/recording.ts';
 import { sceneOf } from '../../recording/views/scene.ts';
-import { beside, cut, join, line, widthOf, type Line } from '../../terminal/line.ts';
+import { beside, cut, join, line, widthOf, type Line, type Size } from '../../terminal/line.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { header, roundLabel } from '../panels/header.ts';
 import { legendBars, legendColumn, legendRow } from '../panels/legend.ts';
@@ -12,11 +12,20 @@ import { chartBlock, rasterBlock, type FrameContext } from '../panels/context.ts
 import { drawsNetwork, MIN_RING_ROWS, ringSize, rowSpacing } from '../panels/network/geometry.ts';
 import { drawNetwork, restsOnOutcome, type NetworkPanel } from '../panels/network/panel.ts';
 import type { Body } from './body.ts';
+import { comparedFigures } from '../../recording/story/gain.ts';
+import { spotlightCards } from '../../recording/story/spotlight.ts';
+import { columnsOf } from '../../terminal/width.ts';
+import { drawCards } from '../close-up/cards.ts';
+import type { Entry } from '../panels/glyphs.ts';
 
 const LEGEND_COLUMNS = 24;
 const MIN_SIDE_COLUMNS = LEGEND_COLUMNS + 2;
 const MAX_SIDE_COLUMNS = 76;
+/** The symbol before a legend's entry, and the count after it. */
+const COUNT_COLUMNS = 6;
 const MESSAGE_ROWS = 4;
+/** A card with three entries. */
+const CLOSE_UP_ROWS = 5;
 /** The arcs and the row of nodes. */
 const MIN_ARC_ROWS = 3;
 const WANTED_ARC_ROWS = 6;
@@ -46,8 +55,14 @@ function withRing(context: FrameContext, rows: number): Line[] | undefined {
   const columns = Math.min(MAX_SIDE_COLUMNS, size.columns - ring.columns - 2);
   if (endsOnBars(context) && columns < MIN_DETAIL_COLUMNS) return undefined;
   const panel = drawNetwork(context, { ...ring, form: 'ring' });
-  const top = [options.isInset === true ? header(film, frame, options, columns) : [], ...legendBlock(panel, columns)];
-  const side = [...top, [], ...details(context, columns, rows - top.length - 1)];
+  const top = [options.isInset === true ? header(film, frame, options, columns) : [], ...nodeLegend(panel, columns)];
+  const room = rows - top.length;
+  const height = Math.min(room, film.cards === undefined ? MESSAGE_ROWS : CLOSE_UP_ROWS);
+  // In a narrow column, two cards take the place of the details as well.
+  const cards = drawSpotlight(context, { columns, rows: columns < MIN_DETAIL_COLUMNS ? room : height });
+  const closeUp = cards.length > 0 ? cards : [...messageLegend(panel), ...gainBars(context, columns)];
+  const below = cards.length > height ? [] : details(context, columns, room - height - 1);
+  const side = [...top, ...filled(closeUp, Math.max(height, cards.length)), [], ...below];
   return filled(beside({ lines: panel.lines, columns: ring.columns + 1 }, { lines: side, columns }), rows);
 }
 
@@ -57,7 +72,9 @@ function withArcs(context: FrameContext, available: number): Line[] | undefined 
   const isResting = restsOnOutcome(context);
   if (rowSpacing(nodes, size.columns) < 1 || endsOnBars(context)) return undefined;
 
-  const legendHeight = available >= WANTED_ARC_ROWS + 2 && !isResting ? 2 : 1;
+  const hasBoxes = film.cards !== undefined && available >= WANTED_ARC_ROWS + 1 + CLOSE_UP_ROWS;
+  const wantedLegend = hasBoxes ? 1 + CLOSE_UP_ROWS : 2;
+  const legendHeight = available >= WANTED_ARC_ROWS + 2 && !isResting ? wantedLegend : 1;
   const height = Math.min(available - legendHeight, Math.max(WANTED_ARC_ROWS, Math.floor(size.columns / 4)));
   // In a very low picture, the numbers of the nodes that a sentence names take the legend's row.
   const lendsRow = height < ROWS_FOR_LABELS && (options.spotlight?.moment.nodes.length ?? 0) > 0;
@@ -66,12 +83,38 @@ function withArcs(context: FrameContext, available: number): Line[] | undefined 
   const hasSide = sideColumns >= MIN_DETAIL_COLUMNS;
   const columns = hasSide ? size.columns - sideColumns : size.columns;
   const panel = drawNetwork(context, { columns, rows, form: 'arcs', hasLabels: lendsRow || height >= ROWS_FOR_LABELS });
-  if (isResting && panel.title === undefined) return resultInRow(context, available);
+  if (isResting && (panel.title === undefined || comparedFigures(film) !== undefined))
+    return resultInRow(context, available);
   const body = hasSide
     ? beside({ lines: panel.lines, columns }, { lines: details(context, sideColumns, height), columns: sideColumns })
     : panel.lines;
   const prefix = options.isInset === true && !isResting ? line(` ${roundLabel(film, frame)}  `) : [];
-  return lendsRow ? body : [...body, ...legendRows(panel, prefix, size.columns, legendHeight)];
+  if (lendsRow) return body;
+  const legend = filled(legendRows(panel, prefix, size.columns, legendHeight), legendHeight);
+  // With a single row, the cards take the place of the legend.
+  const kept = legend.slice(0, legendHeight > 1 ? 1 : 0);
+  const cards = drawSpotlight(context, { columns: size.columns, rows: legendHeight - kept.length });
+  return [...body, ...(cards.length === 0 ? legend : filled([...kept, ...cards], legendHeight))];
+}
+
+function drawSpotlight({ film, options: { spotlight, unicode } }: FrameContext, area: Size): Line[] {
+  const cards = spotlight === undefined ? [] : spotlightCards(film, spotlight);
+  return cards.length === 0 ? [] : drawCards(cards, area, unicode);
+}
+
+/** The figure that the step improves, beside the previous step's. */
+function gainBars(context: FrameContext, columns: number): Line[] {
+  const compared = restsOnOutcome(context) ? comparedFigures(context.film) : undefined;
+  if (compared === undefined) return [];
+  const { unit, figures } = compared;
+  const isWide = columns > MAX_SIDE_COLUMNS;
+  const entries = figures.map(({ label, count }, index): Entry => ({
+    text: '',
+    meaning: isWide ? `${label}, ${unit}` : label,
+    count,
+    style: index === 0 ? 'plain' : 'good',
+  }));
+  return [...(isWide ? [] : [line(` ${unit}`, 'dim')]), ...legendBars(entries, columns, context.options.unicode)];
 }
 
 /** With no messages to draw, the rows above the nodes show how many of them ended in each state. */
@@ -83,6 +126,11 @@ function resultInRow(context: FrameContext, rows: number): Line[] {
   const { lines, nodes } = drawNetwork(context, { columns, rows: 2, form: 'arcs', hasLabels: true });
   const room = rows - lines.length;
   const present = nodes.filter(({ count }) => count > 0);
+  const gain = gainBars(context, columns);
+  if (gain.length > 0 && room > gain.length) {
+    const above = filled(gain, Math.min(room - 1, gain.length + 1));
+    return [...filled([], room - 1 - above.length), ...above, ...lines, legendRow(present, columns)];
+  }
   // That no node holds some value is a result too.
   const listed = nodes.filter(({ count, isRare }) => count > 0 || isRare !== true);
   const entries = listed.length < room ? listed : present;
@@ -109,22 +157,20 @@ function legendRows({ nodes, messages, title }: NetworkPanel, prefix: Line, colu
 }
 
 /** Its height does not change from round to round. */
-function legendBlock({ nodes, messages, title }: NetworkPanel, columns: number): Line[] {
-  const indent = (lines: readonly Line[]): Line[] => lines.map((each) => join(line(' '), each));
-  const isSideBySide = columns >= 2 * (LEGEND_COLUMNS + 4);
-  const rows = isSideBySide ? Math.max(MESSAGE_ROWS, nodes.length) : MESSAGE_ROWS;
+function nodeLegend({ nodes }: NetworkPanel, columns: number): Line[] {
   const listed = nodes.filter(({ count, isRare }) => count > 0 || isRare !== true);
-  const left = filled(indent(legendColumn(listed, LEGEND_COLUMNS)), nodes.length);
-  const right = indent(
-    title === undefined
-      ? legendColumn(messages, LEGEND_COLUMNS)
-      : wrap(title, LEGEND_COLUMNS).map((text) => line(text, 'bold')),
-  );
-  if (!isSideBySide) return [...left, ...filled(right, rows)];
-  return beside(
-    { lines: left, columns: LEGEND_COLUMNS + 4 },
-    { lines: filled(right, rows), columns: LEGEND_COLUMNS + 1 },
-  );
+  // A legend that cut a value could make it look like another.
+  const wanted = Math.max(LEGEND_COLUMNS, ...nodes.map(({ meaning }) => columnsOf(meaning) + COUNT_COLUMNS));
+  return filled(indented(legendColumn(listed, Math.min(wanted, columns - 1))), nodes.length);
+}
+
+function messageLegend({ messages, title }: NetworkPanel): Line[] {
+  if (title === undefined) return indented(legendColumn(messages, LEGEND_COLUMNS));
+  return indented(wrap(title, LEGEND_COLUMNS).map((text) => line(text, 'bold')));
+}
+
+function indented(lines: readonly Line[]): Line[] {
+  return lines.map((each) => join(line(' '), each));
 }
 
 const DETAILS = new WeakMap<Recording, { readonly key: string; readonly lines: Line[] }>();

@@ -5,8 +5,9 @@ import { CRASHED, FRESH, STATE_BITS, type Recording } from '../../recording/reco
 import { DISTINCT_VALUE_SHAPES, markerOf, type Hue, type Role, type Shape } from '../../recording/views/roles.ts';
 import { categoriesOf, rolesAfter } from '../../recording/views/scene.ts';
 import type { Category, Context } from '../../recording/views/view.ts';
-import { ascii, inline, type Span, type Style } from '../../terminal/line.ts';
+import { inline, type Span, type Style } from '../../terminal/line.ts';
 import { groupOf } from '../../recording/views/values.ts';
+import { escaped, valueText } from '../../host/node/notation.ts';
 
 /** A symbol, and what it means. */
 export interface Key extends Span {
@@ -89,10 +90,15 @@ export function valueTags(recording: Recording, round: number, at = Infinity): (
   return cells.slice(0, scenario.nodes).map((cell) => {
     const role = (cell & CRASHED) === 0 ? groupOf(recording, valueIn(cell)) : undefined;
     if (role === undefined) return undefined;
-    const value = ascii(inline(values[valueIn(cell)]!));
-    const text = value.length > MAX_TAG_LENGTH ? `${value.slice(0, MAX_TAG_LENGTH - 2)}..` : value;
-    return { text: `"${text}"`, style: symbolOf(role, false).style };
+    const value = values[valueIn(cell)]!;
+    const text = value === '' ? '""' : narrow(valueText(value, values, MAX_TAG_LENGTH));
+    return { text, style: symbolOf(role, false).style };
   });
+}
+
+/** Text in ASCII, for a sketch or an old terminal. Replacing other characters with `?` would make values look alike. */
+export function narrow(text: string): string {
+  return text.replaceAll(/[^\x20-\x7e]/gu, escaped);
 }
 
 export function legendOf(

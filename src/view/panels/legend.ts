@@ -1,11 +1,12 @@
 import type { Entry, Key } from './glyphs.ts';
 import { cut, fit, join, line, widthOf, type Line, type Style } from '../../terminal/line.ts';
 
+const MIN_BAR_COLUMNS = 8;
 const MAX_BAR_COLUMNS = 60;
 
-/** Dim the rows whose count is 0. */
+/** Dim the rows whose count is 0, unless that is good news. */
 function styleOf({ style, count }: Key): Style {
-  return count === 0 ? 'dim' : style;
+  return count === 0 && style !== 'good' ? 'dim' : style;
 }
 
 /** What the shapes mean, one a row, with the counts right-aligned. */
@@ -15,7 +16,7 @@ export function legendColumn(legend: readonly Key[], columns: number): Line[] {
     const style = styleOf(entry);
     const number = String(count ?? '');
     const room = columns - number.length - 1;
-    return join(fit(cut(line(`${text} ${meaning}`, style), room, '...'), room), line(` ${number}`, style));
+    return join(fit(cut(line(`${text} ${meaning}`.trimStart(), style), room, '...'), room), line(` ${number}`, style));
   });
 }
 
@@ -42,7 +43,7 @@ export function legendRow(legend: readonly Key[], columns: number): Line {
 export function legendBars(legend: readonly Entry[], columns: number, unicode: boolean): Line[] {
   const total = legend.reduce((sum, { count }) => sum + count, 0);
   const labels = Math.min(
-    columns >> 1,
+    columns - MIN_BAR_COLUMNS,
     Math.max(...legend.map(({ meaning }) => meaning.length)) + String(total).length + 4,
   );
   return legendColumn(legend, labels).map((label, i) => {

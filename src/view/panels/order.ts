@@ -1,14 +1,13 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Recording } from '../../recording/recording.ts';
 
-/** In which order nodes stand side by side: as they heard, by their number, or each next to who told it. */
-export const ORDERS = ['heard', 'number', 'teller'] as const;
+/** In which order nodes stand side by side: as they heard, or by their number. */
+export const ORDERS = ['heard', 'number'] as const;
 export type Order = (typeof ORDERS)[number];
 
 export const ORDER_WORDS: Record<Order, string> = {
   heard: 'in the order reached',
   number: 'one column per node',
-  teller: 'grouped by sender',
 };
 
 /** All nodes in that order: about the watched key, or about `subject`. Those that never hear come last. */
@@ -16,49 +15,18 @@ export function inOrder(film: Recording, order: Order, subject: NodeId | -1 = -1
   const { nodes } = film.scenario;
   const numbers = Array.from({ length: nodes }, (_, node) => node);
   if (order === 'number') return numbers;
-  const { first, teller } = firstHeard(film, subject);
-  const heard = [...first.keys()];
-  const sorted = order === 'heard' ? heard : behindTellers(heard, teller);
-  return [...sorted, ...numbers.filter((node) => !first.has(node))];
+  const first = firstHeard(film, subject);
+  return [...first.keys(), ...numbers.filter((node) => !first.has(node))];
 }
 
-/** When each node heard something for the first time, in the order of time, and who told it. */
-export function firstHeard(
-  { changes }: Recording,
-  subject: NodeId | -1,
-): { first: Map<NodeId, number>; teller: Map<NodeId, NodeId> } {
-  const { rounds, nodes, froms, about } = changes;
+/** The round in which each node first heard something, in time order. */
+export function firstHeard({ changes }: Recording, subject: NodeId | -1): Map<NodeId, number> {
+  const { rounds, nodes, about } = changes;
   const first = new Map<NodeId, number>();
-  const teller = new Map<NodeId, NodeId>();
   for (let i = 0; i < nodes.length; i++) {
-    if (about[i] !== subject || first.has(nodes[i]!)) continue;
-    first.set(nodes[i]!, rounds[i]!);
-    if (froms[i] !== -1) teller.set(nodes[i]!, froms[i]!);
+    if (about[i] === subject && !first.has(nodes[i]!)) first.set(nodes[i]!, rounds[i]!);
   }
-  return { first, teller };
-}
-
-/** A tree, written from its root: whoever is told stands right behind who told it, with all that follows. */
-function behindTellers(heard: readonly NodeId[], teller: ReadonlyMap<NodeId, NodeId>): NodeId[] {
-  const told = new Map<NodeId | undefined, NodeId[]>();
-  const known = new Set(heard);
-  for (const node of heard) {
-    const from = teller.get(node);
-    const root = from !== undefined && known.has(from) ? from : undefined;
-    told.set(root, [...(told.get(root) ?? []), node]);
-  }
-  const sorted: NodeId[] = [];
-  const open = [...(told.get(undefined) ?? [])].reverse();
-  const seen = new Set<NodeId>();
-  while (open.length > 0) {
-    const node = open.pop()!;
-    if (seen.has(node)) continue;
-    seen.add(node);
-    sorted.push(node);
-    open.push(...(told.get(node) ?? []).toReversed());
-  }
-  // Two that name each other as teller have no root.
-  return [...sorted, ...heard.filter((node) => !seen.has(node))];
+  return first;
 }
 
 /** A stop on the way that a piece of news took. */

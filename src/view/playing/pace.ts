@@ -1,5 +1,5 @@
 /** How long each part of a run stays on screen. All durations are in milliseconds, at normal speed. */
-import { finalRound } from '../../recording/reading.ts';
+import { finalRound, latestPartitionSide, partitionSide } from '../../recording/reading.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { END_OF_ROUND, type Moment } from '../../recording/story/moment.ts';
 import { storyOf } from '../../recording/story/story.ts';
@@ -29,6 +29,7 @@ const READING = { start: 600, word: 170 };
 const ARRIVAL_MS = 700;
 /** After each moment, the rounds that repeat it get faster and faster. */
 const REPEAT = { first: 600, factor: 0.65, shortest: 120, run: 12_000 };
+const RECOVERY_MS = 700;
 const QUIET = { round: 50, run: 3000 };
 /** For a run that the learner must read alone, because its story does not explain it. */
 const UNEXPLAINED = { round: 600, run: 20_000 };
@@ -55,8 +56,11 @@ function roundDuration(recording: Recording, round: number): number {
   const { moments, isExplained } = storyOf(recording);
   if (!isExplained) return shareOf(UNEXPLAINED, recording);
   const { frames, scenario } = recording;
-  // The rounds in which many nodes recover are the point of a repair.
-  if (frames[round - 1]!.falselyDead - frames[round]!.falselyDead > scenario.nodes / 8) return REPEAT.first;
+  // The rounds after a partition in which false positives rise and fall are the point of a repair.
+  const [before, now] = [frames[round - 1]!, frames[round]!];
+  const isRepair = partitionSide(recording, round) === undefined && latestPartitionSide(recording, round) !== undefined;
+  const isEventful = isRepair && Math.abs(now.falsePositives - before.falsePositives) > scenario.nodes / 2;
+  if (isEventful || before.falselyDead - now.falselyDead > scenario.nodes / 8) return RECOVERY_MS;
   const repeats = round - 1 - (moments.findLast((moment) => moment.round < round)?.round ?? 0);
   const shortest = shareOf({ round: REPEAT.shortest, run: REPEAT.run }, recording);
   return Math.max(shortest, REPEAT.first * REPEAT.factor ** repeats);

@@ -2,7 +2,7 @@
 import type { Recording } from '../../recording/recording.ts';
 import { END_OF_ROUND } from '../../recording/story/moment.ts';
 import type { Spotlight } from '../../recording/story/spotlight.ts';
-import { LOOKAHEAD_ROUNDS, storyOf } from '../../recording/story/story.ts';
+import { LOOKAHEAD_ROUNDS, runningTotal, storyOf } from '../../recording/story/story.ts';
 import { beatsIn, FLIGHT_MS, MIN_VISIBLE_MS, type Beat, type Pace } from './pace.ts';
 
 export const SPEEDS = [0.5, 1, 2, 4, 8, 16] as const;
@@ -28,7 +28,9 @@ export interface Player {
 
 export interface Caption {
   readonly text: string;
-  /** False while the run moves on from the sentence. */
+  /** It follows the text where there is room. */
+  readonly detail?: string | undefined;
+  /** False for a running total between the key moments. */
   readonly isCurrent: boolean;
 }
 
@@ -169,13 +171,13 @@ export function stillFor(player: Player): number {
 function captionBetweenMoments(player: Player): Caption {
   const { recording, round, elapsed, pace, isPlaying } = player;
   if (pace === 'quick' && isPlaying) return { text: 'Fast-forwarding to the result ...', isCurrent: false };
-  const { moments, ending } = storyOf(recording);
-  if (isAtEnd(player)) return { text: ending!, isCurrent: true };
+  const { moments, ending, detail } = storyOf(recording);
+  if (isAtEnd(player)) return { text: ending!, detail, isCurrent: true };
+  // A sentence is true of its own round. Later, the picture may contradict it.
   const reached = elapsed === ROUND_OVER ? END_OF_ROUND : 0;
-  const latest = moments.findLast((each) => each.round < round || (each.round === round && each.at <= reached));
-  // Below a paused picture, a sentence about an earlier round would read as a description of this one.
-  if (latest === undefined || (!isPlaying && latest.round < round)) return { text: '', isCurrent: false };
-  return { text: latest.sentence, isCurrent: !isPlaying };
+  const latest = moments.findLast((each) => each.round === round && each.at <= reached);
+  if (latest !== undefined && !isPlaying) return { text: latest.sentence, isCurrent: true };
+  return { text: runningTotal(recording, elapsed === ROUND_OVER ? round : round - 1), isCurrent: false };
 }
 
 interface TimedBeat extends Beat {

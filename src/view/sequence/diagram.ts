@@ -1,6 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { ascii, cut, inline, join, line, textOf, widthOf, type Line, type Style } from '../../terminal/line.ts';
+import { ascii, cut, inline, join, line, widthOf, type Line, type Style } from '../../terminal/line.ts';
 import { columnsOf, firstColumns } from '../../terminal/width.ts';
+import { wrap } from '../../terminal/wrap.ts';
 
 /** The contents of a sequence diagram. */
 export interface Sequence {
@@ -42,29 +43,31 @@ export function drawSequence({ nodes, rows }: Sequence, width = 80, unicode = fa
   const place = (node: NodeId): number => LABEL_WIDTH + nodes.indexOf(node) * gap;
   const ended = new Set<NodeId>();
   let round = 0;
-  const drawn = rows.map((row): Line => {
+  const drawn = rows.flatMap((row): Line[] => {
     const bars = nodes.map((node): Segment => ({ at: place(node), piece: line(ended.has(node) ? '' : '|', 'dim') }));
     const label: Segment = { at: 0, piece: line(row.round === round ? '' : `round ${row.round}`, 'dim') };
     round = row.round;
     const text = printable(row.text);
-    if (!('node' in row)) {
-      return overlay(width, [
-        label,
-        ...bars,
-        arrow(addressed({ ...row, text }, nodes), place(row.from), place(row.to)),
-      ]);
+    const stack = (segments: readonly Segment[]): Line[] =>
+      segments.map((segment, i) => overlay(width, [...(i === 0 ? [label] : []), ...bars, segment]));
+    if ('node' in row) {
+      if (row.ends === true) ended.add(row.node);
+      return stack(paragraphAt(place(row.node), text, width, row.style));
     }
-    if (row.ends === true) ended.add(row.node);
-    // Where columns are narrow, a note may cover the next ones.
-    const isLast = row.node === nodes.at(-1) || gap < NARROW;
-    const space = isLast ? width - place(row.node) : gap - 1;
-    return overlay(width, [label, ...bars, { at: place(row.node), piece: cut(line(text, row.style), space, '..') }]);
+    const message = addressed({ ...row, text }, nodes);
+    const [from, to] = [place(row.from), place(row.to)];
+    if (columnsOf(message.text) < Math.abs(to - from) - ARROW_OVERHEAD[row.fate])
+      return stack([arrow(message, from, to)]);
+    const start = Math.max(LABEL_WIDTH, Math.min(from + 2, to + 2, width - columnsOf(message.text)));
+    return stack([...paragraphAt(start, message.text, width), arrow({ ...message, text: '' }, from, to)]);
   });
   return [heading(nodes, gap, place, width), ...drawn];
 }
 
-/** Columns narrower than this cannot fit a three-word note. */
-const NARROW = 20;
+/** Text is never cut, because the rest of an update may be what tells it from another. It covers other lifelines. */
+function paragraphAt(at: number, text: string, width: number, style?: Style): Segment[] {
+  return wrap(text, width - at, 2).map((row) => ({ at, piece: line(row, style) }));
+}
 
 function heading(nodes: readonly NodeId[], gap: number, place: (node: NodeId) => number, width: number): Line {
   const names = nodes.map((node) => `node ${node}`);
@@ -105,7 +108,8 @@ function drop(row: Line, columns: number): Line {
 
 function arrow({ text, fate }: Arrow, from: number, to: number): Segment {
   const space = Math.abs(to - from) - 1;
-  const label = fitLabel(text, space - ARROW_OVERHEAD[fate]);
+  const isPadded = text !== '' && columnsOf(text) + 2 <= space - ARROW_OVERHEAD[fate];
+  const label = isPadded ? ` ${text} ` : text;
   const drawn = forward(label, space, fate);
   const style = fate === 'lost' ? 'dead' : 'plain';
   if (from < to) return { at: from + 1 + (fate === 'comes' ? space - columnsOf(drawn) : 0), piece: line(drawn, style) };
@@ -121,13 +125,6 @@ function addressed(row: Arrow, nodes: readonly NodeId[]): Arrow {
 
 /** The minimum width of an arrow, excluding its label. */
 const ARROW_OVERHEAD = { arrives: 2, lost: 3, leaves: 4, comes: 4 };
-
-/** Pads the label if there is space, truncates it if necessary, and omits it if too little would remain. */
-function fitLabel(text: string, space: number): string {
-  if (columnsOf(text) + 2 <= space) return ` ${text} `;
-  if (columnsOf(text) <= space) return text;
-  return space < 8 ? '' : textOf(cut(line(text), space, '..'));
-}
 
 /** Draws a left-to-right arrow. Only a delivered message spans the full width. */
 function forward(label: string, space: number, fate: Arrow['fate']): string {

@@ -2,7 +2,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import type { Recording } from '../../recording/recording.ts';
 import type { ProbeMessage } from '../../recording/probes.ts';
 import type { Row, Sequence } from './diagram.ts';
-import { messageLabel } from './message-labels.ts';
+import { beliefText, keyText, messageLabel, valueText } from '../../host/node/notation.ts';
 import { valueIn } from '../../recording/reading.ts';
 
 /** A node's belief, and the messages that caused it. */
@@ -119,9 +119,10 @@ function rowsOf(film: Recording, change: Change): Row[] {
 
 function probeRow(round: number, { from, to, message, fate }: ProbeMessage): Row {
   const probe = message.type === 'ping' && message.origin === from ? 'start' : 'follow-up';
-  return { round, from, to, text: messageLabel(message, from, to), fate, probe };
+  return { round, from, to, text: messageLabel(message), fate, probe };
 }
 
-function beliefIn(film: Recording, { about, value }: Change): string {
-  return about === -1 ? `${film.key}=${film.values[value - 1] ?? ''}` : `${about} is ${BELIEFS[value]}`;
+function beliefIn({ key, values }: Recording, { about, value }: Change): string {
+  if (about !== -1) return beliefText(about, BELIEFS[value]!);
+  return `${keyText(key)}=${valueText(values[value - 1] ?? '', values)}`;
 }

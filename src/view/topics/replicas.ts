@@ -10,7 +10,7 @@ export const REPLICAS: Topic = {
     'Each node shows what read returns for one key: # for the winning update so far, ' +
     'and a letter for each outdated one. Message counts cover all keys.',
   signs: { screen: '(> delivered  ! lost)', plain: '3>7 delivered, 3!7 lost', duplicates: false, kinds: true },
-  order: 'teller',
+  order: 'heard',
   ramp: '# winning update   a b ... outdated   . no value   / mixed',
   curves: lineChart,
   figures(film, position) {

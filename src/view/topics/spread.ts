@@ -5,8 +5,8 @@ import { isDown, toldBy, valueIn } from '../../recording/reading.ts';
 import { wayTo, wayWords } from '../panels/order.ts';
 import { named, kindWords } from './words.ts';
 import type { MessageSigns, News } from './topic.ts';
-import { valueName } from '../../recording/views/values.ts';
 import { describeLost, describeSent } from '../../recording/views/view.ts';
+import { updateText, valueText } from '../../host/node/notation.ts';
 
 /** What the topics say alike in which something spreads: one rumor, or several values. */
 export const SPREAD_SIGNS: MessageSigns = {
@@ -36,10 +36,10 @@ export function newcomers(frame: Frame): string {
 }
 
 /** The value with its version and writer, provided that only one write has that value. */
-export function valueWithVersion({ scenario, key }: Recording, value: string): string {
+export function valueWithVersion({ scenario, key, values }: Recording, value: string): string {
   const [write, another] = scenario.writes.filter((each) => each.key === key && each.value === value);
-  if (write === undefined || another !== undefined) return inline(valueName(value));
-  return `${inline(valueName(value))} (v${write.version} by ${write.node})`;
+  if (write === undefined || another !== undefined || value === '') return inline(valueText(value, values));
+  return inline(updateText({ key, value, version: write.version, writer: write.node }));
 }
 
 const STATE_WORDS: Record<number, string> = { [FRESH]: 'new this round', [INFECTIVE]: 'hot', [REMOVED]: 'cooled' };

@@ -1,4 +1,3 @@
-import { firstColumns } from '../../terminal/width.ts';
 import type { Series } from '../../terminal/chart.ts';
 import { inline, join, line, type Span } from '../../terminal/line.ts';
 import { roundAxes, sharesUpTo } from '../panels/figures.ts';
@@ -6,16 +5,16 @@ import type { Recording } from '../../recording/recording.ts';
 import { symbolOf } from '../panels/glyphs.ts';
 import { knowerWords, newcomers, SPREAD_SIGNS, spreadNews, trafficSentence, valueWithVersion } from './spread.ts';
 import type { Curves, Figure, Topic } from './topic.ts';
-import { valueGroups, valueName, VALUES_VIEW } from '../../recording/views/values.ts';
+import { valueGroups, VALUES_VIEW } from '../../recording/views/values.ts';
 import { liveNodes } from '../../recording/reading.ts';
+import { valueText } from '../../host/node/notation.ts';
 
-const MAX_NAME_COLUMNS = 12;
 
 /** Several values of one key: who holds which. */
 export const VALUES: Topic = {
   note: 'The count is for the most common value. The higher version wins, and the writer ID decides between equal versions.',
   signs: SPREAD_SIGNS,
-  order: 'teller',
+  order: 'heard',
   ramp: '. no value   a b ... all hold that value   / mixed',
   curves,
   figures,
@@ -39,7 +38,7 @@ function figures(film: Recording, position: number): Figure[] {
   // A real cluster's header has its traffic, and its caption has the result.
   if (film.cluster !== undefined) return [];
   const most = frame.holders.reduce((top, count) => Math.max(top, count), 0);
-  const common = valueName(film.values[frame.holders.indexOf(most)] ?? '');
+  const common = valueText(film.values[frame.holders.indexOf(most)] ?? '', film.values);
   const progress = most === 0 ? 'no values' : `${most} of ${liveNodes(film, frame)} hold ${common}`;
   const isFinal = position === film.frames.length - 1;
   return [{ words: [inline(isFinal ? VALUES_VIEW.summary(film, frame)[0]! : progress)], repeatsLegend: true }, { words: VALUES_VIEW.counts(film, frame) }];
@@ -56,7 +55,7 @@ function curves(film: Recording, position: number, unicode: boolean): Curves {
   const groups = valueGroups(film);
   const names = series.map(({ shape, sign, style }, i) => {
     const { value } = groups[i]!;
-    const name = value === undefined ? 'others' : firstColumns(inline(valueName(film.values[value]!)), MAX_NAME_COLUMNS);
+    const name = value === undefined ? 'others' : inline(valueText(film.values[value]!, film.values));
     return line(`${unicode ? (shape === 'solid' ? '⣿' : '⡂') : sign} ${name}  `, style);
   });
   return { title: join(...names), series: series.reverse(), axes: roundAxes(film) };

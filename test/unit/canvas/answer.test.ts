@@ -33,7 +33,7 @@ test('its chain leads from the lost ping to the node that was asked', () => {
   run.seek(12);
   run.ask(4);
   const { chain: { arrows }, lines } = new Answers().to(run)!;
-  expect(arrows[0]).toMatchObject({ text: 'ping', to: 17, fate: 'lost' });
+  expect(arrows[0]).toMatchObject({ text: 'ping {seq: 3, origin: 16}', to: 17, fate: 'lost' });
   expect(arrows.at(-1)).toMatchObject({ text: '17 is dead', to: 4, fate: 'arrives' });
   expect(lines[2]).toContain(`when ${arrows[0]!.from} pinged 17 and got no ack`);
 });
@@ -46,7 +46,7 @@ test('it says what is hot, and how its counter stands', () => {
     run.seek(round);
     return answers.to(run)!.lines.at(-1);
   });
-  expect(lines[0]).toBe("hot[rumor] = { update: 'a' v1 writer 0, unnecessary: 0, fresh: false }");
+  expect(lines[0]).toBe('hot[rumor] = { update: "a" v1 by 0, unnecessary: 0, fresh: false }');
   expect(lines[2]).toBe('hot = []');
 });
 
@@ -85,7 +85,7 @@ test('its messages of the round can be asked one by one', () => {
   const { messages } = new Answers().to(run)!;
   expect(messages.map(({ words }) => words)).toContainEqual(expect.stringMatching(/^push to \d+: (new update|redundant)$/));
   run.ask(0, messages[0]!.index);
-  expect(new Answers().to(run)!.message).toMatch(/^push from 0 to \d+, sent at 0 ms, arrived at 50 ms: (new update|redundant)\. It carries rumor “a”, version 1, writer 0\.$/);
+  expect(new Answers().to(run)!.message).toMatch(/^push \{"a" v1 by 0\} from 0 to \d+, sent at 0 ms, arrived at 50 ms: (new update|redundant)\.$/);
 });
 
 test('what becomes of a message is not told before it has arrived', () => {

@@ -133,7 +133,7 @@ describe('a curve', () => {
     ['kill', { 'sees 17 dead': 'sees 17 dead' }],
     ['lossy', { 'falsely dead': 'falsely dead' }],
     ['slow', { suspicions: 'sees 17 as suspect' }],
-    ['deleted', { 'holds "a"': 'holds "a"', 'holds the delete': 'holds the delete' }],
+    ['deleted', { 'holds "a"': 'holds "a"', 'holds the tombstone': 'holds the tombstone' }],
   ])('of “%s” has the colour of the nodes that it counts, and of no others', (picked, same) => {
     const run = picture(picked);
     const all = looksOf(run);

@@ -20,9 +20,12 @@ export async function runOf(
   const solution = await import(pathToFileURL(join(ROOT, 'solutions', fileOf(step))).href);
   const createNode: CreateNode = solution.createNode ?? RECIPES.calls.createNode;
   const view = viewsOf(step, scenario)[0]!;
-  const { features, title } = step;
+  const { features, title, card } = step;
   const endsEarly = view !== 'beliefs';
-  const session = new Session({ scenario, view, features, title, endsEarly, motion: 'outline', listener }, createNode);
+  const session = new Session(
+    { scenario, view, features, title, card, endsEarly, motion: 'outline', listener },
+    createNode,
+  );
   session.record();
   return session.recording;
 }

@@ -1,75 +1,81 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseScript, traceWalkthrough, walkthroughIn } from '../../../src/canvas/model/walkthrough.ts';
-import { readText } from '../../../src/course/content/material.ts';
+import { parseScript, traceWalkthrough, walkthroughIn, type Script } from '../../../src/canvas/model/walkthrough.ts';
+import { readText, solutionOf } from '../../../src/course/content/material.ts';
+import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { loadCode } from '../../../src/course/source/load-code.ts';
+import { parsePartialStep } from '../../../src/course/source/partial-step.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
-import { runOf } from './runs.ts';
+import { describeRow } from '../../../src/recording/walkthrough.ts';
 
-function summarize(attributes: Record<string, string>, script: string): string[] {
-  const { film, createNode } = runOf(attributes);
-  const rows = traceWalkthrough(film!.scenario, createNode!, parseScript(script));
-  return rows.map(({ label, lost, state }) => [label, lost ? 'lost' : state?.text].filter(Boolean).join(' → '));
+function trace(script: Script) {
+  return traceWalkthrough(script, ({ step }) => loadCode(join(ROOT, 'solutions'), ALL_STEPS[step - 1]!));
 }
 
-/** What the captions on each slide claim. */
-const EXPECTED: Record<string, string[]> = {
-  'why-gossip': [
-    'read → old v1',
-    'write → new v2',
-    'push: new v2 → new v2',
-    'read → new v2',
-    'read → old v1',
-    'push: new v2 → new v2',
-    'read → new v2',
-  ],
-  push: [
-    'write → a v1',
-    'push: a v1 → a v1',
-    'push: a v1 → a v1',
-    'push: a v1 → a v1',
-    'read → empty',
-    'push: a v1 → a v1',
-  ],
-  merge: [
-    'write → a v1 by 0',
-    'write → b v1 by 2',
-    'push: a v1 by 0 → a v1 by 0',
-    'push: b v1 by 2 → b v1 by 2',
-    'push: a v1 by 0 → b v1 by 2',
-    'push: b v1 by 2 → b v1 by 2',
-  ],
-  'rumor-decay': [
-    'push: a v1 → a v1',
-    'feedback: new',
-    'push: a v1 → a v1',
-    'push: a v1 → a v1',
-    'feedback: known → cooled',
-    'feedback: known → cooled',
-    'read → empty',
-  ],
-  'failure-detection': ['ping → lost', 'timer', 'ping-req: node 2', 'ping', 'ack', 'ack'],
-  suspicion: [
-    'ping → lost',
-    '2 suspect',
-    'push: suspect v2 → 2 suspect',
-    'ping: suspect v2 → alive v4',
-    'ack: alive v4 → 2 alive',
-    'ack: alive v4 → 2 alive',
-  ],
-  'anti-entropy': [
-    'write → a v1',
-    'read → empty',
-    'digest: v1',
-    'delta: want rumor',
-    'delta: a v1 → a v1',
-    'digest: v1',
-  ],
-};
+function scripted(attributes: Record<string, string>, script: string) {
+  return trace({ attributes: { getAttribute: (name) => attributes[name] ?? null }, cues: parseScript(script) });
+}
 
-test.each(Object.entries(EXPECTED))('the %s walkthrough precedes any exercise and matches its trace', (name, rows) => {
-  const [beforeExercise] = readText(ROOT, `slides/content/${name}.md`).split('class="exercise"');
-  const [, tag, script] = /<gossip-walkthrough (.*)>([^<]*)/.exec(beforeExercise!)!;
-  const attributes = [...tag!.matchAll(/([\w-]+)="(.*?)"/g)].map(([, key, value]) => [key!, value!] as const);
-  expect(summarize(Object.fromEntries(attributes), script!)).toEqual(rows);
+function inSection(name: string) {
+  return trace(walkthroughIn(readText(ROOT, `slides/content/${name}.md`).split('class="exercise"')[0]!)!);
+}
+
+/** What each caption claims must show in its row: the message, or the card of the node that it names. */
+const CLAIMS: readonly [section: string, caption: string, node: number, card: string][] = [
+  ['why-gossip', 'still returns the old value', 2, '"old" v1 by 0'],
+  ['push', 'No node ever learns', 1, 'no value'],
+  ['push', 'a read here is stale', 3, 'no value'],
+  ['merge', 'keeps that and ignores', 1, '"a" v1 by 0'],
+  ['merge', 'the higher writer ID wins', 1, '"b" v1 by 3'],
+  ['merge', 'does not store it', 2, '"b" v1 by 3'],
+  ['merge', 'A higher version wins', 3, '"c" v2 by 1'],
+  ['rumor-decay', 'The sender counts that', 0, 'redundant: 1 of 2'],
+  ['rumor-decay', 'News resets the count', 0, 'redundant: 0 of 2'],
+  ['rumor-decay', 'the rumor cools', 0, 'cooled'],
+  ['failure-detection', 'the probe is over', 0, 'no open probe'],
+  ['failure-detection', 'declares node 3 dead', 0, '3 is dead, hot'],
+  ['suspicion', 'consider it dead forever', 2, '3 is dead'],
+  ['suspicion', 'Node 3 refutes it', 3, '(inc 1, v4)'],
+  ['suspicion', 'so it does nothing', 0, '3 is alive'],
+  ['suspicion', 'declares node 3 dead', 0, '(inc 1, v6)'],
+  ['anti-entropy', 'it stays stale', 3, 'no value'],
+  ['anti-entropy', 'refutes its death', 3, '(inc 1, v4)'],
+  ['anti-entropy', 'cools before it reaches node 2', 2, '3 is dead'],
+  ['anti-entropy', 'carries the newer update', 2, '3 is alive'],
+];
+
+test.each(CLAIMS)('in the %s walkthrough, “%s” shows on the card of node %i', async (section, caption, node, text) => {
+  const row = (await inSection(section)).rows.find((each) => each.caption.includes(caption))!;
+  expect(row.cards[node]!.entries.map((entry) => entry.text)).toContain(text);
+});
+
+test.each(ALL_STEPS.slice(0, 7))('step $number shows its problem, and then every gap', async (step) => {
+  const { rows } = await inSection(step.folder.slice('01-'.length));
+  const parts = rows.map(({ isProblem }) => (isProblem === true ? 'p' : 's')).join('');
+  expect(parts).toMatch(/^p{2,3}s+$/);
+  expect(rows.length).toBeLessThanOrEqual(12);
+  const solution = solutionOf(ROOT, step);
+  expect(rows.flatMap(({ gaps = [] }) => gaps).sort()).toEqual(parsePartialStep(solution, solution)!.gaps.toSorted());
+});
+
+test('a script without a problem, and with every older kind of line, still works', async () => {
+  const script = `round 1, write at 0: A
+    round 1, push 0 to 1: B
+    round 1, timer at 0: C
+    round 2, cooled at 0: D
+    round 2, read at 1: E`;
+  const { rows } = await scripted(
+    { step: '5', nodes: '2', fanout: '1', k: '1', rounds: '3', card: 'update heat' },
+    script,
+  );
+  expect(rows.map(({ label }) => label)).toEqual([
+    'write "a" v1 by 0',
+    'push {"a" v1 by 0}',
+    'timer fires',
+    '',
+    'read',
+  ]);
+  expect(describeRow(rows[3]!)).toContain('node 0: "a" v1 by 0, cooled');
 });
 
 test.each([
@@ -77,13 +83,9 @@ test.each([
   ['events out of order', 'round 1, push 0 to 1: A\nround 1, write at 0: B', 'Line 2'],
   ['the same message twice', 'round 1, push 0 to 1: A\nround 1, push 0 to 1: B', 'Line 2'],
   ['a node that does not exist', 'round 1, read at 2: A', 'Line 1'],
+  ['a message that only this step sends, in its problem', 'problem, round 1, push 0 to 1: A', 'Line 1'],
   ['a malformed line', 'push 0 1', 'Cannot read “push 0 1”'],
-])('a script with %s is rejected', (_, script, message) => {
-  expect(() => summarize({ step: '2', nodes: '2', fanout: '1', rounds: '2' }, script)).toThrow(message);
-});
-
-test('competing values are told apart, whether a node has just learned them or not', () => {
-  const { scenario, cues } = walkthroughIn(readText(ROOT, 'slides/content/merge.md'))!;
-  const rows = traceWalkthrough(scenario, runOf({ step: '3' }).createNode!, cues);
-  expect(rows.map(({ state }) => state?.value)).toEqual([0, 1, 0, 1, 1, 1]);
+])('a script with %s is rejected', async (_, script, message) => {
+  const attributes = { step: '2', nodes: '2', fanout: '1', rounds: '2' };
+  await expect(async () => scripted(attributes, script)).rejects.toThrow(message);
 });

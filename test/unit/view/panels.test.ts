@@ -55,8 +55,8 @@ test('the cluster view scrolls to the selected node', () => {
   expect(screen(liveCluster(50), 49)).toMatch(/> node 49 +up/);
 });
 
-test('values keep their letters, lose control characters, and fall back to ASCII', () => {
+test('values keep their letters, escape control characters, and fall back to ASCII', () => {
   const film = filmOf('merge', { writes: [{ round: 1, node: 0, key: 'rumor', value: 'Grüße\x1b', version: 1 }] });
-  expect(plainLines(film)[0]).toContain('"Grüße?"');
-  expect(screen(film)).toContain('"Gr??e?"');
+  expect(plainLines(film)[0]).toContain('"Grüße\\u001b"');
+  expect(screen(film)).toContain('"Gr\\u{fc}\\u{df}e');
 });

@@ -59,7 +59,7 @@ describe('plain text', () => {
     const text = plainLines(finish(maker));
     expect(text[1]).toContain('no value has been written yet.');
     expect(text[2]).toContain('for "list", 2 hold "a", 1 holds nothing.');
-    expect(text[3]).toContain('1 holds "a", 1 holds the delete, 1 holds nothing.');
+    expect(text[3]).toContain('1 holds "a", 1 holds the tombstone, 1 holds nothing.');
   });
 
   it('says why a run stopped', () => {

@@ -54,7 +54,7 @@ test.each(runs)('$title shows each sentence whole, and labels the nodes that it 
     if (moment === undefined) continue;
     for (const rows of [7, 8, 16, 24]) {
       const lines = drawPlayer(player, { columns: 81, rows }, { unicode: true, isInset: true });
-      const labels = lines.flat().filter(({ style }) => style === 'marked');
+      const labels = lines.flat().filter(({ style, text }) => style === 'marked' && /^\d+$/.test(text));
       expect(lines.map(textOf)).toContain(` ${moment.sentence}`);
       expect(new Set(labels.map(({ text }) => Number(text)))).toEqual(new Set(moment.nodes));
     }

@@ -27,18 +27,17 @@ function told(nodes: number, ...news: readonly (readonly [node: number, round: n
 const FILM = told(6, [3, 1, undefined], [0, 1, 3], [5, 2, 0], [1, 2, 3], [2, 3, 5]);
 
 describe('the order of the columns', () => {
-  it('is that of hearing, of numbers, or of who told whom; who never hears comes last', () => {
+  it('is that of hearing, or of numbers; who never hears comes last', () => {
     expect(inOrder(FILM, 'heard')).toEqual([3, 0, 5, 1, 2, 4]);
     expect(inOrder(FILM, 'number')).toEqual([0, 1, 2, 3, 4, 5]);
-    expect(inOrder(FILM, 'teller')).toEqual([3, 0, 5, 2, 1, 4]);
   });
 
   it('holds every node once, whatever the topic', () => {
     for (const name of ['push', 'merge', 'decay'] as const) {
       const film = filmOf(name);
-      for (const order of ['heard', 'number', 'teller'] as const) expect(inOrder(film, order).sort((a, b) => a - b)).toEqual(Array.from({ length: 40 }, (_, node) => node));
+      for (const order of ['heard', 'number'] as const) expect(inOrder(film, order).sort((a, b) => a - b)).toEqual(Array.from({ length: 40 }, (_, node) => node));
     }
-    expect(inOrder(filmOf('detection'), 'teller', 17)).toHaveLength(20);
+    expect(inOrder(filmOf('detection'), 'heard', 17)).toHaveLength(20);
   });
 });
 

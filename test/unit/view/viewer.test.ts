@@ -84,8 +84,8 @@ describe('the viewer', () => {
 
   it('puts the columns of the raster in another order, in a circle that begins with the order of the topic', () => {
     const orders = [[], ['o'], ['o', 'o'], ['o', 'o', 'o']].map((keys) => press(open(3), ...keys).order);
-    expect(orders).toEqual(['heard', 'number', 'teller', 'heard']);
-    expect(openViewer(filmOf('merge'), { canRerun: false }).order).toBe('teller');
+    expect(orders).toEqual(['heard', 'number', 'heard', 'number']);
+    expect(openViewer(filmOf('merge'), { canRerun: false }).order).toBe('heard');
     expect(press(open(3), 'm', 'o').messages).toBe(false);
   });
 

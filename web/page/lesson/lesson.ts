@@ -1,11 +1,14 @@
+import { renderPicture } from '../../../src/canvas/draw/cards.ts';
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import type { Question } from '../../../src/course/content/questions.ts';
-import type { Article, Lesson, Walkthrough } from '../../protocol.ts';
-import { renderSequence } from '../sequence.ts';
+import { partOf, type Walkthrough } from '../../../src/recording/walkthrough.ts';
+import type { Article, Lesson } from '../../protocol.ts';
 import { load, save } from '../store.ts';
 import { adaptCode } from './commands.ts';
 import { renderExperiment } from './experiment.ts';
 import { renderMarkdown } from './markdown.ts';
+
+const MAX_MESSAGES = 5;
 
 /** `lesson` is the step that is open beside the article. */
 export function renderArticle({ id, markdown }: Omit<Article, 'title'>, lesson: Lesson): HTMLElement {
@@ -33,25 +36,27 @@ function optionsUnder(root: HTMLElement, heading: string): Element | undefined {
   return start === -1 ? undefined : elements.slice(start).find(({ innerHTML }) => innerHTML.startsWith('a) '));
 }
 
-/** A sequence diagram that is explained one row at a time. */
+/** The nodes' cards above the messages so far, one event at a time. */
 function renderWalkthrough(walkthrough: Walkthrough): HTMLElement {
-  const diagram = renderSequence(walkthrough);
-  const rows = [...diagram.querySelectorAll<HTMLElement>('.event')];
-  const caption = el('p', { role: 'status' });
+  const { rows } = walkthrough;
+  const part = el('strong');
   const count = el('span', { class: 'dim' });
+  const caption = el('p', { role: 'status' });
+  const picture = el('div', { class: 'picture' });
   let current = 0;
   const select = (index: number): void => {
     current = (index + rows.length) % rows.length;
-    for (const row of rows) row.classList.toggle('current', row === rows[current]);
-    caption.textContent = walkthrough.rows[current]!.caption ?? '';
+    const row = rows[current]!;
+    part.textContent = partOf(row);
     count.textContent = `${current + 1} of ${rows.length}`;
+    caption.textContent = row.caption;
+    picture.replaceChildren(...renderPicture(walkthrough, current, MAX_MESSAGES));
   };
-  for (const [index, row] of rows.entries()) row.onclick = () => select(index);
   select(0);
   const back = button('Back', () => select(current - 1));
   const next = button('Next', () => select(current + 1), 'primary');
-  const title = el('figcaption', {}, el('strong', {}, 'How it works'), count, back, next);
-  return el('figure', { class: 'walkthrough' }, title, caption, diagram);
+  const title = el('figcaption', {}, part, count, back, next);
+  return el('figure', { class: 'walkthrough', style: `--messages: ${MAX_MESSAGES}` }, title, caption, picture);
 }
 
 export function explainAnswer({ right, because }: Question, chosen: string): string {

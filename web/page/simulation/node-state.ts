@@ -4,6 +4,7 @@ import { isDown, lastTold, opinionOf, toldBy, valueIn, type Told } from '../../.
 import { BELIEF_CODES, type Recording } from '../../../src/recording/recording.ts';
 import { plural } from '../../../src/terminal/line.ts';
 import { subjectsOf } from '../../../src/view/panels/explain-belief.ts';
+import { valueText } from '../../../src/host/node/notation.ts';
 
 const MAX_LISTED = 6;
 /** How a recording names the watched key where it would name a peer. */
@@ -26,7 +27,7 @@ export function stateRows(recording: Recording, node: NodeId, round: number): St
     const { suspect, dead } = opinionOf(recording, frame, node);
     const value = recording.values[valueIn(frame.cells[node]!)];
     if (value !== undefined) {
-      const held = value === '' ? 'a tombstone' : `“${value}”`;
+      const held = valueText(value, recording.values);
       rows.push(['Holds', `${held}, ${sourceOf(told.get(WATCHED_KEY), 'from a client')}`, WATCHED_KEY]);
     } else if (recording.scenario.writes.length > 0) {
       rows.push(['Holds', 'no value']);

@@ -245,6 +245,7 @@ async function rerun(
     stage.show(recording, head ?? requested, { compare, isQuick });
     showSliders(lessons[recording.step - 1]!);
     updateAddress();
+    void addGain(recording, files, command.args);
   } catch (error) {
     const message = await describeError(error);
     if (signal.aborted) return;
@@ -263,6 +264,13 @@ async function rerun(
   byId('simulation').ariaBusy = 'false';
   byId('printed').hidden = !stage.recording?.printed;
   byId('printed').querySelector('pre')!.textContent = stage.recording?.printed ?? '';
+}
+
+/** The comparison takes a second run, which must not delay the picture. */
+async function addGain(recording: PageRecording, files: Files, args: string): Promise<void> {
+  if (recording.fault !== undefined) return;
+  const gain = await recorder.call('compare', files, args).catch(() => undefined);
+  if (gain !== undefined && stage.recording === recording) stage.showGain(gain);
 }
 
 /** The switch must agree with the picture: an unwritten step runs the reference, whatever the command says. */

@@ -8,7 +8,7 @@ import { Surface } from '../../../src/canvas/draw/surface.ts';
 import { Ticker } from '../../../src/canvas/draw/ticker.ts';
 import { describeFlight } from '../../../src/canvas/model/answer.ts';
 import { describeConditions } from '../../../src/canvas/model/conditions.ts';
-import type { ViewName } from '../../../src/recording/recording.ts';
+import type { Gain, ViewName } from '../../../src/recording/recording.ts';
 import { stepFrom, type Playhead } from '../../../src/canvas/model/playhead.ts';
 import { nextArrival, replayOf, type Arrival } from '../../../src/canvas/model/replay.ts';
 import type { Across } from '../../../src/canvas/model/run-state.ts';
@@ -34,8 +34,12 @@ import {
   withPace,
   type Player,
 } from '../../../src/view/playing/player.ts';
+import { renderCard } from '../../../src/canvas/draw/cards.ts';
+import type { Card } from '../../../src/recording/cards/card.ts';
+import { spotlightCards } from '../../../src/recording/story/spotlight.ts';
 
 /** The chart code sizes its labels for a projector. */
+const MAX_CARDS = 3;
 const CHART_SCALE = 0.48;
 const SAMPLED = 'Only a sample of the messages is drawn. The counts include all of them.';
 
@@ -67,6 +71,7 @@ export class Stage {
   readonly #problem = el('p', { class: 'notice', role: 'status' });
   readonly #caption = el('p', { class: 'caption', role: 'status', tabindex: '0' });
   readonly #sentence = el('p', { class: 'sentence', role: 'status' });
+  readonly #cards = el('div', { class: 'spotlight', 'aria-hidden': 'true' });
   readonly #speed = el(
     'select',
     { 'aria-label': 'Speed' },
@@ -83,6 +88,7 @@ export class Stage {
   #arrows: readonly Arrow[] = [];
   #dragged: Across | undefined;
   #reported: readonly unknown[] = [];
+  #shownCards = '';
 
   constructor(options: StageOptions) {
     this.#options = options;
@@ -97,6 +103,7 @@ export class Stage {
       network,
       el('div', { class: 'key' }, this.#legend.list, this.#conditions),
       chart,
+      this.#cards,
       this.#caption,
       el('div', { class: 'transport' }, this.#sentence, this.#toggle, this.#slider, this.#round, this.#speed),
     );
@@ -214,6 +221,12 @@ export class Stage {
     if (this.run) this.showRound(stepFrom(this.run.head.position, direction));
   }
 
+  showGain(gain: Gain): void {
+    if (this.#player === undefined) return;
+    this.#player = { ...this.#player, recording: { ...this.#player.recording, gain } };
+    this.#paint();
+  }
+
   /** Follows the selected node's messages, or all messages if no node is selected. */
   stepMessage(direction: 1 | -1): void {
     const next = this.run && nextArrival(this.run, this.#message?.flight, direction);
@@ -275,7 +288,8 @@ export class Stage {
     const isResting = this.isAtEnd && run.chosen === undefined && this.#message === undefined;
     picture.cue = isResting && run.end > 1 && recording.fault === undefined ? { hidesMessages: true } : cue;
     this.element.classList.toggle('telling', playing && run.chosen === undefined);
-    setText(this.#sentence, cue.caption?.text ?? '');
+    setText(this.#sentence, [cue.caption?.text, cue.caption?.detail].filter(Boolean).join(' '));
+    this.#showCards(cue.spotlight === undefined ? [] : spotlightCards(recording, cue.spotlight));
     this.#sentence.classList.toggle('past', cue.caption?.isCurrent !== true);
     const { round, phase } = run.now;
     // Between two rounds, the picture shows the conditions of the next one.
@@ -313,6 +327,13 @@ export class Stage {
     this.#slider.value = String(round);
     setText(this.#round, `Round ${round} of ${run.finalRound}`);
     this.#options.moved?.();
+  }
+
+  #showCards(cards: readonly Card[]): void {
+    const shown = JSON.stringify(cards);
+    if (shown === this.#shownCards) return;
+    this.#shownCards = shown;
+    this.#cards.replaceChildren(...cards.slice(0, MAX_CARDS).map((card) => renderCard(card)));
   }
 
   #highlight(): Parameters<Picture['paintNetwork']>[5] {

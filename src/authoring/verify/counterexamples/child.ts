@@ -8,7 +8,7 @@ import { fileOf, STEPS, type Step } from '../../../course/content/steps.ts';
 import { findCounterexample } from '../../../explore/hunt/find-counterexample.ts';
 import { isHuntable } from '../../../explore/hunt/scenarios.ts';
 import { guarded, loadGuarded } from '../../../runner/jobs/guard.ts';
-import type { StepMessage } from '../../../view/sequence/message-labels.ts';
+import type { StepMessage } from '../../../host/node/notation.ts';
 import { writeSteps } from '../../../course/source/workspace.ts';
 import { serveJob, reportProgress } from '../../../runner/jobs/serve-job.ts';
 import type { RoundProgress } from '../../../runner/jobs/job.ts';

@@ -1,8 +1,8 @@
 import type { NodeId, Update } from '../../../gossip/types.ts';
-import { memberIn } from '../../../view/sequence/message-labels.ts';
 import { receivedUpdates, isSameVersion, wins, type Snapshot, type ObservedState } from '../node-snapshot.ts';
 import type { Mismatch, Invariant } from './invariant.ts';
-import { memberKey } from '../../../host/node/membership.ts';
+import { memberIn, memberKey } from '../../../host/node/membership.ts';
+import { updateText } from '../../../host/node/notation.ts';
 
 export const lastWriterWins: Invariant = {
   description: 'For each key, a node keeps the newest update that it has received.',
@@ -30,9 +30,7 @@ function checkStoredUpdates(now: Snapshot): Mismatch | undefined {
 }
 
 function describeUpdate(key: string, update: Update | undefined): string {
-  return update === undefined
-    ? `nothing about ${key}`
-    : `${key} = ${update.value || '(empty)'}, version ${update.version} by node ${update.writer}`;
+  return update === undefined ? `nothing about ${key}` : updateText(update);
 }
 
 /** Checks that the node's status for each member matches the membership update that it has stored. */

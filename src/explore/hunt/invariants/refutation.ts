@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../gossip/types.ts';
-import { updateLabel, type StepMessage } from '../../../view/sequence/message-labels.ts';
+import { updateText, type StepMessage } from '../../../host/node/notation.ts';
 import { receivedUpdates, isSameVersion, sendsOf, type Snapshot } from '../node-snapshot.ts';
 import { pendingProbe, NOTIFY_SEQ } from './probe-history.ts';
 import type { Mismatch, Invariant } from './invariant.ts';
-import { incarnationOf, memberKey, versionOf } from '../../../host/node/membership.ts';
+import { incarnationOf, memberKey, memberUpdate, versionOf } from '../../../host/node/membership.ts';
 
 export const refutation: Invariant = {
   description: 'A suspect is notified, and refutes the suspicion with a higher incarnation.',
@@ -22,7 +22,7 @@ function checkRefutation(now: Snapshot): Mismatch | undefined {
   if (newest === undefined)
     return (
       stored && {
-        actual: `announces "${updateLabel(stored)}" unprompted`,
+        actual: `announces ${updateText(stored)} unprompted`,
         expected: 'no update: there is nothing to refute',
       }
     );
@@ -33,8 +33,8 @@ function checkRefutation(now: Snapshot): Mismatch | undefined {
       ? 'there is nothing to refute'
       : `it was marked ${newest.value} in incarnation ${incarnationOf(newest.version)}`;
   return {
-    actual: `stores "${stored === undefined ? 'nothing' : updateLabel(stored)}" about itself`,
-    expected: `alive in incarnation ${incarnationOf(expected)}, since ${reason}`,
+    actual: `stores ${stored === undefined ? 'nothing' : updateText(stored)} about itself`,
+    expected: `${updateText(memberUpdate(now.node, expected))}, since ${reason}`,
   };
 }
 
@@ -62,12 +62,12 @@ function checkPiggybacking(now: Snapshot): Mismatch | undefined {
     const needed = stored !== undefined && (stored.value !== 'alive' || subject === now.node);
     if (needed && !piggybacked.some((update) => isSameVersion(update, stored)))
       return {
-        actual: `leaves "${updateLabel(stored)}" out of its ${message.type} to node ${to}`,
+        actual: `leaves ${updateText(stored)} out of its ${message.type} to node ${to}`,
         expected: 'to piggyback it',
       };
     const unstored = piggybacked.find((update) => !isSameVersion(update, now.view.known.get(update.key)));
     if (unstored !== undefined)
-      return { actual: `tells node ${to} "${updateLabel(unstored)}"`, expected: 'only updates that it has stored' };
+      return { actual: `tells node ${to} ${updateText(unstored)}`, expected: 'only updates that it has stored' };
   }
   return undefined;
 }

@@ -1,6 +1,5 @@
 import type { NodeId, Update } from '../../../gossip/types.ts';
-import { brief } from '../../../platform/text/brief.ts';
-import { messageLabel, type StepMessage } from '../../../view/sequence/message-labels.ts';
+import { messageText, type StepMessage } from '../../../host/node/notation.ts';
 import { receivedUpdates, isSameVersion, roundStart, sendsOf, wins, type Snapshot } from '../node-snapshot.ts';
 import { sameData, type Invariant } from './invariant.ts';
 import { formatList } from './node-lists.ts';
@@ -20,17 +19,10 @@ export const replies: Invariant = {
     const expected = expectedReplies(now, event.from, event.message, step);
     const sent = sendsOf(now).map(({ to, message }) => ({ to, message: withoutPiggyback(message) }));
     if (sameData(sent, expected)) return undefined;
-    const context = [...now.before!.view.known.values(), ...receivedUpdates(now)];
-    const quote = ({ to, message }: Sent): string => messageLabel(message, now.node, to, context);
     const allToSender = [...sent, ...expected].every(({ to }) => to === event.from);
-    const summarize = (all: readonly Sent[]): string =>
-      formatList(all.map((each) => `"${quote(each)}"${allToSender ? '' : ` to node ${each.to}`}`));
-    // If the summaries are identical, show the raw fields instead.
-    const describe =
-      summarize(sent) === summarize(expected)
-        ? (all: readonly Sent[]): string => formatList(all.map(({ message }) => brief(message)))
-        : summarize;
-    const received = `"${messageLabel(event.message, event.from, now.node)}" from node ${event.from}`;
+    const describe = (all: readonly Sent[]): string =>
+      formatList(all.map(({ to, message }) => `${messageText(message)}${allToSender ? '' : ` to node ${to}`}`));
+    const received = `${messageText(event.message)} from node ${event.from}`;
     return {
       actual: sent.length === 0 ? `does not reply to ${received}` : `receives ${received} and sends ${describe(sent)}`,
       expected:

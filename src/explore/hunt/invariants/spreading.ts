@@ -1,6 +1,6 @@
 import type { Update } from '../../../gossip/types.ts';
 import { brief } from '../../../platform/text/brief.ts';
-import { updateLabel } from '../../../view/sequence/message-labels.ts';
+import { updateText } from '../../../host/node/notation.ts';
 import { historyOf, isSameVersion, sendsOf, type NodeConfig, type Snapshot } from '../node-snapshot.ts';
 import { sameData, type Mismatch, type Invariant } from './invariant.ts';
 import { formatList, livePeers, formatNodes } from './node-lists.ts';
@@ -22,7 +22,7 @@ export const cooling: Invariant = {
         return { actual: `spreads ${key} again after it has cooled`, expected: 'it stays cooled' };
       const pushes = `${redundant} redundant ${redundant === 1 ? 'push' : 'pushes'}`;
       return {
-        actual: `${expected ? 'stops spreading' : 'still spreads'} ${updateLabel(update)} after ${pushes} in a row`,
+        actual: `${expected ? 'stops spreading' : 'still spreads'} ${updateText(update)} after ${pushes} in a row`,
         expected: `${expected ? 'it stays hot' : 'it cools'}, because k is ${k}`,
       };
     }
@@ -86,7 +86,7 @@ function checkRecipients(
 function checkPayloads(hot: readonly Update[], sent: readonly (readonly Update[])[]): Mismatch | undefined {
   const wrong = sent.find((updates) => !sameData(updates, hot));
   if (wrong === undefined) return undefined;
-  const [actual, expected] = [formatList(wrong.map(updateLabel)), formatList(hot.map(updateLabel))];
+  const [actual, expected] = [formatList(wrong.map(updateText)), formatList(hot.map(updateText))];
   // If the summaries are identical, show the raw fields instead.
   return actual === expected
     ? { actual: `sends ${brief(wrong)}`, expected: brief(hot) }

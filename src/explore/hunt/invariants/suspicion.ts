@@ -1,12 +1,12 @@
 import { plural } from '../../../terminal/line.ts';
-import { memberIn } from '../../../view/sequence/message-labels.ts';
 import { receivedUpdates, timersOf, type NodeConfig, type Snapshot } from '../node-snapshot.ts';
 import { beliefIn, checkBeliefs } from './last-writer-wins.ts';
 import { pendingProbe } from './probe-history.ts';
 import type { Mismatch, Invariant } from './invariant.ts';
 import { formatNodes } from './node-lists.ts';
-import { incarnationOf, memberKey, stateOf, versionOf } from '../../../host/node/membership.ts';
+import { incarnationOf, memberIn, memberKey, memberUpdate, stateOf, versionOf } from '../../../host/node/membership.ts';
 import { hasFeature } from '../../../course/content/steps.ts';
+import { updateText } from '../../../host/node/notation.ts';
 
 export const suspicion: Invariant = {
   description: 'A peer is suspected or declared dead exactly when it fails a probe or does not refute in time.',
@@ -61,14 +61,11 @@ function checkMembershipUpdates(now: Snapshot): Mismatch | undefined {
       expected = versionOf(incarnationOf(expected), 'dead');
     }
     const actual = now.view.known.get(key)?.version ?? ALIVE;
-    if (actual !== expected)
-      return { actual: `says that node ${member} is ${stateText(actual)}`, expected: stateText(expected) };
+    if (actual === expected) continue;
+    const [held, wanted] = [actual, expected].map((version) => updateText(memberUpdate(member, version)));
+    return { actual: `holds ${held}`, expected: wanted! };
   }
   return undefined;
-}
-
-function stateText(version: number): string {
-  return `${stateOf(version)} in incarnation ${incarnationOf(version)}`;
 }
 
 export const SUSPICION_TIMER = /^suspect (\d+) (\d+)$/;

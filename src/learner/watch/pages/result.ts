@@ -44,7 +44,7 @@ function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextB
   // The header has the count of the required tests.
   const [, ...bonus] = verdictParts(outcome, { width: columns, keys: true }).counted;
   const isRunOver = player === undefined ? state.findings.simulation !== undefined : isAtEnd(player);
-  const afterRun = compact || !isRunOver ? [] : [...comparisonLines(state), ...bonus];
+  const afterRun = compact || !isRunOver ? [] : bonus;
   return [
     ...ownTestBlocks(state),
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
@@ -157,13 +157,6 @@ function printedBlock(printed: string, compact: boolean): TextBlock {
 export function missedBugLines(state: WatchState): Line[] {
   if (state.findings.counterexample === undefined || !isPassing(state)) return [];
   return [line('  But your code fails in a case that the tests miss. Press w to see it.', 'suspect')];
-}
-
-/** The metric that this step improves, beside the previous step's. */
-export function comparisonLines({ findings: { comparison }, progress }: WatchState): Line[] {
-  if (comparison === undefined) return [];
-  const { what, before, now } = comparison;
-  return [line(`  ${what}: ${before} with step ${progress.current - 1}, ${now} with this one`, 'bold')];
 }
 
 /** A failure may be the fault of an earlier step that is broken. */

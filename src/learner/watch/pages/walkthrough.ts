@@ -1,42 +1,65 @@
-/** How the step's mechanism works, one message per key press. An untouched step opens with it. */
-import type { Walkthrough } from '../../../recording/walkthrough.ts';
-import { join, line } from '../../../terminal/line.ts';
-import { describeRow, drawWalkthrough } from '../../../view/close-up/walkthrough.ts';
+/** A step's problem and then its mechanism, one event per key press. An untouched step opens with it. */
+import { describeRow, partOf, type Walkthrough } from '../../../recording/walkthrough.ts';
+import { inline, join, line, widthOf, type Line } from '../../../terminal/line.ts';
+import { drawWalkthrough } from '../../../view/close-up/walkthrough.ts';
 import { FLIGHT_MS } from '../../../view/playing/pace.ts';
-import { placeOf } from '../header.ts';
+import { directionsBlock } from '../header.ts';
 import { textBlock, type Block } from '../layout.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../page.ts';
-import { isPassing, isUntouched, type WatchState } from '../state.ts';
+import { isPassing, isUntouched, lessonPath, type Lesson, type WatchState } from '../state.ts';
 
 const KEY = 'i';
+
+type Show = (page: Page | undefined) => void;
 
 export const walkthroughShortcut: Shortcut = {
   keys: [KEY],
   help: 'see how this step works',
   isAvailable: ({ lesson }) => lesson.walkthrough !== undefined,
   label: (state) => (isPassing(state) ? undefined : 'how it works'),
-  run(session) {
-    const walkthrough = session.state.lesson.walkthrough!;
-    session.show(session.host.plain ? printedPage(walkthrough) : rowPage(walkthrough, 0, (page) => session.show(page)));
-  },
+  run: (session) => session.show(firstPage(session.state.lesson, session, (page) => session.show(page))),
 };
 
 /** It takes the place of the test result until the learner saves, or has seen enough. */
 export function openingPage(state: WatchState, session: Session): Page | undefined {
-  const { walkthrough } = state.lesson;
-  if (walkthrough === undefined || !isUntouched(state)) return undefined;
-  return session.host.plain ? printedPage(walkthrough) : rowPage(walkthrough, 0, (page) => session.setHome(page));
+  return isUntouched(state) ? firstPage(state.lesson, session, (page) => session.setHome(page)) : undefined;
+}
+
+function firstPage({ walkthrough, problem }: Lesson, { host }: Session, show: Show): Page | undefined {
+  if (walkthrough !== undefined) return host.plain ? printedPage(walkthrough) : rowPage(walkthrough, 0, show);
+  return problem === undefined ? undefined : problemPage(problem, host.plain ? undefined : show);
+}
+
+/** For a step without a walkthrough. */
+function problemPage(problem: string, show: Show | undefined): Page {
+  const leave = { ...pageKey(['space'], 'your turn', () => show!(undefined)), isHighlighted: true };
+  return {
+    bindings: show && [{ ...leave, aliases: ['right', 'return', 'escape'] }],
+    content: (state, viewport) => [
+      textBlock([line('  The problem', 'bad'), line(`  ${inline(problem)}`)]),
+      directionsBlock(state, viewport),
+    ],
+  };
 }
 
 function printedPage({ rows }: Walkthrough): Page {
-  const lines = rows.map((row, index) => line(`  ${index + 1}. ${describeRow(row)}`));
-  return { key: KEY, content: () => [textBlock([line('How it works:', 'bold'), ...lines])] };
+  const lines = rows.flatMap((row, index) => {
+    const heading = index > 0 && row.isProblem === rows[index - 1]!.isProblem ? [] : [line(`${partOf(row)}:`, 'bold')];
+    const details = describeRow(row);
+    return [...heading, line(`  ${index + 1}. ${inline(row.caption)}${details === '' ? '' : ` (${details})`}`)];
+  });
+  return { key: KEY, content: () => [textBlock(lines)] };
 }
 
-function rowPage(walkthrough: Walkthrough, index: number, show: (page: Page | undefined) => void): Page {
+function rowPage(walkthrough: Walkthrough, index: number, show: Show): Page {
   const count = walkthrough.rows.length;
+  const row = walkthrough.rows[index]!;
   const isLast = index === count - 1;
-  const goTo = (row: number): void => show(row < count ? rowPage(walkthrough, Math.max(0, row), show) : undefined);
+  const goTo = (next: number): void => show(next < count ? rowPage(walkthrough, Math.max(0, next), show) : undefined);
+  const title = join(
+    line(` ${partOf(row)}`, row.isProblem === true ? 'bad' : 'good'),
+    line(`  ${index + 1}/${count}, round ${row.round}`),
+  );
   let elapsed = 0;
   return {
     key: KEY,
@@ -50,14 +73,9 @@ function rowPage(walkthrough: Walkthrough, index: number, show: (page: Page | un
       { ...pageKey(['return'], isLast ? undefined : 'skip to the task', () => goTo(count)), aliases: ['escape', KEY] },
     ],
     content(state, { columns, unicode, compact }): Block[] {
-      const progress = state.playback.hasMotion ? Math.min(1, elapsed / FLIGHT_MS) : 1;
-      const title = line(`  How it works, ${index + 1}/${count}.`, 'good');
+      const progress = state.playback.hasMotion && row.from !== undefined ? Math.min(1, elapsed / FLIGHT_MS) : 1;
       return [
-        textBlock(
-          compact
-            ? [join(title, line(' Edit '), line(placeOf(state), 'place'))]
-            : [join(title, line(' Press space to continue.')), []],
-        ),
+        textBlock(compact ? withLesson(title, state, columns) : [join(title, line('. Press space to continue.')), []]),
         {
           priority: 'essential',
           minRows: 2,
@@ -67,4 +85,11 @@ function rowPage(walkthrough: Walkthrough, index: number, show: (page: Page | un
       ];
     },
   };
+}
+
+/** A compact header does not say where the lesson is. */
+function withLesson(title: Line, state: WatchState, columns: number): Line[] {
+  const lesson = join(line(' lesson: ', 'dim'), line(lessonPath(state), 'place'));
+  const gap = columns - widthOf(title) - widthOf(lesson) - 1;
+  return gap < 0 ? [title, lesson] : [join(title, line(' '.repeat(gap)), lesson)];
 }

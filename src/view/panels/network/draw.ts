@@ -3,9 +3,9 @@ import type { NodeId } from '../../../gossip/types.ts';
 import type { Flight } from '../../../recording/recording.ts';
 import type { Role } from '../../../recording/views/roles.ts';
 import type { Link, SceneMessage } from '../../../recording/views/view.ts';
-import { ascii, type Size, type Span } from '../../../terminal/line.ts';
+import type { Size, Span } from '../../../terminal/line.ts';
 import type { Pen, Point, Sketch } from '../../../terminal/sketch.ts';
-import { badgeOf, lostSymbol, nodeSymbol, symbolOf } from '../glyphs.ts';
+import { badgeOf, lostSymbol, narrow, nodeSymbol, symbolOf } from '../glyphs.ts';
 import type { Geometry } from './geometry.ts';
 import type { MovingMessage } from '../../../recording/story/spotlight.ts';
 
@@ -76,7 +76,7 @@ function drawMessageLabel(
   path: readonly Point[],
   { label, role }: MovingMessage,
 ): void {
-  const text = ` ${ascii(label)} `;
+  const text = ` ${narrow(label)} `;
   const middle = path[Math.floor(path.length / 2)]!;
   const lowest = Math.max(...places.map(({ y }) => Math.floor(y))) - 1;
   let best = { at: middle, cost: Infinity };

@@ -27,7 +27,7 @@ test.each(ALL_STEPS)('the picture of $folder is current', async (step) => {
 });
 
 test('an edited caption outdates the picture until it is updated, and stays text', async () => {
-  const root = copyWithEdit(SECTION, 'Nothing changes.', 'Q&A > none.');
+  const root = copyWithEdit(SECTION, 'A duplicate changes nothing.', 'Q&A > none.');
   expect(await checkDiagram(root, PUSH, false)).toMatchObject([{ where: IMAGE }]);
   expect(await checkDiagram(root, PUSH, true)).toEqual([]);
   expect(readText(root, IMAGE)).toContain('Q&amp;A &gt; none.');

@@ -3,7 +3,7 @@ import { loadCode } from '../../../../src/course/source/load-code.ts';
 import type { Step } from '../../../../src/course/content/steps.ts';
 import { findCounterexample } from '../../../../src/explore/hunt/find-counterexample.ts';
 import { toCounterexample, type Counterexample } from '../../../../src/explore/hunt/sequence-diagram.ts';
-import type { StepMessage } from '../../../../src/view/sequence/message-labels.ts';
+import type { StepMessage } from '../../../../src/host/node/notation.ts';
 import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { writeSteps } from '../../../../src/course/source/workspace.ts';

@@ -1,6 +1,9 @@
-import { expect, test } from 'vitest';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
-import { readWalkthrough } from '../../../../src/course/content/walkthroughs.ts';
+import { readProblem, readWalkthrough, walkthroughFile } from '../../../../src/course/content/walkthroughs.ts';
 import { showWelcome, welcomeLines } from '../../../../src/learner/watch/pages/welcome.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
@@ -10,6 +13,7 @@ import { gapsOf } from '../../../../src/runner/tests/hint-choice.ts';
 import { runOf } from '../../recording/step-runs.ts';
 import { FAILURE, found, GREEN, openSession, RED, tested } from './fake-session.ts';
 import { drawEvent } from '../../../../src/view/close-up/event.ts';
+import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 
 const spread = await runOf(2, { rounds: 2 });
 
@@ -24,23 +28,63 @@ test.each(['x', 'c', 'space', 'down'])('%s skips the welcome, and does nothing e
   expect(watch.screen()).toContain('This is gossip');
   watch.draw().layout.animate!(15_000);
   expect(watch.screen()).toMatch(/hot: 40[^]*You will build/);
-  expect(watch.after(key).screen()).toMatch(/How it works, 1\/4[^]*q quit/);
+  expect(watch.after(key).screen()).toMatch(/The problem +1\/6[^]*q quit/);
 });
 
 test('without a terminal, the welcome is a few rows of the spread', () => {
   expect(welcomeLines().map(textOf).join('\n')).toMatch(/reached 2 of 40[^]*#{40} reached 40 of 40/);
 });
 
-test.each(ALL_STEPS.slice(0, 7))('step $number opens with one whole sentence per key, beside its file', (step) => {
+test.each(
+  ALL_STEPS.slice(0, 7).flatMap((step) => [
+    { step, columns: 81, rows: 10 },
+    { step, columns: 80, rows: 24 },
+  ]),
+)('at $columns x $rows, step $step.number opens with whole cards, labels and captions', ({ step, columns, rows }) => {
   const watch = untouched(step.number);
-  for (const { caption, label } of watch.walkthrough.rows) {
-    for (const text of [caption.replaceAll(/[“”]/g, '"'), label, `${step.file}:11`, '[node 2]'])
-      expect(watch.screen()).toContain(text);
+  watch.resize(columns, rows);
+  for (const { caption, label, cards } of watch.walkthrough.rows) {
+    watch.draw().layout.animate?.(1000);
+    const entries = cards.flatMap((card) => card.entries.map(({ text }) => text));
+    for (const text of [caption.replaceAll(/[“”]/g, '"'), label, ...entries, ' node 3', `${step.folder}/README.md`])
+      expect(watch.words()).toContain(text);
     watch.after('space');
   }
   expect(watch.screen()).not.toContain('How it works');
-  expect(watch.after('i', 'right', 'right', 'left').screen()).toContain('How it works, 2/');
-  expect(watch.save().screen()).not.toContain('How it works');
+  expect(watch.after('i', 'right', 'right', 'left').screen()).toMatch(/The problem +2\//);
+  expect(watch.save().screen()).not.toContain('The problem');
+});
+
+test('a tall window keeps the earlier messages of the same run in view', () => {
+  const watch = untouched(5).resize(100, 30).after('space', 'space', 'space', 'space', 'space');
+  expect(watch.screen()).toMatch(/lost[^]*timer fires[^]*ping-req \{seq: 1, target: 2\}[^]*ping \{seq: 1, origin: 0\}/);
+  expect(watch.screen()).not.toContain('push {');
+});
+
+test.each(ALL_STEPS.slice(7, 10))('step $number opens with its problem, which fits at 81x10', (step) => {
+  const problem = readProblem(ROOT, step)!;
+  const watch = openSession({ step: step.number, files: [], lesson: { problem } }).resize(81, 10);
+  expect(watch.words()).toContain(`The problem ${problem} Read the lesson`);
+  expect(watch.after('space').screen()).not.toContain('The problem');
+});
+
+test('a walkthrough that an earlier release generated still opens', () => {
+  const root = mkdtempSync(join(tmpdir(), 'rumor-walkthrough-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const state = { text: 'a v1', kind: 'updated' };
+  const row = {
+    round: 1,
+    event: 'push',
+    from: 0,
+    node: 1,
+    caption: 'It arrives.',
+    label: 'push: a v1',
+    lost: false,
+    state,
+  };
+  replaceFile(join(root, walkthroughFile(ALL_STEPS[1]!)), JSON.stringify({ nodes: 2, rows: [row] }));
+  const watch = openSession({ step: 2, files: [], lesson: { walkthrough: readWalkthrough(root, ALL_STEPS[1]!) } });
+  expect(watch.resize(81, 10).words()).toMatch(/node 0.*node 1.*a v1.*push: a v1.*It arrives/);
 });
 
 test.each([
@@ -57,25 +101,34 @@ test.each([
   });
   watch.resize(columns, rows).after(tested({ ...GREEN, step: 5, gaps: gapsOf(source) }));
   watch.after(found({ simulation: { recording: { ...spread, usesReference: true } } }));
-  expect(watch.screen()).toMatch(/askOthers[^]*ping-req: node 2[^]*reference/);
+  expect(watch.screen()).toMatch(/askOthers[^]*ping-req \{seq: 1, target: 2\}[^]*reference/);
 });
+
+const failingEvent = {
+  owner: 'your node 0',
+  title: 'ack from 3',
+  received: { peer: '3', type: 'ack', fields: '{seq: 2}' },
+  details: [],
+  card: { node: 0, entries: [{ name: 'probe', text: 'no open probe', was: 'probing 1' }] },
+};
 
 test('a failure comes whole, then its event, and then the spread', () => {
   const failure = { ...FAILURE, input: { printed: [], printedCount: 0, inspect: '{}' } };
-  const received = { peer: '3', type: 'ping', fields: 'seq: 2' };
-  const failingEvent = { node: 0, title: 'ping from 3', received, details: [] };
   const watch = openSession()
     .resize(81, 10)
     .after(tested({ ...RED, tests: [failure] }), found({ failingEvent, simulation: { recording: spread } }));
   watch.session.play('standard', 1000);
-  expect(watch.words()).toMatch(/to need two.*\[node 3\].* ping .*\[your node 0\] sent nothing.*reached 4 of 40/);
+  expect(watch.words()).toMatch(/to need two.*no open probe.*ack \{seq: 2\} from node 3.*reached 4 of 40/);
   expect(watch.words()).toMatch(/may hide the bug|may not show here/);
-  expect(watch.resize(100, 30).words()).toMatch(/sent nothing got seq: 2.*not reached/);
+  expect(watch.resize(100, 30).words()).toMatch(/your node 0.*was probing 1.*sent nothing.*not reached/);
   expect(watch.resize(81, 8).words()).toContain('to need two');
 });
 
-test.each([1, 2, 3])('a node that sent nothing shows its change in %i rows', (rows) => {
-  const received = { peer: '1', type: 'ack', fields: 'seq: 9' };
-  const event = { node: 0, title: 'ack', received, details: [{ kind: 'change' as const, text: 'probe' }] };
-  expect(drawEvent(event, { columns: 81, rows }, true).map(textOf).join()).toMatch(/sent nothing.*changed +probe/);
+test.each([1, 2, 4])('in %i rows, an event shows its change and its input whole', (rows) => {
+  const text = drawEvent(failingEvent, { columns: 81, rows }, true).map(textOf).join();
+  for (const part of ['no open probe', 'ack {seq: 2} from node 3', 'sent nothing']) expect(text).toContain(part);
+});
+
+test('an event that does not fit is left out', () => {
+  expect(drawEvent(failingEvent, { columns: 30, rows: 1 }, true)).toEqual([]);
 });

@@ -58,8 +58,7 @@ test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every p
 });
 
 test('a passing screen has the next action, the run and its sentence, and nothing to scroll to', () => {
-  const comparison = { what: 'messages', before: 9, now: 1 };
-  const watch = passingStep(4, { progress: { guesses: { 4: 'b' } } }).after(found({ comparison }));
+  const watch = passingStep(4, { progress: { guesses: { 4: 'b' } } });
   watch.session.play('standard', 60_000);
   expect(watch.screen()).toMatch(/Now break it[^]*each node was picked[^]*g compare with paper/);
   expect(watch.screen()).not.toMatch(/You guessed|more line/);

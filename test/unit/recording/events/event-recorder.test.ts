@@ -32,11 +32,11 @@ test('shows the counter that wrong code holds, not the one that correct code wou
   const usefulFeedback = (createNode: CreateNode) =>
     inspect('4 --k 2', createNode, 22).history.events.findLast(({ round }) => round === 5)!;
   const right = usefulFeedback(solutionWith(4));
-  expect(right.title).toBe('feedback from 33, rumor v1 writer 0, news: true');
+  expect(right.title).toBe('feedback from 33 {rumor v1 by 0, news: true}');
   expect(textsOf(right)).toEqual(['hot[rumor].unnecessary 1 → 0', 'no effects']);
   const wrong = usefulFeedback(solutionWith(4, 'rumor.unnecessary = 0;', 'return;'));
   expect(textsOf(wrong)).toEqual(['no fields changed', 'no effects']);
-  expect(fieldTexts(wrong)).toContain("hot[rumor] = { update: 'a' v1 writer 0, unnecessary: 1, fresh: false }");
+  expect(fieldTexts(wrong)).toContain('hot[rumor] = { update: "a" v1 by 0, unnecessary: 1, fresh: false }');
 });
 
 test("a recording of a withheld solution does not claim that the solution's fields stayed the same", () => {
@@ -89,7 +89,7 @@ test('hidden state is read through the public interface, with a note', () => {
     isHot = () => false;
   }
   const { history } = inspect('2 --rounds 1', ({ id }) => new Private(id), 0);
-  expect(textsOf(history.events[1]!)).toEqual(["read()[rumor] added: 'a' v1 writer 0", 'isHot()[rumor] added: false']);
+  expect(textsOf(history.events[1]!)).toEqual(['read()[rumor] added: "a" v1 by 0', 'isHot()[rumor] added: false']);
   expect(history.notes.join()).toContain('#private');
 });
 

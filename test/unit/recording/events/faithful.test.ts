@@ -43,7 +43,8 @@ function leavesOf(value: unknown): string[] {
 
 function shownLeaves(value: Value): string[] {
   if (typeof value !== 'string') return value.values.flatMap(shownLeaves);
-  const parts = / v(\S+) writer (\S+)$/.exec(value)?.slice(1) ?? [value];
+  const parts = (/ v(\S+) by (\S+)$/.exec(value) ?? /^(\d+) is \w+ \(inc \d+, v(\d+)\)$/.exec(value))?.slice(1) ??
+    /^(\d+) is dead$/.exec(value)?.with(0, '1') ?? [value];
   return parts.filter((part) => /^(-?[\d.]+(e[+-]\d+)?|-?Infinity|NaN|true|false)$/.test(part));
 }
 

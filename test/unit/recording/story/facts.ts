@@ -198,7 +198,34 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       (node, wrongly, peer) =>
         has('believes', { node, peer, belief: 'dead' }) && now.all[peer]!.isUp === (wrongly !== undefined),
     ],
-    ['ode # suspects node #', (node, peer) => has('believes', { node, peer, belief: 'suspect' })],
+    ['ode # only suspects node #', (node, peer) => has('believes', { node, peer, belief: 'suspect' })],
+    [
+      '(?:too slow, but node|^Node) # (?:only|gets late acks too, and) suspects (?:healthy )?node #',
+      (node, peer) =>
+        has('believes', { node, peer, belief: 'suspect' }) &&
+        acksOf(node, peer, round - 1).length === 0 &&
+        all('sent', { round: round - 1, from: peer, kind: 'ack' }).some(({ message }) => message.origin === node),
+    ],
+    [
+      'No refutation reaches node # in # rounds?: it (wrongly )?declares node # dead',
+      (node, rounds, wrongly, peer) => {
+        const { at } = all('believes', { node, peer, belief: 'dead' })[0]!;
+        const refutations = ever('learned', { node, key: `member/${peer}`, value: 'alive' });
+        const isLate = (event: Event) => event.at <= at && event.at > at - 1000 * rounds + 50;
+        return !refutations.some(isLate) && now.all[peer]!.isUp === (wrongly !== undefined);
+      },
+    ],
+    [
+      'the other side tells node # that its neighbor # is dead',
+      (node, peer) => {
+        const side = scenario.faults.find((fault) => fault.type === 'link')!.from as number[];
+        const isAcross = ({ from }: Event) => side.includes(from) !== side.includes(node);
+        const isNeighbor = side.includes(peer) === side.includes(node);
+        return (
+          isNeighbor && has('believes', { node, peer, belief: 'dead' }) && all('delivered', { to: node }).some(isAcross)
+        );
+      },
+    ],
     [
       'After # rounds? of suspicion, node # \\D+ #',
       (rounds, node, peer) => {

@@ -80,7 +80,7 @@ test.each([
 
 test('on request, the first failure brings its event, and prints nothing twice', async () => {
   const edit = ['if (updates.length === 0) return [];', "console.log('updates:', updates.length);"] as const;
-  const outcome = await runWith(2, ...edit, { [FAILING_EVENT_VARIABLE]: '1' });
+  const outcome = await runWith(2, ...edit, { [FAILING_EVENT_VARIABLE]: '["update"]' });
   expect(firstFailure(outcome)!.input!.event!.details.flatMap(({ sent = [] }) => sent)[0]).toMatchObject({
     type: 'push',
     fields: 'updates: []',
@@ -92,7 +92,7 @@ test('that event comes from the same random choices as the event view', async ()
   const step = ALL_STEPS[1]!;
   const { source } = mistakesOf(ROOT, step).find(({ title }) => title.startsWith('Selects one extra peer'))!;
   const run = (env: Record<string, string>) => runner.run(step, { source: source!, env, untilFailure: true });
-  const failure = firstFailure(await run({ [FAILING_EVENT_VARIABLE]: '1' }))!;
+  const failure = firstFailure(await run({ [FAILING_EVENT_VARIABLE]: '["update"]' }))!;
   const { events, focus } = historiesIn(await run({ [INSPECT_VARIABLE]: failure.input!.inspect! })).at(-1)!;
   expect(failure.input!.event!.details).toEqual(events.at(focus ?? -1)!.details);
 });

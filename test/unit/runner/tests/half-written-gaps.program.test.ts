@@ -66,7 +66,11 @@ test.each(HALF_WRITTEN)('step %i names %s when it %s', async (number, gap, _stat
 test('a failure that names another gap keeps its event, and its output appears once', async () => {
   const step = ALL_STEPS[4]!;
   const source = fillGaps(solutionOf(ROOT, step), (_, i) => (i === 1 ? ["console.log('picking');"] : undefined));
-  const outcome = await runner.run(step, { source, untilFailure: true, env: { [FAILING_EVENT_VARIABLE]: '1' } });
+  const outcome = await runner.run(step, {
+    source,
+    untilFailure: true,
+    env: { [FAILING_EVENT_VARIABLE]: '["update"]' },
+  });
   const { message, input } = firstFailure(outcome)!;
   expect(message).toContain('check `nextTarget` first');
   expect(input!.event!.title).toMatch(/round/);

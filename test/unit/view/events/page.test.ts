@@ -36,7 +36,7 @@ function open(args: string, node: number, round: number, createNode = solutionWi
 test('steps through events without a rerun, and follows a message there and back', () => {
   const driver = open('4 --k 2', 22, 5).press('e', 'right');
   const feedback = driver.screen();
-  expect(feedback).toMatch(/> r5 +feedback from 33.*news: true\n +hot\[rumor\]\.unnecessary 1 -> 0\n +no effects/);
+  expect(feedback).toMatch(/> r5 +feedback from 33.*news: true\}\n +hot\[rumor\]\.unnecessary 1 -> 0\n +no effects/);
   expect(feedback).toContain('enter sender 33');
   expect(driver.press('left', 'left', 'right', 'right').screen()).toBe(feedback);
   expect(driver.reruns).toBe(1);
@@ -53,7 +53,7 @@ test('steps through events without a rerun, and follows a message there and back
 
 test('a field leads to the event that set it', () => {
   const driver = open('4 --k 2', 22, 6).press('e', 'f', 'down', 'down');
-  expect(driver.screen()).toMatch(/> +known\[rumor\] = 'a' v1 writer 0/);
+  expect(driver.screen()).toMatch(/> +known\[rumor\] = "a" v1 by 0/);
   expect(driver.press('return').screen()).toMatch(/push from 0[^]*> +known\[rumor\] added/);
   expect(driver.press('n').screen()).toContain('no later event changes known[rumor]');
 });

@@ -38,17 +38,21 @@ test('a round is named once, and nothing is drawn below a node that has crashed'
   ]);
 });
 
-test('user text stays within its row and column', () => {
+test('user text is printable, and gets rows of its own instead of being cut', () => {
   const value = 'a\u001b[2Jb\n\u{1F600} and a great deal more than there is room for';
-  const [, arrow, note] = drawn(
+  const [, ...lines] = drawn(
     [0, 1, 2],
     [
       { round: 1, from: 0, to: 1, text: value, fate: 'arrives' },
       { round: 1, node: 1, text: value },
     ],
   );
-  expect(arrow).toBe('round 1  |-a?[2Jb ? and a gre..>|                      |');
-  expect(note).toBe('         |                      a?[2Jb ? and a great.. |');
+  expect(lines).toEqual([
+    'round 1  | a?[2Jb ? and a great deal more than there is room for',
+    '         |--------------------->|                      |',
+    '         |                      a?[2Jb ? and a great deal more than there is',
+    '         |                        room for             |',
+  ]);
 });
 
 test('keeps non-ASCII letters in a UTF-8 terminal, and aligns wide ones', () => {

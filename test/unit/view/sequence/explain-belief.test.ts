@@ -13,11 +13,11 @@ test('traces a declared death back to the unanswered ping', async () => {
 
 test('traces an update back to the client write', () => {
   const [question, , nodes, written, ...told] = whyLines(filmOf('decay'), Infinity, 12).map(textOf);
-  expect(question).toBe('How does node 12 know that rumor=a?');
+  expect(question).toBe('How does node 12 know that rumor="a"?');
   expect(nodes).toMatch(/^ +node 0 .* node 12$/);
-  expect(written).toContain('* writes rumor=a');
+  expect(written).toContain('* writes rumor="a"');
   expect(told.length).toBeGreaterThan(1);
-  for (const row of told) expect(row).toContain('- rumor=a -');
+  for (const row of told) expect(row).toContain('- rumor="a" -');
 });
 
 test('reports a node with no suspicion yet, and shows the start of the diagram on a small screen', () => {

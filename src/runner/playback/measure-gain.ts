@@ -1,0 +1,26 @@
+/** Plays a step's standard scenario on the previous step's code, so that its run can end on the difference. */
+import { basename } from 'node:path';
+import { ALL_STEPS, dependenciesOf, standardScenario } from '../../course/content/steps.ts';
+import type { RunRequest } from '../../course/scenario/wanted-run.ts';
+import type { Gain } from '../../recording/recording.ts';
+import { figureOf, needsBaseline } from '../../recording/story/gain.ts';
+import { recordRun, type RecordOptions } from './record-run.ts';
+
+/** Only the standard run has a conclusion, on any seed. */
+export function hasGain({ step: number, scenario, inspect, hidesCauses, trace, isUnfinished }: RunRequest): boolean {
+  const step = ALL_STEPS[number - 1]!;
+  if (step.improves === undefined || inspect !== undefined || trace || hidesCauses || isUnfinished) return false;
+  const standard = Object.entries({ ...standardScenario(step), seed: scenario.seed });
+  return standard.every(([name, value]) => JSON.stringify(Reflect.get(scenario, name)) === JSON.stringify(value));
+}
+
+/** Undefined if the previous step's code fails. */
+export async function measureGain(request: RunRequest, onRound: RecordOptions['onRound']): Promise<Gain | undefined> {
+  const step = ALL_STEPS[request.step - 1]!;
+  const gain = { metric: step.improves!, step: step.number, isOwn: basename(request.code) === 'steps', before: 0 };
+  if (!needsBaseline(gain.metric)) return gain;
+  const previous = dependenciesOf(step).at(-1);
+  if (previous === undefined) return undefined;
+  const baseline = await recordRun({ ...request, step: previous.number, whole: true }, { onRound, isSilent: true });
+  return baseline.fault === undefined ? { ...gain, before: figureOf(gain.metric, baseline) } : undefined;
+}

@@ -1,0 +1,105 @@
+import { expect, test } from 'vitest';
+import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
+import { contextOf } from '../../../../src/recording/views/scene.ts';
+import { storyOf } from '../../../../src/recording/story/story.ts';
+import { hasGain } from '../../../../src/runner/playback/measure-gain.ts';
+import { textOf } from '../../../../src/terminal/line.ts';
+import { drawPlayer } from '../../../../src/view/layout/frame.ts';
+import { advance, cueOf, openPlayer, seek } from '../../../../src/view/playing/player.ts';
+import { found, GREEN, openSession, tested } from '../../learner/watch/fake-session.ts';
+import { runOf } from '../step-runs.ts';
+import { record } from '../../../../src/runner/playback/record.ts';
+
+function requestFor(args: string) {
+  return runForArguments(args.split(' '), 'solutions').request;
+}
+
+async function compared(step: number, seed = 1) {
+  const { film } = await record(requestFor(`${step} --seed ${seed}`));
+  return { ...film!, gain: { ...film!.gain!, isOwn: true } };
+}
+
+const suspicion = await compared(6);
+
+test.each([
+  [1, /^All-to-all takes 1560 messages a round\. Your step 01: 80\.$/],
+  [2, /^Your step 02 carried one write to all 40 nodes in \d+ rounds\.$/],
+  [3, /^Your step 02 stayed split on 2 values\. Your step 03: all 40 hold "b"\.$/],
+  [4, /^Your step 03 sent 3\d{3} messages in 100 rounds\. Your step 04 stops after \d{3}\.$/],
+  [5, /^With your step 04, no node noticed the crash\. With your step 05, (all|3\d of) 39 did\.$/],
+  [7, /^Your step 06 kept [78]\d\d false positives\. Your step 07 healed by round 3\d\.$/],
+])('step %i ends on its gain, in a row of 80 columns', async (step, sentence) => {
+  const { ending = '', detail = '' } = storyOf(await compared(step));
+  expect(ending).toMatch(sentence);
+  expect(Math.max(ending.length, detail.length)).toBeLessThan(80);
+});
+
+test('step 06 compares the figures of two real runs, and explains the deaths that are left', async () => {
+  const before = await runOf(5, suspicion.scenario);
+  const [was, is] = [before, suspicion].map(({ frames }) => frames.at(-1)!.everFalselyDead);
+  expect(storyOf(suspicion)).toMatchObject({
+    ending: `Your step 05 declared ${was} live nodes dead. Your step 06: ${is}.`,
+    detail: expect.stringContaining('Slow node 17 suspects healthy peers too'),
+  });
+});
+
+test.each([
+  [120, 40],
+  [80, 24],
+  [60, 10],
+  [40, 12],
+  [30, 6],
+])('that sentence is whole in a viewer of %ix%i', (columns, rows) => {
+  const lines = drawPlayer(seek(openPlayer(suspicion), Infinity), { columns, rows }, { unicode: true });
+  expect(lines.map(textOf).join(' ').replaceAll(/\s+/g, ' ')).toContain(storyOf(suspicion).ending);
+});
+
+test('watch mode shows it even where the picture does not fit', () => {
+  const watch = openSession()
+    .resize(81, 7)
+    .after(tested(GREEN), found({ simulation: { recording: suspicion } }));
+  expect(watch.words()).toContain(storyOf(suspicion).ending);
+});
+
+test('a run that gains nothing keeps its ordinary ending', () => {
+  const recording = { ...suspicion, gain: { ...suspicion.gain, before: 0 } };
+  expect(storyOf(recording).ending).toBe(storyOf({ ...suspicion, gain: undefined }).ending);
+});
+
+test('only a slow run of step 02 is called unlucky', async () => {
+  const gain = { metric: 'reach', step: 2, isOwn: true, before: 0 } as const;
+  const runs = await Promise.all(
+    Array.from({ length: 12 }, async (_, seed) => ({ ...(await runOf(2, { seed })), gain })),
+  );
+  const verdicts = runs.map((run) => [run.frames.length - 1 >= 13, storyOf(run).detail?.includes('unlucky') === true]);
+  expect(new Set(verdicts.map(String))).toEqual(new Set(['true,true', 'false,false']));
+});
+
+test.each([
+  ['6', true],
+  ['6 --seed 9', true],
+  ['6 --loss 0.1', false],
+  ['8', false],
+])('play %s has a gain: %s', (args, expected) => {
+  expect(hasGain(requestFor(args))).toBe(expected);
+});
+
+test.each([
+  [6, {}],
+  [5, { loss: 0.2 }],
+])('the symbols of step %i with %j keep one meaning to the last frame', async (step, changes) => {
+  const recording = await runOf(step, changes);
+  expect(new Set(recording.frames.map((frame) => contextOf(recording, frame).subject)).size).toBe(1);
+});
+
+test('a sentence is on screen only during its own round', async () => {
+  const recording = await runOf(4);
+  const { moments } = storyOf(recording);
+  const seen = new Set<string>();
+  for (let player = openPlayer(recording); player.isPlaying; player = advance(player, 50)) {
+    const moment = moments.find(({ sentence }) => sentence === cueOf(player).caption?.text);
+    if (moment !== undefined) expect(player.round).toBe(moment.round);
+    if (moment !== undefined) seen.add(moment.sentence);
+  }
+  expect(seen.size).toBe(moments.length);
+});
