@@ -133,7 +133,7 @@ test('uses only the randomness it is given', () => {
   for (const n of numbered(30).reverse()) {
     const again = draw(n);
     ensure(drawn[n] === again, () => ({
-      did: `selectPeers(9, [6, 7, 8, 9], 1, …) returned [${drawn[n]}],\nand [${again}] for the same call with the same seed, a few calls later`,
+      did: `selectPeers(9, [6, 7, 8, 9], 1, …) returned [${drawn[n]}], and [${again}] for the same call with the same seed, a few calls later`,
       expected: 'the same peers for the same seed, regardless of earlier calls',
       because: 'all nodes share this function, and you cannot debug a run that you cannot reproduce',
     }));
@@ -210,7 +210,8 @@ test('keeps no state between calls', () => {
     const others = sorted(now.filter((id) => id !== self));
     const before = groups[i - 1];
     ensure(called === others, () => ({
-      did: `chose ${called} in 40 calls of selectPeers(${self}, [${listed(now)}], 2, …)${before === undefined ? '' : `,\nafter calls for node ${before.self} among ${listed(before.now)}`}`,
+      given: before && `earlier calls for node ${before.self} among ${listed(before.now)}`,
+      did: `chose ${called} in 40 calls of selectPeers(${self}, [${listed(now)}], 2, …)`,
       expected: `${others}: the other nodes in the current member list`,
       because: 'membership changes between calls, and all nodes share this function: rely only on the arguments',
     }));
@@ -285,7 +286,8 @@ function ensureEven(what: string, chosen: readonly { readonly who: string; reado
     const [rarest, ...more] = [...chosen].sort((a, b) => a.times - b.times);
     const commonest = more.at(-1)!;
     return {
-      did: `in ${CALLS} calls of selectPeers(4, [0, 1, 2 … 9], 3, …),\n${commonest.who} came up ${commonest.times} times, but ${rarest!.who} only ${rarest!.times} times`,
+      given: `${CALLS} calls of selectPeers(4, [0, 1, 2 … 9], 3, …)`,
+      did: `${commonest.who} came up ${commonest.times} times, but ${rarest!.who} only ${rarest!.times} times`,
       expected: `each of the ${chosen.length} ${what} about ${Math.round(share)} times`,
       because,
     };

@@ -3,7 +3,7 @@ import { brief } from '../src/platform/text/brief.ts';
 import { DEFAULTS, defineScenario } from '../src/sim/scenario.ts';
 import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, push, type Push } from '../steps/02-push/push.ts';
-import { batchesOf, describeVersions } from './support/batches.ts';
+import { batchesOf } from './support/batches.ts';
 import { limited } from './support/limited.ts';
 import { LARGE_ID, ENOUGH_PICKS, ensureEveryQuarter } from './support/large-values.ts';
 import { oneNode, told, type OneNode, type Sent } from './support/one-node.ts';
@@ -12,8 +12,9 @@ import { seed, seeded } from './support/seed.ts';
 import { KEEP_SELF, listed, numbered } from './support/show.ts';
 import { deferInputChanges, guardInput, reportInputChanges } from './support/guard-inputs.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
-import { trackCall } from './support/test-input.ts';
+import { NO_EVENT, trackCall } from './support/test-input.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
+import { messageText, updatesText, updateText } from '../src/host/node/notation.ts';
 
 deferInputChanges();
 
@@ -28,7 +29,8 @@ function pushed(updates: readonly Update[], changes: Partial<NodeSetup> = {}): S
   const call = () => trackCall('push', [{ id: setup.id, fanout: setup.fanout }, updates], { updates }, () => push(setup, updates));
   const effects = guardInput('setup.members', setup.members, () => guardInput('updates', updates, call));
   ensure(Array.isArray(effects) && effects.every((effect) => effect?.type === 'send'), () => ({
-    did: `push(setup, ${brief(updates, 40)}) returned ${brief(effects)}`,
+    given: `a call of push with ${updates.length === 0 ? 'no updates' : updatesText(updates)}`,
+    did: `returned ${brief(effects)}`,
     expected: "an array of effects like { type: 'send', to: 7, message: … }, possibly empty",
     because: 'the caller loops over the array and sends the messages',
   }));
@@ -49,17 +51,6 @@ function same(a: readonly Update[] | undefined, b: readonly Update[]): boolean {
   return Array.isArray(a) && text(a) === text(b);
 }
 
-/** What was sent to whom: a line for each message, with the keys of its updates. */
-function keysTold(sent: readonly Sent<Push>[]): string {
-  if (sent.length === 0) return 'sent nothing';
-  const lines = sent.map(({ to, message }) => {
-    const updates: unknown = message?.updates;
-    return `  to ${brief(to)}: ${Array.isArray(updates) ? updates.map((update) => brief(update?.key)).join(' and ') : brief(message)}`;
-  });
-  const more = lines.length > 3 ? [`  and ${lines.length - 3} more`] : [];
-  return ['sent', ...lines.slice(0, 3), ...more].join('\n');
-}
-
 const toWhom = (sent: readonly Sent<Push>[]): string => listed(sent.map(({ to }) => to).sort((a, b) => a - b));
 
 exercises('push');
@@ -69,7 +60,8 @@ test('sends one message to each chosen peer, with all the updates in it', () => 
     const sent = pushed([RUMOR, OTHER], { fanout });
     const whole = sent.every(({ message }) => message?.updates?.length === 2);
     ensure(sent.length === fanout && whole, () => ({
-      did: `${keysTold(sent)}\nwhen given 'rumor' and 'other', with fanout ${fanout}`,
+      given: `fanout ${fanout}, and the updates ${updatesText([RUMOR, OTHER])}`,
+      did: told(sent),
       expected: fanout === 0 ? 'no message' : `${fanout === 1 ? 'one message' : `${fanout} messages`}, with both updates`,
       because: !whole
         ? 'one message with ten updates is cheaper than ten messages, so batch them'
@@ -85,21 +77,20 @@ test('forwards updates unchanged', () => {
   for (const sent of pushed([RUMOR, OTHER], { fanout: 9 })) {
     // As it arrives over a real network, which carries bytes.
     const { to, message } = JSON.parse(JSON.stringify(sent)) as Sent<Push>;
-    ensure(message.type === 'push' && same(message.updates, [RUMOR, OTHER]), () => {
-      const strange = message.updates.find((update) => ![RUMOR, OTHER].some((given) => same([given], [update])));
-      return {
-        did: `sent node ${to}: type ${brief(message.type)}, ${brief(strange ?? message.updates)}`,
-        expected: `type 'push', ${brief(RUMOR)}\n        and ${brief(OTHER)}`,
-        because: 'only the writer sets the fields. You just pass them on',
-      };
-    });
+    ensure(message.type === 'push' && same(message.updates, [RUMOR, OTHER]), () => ({
+      given: `the updates ${updatesText([RUMOR, OTHER])}`,
+      did: told([{ to, message }]),
+      expected: messageText(pushOf(RUMOR, OTHER)),
+      because: 'only the writer sets the fields. You just pass them on',
+    }));
   }
 });
 
 test('sends to `fanout` distinct peers, never to itself', () => {
   const [toFour, toZero] = [4, 0].map((peer) => toWhom(pushed([RUMOR], { id: 2, fanout: 1, members: [2, peer] })));
   ensure(toFour !== '4' || toZero !== '', {
-    did: 'sent nothing when its only peer was node 0. With node 4 instead, it sent a message',
+    given: 'its only peer is node 0',
+    did: 'sent nothing, although it does send if that peer is node 4',
     expected: 'a message to node 0',
     because: '0 is a valid node ID, but `if (peer)` and `filter(Boolean)` treat it as false',
   });
@@ -107,7 +98,8 @@ test('sends to `fanout` distinct peers, never to itself', () => {
     const sent = pushed([RUMOR], { id: 2, fanout: 4, members: numbered(7), random: seeded(n) });
     const peers = new Set(sent.map(({ to }) => to));
     ensure(sent.length === 4 && peers.size === 4 && !peers.has(2), () => ({
-      did: `sent to ${toWhom(sent)} as node 2 of 0 … 6, with fanout 4`,
+      given: 'node 2 of nodes 0 to 6, with fanout 4',
+      did: `sent to ${toWhom(sent) || 'no peers'}`,
       expected: 'four distinct peers, not including 2: pick them with your selectPeers',
       because: 'a second message to the same peer, or one to yourself, is wasted',
     }));
@@ -120,7 +112,8 @@ test('sends nothing when there are no updates', () => {
   for (const send of [() => pushed([], { fanout: 3 }), () => knowing([], { fanout: 3 }).round()]) {
     const sent = send();
     ensure(sent.length === 0, () => ({
-      did: `${told(sent)}\neven though there were no updates`,
+      given: 'no updates',
+      did: told(sent),
       expected: 'no message',
       because: 'an empty message still costs a packet, and every node would send them forever',
     }));
@@ -144,6 +137,7 @@ test('gives every message its own copies', () => {
     for (const [did, wrong] of shared) {
       ensure(!wrong, {
         did,
+        about: NO_EVENT,
         expected: 'a new message for each peer, with a new array and { ...update } for each update',
         because: SHARED,
       });
@@ -158,7 +152,8 @@ exercises('handle', 'push');
 test('pushes what a client wrote', () => {
   const sent = knowing([RUMOR]).round();
   ensure(sent.length === 1 && same(sent[0]!.message.updates, [RUMOR]), () => ({
-    did: `${told(sent)}\nin the round after a client wrote ${brief(RUMOR)}`,
+    given: `a client wrote ${updateText(RUMOR)}, then a round began`,
+    did: told(sent),
     expected: 'one message, with that update',
     because: 'a rumor spreads only if the first node sends it',
   }));
@@ -169,12 +164,14 @@ test('returns a new array and new copies in each round', () => {
   const [first, second] = [node.handle({ type: 'round' }), node.handle({ type: 'round' })];
   ensure(first !== second, {
     did: 'returned the same array of effects as last round',
+    about: NO_EVENT,
     expected: 'a new array in each round',
     because: 'the caller may still be using the old array when the next round starts',
   });
   const sent = first.flatMap((effect) => (effect.type === 'send' ? effect.message.updates : []));
   ensure(!sent.includes(node.read('rumor')!), {
     did: 'put its stored update object into a message',
+    about: NO_EVENT,
     expected: 'a copy: build the messages with your push',
     because: SHARED,
   });
@@ -186,8 +183,9 @@ test('picks peers and pushes again in every round', () => {
     return numbered(rounds).map((round) => {
       const sent = one.round();
       ensure(sent.length === 3 && sent.every(({ message }) => same(message.updates, [RUMOR])), () => ({
-        did: `${told(sent)}\nin round ${round + 1}, with fanout 3`,
-        expected: 'three messages with the rumor, as in the first round',
+        given: `fanout 3; it holds ${updateText(RUMOR)}, and round ${round + 1} began`,
+        did: told(sent),
+        expected: 'three messages with that update, in every round',
         because:
           sent.length > 3
             ? 'extra messages flood the cluster'
@@ -200,13 +198,16 @@ test('picks peers and pushes again in every round', () => {
   const called = new Set(rounds.flatMap((peers) => peers.split(', ')));
   // One of nine peers is missed in 120 fair rounds with probability 9·(2/3)^120, below 1e-20.
   ensure(called.size === 9, () => ({
-    did: `sent only to ${[...called].sort().join(', ')} in 120 rounds, as node 0 of ten`,
+    given: 'node 0 of ten, and 120 rounds',
+    did: `sent only to ${[...called].sort().join(', ')}`,
+    about: NO_EVENT,
     expected: 'each of the nine peers at least once',
     because: 'if you always pick the same peers, the rest may never hear it',
   }));
   // There are 84 ways to choose three of nine, so ten fair rounds are the same with probability 84^−10.
   ensure(rounds.slice(0, 10).join() !== play(2, 10).join(), () => ({
     did: `sent to ${rounds.slice(0, 3).join(', then ')} and so on, and did the same with another seed`,
+    about: NO_EVENT,
     expected: 'different seeds to give different peers: pick them with your selectPeers',
     because: 'if every node uses a fixed order, the same nodes are always the last to hear',
   }));
@@ -226,8 +227,9 @@ test('stores incoming updates right away', () => {
     one.tell(from, pushOf(update));
     const known = one.node.read('rumor');
     ensure(known !== undefined && same([known], [update]), () => ({
-      did: `as node ${id} of ten, held ${known === undefined ? 'nothing' : brief(known)}\nafter node ${from} sent it ${brief(update)}`,
-      expected: 'that update',
+      given: `node ${id} of ten received ${updateText(update)} from node ${from}`,
+      did: `then held ${updateText(known)}`,
+      expected: 'to hold that update',
       because,
     }));
   }
@@ -237,7 +239,8 @@ test('sends nothing while it handles a message', () => {
   for (const knew of [[], [OTHER], [RUMOR], [{ ...RUMOR, value: 'z', version: 2 }]]) {
     const sent = knowing(knew).tell(7, pushOf(RUMOR));
     ensure(sent.length === 0, () => ({
-      did: `${told(sent)}\nwhile handling a message from 7, with ${brief(RUMOR)}\nwhen it knew ${knew[0] ? brief(knew[0]) : 'nothing'}`,
+      given: `it held ${updatesText(knew)}, and node 7 pushed ${updateText(RUMOR)}`,
+      did: `at once ${told(sent)}`,
       expected: 'no message before the next round',
       because: 'a rumor moves one hop per round; otherwise it would cross the whole cluster in a single round',
     }));
@@ -250,7 +253,8 @@ test('keeps pushing after receiving a duplicate', () => {
   for (const n of numbered(50)) one.tell(1 + (n % 9), pushOf(RUMOR));
   const sent = one.round();
   ensure(sent.length === 1 && same(sent[0]!.message.updates, [RUMOR]), () => ({
-    did: `${told(sent)}\nafter receiving the same update fifty times`,
+    given: `it received ${updateText(RUMOR)} fifty times, then a round began`,
+    did: told(sent),
     expected: 'one message with the rumor, as before',
     because: 'you cannot tell whether every node has it. Step 04 covers when to stop',
   }));
@@ -263,14 +267,16 @@ test('stores every update in a message, and pushes all it knows', () => {
   one.tell(7, pushOf(OTHER, RUMOR, empty));
   const sent = one.round();
   ensure(sent.length === 1 && same(sent[0]!.message.updates, [OTHER, RUMOR, empty]), () => ({
-    did: `${keysTold(sent)}\nafter a client wrote 'other', and a message delivered 'other', 'rumor' and 'empty'`,
-    expected: "one message with all three: 'other', 'rumor' and 'empty'",
+    given: `it held the first of ${updatesText([OTHER, RUMOR, empty])}, received all three, then a round began`,
+    did: told(sent),
+    expected: 'one message with all three',
     because: 'an update that is not pushed stops spreading',
   }));
   one.tell(7, pushOf(...numbered(197).map((n) => ({ ...RUMOR, key: `rumor ${n}` }))));
   const count = one.round()[0]?.message.updates.length ?? 0;
   ensure(count === 200, () => ({
-    did: `sent a message with ${count} updates, when it knew 200`,
+    given: 'it had received 200 updates, then a round began',
+    did: `sent a message with ${count} of them`,
     expected: 'one message with all two hundred',
     because: 'your peers never receive the updates you leave out',
   }));
@@ -287,8 +293,8 @@ test('lets the given merge function decide what to store', () => {
   const other = { ...RUMOR, value: 'z', writer: 5 };
   const cases = [
     { merge: undefined, name: 'firstHeard', second: later, right: RUMOR },
-    { merge: lastHeard, name: 'a merge that keeps the last update to arrive', second: later, right: later },
-    { merge: lastHeard, name: 'a merge that keeps the last update to arrive', second: other, right: other },
+    { merge: lastHeard, name: 'one that keeps the last arrival', second: later, right: later },
+    { merge: lastHeard, name: 'one that keeps the last arrival', second: other, right: other },
   ];
   for (const { merge, name, second, right } of cases) {
     const one = oneNode<Push>((setup) => createNode(setup, merge));
@@ -299,8 +305,9 @@ test('lets the given merge function decide what to store', () => {
     });
     const known = one.node.read('rumor')?.value;
     ensure(known === right.value && tells[1] === right.value, () => ({
-      did: `with ${name}, stored ${brief(known)} and sent ${brief(tells[1])}\nafter receiving 'a' and then 'z' for one key, the latter with version ${second.version} and writer ${second.writer}`,
-      expected: `to store '${right.value}' and send '${right.value}'`,
+      given: `this.merge is ${name}; it received ${updateText(RUMOR)}, then ${updateText(second)}`,
+      did: `held ${updateText(one.node.read('rumor'))}, and sent ${tells[1] === undefined ? 'nothing' : JSON.stringify(tells[1])}`,
+      expected: `to hold and send ${updateText(right)}`,
       because:
         known === right.value
           ? 'the node stores one value but sends another. Do you read this.known again each round?'
@@ -312,8 +319,9 @@ test('lets the given merge function decide what to store', () => {
     one.tell(7, pushOf(...updates));
     const values = ['rumor', 'other'].map((key) => one.node.read(key)?.value);
     ensure(values.join() === 'a,b', () => ({
-      did: `with firstHeard, held ${listed(values)} after one message brought\n'z' for a key that already held 'a', and 'b' for a new key`,
-      expected: "'a', 'b': this merge rejects one update and stores the other",
+      given: `this.merge is firstHeard; it held ${updateText(RUMOR)}, and received ${messageText(pushOf(...updates))}`,
+      did: `then held ${updatesText(['rumor', 'other'].flatMap((key) => one.node.read(key) ?? []))}`,
+      expected: updatesText([RUMOR, OTHER]),
       because: 'a message can mix stale and new updates. this.merge decides for each one, and stores it for you',
     }));
   }
@@ -325,7 +333,8 @@ test('lets the given merge function decide what to store', () => {
     };
     oneNode<Push>((setup) => createNode(setup, recording)).tell(7, pushOf(...updates));
     ensure(updates.every((update) => merged.some((other) => same([other], [update]))), () => ({
-      did: `received one message with these updates for one key: ${text},\nand passed only ${describeVersions(merged) || 'nothing'} to this.merge`,
+      given: `one push with ${text}`,
+      did: `passed ${merged.length === 0 ? '' : 'only '}${updatesText(merged)} to this.merge`,
       expected: 'every update goes to this.merge',
       because: 'a message can hold several versions of a key, in any order. Only the merge knows which one wins',
     }));
@@ -344,9 +353,6 @@ function begin(): Life {
   return { story: new EventLog(), one, knows: new Map() };
 }
 
-const named = (updates: readonly Update[]): string =>
-  updates.map(({ key, version }) => `'${key}' version ${version}`).join(' and ') || 'nothing';
-
 /** The next version of a key, which the node should know from now on. */
 function next({ knows }: Life, key: string): Update {
   const update = { ...RUMOR, key, version: (knows.get(key)?.version ?? 0) + 1 };
@@ -357,19 +363,19 @@ function next({ knows }: Life, key: string): Update {
 function getsPush(life: Life, choice: Choice): void {
   const from = choice.of([1, 2]);
   const updates = choice.of([['a'], ['b'], ['b', '__proto__']]).map((key) => next(life, key));
-  life.story.happens(() => `node ${from} pushed ${named(updates)}`);
+  life.story.happens(() => `node ${from} pushed ${updatesText(updates)}`);
   life.one.tell(from, pushOf(...updates));
   const known = updates.flatMap(({ key }) => life.one.node.read(key) ?? []);
   life.story.ensure(same(known, updates), () => ({
-    did: `did not store ${named(updates.filter((update) => !known.some((other) => same([other], [update]))))}`,
-    expected: `to store ${named(updates)}`,
+    did: `did not store ${updatesText(updates.filter((update) => !known.some((other) => same([other], [update]))))}`,
+    expected: `to store ${updatesText(updates)}`,
     because: 'any message can carry new updates. Does every message reach this.merge?',
   }));
 }
 
 function getsWrite(life: Life, choice: Choice): void {
   const update = next(life, choice.of(['a', 'b']));
-  life.story.happens(() => `a client wrote ${named([update])}`);
+  life.story.happens(() => `a client wrote ${updatesText([update])}`);
   life.one.node.write({ ...update });
 }
 
@@ -378,11 +384,11 @@ function playsRound({ story, one, knows }: Life): void {
   const [sent, right] = [one.round(), [...knows.values()]];
   const isWhole = sent.every(({ message }) => same(message.updates, right));
   story.ensure(isWhole && toWhom(sent) === (right.length === 0 ? '' : '1, 2'), () => ({
-    did: `sent ${sent.map(({ to, message }) => `${message.updates.length === 0 ? 'an empty push' : named(message.updates)} to ${to}`).join(', ') || 'nothing'}`,
-    expected: right.length === 0 ? 'no message' : `${named(right)} to both 1 and 2: the fanout is 2`,
+    did: told(sent),
+    expected: right.length === 0 ? 'no message' : `${messageText(pushOf(...right))} to nodes 1 and 2: the fanout is 2`,
     because:
       'in each round, every chosen peer gets everything that is in this.known right now' +
-      (isWhole && sent.length === 1 ? `.\n${KEEP_SELF}` : ''),
+      (isWhole && sent.length === 1 ? `. ${KEEP_SELF}` : ''),
   }));
 }
 
@@ -399,7 +405,8 @@ test('follows changes to the member list', () => {
     members.splice(0, members.length, ...group);
     const sent = one.round();
     ensure(toWhom(sent) === listed(group.slice(1)), () => ({
-      did: `sent to ${toWhom(sent) || 'no peers'} when setup.members was ${listed(group)}, with fanout 10`,
+      given: `fanout 10; setup.members changed to [${listed(group)}], then a round began`,
+      did: `sent to ${toWhom(sent) || 'no peers'}`,
       expected: group.length === 1 ? 'no message: there are no peers left' : `a message to ${listed(group.slice(1))}`,
       because: 'membership can change between rounds: read setup.members each time',
     }));
@@ -417,8 +424,9 @@ test('does not change its inputs', () => {
     handOver(list);
     const after = brief(list, 200);
     ensure(after === before, () => ({
-      did: `changed ${what} to\n${after}`,
-      expected: `${before}, unchanged`,
+      given: `${what} held ${updatesText([RUMOR, OTHER])}`,
+      did: `changed it to hold ${updatesText(list)}`,
+      expected: 'the array and its updates unchanged',
       because: 'the caller still uses that array: change a copy instead',
     }));
   }
@@ -430,7 +438,9 @@ exercises('handle', 'push');
 test('ignores timers', () => {
   const effects = knowing([RUMOR]).node.handle({ type: 'timer', id: 'anything' });
   ensure(Array.isArray(effects) && effects.length === 0, () => ({
-    did: `handle({ type: 'timer', … }) returned ${brief(effects, 60)}`,
+    given: 'a timer fired',
+    did: `returned ${brief(effects, 60)}`,
+    about: /^timer/,
     expected: 'an empty array: this node sets no timers',
     because: 'this node sends only when a round starts. Later steps set timers, and it must ignore them',
   }));
@@ -447,7 +457,8 @@ test('eventually reaches every node, even with 50% message loss', () => {
     simulation.run(() => missing().length === 0);
     const left = missing();
     ensure(left.length === 0, () => ({
-      did: `left ${left.length} of ${nodes} nodes without the rumor after ${simulation.round} rounds, with 50% message loss`,
+      given: `${nodes} nodes, 50% message loss, and ${simulation.round} rounds`,
+      did: `left ${left.length} of them without the rumor`,
       expected: 'every node has the rumor',
       because: 'a lost message only costs time: you send the rumor again next round',
       replay: () => replayOf(2, changes, { round: simulation.round, node: left[0] }),

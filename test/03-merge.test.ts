@@ -3,14 +3,15 @@ import { brief } from '../src/platform/text/brief.ts';
 import { defineScenario, type Write } from '../src/sim/scenario.ts';
 import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, isNewer, merge } from '../steps/03-merge/merge.ts';
-import { batchesOf, describeVersions } from './support/batches.ts';
+import { batchesOf } from './support/batches.ts';
 import { replayOf } from './support/run.ts';
 import { LARGE_ID, manyUpdates } from './support/large-values.ts';
 import { seed } from './support/seed.ts';
 import { lostInAnObject, snapshot } from './support/show.ts';
 import { deferInputChanges, guardInput, reportInputChanges } from './support/guard-inputs.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
-import { trackCall } from './support/test-input.ts';
+import { NO_EVENT, trackCall } from './support/test-input.ts';
+import { isUpdate, updatesText, updateText } from '../src/host/node/notation.ts';
 
 deferInputChanges();
 
@@ -19,11 +20,6 @@ function update(version: number, writer = 4, key = 'rumor'): Update {
   const letter = 'fbdace'[(5 * version + 7 * writer + key.length) % 6]!;
   return { key, value: `${letter}${version}.${writer}`, version, writer };
 }
-
-const named = ({ version, writer, key }: Update): string =>
-  `${key === 'rumor' ? '' : `${brief(key)} `}version ${version} by writer ${writer}`;
-
-const all = (updates: readonly Update[]): string => updates.map(named).join(', ') || 'nothing';
 
 /** Compares by value, in order. */
 const same = (a: readonly Update[], b: readonly Update[]): boolean =>
@@ -36,16 +32,34 @@ const copies = (updates: readonly Update[]): Update[] => updates.map((one) => ({
 
 const knownFrom = (...updates: Update[]): Map<string, Update> => new Map(updates.map((one) => [one.key, one]));
 
+/** Calls `isNewer` for a replica that holds `current`. */
+function judged(incoming: Update, current: Update | undefined): boolean {
+  const known = current === undefined ? knownFrom() : knownFrom(current);
+  return trackCall('isNewer', [incoming, current], {}, () => isNewer(incoming, current), {
+    known,
+    incoming: [incoming],
+  });
+}
+
+/** The failure of a pair of calls. Its event is the call with the wrong answer. */
+function ensureOrdered(older: Update, newer: Update, because: (forward: unknown, backward: unknown) => string): void {
+  const [forward, backward] = [judged({ ...newer }, { ...older }), judged({ ...older }, { ...newer })];
+  ensure(forward === true && backward === false, () => {
+    if (forward !== true) judged({ ...newer }, { ...older });
+    return {
+      given: `isNewer(${updateText(newer)}, ${updateText(older)})`,
+      did: `returned ${brief(forward)}, and ${brief(backward)} with the arguments swapped`,
+      expected: 'true, and false with the arguments swapped',
+      because: because(forward, backward),
+    };
+  });
+}
+
 /** `newer` must replace `older`, and not the other way round. */
 function ordered(older: Update, newer: Update, because: string): void {
-  const [forward, backward] = [isNewer({ ...newer }, { ...older }), isNewer({ ...older }, { ...newer })];
-  ensure(forward === true && backward === false, () => ({
-    did:
-      `isNewer(${named(newer)}, ${named(older)}) returned ${brief(forward)};\n` +
-      `with the arguments swapped, it returned ${brief(backward)}`,
-    expected: 'true for the first call, and false for the swapped one',
-    because: forward === backward ? (forward ? NEVER_SETTLE : FIRST_STAYS) : because,
-  }));
+  ensureOrdered(older, newer, (forward, backward) =>
+    forward === backward ? (forward ? NEVER_SETTLE : FIRST_STAYS) : because,
+  );
 }
 
 const NEVER_SETTLE = 'if each replaces the other, the last to arrive wins, and that differs from node to node';
@@ -54,9 +68,10 @@ const FIRST_STAYS = 'if neither replaces the other, each replica keeps its first
 exercises('isNewer');
 
 test('prefers any update to none', () => {
-  const answer = isNewer(update(1, 0), undefined);
+  const answer = judged(update(1, 0), undefined);
   ensure(answer === true, {
-    did: `isNewer(${named(update(1, 0))}, undefined) returned ${brief(answer)}`,
+    given: `isNewer(${updateText(update(1, 0))}, undefined)`,
+    did: `returned ${brief(answer)}`,
     expected: 'true',
     because: 'a replica with no value for a key must accept the first update it receives',
   });
@@ -118,9 +133,10 @@ test('says an update is not newer than itself', () => {
       ['a copy with another value', { ...known, value: '' }],
     ] as const;
     for (const [what, again] of cases) {
-      const answer = isNewer(known, again);
+      const answer = judged(known, again);
       ensure(answer === false, {
-        did: `isNewer(${named(known)}, ${what}) returned ${brief(answer)}`,
+        given: `isNewer(${updateText(known)}, ${what})`,
+        did: `returned ${brief(answer)}`,
         expected: 'false: the same version by the same writer is the same update',
         because: 'copies of an update arrive many times, and only the first is new',
       });
@@ -139,15 +155,11 @@ test('compares version and writer, never the value', () => {
       { ...update(2), value: is },
       { ...update(1, 9), value: is },
     ]) {
-      const [forward, backward] = [isNewer(newer, older), isNewer(older, newer)];
-      ensure(forward === true && backward === false, () => ({
-        did: [
-          `isNewer(${brief(newer)},`,
-          `        ${brief(older)}) returned ${brief(forward)}; swapped, it returned ${brief(backward)}`,
-        ].join('\n'),
-        expected: 'true for the first call, and false for the swapped one',
-        because: 'a value can be empty, or the same as before: it says nothing about which update is newer',
-      }));
+      ensureOrdered(
+        older,
+        newer,
+        () => 'a value can be empty, or the same as before: it says nothing about which update is newer',
+      );
     }
   }
 });
@@ -156,7 +168,7 @@ test('compares version and writer, never the value', () => {
 function merged(known: Map<string, Update>, incoming: readonly Update[]): Update[] {
   const news: unknown = guardInput('the stored updates', [...known.values()], () =>
     guardInput('incoming', incoming, () =>
-      trackCall('merge', [known, incoming], { known }, () => merge(known, incoming)),
+      trackCall('merge', [known, incoming], { known }, () => merge(known, incoming), { known, incoming }),
     ),
   );
   ensure(Array.isArray(news) && news.every((one) => typeof one?.key === 'string'), () => ({
@@ -175,17 +187,22 @@ test('does not modify any update or the incoming array', () => {
   const incoming = [update(5, 6, 'held'), update(2, 9, 'other'), update(1, 1, 'third'), update(2, 0, 'held')];
   const [objects, list] = [[...known, ...incoming], [...incoming]];
   const before = objects.map(snapshot);
+  const texts = objects.map(updateText);
   merged(knownFrom(...known), list);
   ensure(list.length === incoming.length && list.every((one, i) => one === incoming[i]), {
-    did: `changed the incoming array from ${all(incoming)}\nto ${all(list)}`,
+    given: `it received ${updatesText(incoming)}`,
+    did: `changed that array to hold ${updatesText(list)}`,
+    about: NO_EVENT,
     expected: 'the array unchanged',
     because: 'other code may still read that message',
   });
   const changed = objects.findIndex((one, i) => snapshot(one) !== before[i]);
   const whose = changed < known.length ? 'was already stored' : 'arrived';
   ensure(changed === -1, () => ({
-    did: `modified an update that ${whose}, changing it to\n${snapshot(objects[changed]!)}`,
-    expected: `${before[changed]}, unchanged: replace the entry in the map instead`,
+    given: `an update that ${whose}: ${texts[changed]}`,
+    did: `modified that object, to ${isUpdate(objects[changed]) && updateText(objects[changed]) !== texts[changed] ? updateText(objects[changed]) : snapshot(objects[changed]!)}`,
+    about: NO_EVENT,
+    expected: 'the object unchanged: replace the entry in the map instead',
     because: 'other code may still hold that update: a message in flight, or a rumor in step 04',
   }));
   reportInputChanges();
@@ -196,18 +213,20 @@ test('stores a newer update and returns it', () => {
   const lists: (readonly Update[])[] = [];
   const sameValue = { ...update(11, 1), value: update(10, 1).value };
   for (const next of [update(1, 4), update(2, 0), update(2, 6), update(10, 1), sameValue]) {
-    const knew = all([...known.values()]);
+    const knew = updatesText([...known.values()]);
     const incoming = [{ ...next }];
     const news = merged(known, incoming);
     const now = known.get('rumor');
     ensure(isSame(now, next) && same(news, [next]), () => ({
-      did: `received ${named(next)} while holding ${knew},\nthen held ${brief(now)} and returned ${all(news)}`,
-      expected: `to store and return ${brief(next)}`,
+      given: `it held ${knew}, and received ${updateText(next)}`,
+      did: `then held ${updateText(now)}, and returned ${updatesText(news)}`,
+      expected: `to hold and return ${updateText(next)}`,
       because: 'store the whole update, and return it so the caller knows it is new',
     }));
     lists.push(incoming);
     ensure(!lists.includes(news), {
       did: `returned the same array it ${news === incoming ? 'was given' : 'had returned before'}`,
+      about: NO_EVENT,
       expected: 'a new array each time, even if every update was new',
       because: 'the caller may still read or reuse that array',
     });
@@ -216,7 +235,8 @@ test('stores a newer update and returns it', () => {
   for (const odd of [{ ...update(1, 4, 'empty'), value: '' }, update(1, 4, 'Rumor'), update(1, 4, 'constructor')]) {
     const news = merged(known, [{ ...odd }]);
     ensure(isSame(known.get(odd.key), odd) && same(news, [odd]), () => ({
-      did: `received ${brief(odd)}, a new key,\nthen held ${brief(known.get(odd.key))}, and returned ${all(news)}`,
+      given: `it received ${updateText(odd)}, a new key`,
+      did: `then held ${updateText(known.get(odd.key))}, and returned ${updatesText(news)}`,
       expected: 'to store and return that update',
       because: lostInAnObject([odd.key]) ?? 'keys and values can be any string. Do you treat this one specially?',
     }));
@@ -224,11 +244,9 @@ test('stores a newer update and returns it', () => {
   known.clear();
   const again = merged(known, [update(10, 1)]);
   ensure(same(again, [update(10, 1)]), () => ({
-    did: [
-      `received ${named(update(10, 1))} a second time,`,
-      `after the map was cleared, and returned ${all(again)}`,
-    ].join('\n'),
-    expected: named(update(10, 1)),
+    given: `the map was cleared, then it received ${updateText(update(10, 1))} a second time`,
+    did: `returned ${updatesText(again)}`,
+    expected: updateText(update(10, 1)),
     because: "the map is the replica's only state: after a restart it is empty, and every update is new again",
   }));
 });
@@ -238,10 +256,11 @@ test('ignores stale and duplicate updates', () => {
   for (const next of [update(9, 4), update(9, 20), update(10, 0), { ...best }, best]) {
     const known = knownFrom(best);
     const news = merged(known, [next]);
-    const now = all([...known.values()]);
+    const now = updatesText([...known.values()]);
     ensure(isSame(known.get('rumor'), best) && news.length === 0, () => ({
-      did: `received ${named(next)} while holding ${named(best)},\nthen held ${now} and returned ${all(news)}`,
-      expected: `to keep ${named(best)} and return no updates`,
+      given: `it held ${updateText(best)}, and received ${updateText(next)}`,
+      did: `then held ${now}, and returned ${updatesText(news)}`,
+      expected: `to keep ${updateText(best)} and return no updates`,
       because: 'updates often arrive late or twice, and must not be spread again as new',
     }));
   }
@@ -249,17 +268,19 @@ test('ignores stale and duplicate updates', () => {
 
 test('returns exactly the new updates, in arrival order', () => {
   const known = knownFrom(update(5, 4, 'a'), update(5, 4, 'c'), update(5, 4, 'e'), update(9, 4, 'f'));
-  // All these updates have the same writer, so the message omits it.
+  // All these updates have the same writer, so the message omits it, and their values.
   const versions = (updates: readonly Update[]): string =>
-    updates.map(({ key, version }) => `'${key}' version ${version}`).join(', ') || 'nothing';
+    updates.map(({ key, version }) => `${key} v${version}`).join(', ') || 'nothing';
   const knew = versions([...known.values()]);
   const incoming = [update(4, 4, 'a'), update(2, 4, 'b'), update(5, 4, 'c'), update(6, 4, 'e'), update(1, 4, 'd')];
   const right = [incoming[1]!, incoming[3]!, incoming[4]!];
   const news = merged(known, copies(incoming));
-  const told = `received ${versions(incoming)},\nwhile holding ${knew}, all by writer 4`;
+  const given = `it held ${knew}, and received ${versions(incoming)}, all by one writer`;
   const isReordered = news.length === right.length && right.every((one) => news.some((other) => isSame(one, other)));
   ensure(same(news, right), () => ({
-    did: `${told},\nreturned ${versions(news)}`,
+    given,
+    did: `returned ${versions(news)}`,
+    about: NO_EVENT,
     expected: versions(right),
     because: isReordered
       ? 'step 04 spreads updates in this order: first in, first out'
@@ -267,7 +288,9 @@ test('returns exactly the new updates, in arrival order', () => {
   }));
   const newest = [update(5, 4, 'a'), update(5, 4, 'c'), update(9, 4, 'f'), ...right];
   ensure(known.size === newest.length && newest.every((one) => isSame(known.get(one.key), one)), () => ({
-    did: `${told},\nthen held ${versions([...known.values()])}`,
+    given,
+    did: `then held ${versions([...known.values()])}`,
+    about: NO_EVENT,
     expected: versions(newest),
     because: 'each key has its own version, and keys missing from the message are kept',
   }));
@@ -275,7 +298,9 @@ test('returns exactly the new updates, in arrival order', () => {
   const replica = knownFrom();
   const stored = merged(replica, copies(many));
   ensure(replica.size === many.length && same(stored, many), {
-    did: `received ${many.length} new keys at once, stored ${replica.size} and returned ${stored.length}`,
+    given: `it received ${many.length} new keys at once`,
+    did: `stored ${replica.size} and returned ${stored.length}`,
+    about: NO_EVENT,
     expected: 'all of them, in arrival order',
     because: 'a node that joins late receives the whole state in one message',
   });
@@ -307,8 +332,9 @@ test('keeps the newest of several updates in one array, in any order', () => {
     // An update that is superseded later in the same batch may be omitted.
     const stayed = right.filter((next) => next === newest || next === other);
     ensure(isSame(known.get('rumor'), newest) && (same(news, right) || same(news, stayed)), () => ({
-      did: `received ${all(incoming)},\nthen held ${all([...known.values()])}, and returned ${all(news)}`,
-      expected: `to hold ${named(newest)} and return ${all(right)}`,
+      given: `it received ${updatesText(incoming)}`,
+      did: `then held ${updatesText([...known.values()])}, and returned ${updatesText(news)}`,
+      expected: `to hold ${updateText(newest)} and return ${updatesText(right)}`,
       because: 'store each newer update before you compare the next one',
     }));
   }
@@ -317,10 +343,9 @@ test('keeps the newest of several updates in one array, in any order', () => {
     const news = merged(known, copies(updates));
     const isRising = news.every((next, i) => i === 0 || isNewer(next, news[i - 1]));
     ensure(isSame(known.get('rumor'), newest) && isSame(news.at(-1), newest) && isRising, () => ({
-      did:
-        `received ${text},\nthen held ${describeVersions([known.get('rumor')])}, ` +
-        `and returned ${describeVersions(news) || 'nothing'}`,
-      expected: `to hold ${describeVersions([newest])}, and to return no update that came after a newer one`,
+      given: `it received ${text}`,
+      did: `then held ${updateText(known.get('rumor'))}, and returned ${updatesText(news)}`,
+      expected: `to hold ${updateText(newest)}, and to return no update that came after a newer one`,
       because: 'compare each update with the newest one so far, wherever that came in the array',
     }));
   }
@@ -346,9 +371,9 @@ function ensureEquivalent([how, hear]: Delivery, [otherHow, otherHear]: Delivery
       for (const c of ANY) {
         const [one, other] = [hear([a], [b], [c]), otherHear([a], [b], [c])];
         ensure(same(one, other), () => ({
-          did:
-            `A: ${named(a)}\nB: ${named(b)}\nC: ${named(c)}\n` +
-            `${how}: held ${all(one)}\n${otherHow}: held ${all(other)}`,
+          given: `A is ${updateText(a)}, B is ${updateText(b)}, and C is ${updateText(c)}`,
+          did: `held ${updatesText(one)} ${how}, but ${updatesText(other)} ${otherHow}`,
+          about: NO_EVENT,
           expected: 'the same state either way',
           because,
         }));
@@ -357,24 +382,24 @@ function ensureEquivalent([how, hear]: Delivery, [otherHow, otherHear]: Delivery
 
 test('commutative: the order in which messages arrive does not matter', () => {
   ensureEquivalent(
-    ['given A, then B, then C', (a, b, c) => after(a, b, c)],
-    ['given C, then A, then B', (a, b, c) => after(c, a, b)],
+    ['after A, then B, then C', (a, b, c) => after(a, b, c)],
+    ['after C, then A, then B', (a, b, c) => after(c, a, b)],
     'replicas receive messages in different orders, and must still converge',
   );
 });
 
 test('associative: how updates are grouped does not matter', () => {
   ensureEquivalent(
-    ['given A and B merged, then C', (a, b, c) => after(after(a, b), c)],
-    ['given A, then B and C merged', (a, b, c) => after(a, after(b, c))],
+    ['after A and B merged, then C', (a, b, c) => after(after(a, b), c)],
+    ['after A, then B and C merged', (a, b, c) => after(a, after(b, c))],
     'an update may come straight from its writer, or merged with others on the way',
   );
 });
 
 test('idempotent: receiving an update again changes nothing', () => {
   ensureEquivalent(
-    ['given A, B and C once', (a, b, c) => after(a, b, c)],
-    ['given A, B and C twice', (a, b, c) => after(a, b, c, a, b, c)],
+    ['after A, B and C once', (a, b, c) => after(a, b, c)],
+    ['after A, B and C twice', (a, b, c) => after(a, b, c, a, b, c)],
     'gossip delivers each update many times: that is how it survives message loss',
   );
 });
@@ -392,8 +417,9 @@ function ensureConverges(winner: string, writes: readonly Write[]): void {
     simulation.nodes.filter((node) => node.read('rumor')?.value === value).length;
   simulation.run(() => holding(winner) === 40);
   ensure(holding(winner) === 40, () => ({
-    did: `after ${simulation.round} rounds, ${holding('a')} nodes held 'a' and ${holding('b')} held 'b'`,
-    expected: `'${winner}' on all 40`,
+    given: `two concurrent writes, and ${simulation.round} rounds`,
+    did: `left "a" on ${holding('a')} nodes, and "b" on ${holding('b')}`,
+    expected: `"${winner}" on all 40`,
     because: 'two writers used the same version: the higher writer ID must win on every replica',
     replay: () => replayOf(3, scenario, { round: simulation.round }),
   }));

@@ -3,7 +3,7 @@ import { Epidemic } from '../src/sim/epidemic.ts';
 import { defineScenario } from '../src/sim/scenario.ts';
 import { createNode, type Feedback } from '../steps/04-rumor-decay/rumor-decay.ts';
 import type { Push } from '../steps/02-push/push.ts';
-import { batchesOf, describeVersions } from './support/batches.ts';
+import { batchesOf } from './support/batches.ts';
 import { successBounds } from './support/chernoff.ts';
 import { manyUpdates } from './support/large-values.ts';
 import { further } from './support/further.ts';
@@ -17,6 +17,9 @@ import { checkGaps } from './support/gap-checks.ts';
 import { RUMOR_CHECKS } from './support/step-gap-checks.ts';
 import { ensure, exercises, inSituation, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
+import { messageText, updatesText, updateText, versionText } from '../src/host/node/notation.ts';
+import { NO_EVENT } from './support/test-input.ts';
+import { brief } from '../src/platform/text/brief.ts';
 
 deferInputChanges();
 checkGaps(() => start().node, RUMOR_CHECKS);
@@ -31,9 +34,6 @@ const TWIN: Update = { ...RUMOR, value: 'c', writer: 6 };
 
 /** Rumors that differ only in their keys. */
 const MANY: readonly Update[] = numbered(20).map((n) => ({ ...RUMOR, key: `rumor ${n}` }));
-
-const nameOf = ({ key, version, writer }: Omit<Update, 'value'>): string =>
-  `'${key}' version ${version} by writer ${writer}`;
 
 const start = (changes: Partial<NodeSetup> = {}): Rumors => oneNode<Push | Feedback>(createNode, changes);
 
@@ -66,6 +66,10 @@ const newsOf = (sent: ReturnType<Rumors['tell']>): string =>
     .map(({ message }) => message.news)
     .join();
 
+/** Otherwise, the shape of the message is the mistake, so a failure shows the literal object that it expected. */
+const isWellFormed = (sent: ReturnType<Rumors['tell']>): boolean =>
+  sent.every(({ message }) => Object.keys(message).sort().join() === 'key,news,type,version,writer');
+
 /** The number of pushes that the node sends in each of the first rounds. */
 const pushesIn = (rounds: number, one: Rumors): string =>
   numbered(rounds)
@@ -82,7 +86,8 @@ test('pushes a rumor every round while it is hot', () => {
       const sent = one.round();
       const pushes = only('push', sent).filter(({ message }) => message.updates.some(({ key }) => key === 'rumor'));
       ensure(pushes.length === fanout && sent.length === fanout, () => ({
-        did: `${told(sent)}\nin round ${round}, with fanout ${fanout}, before any feedback had arrived`,
+        given: `fanout ${fanout}; a client wrote ${updateText(RUMOR)}, no feedback arrived, and round ${round} began`,
+        did: told(sent),
         expected: `${fanout === 1 ? 'one push' : `${fanout} pushes`} with the rumor, and nothing else`,
         because: one.node.isHot('rumor')
           ? 'the rumor is still hot. Does spread return exactly what push returns, in every round?'
@@ -98,22 +103,23 @@ test('sends all hot rumors in one message to each peer', () => {
   const peers = new Set(sent.map(({ to }) => to)).size;
   const counts = sent.map(({ message }) => new Set(message.updates.map(({ key }) => key)).size);
   ensure(sent.length === 2 && peers === 2 && counts.every((count) => count === 4), () => ({
-    did: [
-      `with four hot rumors and fanout 2, sent ${sent.length} messages to ${peers} peers,`,
-      `with this many rumors each: ${counts.join(', ')}`,
-    ].join('\n'),
+    given: 'fanout 2 and four hot rumors, then a round began',
+    did: `sent ${sent.length} messages to ${peers} peers, with ${[...new Set(counts)].join(' or ') || 'no'} of the rumors in each`,
     expected: '2 messages to 2 peers, with all four in each: call push once, with all hot updates',
     because: 'the fanout limits your messages, no matter how many rumors you have',
   }));
   ensure(new Set(sent.flatMap(({ message }) => message.updates)).size === 8, {
     did: 'sent the same object to two peers',
+    about: NO_EVENT,
     expected: 'a copy for each peer: push makes them',
     because: 'if one node changes a shared object, it changes for the other node too',
   });
   const many = manyUpdates();
   const count = only('push', spreading(many).round())[0]?.message.updates.length ?? 0;
   ensure(count === many.length, {
-    did: `pushed ${count} of its ${many.length} hot rumors`,
+    given: `${many.length} hot rumors, then a round began`,
+    did: `pushed ${count} of them`,
+    about: NO_EVENT,
     expected: 'all of them, in one message',
     because: 'a rumor that is left out does not spread',
   });
@@ -128,8 +134,9 @@ test('replies news: true when an update is new', () => {
     const { key, version, writer, news } = (sent[0]?.message ?? {}) as Partial<Feedback>;
     const right = key === 'rumor' && version === 1 && writer === 4 && news === true;
     ensure(sent.length === 1 && sent[0]!.to === from && sent[0]!.message.type === 'feedback' && right, () => ({
-      did: `${told(sent)}\nwhen node ${from} pushed a rumor that was new to it`,
-      expected: `to ${from}: { type: 'feedback', key: 'rumor', version: 1, writer: 4, news: true }`,
+      given: `it held nothing, and node ${from} pushed ${updateText(RUMOR)}`,
+      did: told(sent),
+      expected: `${isWellFormed(sent) ? messageText(answer(RUMOR, true)) : brief(answer(RUMOR, true))} to node ${from}`,
       because: 'only you can tell the sender whether its push was useful',
     }));
   }
@@ -140,13 +147,16 @@ test('replies news: false when it has known the rumor for a round', () => {
   const own = { ...RUMOR, writer: 0 };
   const sent = spreading([own]).tell(8, pushOf(own));
   ensure(newsOf(sent) === 'false', () => ({
-    did: `${told(sent)}\non receiving a rumor it had known for a round`,
+    given: `it had held ${updateText(own)} for a round, and node 8 pushed the same`,
+    did: told(sent),
     expected: 'one reply to node 8, with news: false',
     because: "the sender's rumor cools only if it learns that the push was redundant",
   }));
-  const replaced = tellStale(spreading([NEWER]), [RUMOR], `it received ${nameOf(RUMOR)}, and knew version 2`);
+  const given = `it had held ${updateText(NEWER)} for a round, and node 7 pushed ${updateText(RUMOR)}`;
+  const replaced = tellStale(spreading([NEWER]), [RUMOR], given);
   ensure(newsOf(replaced) !== 'true', () => ({
-    did: `${told(replaced)}\non receiving version 1, when it had known version 2 for a round`,
+    given,
+    did: told(replaced),
     expected: 'news: false',
     because: NOT_FRESH,
   }));
@@ -158,7 +168,8 @@ test('replies news: true to every sender in the round it learns a rumor', () => 
   for (const from of [8, 9]) {
     const sent = one.tell(from, pushOf(RUMOR));
     ensure(newsOf(sent) === 'true', () => ({
-      did: `${told(sent)}\nwhen node ${from} pushed a rumor that node 7 had pushed in the same round`,
+      given: `node 7 pushed ${updateText(RUMOR)}, then node ${from} did in the same round`,
+      did: told(sent),
       expected: `news: true for node ${from} too: go by what you knew when the round began`,
       because: 'you did not know the rumor when the round began, so both pushes were useful',
     }));
@@ -166,39 +177,44 @@ test('replies news: true to every sender in the round it learns a rumor', () => 
 });
 
 /** Pushes updates to a node that may have no hot rumor for the first one. */
-const tellStale = (one: Rumors, updates: readonly Update[], when: string): ReturnType<Rumors['tell']> =>
+const tellStale = (one: Rumors, updates: readonly Update[], given: string): ReturnType<Rumors['tell']> =>
   inSituation(
     {
-      when: `when ${when}`,
-      expected: `a reply with news: false: rumorAbout finds no hot rumor for ${nameOf(updates[0]!)}`,
+      given,
+      expected: `a reply with news: false: rumorAbout finds no hot rumor for ${updateText(updates[0])}`,
       because: 'a stale or cooled update is not news. Tell the sender, or it keeps pushing',
     },
     () => one.tell(7, pushOf(...updates)),
   );
 
 const NOT_FRESH =
-  'an update is news only while its rumor is fresh. If rumorAbout finds no rumor,\n' +
-  'the update is stale or has cooled, so it is not news';
+  'an update is news only while its rumor is fresh. If rumorAbout finds no rumor, ' +
+  'the update is stale or has cooled';
 
 test('replies to each update in a push, with the same key, version and writer', () => {
   // The newer version comes first. In the other order, both are new to code that learns one update at a time.
   const cases = [
-    [OTHER, [OTHER, RUMOR], 'the first', RUMOR],
-    [NEWER, [RUMOR], nameOf(NEWER), undefined],
-    [NEWER, [NEWER, RUMOR], 'the first', undefined],
-    [OTHER, [NEWER, RUMOR], 'neither', NEWER],
-    [OTHER, [TWIN, RUMOR], 'neither', TWIN],
+    [OTHER, [OTHER, RUMOR], RUMOR],
+    [NEWER, [RUMOR], undefined],
+    [NEWER, [NEWER, RUMOR], undefined],
+    [OTHER, [NEWER, RUMOR], NEWER],
+    [OTHER, [TWIN, RUMOR], TWIN],
   ] as const;
-  for (const [known, updates, knew, news] of cases) {
-    const when = `it received ${updates.map(nameOf).join(' and ')} in one push;\nit knew ${knew}`;
-    const answers = only('feedback', tellStale(spreading([known]), updates, when));
-    const says = ({ message }: (typeof answers)[number]): string => `${nameOf(message)}: ${message.news}`;
-    const right = updates.map((update) => `${nameOf(update)}: ${update === news}`);
-    const isEchoed = updates.every((update) => answers.some(({ message }) => nameOf(message) === nameOf(update)));
-    const claimsNews = answers.some(({ message }) => message.news && (!news || nameOf(message) !== nameOf(news)));
-    ensure(answers.map(says).sort().join() === right.sort().join(), () => ({
-      did: `replied ${answers.map(says).join(', ') || 'nothing'}\nwhen ${when}`,
-      expected: right.join(', '),
+  for (const [known, updates, news] of cases) {
+    const given = `it held ${updateText(known)}, and received ${messageText(pushOf(...updates))}`;
+    const answers = only('feedback', tellStale(spreading([known]), updates, given));
+    const says = ({ message }: (typeof answers)[number]): string => `{${versionText(message)}, news: ${message.news}}`;
+    const right = updates.map((update) => `{${versionText(update)}, news: ${update === news}}`);
+    const isEchoed = updates.every((update) =>
+      answers.some(({ message }) => versionText(message) === versionText(update)),
+    );
+    const claimsNews = answers.some(
+      ({ message }) => message.news && (!news || versionText(message) !== versionText(news)),
+    );
+    ensure(answers.map(says).sort().join() === right.toSorted().join(), () => ({
+      given,
+      did: `replied ${answers.map(says).join(' and ') || 'nothing'}`,
+      expected: right.join(' and '),
       because:
         isEchoed && claimsNews
           ? NOT_FRESH
@@ -208,20 +224,22 @@ test('replies to each update in a push, with the same key, version and writer', 
   const many = manyUpdates();
   const replies = only('feedback', start().tell(7, pushOf(...many))).length;
   ensure(replies === many.length, {
-    did: `sent ${replies} replies to a push with ${many.length} updates`,
+    given: `a push with ${many.length} updates`,
+    did: `sent ${replies} replies`,
+    about: NO_EVENT,
     expected: 'one reply for each update',
     because: 'a rumor that gets no feedback never cools',
   });
   for (const { updates, newest, text } of batchesOf('rumor')) {
     const receiver = start();
     const replies = only('feedback', receiver.tell(7, pushOf(...updates))).map(({ message }) => message);
-    const held = describeVersions([receiver.node.read('rumor')]);
-    const isAnswered = updates.every((update) => describeVersions(replies).includes(describeVersions([update])));
-    ensure(held === describeVersions([newest]) && isAnswered, () => ({
-      did:
-        `received ${updates.length} updates for one key: ${text}.\n` +
-        `It then held ${held}, and replied to ${describeVersions(replies) || 'none'}`,
-      expected: `to hold ${describeVersions([newest])}, and to reply to each update`,
+    const held = receiver.node.read('rumor');
+    const answered = replies.map((reply) => versionText(reply));
+    const isAnswered = updates.every((update) => answered.includes(versionText(update)));
+    ensure(held?.version === newest.version && held.writer === newest.writer && isAnswered, () => ({
+      given: `one push with ${text}`,
+      did: `then held ${updateText(held)}, and replied about ${answered.join(', ') || 'none of them'}`,
+      expected: `to hold ${updateText(newest)}, and to reply to each update`,
       because: 'a push can hold several versions of a key, in any order. Pass them all to `learn`',
     }));
   }
@@ -239,14 +257,16 @@ test('cools a rumor after exactly k redundant pushes in a row', () => {
       one.round();
       sendRedundantFeedback(one, rumor, 1);
       ensure(one.node.isHot('rumor') === times < k, () => ({
-        did: `with k = ${k}, ${hot(one)} after ${contacts(times)}${times === 1 ? '' : ', one per round'}`,
+        given: `k = ${k}, and ${contacts(times)}${times === 1 ? '' : ', one per round'}`,
+        did: hot(one),
         expected: times < k ? `still hot: that was ${times} of ${k}` : `cooled: that was ${times} of ${k}`,
         because: 'a rumor that cools too late adds traffic, and one that cools too early increases the residue',
       }));
     }
     const sent = one.round();
     ensure(sent.length === 0, () => ({
-      did: `${told(sent)}\nafter its only rumor had cooled`,
+      given: 'its only rumor had cooled, then a round began',
+      did: told(sent),
       gap: 'spread',
       expected: 'nothing sent',
       because: 'the point of this step is that the network goes quiet, so `spread` pushes only hot rumors',
@@ -262,13 +282,13 @@ test('resets the counter after a useful push', () => {
   for (const [i, news] of answers.entries()) {
     one.tell(2, answer(RUMOR, news));
     const isLast = i === answers.length - 1;
-    const soFar = answers.slice(0, i + 1).map((each) => (each ? 'news' : 'known'));
     ensure(one.node.isHot('rumor') !== isLast, () => ({
-      did: `with k = 3, ${hot(one)} after these replies: ${soFar.join(', ').replaceAll('known', 'no news')}`,
+      given: `k = 3, and feedback with news: ${answers.slice(0, i + 1).join(', ')}`,
+      did: hot(one),
       expected: isLast ? 'cooled: three in a row' : 'still hot: a useful push resets the counter to 0',
       because: isLast
         ? 'all six replies came from node 2 in one round. Did you count each of the last three?'
-        : 'it stopped before k replies in a row said "no news". What is your counter after each reply?',
+        : 'it stopped before k replies in a row had news: false. What is your counter after each reply?',
     }));
   }
 });
@@ -278,14 +298,16 @@ test('keeps a cooled update, and replies news: false to it', () => {
   sendRedundantFeedback(one, RUMOR, 2);
   const known = one.node.read('rumor');
   ensure(known?.value === 'a', () => ({
-    did: `read('rumor') returned ${known && JSON.stringify(known)} after the rumor had cooled`,
-    expected: "version 1, value 'a'",
+    given: `it held ${updateText(RUMOR)}, and that rumor cooled`,
+    did: `then held ${updateText(known)}`,
+    expected: `to keep ${updateText(RUMOR)}`,
     because: 'when a rumor cools, the node stops spreading the update but still stores it',
   }));
-  const when = 'it received a rumor that had already cooled';
-  const sent = tellStale(one, [RUMOR], when);
+  const given = `${updateText(RUMOR)} had cooled, then node 7 pushed it`;
+  const sent = tellStale(one, [RUMOR], given);
   ensure(newsOf(sent) === 'false' && !one.node.isHot('rumor'), () => ({
-    did: `${told(sent)}, and ${one.node.isHot('rumor') ? 'spread it again' : 'left it cooled'},\nwhen ${when}`,
+    given,
+    did: `${told(sent)}, and ${one.node.isHot('rumor') ? 'made it hot again' : 'left it cooled'}`,
     gap: 'hear',
     expected: 'one reply to node 7, with news: false, and the rumor stays cooled',
     because: 'a cooled rumor is still known. If it became hot again, the gossip would never stop',
@@ -293,10 +315,10 @@ test('keeps a cooled update, and replies news: false to it', () => {
 });
 
 /** Delivers feedback for an update that is not hot. */
-const tellLate = (one: Rumors, about: Update, news: boolean, when: string): ReturnType<Rumors['tell']> =>
+const tellLate = (one: Rumors, about: Update, news: boolean, given: string): ReturnType<Rumors['tell']> =>
   inSituation(
     {
-      when,
+      given,
       expected: 'no change: if rumorAbout finds no rumor, ignore the feedback',
       because: 'feedback can arrive late or twice, after the rumor has cooled or been replaced',
     },
@@ -310,20 +332,22 @@ test('ignores feedback for a rumor that is not hot', () => {
     [TWIN, RUMOR],
   ] as const) {
     const one = spreading([now], { k: 1 });
-    const when = `on feedback that ${nameOf(about)} was already known, while spreading ${nameOf(now)}`;
-    tellLate(one, about, false, when);
+    const given = `k = 1; it was spreading ${updateText(now)}, and received ${messageText(answer(about, false))}`;
+    tellLate(one, about, false, given);
     ensure(one.node.isHot(now.key), {
-      did: `with k = 1, stopped spreading ${nameOf(now)}\n${when}`,
-      expected: `still hot: there has been no feedback for ${nameOf(now)}`,
+      given,
+      did: `stopped spreading ${updateText(now)}`,
+      expected: 'still hot: that feedback is about another update',
       because: 'the rumor may be replaced while feedback is in flight: compare key, version and writer',
     });
   }
   const cooled = spreading([RUMOR], { k: 1 });
   sendRedundantFeedback(cooled, RUMOR, 1);
-  const when = 'on receiving news: true for a rumor that had already cooled';
-  tellLate(cooled, RUMOR, true, when);
+  const given = `${updateText(RUMOR)} had cooled, then it received ${messageText(answer(RUMOR, true))}`;
+  tellLate(cooled, RUMOR, true, given);
   ensure(!cooled.node.isHot('rumor'), {
-    did: `spread the rumor again\n${when}`,
+    given,
+    did: 'made the rumor hot again',
     expected: 'the rumor stays cooled: if rumorAbout finds no rumor, ignore the feedback',
     because: 'late feedback says nothing about the current round',
   });
@@ -337,16 +361,15 @@ test('cools each rumor independently', () => {
   sendRedundantFeedback(one, b, 1);
   const left = only('push', one.round()).flatMap(({ message }) => message.updates.map(({ key }) => `'${key}'`));
   ensure(left.sort().join() === "'a','c'", () => ({
-    did: [
-      `with k = 2, pushed ${left.join(' and ') || 'nothing'} after one redundant push for 'a', two for 'b',`,
-      "and one for 'c' followed by a useful one",
-    ].join('\n'),
+    given: "k = 2; key 'a' had one redundant push, 'b' two, and 'c' one followed by a useful one; then a round began",
+    did: `pushed ${left.join(' and ') || 'nothing'}`,
     expected: "'a' and 'c': only 'b' has had two in a row",
     because: 'one rumor may be old news while others are just starting to spread',
   }));
   sendRedundantFeedback(one, a, 1);
   ensure(!one.node.isHot('a'), {
-    did: "with k = 2, kept spreading 'a' after two redundant pushes; in between, 'b' cooled and 'c' was news",
+    given: "k = 2; key 'a' had two redundant pushes, and in between, 'b' cooled and 'c' was news",
+    did: "kept spreading 'a'",
     expected: "'a' cooled: it has had two in a row",
     because: "each rumor has its own counter. Does feedback for one rumor change another's?",
   });
@@ -380,8 +403,9 @@ function begin(choice: Choice): Model {
 function ensureHotness(model: Model): void {
   const { story, one, k, peers, known, unnecessary } = model;
   story.ensure(one.node.isHot('rumor') === isHot(model), () => ({
-    did: `with k = ${k}, in a cluster of ${peers + 1}, treated the rumor as ${isHot(model) ? 'cooled' : 'hot'}`,
-    expected: `${isHot(model) ? 'hot' : 'cooled'}: ${nameOf(known ?? RUMOR)} has had ${contacts(unnecessary)} in a row`,
+    given: `k = ${k}, and ${peers + 1} ${peers === 0 ? 'node' : 'nodes'}`,
+    did: `treated the rumor as ${isHot(model) ? 'cooled' : 'hot'}`,
+    expected: `${isHot(model) ? 'hot' : 'cooled'}: ${updateText(known ?? RUMOR)} has had ${contacts(unnecessary)} in a row`,
     because: 'only feedback for this exact update counts, and only a newer update makes the key hot again',
   }));
 }
@@ -392,14 +416,14 @@ function getsPush(model: Model, choice: Choice): void {
   // As a separate event, this would rarely fall between two pushes in one round.
   if (choice.int(4) === 3) getsOtherKey(model);
   const sender = from > model.peers ? `${from} (not in setup.members)` : from;
-  model.story.happens(() => `node ${sender} pushed ${nameOf(update)}${update.value ? '' : " (value '')"}`);
+  model.story.happens(() => `node ${sender} pushed ${updateText(update)}`);
   if (model.known === undefined || VERSIONS.indexOf(update) > VERSIONS.indexOf(model.known)) {
     [model.known, model.fresh, model.unnecessary] = [update, true, 0];
   }
   const sent = model.one.tell(from, pushOf(update));
   const news = update === model.known && model.fresh;
   model.story.ensure(newsOf(sent) === String(news), () => ({
-    did: `as node 0, ${told(sent)}`,
+    did: told(sent),
     gap: 'hear',
     expected: `one reply, with news: ${news}`,
     because:
@@ -411,7 +435,7 @@ function getsPush(model: Model, choice: Choice): void {
 }
 
 function getsOtherKey(model: Model): void {
-  model.story.happens(() => `node 1 pushed ${nameOf(OTHER)}`);
+  model.story.happens(() => `node 1 pushed ${updateText(OTHER)}`);
   model.hasOther = true;
   model.one.tell(1, pushOf(OTHER));
 }
@@ -431,7 +455,7 @@ function getsFeedback(model: Model, choice: Choice): void {
   if (model.fresh) playsRound(model);
   const about = choice.of([model.known, ...VERSIONS.slice(0, VERSIONS.indexOf(model.known))]);
   const news = choice.of([false, false, true]);
-  model.story.happens(() => `node 1 replied that ${nameOf(about)} was ${news ? 'news' : 'known'}`);
+  model.story.happens(() => `${messageText(answer(about, news))} arrived`);
   if (about === model.known && isHot(model)) model.unnecessary = news ? 0 : model.unnecessary + 1;
   model.one.tell(1, answer(about, news));
   ensureHotness(model);
@@ -445,7 +469,8 @@ function playsRound(model: Model): void {
   ).length;
   const right = isHot(model) ? Math.min(model.fanout, model.peers) : 0;
   model.story.ensure(calls === right, () => ({
-    did: `with k = ${model.k} and fanout ${model.fanout}, sent 'rumor' to ${calls} of its ${model.peers} peers`,
+    given: `k = ${model.k}, and fanout ${model.fanout}`,
+    did: `pushed the rumor to ${calls} of its ${model.peers} peers`,
     gap: 'spread',
     expected: `${right} of them: ${isHot(model) ? 'the rumor is still hot' : 'the rumor is not hot'}`,
     because: 'send a rumor with the full fanout until it has cooled, then stop',
@@ -477,7 +502,8 @@ test('matches the residue and traffic in the 1987 paper', () => {
   for (const [figure, what, published, least, max] of figures) {
     const median = medianRun(runs, (each) => each[figure]);
     ensure(median[figure] >= least && median[figure] <= max, () => ({
-      did: `with k = 1, ${median[figure]} ${what}:\nthe median of ${RUNS} runs with 100 nodes`,
+      given: `k = 1, and the median of ${RUNS} runs with 100 nodes`,
+      did: `${median[figure]} ${what}`,
       expected: `about ${published}; ${least} to ${max} is normal variation`,
       because: 'this figure depends on which pushes count as useful, and how many redundant ones cool a rumor',
       replay: () => replayOf(4, median.scenario, { round: median.rounds }),
@@ -501,7 +527,8 @@ function toss(changes: Partial<NodeSetup>, probability: number, when: string, pl
   }
   const [least, max] = successBounds(1000, probability);
   ensure(lost >= least && lost <= max, () => ({
-    did: `with k = ${changes.k}, cooled the rumor in ${lost} of 1000 trials ${when}`,
+    given: `k = ${changes.k}, and 1000 trials`,
+    did: `cooled the rumor in ${lost} of them ${when}`,
     expected: `about ${1000 * probability} times; ${Math.ceil(least)} to ${Math.floor(max)} is normal variation`,
     because: 'flip the coin once per redundant push; it cools the rumor with probability 1/k',
   }));
@@ -523,13 +550,15 @@ for (const decay of ['blind-counter', 'blind-coin'] as const) {
     const one = start({ decay, k: 1 });
     const sent = one.tell(7, pushOf(RUMOR));
     ensure(sent.length === 0, () => ({
-      did: `with decay '${decay}', ${told(sent)}\non receiving a rumor`,
+      given: `decay '${decay}', and node 7 pushed ${updateText(RUMOR)}`,
+      did: told(sent),
       expected: 'nothing sent: blind means no feedback',
       because: 'replying to every push doubles the traffic, which this variant avoids',
     }));
     sendRedundantFeedback(one, RUMOR, 1);
     ensure(one.node.isHot('rumor'), {
-      did: `with decay '${decay}' and k = 1, ${hot(one)} on receiving news: false`,
+      given: `decay '${decay}', k = 1, and feedback with news: false`,
+      did: hot(one),
       expected: 'still hot: it has not been pushed yet',
       because: 'each push is counted when it is sent, so feedback would count it twice',
     });
@@ -552,7 +581,8 @@ further('blind-counter: cools a rumor after k pushes, useful or not', () => {
     const { k, fanout = 1 } = changes as Partial<NodeSetup>;
     const group = 'members' in changes ? ', in a cluster of two' : '';
     ensure(sent === expected, {
-      did: `with k = ${k} and fanout ${fanout}${group}, sent ${sent} pushes in rounds 1 to 5`,
+      given: `k = ${k} and fanout ${fanout}${group}`,
+      did: `sent ${sent} pushes in rounds 1 to 5`,
       expected: `${expected}: ${why}`,
       because: sent.startsWith('0')
         ? 'send the rumor first, then count the push'
@@ -566,7 +596,8 @@ further('blind-counter: lets several rumors cool in the same round', () => {
   const one = spreading(rumors, { decay: 'blind-counter', k: 1 });
   const left = rumors.filter(({ key }) => one.node.isHot(key));
   ensure(left.length === 0, {
-    did: `with k = 1, kept spreading ${left.length} of four rumors after pushing each once`,
+    given: 'k = 1, and four rumors that it has pushed once',
+    did: `kept spreading ${left.length} of them`,
     expected: 'all four cooled',
     because: 'each has had its one push. Are you removing from an array while looping over it?',
   });
@@ -577,7 +608,8 @@ further('blind-coin: every push cools the rumor with probability 1/k', () => {
   one.node.write({ ...RUMOR });
   const sent = pushesIn(3, one);
   ensure(sent === '1, 0, 0', {
-    did: `with k = 1, sent ${sent} pushes in rounds 1 to 3`,
+    given: 'k = 1',
+    did: `sent ${sent} pushes in rounds 1 to 3`,
     expected: '1, 0, 0: with probability 1/1 the first push is the last',
     because: 'send the rumor first, then flip the coin',
   });

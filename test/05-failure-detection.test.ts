@@ -21,7 +21,8 @@ import { DETECTOR_CHECKS } from './support/step-gap-checks.ts';
 import { ensure, exercises, inSituation, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 import { RoundRobinCheck } from './support/round-robin.ts';
-import { asRoutine } from './support/test-input.ts';
+import { asRoutine, NO_EVENT } from './support/test-input.ts';
+import { messageText, updateText } from '../src/host/node/notation.ts';
 
 deferInputChanges();
 checkGaps(() => start().node, DETECTOR_CHECKS);
@@ -40,7 +41,8 @@ function probe(one: Detector, where = ''): { readonly target: NodeId; readonly p
   const { to, message } = pings[0] ?? {};
   const { id } = one.node;
   ensure(pings.length === 1 && to !== undefined && to !== id && typeof message?.seq === 'number', () => ({
-    did: `as node ${id}, ${told(sent)}\nwhen a round began${where}`,
+    given: `a round began on node ${id}${where}`,
+    did: told(sent),
     expected: 'one ping to one peer, with a sequence number',
     because:
       to === id ? '`this.alive` includes the node itself' : 'if a node is never probed, its failure goes unnoticed',
@@ -81,7 +83,8 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
         ' in a cluster of two, 3 and 4',
       );
       ensure(ping.origin === 3, {
-        did: `sent ${brief(ping)}, as node 3`,
+        given: 'a round began on node 3',
+        did: `sent ${messageText(ping)}`,
         expected: 'a ping with origin: 3, your own ID',
         because: 'the origin says which node is waiting for the ack',
       });
@@ -90,7 +93,8 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
     ensure(
       only('ping', sent).some(({ to }) => to === 0),
       {
-        did: `${told(sent)}\nwhen its only peer was node 0. With node 4 instead, it sent a ping`,
+        given: 'its only peer is node 0, and a round began',
+        did: `${told(sent)}, although it does ping if that peer is node 4`,
         expected: 'a ping to node 0, the only peer',
         because: '0 is a valid node ID, but an `if` treats 0 as false',
       },
@@ -101,12 +105,13 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
 for (const probeOrder of ['round-robin', 'random'] as const) {
   test(`sends nothing when no peer is alive (${probeOrder})`, () => {
     const one = start({ probeOrder, id: 3, members: [3] });
-    const when = 'when a round began with no live peers: `this.alive` is [3], the node itself';
+    const given = 'a round began with no live peers: `this.alive` is [3], the node itself';
     const expected = 'no probe: nextTarget returns undefined, and startProbe returns no effects';
-    const sent = inSituation({ when, expected, because: 'trying again will not find a peer' }, () => one.round());
+    const sent = inSituation({ given, expected, because: 'trying again will not find a peer' }, () => one.round());
     const set = one.timers.set.map((id) => `'${id}'`).join(', ');
     ensure(sent.length === 0 && set === '', {
-      did: `${told(sent)}${set === '' ? '' : `, and set the timer ${set}`},\n${when}`,
+      given,
+      did: `${told(sent)}${set === '' ? '' : `, and set the timer ${set}`}`,
       expected,
       because: 'a node must keep running even if all its peers die',
     });
@@ -122,7 +127,8 @@ test('ends a probe when its ack arrives', () => {
   answered(one, target, ping);
   const isStillProbing = only('ping-req', one.round()).length > 0;
   ensure(!isStillProbing && !deadFor(one).includes(target), {
-    did: `got node ${target}'s ack in time, but still ${isStillProbing ? 'sent ping-reqs for it' : 'declared it dead'}`,
+    given: `it pinged node ${target}, whose ack arrived in time`,
+    did: `still ${isStillProbing ? 'sent ping-reqs for it' : 'declared it dead'}`,
     about: /^ack from/,
     expected: `the ack to end the probe, so that node ${target} stays alive`,
     because: "`answer` must clear `this.probe` when an ack has that probe's seq, and your ID as its origin",
@@ -140,7 +146,7 @@ test('gives every ping its own sequence number', () => {
   });
   const again = numbers.findIndex((seq, i) => numbers.indexOf(seq) < i);
   ensure(again === -1, {
-    did: `numbered its pings ${numbers.slice(0, 12).join(', ')} …: number ${numbers[again]} was used twice`,
+    did: `numbered its pings ${numbers.slice(0, 6).join(', ')} …, and used ${numbers[again]} twice`,
     about: new RegExp(`^send ping .*seq: ${numbers[again]}\\b`),
     expected: 'a new sequence number for every ping',
     because: 'acks can be late. If two pings share a number, the ack for the first counts for the second',
@@ -165,10 +171,9 @@ test('probes every peer once before probing any twice', () => {
     const twice = order.find((peer, i) => order.indexOf(peer) < i);
     const left = numbered(7).filter((peer) => peer !== 3 && !order.includes(peer));
     ensure(twice === undefined, {
-      did:
-        `as node 3 of 0 to 6, pinged ${list(order)} in rounds ${pass * 6 + 1} to ${(pass + 1) * 6}:\n` +
-        `node ${twice} twice, but not ${list(left)}`,
-      about: new RegExp(`^send ping to ${twice},`),
+      given: `node 3 of nodes 0 to 6, in rounds ${pass * 6 + 1} to ${(pass + 1) * 6}`,
+      did: `pinged ${list(order)}: node ${twice} twice, but not ${list(left)}`,
+      about: new RegExp(`^send ping to ${twice} `),
       expected: 'each of the six peers once in every pass of six rounds',
       because: 'the longer a peer goes unprobed, the longer its failure goes unnoticed',
     });
@@ -176,7 +181,9 @@ test('probes every peer once before probing any twice', () => {
   for (const size of [3, 40]) {
     const count = new Set(targets(start({ id: 1, members: numbered(size), random: seeded(size) }), size - 1)).size;
     ensure(count === size - 1, {
-      did: `pinged only ${count} of its ${size - 1} peers in the first ${size - 1} rounds`,
+      given: `${size - 1} peers, and as many rounds`,
+      did: `pinged only ${count} of them`,
+      about: NO_EVENT,
       expected: 'each peer once',
       because: 'a pass covers the whole cluster, whatever its size',
     });
@@ -189,9 +196,8 @@ test('reshuffles after each pass', () => {
   const turns = targets(start({ random: seeded(4) }), 12 * 9);
   const pairs = new Set(turns.flatMap((peer, i) => (i % 9 === 0 ? [] : [`${turns[i - 1]} ${peer}`])));
   ensure(pairs.size > 16, {
-    did:
-      `pinged in the order ${[0, 9, 18].map((from) => turns.slice(from, from + 9).join()).join(', then ')} and ` +
-      'so on',
+    did: `pinged in the order ${[0, 9, 18].map((from) => turns.slice(from, from + 9).join()).join(', then ')}, and so on`,
+    about: NO_EVENT,
     expected: 'a new order for each pass: use `shuffled`',
     because: 'in a fixed order, all nodes may end up pinging the same peers at the same time, and missing the rest',
   });
@@ -209,17 +215,17 @@ test('keeps its probe order when a peer dies, and skips that peer', () => {
     const after = targets(one, 3);
     const [last] = due.filter((peer) => !after.includes(peer));
     ensure(new Set(after).size === 3 && after.every((peer) => due.includes(peer)), {
-      did: `pinged ${list(before)}, heard that node ${dead} is dead, and pinged ${list(after)}`,
-      about: new RegExp(`^send ping to (${[dead, ...before].join('|')}),`),
+      given: `it pinged ${list(before)}, then heard that node ${dead} is dead`,
+      did: `next pinged ${list(after)}`,
+      about: new RegExp(`^send ping to (${[dead, ...before].join('|')}) `),
       expected: `three of ${list(due)}, the peers not yet probed in this pass`,
       because: after.includes(dead!) ? OLDER : 'finish the current pass before you reshuffle',
     });
     hearsOfDeath(one, last!);
     const next = only('ping', one.round())[0]?.to;
     ensure(next !== undefined && next !== last, {
-      did:
-        `pinged ${next === undefined ? 'no peer' : `node ${next}`} when a round began:\n` +
-        `only node ${last} was left in this pass, and it had just heard that node ${last} is dead`,
+      given: `only node ${last} was left in this pass; it heard that node ${last} is dead, then a round began`,
+      did: `pinged ${next === undefined ? 'no peer' : `node ${next}`}`,
       expected: 'a ping to the first peer of a new pass',
       because:
         next === undefined ? 'that wastes a round. Remove dead peers first, then check whether any are left' : OLDER,
@@ -230,7 +236,8 @@ test('keeps its probe order when a peer dies, and skips that peer', () => {
   for (const peer of numbered(60)) if (peer !== 0 && peer !== alive) hearsOfDeath(survivor, peer);
   const pinged = only('ping', survivor.round()).map(({ to }) => to);
   ensure(pinged.join() === String(alive), {
-    did: `pinged ${list(pinged)} after hearing that all 58 peers left in this pass are dead`,
+    given: 'it heard that all 58 peers left in this pass are dead, then a round began',
+    did: `pinged ${list(pinged)}`,
     expected: `a ping to node ${alive}, the only live peer`,
     because: 'a partition can take out any number of peers at once. Skip them all',
   });
@@ -241,7 +248,8 @@ function hearsOfDeath(one: Detector, dead: NodeId): void {
   const update = { key: `dead/${dead}`, value: 'dead', version: 1, writer: dead };
   one.tell(9, { type: 'push', updates: [update] });
   ensure(dead === one.node.id || deadFor(one).includes(dead), {
-    did: `received ${brief(update)}, but did not mark node ${dead} dead`,
+    given: `it received push {${updateText(update)}}`,
+    did: `did not mark node ${dead} dead`,
     expected: 'the membership update to be applied. If you changed `verdictOn`, restore its key',
     because: 'all nodes must use the same key for this update, including nodes running other code',
   });
@@ -254,10 +262,9 @@ test("with probeOrder 'random', can ping any peer in any round, even twice in a 
   const turns = targets(start({ members: numbered(5), probeOrder: 'random', random: seeded(5) }), 100);
   const repeats = turns.filter((peer, i) => i % 4 !== 0 && peer === turns[i - 1]).length;
   ensure(repeats > 0 && new Set(turns).size === 4, {
-    did:
-      `as node 0 of 0 to 4, pinged ${turns.slice(0, 16).join(', ')} …:\n` +
-      'in 100 rounds ' +
-      `${repeats === 0 ? 'no peer was repeated within a pass of four' : `only ${new Set(turns).size} different peers`}`,
+    given: 'four peers, and 100 rounds',
+    did: `pinged ${turns.slice(0, 8).join(', ')} …, and ${repeats === 0 ? 'repeated no peer within a pass of four' : `only ${new Set(turns).size} different peers`}`,
+    about: NO_EVENT,
     expected: "all four peers, with occasional repeats: 'random' picks from all of them every time",
     because: "with 'random', each pick is independent. Passes are for 'round-robin'",
   });
@@ -276,8 +283,9 @@ test('answers a ping with an ack that has the same seq and origin', () => {
     const sent = one.tell(from, { type: 'ping', seq: 7, origin });
     const [first] = only('ack', sent);
     ensure(sent.length === 1 && first?.to === from && first.message.seq === 7 && first.message.origin === origin, {
-      did: `${told(sent)}\nwhen node ${from} sent a ping with seq 7 and origin ${origin}${again}`,
-      expected: `to ${from}: { type: 'ack', seq: 7, origin: ${origin} }`,
+      given: `node ${from} sent ${messageText({ type: 'ping', seq: 7, origin })}${again}`,
+      did: told(sent),
+      expected: `${messageText({ type: 'ack', seq: 7, origin })} to node ${from}`,
       because: first === undefined || sent.length > 1 ? ANYBODY : whyOtherAck(first, from, origin),
     });
   }
@@ -287,10 +295,7 @@ const ANYBODY = 'always reply, even if the sender is not in your live list';
 
 function whyOtherAck({ to, message }: Sent<Ack>, from: NodeId, origin: NodeId): string {
   if (to === from && message.seq === 7) {
-    return (
-      `the origin is the node that started the probe: node ${origin}, not you.\n` +
-      'That is how the ack finds its way back'
-    );
+    return `the origin is the node that started the probe: node ${origin}, not you. That is how the ack finds its way back`;
   }
   if (from === origin) return 'seq tells the sender which ping this ack is for';
   return `node ${from} is a proxy for node ${origin}, whose link to you may be down: reply to the proxy`;
@@ -305,7 +310,8 @@ test('still probes a peer that has pinged it', () => {
     one.tell(caller, { type: 'ping', seq: 7, origin: caller });
     const after = targets(one, 3);
     ensure(after.includes(caller), {
-      did: `as node 0 of 0 to 4, pinged node ${first}, got a ping from node ${caller}, and pinged ${list(after)}`,
+      given: `four peers; it pinged node ${first}, then got a ping from node ${caller}`,
+      did: `next pinged ${list(after)}`,
       about: /^ping from/,
       expected: `node ${caller} among them: it has not been probed in this pass`,
       because: 'its ping shows that it can send. Only an ack shows that it can receive',
@@ -324,8 +330,9 @@ test('pings the target of a ping-req', () => {
     const sent = one.tell(from, { type: 'ping-req', seq: 7, target });
     const [first] = only('ping', sent);
     ensure(sent.length === 1 && first?.to === target && first.message.seq === 7 && first.message.origin === from, {
-      did: `${told(sent)}\nwhen node ${from} asked it to ping node ${target} with seq 7`,
-      expected: `to ${target}: { type: 'ping', seq: 7, origin: ${from} }`,
+      given: `node ${from} sent ${messageText({ type: 'ping-req', seq: 7, target })}`,
+      did: told(sent),
+      expected: `${messageText({ type: 'ping', seq: 7, origin: from })} to node ${target}`,
       because:
         sent.length === 0
           ? ANYBODY
@@ -343,8 +350,9 @@ test('forwards an ack to its origin', () => {
     const sent = one.tell(6, { type: 'ack', seq: 7, origin });
     const [first] = only('ack', sent);
     ensure(sent.length === 1 && first?.to === origin && first.message.seq === 7 && first.message.origin === origin, {
-      did: `${told(sent)}\nwhen it had pinged node 6 for nodes 4 and 0, and got an ack with seq 7 and origin ${origin}`,
-      expected: `to ${origin}: { type: 'ack', seq: 7, origin: ${origin} }`,
+      given: `it had pinged node 6 for nodes 4 and 0, then got ${messageText({ type: 'ack', seq: 7, origin })}`,
+      did: told(sent),
+      expected: `the same ack to node ${origin}`,
       because:
         first?.to === origin
           ? `node ${origin} recognizes its ack by the origin`
@@ -372,7 +380,9 @@ test('never modifies a message it received or sent', () => {
   ] as const) {
     const at = now.findIndex((message, i) => snapshot(message) !== before[i]);
     ensure(at === -1, () => ({
-      did: `${which} ${before[at]}, and later changed it to ${snapshot(now[at]!)}`,
+      given: `it ${which} ${before[at]}`,
+      did: `later changed that object to ${snapshot(now[at]!)}`,
+      about: NO_EVENT,
       expected: 'a new object for each message you send',
       because: 'a message may still be in flight, or in use by other code',
     }));
@@ -392,7 +402,8 @@ test('starts an indirect probe after the timeout, and not before', () => {
     const isUnrecorded = 'probe' in one.node && one.node.probe === undefined;
     const early = one.wait(pingTimeout - 1);
     ensure(early.length === 0, {
-      did: `${told(early)}\nbefore ${pingTimeout} ms had passed without an ack`,
+      given: `it sent a ping, and ${pingTimeout - 1} ms passed without an ack`,
+      did: told(early),
       gap: 'startProbe',
       expected: `nothing sent: pingTimeout is ${pingTimeout} ms`,
       because: 'the ack may still be in flight. Most arrive in time, and then you need no proxies',
@@ -402,12 +413,10 @@ test('starts an indirect probe after the timeout, and not before', () => {
     const isMisnamed = !one.timers.gone.includes(`ping ${ping.seq}`);
     const ignored = ids !== '' && sent.length === 0 && deadFor(one).length === 0;
     ensure(only('ping-req', sent).length > 0 && deadFor(one).length === 0, {
-      did:
-        `${told(sent)}, and considered ${list(deadFor(one))} dead,\n` +
-        `when ${pingTimeout} ms had passed without an ack, ` +
-        `${ids === '' ? 'and no timer had fired' : `and its timer ${ids} fired`}`,
+      given: `it sent a ping, ${pingTimeout} ms passed without an ack, and ${ids === '' ? 'no timer' : `its timer ${ids}`} fired`,
+      did: `${told(sent)}${deadFor(one).length === 0 ? '' : `, and declared ${list(deadFor(one))} dead`}`,
       gap: ids === '' || (ignored && (isUnrecorded || isMisnamed)) ? 'startProbe' : undefined,
-      expected: `ping-reqs to proxies, and no peer declared dead yet: pingTimeout is ${pingTimeout} ms`,
+      expected: `ping-reqs, and no peer dead yet: pingTimeout is ${pingTimeout} ms`,
       because: ignored
         ? isUnrecorded
           ? '`this.probe` was still undefined after the ping. startProbe must record the target and seq there'
@@ -435,9 +444,8 @@ test('keeps responsive peers in `this.alive`', () => {
       .map(({ to }) => to)
       .sort((a, b) => a - b);
     ensure(called.join() === '0,1,2,4', {
-      did:
-        `pushed a new rumor to ${list(called)}, with fanout 4, as node 3 of 0 to 4,\n` +
-        `after nine rounds (probeOrder '${probeOrder}') in which every peer acked after the timeout`,
+      given: `node 3 of nodes 0 to 4, fanout 4, probeOrder '${probeOrder}'; for nine rounds, every peer acked after the timeout`,
+      did: `then pushed a new rumor to ${list(called)}`,
       about: /^alive removed/,
       expected: 'a push to nodes 0, 1, 2 and 4: `this.alive` unchanged',
       because: 'rumors use `this.alive`, too. Do you remove nodes from that array, perhaps through another variable?',
@@ -469,22 +477,22 @@ test('sends ping-reqs to up to `proxies` peers, never to the target', () => {
       const asked = only('ping-req', sent).map(({ to }) => to);
       const others = numbered(size).filter((peer) => peer !== 0 && peer !== target);
       const right = Math.min(proxies, others.length);
-      const about =
-        `with proxies = ${proxies}${probeOrder === 'random' ? ' and random targets' : ''}, as node 0 of 0 to ` +
-        `${size - 1},${isBuried ? ` and after it had heard that node ${target} is dead,` : ''}`;
+      const given =
+        `node 0 of nodes 0 to ${size - 1}, ${proxies} ${proxies === 1 ? 'proxy' : 'proxies'}${probeOrder === 'random' ? ', random targets' : ''}; ` +
+        `node ${target} did not ack${isBuried ? ', and was reported dead' : ''}`;
       ensure(
         asked.every((peer) => others.includes(peer)),
         {
-          did: `${about} asked ${list(asked)} to ping node ${target}`,
+          given,
+          did: `asked ${list(asked)} to ping it`,
+          about: /^send ping-req/,
           expected: `neither node ${target} (the target) nor node 0 (itself)`,
           because: 'the target cannot be its own proxy, and you have already pinged it directly',
         },
       );
       ensure(asked.length === right && new Set(asked).size === right && sent.length === right, {
-        did:
-          asked.length === sent.length
-            ? `${about} asked ${list(asked)} to ping node ${target}`
-            : `${about} ${told(sent)}\nwhen node ${target} did not ack`,
+        given,
+        did: asked.length === sent.length ? `asked ${list(asked)} to ping it` : told(sent),
         about: /^timer/,
         expected:
           right === 0
@@ -496,13 +504,14 @@ test('sends ping-reqs to up to `proxies` peers, never to the target', () => {
           proxies === 0
             ? 'proxies = 0 turns indirect probes off'
             : asked.length === right - 1
-              ? `one proxy is missing. Remove the target first, then pick.\n${KEEP_SELF}`
+              ? `one proxy is missing. Remove the target first, then pick. ${KEEP_SELF}`
               : '`proxies` says how many to ask',
       });
       ensure(
         only('ping-req', sent).every(({ message }) => message.target === target && message.seq === ping.seq),
         {
-          did: `${told(sent)}\nafter a ping to node ${target} with seq ${ping.seq}`,
+          given: `its ping to node ${target}, with seq ${ping.seq}, got no ack`,
+          did: told(sent),
           expected: `target: ${target} and seq: ${ping.seq} in each`,
           because: 'the ack that comes back through a proxy must match this probe',
         },
@@ -527,10 +536,8 @@ test('ignores the timer of an earlier ping', () => {
     for (const id of earlier) {
       const sent = one.node.handle({ type: 'timer', id });
       ensure(sent.length === 0 && deadFor(one).length === 0, () => ({
-        did:
-          `${sent.length === 0 ? `declared ${list(deadFor(one))} dead` : `asked proxies to ping node ${target}`} ` +
-          `when the timer '${id}' of an earlier ping fired late;\n` +
-          `its current ping has seq ${ping.seq} and timer '${present}'`,
+        given: `its current ping has seq ${ping.seq} and timer '${present}'; an earlier ping's timer '${id}' fired late`,
+        did: sent.length === 0 ? `declared ${list(deadFor(one))} dead` : `asked proxies to ping node ${target}`,
         gap: id === present ? 'startProbe' : undefined,
         expected: `nothing sent, and no peer declared dead: ping ${ping.seq} has not timed out yet`,
         because:
@@ -559,10 +566,9 @@ test('picks proxies at random', () => {
     answered(one, target, ping);
   }
   ensure(choices.size > 9, {
-    did:
-      'kept picking the same proxies: in 27 rounds, ' +
-      `${[...choices].slice(0, 4).join(' or ')}${choices.size > 4 ? ' …' : ''}`,
-    about: /^send ping-req/,
+    given: '27 indirect probes',
+    did: `kept picking the same proxies: ${[...choices].slice(0, 4).join(' or ')}${choices.size > 4 ? ' …' : ''}`,
+    about: NO_EVENT,
     expected: 'any three other peers: pick them with selectPeers each time',
     because: 'if these proxies cannot reach the target either, others might',
   });
@@ -586,7 +592,8 @@ test('gives a peer until the next round to answer', () => {
     const { target } = probe(one, where);
     one.wait(999);
     ensure(deadFor(one).length === 0, {
-      did: `declared ${list(deadFor(one))} dead before the round was over${where}`,
+      given: `it pinged node ${target}${where}, and got no ack`,
+      did: `declared ${list(deadFor(one))} dead before the round was over`,
       gap: 'askOthers',
       expected: 'no peer declared dead before the next round',
       because:
@@ -596,7 +603,8 @@ test('gives a peer until the next round to answer', () => {
     });
     one.round();
     ensure(deadFor(one).join() === String(target), {
-      did: `considered ${list(deadFor(one))} dead when the next round began${where}`,
+      given: `it pinged node ${target}${where}, got no ack, then a round began`,
+      did: `considered ${list(deadFor(one))} dead`,
       expected: `node ${target}, which has not answered: \`this.bury(peer)\``,
       because: 'the probe has failed. Besides telling your peers, you have to mark it dead yourself',
     });
@@ -617,7 +625,8 @@ function deathUpdateOf(id: NodeId, dead: NodeId, earlier = 0): Update {
   const sent = prober.round();
   const updates = only('push', sent).flatMap(({ message }) => message.updates);
   ensure(updates.length === 1, {
-    did: `${told(sent)}\nin the round in which node ${id} declared node ${dead} dead, and only node ${third} was left`,
+    given: `node ${dead} did not ack, which left only node ${third}; then a round began`,
+    did: told(sent),
     expected: `the ping, plus a push to node ${third} with one membership update`,
     because: 'without this update, every node has to detect the failure itself',
   });
@@ -626,9 +635,11 @@ function deathUpdateOf(id: NodeId, dead: NodeId, earlier = 0): Update {
 
 test('spreads the same membership update, whichever node detects the failure', () => {
   const text = ({ key, value, version, writer }: Update): string => JSON.stringify({ key, value, version, writer });
-  const [one, other] = [text(deathUpdateOf(0, 1)), text(deathUpdateOf(2, 1, 8))];
-  ensure(one === other, {
-    did: `node 0 wrote ${one}\nand node 2 wrote ${other}`,
+  const [one, other] = [deathUpdateOf(0, 1), deathUpdateOf(2, 1, 8)];
+  ensure(text(one) === text(other), {
+    given: 'nodes 0 and 2 each declared node 1 dead',
+    did: `wrote ${updateText(one)} on node 0, and ${updateText(other)} on node 2`,
+    about: NO_EVENT,
     expected: 'identical updates: `verdictOn(peer)`',
     because: 'if the two differ, one replaces the other, counts as news, and spreads all over again',
   });
@@ -647,10 +658,8 @@ test('accepts an ack from any node until the round is over', () => {
     if (from !== undefined) answered(one, from, ping);
     probe(one);
     ensure(from !== undefined && deadFor(one).every((peer) => peer === buried), {
-      did:
-        `declared node ${target} dead, even though ` +
-        `${nth === -1 ? 'it sent an ack' : `proxy ${from ?? '(there was none)'} forwarded an ack`} for its ping ` +
-        `after the timeout${buried === undefined ? '' : `;\nit had just heard that node ${buried} is dead`}`,
+      given: `after the timeout, ${buried === undefined ? '' : `it heard that node ${buried} is dead, then `}${nth === -1 ? `node ${target} sent` : `proxy ${from ?? '(there was none)'} forwarded`} the ack for its ping`,
+      did: `declared node ${target} dead`,
       about: /^ack from/,
       expected: `node ${target} alive: one ack with the right seq is enough, from any node`,
       because: 'the ack proves that it is alive. The timeout only starts the indirect probe',
@@ -671,7 +680,9 @@ test('keeps its probe order after it declares a node dead', () => {
     ensure(
       due.every((peer) => after.includes(peer)),
       {
-        did: `pinged ${list(before)}, declared node ${target} dead, and pinged ${list(after)}`,
+        given: `it pinged ${list(before)}, then declared node ${target} dead`,
+        did: `next pinged ${list(after)}`,
+        about: NO_EVENT,
         expected: `${list(due)}, the peers not yet probed in this pass`,
         because: 'finish the current pass before you reshuffle',
       },
@@ -685,9 +696,8 @@ test('keeps its probe order after it declares a node dead', () => {
   ensure(
     living.every((peer) => reached.includes(peer)),
     {
-      did:
-        `pinged node ${target}, heard that it is dead, declared it dead too,\n` +
-        `and then gossiped only to ${list(reached)}, with fanout 4`,
+      given: `fanout 4; it pinged node ${target}, heard that it is dead, then declared it dead too`,
+      did: `gossiped only to ${list(reached)}`,
       expected: `${list(living)} still in the live list`,
       because:
         'a rumor may remove the peer first. Then indexOf returns -1, and splice removes another node. Use `bury`',
@@ -704,16 +714,16 @@ test('ignores an ack for an earlier ping', () => {
   const second = probe(one);
   const sent = answered(one, 1, first.ping);
   ensure(sent.length === 0, {
-    did: `${told(sent)}\nwhen it got an ack it was no longer waiting for`,
+    given: 'an ack arrived that it was no longer waiting for',
+    did: told(sent),
     expected: 'nothing sent',
     because: 'networks can delay and duplicate messages',
   });
   one.wait(999);
   one.round();
   ensure(deadFor(one).join() === '1', {
-    did:
-      `counted ping ${second.ping.seq} to node 1 as answered when the ack for ping ${first.ping.seq} arrived a ` +
-      'second time',
+    given: `ping ${second.ping.seq} to node 1 was open, and the ack for ping ${first.ping.seq} arrived again`,
+    did: `counted ping ${second.ping.seq} as answered`,
     about: /^ack from/,
     expected: `node 1 dead: ping ${second.ping.seq} has no ack`,
     because: 'node 1 was alive when it answered the earlier ping. It may have died since',
@@ -728,7 +738,8 @@ test('ignores an ack for an earlier ping', () => {
   for (const ping of earlier) answered(busy, 1, ping);
   busy.round();
   ensure(deadFor(busy).join() === '1', {
-    did: `counted ping ${latest.seq} as answered when the acks for its eleven earlier pings arrived again`,
+    given: `ping ${latest.seq} was open, and the acks for eleven earlier pings arrived again`,
+    did: `counted ping ${latest.seq} as answered`,
     about: /^probe .* → undefined/,
     expected: `node 1 dead: ping ${latest.seq} has no ack`,
     because: "compare sequence numbers exactly. As strings, '12' starts with '1' and sorts before '9'",
@@ -744,7 +755,8 @@ test("does not count another node's ack as its own", () => {
   one.wait(999);
   one.round();
   ensure(deadFor(one).includes(target), {
-    did: `counted its ping ${ping.seq} as answered after proxying the same seq for node ${origin}`,
+    given: `its own ping ${ping.seq} was open, and it proxied the same seq for node ${origin}`,
+    did: 'counted its own ping as answered',
     about: /^ack from/,
     expected: `node ${target} dead: the only ack had origin ${origin}, and this is node 0`,
     because: 'every node numbers its own pings, so seq alone does not say whose ack it is',
@@ -837,24 +849,25 @@ function ensureSent({ story }: Model, sent: readonly Sent<AnyMessage>[], to: Nod
     first !== undefined && Object.entries(right).every(([name, value]) => Reflect.get(first.message, name) === value);
   story.ensure(sent.length === 1 && first?.to === to && same, () => ({
     did: told(sent),
-    expected: `to ${to}: ${brief(right)}`,
+    expected: `${messageText(right)} to node ${to}`,
     because:
-      'always ack and always act as a proxy, even while you wait for an ack yourself, and even\n' +
-      'if you think a node is dead. It may not be',
+      'always ack and always act as a proxy, even while you wait for an ack yourself, or think that a node is dead',
   }));
 }
 
 function ensureSilent({ story }: Model, sent: readonly object[], because: string): void {
-  story.ensure(sent.length === 0, () => ({ did: `returned ${brief(sent, 120)}`, expected: 'nothing', because }));
+  const did = (): string =>
+    sent.every((each) => 'message' in each) ? told(sent as Sent<AnyMessage>[]) : `returned ${brief(sent, 120)}`;
+  story.ensure(sent.length === 0, () => ({ did: did(), expected: 'nothing', because }));
 }
 
 const ONLY_THAT =
-  "an ack counts if it has your ping's seq, and your ID as the origin. Any node can deliver it,\n" +
+  "an ack counts if it has your ping's seq, and your ID as the origin. Any node can deliver it, " +
   'until the next round begins';
 
 function getsPing(model: Model, from: NodeId, seq: number, origin = from): void {
   const ping = { type: 'ping', seq, origin } as const;
-  model.story.happens(() => `node ${from} sent it ${brief(ping)}`);
+  model.story.happens(() => `node ${from} sent ${messageText(ping)}`);
   ensureSent(model, model.one.tell(from, ping), from, { ...ping, type: 'ack' });
 }
 
@@ -879,7 +892,7 @@ const HAPPENINGS = {
       target,
       ping: { seq },
     } = probe;
-    story.now(() => `node ${target} had not answered for 998 ms, with a pingTimeout of ${setup.pingTimeout}`);
+    story.now(() => `998 ms passed without an ack (pingTimeout is ${setup.pingTimeout})`);
     if (setup.pingTimeout > 998) return ensureSilent(model, sent, 'the timeout has not expired');
     // A target that was reported dead in the meantime needs no indirect probe.
     if (!living.has(target) && sent.length === 0) return;
@@ -891,7 +904,10 @@ const HAPPENINGS = {
     story.ensure(right.length === sent.length && new Set(right.map(({ to }) => to)).size === count, () => ({
       did: told(sent),
       gap: 'askOthers',
-      expected: count === 0 ? 'nothing sent' : `ping-req ${seq} about node ${target} to ${count} of ${list(helpers)}`,
+      expected:
+        count === 0
+          ? 'nothing sent'
+          : `${messageText({ type: 'ping-req', seq, target })} to ${count} of ${list(helpers)}`,
       because:
         target === 0 && sent.length === 0
           ? 'does it work for other nodes? An `if` treats 0 as false'
@@ -908,11 +924,10 @@ const HAPPENINGS = {
       dies(model, silent.target);
     }
     model.rounds++;
-    const round = `round ${model.rounds}`;
     const found = silent === undefined ? '' : `declared node ${silent.target} dead, and `;
     story.now(
-      () => `${round} began`,
-      () => `${round}: it ${found}pinged no peer`,
+      () => 'a round began',
+      () => `it ${found}pinged no peer`,
     );
     const timers = one.timers.set.length;
     const sent = one.round();
@@ -945,7 +960,7 @@ const HAPPENINGS = {
       }),
     );
     if (target === undefined) return;
-    story.amend(() => `${round}: it ${found}pinged node ${target}, with seq ${ping!.seq}`);
+    story.amend(() => `it ${found}pinged node ${target} with seq ${ping!.seq}`);
     probes.push({ target, ping: { ...ping! }, timer: one.timers.set[timers], answered: false });
     const passedOver = living.take(target);
     story.ensure(setup.probeOrder === 'random' || passedOver === undefined, () => ({
@@ -991,7 +1006,7 @@ const HAPPENINGS = {
       seq: collidingSeq(model, choice),
       target: anyPeer(model, choice, from),
     } as const;
-    model.story.happens(() => `node ${from} sent it ${brief(request)}`);
+    model.story.happens(() => `node ${from} sent ${messageText(request)}`);
     ensureSent(model, model.one.tell(from, request), request.target, { type: 'ping', seq: request.seq, origin: from });
   },
 
@@ -1000,7 +1015,7 @@ const HAPPENINGS = {
     const from = choice.of([waiting(model)?.target ?? 1, anyPeer(model, choice)]);
     if (from === origin || from === model.setup.id) return;
     const ack = { type: 'ack', seq: collidingSeq(model, choice), origin } as const;
-    model.story.happens(() => `node ${from} sent it ${brief(ack)}`);
+    model.story.happens(() => `node ${from} sent ${messageText(ack)}`);
     ensureSent(model, model.one.tell(from, { ...ack }), origin, ack);
   },
 
@@ -1019,7 +1034,7 @@ const HAPPENINGS = {
     // Older starters have no `welcome`, and do not end their last probe when all peers are dead.
     if (node.welcome === undefined || living.peers.length === 0) return;
     const peer = choice.of([...dead, 9]);
-    model.story.happens(() => `welcome(${peer}) put node ${peer} in \`this.alive\`, as step 06 will do`);
+    model.story.happens(() => `welcome(${peer}) added node ${peer}, as step 06 will do`);
     node.welcome(peer);
     dead.delete(peer);
     living.add(peer);
@@ -1052,9 +1067,8 @@ test('one broken link causes no false positives', () => {
   for (const event of trace) {
     if (event.type !== 'believes') continue;
     ensure(false, {
-      did:
-        'with only the link between nodes 2 and 4 down,\n' +
-        `node ${event.peer} was wrongly declared dead, first by node ${event.node} in round ${event.round}`,
+      given: 'only the link between nodes 2 and 4 is down',
+      did: `node ${event.node} declared node ${event.peer} dead in round ${event.round}`,
       expected: 'no node declared dead',
       because: 'the proxies can reach both nodes, so the ack must come back through a proxy too',
       replay: () => replay({ round: event.round, node: event.node }),

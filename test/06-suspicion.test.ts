@@ -14,7 +14,8 @@ import { SUSPICION_CHECKS } from './support/step-gap-checks.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 import { RoundRobinCheck } from './support/round-robin.ts';
-import { asRoutine } from './support/test-input.ts';
+import { asRoutine, NO_EVENT } from './support/test-input.ts';
+import { messageText, updatesText, updateText } from '../src/host/node/notation.ts';
 
 deferInputChanges();
 checkGaps(() => start().node, SUSPICION_CHECKS);
@@ -51,19 +52,16 @@ const hears = (one: Node, ...updates: Update[]): Sent<SuspicionMessage>[] => one
 
 const beliefOf = ({ node }: Node, peer: NodeId): Belief | 'alive' => node.beliefs?.get(peer) ?? 'alive';
 
-const label = ({ value, version }: Update): string => `${value} in incarnation ${Math.floor((version - 1) / 3)}`;
-
-const inWords = (update: Update): string => `${label(update)} (version ${update.version})`;
-
-function knownOf({ node }: Node, member: NodeId): string {
-  const update = node.read(`member/${member}`);
-  return update === undefined ? 'nothing' : `${update.value}, version ${update.version}`;
-}
+/** The braces set an update apart from the sentence around it. */
+const stored = (update: Update | undefined): string => (update === undefined ? 'nothing' : `{${updateText(update)}}`);
+const knownOf = ({ node }: Node, member: NodeId): string => stored(node.read(`member/${member}`));
 
 /** The suspicion timers that have fired, with their IDs, so that a wrong member or version is visible. */
 function firedTimers({ timers }: Node): string {
   const ids = [...new Set(timers.gone)].filter((id) => !id.startsWith('ping')).slice(-3);
-  return `suspicion timers fired: ${ids.map((id) => brief(id)).join(', ') || 'none'}`;
+  return ids.length === 0
+    ? 'no suspicion timer fired'
+    : `${ids.length === 1 ? 'timer' : 'timers'} ${ids.map((id) => brief(id)).join(', ')} fired`;
 }
 
 /** The membership updates in the sent messages. */
@@ -87,7 +85,8 @@ function probe(one: Node): {
   const sent = one.round();
   const [ping] = only('ping', sent).filter(({ message }) => message.seq !== -1);
   ensure(ping !== undefined, () => ({
-    did: `${told(sent)}\nwhen a round began`,
+    given: 'a round began',
+    did: told(sent),
     expected: 'a ping, as in step 05',
     because: 'your node from step 05 keeps probing. This step only changes what happens when a probe fails',
   }));
@@ -135,7 +134,8 @@ test('builds updates whose versions increase with incarnation and state', () => 
       const right = memberUpdate(member, incarnation, state);
       const made = statement(member, incarnation, state);
       ensure(same(made, right) && Object.keys(made).length === 4, () => ({
-        did: `statement(${member}, ${incarnation}, '${state}') returned ${brief(made, 100)}`,
+        given: `statement(${member}, ${incarnation}, '${state}')`,
+        did: `returned ${brief(made, 100)}`,
         expected: brief(right, 100),
         because:
           member === LARGE_ID
@@ -166,13 +166,9 @@ test('lets your merge decide which of two membership updates wins', () => {
     const holds = heard.version > held.version ? heard : held;
     const belief = one.node.beliefs?.get(0);
     ensure(belief === (holds.value === 'alive' ? undefined : holds.value), () => ({
-      did:
-        `heard ${label(held)} about node 0, then ${label(heard)},\n` +
-        `and had ${belief === undefined ? 'no entry' : `'${belief}'`} for it in \`beliefs\`; it held ` +
-        `${knownOf(one, 0)}`,
-      expected:
-        `${holds.value === 'alive' ? 'no entry' : `'${holds.value}'`}: ${label(holds)} has the higher version, ` +
-        `${holds.version}`,
+      given: `it heard ${updateText(held)}, then ${updateText(heard)}`,
+      did: `held ${knownOf(one, 0)}, with ${belief === undefined ? 'no entry' : `'${belief}'`} in \`beliefs\``,
+      expected: `${stored(holds)}, with ${holds.value === 'alive' ? 'no entry' : `'${holds.value}'`} in \`beliefs\``,
       because:
         one.node.read(holds.key)?.version === holds.version
           ? 'the right update is stored, and `beliefs` must agree with it'
@@ -188,9 +184,8 @@ test('gives a suspect `suspicionTimeout` to refute', () => {
     const effects = node.handle({ type: 'message', from: 8, message: pushOf(memberUpdate(42, 0, 'suspect')) });
     const timers = effects.filter((effect) => effect.type === 'timer');
     ensure(timers.length > 0 && timers.every(({ after }) => after === suspicionTimeout), {
-      did:
-        'heard that node 42 is suspect, and set ' +
-        `${timers.map(({ id, after }) => `the timer ${brief(id)} of ${String(after)} ms`).join(' and ') || 'no timer'}`,
+      given: `it heard ${updateText(memberUpdate(42, 0, 'suspect'))}`,
+      did: `set ${timers.map(({ id, after }) => `the timer ${brief(id)} of ${String(after)} ms`).join(' and ') || 'no timer'}`,
       expected: `a timer of ${suspicionTimeout} ms: \`this.setup.suspicionTimeout\``,
       because:
         timers.length === 0
@@ -228,10 +223,8 @@ test('contacts every peer that is not dead', () => {
       ),
     );
     ensure(value === 'dead' ? types.size === 0 : types.has('ping') && types.has('push'), () => ({
-      did:
-        `heard ${story.map(label).join(', then ')} about node ` +
-        `${member}${member === 42 ? ', which was not in its member list' : ''},\n` +
-        `and sent it ${[...types].join(' and ') || 'nothing'} in the next seven rounds`,
+      given: `it heard ${story.map(updateText).join(', then ')}${member === 42 ? '; that node was not in its member list' : ''}`,
+      did: `sent node ${member} ${[...types].join(' and ') || 'nothing'} in the next seven rounds`,
       about: /^push from/,
       expected:
         value === 'dead'
@@ -268,16 +261,16 @@ test('refutes a suspicion with a higher incarnation', () => {
     hears(one, heard);
     const right = memberUpdate(3, incarnation, 'alive');
     ensure(same(one.node.read('member/3'), right), {
-      did: `as node 3, heard ${label(heard)} about itself, and then held ${knownOf(one, 3)}`,
-      expected: inWords(right),
+      given: `node 3 heard ${updateText(heard)}, about itself`,
+      did: `then held ${knownOf(one, 3)}`,
+      expected: stored(right),
       because,
     });
   }
   const timers = one.timers.set.length;
   ensure(one.node.beliefs?.has(3) !== true && timers === 0, {
-    did:
-      'as node 3, heard that it is suspect, and ' +
-      `${timers === 0 ? 'added itself to beliefs' : 'set a timer for itself'}`,
+    given: 'node 3 heard that it is suspect',
+    did: timers === 0 ? 'added itself to `beliefs`' : 'set a timer for itself',
     about: /beliefs\[3\]|^set timer/,
     expected: 'no entry for itself in `beliefs`, and no timer',
     because: 'a node knows that it is alive. The rest of `hear` is for peers',
@@ -286,10 +279,9 @@ test('refutes a suspicion with a higher incarnation', () => {
   ensure(
     pushed.some((update) => same(update, memberUpdate(3, 701, 'alive'))),
     {
-      did:
-        `pushed ${pushed.map(label).join(', ') || 'nothing'} in the round after it had heard ` +
-        'that it is suspect in incarnation 700',
-      expected: 'alive in incarnation 701: `this.detector.write` makes it a hot rumor',
+      given: `node 3 heard ${updateText(memberUpdate(3, 700, 'suspect'))}, then a round began`,
+      did: `pushed ${updatesText(pushed)}`,
+      expected: `${stored(memberUpdate(3, 701, 'alive'))}: \`this.detector.write\` makes it a hot rumor`,
       because: 'your peers have to hear your refutation',
     },
   );
@@ -302,9 +294,8 @@ test('does not keep setting timers for a dead node', () => {
   const gone = one.timers.gone.filter((id) => id.startsWith('suspect 3 '));
   // A single timer that does nothing is harmless. One that sets another would repeat forever.
   ensure(gone.length <= 1, {
-    did:
-      `heard that node 3 is dead, and ${gone.length} timers for it fired in the next ${5 * TIMEOUT} ms, one ` +
-      `after the other;\n${firedTimers(one)}`,
+    given: `it heard ${updateText(memberUpdate(3, 0, 'dead'))}, and ${5 * TIMEOUT} ms passed`,
+    did: `set ${gone.length} timers for node 3, one after the other`,
     about: /^timer 'suspect/,
     expected: 'none: only a suspect is given time to refute',
     because: 'each of these timers sets another when it fires, so they never stop',
@@ -319,7 +310,8 @@ test('piggybacks the latest update about the target on every ping', () => {
     const one = start({ id: 3, suspicionTimeout: LONG });
     const bare = one.tell(8, { type: 'ping-req', seq: 6, target: 0 });
     ensure(carried(bare).length === 0, {
-      did: `${told(bare)}\nwhen it had no update about node 0`,
+      given: 'it held no update about node 0, and node 8 asked it to ping that node',
+      did: told(bare),
       expected: 'a ping without updates: `alongWith` returns undefined, as `this.read` does',
       because: 'there is nothing to piggyback. A made-up “alive” would be news, and every node would spread it',
     });
@@ -329,8 +321,9 @@ test('piggybacks the latest update about the target on every ping', () => {
       if (also.endsWith('cooled')) cool(one, right);
       const sent = one.tell(8, { type: 'ping-req', seq: 7, target: 0 });
       ensure(carried(sent).length === 1 && same(carried(sent)[0], right), {
-        did: `${told(sent)}\nfor node 8, when it held ${label(right)} about node 0${also}`,
-        expected: `a ping to node 0 with updates: [${label(right)}]: what \`alongWith('ping', 0)\` returns`,
+        given: `it held ${stored(right)}${also}; node 8 asked it to ping node 0`,
+        did: told(sent),
+        expected: `that update on the ping, from \`alongWith('ping', 0)\``,
         because: 'a node can only refute what it has heard, and the rumor and earlier pings may be lost',
       });
     }
@@ -344,9 +337,9 @@ test('piggybacks the latest update about itself on every ack', () => {
     if (also.endsWith('cooled')) cool(one, right);
     const sent = one.tell(4, { type: 'ping', seq: 9, origin: 4, updates: [memberUpdate(3, 2, 'suspect')] });
     ensure(sent.length === 1 && carried(sent).length === 1 && same(carried(sent)[0], right), {
-      did: `${told(sent)}\nwhen node 4 pinged it, node 3, with ${label(memberUpdate(3, 2, 'suspect'))}${also}`,
-      expected:
-        `an ack to node 4 with updates: [${label(right)}], its refutation: ` + `what \`alongWith('ack', 4)\` returns`,
+      given: `node 4 pinged node 3 with ${stored(memberUpdate(3, 2, 'suspect'))}${also}`,
+      did: told(sent),
+      expected: `an ack with ${stored(right)}, from \`alongWith('ack', 4)\``,
       because: 'the node that suspects you gets your refutation right away, even if it misses the rumor',
     });
   }
@@ -358,7 +351,8 @@ exercises('suspect', 'hear');
 test('suspects an unresponsive peer instead of declaring it dead', () => {
   const { one, silent } = afterFailedProbe();
   ensure(beliefOf(one, silent) === 'suspect', {
-    did: `considered node ${silent} ${beliefOf(one, silent)} when its ping still had no ack at the next round`,
+    given: `its ping to node ${silent} got no ack, then a round began`,
+    did: `considered node ${silent} ${beliefOf(one, silent)}`,
     expected: 'suspect',
     because:
       one.node.read(`member/${silent}`) === undefined
@@ -379,18 +373,20 @@ test("spreads a suspicion with the suspect's latest incarnation", () => {
     const right = memberUpdate(4, incarnation, 'suspect');
     const nothingNew = same(one.node.read(right.key), known);
     ensure(same(one.node.read(right.key), right), {
-      did:
-        `held ${label(known)} about node 4, which then failed a probe, and afterward held ${knownOf(one, 4)}` +
-        (nothingNew ? ':\nit wrote nothing, or something that your merge saw as older' : ''),
-      expected: inWords(right),
+      given: `it held ${stored(known)}, then node 4 failed a probe`,
+      did: nothingNew
+        ? 'still held that: it wrote nothing, or something that your merge saw as older'
+        : `then held ${knownOf(one, 4)}`,
+      expected: stored(right),
       because: 'that is the incarnation that failed the probe. Only the node itself may start a new one',
     });
     const pushed = carried(only('push', sent));
     ensure(
       pushed.some((update) => same(update, right)),
       {
-        did: `pushed ${pushed.map(label).join(', ') || 'nothing'} in the round it started to suspect node 4`,
-        expected: `${label(right)}: \`this.detector.write\` makes it a hot rumor`,
+        given: 'node 4 failed a probe, then a round began',
+        did: `pushed ${updatesText(pushed)}`,
+        expected: `${stored(right)}: \`this.detector.write\` makes it a hot rumor`,
         because: 'tell your peers too. One of them may know that the node is alive',
       },
     );
@@ -406,10 +402,9 @@ test('pings the suspect again right away, piggybacking the suspicion', () => {
   ] as const) {
     const pings = only('ping', sent).filter(({ to }) => to === silent);
     ensure(pings.length === 2 && pings.every((ping) => same(carried([ping])[0], right)), {
-      did: `${told(pings)}\nwhen node ${silent}, its only peer, failed a probe for the ${time} time`,
-      expected:
-        `two pings to node ${silent}, the regular one and \`this.pingOnce(peer)\`, both with updates: ` +
-        `[${label(right)}]`,
+      given: `node ${silent}, its only peer, failed a probe for the ${time} time`,
+      did: told(pings),
+      expected: `the regular ping and \`this.pingOnce(peer)\`, both with ${stored(right)}`,
       because:
         time === 'first'
           ? 'the sooner a suspect finds out, the sooner it can refute'
@@ -426,7 +421,8 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
     const { one, silent } = afterFailedProbe({ suspicionTimeout });
     pass(one, suspicionTimeout - 1);
     ensure(beliefOf(one, silent) === 'suspect', {
-      did: `considered node ${silent} ${beliefOf(one, silent)} within ${suspicionTimeout} ms;\n${firedTimers(one)}`,
+      given: `node ${silent} failed a probe; ${suspicionTimeout - 1} ms passed, and ${firedTimers(one)}`,
+      did: `considered it ${beliefOf(one, silent)}`,
       about: /beliefs\[/,
       expected: `suspect: suspicionTimeout is ${suspicionTimeout} ms`,
       because: 'a suspect gets that long to hear about the suspicion and refute it',
@@ -437,13 +433,11 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
     const timers = one.timers.set.filter((id) => !id.startsWith('ping'));
     const timerId = `suspect ${silent} 2`;
     ensure(beliefOf(one, silent) === 'dead' && written, {
-      did:
-        `considered node ${silent} ${beliefOf(one, silent)}, and held ${knownOf(one, silent)},\n` +
-        `when ${suspicionTimeout} ms had passed without a ` +
-        `refutation${timers.length === 0 ? '; it had set no timer for the suspicion' : `;\n${firedTimers(one)}`}`,
+      given: `node ${silent} was suspect for ${suspicionTimeout} ms; ${timers.length === 0 ? 'no suspicion timer was set' : firedTimers(one)}`,
+      did: `considered it ${beliefOf(one, silent)}, and held ${knownOf(one, silent)}`,
       about: SUSPICION,
       gap: written || timers.includes(timerId) ? undefined : timers.length === 0 ? 'suspect' : 'hear',
-      expected: `dead, and ${inWords(right)}, in the incarnation that was suspect`,
+      expected: `dead, and ${stored(right)}: the same incarnation`,
       because: written
         ? 'writing to the detector does not update your own `beliefs`. Do you also call `hear`?'
         : timers.length === 0
@@ -455,12 +449,10 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
     const sent = numbered(9).flatMap(() => answeredRound(one));
     const wasted = sent.filter(({ to }) => to === silent);
     ensure(carried(only('push', sent)).some((update) => same(update, right)) && wasted.length === 0, {
-      did:
-        `${told(wasted)}\n` +
-        `to node ${silent} in nine rounds after it had declared it dead, and pushed ` +
-        `${[...new Set(carried(only('push', sent)).map(label))].join(', ') || 'nothing'}`,
+      given: `it declared node ${silent} dead, then nine rounds passed`,
+      did: `sent it ${[...new Set(wasted.map(({ message }) => message.type))].join(' and ') || 'nothing'}, and pushed ${[...new Set(carried(only('push', sent)).map(updateText))].join(', ') || 'nothing'}`,
       about: SUSPICION,
-      expected: `nothing to node ${silent}, and a push with ${label(right)} to others`,
+      expected: `nothing to node ${silent}, and a push with ${stored(right)} to others`,
       because: 'stop contacting a dead node, and tell your peers',
     });
   }
@@ -475,8 +467,7 @@ test('does not let an old timer end a new suspicion', () => {
     [LARGE_ID, 0],
   ] as const) {
     const one = start({ id: 3 });
-    const story =
-      `heard of two suspicions of node ${member}, ` + `1,000 ms apart (versions ${3 * first + 2} and ${3 * first + 5})`;
+    const story = `it heard ${[first, first + 1].map((each) => updateText(memberUpdate(member, each, 'suspect'))).join(', and 1,000 ms later ')}`;
     hears(one, memberUpdate(member, first, 'suspect'));
     pass(one, 1000);
     hears(one, memberUpdate(member, first + 1, 'suspect'));
@@ -486,21 +477,19 @@ test('does not let an old timer end a new suspicion', () => {
       ? undefined
       : '`hear` must set a timer for each suspicion, with its version in the ID';
     ensure(beliefOf(one, member) === 'suspect', {
-      did:
-        `${story}, and considered it ${beliefOf(one, member)}\n` +
-        `when only the first had timed out; ${firedTimers(one)}`,
+      given: `${story}; ${firedTimers(one)}`,
+      did: `considered node ${member} ${beliefOf(one, member)}`,
       about: /beliefs\[/,
       gap: hasTimers ? undefined : 'hear',
-      expected: 'suspect: it refuted the first suspicion, and gets the full timeout for the second',
+      expected: 'suspect: only the first suspicion has timed out',
       because: whyNoTimers ?? 'the timer ID holds the version it was set for. Is that still the latest version?',
     });
     pass(one, 500);
     const right = memberUpdate(member, first + 1, 'dead');
     ensure(same(one.node.read(right.key), right), {
-      did:
-        `${story}, and held ${knownOf(one, member)}\n` +
-        `when the second suspicion had timed out, too; ${firedTimers(one)}`,
-      expected: inWords(right),
+      given: `${story}; both timed out, and ${firedTimers(one)}`,
+      did: `held ${knownOf(one, member)}`,
+      expected: stored(right),
       about: SUSPICION,
       gap: hasTimers ? undefined : 'hear',
       because: whyNoTimers ?? 'the second suspicion timed out without a refutation',
@@ -558,8 +547,8 @@ function ensureBeliefs({ story, one, setup, holds }: Model): void {
     const belief = one.node.beliefs?.get(member);
     const right = update.value === 'alive' ? undefined : update.value;
     story.ensure(belief === right && same(one.node.read(update.key), update), () => ({
-      did: `considered node ${member} ${belief ?? 'alive'}, and held ${knownOf(one, member)}; ${firedTimers(one)}`,
-      expected: `${update.value}, and ${inWords(update)}`,
+      did: `considered node ${member} ${belief ?? 'alive'}, and held ${knownOf(one, member)}${one.timers.gone.every((id) => id.startsWith('ping')) ? '' : `; ${firedTimers(one)}`}`,
+      expected: `${update.value}, and ${stored(update)}`,
       because:
         member === setup.id
           ? 'this is the node itself. It refutes suspect or dead by moving to the next incarnation'
@@ -593,9 +582,11 @@ function ensurePiggybacked({ story, setup, holds }: Model, sent: readonly Sent<S
     if (told.length === 0 && (right === undefined || (message.type === 'ping' && right.value === 'alive'))) continue;
     story.ensure(right !== undefined && told.length === 1 && same(told[0], right), () => ({
       gap: 'alongWith',
-      did: `sent node ${to} the ${message.type} with ${told.map(label).join(' and ') || 'nothing'} in its updates`,
+      did: `sent ${messageText(message)} to node ${to}`,
       expected:
-        right === undefined ? 'nothing: no membership update yet' : `${label(right)} about node ${right.writer}`,
+        right === undefined
+          ? `no update on that ${message.type}: it holds none`
+          : `${updateText(right)} on that ${message.type}`,
       because: 'a ping piggybacks the update about its target, and an ack the one about its sender',
     }));
   }
@@ -609,8 +600,7 @@ const HAPPENINGS = {
     passes(model, 999 - (model.now % 1000));
     model.now++;
     const silent = probe?.to;
-    const seconds = model.now / 1000;
-    story.now(() => `round ${seconds} began`);
+    story.now(() => 'a round began');
     if (silent !== undefined) {
       const known = holds.get(silent);
       applyToModel(model, memberUpdate(silent, known === undefined ? 0 : incarnationIn(known), 'suspect'));
@@ -623,7 +613,7 @@ const HAPPENINGS = {
     const [ping] = only('ping', sent).filter(({ message }) => message.seq !== -1);
     const pings = only('ping', sent).filter(({ to }) => to === silent).length - (ping?.to === silent ? 1 : 0);
     story.ensure(silent === undefined || holds.get(silent)!.value !== 'suspect' || pings > 0, () => ({
-      did: `${told(sent)}\njust after node ${silent} failed a probe`,
+      did: `${told(only('ping', sent))}, just after node ${silent} failed a probe`,
       gap: 'suspect',
       expected: `an extra ping to node ${silent} right away: \`this.pingOnce(peer)\``,
       because: 'the sooner a suspect finds out, the sooner it can refute',
@@ -641,7 +631,7 @@ const HAPPENINGS = {
     );
     model.probe = ping && { to: ping.to, message: { ...ping.message } };
     const so = silent === undefined ? '' : `got no ack from node ${silent}, and `;
-    story.amend(() => `round ${seconds}: it ${so}pinged ${ping === undefined ? 'no peer' : `node ${ping.to}`}`);
+    story.amend(() => `it ${so}pinged ${ping === undefined ? 'no peer' : `node ${ping.to}`}`);
     const passedOver = ping && called.take(ping.to);
     story.ensure(passedOver === undefined, () => ({
       did: `pinged node ${ping!.to} for the third time since node ${passedOver} was last probed`,
@@ -669,9 +659,7 @@ const HAPPENINGS = {
     const update = memberUpdate(choice.of([...setup.members, 9]), choice.int(3), choice.of(STATES));
     const way = choice.of(WAYS);
     const from = choice.of([8, ...numbered(5).filter((peer) => peer !== setup.id)]);
-    story.happens(
-      () => `it heard ${label(update)} about ${update.writer === setup.id ? 'itself, ' : ''}node ${update.writer}`,
-    );
+    story.happens(() => `it heard ${updateText(update)}${update.writer === setup.id ? ' about itself' : ''}`);
     applyToModel(model, update);
     if (way === 'write') one.node.write({ ...update });
     const carrier = {
@@ -716,9 +704,8 @@ test('ignores membership updates that are inconsistent or cannot be refuted', ()
     const one = start();
     hears(one, update, memberUpdate(5, 0, 'suspect'));
     ensure(beliefOf(one, 3) === 'alive' && beliefOf(one, 5) === 'suspect', {
-      did:
-        `heard ${brief(update, 90)}, which has ${what},\n` +
-        `and a valid suspicion of node 5; considered node 3 ${beliefOf(one, 3)}, and node 5 ${beliefOf(one, 5)}`,
+      given: `it heard ${updateText(update)}, which has ${what}, and a valid suspicion of node 5`,
+      did: `considered node 3 ${beliefOf(one, 3)}, and node 5 ${beliefOf(one, 5)}`,
       expected: 'node 3 alive, and node 5 suspect',
       because: 'that update could never be refuted. `isSound` rejects it and accepts the valid ones',
     });
@@ -731,7 +718,8 @@ test('a slow node refutes suspicions in a small cluster', () => {
   for (const { id, beliefs = [] } of simulation.nodes) {
     const dead = [...beliefs].flatMap(([peer, belief]) => (belief === 'dead' ? [peer] : []));
     ensure(dead.length === 0, {
-      did: `when messages to and from node 3 took 600 ms, node ${id} considered ${dead.join(', ')} dead in round 12`,
+      given: 'messages to and from node 3 took 600 ms',
+      did: `in round 12, node ${id} considered node ${dead.join(' and ')} dead`,
       expected: 'no node declared dead',
       because: 'slow is not dead. A suspect is notified and has four rounds to refute',
       replay: () => replay({ round: 12, node: id }),

@@ -4,7 +4,7 @@ import { sortsAfter } from '../src/platform/tuple-order.ts';
 import type { Fault } from '../src/sim/scenario.ts';
 import { Simulation } from '../src/sim/simulate.ts';
 import { createNode, type Delta, type Digest, type RepairMessage, type Version } from '../steps/07-anti-entropy/anti-entropy.ts';
-import { batchesOf, describeVersions } from './support/batches.ts';
+import { batchesOf } from './support/batches.ts';
 import { further } from './support/further.ts';
 import { manyUpdates, ENOUGH_PICKS, ensureEveryQuarter } from './support/large-values.ts';
 import { oneNode, only, told, type OneNode, type Sent } from './support/one-node.ts';
@@ -16,7 +16,8 @@ import { checkGaps } from './support/gap-checks.ts';
 import { REPAIR_CHECKS } from './support/step-gap-checks.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
-import { asRoutine } from './support/test-input.ts';
+import { asRoutine, NO_EVENT } from './support/test-input.ts';
+import { keyText, messageText, updatesText, updateText, versionText } from '../src/host/node/notation.ts';
 
 deferInputChanges();
 checkGaps(() => start().node, REPAIR_CHECKS);
@@ -64,16 +65,7 @@ function delta(sent: readonly Sent<RepairMessage>[]): Delta {
 const ZERO = '0 is a valid node ID, but an `if` treats 0 as false';
 
 const keys = (list: readonly { readonly key: string }[]): string => names(list.map(({ key }) => key));
-const names = (list: readonly string[]): string => (list.length === 0 ? 'nothing' : [...list].sort().map((key) => `“${key}”`).join(', '));
-
-/** What was sent, with the keys that go with it. */
-function toldKeys(sent: readonly Sent<RepairMessage>[]): string {
-  if (!sent.some(({ message }) => message.type === 'delta')) return told(sent);
-  const lines = sent.slice(0, 3).map(({ to, message }) =>
-    message.type === 'delta' ? `  to ${to}: a delta with ${keys(message.updates)} that requests ${names(message.wanted)}` : `  to ${to}: ${brief(message, 80)}`,
-  );
-  return ['sent', ...lines, ...(sent.length > 3 ? [`  and ${sent.length - 3} more`] : [])].join('\n');
-}
+const names = (list: readonly string[]): string => (list.length === 0 ? 'nothing' : [...list].sort().map(keyText).join(', '));
 
 /** Begins a round, and lets its probe be answered. */
 function round(one: Node): Sent<RepairMessage>[] {
@@ -98,6 +90,7 @@ function comparison(one: Node): { readonly to: NodeId; readonly message: Digest 
   const digest = nextDigest(one);
   ensure(digest !== undefined, {
     did: 'sent no digest in 20 rounds',
+    about: NO_EVENT,
     expected: 'one every `setup.repairEvery` rounds, even if you know nothing yet',
     because: 'you only get what you missed if you send a digest, even an empty one',
   });
@@ -112,13 +105,14 @@ test('puts every known key in the digest, without values', () => {
   const { versions } = comparison(knowing(known)).message;
   const missing = known.map(({ key }) => key).filter((key) => !versions.some((entry) => entry.key === key));
   ensure(missing.length === 0, {
-    did: `knew ${keys(known)},\nand sent a digest without ${names(missing)}`,
+    given: `it held the keys ${keys(known)}`,
+    did: `sent a digest without ${names(missing)}`,
     expected: 'an entry for every key, including membership updates and your own writes',
     because: lostInAnObject(missing) ?? 'if you leave a key out, the other node thinks you need it and sends it',
   });
   const wrong = versions.find((entry) => !known.some((update) => isSame(['key', 'version', 'writer'], entry, update)));
   ensure(wrong === undefined, () => ({
-    did: `sent the entry ${snapshot(wrong!)}`,
+    did: `put ${snapshot(wrong!)} into a digest`,
     expected: 'just the key, version and writer of the stored update',
     because: 'value' in wrong! ? 'a digest is small because it has no values' : 'those fields decide which of two updates is newer',
   }));
@@ -127,7 +121,9 @@ test('puts every known key in the digest, without values', () => {
   for (const update of many) one.node.write(update);
   const count = comparison(one).message.versions.length;
   ensure(count === many.length, {
-    did: `knew ${many.length} keys, and sent a digest with ${count} entries`,
+    given: `it held ${many.length} keys`,
+    did: `sent a digest with ${count} entries`,
+    about: NO_EVENT,
     expected: 'an entry for every key',
     because: 'if you leave a key out, the other node thinks you need it and sends it',
   });
@@ -135,9 +131,10 @@ test('puts every known key in the digest, without values', () => {
   for (const update of [updateOf('a', 9), updateOf('a', 10), updateOf('a', 10, 5)]) {
     changing.node.write(update);
     const entries = comparison(changing).message.versions;
-    ensure(versionsOf(entries) === versionOf(update), {
-      did: `stored ${versionOf(update)}, and then sent a digest with ${versionsOf(entries)}`,
-      expected: versionOf(update),
+    ensure(versionsOf(entries) === versionText(update), {
+      given: `it stored ${updateText(update)}, which replaced any earlier version`,
+      did: `then sent a digest with ${versionsOf(entries)}`,
+      expected: versionText(update),
       because: 'a key can be overwritten while the number of keys stays the same. Build a new digest for each sync',
     });
   }
@@ -150,7 +147,8 @@ test('sends a digest to one other node every `repairEvery` rounds', () => {
   const [four, zero] = [4, 0].map((peer) => round(start({ id: 2, members: [2, peer], repairEvery: 1 })));
   const toFour = only('digest', four!).some(({ to }) => to === 4);
   ensure(!toFour || only('digest', zero!).some(({ to }) => to === 0), {
-    did: `with node 0 as its only peer, sent ${only('digest', zero!).length === 0 ? 'no digest' : toldKeys(only('digest', zero!))};\nwith node 4 instead, it sent one to node 4`,
+    given: 'its only peer is node 0, and a sync is due',
+    did: `${only('digest', zero!).length === 0 ? 'sent no digest' : told(only('digest', zero!))}, although it does if that peer is node 4`,
     expected: 'a digest to node 0, the only peer',
     because: ZERO,
   });
@@ -165,8 +163,9 @@ test('sends a digest to one other node every `repairEvery` rounds', () => {
     const given = `repairEvery ${repairEvery}${members.length === 2 ? ' and one other node' : ''}`;
     const digests = when.length === 0 ? 'no digest' : `${when.length === 1 ? 'a digest in round' : 'digests in rounds'} ${when.slice(0, 12).join(', ')}`;
     ensure(right, () => ({
-      did: `with ${given}, sent ${digests} over ${4 * repairEvery} rounds`,
-      about: /^send digest/,
+      given: `${given}; ${4 * repairEvery} rounds`,
+      did: `sent ${digests}`,
+      about: NO_EVENT,
       expected: `four digests, ${repairEvery === 1 ? 'one per round' : `${repairEvery} rounds apart`}`,
       because: countsRoundsTwice() ? COUNTED : whyOtherRounds(repairEvery, when),
     }));
@@ -184,7 +183,7 @@ function countsRoundsTwice(): boolean {
 
 function whyOtherRounds(repairEvery: number, when: readonly number[]): string {
   if (repairEvery === 1 && when.length === 0) return '`this.round % 1` is always 0, never 1. What do you compare it with?';
-  if (when.length === 0) return `send a digest even when nothing has changed.\n${KEEP_SELF}`;
+  if (when.length === 0) return `send a digest even when nothing has changed. ${KEEP_SELF}`;
   if (when.length < 4 && when.every((at) => at % repairEvery === 0)) {
     return 'a digest was due but not sent. Do you skip it when nothing has changed, or when you happen to pick yourself?';
   }
@@ -196,14 +195,17 @@ test('eventually syncs with every peer, and never with itself', () => {
   const one = start({ members: numbered(4), repairEvery: 1 });
   const chosen = new Set(numbered(60).map(() => comparison(one).to));
   ensure(!chosen.has(0), {
-    did: 'as node 0, sent a digest to node 0',
-    about: /^send digest to 0,/,
+    given: 'a sync is due on node 0',
+    did: 'sent a digest to node 0',
+    about: /^send digest to 0 /,
     expected: 'a digest to a peer: selectPeers excludes `this.id`',
     because: 'a node learns nothing from itself',
   });
   // One of three missing in 60 draws: 3·(2/3)^60 = 8e-11.
   ensure(chosen.size === 3, {
-    did: `in 60 syncs as node 0 in a cluster of four, picked only ${[...chosen].sort().join(', ')}`,
+    given: 'node 0 of four, and 60 syncs',
+    did: `picked only ${[...chosen].sort().join(', ')}`,
+    about: NO_EVENT,
     expected: 'each of the three peers at least once: pick one with `selectPeers(…, 1, …)`',
     because: 'you never repair a peer you never pick. If selectPeers returns several, the first is often the same one',
   });
@@ -214,6 +216,7 @@ test('eventually syncs with every peer, and never with itself', () => {
   });
   ensure(first !== second, {
     did: `synced with ${first}, and in the same order with another seed`,
+    about: NO_EVENT,
     expected: 'a random peer for each sync',
     because: 'in a fixed order, all nodes send their digests to the same peer at once',
   });
@@ -227,7 +230,9 @@ test('also syncs with peers it considers dead', () => {
     one.node.write({ key: 'member/3', value: state, version, writer: 3 });
     const to = nextDigest(one)?.to;
     ensure(to === 3, {
-      did: `considered its only peer, node 3, ${state}, and sent ${to === undefined ? 'no digest in 20 rounds' : `a digest to ${to}`}`,
+      given: `it considered its only peer, node 3, ${state}`,
+      did: `sent ${to === undefined ? 'no digest in 20 rounds' : `a digest to node ${to}`}`,
+      about: NO_EVENT,
       expected: 'a digest to node 3 every `repairEvery` rounds, as usual: `this.everybody()` includes node 3',
       because: state === 'dead' ? 'after a partition, each side considers the other dead. Only syncing with dead peers can fix that' : 'a suspect has to hear about the suspicion before it can refute it',
     });
@@ -239,7 +244,9 @@ test('syncs with members it learned about through gossip', () => {
   const one = start({ members: [0], repairEvery: 1 });
   one.node.write({ key: 'member/3', value: 'alive', version: 1, writer: 3 });
   ensure(nextDigest(one) !== undefined, {
-    did: 'started alone, heard of node 3, and sent no digest in 20 rounds',
+    given: 'it started alone, then heard of node 3',
+    did: 'sent no digest in 20 rounds',
+    about: NO_EVENT,
     expected: 'a digest to node 3: `this.everybody()` includes new members if you call it each time',
     because: 'members come and go; the list that a node starts with is soon out of date',
   });
@@ -247,7 +254,9 @@ test('syncs with members it learned about through gossip', () => {
   const chosen = new Set(numbered(35).map(() => comparison(one).to));
   // Two others: one of them is missed in 35 draws with probability 2^-34 = 6e-11.
   ensure(chosen.has(42) && chosen.has(3), {
-    did: `knew node 3, heard of node 42, and then synced only with ${[...chosen].join(', ')}, 35 times`,
+    given: 'it knew node 3, then heard that node 42 is dead',
+    did: `synced only with node ${[...chosen].join(', ')}, 35 times`,
+    about: NO_EVENT,
     expected: 'syncs with both: `this.everybody()` includes new members if you call it each time',
     because: chosen.has(3) ? 'members come and go; the list that a node starts with is soon out of date' : 'live nodes can miss updates too',
   });
@@ -257,7 +266,8 @@ test('sends no digest when it is alone', () => {
   const one = start({ members: [0], repairEvery: 1 });
   const sent = [...one.round(), ...one.round()];
   ensure(sent.length === 0, {
-    did: `${told(sent)}\nwhen it had no peers`,
+    given: 'it has no peers, and a sync is due',
+    did: told(sent),
     expected: 'nothing',
     because: 'with no peers, selectPeers returns an empty array',
   });
@@ -266,11 +276,15 @@ test('sends no digest when it is alone', () => {
 // ---- compare
 exercises('compare', 'answer', 'delta');
 
+/** The deltas of this test are too long to read, and their contents do not matter here. */
+const outline = (sent: readonly Sent<RepairMessage>[]): string =>
+  `sent ${sent.map(({ to, message }) => `a ${message.type} to node ${brief(to)}`).slice(0, 3).join(', and ') || 'nothing'}`;
+
 /** Why a comparison has missed these keys. */
 function whyOthers(missed: readonly string[]): string {
   const lost = lostInAnObject(missed);
   if (lost !== undefined) return lost;
-  if (missed.includes('mine')) return 'the digest has no entry for “mine”, so the other node needs it. Do you loop over what you offer, or only over the digest?';
+  if (missed.includes('mine')) return 'the digest has no entry for `mine`, so the other node needs it. Do you loop over what you offer, or only over the digest?';
   return ONLY_NEWER;
 }
 
@@ -287,14 +301,18 @@ test('answers a digest with its newer updates, and requests the ones it lacks', 
   const sent = one.tell(6, digest);
   const { updates, wanted } = delta(sent);
   ensure(sent.length === 1 && sent[0]!.to === 6, {
-    did: `${toldKeys(sent)}\nwhen node 6 sent a digest that is ahead on some keys and behind on others`,
+    given: 'node 6 sent a digest that is ahead on some keys, and behind on others',
+    did: outline(sent),
+    about: NO_EVENT,
     gap: 'answer',
     expected: 'one message, a delta to node 6',
     because: '`answer` replies to a digest with one delta, which holds everything that `compare` finds',
   });
   const toZero = one.tell(0, digest);
   ensure(toZero.length === 1 && toZero[0]!.to === 0, {
-    did: `${toldKeys(toZero)}\nwhen node 0 sent the same digest`,
+    given: 'node 0 sent a digest that differs from its own state',
+    did: outline(toZero),
+    about: NO_EVENT,
     expected: 'one delta to node 0, just as for node 6',
     because: ZERO,
   });
@@ -304,31 +322,27 @@ test('answers a digest with its newer updates, and requests the ones it lacks', 
     const key = [...right.toReversed(), ...got].find((each) => got.filter((other) => other === each).length !== Number(right.includes(each)))!;
     const [here, there] = [known, digest.versions].map((side) => {
       const entry = side.find((each) => each.key === key);
-      return entry === undefined ? 'no such key' : `version ${entry.version} by writer ${entry.writer}`;
+      return entry === undefined ? 'nothing' : `v${entry.version} by ${entry.writer}`;
     });
     const how = !got.includes(key) ? 'lacks' : right.includes(key) ? 'repeats' : 'has';
-    return { key, sides: `${how} the key “${key}”.\nYou have ${here}, and the digest has ${there}`, times: right.includes(key) ? 'once' : 'not' };
+    return { key, how, given: `key ${brief(key)}: it held ${here}, and the digest had ${there}`, times: right.includes(key) ? 'once' : 'not' };
   };
   ensure(keys(updates) === names(newerHere), () => {
-    const { key, sides, times } = firstWrong(updates.map((update) => update.key), newerHere);
-    return { did: `sent a delta whose \`updates\` ${sides}`, expected: `“${key}” ${times} in \`updates\``, because: whyOthers([key]) };
+    const { key, how, given, times } = firstWrong(updates.map((update) => update.key), newerHere);
+    return { given, did: `sent a delta whose \`updates\` ${how} that key`, about: NO_EVENT, expected: `${brief(key)} ${times} in \`updates\``, because: whyOthers([key]) };
   });
   ensure(updates.every((update) => known.some((each) => isSame(['key', 'value', 'version', 'writer'], update, each))), {
-    did: `sent ${brief(updates, 150)}`,
+    did: `put ${brief(updates.find((update) => !known.some((each) => isSame(['key', 'value', 'version', 'writer'], update, each))))} into a delta`,
+    about: NO_EVENT,
     expected: 'the full stored updates, including values',
     because: 'the other node stores what you send',
   });
   const newerThere = ['newer-there', 'theirs', 'tie-lost'];
   ensure(names(wanted) === names(newerThere), () => {
-    const { key, sides, times } = firstWrong(wanted, newerThere);
-    return { did: `sent a delta whose \`wanted\` ${sides}`, expected: `“${key}” ${times} in \`wanted\``, because: ONLY_NEWER };
+    const { key, how, given, times } = firstWrong(wanted, newerThere);
+    return { given, did: `sent a delta whose \`wanted\` ${how} that key`, about: NO_EVENT, expected: `${brief(key)} ${times} in \`wanted\``, because: ONLY_NEWER };
   });
 });
-
-function heldBy({ node }: Node, key: string): string {
-  const update = node.read(key);
-  return update === undefined ? 'nothing' : `version ${update.version} by writer ${update.writer}`;
-}
 
 // ---- answer
 exercises('answer', 'delta');
@@ -342,31 +356,39 @@ test('stores the updates in a delta, and sends the wanted ones', () => {
   for (const [key, before, received] of [['color', 1, 3], ['size', undefined, 1], ['shape', 9, 4]] as const) {
     const after = one.node.read(key)?.version;
     const newest = Math.max(before ?? 0, received);
-    const describe = (version: number | undefined): string => (version === undefined ? 'no version' : `version ${version}`);
+    const [held, got] = [before, received].map((version) => updateText(version === undefined ? undefined : updateOf(key, version)));
     ensure(after === newest, {
-      did: `held ${describe(before)} of the key “${key}”, got version ${received} in a delta,\nand ${after === before ? 'still' : 'then'} held ${describe(after)}`,
-      expected: `version ${newest}, the newest one`,
+      given: `it held ${held}, and a delta brought ${got}`,
+      did: `${after === before ? 'still' : 'then'} held ${updateText(one.node.read(key))}`,
+      about: NO_EVENT,
+      expected: `${updateText(updateOf(key, newest))}, the newest one`,
       because: '`answer` must pass each update in a delta to `this.node.write`, which keeps the newer version',
     });
   }
   ensure(one.node.read('tie')?.writer === 5, {
-    did: `held version 2 of “tie” by writer 1, got version 2 by writer 5, and then held ${heldBy(one, 'tie')}`,
+    given: `it held ${updateText(updateOf('tie', 2, 1))}, and a delta brought ${updateText(updateOf('tie', 2, 5))}`,
+    did: `then held ${updateText(one.node.read('tie'))}`,
+    about: NO_EVENT,
     expected: 'writer 5 wins: write every update in a delta, and let your node from step 06 merge',
     because: 'if the versions are equal, the higher writer ID wins, as in step 03',
   });
   const { updates, wanted } = delta(sent);
-  ensure(sent.length === 1 && sent[0]!.to === 6 && keys(updates) === '“mine”' && wanted.length === 0, {
-    did: `${toldKeys(sent)}\nwhen node 6 asked for “mine” and an unknown key`,
-    expected: 'one delta to node 6 that contains “mine” and requests nothing',
+  ensure(sent.length === 1 && sent[0]!.to === 6 && keys(updates) === 'mine' && wanted.length === 0, {
+    given: `it held ${updateText(updateOf('mine', 2))}, and node 6 sent a delta that wants that key and an unknown one`,
+    did: told(sent),
+    about: NO_EVENT,
+    expected: `${messageText(deltaOf([updateOf('mine', 2)]))} to node 6`,
     because: 'this is the third and last message of the sync',
   });
-  for (const { updates: batch, newest, text } of batchesOf('key')) {
+  for (const { updates: batch, newest } of batchesOf('key')) {
     const receiver = start();
     const reply = delta(receiver.tell(6, deltaOf(batch, ['key']))).updates;
-    const [held, right] = [describeVersions([receiver.node.read('key')]), describeVersions([newest])];
-    ensure(held === right && describeVersions(reply) === right, () => ({
-      did: `got a delta that wants a key and also holds ${batch.length} updates for it:\n${text}.\nIt then held ${held}, and sent ${describeVersions(reply) || 'nothing'}`,
-      expected: `to hold and send ${right}`,
+    const held = receiver.node.read('key');
+    const isNewest = (update?: Update): boolean => update?.version === newest.version && update.writer === newest.writer;
+    ensure(isNewest(held) && reply.length === 1 && isNewest(reply[0]), () => ({
+      given: `it received ${messageText(deltaOf(batch, ['key']))}`,
+      did: `then held ${updateText(held)}, and sent ${updatesText(reply)}`,
+      expected: `to hold and send ${updateText(newest)}`,
       because: 'a delta can hold several versions of a key, in any order. Write them all, and your merge decides',
     }));
   }
@@ -378,13 +400,15 @@ test('applies the membership updates in a delta', () => {
   const own = one.node.read('member/2');
   const beliefs = [...(one.node.beliefs ?? [])].map(([peer, belief]) => `node ${peer} ${belief}`).sort().join(' and ');
   ensure(beliefs === 'node 3 dead and node 4 suspect' && own?.value === 'alive' && own.version === 7, {
-    did: `got a delta that marks node 3 dead, node 4 suspect and itself dead,\nthen considered ${beliefs || 'every peer alive'}, and held ${own === undefined ? 'no update' : `“${own.value}” (version ${own.version})`} about itself`,
-    expected: 'node 3 dead, node 4 suspect, and a refutation: “alive” (version 7)',
+    given: 'node 2 got a delta that marks node 3 dead, node 4 suspect, and itself dead (inc 1)',
+    did: `considered ${beliefs || 'every peer alive'}, and held ${updateText(own)} about itself`,
+    expected: 'node 3 dead, node 4 suspect, and 2 is alive (inc 2, v7)',
     because: 'your step 06 acts on every membership update written with `this.node.write`',
   });
   for (let i = 0; i < 4; i++) round(one);
   ensure(one.node.beliefs?.get(4) === 'dead', {
-    did: `considered node 4 ${one.node.beliefs?.get(4) ?? 'alive'} four rounds after a sync had marked it suspect, with a suspicionTimeout of 2,000 ms`,
+    given: 'suspicionTimeout is 2,000 ms; a delta marked node 4 suspect, then four rounds passed',
+    did: `considered node 4 ${one.node.beliefs?.get(4) ?? 'alive'}`,
     about: /^delta from/,
     expected: 'dead: `this.node.write` also sets the suspicion timer',
     because: 'without its timer, a suspicion never ends',
@@ -393,7 +417,8 @@ test('applies the membership updates in a delta', () => {
   for (const [i, value] of ['alive', 'suspect', 'dead'].entries()) {
     one.tell(3, deltaOf([{ key: 'member/7', value, version: i + 1, writer: 7 }]));
     ensure(one.node.read('member/7')?.value === value, {
-      did: `did not store the update that marks node 7 ${value}. It came in a delta from node 3, a peer it considered dead`,
+      given: `node 3, which it considered dead, sent a delta that marks node 7 ${value}`,
+      did: 'did not store that update',
       expected: 'every update in a delta is written to `this.node`, no matter who sent it',
       because: 'after a partition, the nodes you consider dead have the updates you missed',
     });
@@ -407,7 +432,8 @@ test('sends nothing when the replicas already match', () => {
   for (const known of [[updateOf('a', 2), updateOf('b', 1)], [], [updateOf('__proto__'), updateOf('constructor', 3)]]) {
     const sent = knowing(known).tell(6, digestOf(...known));
     ensure(sent.length === 0, {
-      did: `${toldKeys(sent)}\nwhen node 6's digest matched its own (${keys(known)})`,
+      given: `node 6 sent a digest that matched its own state (${keys(known)})`,
+      did: told(sent),
       expected: 'nothing: there is nothing to send or ask for',
       because: 'most syncs find no difference, so they should cost one message',
     });
@@ -420,7 +446,8 @@ test('ends a sync after three messages', () => {
   const one = knowing([updateOf('a')]);
   const sent = one.tell(6, deltaOf([updateOf('b')]));
   ensure(sent.length === 0, {
-    did: `${toldKeys(sent)}\nin reply to a delta that requested nothing`,
+    given: `it received ${messageText(deltaOf([updateOf('b')]))}`,
+    did: told(sent),
     expected: 'nothing',
     because: 'if you answer every delta, the sync never ends',
   });
@@ -479,11 +506,13 @@ function learns({ setup, knows, others }: Life, update: Update): void {
   if (key.startsWith('member/') && writer !== setup.id) others.add(writer);
 }
 
-const versionOf = (one: Version | Update): string =>
-  `“${one.key}” version ${one.version} by writer ${one.writer}${'value' in one && one.value === '' ? ', a tombstone' : ''}`;
-const versionsOf = (list: readonly Version[]): string => list.map(versionOf).join(', ') || 'no entries';
+const versionsOf = (list: readonly Version[]): string => list.map(versionText).join(', ') || 'no entries';
 
-const LEFT_OUT = 'An update is missing: what made your code skip it?';
+/** Says what an empty value means. */
+const withNote = (text: string, updates: readonly Update[]): string =>
+  updates.some(({ value }) => value === '') ? `${text} ("" is a tombstone)` : text;
+
+const LEFT_OUT = 'Why is an update missing?';
 
 /** What it sends is one delta to `to`, with just these updates and wishes; or nothing, if there is nothing to say. */
 function ensureDelta({ story, one }: Life, sent: readonly Sent<RepairMessage>[], to: NodeId, right: readonly Update[], wanted: readonly string[], because: string): void {
@@ -492,9 +521,9 @@ function ensureDelta({ story, one }: Life, sent: readonly Sent<RepairMessage>[],
   const same = keys(updates) === keys(right) && names(asked) === names(wanted);
   const known = updates.every((update) => right.some((each) => isSame(['key', 'value', 'version', 'writer'], update, each)));
   story.ensure(sent.length === count && sent.every((each) => each.to === to) && same && known, () => ({
-    did: toldKeys(sent),
-    expected: count === 0 ? 'nothing sent' : `to ${to}: a delta with ${versionsOf(right)} that requests ${names(wanted)}`,
-    because: right.some(({ key }) => !updates.some((update) => update.key === key)) ? `${because}.\n${LEFT_OUT}` : because,
+    did: told(sent),
+    expected: count === 0 ? 'nothing sent' : `${messageText(deltaOf(right, wanted))} to node ${to}`,
+    because: right.some(({ key }) => !updates.some((update) => update.key === key)) ? `${because}. ${LEFT_OUT}` : because,
   }));
   story.ensure(updates.every((update) => update !== one.node.read(update.key)), () => ({
     did: 'put a stored update object into a delta',
@@ -512,17 +541,17 @@ const HAPPENINGS = {
     const { story, one, setup, knows, others } = life;
     life.rounds++;
     const number = life.rounds;
-    story.happens(() => `round ${number} began`);
+    story.happens(() => 'a round began');
     const sent = only('digest', round(one));
     // The first may come sooner: which rounds they are is for the node to choose.
     const rest = life.compared + setup.repairEvery - number;
     const isRight = sent.length === 0 ? rest > 0 : sent.length === 1 && others.has(sent[0]!.to) && (rest === 0 || life.compared === 0);
     if (sent.length > 0) {
       life.compared = number;
-      story.amend(() => `round ${number}: it sent a digest to node ${sent[0]!.to}`);
+      story.amend(() => `in a round, it sent a digest to node ${sent[0]!.to}`);
     }
     story.ensure(isRight, () => ({
-      did: toldKeys(sent),
+      did: told(sent),
       gap: 'repair',
       expected: `one digest every ${setup.repairEvery === 1 ? 'round' : `${setup.repairEvery} rounds`}, to node ${[...others].join(' or ')}`,
       because: 'only the round number decides when a digest is due',
@@ -540,7 +569,7 @@ const HAPPENINGS = {
   /** Somebody has written, and it comes as a rumor. */
   rumor(life: Life, choice: Choice): void {
     const update = anyUpdate(life, choice);
-    life.story.happens(() => `it received ${versionOf(update)}`);
+    life.story.happens(() => withNote(`it received ${updateText(update)}`, [update]));
     learns(life, update);
     life.one.node.write({ ...update });
   },
@@ -551,7 +580,7 @@ const HAPPENINGS = {
     const there = new Map((choice.int(2) === 0 ? [...knows.values()] : []).concat(someUpdates(life, choice)).map((update) => [update.key, update]));
     const wanted = [...there.values()].filter((update) => isLater(update, knows.get(update.key)));
     const right = [...knows.values()].filter((update) => isLater(update, there.get(update.key)));
-    story.happens(() => `node ${from} sent it a digest with ${versionsOf([...there.values()])}`);
+    story.happens(() => `node ${from} sent ${messageText(digestOf(...there.values()))}`);
     ensureDelta(life, one.tell(from, digestOf(...there.values())), from, right, wanted.map(({ key }) => key), COMPARED);
   },
 
@@ -560,13 +589,13 @@ const HAPPENINGS = {
     const from = choice.of([1, 2, 7, 8].filter((peer) => peer !== life.setup.id));
     const updates = someUpdates(life, choice);
     const wanted = [...new Set([...someUpdates(life, choice), ...updates.slice(1)].map(({ key }) => key))];
-    story.happens(() => `node ${from} sent it a delta with ${versionsOf(updates)} that requests ${names(wanted)}`);
+    story.happens(() => withNote(`node ${from} sent ${messageText(deltaOf(updates, wanted))}`, updates));
     for (const update of updates) learns(life, update);
     const sent = one.tell(from, deltaOf(updates, wanted));
     for (const update of knows.values()) {
       story.ensure(isSame(['key', 'value', 'version', 'writer'], one.node.read(update.key) ?? GONE('', 0), update), () => ({
-        did: `held ${brief(one.node.read(update.key))}`,
-        expected: brief(update),
+        did: `then held ${updateText(one.node.read(update.key))}`,
+        expected: updateText(update),
         because: 'your step 06 node does the merging. Do you write every update in the delta to it?',
       }));
     }
@@ -600,7 +629,8 @@ test('converges after a partition heals', () => {
   simulation.run(() => simulation.round > 12 && buried().length === 0);
   const [example] = buried();
   ensure(example === undefined, () => ({
-    did: `with four nodes partitioned from round 2 to 12, node ${example} was still considered dead in round ${LONG}`,
+    given: 'four nodes, partitioned from round 2 to 12',
+    did: `still considered node ${example} dead in round ${LONG}`,
     expected: 'every node considered alive, about ten rounds after the partition heals',
     because: 'each side has declared the other dead; one sync between them starts the repair',
     replay: () => replayOf(7, { ...changes, rounds: 40 }, { round: 40, node: example }),
@@ -631,7 +661,8 @@ further('deletes: offers a tombstone until it is older than `graceRounds`', () =
     if (inDigest) ages.push(at - 1);
   }
   ensure(ages.join() === '0,1,2,3,4,5,6', {
-    did: `with graceRounds 6, offered a tombstone ${ages.length === 0 ? 'at no age' : `at ages ${ages.join(', ')}`}`,
+    given: 'graceRounds 6',
+    did: `offered a tombstone ${ages.length === 0 ? 'at no age' : `at ages ${ages.join(', ')}`}`,
     expected: 'at ages 0 to 6: left out when `this.ageOf(update)` is greater than `setup.graceRounds`',
     because: 'a node that was away for `graceRounds` rounds must still get the tombstone. After that, it expires',
   });
@@ -646,12 +677,14 @@ further('deletes: does not ask for a key it still knows but no longer offers', (
   for (const there of [updateOf('list', 1), GONE('list', 2)]) {
     const { updates, wanted } = delta(one.tell(6, digestOf(there)));
     ensure(updates.length === 0, {
-      did: `sent ${keys(updates)} to a peer with version 1: a tombstone of age 9, with graceRounds 6`,
+      given: `graceRounds 6; it held a tombstone of age 9, and a digest had ${versionText(there)}`,
+      did: `sent ${updatesText(updates)}`,
       expected: 'nothing: `offered` leaves it out',
       because: 'a tombstone that is offered forever can never be dropped',
     });
     ensure(wanted.length === 0, {
-      did: `held version 2 of “list”, a tombstone of age 9 with graceRounds 6,\nand asked for ${names(wanted)} when a digest listed version ${there.version}`,
+      given: `graceRounds 6; it held ${updateText(GONE('list', 2))}, a tombstone of age 9, and a digest had ${versionText(there)}`,
+      did: `asked for ${names(wanted)}`,
       expected: 'nothing: compare each entry with `this.node.read(key)`, not with what `offered` returns',
       because: 'otherwise you ask for it every time, though you already have it',
     });
@@ -674,7 +707,8 @@ further('budget: sends at most `budget` updates in a message, oldest first for e
   one.tell(6, deltaOf(known));
   const stored = known.filter(({ key }) => one.node.read(key) !== undefined).length;
   ensure(stored === known.length, {
-    did: `with a budget of 8, stored ${stored} of the ${known.length} updates in a delta`,
+    given: `a budget of 8, and a delta with ${known.length} updates`,
+    did: `stored ${stored} of them`,
     expected: 'all of them',
     because: 'the budget only limits what you send. The other node may have a larger one',
   });
@@ -682,16 +716,17 @@ further('budget: sends at most `budget` updates in a message, oldest first for e
   for (const request of [digestOf(), deltaOf([], known.map(({ key }) => key))]) {
     const sent = delta(one.tell(6, request));
     ensure(sent.updates.length === 8, {
-      did: `with a budget of 8, sent ${sent.updates.length} updates in one delta`,
+      given: 'a budget of 8',
+      did: `sent ${sent.updates.length} updates in one delta`,
       expected: '8: the rest follow in later syncs',
       because: 'a datagram holds about 1,400 bytes',
     });
     const gap = gapIn(sent.updates, known);
     ensure(gap === undefined, () => ({
-      did: `left out version ${gap!.version} of writer ${gap!.writer}, but sent ${versionOf(sent.updates.find(({ writer, version }) => writer === gap!.writer && version > gap!.version)!)}`,
+      did: `left out ${updateText(gap)}, but sent ${updateText(sent.updates.find(({ writer, version }) => writer === gap!.writer && version > gap!.version)!)}`,
       expected: 'the lowest versions of each writer first, without a gap',
       because:
-        'your digest lists every key, so a gap would be noticed. Scuttlebutt lists only the last version of each writer,\nand would never notice',
+        'your digest lists every key, so a gap would be noticed. Scuttlebutt lists only the last version of each writer, and would never notice',
     }));
   }
 });
@@ -717,13 +752,15 @@ further('budget: skips no version when it asks for updates', () => {
   exchange(a, b);
   const come = known.filter(({ key }) => b.node.read(key) !== undefined);
   ensure(come.length === 8, {
-    did: `with a budget of 8, synced a full replica with an empty one, and transferred ${come.length} of 30 updates`,
+    given: 'a budget of 8, and a sync of a full replica with an empty one',
+    did: `transferred ${come.length} of 30 updates`,
     expected: '8: use the whole budget',
     because: 'a datagram holds about 1,400 bytes; the rest follow in the next sync',
   });
   const gap = gapIn(come, known);
   ensure(gap === undefined, () => ({
-    did: `with a budget of 8, synced a full replica with an empty one, and skipped\nversion ${gap!.version} by writer ${gap!.writer} but transferred a higher one`,
+    given: 'a budget of 8, and a sync of a full replica with an empty one',
+    did: `skipped ${updateText(gap)}, but transferred a higher version by that writer`,
     expected: 'no gaps: the lowest versions of each writer come first, in both directions',
     because: '`setup.budget` limits updates, not wanted keys: request them all, and the peer sends the oldest first',
   }));

@@ -12,6 +12,7 @@ import { checkGaps } from './support/gap-checks.ts';
 import { MEMBER_CHECKS } from './support/step-gap-checks.ts';
 import { ensure, exercises, inSituation, test } from './support/step-test.ts';
 import { ALMOST, anyMessage, MESSAGES, spoiled } from './support/wire-messages.ts';
+import { messageText, updatesText, updateText } from '../src/host/node/notation.ts';
 
 checkGaps(() => alone().member, MEMBER_CHECKS);
 
@@ -41,7 +42,7 @@ function decoded(bytes: Uint8Array, what: string): RepairMessage | undefined {
     answer = decode(bytes);
   } catch (error) {
     if (error instanceof Error && error.message.startsWith('TODO')) throw error;
-    ensure(false, { did: `decode threw ${brief(error, 100)},\ngiven ${what}`, expected: 'undefined', because: MUST_NOT_THROW });
+    ensure(false, { given: what, did: `decode threw ${brief(error, 100)}`, expected: 'undefined', because: MUST_NOT_THROW });
   }
   return answer;
 }
@@ -49,7 +50,7 @@ function decoded(bytes: Uint8Array, what: string): RepairMessage | undefined {
 /** These bytes are no message. */
 function refused(bytes: Uint8Array, what: string, because: string): void {
   const answer = decoded(bytes, what);
-  ensure(answer === undefined, () => ({ did: `decode returned ${brief(answer)},\ngiven ${what}`, expected: 'undefined', because }));
+  ensure(answer === undefined, () => ({ given: what, did: `decode returned ${brief(answer)}`, expected: 'undefined', because }));
 }
 
 const sameValue = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b) || canonical(a) === canonical(b);
@@ -71,7 +72,8 @@ function survives(message: RepairMessage): void {
   const bytes = encode(message);
   const answer = decoded(bytes, textOf(bytes));
   ensure(sameValue(answer, message), () => ({
-    did: `decode(encode(m)) returned ${brief(answer, 120)},\nfor m = ${brief(message, 120)}`,
+    given: `m = ${brief(message, 120)}`,
+    did: `decode(encode(m)) returned ${brief(answer, 120)}`,
     expected: 'm itself: the same fields, the same values',
     because: answer === undefined ? whyUnread() : 'the receiver must get exactly what was sent',
   }));
@@ -92,7 +94,8 @@ test('decodes only the given bytes, not the buffer around them', () => {
   around.set(bytes, 20);
   const answer = decoded(around.subarray(20, 20 + bytes.length), textOf(bytes));
   ensure(sameValue(answer, message), () => ({
-    did: `decode returned ${brief(answer, 100)},\ngiven ${brief(textOf(bytes), 100)} in the middle of a larger buffer`,
+    given: `the bytes of ${messageText(message)} in the middle of a larger buffer`,
+    did: `decode returned ${brief(answer, 100)}`,
     expected: 'the message: decode `bytes` itself, since `bytes.buffer` can be larger',
     because: 'a socket hands out parts of one large buffer; the rest belongs to other datagrams',
   }));
@@ -105,7 +108,7 @@ test('rejects messages that are almost valid', () => {
 test('rejects truncated messages and invalid UTF-8', () => {
   for (const message of MESSAGES) {
     const whole = encode(message);
-    refused(whole.slice(0, whole.length / 2), `the first half of ${brief(message)}`, 'a datagram may arrive truncated');
+    refused(whole.slice(0, whole.length / 2), `the first half of the bytes of ${messageText(message)}`, 'a datagram may arrive truncated');
   }
   const bytes = bytesOf('{"type":"push","updates":[{"key":"rumor","value":"?","version":1,"writer":4}]}');
   bytes[textOf(bytes).indexOf('?')] = 0xff;
@@ -154,7 +157,7 @@ function roundsOf(milliseconds: number): number[] {
   };
   inSituation(
     {
-      when: 'while waiting for its first round',
+      given: 'a member that waits for its first round',
       expected: 'one call to world.after, then nothing until the timer fires',
       because: 'does waitForRound call itself outside the `world.after` callback? Then it never waits',
     },
@@ -245,7 +248,8 @@ function ensureCarriedOut(on: Happening): void {
   const failsOnlyForRounds = on === 'round' && sent.length === 0 && answering('message', effects).place.sent.length > 0;
   ensure(sameValue(sent, SENT), {
     gap: failsOnlyForRounds ? 'waitForRound' : undefined,
-    did: `sent ${sent.map(({ to, message }) => `a ${(message as RepairMessage | undefined)?.type} to ${brief(to)}`).join(', ') || 'nothing'},\nwhen the node answered a ${on} with messages to 5 (dead), 8 (suspect), 0 and 4`,
+    given: `the node answered a ${on} with messages to 5 (dead), 8 (suspect), 0 and 4`,
+    did: `sent ${sent.map(({ to, message }) => `a ${(message as RepairMessage | undefined)?.type} to ${brief(to)}`).join(', ') || 'nothing'}`,
     expected: 'all four, immediately and in that order: world.send(to, encode(message))',
     because: failsOnlyForRounds ? 'this works for other events. Does `waitForRound` pass its round event to `this.happen`?' : (left ?? WHY_CARRIED_OUT[on]),
   });
@@ -257,7 +261,8 @@ test("encodes and sends the node's messages", () => {
   for (const on of ['round', 'message'] as const) ensureCarriedOut(on);
   const { place } = answering('round', [{ type: 'send', to: LARGE_ID, message: MESSAGES[3]! }]);
   ensure(place.sent[0]?.to === LARGE_ID, {
-    did: `${lines(place.sent)}\nwhen the node returned a message for node ${LARGE_ID}`,
+    given: `the node returned a message for node ${LARGE_ID}`,
+    did: lines(place.sent),
     expected: `one datagram to ${LARGE_ID}`,
     because: WHY_LARGE_ID,
   });
@@ -288,7 +293,8 @@ test('passes each timer to the node when it is due, with the right ID', () => {
   network.pass(8 * ROUND);
   const expected: [string, number][] = [['soon', 300], ['same', 300], ['late', 4_500]];
   ensure(sameValue(due, expected), {
-    did: `the node asked for the timers late (4,500 ms), soon (300 ms) and same (300 ms);\n${due.length === 0 ? 'none fired' : due.slice(0, 5).map(([id, after]) => `${id} fired after ${after} ms`).join(', ')}`,
+    given: 'the node asked for the timers late (4,500 ms), soon (300 ms) and same (300 ms)',
+    did: due.length === 0 ? 'fired none' : `fired ${due.slice(0, 5).map(([id, after]) => `${id} after ${after} ms`).join(', ')}`,
     expected: 'soon and same after 300 ms, late after 4,500, each once: { type: \'timer\', id }',
     because: sameValue(due.map(([id]) => id), expected.map(([id]) => id)) ? 'the node specifies the delay in `effect.after`' : 'the ID tells the node which ping or suspicion the timer was for',
   });
@@ -301,7 +307,8 @@ test('sets every timer the node asks for, after any kind of event', () => {
     const { network, due } = answering(on, [{ type: 'timer', id: 'now', after: 0 }, { type: 'timer', id: 'twice', after: 300 }, { type: 'timer', id: 'twice', after: 700 }]);
     network.pass(ROUND);
     ensure(sameValue(due, [0, 300, 700]), {
-      did: `the node answered a ${on} with three timers: “now” after 0 ms, “twice” after 300 ms, and “twice” after 700 ms;\n${due.length === 0 ? 'none fired' : `timers fired after ${due.join(' and ')} ms`}`,
+      given: `the node answered a ${on} with timers: "now" in 0 ms, "twice" in 300 ms and in 700 ms`,
+      did: due.length === 0 ? 'fired none' : `fired timers after ${due.join(' and ')} ms`,
       expected: 'all three, each after its own delay',
       because: due.length === 0 ? WHY_CARRIED_OUT[on] : 'every timer needs its own world.after, even with 0 ms or an ID that is already in use',
     });
@@ -313,7 +320,7 @@ exercises('join');
 
 const OWN = { key: 'member/3', value: 'alive', version: 1, writer: 3 };
 const RUMOR = { key: 'rumor', value: 'a', version: 2, writer: 3 };
-const lines = (sent: Place['sent']): string => (sent.length === 0 ? 'sent nothing' : sent.slice(0, 4).map(({ at, to, bytes }) => `after ${Math.round(at)} ms to ${brief(to)}: ${brief(valueIn(bytes), 90)}`).join('\n'));
+const lines = (sent: Place['sent']): string => (sent.length === 0 ? 'sent nothing' : sent.slice(0, 2).map(({ at, to, bytes }) => `sent ${messageText(valueIn(bytes))} to ${brief(to)} after ${Math.round(at)} ms`).join('; ') + (sent.length > 2 ? `, and ${sent.length - 2} more` : ''));
 
 test('announces itself when it joins', () => {
   for (const [id, seeds, pinged] of [[3, ['a']], [3, []], [0, ['a']], [3, ['a'], true]] as const) {
@@ -322,8 +329,9 @@ test('announces itself when it joins', () => {
     member.join(seeds);
     const own = { ...OWN, key: `member/${id}`, writer: id };
     ensure(sameValue(written, [own]), {
-      did: `wrote ${written.length === 0 ? 'nothing' : brief(written, 120)} to its node,\nwhen node ${id} joined with ${seeds.length === 0 ? 'no seed nodes' : 'a seed node'}${pinged ? ', just after a ping from node 5' : ''}`,
-      expected: `${brief(own)}: statement(its own ID, 0, 'alive')`,
+      given: `node ${id} joined with ${seeds.length === 0 ? 'no seed nodes' : 'a seed node'}${pinged ? ', just after a ping from node 5' : ''}`,
+      did: `wrote ${updatesText(written)} to its node`,
+      expected: `${updateText(own)}: statement(its own ID, 0, 'alive')`,
       because: id === 0 ? ZERO : 'this update tells the other members that there is a new node to contact',
     });
   }
@@ -337,8 +345,9 @@ test('sends its digest to a seed node immediately', () => {
   const message = first && (valueIn(first.bytes) as RepairMessage | undefined);
   const right = place.sent.length === 1 && first!.to === 'a' && message?.type === 'digest' && sameValue(new Set(message.versions.map(canonical)).size, 2) && versions.every((one) => message.versions.some((other) => sameValue(one, other)));
   ensure(right, {
-    did: `${lines(place.sent)}\nwhen node 3 joined with seed nodes 'a' and 'b'`,
-    expected: `one digest, to 'a': ${brief(versions, 150)}`,
+    given: `node 3 holds ${updateText(RUMOR)}, and joins with seed nodes 'a' and 'b'`,
+    did: lines(place.sent),
+    expected: `only ${messageText({ type: 'digest', versions })} to 'a'`,
     because: 'the seed node sends what you are missing and requests your membership update. That is how you join',
   });
 });
@@ -351,9 +360,8 @@ test('tries one seed node per round until it gets a reply', () => {
     const asked = place.sent.map(({ at, to }) => `${to} after ${Math.round(at)} ms`);
     const isTurn = place.sent.every(({ to }, i) => to === seeds[i % seeds.length]);
     ensure(asked.length >= 15 && isTurn, {
-      did:
-        `with seed nodes ${seeds.join(', ')} and no reply for 20 seconds, tried ${asked.length} times:\n` +
-        `${asked.slice(0, 7).join(', ')}${asked.length > 7 ? ' …' : ''}`,
+      given: `seed nodes ${seeds.join(', ')}, and no reply for 20 seconds`,
+      did: `tried ${asked.length} ${asked.length === 1 ? 'time' : 'times'}: ${asked.slice(0, 4).join(', ')}${asked.length > 4 ? ' …' : ''}`,
       expected: `${seeds.length === 1 ? 'a, a, a' : 'a, b, c, a, b, c, a'} and so on, one per round`,
       because:
         asked.length > 25
@@ -384,7 +392,8 @@ test('stops retrying after a reply', () => {
   place.hear(5, encode({ type: 'delta', updates: [], wanted: [] }));
   network.pass(5 * ROUND);
   ensure(place.sent.length === 1, {
-    did: `kept retrying even though node 5 replied within half a second: ${place.sent.length} digests in 5.5 seconds`,
+    given: 'node 5 replied within half a second',
+    did: `kept retrying: ${place.sent.length} digests in 5.5 seconds`,
     expected: 'one digest: check this.answered right before you send each one',
     because: 'one reply is enough: from then on, your step 07 syncs with the other members',
   });
@@ -397,7 +406,8 @@ test('builds a new digest for each attempt', () => {
   network.pass(1.5 * ROUND);
   const second = place.sent[1] && (valueIn(place.sent[1].bytes) as RepairMessage | undefined);
   ensure(second?.type === 'digest' && second.versions.some(({ key }) => key === RUMOR.key), {
-    did: `a client wrote ${brief(RUMOR, 90)} after the first digest,\nbut the retry was ${brief(second, 90)}`,
+    given: `a client wrote ${updateText(RUMOR)} after the first digest`,
+    did: `retried with ${second === undefined ? 'nothing' : messageText(second)}`,
     expected: "a digest that includes that key: read the node's state on each attempt",
     because: 'the seed node can only ask for keys that are in your digest',
   });
@@ -408,7 +418,8 @@ test('sends nothing when there are no seed nodes', () => {
   member.join([]);
   network.pass(5 * ROUND);
   ensure(place.sent.length === 0, {
-    did: `${lines(place.sent)}\nwhen it joined without seed nodes`,
+    given: 'a node joined without seed nodes',
+    did: lines(place.sent),
     expected: 'nothing sent',
     because: 'the first node in a cluster has no one to contact, so it waits for others to join',
   });
@@ -430,17 +441,11 @@ function left(part: Partial<Part>, network?: SmallNetwork): { readonly sent: rea
 }
 
 test('declares itself dead on leaving, in its current incarnation', () => {
-  const cases = [
-    [1, 3, 'alive in incarnation 0'],
-    [4, 6, 'alive in incarnation 1'],
-    [2, 3, 'suspect in incarnation 0'],
-    [undefined, 3, 'nothing yet'],
-  ] as const;
-  for (const [known, version, so] of cases) {
+  for (const [known, version] of [[1, 3], [4, 6], [2, 3], [undefined, 3]] as const) {
     const own = known === undefined ? [] : [about(3, ['alive', 'suspect', 'dead'][(known - 1) % 3]!, known)];
     const { sent, written } = inSituation(
       {
-        when: 'when it left with no membership update about itself stored',
+        given: 'a node leaves, and holds no membership update about itself',
         expected: 'a leave message anyway, in incarnation 0: `this.node.read` returns undefined for an unknown key',
         because: 'a node may be stopped right after it starts, before it has joined',
       },
@@ -448,12 +453,13 @@ test('declares itself dead on leaving, in its current incarnation', () => {
     );
     const gone = { type: 'push', updates: [about(3, 'dead', version)] };
     ensure(sent.length > 0 && sent.every(({ message }) => sameValue(message, gone)), {
-      did: `${sent.length === 0 ? 'sent nothing' : `sent ${brief(sent[0], 120)}`} when it left; its own stored state (node 3): ${so}`,
-      expected: `${brief(gone, 130)}`,
+      given: `node 3 holds ${own.length === 0 ? 'nothing about itself yet' : `{${updatesText(own)}}`}, and leaves`,
+      did: sent.length === 0 ? 'sent nothing' : `sent ${messageText(sent[0]!.message)}`,
+      expected: messageText(gone),
       because: sent.length === 0 ? 'without a graceful leave, peers take many rounds to detect that the node is gone' : (sent[0]!.message as RepairMessage | undefined)?.type !== 'push' ? 'a leave message is a rumor, so send it as a push' : 'peers would ignore an older incarnation, and a newer one would count against the node when it rejoins',
     });
     ensure(written.length === 0, {
-      did: `wrote ${brief(written[0], 100)} to its own node when it left`,
+      did: `wrote {${updateText(written[0])}} to its own node when it left`,
       expected: 'nothing: send the update, but do not write it',
       because: 'your step 06 would immediately refute it and announce that the node is alive',
     });
@@ -467,19 +473,22 @@ test('notifies three live peers when it leaves', () => {
     const told = left({ known: PEOPLE, beliefs: DEAD }, network).sent.map(({ to }) => to as NodeId);
     for (const to of told) ever.add(to);
     ensure(told.length === 3 && new Set(told).size === 3, {
-      did: `notified ${told.join(', ') || 'no peers'} when it left a cluster of eight`,
+      given: 'a node leaves a cluster of eight',
+      did: `notified ${told.join(', ') || 'no peers'}`,
       expected: 'three distinct peers: selectPeers(…, this.living(), TOLD, …)',
       because: 'one datagram may be lost, and three peers are enough to start a rumor',
     });
     ensure(told.every((to) => to >= 10 && DEAD.get(to) !== 'dead'), {
-      did: `as node 3, notified ${told.join(', ')} when it left; it considered 11 and 12 dead`,
+      given: 'node 3 considers 11 and 12 dead, and leaves',
+      did: `notified ${told.join(', ')}`,
       expected: 'three alive or suspect peers, and not itself: this.living() lists them',
       because: 'neither a dead node nor one that has left can spread the update',
     });
   }
   // One of five is never among three with probability 5 · (2/5)^30 < 1e-11.
   ensure(ever.size === 5, {
-    did: `notified only ${[...ever].sort().join(', ')} in thirty runs; it considered 11 and 12 dead, and 13 suspect`,
+    given: 'node 3 considers 11 and 12 dead and 13 suspect, and leaves',
+    did: `notified only ${[...ever].sort().join(', ')} in thirty runs`,
     expected: 'each of 10, 13, 14, 15 and 16 at least once',
     because: 'some peers are never notified. Can your code pick any peer in this.living()?',
   });
@@ -487,11 +496,12 @@ test('notifies three live peers when it leaves', () => {
   ensure(pair.length !== 1, {
     did: 'notified only one of its two peers when it left',
     expected: 'both peers',
-    because: `one peer is missing. Do you send to each one that you chose?\n${KEEP_SELF}`,
+    because: `one peer is missing. Do you send to each one that you chose? ${KEEP_SELF}`,
   });
   const two = left({ known: [about(3, 'alive', 1), about(0, 'alive', 1), about(4, 'alive', 1)] }).sent.map(({ to }) => to);
   ensure(two.includes(0) || !two.includes(4), {
-    did: `notified ${two.join(', ')} when node 3 left a cluster of 0, 3 and 4`,
+    given: 'node 3 leaves a cluster of 0, 3 and 4',
+    did: `notified ${two.join(', ')}`,
     expected: 'both peers',
     because: ZERO,
   });
@@ -524,7 +534,8 @@ test('stays silent after it has left, even if timers are still set', () => {
   const after = { sent: place.sent.length, events: events.length };
   const late = place.sent.slice(before.sent);
   ensure(late.length === 0, () => ({
-    did: `sent ${late.length} ${late.length === 1 ? 'message' : 'messages'} after it had left:\n${lines(late)}`,
+    given: 'the node has left',
+    did: lines(late),
     gap: late.every(({ to }) => to === 'a') ? 'join' : undefined,
     expected: 'nothing sent after leave(), not even a retry to a seed node',
     because: late.every(({ to }) => to === 'a') ? '`join` keeps retrying its seed node. Do you check `this.left` before each attempt?' : 'its peers would think that it is still a member. Events must stop once `this.left` is set',
@@ -590,14 +601,14 @@ const believes = ({ node }: Living, other: NodeId): string => (node.read(`member
 
 /** Who of `all` does not believe that each of `ids` is so. */
 function doubts(all: readonly Living[], ids: readonly NodeId[], so: 'alive' | 'dead'): string[] {
-  return all.flatMap((one) => ids.filter((id) => id !== one.id && believes(one, id) !== so).map((id) => `node ${one.id} knows ${believes(one, id) === 'nothing' ? 'nothing' : `“${believes(one, id)}”`} about node ${id}`));
+  return all.flatMap((one) => ids.filter((id) => id !== one.id && believes(one, id) !== so).map((id) => `node ${one.id} ${believes(one, id) === 'nothing' ? `knows nothing about ${id}` : `thinks ${id} is ${believes(one, id)}`}`));
 }
 
 /** Lets rounds pass until `still` has nothing to say; fails with what it says when they are over. */
 function until(network: SmallNetwork, rounds: number, still: () => string[], { expected, because, when }: { readonly when: string; readonly expected: string; readonly because: string }): void {
   for (let round = 0; round < rounds && still().length > 0; round++) network.pass(ROUND);
   const wrong = still();
-  ensure(wrong.length === 0, () => ({ did: `${rounds} rounds after ${when}:\n${wrong.slice(0, 3).join('\n')}${wrong.length > 3 ? `\nand ${wrong.length - 3} more` : ''}`, expected, because }));
+  ensure(wrong.length === 0, () => ({ given: when, did: `${rounds} rounds later, ${wrong.slice(0, 2).join(', ')}${wrong.length > 2 ? `, and ${wrong.length - 2} more` : ''}`, expected, because }));
 }
 
 /**

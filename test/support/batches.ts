@@ -1,5 +1,6 @@
 /** Batches that hold several versions of one key, for the steps that take in a whole message at once. */
 import type { Update } from '../../src/gossip/types.ts';
+import { updatesText } from '../../src/host/node/notation.ts';
 
 const VERSIONS = [
   { version: 1, writer: 4 },
@@ -11,7 +12,7 @@ const VERSIONS = [
 export interface Batch {
   readonly updates: readonly Update[];
   readonly newest: Update;
-  /** Such as `version 1 by writer 4, version 3 by writer 1`. */
+  /** Such as `"1.4" v1 by 4 and "3.1" v3 by 1`. */
   readonly text: string;
 }
 
@@ -26,14 +27,8 @@ export function batchesOf(key: string): Batch[] {
       // Four with a repeat add time and no new ordering.
       if (length === 4 && new Set(updates).size < 4) continue;
       const newest = all.findLast((update) => updates.includes(update))!;
-      batches.push({ updates, newest, text: describeVersions(updates) });
+      batches.push({ updates, newest, text: updatesText(updates) });
     }
   }
   return batches;
-}
-
-export function describeVersions(updates: readonly (Pick<Update, 'version' | 'writer'> | undefined)[]): string {
-  return updates
-    .map((update) => (update ? `version ${update.version} by writer ${update.writer}` : 'nothing'))
-    .join(', ');
 }

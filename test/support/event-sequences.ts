@@ -7,18 +7,41 @@ import { ensure, inSituation, type Explanation } from './step-test.ts';
 export class Choice {
   readonly #fractions: readonly number[];
   #at = 0;
+  readonly #picks: Picks;
 
-  constructor(fractions: readonly number[]) {
+  constructor(fractions: readonly number[], picks: Picks) {
     this.#fractions = fractions;
+    this.#picks = picks;
   }
 
   int(below: number): number {
     return Math.floor(this.#fractions[this.#at++ % this.#fractions.length]! * below);
   }
 
+  /** Put the plainest items first: a failure is reported with the earliest ones that still cause it. */
   of<T>(list: readonly T[]): T {
-    return list[this.int(list.length)]!;
+    const drawn = list[this.int(list.length)]!;
+    const { replacements, plainer } = this.#picks;
+    const item = replacements.reduce<T>(
+      (now, [from, to]) => (now === from && isBefore(list, to, from) ? (to as T) : now),
+      drawn,
+    );
+    if (typeof item !== 'function') for (const each of list.slice(0, list.indexOf(item))) plainer.push([item, each]);
+    return item;
   }
+}
+
+type Replacement = readonly [from: unknown, to: unknown];
+
+/** Shared by the events of one run of a sequence. */
+interface Picks {
+  readonly replacements: readonly Replacement[];
+  /** Collects further replacements that could be tried. */
+  readonly plainer: Replacement[];
+}
+
+function isBefore(list: readonly unknown[], first: unknown, second: unknown): boolean {
+  return list.slice(0, list.indexOf(second)).includes(first);
 }
 
 /** Formatted lazily, because it is only needed on failure. */
@@ -46,27 +69,35 @@ export class EventLog {
     this.#past = past;
   }
 
-  /** Describes the current event and the most recent ones before it. */
+  /** Describes the setup, and then the most recent events in order. Repeats are counted. */
   words(): string {
-    const before = this.#before.slice(-MAX_EVENTS_SHOWN).map((words) => `\n  ${words()}`);
-    return `when ${this.#now()}${before.length === 0 ? '' : `, after this:${before.join('')}`}`;
+    const events: { text: string; count: number }[] = [];
+    for (const text of [...this.#before, this.#now].map((words) => words())) {
+      if (events.at(-1)?.text === text) events.at(-1)!.count++;
+      else events.push({ text, count: 1 });
+    }
+    const texts = events.map(({ text, count }) => (count === 1 ? text : `${text} (${count} times)`));
+    const earlier = texts.splice(0, Math.max(0, texts.length - MAX_EVENTS_SHOWN));
+    if (earlier.length > 0) texts.unshift(`${earlier.length} earlier ${earlier.length === 1 ? 'event' : 'events'}`);
+    return texts.join(', then ');
   }
 
-  /** Like `ensure`, but adds the log to the failure message. */
+  /** Like `ensure`, but adds the log to the failure message, after any setup in `given`. */
   ensure(condition: boolean, explanation: () => Explanation): void {
     ensure(condition, () => {
-      const { did, ...rest } = explanation();
-      return { ...rest, did: `${did}\n${this.words()}` };
+      const { given, ...rest } = explanation();
+      return { ...rest, given: given === undefined ? this.words() : `${given}; ${this.words()}` };
     });
   }
 }
 
 /** Keeps failure messages short. */
-const MAX_EVENTS_SHOWN = 5;
+const MAX_EVENTS_SHOWN = 6;
 /** The most random choices that any event needs. */
 const CHOICES = 5;
 /** The search stops after this many failures, and reports the shortest. */
 const MAX_FAILURES = 8;
+const MAX_REPLACEMENTS = 8;
 
 /** Describes the sequences to generate. Each event checks its own invariants. */
 export interface SequenceSpec<S extends { readonly story: EventLog }> {
@@ -96,7 +127,7 @@ export function checkSequences<S extends { readonly story: EventLog }>(spec: Seq
     if (failures.length === MAX_FAILURES) break;
   }
   const [shortest] = failures.sort((a, b) => a.draws.length - b.draws.length);
-  if (shortest !== undefined) throw shortest.error;
+  if (shortest !== undefined) throw simplify(spec, shortest);
 }
 
 interface Failure {
@@ -124,21 +155,38 @@ function shrink<S extends { readonly story: EventLog }>(spec: SequenceSpec<S>, f
   return { draws, error };
 }
 
+/** Replaces an item in all the events that picked it at once, because a failure may need them to share a key. */
+function simplify<S extends { readonly story: EventLog }>(
+  spec: SequenceSpec<S>,
+  failure: Failure,
+  replacements: readonly Replacement[] = [],
+): unknown {
+  const plainer: Replacement[] = [];
+  errorOf(spec, failure.draws, { replacements, plainer });
+  for (const replacement of plainer) {
+    const more = [...replacements, replacement];
+    const error = errorOf(spec, failure.draws, { replacements: more, plainer: [] });
+    if (isExplained(error) && more.length <= MAX_REPLACEMENTS) return simplify(spec, { ...failure, error }, more);
+  }
+  return failure.error;
+}
+
 /** Runs a sequence and returns the error that it throws, if any. */
 function errorOf<S extends { readonly story: EventLog }>(
   { begin, events }: SequenceSpec<S>,
   [first, ...rest]: Draws,
+  picks: Picks = { replacements: [], plainer: [] },
 ): unknown {
   try {
-    const model = begin(new Choice(first!));
+    const model = begin(new Choice(first!, picks));
     const situation = {
       ...THREW,
-      get when() {
+      get given() {
         return model.story.words();
       },
     };
     for (const fractions of rest) {
-      const choice = new Choice(fractions);
+      const choice = new Choice(fractions, picks);
       inSituation(situation, () => choice.of(events)(model, choice));
     }
     return undefined;

@@ -23,7 +23,7 @@ export function guardInput<T>(name: string, input: object, call: () => T): T {
   const result = call();
   if (deferred?.first !== undefined || JSON.stringify(input) === before) return result;
   const explanation = {
-    did: `changed ${name} from ${brief(JSON.parse(before), 100)}\nto ${brief(input, 100)}`,
+    did: `changed ${name} from ${brief(JSON.parse(before), 100)} to ${brief(input, 100)}`,
     expected: 'no change: make a copy if you need to modify it',
     because: 'other code still uses it. Note that sort, reverse and splice change an array in place',
   };

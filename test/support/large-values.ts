@@ -1,6 +1,7 @@
 import type { NodeId, Update } from '../../src/gossip/types.ts';
 import { numbered } from './show.ts';
 import { ensure } from './step-test.ts';
+import { NO_EVENT } from './test-input.ts';
 
 /** A 48-bit node ID, as the take-home library uses. Its low 32 bits are all zero. */
 export const LARGE_ID = 2 ** 47;
@@ -21,7 +22,9 @@ export function ensureEveryQuarter(role: string, picks: readonly NodeId[], size:
   const missed = numbered(4).findIndex((quarter) => picks.every((peer) => Math.floor(peer / width) !== quarter));
   const from = missed * width;
   ensure(missed === -1, () => ({
-    did: `picked ${picks.length} ${role} among ${size} nodes, none from ${from} to ${from + width - 1}`,
+    given: `${size} nodes`,
+    did: `picked ${picks.length} ${role}, but none from ${from} to ${from + width - 1}`,
+    about: NO_EVENT,
     expected: 'picks from every part of the cluster',
     because: 'the choice has to be uniform in a cluster of any size',
   }));

@@ -7,6 +7,7 @@ import { seeded } from './seed.ts';
 import { numbered } from './show.ts';
 import { effectsOf } from './sound.ts';
 import { trackNode } from './test-input.ts';
+import { deliveriesText, messageText } from '../../src/host/node/notation.ts';
 
 /** A message that a node has sent. */
 export interface Sent<M extends Message> {
@@ -75,12 +76,11 @@ export function oneNode<M extends Message>(createNode: CreateNode<M>, changes: P
   return { node, round, wait, tell, now: () => now, timers: ids };
 }
 
-/** What was sent, a message a line, as it is said in a failure. */
+/** What was sent, as a failure says it. Equal messages are written once, and at most `most` different ones. */
 export function told(sent: readonly Sent<Message>[], most = 3): string {
-  if (sent.length === 0) return 'sent nothing';
-  const lines = sent.slice(0, most).map(({ to, message }) => `  to ${brief(to)}: ${brief(message, 80)}`);
-  const more = sent.length > most ? [`  and ${sent.length - most} more`] : [];
-  return ['sent', ...lines, ...more].join('\n');
+  const texts = deliveriesText(sent.map(({ to, message }) => ({ text: messageText(message), to: brief(to) })));
+  if (texts.length > most) texts.push(`${texts.splice(most).length} more`);
+  return `sent ${texts.length < 2 ? (texts[0] ?? 'nothing') : `${texts.slice(0, -1).join(', ')}, and ${texts.at(-1)}`}`;
 }
 
 /** Those of the messages that are of one type. */

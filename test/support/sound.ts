@@ -3,12 +3,14 @@ import { brief } from '../../src/platform/text/brief.ts';
 import { callOf } from '../../src/host/node/node-fault.ts';
 import { ensure, type Explanation } from './step-test.ts';
 import { strayField } from './check-message-fields.ts';
+import { messageText } from '../../src/host/node/notation.ts';
 
 /** What a node answers to an event: looked at here, so that no test stumbles over what the code has made up. */
 export function effectsOf<M extends Message>(node: GossipNode<M>, event: GossipEvent<M>): Effect<M>[] {
   const effects: unknown = node.handle(event);
   ensure(Array.isArray(effects), () => ({
-    did: `${callOf(event)} returned ${brief(effects)}`,
+    given: event.type === 'message' ? `node ${event.from} sent ${messageText(event.message)}` : undefined,
+    did: `${event.type === 'message' ? 'handle' : callOf(event)} returned ${brief(effects)}`,
     expected: 'an array of effects, empty if there is nothing to do',
     because: 'the caller loops over the array and carries out each effect',
   }));

@@ -132,8 +132,12 @@ function attributed(error: Error, { gap, problem, isMissingArray }: GapFault): E
 
 /** What a test says when code throws in a certain situation, or does not come back. */
 export interface Situation extends Omit<Explanation, 'did'> {
-  /** It follows `threw TypeError: …` or `did not come back …`, so it begins with `when`. */
-  readonly when: string;
+  /** The same as `given`, but beginning with "when". */
+  readonly when?: string;
+}
+
+function explainedIn({ when, given = when?.replace(/^when /, ''), ...rest }: Situation, did: string): Error {
+  return explained({ ...rest, given, did });
 }
 
 /** The situation that the code is in now. It stays when a loop is stopped: no `finally` runs then. */
@@ -150,7 +154,7 @@ export function inSituation<T>(now: Situation, body: () => T): T {
   } catch (error) {
     // Whatever else is thrown, a TODO say, was thrown to be read.
     if (!(error instanceof TypeError || error instanceof RangeError)) throw error;
-    const explanation = explained({ ...now, did: `threw ${error.name}: ${error.message}\n${now.when}` });
+    const explanation = explainedIn(now, `threw ${error.name}: ${error.message}`);
     // With it comes the line of the learner's code.
     explanation.cause = error;
     throw explanation;
@@ -174,7 +178,7 @@ function stopAndExplain(seconds: number, body: () => void): void {
   } catch (error) {
     if (!(error instanceof EndlessError)) throw error;
     stopped = true;
-    if (situation !== undefined) throw explained({ ...(situation as Situation), did: `${error.message},\n${(situation as Situation).when}` });
+    if (situation !== undefined) throw explainedIn(situation, error.message);
     ensure(false, {
       did: error.message,
       expected: 'to return immediately',

@@ -38,10 +38,11 @@ function eventsButton({ number }: Lesson, failed: TestOutcome, replays: Files): 
   return button('Show events', open, 'show-events');
 }
 
-function renderExplanation({ did, expected, because, replay }: Explanation, replays: Files): HTMLElement {
+function renderExplanation({ given, did, expected, because, replay }: Explanation, replays: Files): HTMLElement {
   // Values on several lines may be aligned in columns.
   const values = (text: string): HTMLElement => el('dd', { class: text.includes('  ') ? 'columns' : '' }, text);
   const list = el('dl', { class: 'explanation' });
+  if (given !== undefined) list.append(el('dt', {}, 'Given'), values(given));
   list.append(el('dt', {}, 'Your code'), values(did), el('dt', {}, 'Expected'), values(expected));
   list.append(el('dt', {}, 'Because'), el('dd', {}, ...withInlineCode(because.replaceAll('\n', ' '))));
   if (replay !== undefined) list.append(el('dt', {}, 'Replay'), el('dd', {}, commandButton(replay, replays) ?? replay));

@@ -1,6 +1,7 @@
 /** Feedback for one student: what the instructor's table says about their work, and nothing about other students. */
 import { labelOf } from '../../course/content/steps.ts';
 import type { ZipEntry } from '../../platform/fs/zip-writer.ts';
+import { wrapPart } from '../../runner/tests/render-outcome.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import type { Grade, GradebookRow } from '../gradebook/fill-gradebook.ts';
 import { countedRun, POINTS, pointsOf, type Marked, type StepResult, type SubmissionResult } from '../result.ts';
@@ -98,7 +99,7 @@ function describeFailure(label: string, run: Marked, folder: string): string[] {
   if (failure === undefined) return [];
   const [title, ...explanation] = failure.text.split('\n');
   if (failure.place?.startsWith(folder)) explanation.push(`at steps/${failure.place}`);
-  return [`${label}: ${title}`, ...explanation.map(indent)];
+  return [`${label}: ${title}`, ...explanation.flatMap((text) => wrapPart(text, NOTE_COLUMNS - 4)).map(indent)];
 }
 
 function indent(text: string): string {

@@ -4,8 +4,10 @@ import { countedRun, pointsOf, type StepResult, type SubmissionResult } from '..
 import type { Twins } from '../scoring/same-files.ts';
 import { BASELINE_RULE, explainScore, isPartial, listTests } from './explain-score.ts';
 import { furtherOf, mostPoints, notesOf, submittedAt, worthTelling, type Report } from './report.ts';
+import { wrapPart } from '../../runner/tests/render-outcome.ts';
 
-const MOST_LINES = 5;
+const MOST_LINES = 6;
+const FAILURE_COLUMNS = 78;
 
 /** A row for each person, then the first failure of each, then who handed in the same. `showTests` adds every test. */
 export function renderTable(report: Report, showTests = false): Line[] {
@@ -75,7 +77,7 @@ function failures({ results }: Report): Line[] {
     // What the compiler complains of has its line in the message, for reports that have nowhere else to put it.
     const where = failure.place === undefined || failure.text.includes(`steps/${failure.place}`) ? [] : [`at steps/${failure.place}`];
     const heading = failure.step === undefined ? result.name : `${result.name}, ${failure.step}`;
-    return [[], line(heading, 'bold'), ...[...lines.slice(0, MOST_LINES), ...more, ...where].map((each) => line(`  ${each}`))];
+    return [[], line(heading, 'bold'), ...[...lines.slice(0, MOST_LINES).flatMap((text) => wrapPart(text, FAILURE_COLUMNS)), ...more, ...where].map((each) => line(`  ${each}`))];
   });
 }
 

@@ -36,8 +36,13 @@ const PLAIN_KEY = /^[a-z_$][\w$/:.-]{0,60}$/i;
 /** A terminal hides these, or we replace them before printing, so two different values could look alike. */
 const CONFUSABLE = /[\p{C}\p{Z}…–—−‘’“”]/gu;
 
+/** The parts of this notation that are hard to read across a line break. */
+export const UNBREAKABLE =
+  /\S+ v\d+ by \d+|\d+ is \w+ \(inc \d+, v\d+\)|\w+ \{\S|\b(?:[Nn]ode|\w+:) (?:-?\d|true|false)/g;
+
 /** `"a" v1 by 0`, `door="a" v1 by 0`, `3 is suspect (inc 0, v2)`, or without a value, `rumor v1 by 0`. */
 export function updateText(update: unknown): string {
+  if (update === undefined) return 'nothing';
   if (isVersion(update)) return versionText(update);
   if (!isUpdate(update)) return longLiteral(update);
   const { key, value, version, writer } = update;
@@ -78,7 +83,19 @@ export function membershipParts({ key, value, version, writer }: Update): string
 /** `push {"a" v1 by 0}` or `ping {seq: 2, origin: 0}`. */
 export function messageText(message: unknown): string {
   const { type, contents } = messageParts(message);
+  return partsText(type, contents);
+}
+
+export function partsText(type: string, contents: string): string {
+  if (contents === '{updates: []}') return `an empty ${type}`;
   return contents === '' ? type : `${type} ${contents}`;
+}
+
+/** Equal messages are written once: `an empty push to nodes 9, 2 and 3`. */
+export function deliveriesText(sent: readonly { readonly text: string; readonly to: string }[]): string[] {
+  const receivers = new Map<string, string[]>();
+  for (const { text, to } of sent) receivers.set(text, [...(receivers.get(text) ?? []), to]);
+  return [...receivers].map(([text, peers]) => `${text} to ${nodesText(peers)}`);
 }
 
 /** The same for an arrow in a diagram. A ping or ack that carries an update is written with only that. */

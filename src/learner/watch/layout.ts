@@ -2,7 +2,7 @@
  * Fits a page's blocks to a window. If they do not all fit, the first screen is a summary of the most important ones,
  * and scrolling shows every block in full.
  */
-import { cut, cutMark, join, line, textOf, widthOf, type Line } from '../../terminal/line.ts';
+import { cutMark, join, line, textOf, type Line } from '../../terminal/line.ts';
 import { wrapLine } from '../../terminal/wrap.ts';
 import type { RunName } from './state.ts';
 
@@ -18,6 +18,8 @@ export interface TextBlock {
   readonly minRows?: number;
   /** The summary has the block's first row even if more important blocks could use it. */
   readonly keepsFirstRow?: boolean;
+  /** The summary may leave it out without announcing that. Scrolling still shows it. */
+  readonly isExtra?: boolean;
 }
 
 /** A block that draws itself at any height from `minRows` up. It gets the rows that the text leaves. */
@@ -28,6 +30,7 @@ export interface PictureBlock {
   readonly wantedRows?: number;
   /** Present while the picture has a motion of its own. It is called with the time since the previous frame. */
   readonly animate?: ((milliseconds: number) => void) | undefined;
+  readonly isExtra?: boolean;
   /** Replaces the picture in a window that is too low for it. */
   readonly fallback?: readonly Line[];
   /** The run that it plays. */
@@ -46,7 +49,7 @@ export interface Area {
 export interface Layout {
   /** At most `rows` lines, none wider than `columns`. */
   readonly lines: readonly Line[];
-  /** How many lines scrolling down would reveal. */
+  /** How many lines scrolling down would reveal. It is 0 for a summary that leaves out only extras. */
   readonly linesBelow: number;
   /** The scroll position shown. It runs from 0 to `lastPosition`. */
   readonly position: number;
@@ -97,9 +100,11 @@ export function layOut(content: readonly Block[], area: Area, scroll: number): L
   const lastPosition = Math.max(0, whole.length - area.rows) + summaries;
   const position = Math.max(0, Math.min(scroll, lastPosition));
   const top = position - summaries;
+  const isComplete = blocks.every((block, i) => block.isExtra === true || heights[i]! >= fullRows(block));
+  const hidden = isComplete ? 0 : Math.max(1, whole.length - first.length);
   return {
     lines: position === 0 ? first : whole.slice(top, top + area.rows),
-    linesBelow: Math.max(0, position === 0 ? Math.max(1, whole.length - first.length) : whole.length - top - area.rows),
+    linesBelow: Math.max(0, position === 0 ? hidden : whole.length - top - area.rows),
     animate: picture?.animate,
     // A picture is the last block of its page.
     run: position === 0 ? summaryRun : position === lastPosition ? picture?.run : undefined,
@@ -164,7 +169,7 @@ function render(block: Block, rows: number, { columns, unicode }: Area): readonl
   if (rows === block.lines.length) return block.lines;
   const last = block.lines[rows - 1]!;
   const mark = ` ${cutMark(unicode)}`;
-  const kept = widthOf(last) + mark.length > columns ? cut(last, columns - mark.length) : last;
+  const kept = wrapLine(last, columns - mark.length)[0] ?? [];
   return [...block.lines.slice(0, rows - 1), join(kept, line(mark, 'dim'))];
 }
 

@@ -1,5 +1,5 @@
 /** The event that a test's failure is about, as a close-up shows it in either edition. */
-import { nodesText } from '../../host/node/notation.ts';
+import { deliveriesText, partsText } from '../../host/node/notation.ts';
 import { isChanged, type Card } from '../cards/card.ts';
 import type { Detail, MessageEnd, NodeEvent, NodeHistory } from './history.ts';
 
@@ -49,21 +49,14 @@ export function exchangesIn({ title, received, details, card }: FailingEvent): E
   ];
 }
 
-/** Equal messages share an output. */
 function outputsIn(details: readonly Detail[]): string[] {
-  const receivers = new Map<string, string[]>();
-  for (const sent of details.flatMap((detail) => detail.sent ?? [])) {
-    receivers.set(contentsOf(sent), [...(receivers.get(contentsOf(sent)) ?? []), sent.peer]);
-  }
+  const messages = details.flatMap(({ sent = [] }) => sent).map((each) => ({ text: contentsOf(each), to: each.peer }));
   const others = details.filter(({ sent }) => sent === undefined);
-  return [
-    ...[...receivers].map(([message, peers]) => `${message} to ${nodesText(peers)}`),
-    ...textsOf(others, 'effect'),
-  ];
+  return [...deliveriesText(messages), ...textsOf(others, 'effect')];
 }
 
 function contentsOf({ type, fields }: MessageEnd): string {
-  return fields === '' ? type : `${type} ${fields}`;
+  return partsText(type, fields);
 }
 
 function textsOf(details: readonly Detail[], wanted: Detail['kind']): string[] {

@@ -1,5 +1,7 @@
-/** What a failure tells the learner. Each entry is one or two short lines. */
+/** What a failure tells the learner. Its parts are in the order of events, and the layout wraps them. */
 export interface Explanation {
+  /** What the node held and received before. */
+  readonly given?: string | undefined;
   /** What the code did, with the actual values. */
   readonly did: string;
   /** What would have been right. */
@@ -12,6 +14,7 @@ export interface Explanation {
 
 /** How the parts are told: a column of labels, and what stands beside it. Nobody else reads or writes them. */
 const LABELS: readonly (readonly [part: keyof Explanation, label: string])[] = [
+  ['given', 'given'],
   ['did', 'your code'],
   ['expected', 'expected'],
   ['because', 'because'],

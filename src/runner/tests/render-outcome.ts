@@ -9,6 +9,7 @@ import { MOST_LINES, printable, tellPrinted } from '../../terminal/printable.ts'
 import { wrap } from '../../terminal/wrap.ts';
 import type { Failure } from '../../host/failure/failure.ts';
 import { columnsOf, firstColumns } from '../../terminal/width.ts';
+import { UNBREAKABLE } from '../../host/node/notation.ts';
 
 const BLANK: Line = [];
 /** Without this, a run that works before the code is written is a riddle. */
@@ -122,7 +123,7 @@ export function firstFailure(outcome: StepOutcome): TestOutcome | undefined {
 
 /** A failure message, and the line of the learner's code that threw. */
 export function explanation(message: string, place: Place | undefined, { width = Infinity, keys = false, step }: Telling = {}, failure?: Failure): Line[] {
-  const lines = fitted(message, width, keys).split('\n').flatMap((each) => wrap(each, width - 4, besideLabel(each)).map((part) => line(`    ${part}`)));
+  const lines = fitted(message, width, keys).split('\n').flatMap((each) => wrapPart(each, width - 4).map((part) => line(`    ${part}`)));
   const caller = failure?.kind === 'todo' ? undefined : place?.caller;
   const placeLine = (label: string, shown: Place): Line => join(line(label), line(placeWithin(shown, width - label.length), 'place'));
   if (place !== undefined) lines.push(placeLine('    at ', caller ?? place));
@@ -132,6 +133,14 @@ export function explanation(message: string, place: Place | undefined, { width =
     lines.push(...besides.flatMap((each) => wrap(`    ${each}`, width)).map((each) => line(each)));
   }
   return [...lines, BLANK];
+}
+
+const NO_BREAK = '\u00a0';
+
+/** Wraps one line of a failure message below its label, and keeps each update on one row. */
+export function wrapPart(text: string, width: number): string[] {
+  const bound = text.includes(NO_BREAK) ? text : text.replaceAll(UNBREAKABLE, (unit) => unit.replaceAll(' ', NO_BREAK));
+  return wrap(bound, width, besideLabel(text)).map((row) => (text.includes(NO_BREAK) ? row : row.replaceAll(NO_BREAK, ' ')));
 }
 
 /** Which part begins on a line that {@link explanation} rendered. */

@@ -10,8 +10,9 @@ import type { Scenario } from '../../../src/sim/scenario.ts';
 import { currentEvent, goTo, openRun } from '../../../src/view/events/navigation.ts';
 import { defaultSubject } from '../../../src/view/panels/explain-belief.ts';
 import type { Arrow } from '../../../src/view/sequence/diagram.ts';
+import type { Row } from '../../../src/view/sequence/diagram.ts';
 import { traceBelief } from '../../../src/view/sequence/trace-belief.ts';
-import type { CaptionedRow, PageRecording } from '../../protocol.ts';
+import type { PageRecording } from '../../protocol.ts';
 import { EventList, type EventSource } from '../debugger/event-list.ts';
 import { asSentence, byId, showDialog } from '../dom.ts';
 import { emit } from '../events.ts';
@@ -201,7 +202,7 @@ function messagesOf({ frames, isSampled }: PageRecording, node: NodeId, round: n
   const rows = flights
     .filter(({ from, to }) => peers.includes(from) || peers.includes(to))
     .slice(0, MAX_ROWS)
-    .map(({ from, to, message, outcome }): CaptionedRow => {
+    .map(({ from, to, message, outcome }): Row => {
       const fate = outcome === 'under way' ? 'leaves' : 'arrives';
       return { round, from, to, text: message.type, fate: outcome === 'lost' ? 'lost' : fate };
     });

@@ -34,7 +34,9 @@ export const resultPage: Page = {
     const shown =
       isRunning && early === undefined ? text.map((block) => ({ ...block, lines: block.lines.map(dimmed) })) : text;
     const picture = isPassing(state) ? pictureBlock(state, viewport, 'essential') : unfinishedPicture(state, viewport);
-    return picture === undefined ? shown : [...shown, picture];
+    const blocks = picture === undefined ? shown : [...shown, picture];
+    if (!isFailing(state)) return blocks;
+    return blocks.map((block) => (block.priority === 'low' || block === picture ? { ...block, isExtra: true } : block));
   },
 };
 
@@ -118,11 +120,18 @@ export function problemSummaryLines(state: WatchState): Line[] {
   return summary === undefined ? [] : [line(`  ${summary} (t to read)`, 'dim')];
 }
 
-const PART_PRIORITIES: Readonly<Record<string, Priority>> = { because: 'high', replay: 'normal' };
+const EVIDENCE = { priority: 'high', keepsFirstRow: true } as const;
+/** The evidence is shortened before the reason is. The menu has the key that does what `replay` says. */
+const PARTS: Readonly<Record<string, Omit<TextBlock, 'lines'>>> = {
+  given: EVIDENCE,
+  did: EVIDENCE,
+  expected: EVIDENCE,
+  replay: { priority: 'normal', isExtra: true },
+};
 /** Lines that continue a labeled part are indented further than this. */
 const LABEL_INDENT = 4;
 
-/** Splits a rendered failure at its labels, so that a long `your code` cannot push `expected` off the screen. */
+/** Splits a rendered failure at its labels, so that a long part cannot push the others off the screen. */
 function explanationBlocks(explained: readonly Line[]): TextBlock[] {
   const parts: { name: string | undefined; lines: Line[] }[] = [];
   for (const each of trimmed(explained)) {
@@ -132,7 +141,7 @@ function explanationBlocks(explained: readonly Line[]): TextBlock[] {
     if (last !== undefined && name === undefined && (last.name === undefined || isContinuation)) last.lines.push(each);
     else parts.push({ name, lines: [each] });
   }
-  return parts.map(({ name = '', lines }) => ({ priority: PART_PRIORITIES[name] ?? 'essential', lines, minRows: 1 }));
+  return parts.map(({ name = '', lines }) => ({ priority: 'essential', ...PARTS[name], lines, minRows: 1 }));
 }
 
 /** The first line of the test result, for pages that stay open while the learner types. */

@@ -23,7 +23,7 @@ test.each([
 
 test.each([
   [{ type: 'push', updates: [RUMOR, SUSPECT] }, 'push {"a" v1 by 4, 3 is suspect (inc 1, v5)}'],
-  [{ type: 'push', updates: [] }, 'push {updates: []}'],
+  [{ type: 'push', updates: [] }, 'an empty push'],
   [{ type: 'push', updates: RUMOR }, "push {updates: { key: 'rumor', value: 'a', version: 1, writer: 4 }}"],
   [{ type: 'feedback', key: 'rumor', version: 1, writer: 4, news: false }, 'feedback {rumor v1 by 4, news: false}'],
   [{ type: 'ping', seq: 2, origin: 0 }, 'ping {seq: 2, origin: 0}'],

@@ -5,6 +5,7 @@ import { textOf, widthOf } from '../../../../src/terminal/line.ts';
 import { failing, FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
 import type { TestOutcome } from '../../../../src/runner/tests/outcome.ts';
 import { openPlayer, seek } from '../../../../src/view/playing/player.ts';
+import { explanationText } from '../../../../src/runner/tests/explanation.ts';
 
 const PROBLEM = {
   kind: 'type',
@@ -66,6 +67,32 @@ describe('in ten rows', () => {
     const screen = openSession().resize(81, 10).after(failed({ message }), FINDINGS).screen();
     expect(screen).toMatch(/your code {2}did this[^]* …\n {4}expected {3}less\n/);
     expect(screen).toMatch(/↓ \d+ more lines/);
+  });
+
+  test('the evidence is shortened before the reason, and only between words', () => {
+    const because = 'every word of this reason matters '.repeat(3).trim();
+    const message = explanationText({
+      given: 'unbreakable '.repeat(20),
+      did: 'unbreakable '.repeat(20),
+      expected: 'less',
+      because,
+    });
+    const screen = openSession().resize(81, 10).after(failed({ message }), FINDINGS).screen();
+    expect(screen.replaceAll(/\s+/g, ' ')).toContain(`because ${because}`);
+    expect(screen).toMatch(/given {6}unbreakable[^]*your code {2}unbreakable[^]*unbreakable …\n {4}expected/);
+    expect(screen).toMatch(/↓ \d+ more line/);
+  });
+
+  test('a failure that is shown whole announces no more lines', () => {
+    const text = 'word '.repeat(20);
+    const message = explanationText({
+      given: 'a round',
+      did: text,
+      expected: 'less',
+      because: text,
+      replay: 'node rumor play 2',
+    });
+    expect(openSession().resize(81, 10).after(failed({ message })).screen()).not.toMatch(/more line/);
   });
 
   test('a passing step plays its run', () => {

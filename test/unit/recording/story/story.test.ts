@@ -32,7 +32,7 @@ test.each([
   [2, /starts a rumor.*spreads the rumor too.*the last live node/],
   [3, /Two clients.*replaces "a" with "b".*converge/],
   [4, /sends feedback.*which stops pushing/],
-  [6, /becomes slow.*too slow.*suspects node 17(?=.*suspects healthy node).*is suspected, and refutes.*alive again/],
+  [6, /becomes slow(?=.*suspects healthy node).*too slow.*suspects node 17.*is suspected, and refutes.*alive again/],
   [7, /partition splits.*heals(?=.*It gets worse).*syncs with.*refutes/],
 ])('step %i tells its mechanism on other seeds', async (step, pattern) => {
   for (const seed of [2, 3]) expect(sentencesOf(await runOf(step, { seed, rounds: 26 })).join(' ')).toMatch(pattern);

@@ -70,7 +70,7 @@ test("a node's failure shows its own output, and a repeat records its events", a
 });
 
 test.each([
-  [5, 'if (message.seq === this.probe?.seq) this.probe', 'this.probe', /^ack from 1, seq: 1/],
+  [5, 'if (message.seq === this.probe?.seq) this.probe', 'this.probe', /^ack from 1 \{seq: 1/],
   [6, 'if (this.versionOf(peer) !== version) return [];', '', /^timer 'suspect 0 2'/],
 ])('a failure of step %i is about the event in which the bug acted', async (step, original, replacement, title) => {
   const env = { [INSPECT_VARIABLE]: firstFailure(await runWith(step, original, replacement))!.input!.inspect! };
@@ -83,7 +83,7 @@ test('on request, the first failure brings its event, and prints nothing twice',
   const outcome = await runWith(2, ...edit, { [FAILING_EVENT_VARIABLE]: '["update"]' });
   expect(firstFailure(outcome)!.input!.event!.details.flatMap(({ sent = [] }) => sent)[0]).toMatchObject({
     type: 'push',
-    fields: 'updates: []',
+    fields: '{updates: []}',
   });
   expect(outcome.printed).toBe((await runWith(2, ...edit)).printed);
 });
