@@ -17,7 +17,7 @@ import { checkGaps } from './support/gap-checks.ts';
 import { RUMOR_CHECKS } from './support/step-gap-checks.ts';
 import { ensure, exercises, inSituation, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
-import { messageText, updatesText, updateText, versionText } from '../src/host/node/notation.ts';
+import { messageText, updateText, versionText } from '../src/host/node/notation.ts';
 import { NO_EVENT } from './support/test-input.ts';
 import { brief } from '../src/platform/text/brief.ts';
 
@@ -423,6 +423,7 @@ function getsPush(model: Model, choice: Choice): void {
   const sent = model.one.tell(from, pushOf(update));
   const news = update === model.known && model.fresh;
   model.story.ensure(newsOf(sent) === String(news), () => ({
+    given: update.writer === 0 ? 'it is node 0' : undefined,
     did: told(sent),
     gap: 'hear',
     expected: `one reply, with news: ${news}`,

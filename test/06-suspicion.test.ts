@@ -14,7 +14,7 @@ import { SUSPICION_CHECKS } from './support/step-gap-checks.ts';
 import { ensure, exercises, test } from './support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from './support/event-sequences.ts';
 import { RoundRobinCheck } from './support/round-robin.ts';
-import { asRoutine, NO_EVENT } from './support/test-input.ts';
+import { asRoutine } from './support/test-input.ts';
 import { messageText, updatesText, updateText } from '../src/host/node/notation.ts';
 
 deferInputChanges();

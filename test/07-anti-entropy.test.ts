@@ -278,7 +278,7 @@ exercises('compare', 'answer', 'delta');
 
 /** The deltas of this test are too long to read, and their contents do not matter here. */
 const outline = (sent: readonly Sent<RepairMessage>[]): string =>
-  `sent ${sent.map(({ to, message }) => `a ${message.type} to node ${brief(to)}`).slice(0, 3).join(', and ') || 'nothing'}`;
+  `sent ${sent.map(({ to, message }) => `a ${message.type} to node ${brief(to)}`).slice(0, 3).join(', and ') || 'nothing'}${sent.length > 3 ? `, and ${sent.length - 3} more` : ''}`;
 
 /** Why a comparison has missed these keys. */
 function whyOthers(missed: readonly string[]): string {

@@ -8,6 +8,8 @@ export interface Display {
   readonly animated: boolean;
   /** Somebody is there, and can press keys. */
   readonly keys: boolean;
+  /** The terminal's columns. Output to a file or a pipe has no limit. */
+  readonly width?: number;
   /** Appends lines to standard output. */
   print(lines: readonly Line[]): void;
 }
@@ -19,6 +21,7 @@ export function displayOf({ plain }: { readonly plain: boolean }): Display {
   const animated = stdout.isTTY === true && !plain && !wantsPlain(env);
   return {
     animated,
+    width: (stdout.isTTY && stdout.columns) || Infinity,
     keys: stdout.isTTY === true && stdin.isTTY === true,
     print: (lines) => void stdout.write(`${paint(lines, colours)}\n`),
   };

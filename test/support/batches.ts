@@ -32,3 +32,8 @@ export function batchesOf(key: string): Batch[] {
   }
   return batches;
 }
+
+/** Instructors' copies of earlier step tests import this. */
+export function describeVersions(updates: readonly (Pick<Update, 'version' | 'writer'> | undefined)[]): string {
+  return updates.map((update) => (update ? `v${update.version} by ${update.writer}` : 'nothing')).join(', ');
+}

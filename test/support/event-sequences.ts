@@ -26,7 +26,8 @@ export class Choice {
       (now, [from, to]) => (now === from && isBefore(list, to, from) ? (to as T) : now),
       drawn,
     );
-    if (typeof item !== 'function') for (const each of list.slice(0, list.indexOf(item))) plainer.push([item, each]);
+    // Only a primitive is the same item again when the sequence is repeated.
+    if (Object(item) !== item) for (const each of list.slice(0, list.indexOf(item))) plainer.push([item, each]);
     return item;
   }
 }
@@ -76,9 +77,11 @@ export class EventLog {
       if (events.at(-1)?.text === text) events.at(-1)!.count++;
       else events.push({ text, count: 1 });
     }
+    const earlier = events
+      .splice(0, Math.max(0, events.length - MAX_EVENTS_SHOWN))
+      .reduce((sum, { count }) => sum + count, 0);
     const texts = events.map(({ text, count }) => (count === 1 ? text : `${text} (${count} times)`));
-    const earlier = texts.splice(0, Math.max(0, texts.length - MAX_EVENTS_SHOWN));
-    if (earlier.length > 0) texts.unshift(`${earlier.length} earlier ${earlier.length === 1 ? 'event' : 'events'}`);
+    if (earlier > 0) texts.unshift(`${earlier} earlier ${earlier === 1 ? 'event' : 'events'}`);
     return texts.join(', then ');
   }
 

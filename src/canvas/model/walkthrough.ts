@@ -1,7 +1,7 @@
 /** Reads a walkthrough's script, and finds its events and cards in real runs. */
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import type { CreateNode, NodeId } from '../../gossip/types.ts';
-import { messageLabel, updateText } from '../../host/node/notation.ts';
+import { beliefText, messageLabel, updateText } from '../../host/node/notation.ts';
 import type { TraceEvent } from '../../host/node/trace.ts';
 import { withChanges, withoutRoutine, type Card, type CardField } from '../../recording/cards/card.ts';
 import { readCard } from '../../recording/cards/read-card.ts';
@@ -155,7 +155,7 @@ function rowsOf(entries: readonly Entry[], cues: readonly Cue[], lineOf: (cue: C
       return { ...card, entries: marked.map((entry, i) => (entry.isRoutine && !isParty ? card.entries[i]! : entry)) };
     });
     previous = after;
-    return { ...cue, label: labelOf(cue, event), lost: event.type === 'lost', cards };
+    return { ...cue, label: labelOf(cue, event, cards), lost: event.type === 'lost', cards };
   });
 }
 
@@ -172,7 +172,11 @@ function matches(cue: Cue, event: TraceEvent): boolean {
   return event.type === type && 'node' in event && event.node === cue.node;
 }
 
-function labelOf(cue: Cue, event: TraceEvent): string {
+function labelOf(cue: Cue, event: TraceEvent, cards: readonly Card[]): string {
+  if (event.type === 'believes') {
+    const isOnCard = cards[event.node]!.entries.some(({ name }) => name === `member ${event.peer}`);
+    return isOnCard ? '' : beliefText(event.peer, event.belief);
+  }
   if (cue.event === 'read') return 'read';
   if (event.type === 'wrote') return `write ${updateText(event.update)}`;
   if (event.type === 'timer') return 'timer fires';

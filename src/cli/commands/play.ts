@@ -1,6 +1,6 @@
 import { relative, resolve } from 'node:path';
 import { codeFlag } from '../../course/source/code-folder.ts';
-import { orCurrentStep } from '../../learner/progress/store.ts';
+import { isKnownToPass, orCurrentStep } from '../../learner/progress/store.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { record, type RecordedRun } from '../../runner/playback/record.ts';
@@ -42,7 +42,9 @@ export const play: Command = {
   async run(args) {
     const [plain, trace] = [args.on('plain'), args.on('json')];
     if (trace && plain) throw new UsageError('--json and --plain cannot be used together');
-    const { request, spot } = wantedRun({ ...args, positionals: orCurrentStep(ROOT, args.positionals) }, args.text('code') ?? 'steps', { allowRecorded: true });
+    const code = args.text('code') ?? 'steps';
+    const { request, spot } = wantedRun({ ...args, positionals: orCurrentStep(ROOT, args.positionals) }, code, { allowRecorded: true });
+    const isUnfinished = trace || !isKnownToPass(ROOT, code, request.step);
     const about = args.wholeNumber('about', 0, request.scenario.nodes - 1);
     if (about !== undefined && spot.node === undefined) throw new UsageError('--about needs --node N');
     const files = filesOf(args);
@@ -54,12 +56,12 @@ export const play: Command = {
     if (files.length === 0 && !trace) {
       let { scenario } = request;
       const onClose = (shown: Recording): void => void (scenario = shown.scenario);
-      const { fault } = await recordAndShow(request, { plain, keys: true, ...spot, about, check, onClose });
+      const { fault } = await recordAndShow({ ...request, isUnfinished }, { plain, keys: true, ...spot, about, check, onClose });
       if (fault?.failure?.kind === 'todo') offerFinished(request);
       else if (process.stdout.isTTY) tellLink({ ...request, scenario });
       return fault === undefined ? 0 : 1;
     }
-    const recording = await record({ ...request, trace }, tellBusy);
+    const recording = await record({ ...request, trace, isUnfinished }, tellBusy);
     check(recording);
     if (trace) tellAbout(recording, false);
     else takeHome(files, recording, spot);

@@ -70,7 +70,8 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   if (wouldMislead || isWaitingForAll(outcome)) unwanted.abort();
   const inTime = await Promise.race([problems, sleep(ADVICE_WAIT_MS, undefined, { ref: false })]);
   const { above, below } = aroundResult(inTime ?? [], step, outcome);
-  displayOf(options).print([...renderVerdict(step, outcome, code, above), ...below]);
+  const display = displayOf(options);
+  display.print([...renderVerdict(step, outcome, code, above, display.width), ...below]);
   if (inTime === undefined) {
     const late = aroundResult(await problems, step, outcome);
     for (const each of [...late.above, ...late.below]) displayOf(options).print([each]);

@@ -4,7 +4,7 @@ import type { Arrow, Note, Row, Sequence } from '../../view/sequence/diagram.ts'
 import { updateText, messageLabel } from '../../host/node/notation.ts';
 import type { NodeHistory } from '../../recording/events/history.ts';
 import type { FailingRun } from './find-counterexample.ts';
-import { receivedUpdates, isSameVersion, type Snapshot } from './node-snapshot.ts';
+import type { Snapshot } from './node-snapshot.ts';
 import { changesIn, omissions, describeTimer } from './diagram-notes.ts';
 import { SUSPICION_TIMER } from './invariants/suspicion.ts';
 import { pendingProbe, NOTIFY_SEQ } from './invariants/probe-history.ts';

@@ -37,13 +37,11 @@ const PLAIN_KEY = /^[a-z_$][\w$/:.-]{0,60}$/i;
 const CONFUSABLE = /[\p{C}\p{Z}…–—−‘’“”]/gu;
 
 /** The parts of this notation that are hard to read across a line break. */
-export const UNBREAKABLE =
-  /\S+ v\d+ by \d+|\d+ is \w+ \(inc \d+, v\d+\)|\w+ \{\S|\b(?:[Nn]ode|\w+:) (?:-?\d|true|false)/g;
+export const UNBREAKABLE = /\S v\d+ by \d+|\d is \w+ \(inc \d+, v\d+\)|\w \{\S|(?:\b[Nn]ode|\w:) (?:-?\d|true|false)/g;
 
-/** `"a" v1 by 0`, `door="a" v1 by 0`, `3 is suspect (inc 0, v2)`, or without a value, `rumor v1 by 0`. */
+/** `"a" v1 by 0`, `door="a" v1 by 0`, or `3 is suspect (inc 0, v2)`. */
 export function updateText(update: unknown): string {
   if (update === undefined) return 'nothing';
-  if (isVersion(update)) return versionText(update);
   if (!isUpdate(update)) return longLiteral(update);
   const { key, value, version, writer } = update;
   const parts = membershipParts(update);
@@ -57,6 +55,7 @@ export function updatesText(updates: readonly unknown[]): string {
   return texts.length < 2 ? (texts[0] ?? 'nothing') : `${texts.slice(0, -1).join(', ')} and ${texts.at(-1)}`;
 }
 
+/** `rumor v1 by 0`. */
 export function versionText({ key, version, writer }: Version): string {
   return `${keyText(key)} v${version} by ${writer}`;
 }
@@ -95,7 +94,10 @@ export function partsText(type: string, contents: string): string {
 export function deliveriesText(sent: readonly { readonly text: string; readonly to: string }[]): string[] {
   const receivers = new Map<string, string[]>();
   for (const { text, to } of sent) receivers.set(text, [...(receivers.get(text) ?? []), to]);
-  return [...receivers].map(([text, peers]) => `${text} to ${nodesText(peers)}`);
+  return [...receivers].map(([text, peers]) => {
+    const distinct = [...new Set(peers)];
+    return `${text} to ${nodesText(distinct)}${distinct.length < peers.length ? ` (${peers.length} messages)` : ''}`;
+  });
 }
 
 /** The same for an arrow in a diagram. A ping or ack that carries an update is written with only that. */
@@ -127,8 +129,8 @@ function longLiteral(value: unknown): string {
 
 function fieldText(name: string, value: unknown, literal: Literal): string {
   if (Array.isArray(value) && value.length > 0) {
-    const isUsual = (name === 'updates' && value.every(isUpdate)) || (name === 'versions' && value.every(isVersion));
-    if (isUsual) return listed(value, updateText).join(', ');
+    if (name === 'updates' && value.every(isUpdate)) return listed(value, updateText).join(', ');
+    if (name === 'versions' && value.every(isVersion)) return listed(value, versionText).join(', ');
     if (name === 'wanted') return `wanted: [${listed(value, keyText).join(', ')}]`;
   }
   return `${keyText(name)}: ${literal(value)}`;

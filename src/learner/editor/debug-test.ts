@@ -18,7 +18,7 @@ export async function debugFirstFailure(step: Step, folder: string): Promise<boo
   const display = displayOf({ plain: true });
   const outcome = await withoutDebugger(() => runOnce(step, folder, {}));
   const only = firstFailure(outcome)?.title;
-  display.print(verdictLines(outcome));
+  display.print(verdictLines(outcome, { width: display.width ?? Infinity }));
   const isLoadable = outcome.trouble === undefined || outcome.tests.length > 0;
   if (!isLoadable) return false;
   display.print([line(only === undefined ? 'No test fails, so all of them will run.' : `Debugging: ${only}`, 'bold')]);

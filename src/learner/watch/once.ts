@@ -29,7 +29,7 @@ export async function showOnce(code: string, plain: boolean, step?: Step): Promi
   if (notice !== undefined) display.print([line(notice), []]);
   const isChecked = code === 'steps' && (outcome.trouble ?? firstFailure(outcome)) !== undefined;
   const { above, below } = aroundResult(isChecked ? await checkLanguage(ROOT, current) : [], current, outcome);
-  display.print([...progressLines(current, standings), ...renderVerdict(current, outcome, code, above), ...below]);
+  display.print([...progressLines(current, standings), ...renderVerdict(current, outcome, code, above, display.width), ...below]);
   const request = { step: current.number, code: codeFolder(code, current), scenario: standardScenario(current), trace: false };
   const recording = await record(request, tellBusy);
   // The test result has already said which gap to write.

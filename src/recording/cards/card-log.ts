@@ -134,6 +134,15 @@ function membersIn({ key, updates = [] }: StepMessage): NodeId[] {
   return keys.flatMap((each) => memberIn(each) ?? []);
 }
 
+/** How often a node's entries about `member` changed within one millisecond. */
+export function changesAt({ changes }: CardHistory, node: NodeId, member: NodeId, time: number): number {
+  let count = 0;
+  for (let at = 0; at < changes.length && changes[at]! <= time; at += CHANGE_SIZE) {
+    if (changes[at] === time && changes[at + 1] === node && changes[at + 2] === member) count++;
+  }
+  return count;
+}
+
 /** A node's entries after everything that happened up to `time`, including those about `member`. */
 export function entriesAt(history: CardHistory, node: NodeId, member: NodeId | undefined, time: number): CardEntry[] {
   const { changes, states, initial, until } = history;

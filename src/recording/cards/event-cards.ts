@@ -13,6 +13,8 @@ export class EventCards {
   readonly #fields: readonly CardField[];
   /** By key, with one key for each member. The empty key stands for the fields that are about neither. */
   #previous = new Map<string, readonly CardEntry[]>();
+  /** The entries that have left their initial value. The learner's code may not use the others at all. */
+  readonly #used = new Set<string>();
 
   constructor(fields: readonly CardField[]) {
     this.#fields = fields;
@@ -33,9 +35,8 @@ export class EventCards {
     const changed = visible.filter((key) => entriesOf(key).some(isChanged));
     const relevant = new Set([...changed, ...visible.filter((key) => concerned.map(canonical).includes(key))]);
     const shown = relevant.size === 0 && visible.length <= MAX_SHOWN_KEYS ? visible : [...relevant];
-    // The learner's code may not use a field that still has its initial value.
-    const own = entriesOf('').filter((entry) => entry.isInitial !== true || isChanged(entry));
-    return [...own, ...shown.slice(0, MAX_SHOWN_KEYS).flatMap(entriesOf)];
+    for (const { name, isInitial } of [...current.values()].flat()) if (isInitial !== true) this.#used.add(name);
+    return ['', ...shown.slice(0, MAX_SHOWN_KEYS)].flatMap(entriesOf).filter(({ name }) => this.#used.has(name));
   }
 
   #read(node: ReadableNode, key: string): CardEntry[] {

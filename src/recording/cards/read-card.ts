@@ -64,7 +64,8 @@ function orNothing(read: () => CardEntry[]): CardEntry[] {
 function updateEntry(node: ReadableNode, key: string, { values }: CardTopic): CardEntry {
   const name = `update ${key}`;
   const update = node.read(key);
-  if (update === undefined) return { name, text: `no ${key === DEFAULT_KEY ? 'value' : keyText(key)}`, role: 'empty' };
+  if (update === undefined)
+    return { name, text: `no ${key === DEFAULT_KEY ? 'value' : `key ${keyText(key)}`}`, role: 'empty' };
   return { name, text: updateText(update), role: Math.max(0, values.indexOf(update.value)) % DISTINCT_VALUE_SHAPES };
 }
 

@@ -3,7 +3,7 @@ import type { NodeSetup, StoringNode } from '../../gossip/types.ts';
 import { PLAYBACK } from '../../host/node/wrapped.ts';
 import { brief } from '../../platform/text/brief.ts';
 import type { Container, Value } from './value.ts';
-import { isUpdate, isVersion, keyText, updateText } from '../../host/node/notation.ts';
+import { isUpdate, isVersion, keyText, updateText, versionText } from '../../host/node/notation.ts';
 
 const MAX_DEPTH = 10;
 const MAX_ENTRIES = 500;
@@ -65,7 +65,8 @@ export class StateReader {
     }
     if (value instanceof WeakMap || value instanceof WeakSet) return '(weak references cannot be listed)';
     if (value instanceof Error || value instanceof Promise) return brief(value);
-    if (isUpdate(value) || (isVersion(value) && !isNode(this.#ancestors[0]))) return updateText(value);
+    if (isUpdate(value)) return updateText(value);
+    if (isVersion(value) && !isNode(this.#ancestors[0])) return versionText(value);
     const entries = dataFieldsOf(value);
     if (isNode(value)) return this.#node(value, entries);
     if (this.#hasPrivateFields(value)) {

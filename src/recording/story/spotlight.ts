@@ -1,7 +1,7 @@
 /** What the network shows during a key moment. Every front end draws this. */
 import { ROUND } from '../../host/node/round.ts';
 import { withChanges, withoutRoutine, type Card, type CardEntry } from '../cards/card.ts';
-import { entriesAt } from '../cards/card-log.ts';
+import { changesAt, entriesAt } from '../cards/card-log.ts';
 import { isDown } from '../reading.ts';
 import type { Flight, Recording } from '../recording.ts';
 import { bright } from '../views/messages.ts';
@@ -62,6 +62,8 @@ export function spotlightCards({ cards, frames }: Recording, { moment, flown }: 
       return index === 0 && legs.length > 0 ? entries : withoutRoutine(entries);
     }) as [CardEntry[], CardEntry[]];
     if (isDown(frames[round]!, node)) return { node, entries: [], isDown: true };
+    // A second change at the same time may have undone the one that the caption tells of.
+    if (about !== undefined && changesAt(cards, node, about, round * ROUND + at) > 1) return [];
     const entries = flown < legs.length ? before : withChanges(before, after);
     return after.length === 0 ? [] : { node, entries };
   });

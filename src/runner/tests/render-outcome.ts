@@ -29,13 +29,13 @@ export interface Telling {
 }
 
 /** What the learner is told about the tests of a step, with a heading. */
-export function renderVerdict(step: Step, outcome: StepOutcome, code: string, advice: readonly Line[] = []): Line[] {
+export function renderVerdict(step: Step, outcome: StepOutcome, code: string, advice: readonly Line[] = [], width = Infinity): Line[] {
   return [
     join(line(`Step ${String(step.number).padStart(2, '0')}  ${step.title}`, 'bold'), isDone(outcome) ? line(': done', 'good') : []),
     line(`  ${code}/${fileOf(step)}`),
     BLANK,
     ...advice,
-    ...verdictLines(outcome),
+    ...verdictLines(outcome, { width }),
     ...furtherLines(outcome),
     ...tellPrinted(printedFor(outcome, MOST_LINES)),
   ];
@@ -139,7 +139,7 @@ const NO_BREAK = '\u00a0';
 
 /** Wraps one line of a failure message below its label, and keeps each update on one row. */
 export function wrapPart(text: string, width: number): string[] {
-  const bound = text.includes(NO_BREAK) ? text : text.replaceAll(UNBREAKABLE, (unit) => unit.replaceAll(' ', NO_BREAK));
+  const bound = text.includes(NO_BREAK) ? text : text.replaceAll(UNBREAKABLE, (unit) => (unit.length > width - besideLabel(text) ? unit : unit.replaceAll(' ', NO_BREAK)));
   return wrap(bound, width, besideLabel(text)).map((row) => (text.includes(NO_BREAK) ? row : row.replaceAll(NO_BREAK, ' ')));
 }
 

@@ -23,6 +23,7 @@ import { asSentence, byId, closeDialog, onPress, press, saveFile, showDialog } f
 import { on } from '../events.ts';
 import { revealPanel, selectPanel, sidePanel } from '../layout.ts';
 import { linkTo, updateHistory, type LinkedRun } from '../route.ts';
+import { hasPassed } from '../testing.ts';
 import { Inspector } from './inspector.ts';
 import { createRecorder, filesFor } from './recorder.ts';
 import { Stage } from './stage.ts';
@@ -266,9 +267,10 @@ async function rerun(
   byId('printed').querySelector('pre')!.textContent = stage.recording?.printed ?? '';
 }
 
-/** The comparison takes a second run, which must not delay the picture. */
+/** The comparison takes a second run, which must not delay the picture. Wrong code could win it. */
 async function addGain(recording: PageRecording, files: Files, args: string): Promise<void> {
-  if (recording.fault !== undefined) return;
+  if (recording.fault !== undefined || (recording.author === 'learner' && !hasPassed(lessons[recording.step - 1]!)))
+    return;
   const gain = await recorder.call('compare', files, args).catch(() => undefined);
   if (gain !== undefined && stage.recording === recording) stage.showGain(gain);
 }

@@ -1,4 +1,4 @@
-import { brief } from '../../../platform/text/brief.ts';
+import { messageText } from '../../../host/node/notation.ts';
 import { plural } from '../../../terminal/line.ts';
 import { historyOf, sendsOf, type Snapshot } from '../node-snapshot.ts';
 import { sameData, type Invariant } from './invariant.ts';
@@ -26,8 +26,8 @@ export const antiEntropy: Invariant = {
     const wrong = digests.find(({ message }) => !sameData(message.versions, known));
     return (
       wrong && {
-        actual: `sends the digest ${brief(wrong.message.versions)}`,
-        expected: `every version that it knows, without values: ${brief(known)}`,
+        actual: `sends ${messageText(wrong.message)}`,
+        expected: `every version that it knows, without values: ${messageText({ type: 'digest', versions: known })}`,
       }
     );
   },

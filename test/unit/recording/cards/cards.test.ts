@@ -15,6 +15,9 @@ import { storyOf } from '../../../../src/recording/story/story.ts';
 import { defineScenario, type Scenario } from '../../../../src/sim/scenario.ts';
 import { compileStep, solutionWith } from '../events/load-source.ts';
 import { runOf } from '../step-runs.ts';
+import { EventCards } from '../../../../src/recording/cards/event-cards.ts';
+import { KNOB_DEFAULTS, nodeKnobs } from '../../../../src/sim/knobs.ts';
+import { seeded } from '../../../support/seed.ts';
 
 const NODES = 5;
 const MEMBER = 2;
@@ -133,6 +136,11 @@ test('code that counts redundant pushes elsewhere gets a card without the count'
   const createNode = solutionWith(4, 'rumor.unnecessary++;', `${own} if (true) return counts.get(rumor) >= 2;`);
   const { cards } = play(4, defineScenario({ ...standardScenario(ALL_STEPS[3]!), nodes: NODES }), createNode);
   expect(entriesAt(cards, 0, undefined, 1000).map(({ text }) => text)).toEqual(['"a" v1 by 0', 'hot']);
+
+  const node = createNode({ id: 0, members: [0, 1], random: seeded(1), ...nodeKnobs(KNOB_DEFAULTS) });
+  node.write({ key: 'rumor', value: 'a', version: 1, writer: 0 });
+  const entries = new EventCards(['update', 'heat']).after(node, [], ['rumor']);
+  expect(entries.map(({ text }) => text)).toEqual(['"a" v1 by 0', 'hot']);
 });
 
 test("an instructor's card names any field, also of an earlier step's node, and never calls a getter", () => {

@@ -9,6 +9,9 @@ import { advance, cueOf, openPlayer, seek } from '../../../../src/view/playing/p
 import { found, GREEN, openSession, tested } from '../../learner/watch/fake-session.ts';
 import { runOf } from '../step-runs.ts';
 import { record } from '../../../../src/runner/playback/record.ts';
+import { spotlightCards } from '../../../../src/recording/story/spotlight.ts';
+import { isKnownToPass } from '../../../../src/learner/progress/store.ts';
+import { ROOT } from '../../../../src/platform/fs/root.ts';
 
 function requestFor(args: string) {
   return runForArguments(args.split(' '), 'solutions').request;
@@ -102,4 +105,20 @@ test('a sentence is on screen only during its own round', async () => {
     if (moment !== undefined) seen.add(moment.sentence);
   }
   expect(seen.size).toBe(moments.length);
+});
+
+test('a card is left out when a second change in the same millisecond contradicts the caption', async () => {
+  const recording = await compared(6, 3);
+  const verdicts = storyOf(recording).moments.filter(({ sentence }) => /wrongly declares/.test(sentence));
+  expect(verdicts).not.toEqual([]);
+  for (const moment of verdicts) {
+    const card = spotlightCards(recording, { moment, flown: 9, at: moment.at }).find(
+      ({ node }) => node === moment.nodes[0],
+    );
+    expect(card?.entries[0]?.text ?? 'dead').toMatch(/dead$/);
+  }
+});
+
+test('only code that is known to pass is compared', () => {
+  expect(['solutions', 'steps', 'elsewhere'].map((code) => isKnownToPass(ROOT, code, 6))).toEqual([true, false, false]);
 });

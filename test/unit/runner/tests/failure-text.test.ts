@@ -4,12 +4,13 @@ import { checkSequences, EventLog, type Choice } from '../../../support/event-se
 import { told } from '../../../support/one-node.ts';
 import { inSituation } from '../../../support/step-test.ts';
 
-const push = (to: number, ...updates: object[]) => ({ to, at: 0, message: { type: 'push', updates } });
 const RUMOR = { key: 'rumor', value: 'a', version: 1, writer: 4 };
+const push = (to: number, ...updates: (typeof RUMOR)[]) => ({ to, at: 0, message: { type: 'push', updates } });
 
 test('equal messages are written once', () => {
   expect(told([])).toBe('sent nothing');
   expect(told([push(9), push(2), push(3)])).toBe('sent an empty push to nodes 9, 2 and 3');
+  expect(told([push(9), push(9), push(9)])).toBe('sent an empty push to node 9 (3 messages)');
   expect(told([push(9, RUMOR), push(2)])).toBe('sent push {"a" v1 by 4} to node 9, and an empty push to node 2');
 });
 
