@@ -41,7 +41,7 @@ const CLAIMS: readonly [section: string, caption: string, node: number, card: st
   ['anti-entropy', 'it stays stale', 3, 'no value'],
   ['anti-entropy', 'refutes its death', 3, '(inc 1, v4)'],
   ['anti-entropy', 'cools before it reaches node 2', 2, '3 is dead'],
-  ['anti-entropy', 'carries the newer update', 2, '3 is alive'],
+  ['anti-entropy', 'carries each update', 2, '3 is alive'],
 ];
 
 test.each(CLAIMS)('in the %s walkthrough, “%s” shows on the card of node %i', async (section, caption, node, text) => {

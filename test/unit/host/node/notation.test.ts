@@ -10,7 +10,7 @@ test.each([
   [RUMOR, '"a" v1 by 4'],
   [{ ...RUMOR, key: 'door', value: '' }, 'door="" v1 by 4'],
   [{ ...RUMOR, key: '7' }, '"7"="a" v1 by 4'],
-  [{ key: 'rumor', version: 2, writer: 0 }, 'rumor v2 by 0'],
+  [{ key: 'rumor', version: 2, writer: 0 }, "{ key: 'rumor', version: 2, writer: 0 }"],
   [SUSPECT, '3 is suspect (inc 1, v5)'],
   [{ key: 'dead/3', value: 'dead', version: 1, writer: 3 }, '3 is dead'],
   [{ ...SUSPECT, version: 4 }, 'member/3="suspect" v4 by 3'],

@@ -34,7 +34,7 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
 
     await loop.shows('Press any key');
     loop.press('x');
-    await loop.shows('How it works');
+    await loop.shows('The problem');
     loop.press('\r');
     const first = await loop.shows('Implement selectPeers on line');
     expect(first).toMatch(/Step 1 of \d+: Peer selection/);

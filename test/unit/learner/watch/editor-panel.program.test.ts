@@ -33,12 +33,12 @@ describe.skipIf(!HAS_TERMINAL)("in an editor's terminal", () => {
     async (size) => {
       const { root, path, fillFirstGap } = workshop(2);
       const watch = drive(root, ['start', '3', '--no-open'], '', size);
-      expect(await watch.shows(/0 of \d written/)).toMatch(/merge\.ts:\d+[^]*\[node 2\]/);
+      expect(await watch.shows(/0 of \d written/)).toMatch(/README\.md[^]*node 2/);
       watch.press('\r');
       expect(await watch.shows('Implement isNewer')).toContain('README.md');
       fillFirstGap(3, README_EXAMPLE);
       const failure = (await watch.shows(/written, failing[^]*x breaks ties/)).replaceAll(/\s+/g, ' ');
-      expect(failure).toMatch(/your code isNewer.*expected true.*because if neither.*never converge/);
+      expect(failure).toMatch(/given isNewer.*your code returned false.*expected true.*because if neither.*never converge/);
       writeFileSync(path(3), solutionOf(ROOT, STEPS[2]!));
       await watch.shows(/all \d+ pass[^]*round +[1-9]\d*\//);
     },

@@ -95,6 +95,8 @@ test.each([1, 5, 7, 8])('every page of step %i can be read in full, beside a not
         const blocks = (session.page ?? session.view.home).content(session.state, viewport);
         const content = blocks.flatMap((block) => ('lines' in block ? block.lines.map(textOf) : []));
         let seen = watch.screen();
+        // Below a failure that is shown whole, the other lines are not announced.
+        if (outcome === RED) seen += `\n${watch.after('pagedown').screen()}`;
         while (/\d+ more lines? .*q (back|quit)/.test(watch.screen())) seen += `\n${watch.after('pagedown').screen()}`;
         const missing = wordsIn([...content, notice ?? '']).filter((word) => word.length < 40 && !seen.includes(word));
         expect(missing, `${sequence.join()} at ${columns}x${rows}`).toEqual([]);
