@@ -35,6 +35,8 @@ export interface Manifest {
   readonly version: typeof MANIFEST_VERSION;
   /** Solutions are included up to this step; 0 means none. */
   readonly released: number;
+  /** Where `update --pull` fetches the course from. Absent until the edition's folder has a remote. */
+  readonly repository?: string;
   /** By step folder. */
   readonly steps: Readonly<Record<string, PublishedStep>>;
 }
