@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { ALL_STEPS, labelOf, type Step } from '../../course/content/steps.ts';
 import { readerOf, testSources } from '../../course/content/test-files.ts';
 import { withoutComments } from '../../course/content/without-comments.ts';
-import type { FileReader } from '../../course/source/imported-files.ts';
+import { importGraph, type FileReader } from '../../course/source/imported-files.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { gitOutput } from '../kit/repository-files.ts';
@@ -18,7 +18,7 @@ const FIRST_CHECKOUT = 'HEAD@{1990-01-01}';
 /** Of the test file and of the code that it imports, by step folder. */
 type Checksums = Readonly<Record<string, { readonly own: string; readonly shared: string } | undefined>>;
 
-/** Returns no sentences if nothing changed. Steps that the older copy `from` has no tests for are not compared. */
+/** Returns no sentences if nothing changed. A step is compared only if both copies have its tests. */
 export function describeChangedTests(from: string, root: string): string[] {
   return describeChanges(checksumsOf(readerOf(from)), checksumsOf(readerOf(root)));
 }
@@ -28,7 +28,8 @@ export function takeTestChanges(root: string): string[] {
   const file = join(root, SEEN_FILE);
   const seen = parseFields(readIfThere(file) ?? '');
   const before = seen.version === VERSION ? (Object(seen.steps) as Checksums) : checksumsOf(firstCheckout(root));
-  const steps = checksumsOf(readerOf(root));
+  // A step that lacks a file keeps its checksums, so that restoring the file is no change either.
+  const steps = { ...before, ...checksumsOf(readerOf(root)) };
   replaceFile(file, `${JSON.stringify({ version: VERSION, steps })}\n`);
   return describeChanges(before, steps);
 }
@@ -45,20 +46,26 @@ function firstCheckout(root: string): FileReader {
   };
 }
 
-/** Comments and layout do not change a score. */
+/** Comments and layout do not change a score. A step is left out if one of its files has been deleted. */
 function checksumsOf(read: FileReader): Checksums {
   const sumOf = (code: string): string => checksum(Buffer.from(withoutComments(code).replace(/\s/g, '')));
   return Object.fromEntries(
-    ALL_STEPS.map((step) => {
-      const [own, ...shared] = testSources(read, step).values();
-      return [step.folder, own === undefined ? undefined : { own: sumOf(own), shared: sumOf(shared.join('\n')) }];
+    ALL_STEPS.flatMap((step) => {
+      const sources = testSources(read, step);
+      const [own, ...shared] = sources.values();
+      if (own === undefined || hasMissingImport(read, [...sources.keys()])) return [];
+      return [[step.folder, { own: sumOf(own), shared: sumOf(shared.join('\n')) }]];
     }),
   );
 }
 
+function hasMissingImport(read: FileReader, names: readonly string[]): boolean {
+  return importGraph(names, read, (name) => !name.startsWith('steps/')).files.size > names.length;
+}
+
 function describeChanges(before: Checksums, after: Checksums): string[] {
   const differing = (part: 'own' | 'shared'): Step[] =>
-    ALL_STEPS.filter(({ folder }) => before[folder] && before[folder][part] !== after[folder]?.[part]);
+    ALL_STEPS.filter(({ folder }) => before[folder] && after[folder] && before[folder][part] !== after[folder][part]);
   const changed = differing('own');
   const affected = differing('shared').filter((step) => !changed.includes(step));
   if (changed.length + affected.length === 0) return [];

@@ -2,12 +2,14 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { zipEntries } from '../../grade/archives/zip.ts';
+import { readManifest } from '../../course/source/edition.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
+import { isSameRepository } from '../../platform/process/git.js';
 import { EDITION_NAME } from '../browser/edition.ts';
 import { originOf, repositoryOf } from '../deck/repository.ts';
 import { KIT_NAME } from '../kit/kit.ts';
 import { buildPages } from '../live/pages.ts';
-import type { Course } from './course.ts';
+import { addressOf, type Course } from './course.ts';
 import { leakFinder, leaksIn } from './leaks.ts';
 
 const MAX_FILE_BYTES = 64 << 20;
@@ -38,20 +40,21 @@ export async function leaksInHandouts(root: string, { folder, released }: Course
 export function courseWarnings(root: string, { folder }: Course): string[] {
   const warnings: string[] = [];
   if (!existsSync(folder)) warnings.push(`the student edition is no longer in ${folder}, so it was not checked`);
+  const [remote, manifest] = [addressOf(folder), readManifest(folder)];
+  if (remote !== undefined && manifest !== undefined && remote !== manifest.repository) {
+    warnings.push(`forks and template copies cannot find the course at ${remote}; run node rumor publish again`);
+  }
   const { address } = repositoryOf(originOf(root));
   const opening = readIfThere(join(root, 'slides', 'content', 'opening.md')) ?? '';
-  const named = opening.split(/[\s`<>()]+/).map((word) => comparable(repositoryOf(word).address));
-  if (URL.canParse(address) && (opening.includes('{repository}') || named.includes(comparable(address)))) {
+  const named = opening.split(/[\s`<>()]+/).map((word) => repositoryOf(word).address);
+  const isNamed = opening.includes('{repository}') || named.some((each) => isSameRepository(each, address));
+  if (URL.canParse(address) && isNamed) {
     const advice = "put the student edition's address in slides/content/opening.md";
     warnings.push(`the slides tell students to clone ${address}, which has all the solutions; ${advice}`);
   } else if (opening.includes('{folder}') && !opening.includes('{repository}')) {
     warnings.push("replace {folder} in slides/content/opening.md with the name of the student edition's repository");
   }
   return warnings;
-}
-
-function comparable(address: string): string {
-  return address.toLowerCase().replace(/(\.git)?\/*$/, '');
 }
 
 function* filesIn(folder: string): Generator<readonly [string, Buffer]> {

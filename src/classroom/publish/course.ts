@@ -6,8 +6,10 @@ import { ALL_STEPS, labelOf } from '../../course/content/steps.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
+import { readRemotes } from '../../platform/process/git.js';
 import { UsageError } from '../../terminal/usage.ts';
 import { jsonIn } from '../../course/source/read-json.ts';
+import { repositoryOf } from '../deck/repository.ts';
 
 export const COURSE_FILE = 'course.json';
 const VERSION = 1;
@@ -84,6 +86,23 @@ export function importCourse(root: string, from: string): Course | undefined {
 export function stillReleased(released: number, folders: readonly string[]): number {
   const firstNew = ALL_STEPS.findIndex(({ folder }) => !folders.includes(folder));
   return Math.min(released, firstNew === -1 ? ALL_STEPS.length : firstNew);
+}
+
+/**
+ * Where students fetch the edition in `folder` from, without credentials. Undefined if it has no remote. A remote named
+ * `course` is taken as it is; otherwise SSH becomes HTTPS, as on the slides, because students may have no key.
+ */
+export function addressOf(folder: string): string | undefined {
+  // Git would otherwise find the instructor's own repository above the folder.
+  if (!existsSync(join(folder, '.git'))) return undefined;
+  const remotes = readRemotes(folder);
+  const address = remotes.get('course') ?? remotes.get('origin') ?? [...remotes.values()][0];
+  if (address === undefined) return undefined;
+  if (!/^[^/\\]{2,}:/.test(address)) return slashed(resolve(folder, address));
+  const web = repositoryOf(address).address;
+  if (!remotes.has('course') && URL.canParse(web)) return web;
+  // Hosting services share the SSH user git. Any other user is the instructor's own login.
+  return address.replace(/^([\w+]+:\/\/)?(?!git@)[^/:@]+@/, '$1');
 }
 
 export function normalizePath(path: string): string {

@@ -15,7 +15,7 @@ import { UsageError } from '../../terminal/usage.ts';
 import { KNOWN, repositoryFiles } from '../kit/repository-files.ts';
 import { leakFinder, leaksIn, type LeakFinder } from './leaks.ts';
 import { recordDemos } from './record-demos.ts';
-import { isExcluded, type Course } from './course.ts';
+import { addressOf, isExcluded, type Course } from './course.ts';
 import { studentPages } from './student-pages.ts';
 import { editedSteps, validateHelpers } from './validate-course.ts';
 
@@ -26,7 +26,8 @@ const STEP_TESTS = /^test\/(\d\d-[^/]+\.test\.ts$|support\/|setup\/)/;
 const SOLUTION_CODE = /^(?:solutions|test\/(?:earlier|mistakes|alternatives))\/([^/]+)/;
 
 /** @param previous the manifest being replaced, whose starters students may still be working on */
-export async function editionFiles({ released, exclude }: Course, previous?: Manifest): Promise<Map<string, Buffer>> {
+export async function editionFiles(course: Course, previous?: Manifest): Promise<Map<string, Buffer>> {
+  const { released, exclude, folder } = course;
   const findLeak = leakFinder(ROOT, released);
   const all = repositoryFiles(ROOT).files;
   const names = all.filter((name) => isForStudents(name, released) && !isExcluded(name, exclude));
@@ -38,7 +39,8 @@ export async function editionFiles({ released, exclude }: Course, previous?: Man
   const withheld = all.filter((name) => !files.has(name));
   for (const [name, page] of studentPages(files, withheld)) files.set(name, page);
   files.set('package.json', withEditionFolder(readText(ROOT, 'package.json')));
-  files.set(MANIFEST_FILE, json(await manifestFor(released, findLeak, previous)));
+  const repository = addressOf(folder) ?? previous?.repository;
+  files.set(MANIFEST_FILE, json({ ...(await manifestFor(released, findLeak, previous)), repository }));
 
   const leaks = leaksIn(files, findLeak);
   if (leaks.length > 0) throw new UsageError(`nothing was written, because ${leaks.join(', and ')}`);

@@ -2,7 +2,7 @@
  * A repository made from a template may be updated with `git checkout`, which deletes nothing and must skip the code
  * in step folders. Each edition therefore carries what `update` needs to finish the job.
  */
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { EDITION_FOLDER } from '../../course/source/edition.ts';
@@ -68,8 +68,17 @@ export function supersededIn(root: string, from: string): (name: string) => bool
   return (name) => earlier[name]?.includes(checksumOf(from, name) ?? '') === true;
 }
 
+/** Backs up files before they are replaced or removed. Returns sentences that name them. */
+export type BackUp = (names: readonly string[]) => string[];
+
+/** The sentence for a file that was missing. Only a repository can lack a file that it never had. */
+export function describeDelivery(root: string, name: string): string {
+  const isNew = existsSync(join(root, '.git')) && !git(root, 'rev-list', '-1', 'HEAD', '--', name);
+  return isNew ? `Added ${name}.` : `Restored ${name}, which was missing from your copy.`;
+}
+
 /** Adds or updates the provided helpers, unless the student has changed them. Returns a sentence for each. */
-export function deliverHelpers(root: string): string[] {
+export function deliverHelpers(root: string, backUp: BackUp): string[] {
   const { earlier, helpers } = readHistory(root);
   const isSuperseded = supersededIn(root, root);
   const sentences: string[] = [];
@@ -77,8 +86,8 @@ export function deliverHelpers(root: string): string[] {
     const present = checksumOf(root, name);
     if (!isInside(name) || present === checksum(Buffer.from(text))) continue;
     if (present === undefined || isSuperseded(name)) {
+      sentences.push(present === undefined ? describeDelivery(root, name) : `Updated ${name}.`, ...backUp([name]));
       replaceFile(join(root, name), text);
-      sentences.push(`${present === undefined ? 'Added' : 'Updated'} ${name}.`);
     } else if (earlier[name] === undefined || wasPulled(root, name, text)) {
       continue;
     } else if (isOwnTest(name)) {
@@ -90,10 +99,10 @@ export function deliverHelpers(root: string): string[] {
   return sentences;
 }
 
-/** In a clone, git has merged the course's version into the student's. */
+/** If the branch has had the course's version, a merge has combined it with the student's. */
 function wasPulled(root: string, name: string, text: string): boolean {
-  const commit = git(root, 'merge-base', 'HEAD', '@{upstream}')?.trim();
-  return commit !== undefined && git(root, 'show', `${commit}:./${name}`) === text;
+  const commits = git(root, 'rev-list', '--full-history', 'HEAD', '--', name)?.match(/\w+/g) ?? [];
+  return commits.some((commit) => git(root, 'show', `${commit}:./${name}`) === text);
 }
 
 /** If the student's file lacks some of the course's lines, the course's version goes beside it. */
@@ -106,12 +115,13 @@ function deliverTests(root: string, name: string, text: string): string[] {
 }
 
 /** Removes the withdrawn files, unless the student has changed them or a step still imports them. */
-export function removeWithdrawn(root: string): string[] {
+export function removeWithdrawn(root: string, backUp: BackUp): string[] {
   const present = readHistory(root).withdrawn.filter((name) => isInside(name) && isFile(join(root, name)));
   const imported = ALL_STEPS.flatMap((step) => helpersOf(join(root, 'steps'), step, root));
   const isImported = (name: string): boolean => imported.some((file) => slashed(relative(root, file)) === name);
   const isSuperseded = supersededIn(root, root);
   const removed = present.filter((name) => isSuperseded(name) && !isImported(name));
+  const backedUp = backUp(removed);
   for (const name of removed) removeWithEmptyFolders(root, name);
   const sentences = present
     .filter((name) => !removed.includes(name))
@@ -121,6 +131,7 @@ export function removeWithdrawn(root: string): string[] {
   if (removed.length === 0) return sentences;
   return [
     `Removed ${removed.length === 1 ? removed[0] : `${removed.length} files`}, which the course withdrew.`,
+    ...backedUp,
     ...sentences,
   ];
 }

@@ -24,7 +24,7 @@ export interface Written {
   readonly kept: readonly string[];
 }
 
-/** Returns the folder's manifest, or undefined for a new or empty folder. Refuses any other folder. */
+/** Returns the folder's manifest, or undefined for a new folder or an empty clone. Refuses any other folder. */
 export function inspectTarget(root: string, folder: string): Manifest | undefined {
   const path = slashed(relative(root, folder));
   if (!isAbsolute(path) && !/^(\.\.(\/|$)|dist\/)/.test(path)) {
@@ -32,7 +32,8 @@ export function inspectTarget(root: string, folder: string): Manifest | undefine
   }
   if (!existsSync(folder)) return undefined;
   const manifest = readManifest(folder);
-  if (manifest !== undefined || (statSync(folder).isDirectory() && readdirSync(folder).length === 0)) return manifest;
+  const isEmpty = statSync(folder).isDirectory() && readdirSync(folder).every((name) => name === '.git');
+  if (manifest !== undefined || isEmpty) return manifest;
   throw new UsageError(`${folder} was not created by publish, so it was left alone; choose a new folder`);
 }
 

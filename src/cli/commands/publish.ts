@@ -12,7 +12,10 @@ import { UsageError, type Command } from '../../terminal/usage.ts';
 import { checkStaleExclusions, EXCLUDE_FLAG, exclusions, handoutNotes } from '../../classroom/publish/handout-notes.ts';
 import { describeStarterGains } from '../../classroom/publish/starter-changes.ts';
 import { validateCourse } from '../../classroom/publish/validate-course.ts';
-import type { Manifest } from '../../course/source/edition.ts';
+import { readManifest, type Manifest } from '../../course/source/edition.ts';
+
+const NO_ADDRESS =
+  'Publish again once that folder has a git remote, so that forks and template copies find the course.';
 
 export const publish: Command = {
   name: 'publish',
@@ -46,8 +49,14 @@ export const publish: Command = {
     saveCourse(ROOT, course);
 
     const lines = [`${named} has ${describeRelease(released)}. Files changed: ${changed.length}.`];
-    if (previous === undefined) lines.push('To hand it out, run git init there and push it to a new repository.');
-    else if (changed.length > 0) lines.push('Commit and push it. Students then follow "Get updates" in its README.');
+    const { repository } = readManifest(folder)!;
+    if (repository !== undefined) lines.push(`Students' updates come from ${repository}.`);
+    if (previous === undefined && repository === undefined) {
+      lines.push('To hand it out, run git init there and push it to a new repository.');
+    } else if (changed.length > 0) {
+      lines.push('Commit and push it. Students then follow "Get updates" in its README.');
+    }
+    if (repository === undefined) lines.push(NO_ADDRESS);
     if (isFirst) lines.push(`kit, web and room now withhold the same solutions. Commit ${COURSE_FILE}, which says so.`);
     if (released < (previous?.released ?? 0)) lines.push('Warning: withdrawn solutions remain in any git history.');
     if (previous !== undefined) lines.push(...changedTests, ...describeMovedSteps(previous));

@@ -16,8 +16,11 @@ import { lookAt } from '../../learner/progress/standing.ts';
 import { stepsToKeep } from '../../learner/progress/steps-to-keep.ts';
 import { lookThrough, type Far } from '../../learner/progress/test-steps.ts';
 import { BEFORE_UTF8, tellLeft, tellSpared, update as putGivenCode } from '../../learner/progress/update.ts';
+import { backUpReplaced } from '../../learner/progress/backup-folders.js';
 import { tellChange } from '../../learner/progress/change-summary.ts';
-import { updateRepository } from '../../learner/git/pull.ts';
+import { gitFolder } from '../../learner/git/course-branch.js';
+import { whyRefused } from '../../platform/process/git.js';
+import { updateRepository, type Pulled } from '../../learner/git/pull.ts';
 import { inspectRepository } from '../../learner/git/repository-state.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
@@ -28,19 +31,21 @@ import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { addMissingStarters } from '../../learner/progress/refresh-starters.ts';
 import { followRenumbering, formerFolders } from '../../learner/progress/renumbered-steps.ts';
 import { describeChangedTests, takeTestChanges } from '../../classroom/publish/changed-tests.ts';
-import { deliverHelpers, removeWithdrawn, supersededIn } from '../../classroom/publish/file-history.ts';
+import { deliverHelpers, describeDelivery, removeWithdrawn, supersededIn } from '../../classroom/publish/file-history.ts';
 import { importSession } from '../../classroom/live/session.ts';
 import { IS_WEB_PAGE, WEB_PAGE } from '../../grade/submissions/part.ts';
 
 /** Tells the new release's `update` that it continues one which has already changed files. */
 const CONTINUED_VARIABLE = 'RUMOR_UPDATE_CONTINUED';
+/** Its value if the course may have commits that were not fetched. */
+const UNCLEAR = 'unclear';
 
 export const update: Command = {
   name: 'update',
   summary: 'Update the course and the starter code around your gaps, keeping the code you wrote.',
   usage: '[flags]',
   flags: {
-    pull: { type: 'boolean', help: "first fetch and merge the course's latest commit; without this, update uses no network" },
+    pull: { type: 'boolean', help: "first fetch and merge your own commits and the course's; without this, update uses no network" },
     from: { type: 'string', value: 'FOLDER', help: 'first import your work from an older copy of the workshop, or a zip' },
   },
   examples: ['node rumor update --pull', 'node rumor update --from ../old-folder'],
@@ -56,13 +61,16 @@ export const update: Command = {
       isQuiet &&= sentences.length === 0;
       print(sentences);
     }
-    if (updateRepository(ROOT, { fetch: args.on('pull') }, report)) return continueInNewRelease(from);
+    const pulled = updateWithGit(args.on('pull'), report);
+    const isUnclear = pulled.isUnclear || process.env[CONTINUED_VARIABLE] === UNCLEAR;
+    if (pulled.hasMoved) return continueInNewRelease(from, isUnclear);
+    const backUp = (names: readonly string[]): string[] => backUpReplaced(ROOT, names);
     // Helpers come first, because the merged steps are tested with them.
-    report([...deliverHelpers(ROOT), ...followRenumbering(ROOT)]);
+    report([...deliverHelpers(ROOT, backUp), ...followRenumbering(ROOT)]);
     const kept = from === undefined ? 0 : await importFrom(from);
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, ALL_STEPS, new Date());
-    report(addMissingStarters(ROOT).map((file) => `Added ${file}.`));
-    report(removeWithdrawn(ROOT));
+    report(addMissingStarters(ROOT).map((file) => describeDelivery(ROOT, file)));
+    report(removeWithdrawn(ROOT, backUp));
     if (readManifest(ROOT) !== undefined) syncHistory(ROOT);
     report(converted.map((file) => `Converted ${file} to UTF-8; the original is in ${BEFORE_UTF8}.`));
     if (change.changed.length > 0) tellChange(change, 'up to date around your gaps');
@@ -79,15 +87,30 @@ export const update: Command = {
     if (problem !== undefined) throw new UsageError(problem.message);
     if (spared.length > 0 || !hasStarters) print(['Some steps were not updated; see above.']);
     else if (isQuiet && change.changed.length === 0) tellChange(change, 'up to date');
-    else print(['Update complete.']);
+    else if (!isUnclear) print(['Update complete.']);
     return 0;
   },
 };
 
-/** This process has loaded the previous release's steps and code. A new one also installs any missing packages. */
-function continueInNewRelease(from: string | undefined): number {
+/** A download has no repository, and git may refuse to open one. Only --pull needs it. */
+function updateWithGit(fetch: boolean, report: typeof print): Pulled {
+  if (gitFolder(ROOT) !== undefined) return updateRepository(ROOT, { fetch }, report);
+  const refusal = whyRefused(ROOT);
+  if (fetch && refusal !== undefined) throw new UsageError(`nothing was changed, because git failed: ${refusal}`);
+  if (fetch) {
+    throw new UsageError(
+      '--pull needs git, and a clone of the course. With a download, unpack the new one into a new folder, ' +
+        'and run node rumor update --from ../old-folder there',
+    );
+  }
+  if (refusal !== undefined) print([`Warning: any unfinished pull was left as it is, because git failed: ${refusal}`]);
+  return { hasMoved: false, isUnclear: false };
+}
+
+/** This process has loaded the previous release's steps and code. A new one also installs any changed packages. */
+function continueInNewRelease(from: string | undefined, isUnclear: boolean): number {
   const args = [join(ROOT, 'rumor.js'), 'update', ...(from === undefined ? [] : ['--from', from])];
-  return spawnSync(process.execPath, args, { stdio: 'inherit', env: { ...process.env, [CONTINUED_VARIABLE]: '1' } }).status ?? 1;
+  return spawnSync(process.execPath, args, { stdio: 'inherit', env: { ...process.env, [CONTINUED_VARIABLE]: isUnclear ? UNCLEAR : '1' } }).status ?? 1;
 }
 
 /** A word that is no step can only be a folder, so --from may be left out. */

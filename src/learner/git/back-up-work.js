@@ -1,11 +1,19 @@
 // @ts-check
 // Backs up every version of a student's work that a git command could discard. Plain JavaScript, like conflicts.js.
-import { lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { gitFields, readBlob, readTree, resolveRevision, snapshot } from '../../platform/process/git.js';
-import { backUpContents } from '../progress/backup-folders.js';
-import { isStepCode, MARKER, pendingAutostash, unfinishedOperation, unmergedFiles } from './conflicts.js';
-import { courseBase, fetchedCommits } from './course-branch.js';
+import {
+  gitFields,
+  pendingAutostash,
+  readBlob,
+  readTree,
+  resolveRevision,
+  snapshot,
+  unfinishedOperation,
+} from '../../platform/process/git.js';
+import { backUpContents, isRegularFile } from '../progress/backup-folders.js';
+import { MARKER, unmergedFiles } from './conflicts.js';
+import { courseBase, fetchedCommits, isStepCode } from './course-branch.js';
 
 /** @typedef {import('../../platform/process/git.js').Files} Files */
 
@@ -24,15 +32,6 @@ export function snapshotWork(root, incoming) {
   const inSteps = gitFields(root, 'ls-files', '-z', '--others', '--exclude-standard', '--', 'steps');
   const untracked = [...inSteps, ...added].filter((name) => isRegularFile(join(root, name)));
   return snapshot(root, untracked);
-}
-
-/** @param {string} path */
-export function isRegularFile(path) {
-  try {
-    return lstatSync(path).isFile();
-  } catch {
-    return false;
-  }
 }
 
 /**

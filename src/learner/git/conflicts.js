@@ -1,9 +1,9 @@
 // @ts-check
 // Plain JavaScript, because a conflict in the workshop's own files keeps TypeScript from loading.
 import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { git, isAncestor, resolveRevision } from '../../platform/process/git.js';
-import { fetchedCommits, isInLargerRepository, rebaseDetail } from './course-branch.js';
+import { join } from 'node:path';
+import { git, isAncestor, pendingAutostash, rebaseDetail, unfinishedOperation } from '../../platform/process/git.js';
+import { courseBranch, fetchedCommits, isInLargerRepository, isStepCode, STEP_TEST } from './course-branch.js';
 
 export const PULL = 'node rumor update --pull';
 export const BACKED_UP = 'Your work is backed up, and node rumor undo restores it.';
@@ -21,42 +21,7 @@ export const MARKER = '^(<{7} |>{7} |={7}\r?$)';
  */
 
 /**
- * Whether a file is code in a step's folder, where the student's version wins a conflict.
- * @param {string} name
- */
-export function isStepCode(name) {
-  return /^steps\/.+\/.+\.[cm]?[jt]sx?$/.test(name);
-}
-
-/**
- * The work that a pull has put aside and not yet restored. `git stash list` does not show it.
- * @param {string} root
- */
-export function pendingAutostash(root) {
-  return rebaseDetail(root, 'autostash') ?? resolveRevision(root, 'MERGE_AUTOSTASH');
-}
-
-/** Each operation's entry in the git folder, while it is unfinished. */
-const OPERATIONS = /** @type {const} */ ([
-  ['rebase-merge', 'rebase'],
-  ['rebase-apply', 'rebase'],
-  ['MERGE_HEAD', 'merge'],
-  ['CHERRY_PICK_HEAD', 'cherry-pick'],
-  ['REVERT_HEAD', 'revert'],
-]);
-
-/**
- * The operation that git has left unfinished. A conflict without one comes from applying a stash.
- * @param {string} root
- */
-export function unfinishedOperation(root) {
-  const folder = git(root, 'rev-parse', '--git-dir')?.trim();
-  if (folder === undefined) return undefined;
-  return OPERATIONS.find(([name]) => existsSync(resolve(root, folder, name)))?.[1];
-}
-
-/**
- * The unfinished operation, if it is anything other than a pull of the branch that this one tracks.
+ * The unfinished operation, if it is anything other than a pull of the course's commits.
  * @param {string} root
  */
 export function unrelatedOperation(root) {
@@ -70,8 +35,7 @@ export function unrelatedOperation(root) {
   }
   const incoming = rebaseDetail(root, 'onto') ?? 'MERGE_HEAD';
   // An editor may have fetched newer or amended commits since the pull.
-  const isPull = ['@{upstream}', ...fetchedCommits(root)].some((commit) => isAncestor(root, incoming, commit));
-  return isPull ? undefined : operation;
+  return fetchedCommits(root).some((commit) => isAncestor(root, incoming, commit)) ? undefined : operation;
 }
 
 /**
@@ -101,10 +65,13 @@ export function describeManualConflicts(root) {
   const unmerged = unmergedFiles(root);
   if (unmerged.length === 0 || unrelatedOperation(root) !== undefined) return undefined;
   const operation = unfinishedOperation(root);
-  const names = unmerged
-    .filter(({ name, hasMarkers }) => hasMarkers && !/^steps\/.+\.(test|spec)\.[cm]?[jt]sx?$/.test(name))
-    .map(({ name }) => name);
+  const names = unmerged.filter(({ name, hasMarkers }) => hasMarkers && !STEP_TEST.test(name)).map(({ name }) => name);
   if (names.length === 0) return undefined;
+  const conflict = `git pull left a conflict in ${names.join(', ')}.\n${BACKED_UP}\n`;
+  // A stash may conflict with work from the student's other computer, so neither side can be dropped.
+  if (operation === undefined && (courseBranch(root)?.own !== undefined || fetchedCommits(root).length === 0)) {
+    return withCommands(`${conflict}Edit out the conflict markers (<<<<<<<, =======, >>>>>>>), then run:`, []);
+  }
   const [local, incoming] = operation === 'merge' ? ['--ours', '--theirs'] : ['--theirs', '--ours'];
   const choices = [
     ...(names.some(isStepCode) ? ['keep your code in steps/'] : []),
@@ -112,7 +79,7 @@ export function describeManualConflicts(root) {
   ];
   const hasStash = pendingAutostash(root) !== undefined;
   return withCommands(
-    `git pull left a conflict in ${names.join(', ')}.\n${BACKED_UP}\n` +
+    conflict +
       (hasStash ? 'Your uncommitted work is put aside, and comes back once this is resolved.\n' : '') +
       'Either edit out the conflict markers (<<<<<<<, =======, >>>>>>>) and run node rumor update again,\n' +
       `or ${choices.join(' and ')}:`,

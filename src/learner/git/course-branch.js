@@ -1,11 +1,29 @@
 // @ts-check
 // Which branch is the course, and which of its commits a student has. Plain JavaScript, like conflicts.js.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { git, isAncestor, resolveRevision } from '../../platform/process/git.js';
+import {
+  git,
+  incomingFiles,
+  isAncestor,
+  isSameRepository,
+  readRemotes,
+  rebaseDetail,
+  resolveRevision,
+} from '../../platform/process/git.js';
 
-/** In a fork, or a repository made from a template, `origin` is the student's own. */
-export const COURSE_REMOTE = 'course';
+export const STEP_TEST = /^steps\/.+\.(test|spec)\.[cm]?[jt]sx?$/;
+const DEFAULT_BRANCH = { source: 'HEAD', ref: 'refs/rumor/course' };
+
+/** @typedef {{ remote: string, source: string, ref: string }} Branch Where to fetch from, and the ref that follows it. */
+
+/**
+ * Whether a file is code in a step's folder, where the student's version wins a conflict with the course.
+ * @param {string} name
+ */
+export function isStepCode(name) {
+  return /^steps\/.+\/.+\.[cm]?[jt]sx?$/.test(name);
+}
 
 /**
  * The git folder of the repository that tracks this workshop, if there is one.
@@ -27,58 +45,73 @@ export function isInLargerRepository(root) {
 }
 
 /**
- * What git has noted about an unfinished rebase.
+ * The course's branch, and the student's own if the current branch tracks another repository. If nothing says where the
+ * course is, the tracked branch stands in for it. Undefined if no branch is checked out.
  * @param {string} root
- * @param {'head-name' | 'onto' | 'orig-head' | 'autostash'} name
- */
-export function rebaseDetail(root, name) {
-  const folder = resolve(root, git(root, 'rev-parse', '--git-dir')?.trim() ?? '.git');
-  const file = ['rebase-merge', 'rebase-apply'].map((each) => join(folder, each, name)).find(existsSync);
-  return file && readFileSync(file, 'utf8').trim();
-}
-
-/**
- * Where to fetch the course from, and the local ref that follows it. Undefined if no branch is checked out.
- * @param {string} root
- * @returns {{ remote: string, source: string, ref: string } | undefined}
+ * @returns {(Branch & { isKnown: boolean, own?: Branch }) | undefined}
  */
 export function courseBranch(root) {
   const branch = git(root, 'symbolic-ref', '--quiet', 'HEAD')?.trim() ?? rebaseDetail(root, 'head-name');
   if (branch === undefined) return undefined;
   const format = '--format=%(upstream:remotename) %(upstream:remoteref) %(upstream)';
-  const [remote, source, ref] = (git(root, 'for-each-ref', format, branch) ?? '').trim().split(' ');
-  const defaultBranch = { source: 'HEAD', ref: 'refs/rumor/course' };
-  if (remote !== COURSE_REMOTE && git(root, 'remote', 'get-url', COURSE_REMOTE) !== undefined) {
-    // A fetch or pull that the student runs by hand updates only this ref.
-    const tracking = branch.replace('refs/heads/', `refs/remotes/${COURSE_REMOTE}/`);
-    const isFetched = resolveRevision(root, tracking) !== undefined;
-    return { remote: COURSE_REMOTE, ...(isFetched ? { source: branch, ref: tracking } : defaultBranch) };
-  }
-  return remote && source && ref && remote !== '.' ? { remote, source, ref } : { remote: 'origin', ...defaultBranch };
+  const [name, source, ref] = (git(root, 'for-each-ref', format, branch) ?? '').trim().split(' ');
+  const tracked = name && source && ref && name !== '.' ? { remote: name, source, ref } : undefined;
+  const remote = courseRemote(root);
+  if (remote === undefined) return { remote: 'origin', ...DEFAULT_BRANCH, ...tracked, isKnown: false };
+  if (remote === tracked?.remote) return { ...tracked, isKnown: true };
+  // A fetch or pull that the student runs by hand updates only this ref.
+  const tracking = branch.replace('refs/heads/', `refs/remotes/${remote}/`);
+  const followed = resolveRevision(root, tracking) === undefined ? DEFAULT_BRANCH : { source: branch, ref: tracking };
+  return { remote, ...followed, isKnown: true, own: tracked };
+}
+
+/**
+ * A remote's name, or the address that `publish` recorded if no remote has it. A remote may use the student's key.
+ * @param {string} root
+ */
+function courseRemote(root) {
+  const remotes = readRemotes(root);
+  if (remotes.has('course')) return 'course';
+  // The committed manifest is readable even during a conflict.
+  const recorded = /^ {2}"repository": (".*")/m.exec(git(root, 'show', 'HEAD:./edition/edition.json') ?? '')?.[1];
+  if (recorded === undefined) return remotes.has('upstream') ? 'upstream' : undefined;
+  const address = String(JSON.parse(recorded));
+  return [...remotes].find(([, each]) => isSameRepository(each, address))?.[0] ?? address;
+}
+
+/**
+ * Whether a commit, or its history, shows signs of a student's work. A course hands out step files with open gaps.
+ * @param {string} root
+ * @param {string} commit
+ */
+function hasOwnWork(root, commit) {
+  const gaps = git(root, 'grep', '--no-color', '-A1', 'your code starts here', commit, '--', 'steps/*/*.ts') ?? '';
+  if (/starts here.*\n(?!.*throw new Error\(.TODO step)/.test(gaps)) return true;
+  const code = incomingFiles(root, commit).filter((name) => isStepCode(name) && !STEP_TEST.test(name));
+  if (code.some((name) => !gaps.includes(name) && resolveRevision(root, `${commit}:${name}`))) return true;
+  // The first commit's author is the instructor, who may be trying out a clone.
+  const authors = git(root, 'log', '--format=%ae', commit, '--')?.trim().split('\n') ?? [];
+  const student = git(root, 'config', 'user.email')?.trim() ?? '';
+  return authors.includes(student) && student !== authors.at(-1);
 }
 
 /**
  * The course's commit as of each fetch, newest first. This includes commits that the instructor has since amended.
+ * Empty if the branch that stands in for the course turns out to be the student's own.
  * @param {string} root
  */
 export function fetchedCommits(root) {
-  const ref = courseBranch(root)?.ref;
+  const { ref, isKnown } = courseBranch(root) ?? {};
   const latest = ref && resolveRevision(root, ref);
   if (!ref || !latest) return [];
+  const reflog = git(root, 'reflog', 'show', '--format=%H %gs', ref, '--') ?? '';
   // Commits that the student pushed are not the course's to withdraw.
-  if (hasPushedTo(root, ref)) return [latest];
-  const log = git(root, 'reflog', 'show', '--format=%H', ref, '--')?.match(/^\w+/gm) ?? [];
+  if (/^\w+ update by push$/m.test(reflog)) return isKnown ? [latest] : [];
+  if (!isKnown && hasOwnWork(root, latest)) return [];
+  const log = reflog.match(/^\w+/gm) ?? [];
   // A clone writes no entry, so its commit appears only as the value before the first one.
   const cloned = resolveRevision(root, `${ref}@{${log.length}}`) ?? latest;
   return [...new Set([latest, ...log, cloned])];
-}
-
-/**
- * @param {string} root
- * @param {string} ref a remote-tracking branch
- */
-export function hasPushedTo(root, ref) {
-  return /^update by push$/m.test(git(root, 'reflog', 'show', '--format=%gs', ref, '--') ?? '');
 }
 
 /**
@@ -90,5 +123,7 @@ export function hasPushedTo(root, ref) {
 export function courseBase(root, incoming) {
   const common = git(root, 'merge-base', 'HEAD', incoming)?.trim();
   const received = fetchedCommits(root).find((commit) => isAncestor(root, commit, 'HEAD'));
-  return received !== undefined && (common === undefined || isAncestor(root, common, received)) ? received : common;
+  // The remote may have been the student's fork when it delivered that commit.
+  if (received === undefined || received === common || hasOwnWork(root, received)) return common;
+  return common === undefined || isAncestor(root, common, received) ? received : common;
 }

@@ -1,6 +1,5 @@
 /** Finishes a `git pull` that stopped halfway. Until then, git refuses every later pull. */
-import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import {
   changeTree,
@@ -8,27 +7,28 @@ import {
   git,
   gitFields,
   gitId,
+  pendingAutostash,
   readBlob,
   readTree,
+  rebaseDetail,
   resolveRevision,
   runGit,
+  unfinishedOperation,
   type Files,
 } from '../../platform/process/git.js';
 import { UsageError } from '../../terminal/usage.ts';
-import { backUpStash, backUpWork, isRegularFile, snapshotWork } from './back-up-work.js';
+import { isRegularFile } from '../progress/backup-folders.js';
+import { backUpStash, backUpWork, snapshotWork } from './back-up-work.js';
 import {
   BACKED_UP,
   describeManualConflicts,
   MARKER,
-  pendingAutostash,
   quotePath,
-  unfinishedOperation,
   unmergedFiles,
   unrelatedOperation,
   withCommands,
   type UnmergedFile,
 } from './conflicts.js';
-import { rebaseDetail } from './course-branch.js';
 import { MERGE_MESSAGE, mergeCourse } from './merge-course.ts';
 import { describeSplit, mergeFile } from './merge-file.ts';
 import { recoverStashes, restoreStash, settleStash } from './stashes.ts';
@@ -57,17 +57,10 @@ export function finishPull(root: string, report: Report): void {
   report(recoverStashes(root));
 }
 
-/** Only a person can tell whether the program that made a lock is still running. */
+/** Takes git's locks without changing anything, so that a stale lock stops the update before it has begun. */
 export function refuseLocked(root: string): void {
-  const names = ['index', 'HEAD', git(root, 'symbolic-ref', '--quiet', 'HEAD')?.trim() ?? 'HEAD'];
-  const paths = git(root, 'rev-parse', ...names.flatMap((name) => ['--git-path', name]))
-    ?.trim()
-    .split('\n');
-  const lock = paths?.map((path) => `${path}.lock`).find((path) => existsSync(resolve(root, path)));
-  if (lock === undefined) return;
-  throw new UsageError(
-    `nothing was changed, because the repository is locked. If git is not running, delete ${lock} and try again`,
-  );
+  runGit(root, ['update-ref', '--stdin'], { input: 'verify HEAD HEAD\n' });
+  runGit(root, ['update-index', '--force-write-index']);
 }
 
 /** The files whose staged version has a conflict marker, although neither side of the merge has one. */
@@ -90,13 +83,8 @@ function commitMerge(root: string, report: Report): void {
   const names = gitFields(root, 'diff-tree', '-r', '-z', '--name-only', base, 'MERGE_HEAD');
   const tree = changeTree(root, 'HEAD', new Map(names.map((name) => [name, staged.get(name)])));
   const stash = pendingAutostash(root);
-  runGit(root, [
-    'update-ref',
-    '-m',
-    MERGE_MESSAGE,
-    'HEAD',
-    commitTree(root, tree, ['HEAD', 'MERGE_HEAD'], MERGE_MESSAGE),
-  ]);
+  const commit = commitTree(root, tree, ['HEAD', 'MERGE_HEAD'], MERGE_MESSAGE);
+  runGit(root, ['update-ref', '-m', MERGE_MESSAGE, 'HEAD', commit]);
   runGit(root, ['merge', '--quit']);
   report(['Committed the merge that git pull began. You do not need to run git stash pop.']);
   if (stash !== undefined) report(restoreStash(root, stash));

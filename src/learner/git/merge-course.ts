@@ -10,10 +10,8 @@ import {
   changeTree,
   commitTree,
   git,
-  GitError,
   gitFields,
   gitId,
-  isAncestor,
   readBlob,
   readTree,
   renamesBetween,
@@ -21,22 +19,17 @@ import {
   withIndex,
   type Files,
 } from '../../platform/process/git.js';
-import { UsageError } from '../../terminal/usage.ts';
-import { backUpContents } from '../progress/backup-folders.js';
-import { backUpWork, isRegularFile, snapshotWork } from './back-up-work.js';
-import { BACKED_UP, isStepCode, PULL, quotePath, withCommands } from './conflicts.js';
-import { courseBase } from './course-branch.js';
+import { backUpReplaced, isRegularFile } from '../progress/backup-folders.js';
+import { backUpWork, snapshotWork } from './back-up-work.js';
+import { BACKED_UP, PULL, quotePath, withCommands } from './conflicts.js';
+import { courseBase, isStepCode } from './course-branch.js';
 import { describeSplit, mergeFile } from './merge-file.ts';
 
 export const MERGE_MESSAGE = 'Merge the course update';
 const MAX_SEARCHED_COMMITS = 200;
 
-interface CourseChange {
-  readonly incoming: string;
-  readonly before: Files;
-  readonly after: Files;
-  readonly renames: ReadonlyMap<string, string>;
-}
+/** The message gives the reason, and continues "nothing was changed, because". */
+export class UpdateStopped extends Error {}
 
 interface MergedTree {
   readonly from: string;
@@ -51,51 +44,25 @@ interface MergedTree {
 export function mergeCourse(root: string, incoming: string, onConflict: 'refuse' | 'take-course'): string[] {
   backUpWork(root);
   const head = gitId(root, ['rev-parse', 'HEAD']);
-  const onDisk = snapshotWork(root, incoming);
-  const base = courseBase(root, incoming) ?? closestCommit(root, incoming, onDisk);
-  const change = {
-    incoming,
-    before: readTree(root, base),
-    after: readTree(root, incoming),
-    renames: followedRenames(root, base, incoming),
-  };
-  const working = mergeTree(root, onDisk, change);
+  const base = courseBase(root, incoming);
+  const merge = (tree: string) => mergeTree(root, tree, base ?? closestCommit(root, incoming, tree), incoming);
+  const working = merge(snapshotWork(root, incoming));
   refuseFolderClash(root, working);
   if (working.conflicts.length > 0 && onConflict === 'refuse') {
     const advice =
-      `nothing was changed, because you and the course edited the same lines of ${working.conflicts.join(', ')}.\n` +
+      `you and the course edited the same lines of ${working.conflicts.join(', ')}.\n` +
       `${BACKED_UP} Take your edit out, or use the course's version:`;
     const commands = working.conflicts.map((name) => `git checkout ${incoming.slice(0, 12)} -- ${quotePath(name)}`);
-    throw new UsageError(withCommands(advice, commands, PULL));
+    throw new UpdateStopped(withCommands(advice, commands, PULL));
   }
-  const staged = mergeTree(root, gitId(root, ['write-tree']), change);
-  const commit =
-    head === base ? incoming : commitTree(root, mergeTree(root, head, change).to, [head, incoming], MERGE_MESSAGE);
-  const withdrawn = backUpWithdrawn(root, base, incoming, working.changes);
+  const staged = merge(gitId(root, ['write-tree']));
+  const commit = head === base ? incoming : commitTree(root, merge(head).to, [head, incoming], MERGE_MESSAGE);
+  const backedUp = backUpReplaced(root, working.changes.keys());
   apply(root, working, staged, { from: head, to: commit });
-  const replaced = working.conflicts.map(
+  const taken = working.conflicts.map(
     (name) => `Took the course's version of ${name}; node rumor undo restores yours.`,
   );
-  return [...working.notes, ...replaced, ...withdrawn];
-}
-
-/**
- * A fetched commit that the remote no longer has is usually one that the instructor amended. But it is the student's
- * own work if the remote used to be their fork, and `backUpWork` skips whatever was fetched.
- */
-function backUpWithdrawn(root: string, base: string, incoming: string, changes: Files): string[] {
-  if (isAncestor(root, base, incoming)) return [];
-  const withdrawn = readTree(root, base);
-  const common = readTree(root, git(root, 'merge-base', base, incoming)?.trim());
-  const names = [...changes.keys()].filter(
-    (name) => isStepCode(name) && withdrawn.get(name)?.id !== common.get(name)?.id && isRegularFile(join(root, name)),
-  );
-  if (names.length === 0) return [];
-  const backup = backUpContents(root, new Map(names.map((name) => [name, readFileSync(join(root, name))])), 'update');
-  return [
-    `Removed changes to ${names.join(', ')} that came from commits which the course does not have.`,
-    `If those changes were yours, run node rumor undo ${backup}`,
-  ];
+  return [...working.notes, ...taken, ...backedUp];
 }
 
 /** Git guesses renames from similar contents, and a solution resembles its starter. Work never leaves `steps/`. */
@@ -114,12 +81,12 @@ function closestCommit(root: string, incoming: string, tree: string): string {
   return commits[distances.lastIndexOf(Math.min(...distances))]!;
 }
 
-function mergeTree(root: string, tree: string, { incoming, before, after, renames }: CourseChange): MergedTree {
-  const [local, bases] = [readTree(root, tree), new Map(before)];
+function mergeTree(root: string, tree: string, before: string, incoming: string): MergedTree {
+  const [local, bases, after] = [readTree(root, tree), readTree(root, before), readTree(root, incoming)];
   const changes: Files = new Map();
   const conflicts: string[] = [];
   const notes: string[] = [];
-  for (const [oldName, name] of renames) {
+  for (const [oldName, name] of followedRenames(root, before, incoming)) {
     if (!local.has(oldName) || local.has(name)) continue;
     changes.set(oldName, undefined).set(name, local.get(oldName));
     for (const files of [local, bases]) files.set(name, files.get(oldName)).delete(oldName);
@@ -127,7 +94,9 @@ function mergeTree(root: string, tree: string, { incoming, before, after, rename
   for (const name of new Set([...bases.keys(), ...after.keys()])) {
     const [mine, base, theirs] = [local.get(name), bases.get(name), after.get(name)];
     if (base?.id === theirs?.id && base?.mode === theirs?.mode) continue;
+    if (mine?.id === theirs?.id && mine?.mode === theirs?.mode) continue;
     if (mine === undefined || mine.id === base?.id || mine.id === theirs?.id) {
+      if (mine === undefined && base !== undefined) notes.push(`Restored ${name}, which you had deleted.`);
       changes.set(name, theirs);
       continue;
     }
@@ -148,8 +117,6 @@ function mergeTree(root: string, tree: string, { incoming, before, after, rename
     } else if (isStepCode(name)) {
       // The rest of `update` brings the course's code around the student's gaps.
       notes.push(`Kept your ${name}, where the course changed the same lines.`);
-      // If the remote is the student's own, the other version is their work from another computer.
-      notes.push(`To see the other version, run git show ${quotePath(`${incoming.slice(0, 12)}:${name}`)}`);
     } else {
       changes.set(name, theirs);
       conflicts.push(name);
@@ -164,9 +131,7 @@ function refuseFolderClash(root: string, { from, changes }: MergedTree): void {
   for (const [name, entry] of files) {
     for (let folder = posix.dirname(name); entry !== undefined && folder !== '.'; folder = posix.dirname(folder)) {
       if (files.get(folder) === undefined) continue;
-      throw new UsageError(
-        `nothing was changed, because the course now also has ${folder}. Rename yours, and try again`,
-      );
+      throw new UpdateStopped(`the course now also has ${folder}. Rename yours, and try again`);
     }
   }
 }
@@ -175,6 +140,9 @@ function refuseFolderClash(root: string, { from, changes }: MergedTree): void {
 function apply(root: string, working: MergedTree, staged: MergedTree, head: Pick<MergedTree, 'from' | 'to'>): void {
   const read = (file: string): Buffer | undefined => (isRegularFile(file) ? readFileSync(file) : undefined);
   const originals = new Map([...working.changes.keys()].map((name) => [join(root, name), read(join(root, name))]));
+  // With a listener, Ctrl-C stops only git, which leaves this process to roll back.
+  const keepRunning = (): void => {};
+  process.on('SIGINT', keepRunning);
   try {
     withIndex(root, working.from, (index) => {
       // With fresh file times in the index, git refuses to replace a file that was saved since the snapshot.
@@ -189,10 +157,9 @@ function apply(root: string, working: MergedTree, staged: MergedTree, head: Pick
       if (bytes === undefined && isRegularFile(file)) removeFile(file);
       if (bytes !== undefined && read(file)?.equals(bytes) !== true) replaceFile(file, bytes);
     }
-    throw error instanceof GitError
-      ? new UsageError(`nothing was changed, because git failed: ${error.message}`)
-      : error;
+    throw error;
   } finally {
+    process.off('SIGINT', keepRunning);
     git(root, 'update-index', '-q', '--refresh');
   }
 }

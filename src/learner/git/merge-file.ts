@@ -51,8 +51,19 @@ export function mergeTests(mine: string, before: string, theirs: string): string
     // With the learner's lines last, the course's next addition has a line of its own to follow.
     lines.push(...(ok ?? [...conflict!.b, ...conflict!.a]));
   }
-  const text = `${lines.join('\n')}\n`;
+  const text = `${withoutRepeats(lines.join('\n'), mine, before, theirs).trimEnd()}\n`;
   // Both sides may have declared the same name. esbuild reports that for imports only in JavaScript.
   const { code } = tryTransform(text, { tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } } });
   return code !== undefined && tryTransform(code, { loader: 'js' }).code !== undefined ? text : undefined;
+}
+
+/** After an interrupted update, both sides have the same new statement, but the merge needs it only once. */
+function withoutRepeats(merged: string, ...versions: string[]): string {
+  const statementsOf = (text: string): string[] => text.replaceAll('\r', '').split(/^(?=[^\s})\]])/m);
+  const count = (all: string[], one: string): number => all.filter((each) => each.trim() === one.trim()).length;
+  const known = versions.map(statementsOf);
+  const isNewInBoth = (one: string): boolean => known.map((all) => count(all, one)).join() === '1,0,1';
+  return statementsOf(merged)
+    .filter((one, at, all) => !isNewInBoth(one) || count(all.slice(0, at), one) === 0)
+    .join('');
 }

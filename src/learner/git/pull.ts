@@ -1,90 +1,124 @@
 /** The git half of `update`. */
-import { git, GitError, gitId, isAncestor, resolveRevision, runGit } from '../../platform/process/git.js';
+import {
+  GitError,
+  incomingFiles,
+  isAncestor,
+  mergeOrAbort,
+  readRemotes,
+  resolveRevision,
+  runGit,
+} from '../../platform/process/git.js';
 import { UsageError } from '../../terminal/usage.ts';
-import { COURSE_REMOTE, courseBranch, gitFolder, hasPushedTo, isInLargerRepository } from './course-branch.js';
+import { backUpReplaced } from '../progress/backup-folders.js';
+import { PULL, withCommands } from './conflicts.js';
+import { courseBranch, fetchedCommits, isInLargerRepository, type Branch } from './course-branch.js';
 import { finishPull, refuseLocked, type Report } from './finish-pull.ts';
-import { mergeCourse } from './merge-course.ts';
+import { mergeCourse, UpdateStopped } from './merge-course.ts';
 
-const SEE_README = 'see "Get updates" in the student edition\'s README';
+const NAME_THE_COURSE = 'run git remote add course COURSE_URL, and update again';
+const OFFLINE = /could not resolve|unreachable|no route|timed out|failed to connect|no answer/i;
 
-/**
- * Finishes any pull that the student began. With `fetch`, it also gets and merges the course's latest commit.
- * Returns whether HEAD has moved, in which case this process may be running an outdated release.
- */
-export function updateRepository(root: string, { fetch }: { readonly fetch: boolean }, report: Report): boolean {
-  if (gitFolder(root) === undefined) {
-    if (!fetch) return false;
-    throw new UsageError(
-      '--pull needs git, and a clone of the course. With a download, unpack the new one into a new folder, ' +
-        'and run node rumor update --from ../old-folder there',
-    );
-  }
+export interface Pulled {
+  /** If HEAD has moved, this process may be running an outdated release. */
+  readonly hasMoved: boolean;
+  /** The course may have commits that were not fetched. */
+  readonly isUnclear: boolean;
+}
+
+/** Finishes any pull that the student began. With `fetch`, it also merges their own commits, and then the course's. */
+export function updateRepository(root: string, { fetch }: { readonly fetch: boolean }, report: Report): Pulled {
   const head = resolveRevision(root, 'HEAD');
   try {
-    const course = fetch ? fetchCourse(root, report) : undefined;
-    finishPull(root, report);
-    if (course !== undefined && isAncestor(root, course.commit, 'HEAD')) {
-      report([`You have the latest commit of ${course.address}.`]);
-    } else if (course !== undefined) {
-      report([
-        `Merged commit ${course.commit.slice(0, 7)} of ${course.address}.`,
-        ...mergeCourse(root, course.commit, 'refuse'),
-      ]);
-    }
+    if (!fetch) finishPull(root, report);
+    const isUnclear = fetch && !pull(root, report);
+    return { hasMoved: resolveRevision(root, 'HEAD') !== head, isUnclear };
   } catch (error) {
-    throw error instanceof GitError
-      ? new UsageError(`the update stopped, because git failed: ${error.message}`)
-      : error;
+    if (!(error instanceof GitError || error instanceof UpdateStopped)) throw error;
+    const outcome = resolveRevision(root, 'HEAD') === head ? 'nothing was changed' : 'the update stopped';
+    throw new UsageError(`${outcome}, because ${error instanceof GitError ? 'git failed: ' : ''}${error.message}`);
   }
-  return resolveRevision(root, 'HEAD') !== head;
 }
 
-function fetchCourse(root: string, report: Report): { readonly commit: string; readonly address: string } {
-  if (isInLargerRepository(root))
-    refuse('this folder is part of a larger repository. Pull that yourself, then run node rumor update');
+/** Returns false if it is unclear whether the course has an update. */
+function pull(root: string, report: Report): boolean {
+  const course = findCourse(root);
+  const commit = fetchBranch(root, course, report);
+  const address = addressOf(root, course);
+  if (resolveRevision(root, `${commit}:rumor.js`) === undefined) {
+    throw new UpdateStopped(`${address} does not contain this workshop. To use another address, ${NAME_THE_COURSE}`);
+  }
+  finishPull(root, report);
+  if (fetchedCommits(root).length === 0) {
+    mergeOwn(root, commit, address, report);
+    report([`Checked only ${address}, which seems to be your own. For the course's updates, ${NAME_THE_COURSE}.`]);
+    return false;
+  }
+  if (course.own !== undefined) pullOwn(root, course.own, commit, report);
+  const isNew = !isAncestor(root, commit, 'HEAD');
+  if (isNew) report([`Merged commit ${commit.slice(0, 7)} of ${address}.`, ...mergeCourse(root, commit, 'refuse')]);
+  else report([course.isKnown ? `You have the latest commit of ${address}.` : `Found nothing new in ${address}.`]);
+  if (!course.isKnown) report([`If that is your own repository instead of the course's, ${NAME_THE_COURSE}.`]);
+  return course.isKnown || isNew;
+}
+
+function findCourse(root: string): NonNullable<ReturnType<typeof courseBranch>> {
+  if (isInLargerRepository(root)) {
+    throw new UpdateStopped('this folder is part of a larger repository. Pull that, then run node rumor update');
+  }
   refuseLocked(root);
-  const { remote, source, ref } =
-    courseBranch(root) ?? refuse('no branch is checked out. Switch back to yours, and try again');
-  // An address may contain an access token.
-  const address = git(root, 'remote', 'get-url', remote)
-    ?.trim()
-    .replace(/\/\/[^/]*@/, '//');
-  if (address === undefined) refuse(`this repository has no remote named ${remote} or ${COURSE_REMOTE}; ${SEE_README}`);
-  function fetch(branch: string): void {
-    try {
-      // The reflog is how an amended commit is recognized later.
-      runGit(root, [
-        '-c',
-        'core.logAllRefUpdates=always',
-        'fetch',
-        '--no-tags',
-        '--no-prune',
-        remote,
-        `+${branch}:${ref}`,
-      ]);
-    } catch (error) {
-      if (!(error instanceof GitError)) throw error;
-      if (branch === 'HEAD' || !/^couldn't find remote ref/i.test(error.message)) {
-        refuse(`git could not fetch ${address}: ${error.message}\nIf you are offline, connect and try again`);
-      }
-      fetch('HEAD');
-      report([
-        `The course no longer has ${branch.replace('refs/heads/', 'the branch ')}, so its default branch is used.`,
-      ]);
-    }
-  }
-  fetch(source);
-  if (resolveRevision(root, `${ref}:rumor.js`) === undefined)
-    refuse(`${address} does not contain this workshop; ${SEE_README}`);
-  if (remote !== COURSE_REMOTE && hasPushedTo(root, ref)) {
-    report([
-      `Warning: you have pushed to ${address}, so it may be your own repository, without the course's updates.`,
-      `To get those, run git remote add ${COURSE_REMOTE} COURSE_URL with the course's address, and update again.`,
-    ]);
-  }
-  return { commit: gitId(root, ['rev-parse', ref]), address };
+  const course = courseBranch(root);
+  if (course === undefined) throw new UpdateStopped('no branch is checked out. Switch back to yours, and try again');
+  if (course.isKnown || readRemotes(root).has(course.remote)) return course;
+  throw new UpdateStopped(`this repository has no remote. To name the course, ${NAME_THE_COURSE}`);
 }
 
-function refuse(reason: string): never {
-  throw new UsageError(`nothing was changed, because ${reason}`);
+function addressOf(root: string, { remote }: Branch): string {
+  return readRemotes(root).get(remote) ?? remote;
+}
+
+function fetchBranch(root: string, branch: Branch, report: Report): string {
+  const { remote, source, ref } = branch;
+  // The reflog is how an amended commit is recognized later.
+  const command = ['-c', 'core.logAllRefUpdates=always', 'fetch', '--quiet', '--no-tags', '--no-prune'];
+  try {
+    runGit(root, [...command, '--', remote, `+${source}:${ref}`]);
+    return resolveRevision(root, ref)!;
+  } catch (error) {
+    if (!(error instanceof GitError)) throw error;
+    if (source !== 'HEAD' && /couldn't find remote ref/i.test(error.message)) {
+      report([`${addressOf(root, branch)} no longer has ${source}, so its default branch is used.`]);
+      return fetchBranch(root, { ...branch, source: 'HEAD' }, report);
+    }
+    const lines = [`git could not fetch ${addressOf(root, branch)}: ${error.message}`];
+    if (OFFLINE.test(error.message)) lines.push('If you are offline, connect and try again.');
+    if (!readRemotes(root).has(remote)) lines.push(`To use another address for the course, ${NAME_THE_COURSE}.`);
+    throw new UpdateStopped(lines.join('\n'));
+  }
+}
+
+/** The student's own repository may be out of reach, which must not hold up the course's update. */
+function pullOwn(root: string, own: Branch, course: string, report: Report): void {
+  try {
+    runGit(root, ['fetch', '--quiet', '--no-tags', '--', own.remote, `+${own.source}:${own.ref}`]);
+  } catch (error) {
+    if (!(error instanceof GitError)) throw error;
+    return report([`Warning: ${addressOf(root, own)} was not checked for your own commits: ${error.message}`]);
+  }
+  if (!isAncestor(root, own.ref, course)) mergeOwn(root, own.ref, addressOf(root, own), report);
+}
+
+/** Both sides are the student's work, so neither may win a conflict. Git merges them, or refuses. */
+function mergeOwn(root: string, commit: string, address: string, report: Report): void {
+  if (isAncestor(root, commit, 'HEAD')) return;
+  const backedUp = backUpReplaced(root, incomingFiles(root, commit));
+  try {
+    mergeOrAbort(root, commit, `Merge ${address}`);
+  } catch (error) {
+    if (!(error instanceof GitError)) throw error;
+    const reason = `git could not merge your commits from ${address}: ${error.message}`;
+    const advice = `${reason}\nCommit your work, pull, and resolve any conflicts. Then update again:`;
+    const commands = ['git add steps', 'git commit -am "My work"', 'git pull --no-rebase'];
+    throw new UpdateStopped(withCommands(advice, commands, PULL));
+  }
+  report([`Merged your commits from ${address}.`, ...backedUp]);
 }

@@ -1,10 +1,10 @@
 /** The one check of whether git has left `steps/` different from what the student expects. It changes nothing. */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { git, GitError, isAncestor, resolveRevision } from '../../platform/process/git.js';
+import { git, GitError, isAncestor, pendingAutostash, unfinishedOperation } from '../../platform/process/git.js';
 import { UsageError } from '../../terminal/usage.ts';
-import { pendingAutostash, PULL, unfinishedOperation, unmergedFiles, unrelatedOperation } from './conflicts.js';
-import { courseBranch, gitFolder, isInLargerRepository } from './course-branch.js';
+import { PULL, unmergedFiles, unrelatedOperation } from './conflicts.js';
+import { courseBranch, fetchedCommits, gitFolder, isInLargerRepository } from './course-branch.js';
 import { missingWork, unsettledStashes } from './stashes.ts';
 
 const POLL_MS = 1000;
@@ -35,15 +35,14 @@ function findHiddenWork(root: string): RepositoryProblem | undefined {
     message: 'A pull has put aside your work. To get it back, run node rumor update',
   } as const;
   const operation = unfinishedOperation(root);
-  if (operation !== undefined && unrelatedOperation(root) !== undefined) {
-    return {
-      kind: 'unfinished',
-      message: `Your ${operation} is unfinished, so steps/ may lack some of your work. Run node rumor update`,
-    };
-  }
   const pending = pendingAutostash(root);
+  if (pending !== undefined && missingWork(root, pending).length > 0) return putAside;
+  if (unrelatedOperation(root) !== undefined) {
+    const message = `Your ${operation} is unfinished, so steps/ may lack some of your work. Run node rumor update`;
+    return { kind: 'unfinished', message };
+  }
   // A rebase also hides the commits that it has yet to replay.
-  if (operation === 'rebase' || (pending !== undefined && missingWork(root, pending).length > 0)) return putAside;
+  if (operation === 'rebase') return putAside;
   const stashes = unsettledStashes(root).filter(({ hidden }) => hidden.length > 0);
   if (stashes.some(({ isAutomatic }) => isAutomatic)) return putAside;
   if (operation !== undefined || pending !== undefined || unmergedFiles(root).length > 0) {
@@ -57,7 +56,8 @@ function findHiddenWork(root: string): RepositoryProblem | undefined {
 
 function findMissingCommit(root: string): RepositoryProblem | undefined {
   const ref = courseBranch(root)?.ref;
-  if (ref === undefined || resolveRevision(root, ref) === undefined || isAncestor(root, ref, 'HEAD')) return undefined;
+  // This runs before every test, so the cheap checks come first.
+  if (ref === undefined || isAncestor(root, ref, 'HEAD') || fetchedCommits(root).length === 0) return undefined;
   const isPart = isInLargerRepository(root);
   if (isPart && git(root, 'diff', '--quiet', `HEAD...${ref}`, '--', '.') !== undefined) return undefined;
   const advice = isPart ? 'Pull it, then run node rumor update' : `Run ${PULL}`;
@@ -79,12 +79,12 @@ export function watchRepository(
   const folder = gitFolder(root);
   if (folder === undefined) return () => undefined;
   let problem: RepositoryProblem | undefined;
-  let inspectedAt: number | undefined;
-  // Git creates a lock file here for every change, so an ordinary save costs no git process.
-  const changedAt = (): number | undefined => statSync(folder, { throwIfNoEntry: false })?.mtimeMs;
-  let inspectedFiles = '';
-  const fileTimes = (): string =>
-    (problem?.files ?? []).map((name) => statSync(join(root, name), { throwIfNoEntry: false })?.mtimeMs).join();
+  const timesOf = (paths: readonly string[]): string =>
+    paths.map((path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs).join();
+  // Git creates a lock file in one of these for every change, so an ordinary save costs no git process.
+  const changedAt = (): string => timesOf([folder, join(folder, 'reftable')]);
+  const fileTimes = (): string => timesOf((problem?.files ?? []).map((name) => join(root, name)));
+  let [inspectedAt, inspectedFiles] = ['', ''];
   function inspect(): RepositoryProblem | undefined {
     const before = problem;
     inspectedAt = changedAt();

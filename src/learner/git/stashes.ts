@@ -7,10 +7,10 @@ import { knownStarters } from '../../course/source/edition.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { removeFile } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { git, gitFields, readBlob, resolveRevision, runGit } from '../../platform/process/git.js';
-import { backUpStash, backUpWork, isRegularFile, stashedContents } from './back-up-work.js';
-import { isStepCode, pendingAutostash } from './conflicts.js';
-import { courseBase, fetchedCommits } from './course-branch.js';
+import { git, pendingAutostash, readBlob, readTree, resolveRevision, runGit } from '../../platform/process/git.js';
+import { backUpReplaced, isRegularFile } from '../progress/backup-folders.js';
+import { backUpStash, backUpWork, stashedContents } from './back-up-work.js';
+import { courseBase, fetchedCommits, isStepCode } from './course-branch.js';
 import { followedRenames } from './merge-course.ts';
 import { describeSplit, mergeFile } from './merge-file.ts';
 
@@ -120,19 +120,12 @@ export function restoreStash(root: string, id: string, { isNewest = false } = {}
       sentences.push(`Restored your work in ${name}, which git had put aside.`, ...describeSplit(files));
     }
   }
-  for (const name of gitFields(
-    root,
-    'diff-tree',
-    '-r',
-    '-z',
-    '--relative',
-    '--name-only',
-    '--diff-filter=D',
-    `${id}^`,
-    id,
-  )) {
-    if (isAsIn(root, `${id}^`, name)) removeFile(join(root, name));
-  }
+  const kept = readTree(root, id);
+  const deleted = [...readTree(root, `${id}^`).keys()].filter(
+    (name) => !kept.has(name) && isAsIn(root, `${id}^`, name),
+  );
+  sentences.push(...backUpReplaced(root, deleted));
+  for (const name of deleted) removeFile(join(root, name));
   settleStash(root, id);
   return sentences;
 }

@@ -1,7 +1,7 @@
 // @ts-check
 // The layout of backups. Plain JavaScript, because `update` backs up even if a conflict keeps TypeScript from loading.
 import { createHash } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { lstatSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 export const BACKUPS = '.workshop/backups';
@@ -80,4 +80,28 @@ export function backUpContents(root, files, why) {
   const about = JSON.stringify({ why, files: [...files.keys()], checksum }, null, 2);
   writeFileSync(join(root, folder, ABOUT), `${about}\n`, { flush: true });
   return folder.slice(BACKUPS.length + 1);
+}
+
+/**
+ * Backs up those of these files in `steps/` that exist, before an update replaces or removes them. Returns a sentence
+ * that names them, if there are any.
+ * @param {string} root
+ * @param {Iterable<string>} files relative to the root
+ */
+export function backUpReplaced(root, files) {
+  const names = [...files].filter((name) => name.startsWith('steps/') && isRegularFile(join(root, name)));
+  const backup = backUpContents(root, new Map(names.map((name) => [name, readFileSync(join(root, name))])), 'update');
+  if (backup === undefined) return [];
+  return [
+    `Backed up ${names.join(', ')} first. To restore ${names.length === 1 ? 'it' : 'them'}, run node rumor undo ${backup}`,
+  ];
+}
+
+/** @param {string} path */
+export function isRegularFile(path) {
+  try {
+    return lstatSync(path).isFile();
+  } catch {
+    return false;
+  }
 }

@@ -9,6 +9,7 @@ import { isFile, PROVIDED_FILES } from '../../course/source/imported-files.ts';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { removeFile, removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { backUpReplaced } from './backup-folders.js';
 import { moveHistory } from './catch-up-history.ts';
 import { loadProgress, moveTo, STATE_FILE } from './store.ts';
 
@@ -38,6 +39,8 @@ export function followRenumbering(root: string, from = root): string[] {
       sentences.push(`${folder} is now ${step.folder}. Both have your work, so only ${target} counts.`);
       continue;
     }
+    const moved = from === root ? filesBelow(join(root, 'steps', folder)).map((name) => `steps/${folder}/${name}`) : [];
+    const backedUp = backUpReplaced(root, [...moved, target]);
     replaceFile(join(root, target), withCurrentImports(root, work));
     moveHistory(root, from, `${folder}/${step.file}`, step);
     moveHelpers(root, from, folder, step);
@@ -47,7 +50,7 @@ export function followRenumbering(root: string, from = root): string[] {
     const state = join(root, STATE_FILE);
     current ??= loadProgress(state).progress.current;
     if (current === parseInt(folder, 10)) moveTo(state, step.number);
-    sentences.push(`${folder} is now ${step.folder}, so your work was moved to ${target}.`);
+    sentences.push(`${folder} is now ${step.folder}, so your work was moved to ${target}.`, ...backedUp);
   }
   return sentences;
 }

@@ -1,9 +1,10 @@
 // @ts-check
-// Runs git, and reads and writes its objects. Plain JavaScript, because a conflict can keep TypeScript from loading.
+// Runs git, asks for its state, and reads and writes its objects. Plain JavaScript, because a conflict can keep
+// TypeScript from loading.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { removeFolder } from '../fs/remove.js';
 
 /** Variables of a git that started us, as from a hook, would lead to another repository. */
@@ -27,13 +28,52 @@ export function runGit(root, args, { input, index } = {}) {
   const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !LOCATION.test(name)));
   const env = { ...inherited, GIT_INDEX_FILE: index, LC_ALL: 'C' };
   const options = { cwd: root, env, input, maxBuffer: 1 << 30, timeout: TIMEOUT_MINUTES * 60_000 };
-  const { status, stdout, stderr, error } = spawnSync('git', ['-c', 'core.safecrlf=false', ...args], options);
+  const { status, signal, stdout, stderr, error } = spawnSync('git', ['-c', 'core.safecrlf=false', ...args], options);
   if (status === 0) return stdout;
   if (error && 'code' in error && error.code === 'ETIMEDOUT') {
     throw new GitError(`no answer within ${TIMEOUT_MINUTES} minutes`);
   }
-  const text = stderr?.toString().trim() || error?.message || `exit code ${status}`;
-  throw new GitError(/^(?:fatal|error): (.*)/m.exec(text)?.[1] ?? text);
+  if (signal !== null) throw new GitError('it was interrupted');
+  // The cause is often on a line other than the fatal one, and `git merge` reports conflicts on standard output.
+  const text = stderr?.toString().trim() || stdout?.toString().trim() || error?.message || `exit code ${status}`;
+  throw new GitError(withoutCredentials(text.replace(/^(?:fatal|error): /, '')));
+}
+
+/**
+ * Removes the user name, password and query from each URL in a text, because any of them may be an access token.
+ * SSH needs its user name, which is no secret.
+ * @param {string} text
+ */
+export function withoutCredentials(text) {
+  return text
+    .replace(/(ssh:\/\/[^/\s:@]+):[^/\s]*@/g, '$1@')
+    .replace(/(?<!ssh)(:\/\/)(?:[^/\s]*@)?([^\s?#']*)[^\s']*/g, '$1$2');
+}
+
+/**
+ * Whether two addresses name the same repository, over any protocol.
+ * @param {string} first
+ * @param {string} second
+ */
+export function isSameRepository(first, second) {
+  const [a, b] = [first, second].map((address) =>
+    address
+      .toLowerCase()
+      .replace(/^\w+:\/\/(?:[^/]*@)?([^/:]*)(?::\d+)?\/|^(?:[^/]*@)?([^/:]+):\/?/, '$1$2/')
+      .replace(/\/*(\.git)?\/*$/, ''),
+  );
+  return a === b;
+}
+
+/**
+ * The address of each remote, by name and without credentials.
+ * @param {string} root
+ */
+export function readRemotes(root) {
+  const entries = (git(root, 'config', '--get-regexp', '^remote\\..*\\.url$') ?? '').matchAll(
+    /^remote\.(\S+)\.url (.*)/gm,
+  );
+  return new Map([...entries].map(([, name = '', address = '']) => [name, withoutCredentials(address)]));
 }
 
 /**
@@ -46,6 +86,20 @@ export function git(root, ...args) {
     return runGit(root, args).toString();
   } catch {
     return undefined;
+  }
+}
+
+/**
+ * Git's reason for refusing to open the repository in this folder, for example because another user owns it.
+ * @param {string} root
+ */
+export function whyRefused(root) {
+  if (!existsSync(join(root, '.git')) || git(root, '--version') === undefined) return undefined;
+  try {
+    runGit(root, ['rev-parse', '--git-dir']);
+    return undefined;
+  } catch (error) {
+    return /** @type {GitError} */ (error).message;
   }
 }
 
@@ -84,6 +138,36 @@ export function isAncestor(root, ancestor, commit) {
 }
 
 /**
+ * What git has noted about an unfinished rebase. No command reports this, and it is a file in every ref format.
+ * @param {string} root
+ * @param {'head-name' | 'onto' | 'orig-head' | 'autostash'} name
+ */
+export function rebaseDetail(root, name) {
+  const folder = resolve(root, git(root, 'rev-parse', '--git-dir')?.trim() ?? '.git');
+  const file = ['rebase-merge', 'rebase-apply'].map((each) => join(folder, each, name)).find(existsSync);
+  return file && readFileSync(file, 'utf8').trim();
+}
+
+/**
+ * The work that a pull has put aside and not yet restored. `git stash list` does not show it.
+ * @param {string} root
+ */
+export function pendingAutostash(root) {
+  return rebaseDetail(root, 'autostash') ?? resolveRevision(root, 'MERGE_AUTOSTASH');
+}
+
+/**
+ * The operation that git has left unfinished. A conflict without one comes from applying a stash.
+ * @param {string} root
+ */
+export function unfinishedOperation(root) {
+  if (rebaseDetail(root, 'head-name') !== undefined) return 'rebase';
+  if (resolveRevision(root, 'MERGE_HEAD') !== undefined) return 'merge';
+  if (resolveRevision(root, 'CHERRY_PICK_HEAD') !== undefined) return 'cherry-pick';
+  return resolveRevision(root, 'REVERT_HEAD') === undefined ? undefined : 'revert';
+}
+
+/**
  * Empty if there is no such tree or commit.
  * @param {string} root
  * @param {string | undefined} tree
@@ -101,6 +185,15 @@ export function readTree(root, tree) {
  */
 export function readBlob(root, id) {
   return runGit(root, ['cat-file', 'blob', id]);
+}
+
+/**
+ * The files that merging `commit` into HEAD could change.
+ * @param {string} root
+ * @param {string} commit
+ */
+export function incomingFiles(root, commit) {
+  return git(root, 'diff', '--name-only', '--no-renames', '-z', `HEAD...${commit}`, '--')?.match(/[^\0]+/g) ?? [];
 }
 
 /**
@@ -181,5 +274,31 @@ export function snapshot(root, untracked) {
  */
 export function commitTree(root, tree, parents, message) {
   const args = ['commit-tree', '--no-gpg-sign', '-m', message, ...parents.flatMap((id) => ['-p', id]), tree];
-  return git(root, ...args)?.trim() ?? gitId(root, [...FALLBACK_IDENTITY, ...args]);
+  return gitId(root, [...identityFlags(root), ...args]);
+}
+
+/**
+ * Runs `git merge`, and aborts it if it cannot finish. Git begins a merge only if no uncommitted change is in its way,
+ * so aborting restores everything.
+ * @param {string} root
+ * @param {string} commit
+ * @param {string} message
+ */
+export function mergeOrAbort(root, commit, message) {
+  const settings = [...identityFlags(root), '-c', 'merge.autoStash=false'];
+  try {
+    runGit(root, [...settings, 'merge', '--ff', '--commit', '--no-edit', '--no-gpg-sign', '-m', message, commit]);
+  } catch (error) {
+    git(root, 'merge', '--abort');
+    throw error;
+  }
+}
+
+/**
+ * The flags that let a command commit although the user has not told git their name.
+ * @param {string} root
+ */
+function identityFlags(root) {
+  const hasIdentity = ['GIT_AUTHOR_IDENT', 'GIT_COMMITTER_IDENT'].every((name) => git(root, 'var', name));
+  return hasIdentity ? [] : FALLBACK_IDENTITY;
 }

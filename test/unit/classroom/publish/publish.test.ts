@@ -3,8 +3,9 @@ import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { repositoryFiles } from '../../../../src/classroom/kit/repository-files.ts';
 import { courseWarnings } from '../../../../src/classroom/publish/check-handout-leaks.ts';
+import { addressOf } from '../../../../src/classroom/publish/course.ts';
 import { isForStudents, untrackedMaterial } from '../../../../src/classroom/publish/edition-files.ts';
-import { writeEdition } from '../../../../src/classroom/publish/write-edition.ts';
+import { inspectTarget, writeEdition } from '../../../../src/classroom/publish/write-edition.ts';
 import { readText } from '../../../../src/course/content/material.ts';
 import { MANIFEST_FILE, MANIFEST_SCHEMA } from '../../../../src/course/source/edition.ts';
 import { refreshStarters } from '../../../../src/learner/progress/refresh-starters.ts';
@@ -80,4 +81,20 @@ test.each([
   expect(courseWarnings(root, { folder: root, released: 0 })).toEqual(
     expected.map((text) => expect.stringContaining(text)),
   );
+});
+
+test.each([
+  ['origin', 'https://ines:secret@git.example.org/ds/rumor.git?token=secret', 'https://git.example.org/ds/rumor.git'],
+  ['origin', 'http://secret@localhost:3000/rumor', 'http://localhost:3000/rumor'],
+  ['origin', 'git@git.example.org:ds/rumor.git', 'https://git.example.org/ds/rumor.git'],
+  ['origin', 'ssh://ines:secret@login.example.org/srv/rumor.git', 'ssh://login.example.org/srv/rumor.git'],
+  ['lab', 'ines@login.example.org:/srv/rumor.git', 'login.example.org:/srv/rumor.git'],
+  ['course', 'git@git.example.org:ds/rumor.git', 'git@git.example.org:ds/rumor.git'],
+])('an edition whose remote %s is %s records %s', (name, address, recorded) => {
+  const folder = repository();
+  expect([inspectTarget(ROOT, folder), addressOf(folder)]).toEqual([undefined, undefined]);
+  execFileSync('git', ['remote', 'add', name, address], { cwd: folder });
+  expect(addressOf(folder)).toBe(recorded);
+  const warnings = courseWarnings(temporaryFolder(), { folder: publishTwice(folder), released: 0 });
+  expect(warnings).toEqual([expect.stringContaining(`cannot find the course at ${recorded};`)]);
 });

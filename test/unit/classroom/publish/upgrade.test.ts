@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync } from 'node:fs';
+import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { importSession } from '../../../../src/classroom/live/session.ts';
@@ -11,8 +11,10 @@ import { readText } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { serializeRecord } from '../../../../src/course/content/submission-record.ts';
 import { MANIFEST_FILE, MANIFEST_SCHEMA } from '../../../../src/course/source/edition.ts';
+import { backUpReplaced } from '../../../../src/learner/progress/backup-folders.js';
 import { isCaughtUp } from '../../../../src/learner/progress/catch-up-history.ts';
 import { followRenumbering } from '../../../../src/learner/progress/renumbered-steps.ts';
+import { undo } from '../../../../src/learner/progress/undo.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
@@ -46,6 +48,8 @@ function templateCopy(editions: Record<string, string>[], files: Record<string, 
   cpSync(join(folder, 'edition'), join(root, 'edition'), { recursive: true });
   return root;
 }
+
+const backUpIn = (root: string) => (names: readonly string[]) => backUpReplaced(root, names);
 
 test('an upgrade names the steps whose tests changed, and ignores comments', () => {
   const imports = "import { check } from './support/check.ts';\n";
@@ -89,7 +93,10 @@ test.each([true, false])('work follows a renumbered step with its helper and his
   };
   const root = renumberedEdition(isInPlace ? files : {});
   const from = isInPlace ? root : folderWith(files);
-  expect(followRenumbering(root, from)).toEqual([expect.stringContaining(`moved to ${CURRENT}`)]);
+  expect(followRenumbering(root, from)).toEqual([
+    expect.stringContaining(`moved to ${CURRENT}`),
+    expect.stringContaining(`Backed up ${isInPlace ? FORMER : CURRENT}`),
+  ]);
   expect(readText(root, CURRENT)).toBe(`mine();\n${STARTER}`);
   expect(readText(root, 'steps/03-merge/util.ts')).toBe('helper');
   expect(isCaughtUp(root, MERGE)).toBe(true);
@@ -103,21 +110,21 @@ test('work in the new folder is never replaced', () => {
 });
 
 test.each([
-  [{}, 'third', 'Added'],
+  [{}, 'third', 'Restored'],
   [{ [HELPER]: 'first' }, 'third', 'Updated'],
   [{ [HELPER]: 'mine' }, 'mine', 'Kept'],
 ])('the template update turns the helper in %j into %j', (files, expected, verb) => {
   const root = templateCopy([{ [HELPER]: 'first' }, { [HELPER]: 'second' }, { [HELPER]: 'third' }], files);
-  expect(deliverHelpers(root)).toEqual([expect.stringContaining(`${verb} ${HELPER}`)]);
+  expect(deliverHelpers(root, backUpIn(root))[0]).toContain(`${verb} ${HELPER}`);
   expect(readText(root, HELPER)).toBe(expected);
 });
 
 test("the template update puts new examples beside the student's, once", () => {
   const name = 'steps/03-merge/examples.test.ts';
   const root = templateCopy([{ [name]: 'a();' }, { [name]: 'a();\nb();' }], { [name]: 'a();\nmine();' });
-  const [copy] = /steps\S+-course-\w+\.test\.ts/.exec(deliverHelpers(root).join())!;
+  const [copy] = /steps\S+-course-\w+\.test\.ts/.exec(deliverHelpers(root, backUpIn(root)).join())!;
   expect([name, copy].map((each) => readText(root, each))).toEqual(['a();\nmine();', 'a();\nb();']);
-  expect(deliverHelpers(root)).toEqual([]);
+  expect(deliverHelpers(root, backUpIn(root))).toEqual([]);
 });
 
 test('the template update removes withdrawn files, unless they were changed or are imported', () => {
@@ -130,9 +137,29 @@ test('the template update removes withdrawn files, unless they were changed or a
   ];
   const own = { 'docs/b.md': 'mine', 'docs/notes.md': 'mine', [CURRENT]: "import './clock.ts';" };
   const root = templateCopy(editions, { ...first, ...own });
-  expect(removeWithdrawn(root)).toHaveLength(3);
+  expect(removeWithdrawn(root, backUpIn(root))).toHaveLength(3);
   const names = ['exam', 'docs/b.md', 'docs/back.md', 'docs/notes.md', HELPER];
   expect(names.filter((name) => !existsSync(join(root, name)))).toEqual(['exam']);
+});
+
+test.each([
+  [deliverHelpers, { [HELPER]: 'second' }],
+  [removeWithdrawn, {}],
+])('%o backs up and names the file in steps/ that it replaces', (change, edition) => {
+  const root = templateCopy([{ [HELPER]: 'first' }, edition], { [HELPER]: 'first' });
+  expect(change(root, backUpIn(root))[1]).toContain(`Backed up ${HELPER}`);
+  undo(root, new Date(0));
+  expect(readText(root, HELPER)).toBe('first');
+});
+
+test.each(['test/03-merge.test.ts', 'test/support/check.ts'])('deleting and restoring %s changes no test', (name) => {
+  const files = { 'test/03-merge.test.ts': "import './support/check.ts';", 'test/support/check.ts': 'a();' };
+  const root = folderWith(files);
+  takeTestChanges(root);
+  rmSync(join(root, name));
+  expect(takeTestChanges(root)).toEqual([]);
+  cpSync(folderWith(files), root, { recursive: true });
+  expect(takeTestChanges(root)).toEqual([]);
 });
 
 test('changed tests are named once, after any number of pulls or a checkout', () => {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { describeManualConflicts, unfinishedOperation } from '../../../../src/learner/git/conflicts.js';
+import { describeManualConflicts } from '../../../../src/learner/git/conflicts.js';
 import { mergeTests } from '../../../../src/learner/git/merge-file.ts';
+import { unfinishedOperation } from '../../../../src/platform/process/git.js';
 import { EXAMPLES, LESSON, PULL, startCourse, STEP, testsOf, type Repository } from './repository.ts';
 
 function expectNextPullToArrive(course: Repository, student: Repository): void {
@@ -34,7 +35,21 @@ test('when both sides change the same test, each version gets a file', () => {
 
 test.each(['const shared = 1;', "import { merge } from './merge.ts';"])('%s is not declared twice', (line) => {
   const given = testsOf('given');
-  expect(mergeTests(`${line}\n${given}`, given, `${given}${line}\n`)).toBeUndefined();
+  expect(mergeTests(`${line}\n${given}`, given, `${given}${line}\n`)).toBe(`${line}\n${given}`);
+  expect(mergeTests(`${line} // Mine.\n${given}`, given, `${given}${line}\n`)).toBeUndefined();
+});
+
+test.each([
+  [['lecture', 'mine'], ['lecture'], ['lecture', 'mine']],
+  [
+    ['lecture', 'mine'],
+    ['lecture', 'next'],
+    ['lecture', 'next', 'mine'],
+  ],
+  [['mine'], ['lecture', 'mine'], ['lecture', 'mine']],
+])('merging the tests %j and %j again gives %j', (mine, theirs, expected) => {
+  const merged = mergeTests(testsOf('given', ...mine), testsOf('given'), testsOf('given', ...theirs));
+  expect(merged?.match(/(?<=test\(')\w+/g)).toEqual(['given', ...expected]);
 });
 
 test.each(['write', 'commit'] as const)("after a %s, the printed commands keep the student's step", (save) => {

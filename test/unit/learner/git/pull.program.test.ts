@@ -1,10 +1,23 @@
-import { existsSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { checkRepository, inspectRepository, watchRepository } from '../../../../src/learner/git/repository-state.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
-import { EXAMPLES, LESSON, OTHER_STEP, PULL, Repository, startCourse, STEP, testsOf } from './repository.ts';
+import { isSameRepository, unfinishedOperation, whyRefused } from '../../../../src/platform/process/git.js';
+import { UsageError } from '../../../../src/terminal/usage.ts';
+import {
+  EXAMPLES,
+  hostCopy,
+  LESSON,
+  OTHER_STEP,
+  PULL,
+  Repository,
+  startCourse,
+  STEP,
+  stepWith,
+  testsOf,
+} from './repository.ts';
 
 const HELPER = 'steps/03-merge/my helpér.ts';
 const NEWS = { 'news.md': 'week 2' };
@@ -87,9 +100,175 @@ function stateOf(student: Repository): string[] {
   return [student.git('rev-parse', 'HEAD'), student.git('ls-files', '--stage'), status, student.steps()];
 }
 
+const NOTES = 'steps/03-merge/notes.txt';
+const ownFiles = fc.subarray([STEP, OTHER_STEP, LESSON, EXAMPLES, HELPER, NOTES], { minLength: 1, maxLength: 2 });
+const copies = (['fork', 'template'] as const).flatMap((kind) =>
+  (['recorded', 'upstream', 'unknown'] as const).flatMap((address) => [
+    { kind, address },
+    { kind, address },
+  ]),
+);
+const twoComputers = fc
+  .sample(
+    fc.record({
+      atHome: ownFiles,
+      inLab: ownFiles,
+      how: fc.constantFrom('write', 'stage', 'commit'),
+      change: fc.constantFrom('ordinary', 'conflicting', 'renamed'),
+    }),
+    { seed: 113, numRuns: copies.length, unbiased: true },
+  )
+  .map((each, index) => ({ ...each, ...copies[index]! }));
+
+test.each(twoComputers)('no work is lost on two computers: $kind, $address, $how, $change (%#)', (scenario) => {
+  const { kind, address, atHome, inLab, how, change } = scenario;
+  const [course] = startCourse({ isRecorded: address === 'recorded' });
+  const own = hostCopy(course, kind);
+  const [home, lab] = [new Repository('clone', own.root), new Repository('clone', own.root)];
+  function edit(computer: Repository, names: readonly string[], place: string): Record<string, string> {
+    const textOf = (name: string): string => (existsSync(join(computer.root, name)) ? computer.read(name) : '');
+    return Object.fromEntries(names.map((name) => [name, `${textOf(name)}\n// ${name} ${place};\n`]));
+  }
+  if (address === 'upstream') for (const each of [home, lab]) each.git('remote', 'add', 'upstream', course.root);
+  home.commit(edit(home, atHome, 'at home'));
+  home.git('push');
+  lab[how](edit(lab, inLab, 'in the lab'));
+  lab.forgetIdentity();
+  CHANGES[change]!(course);
+
+  const isOverlapping = atHome.some((name) => inLab.includes(name));
+  if (isOverlapping) {
+    const before = stateOf(lab);
+    expect(() => lab.pull()).toThrow(/^nothing was changed, because git could not merge your commits/);
+    expect(stateOf(lab)).toEqual(before);
+    return;
+  }
+  lab.followAdvice(true);
+  lab.git('push');
+  home.followAdvice(true);
+
+  for (const computer of [lab, home]) {
+    expect(computer.read('news.md')).toBe(address === 'unknown' ? 'week 1' : 'week 2');
+    expect(computer.pull()).toMatch(address === 'unknown' ? /git remote add course/ : /^You have the latest commit/);
+    expect(inspectRepository(computer.root)).toEqual([]);
+    const [inPlace, recoverable] = [computer.steps(), computer.recoverable()];
+    const written = [
+      ...atHome.map((name) => ({ name, text: `${name} at home` })),
+      ...(computer === lab || how === 'commit' ? inLab : []).map((name) => ({ name, text: `${name} in the lab` })),
+    ];
+    // Only a lesson gives way to the course's version, and only on the computer that runs the printed command.
+    for (const { name, text } of written) expect(name === LESSON ? recoverable : inPlace).toContain(text);
+  }
+});
+
+test.each<[string, (lab: Repository) => void]>([
+  ['update --pull', (lab) => expect(() => lab.pull()).toThrow(/nothing was changed.*git pull --no-rebase/s)],
+  ['a merge', (lab) => void lab.run(PULL)],
+  ['a rebase', (lab) => void lab.run('git pull --rebase')],
+])('a conflict in one gap does not drop the other after %s', (_how, pull) => {
+  const [course] = startCourse({ isRecorded: false });
+  course.commit({ [STEP]: stepWith() });
+  const own = hostCopy(course, 'fork');
+  const [home, lab] = [new Repository('clone', own.root), new Repository('clone', own.root)];
+  home.commit({ [STEP]: stepWith('home();', 'evening();') });
+  home.git('push');
+  lab.commit({ [STEP]: stepWith('lab();') });
+  pull(lab);
+  if (unfinishedOperation(lab.root) === undefined) lab.run(PULL);
+  expect(() => lab.finishPull()).toThrow(/^Your git \w+ is unfinished, and was left as it is/);
+  expect(lab.read(STEP)).toContain('evening();');
+});
+
+test('uncommitted work that conflicts with the other computer gets no command that drops a side', () => {
+  const [course] = startCourse();
+  const own = hostCopy(course, 'fork');
+  const [home, lab] = [new Repository('clone', own.root), new Repository('clone', own.root)];
+  home.commit({ [STEP]: 'written at home' });
+  home.git('push');
+  lab.write({ [STEP]: 'written in the lab' });
+  lab.run(PULL);
+  expect(() => lab.finishPull()).toThrow(/Edit out the conflict markers.*then run:\n {2}node rumor update$/);
+});
+
+test("a clone that does not record the course keeps the student's gaps, and says what it checked", () => {
+  const [course, student] = startCourse({ isRecorded: false });
+  course.commit({ [STEP]: stepWith() });
+  student.pull();
+  student.write({ [STEP]: stepWith('mine();') });
+  course.commit({ [STEP]: stepWith("throw new Error('TODO step 03: reworded');") });
+  expect(student.pull()).toContain(`Kept your ${STEP}`);
+  expect(student.pull()).toMatch(/^Found nothing new in .*\nIf that is your own repository/);
+});
+
+test("the course's update arrives although the student's own repository is out of reach", () => {
+  const [course, student] = startCourse();
+  student.git('remote', 'set-url', 'origin', join(student.root, 'gone'));
+  course.commit(NEWS);
+  expect(student.pull()).toMatch(/^Warning: .*gone was not checked[^]*Merged commit/);
+});
+
+test('every file in steps/ that the course replaces or removes is backed up and named', () => {
+  const [course, student] = startCourse();
+  rmSync(join(student.root, EXAMPLES));
+  course.git('rm', OTHER_STEP);
+  course.commit({ [LESSON]: 'new', [EXAMPLES]: testsOf('lecture') });
+  const said = student.pull();
+  expect(said).toContain(`Restored ${EXAMPLES}, which you had deleted`);
+  expect(said).toContain(`Backed up ${OTHER_STEP}, ${LESSON} first`);
+  undo(student.root, new Date(0));
+  expect([student.read(OTHER_STEP), student.read(LESSON)]).toEqual(['other starter', 'lesson']);
+});
+
+test.each(['fork', 'template'] as const)('an update of a %s that wrote only the files can be repeated', (kind) => {
+  const [course] = startCourse();
+  const student = new Repository('clone', hostCopy(course, kind).root);
+  student.write({ [EXAMPLES]: testsOf('given', 'mine') });
+  course.commit({ ...NEWS, [EXAMPLES]: testsOf('given', 'lecture') });
+  const head = student.git('rev-parse', 'HEAD');
+  student.pull();
+  const finished = stateOf(student).slice(1);
+  student.git('reset', head);
+  student.pull();
+  expect(stateOf(student).slice(1)).toEqual(finished);
+});
+
+test.each([
+  ['git@host: Permission denied (publickey).', false],
+  ['ssh: Could not resolve hostname host', true],
+  ["Authentication failed for 'https://mira:secret@host/course'", false],
+])('a failed fetch shows the cause: %s', (cause, isOffline) => {
+  const [, student] = startCourse();
+  student.write({ 'ssh.cjs': `console.error(${JSON.stringify(cause)}); process.exit(255);` });
+  vi.stubEnv('GIT_SSH_COMMAND', 'node ssh.cjs');
+  student.git('remote', 'add', 'course', 'ssh://mira:secret@localhost/course');
+  let message = '';
+  try {
+    student.pull();
+  } catch (error) {
+    if (error instanceof UsageError) message = error.message;
+  }
+  expect(message).toContain(cause.replace('mira:secret@', ''));
+  expect([message.includes('offline'), message.includes('secret')]).toEqual([isOffline, false]);
+});
+
+test('git explains why it does not open a repository', () => {
+  const [, student] = startCourse();
+  expect(whyRefused(student.root)).toBeUndefined();
+  vi.stubEnv('GIT_TEST_ASSUME_DIFFERENT_OWNER', '1');
+  expect(whyRefused(student.root)).toContain('safe.directory');
+});
+
+test.each([
+  ['git@host.org:ds/Course.git', true],
+  ['ssh://git@host.org:22/ds/course/', true],
+  ['https://host.org/mira/course', false],
+])('whether %s is the recorded course', (address, expected) => {
+  expect(isSameRepository(address, 'https://host.org/ds/course.git')).toBe(expected);
+});
+
 test.each<[string, (student: Repository) => unknown]>([
-  ['offline', (student) => student.git('remote', 'set-url', 'origin', join(student.root, 'gone'))],
-  ['locked', (student) => student.write({ '.git/index.lock': '' })],
+  ['could not fetch', (student) => student.git('remote', 'add', 'course', join(student.root, 'gone'))],
+  ['index.lock', (student) => student.write({ '.git/index.lock': '' })],
   ['same lines', (student) => student.write({ [LESSON]: 'my notes' })],
   ['no branch', (student) => student.git('checkout', '--detach')],
   ['Rename yours', (student) => student.stage({ extra: 'mine' })],
@@ -109,8 +288,9 @@ test('the files and the index are rolled back if the branch cannot be moved', ()
   const [course, student] = startCourse();
   student.stage({ [EXAMPLES]: testsOf('given', 'mine') });
   course.commit({ [EXAMPLES]: testsOf('given', 'lecture'), [HELPER]: 'given' });
-  rmSync(join(student.root, '.git/logs/HEAD'));
-  student.write({ '.git/logs/HEAD/in-the-way': '' });
+  const hook = '.git/hooks/reference-transaction';
+  student.write({ [hook]: `#!/bin/sh\n! grep -q "${course.git('rev-parse', 'HEAD')} refs/heads/"\n` });
+  chmodSync(join(student.root, hook), 0o755);
   const before = stateOf(student);
   expect(() => student.pull()).toThrow('nothing was changed, because git failed');
   expect(stateOf(student)).toEqual(before);
@@ -166,10 +346,8 @@ test("the student's own stash is pointed out, but neither applied nor dropped", 
 });
 
 test('a copy made from a template follows the remote named course', () => {
-  const [course] = startCourse();
-  const student = new Repository('init');
-  student.git('fetch', course.root);
-  student.git('checkout', 'FETCH_HEAD', '--', '.');
+  const [course] = startCourse({ isRecorded: false });
+  const student = new Repository('clone', hostCopy(course, 'template').root);
   student.commit({ [STEP]: 'my work' });
   student.git('remote', 'add', 'course', course.root);
   for (const flags of [[], ['--amend']]) {
@@ -187,27 +365,18 @@ test('the course renames its branch', () => {
   expect(student.read('news.md')).toBe('week 2');
 });
 
-test("work cloned from the student's fork is backed up when origin becomes the course", () => {
+test("work cloned from the student's fork stays when origin becomes the course", () => {
   const [course, fork] = startCourse();
-  fork.commit({ [STEP]: 'my work', [HELPER]: 'my helper' });
+  fork.commit({ [STEP]: stepWith('mine();'), [HELPER]: 'my helper' });
   const student = new Repository('clone', fork.root);
   student.git('remote', 'set-url', 'origin', course.root);
   course.commit(NEWS);
-  expect(student.pull()).toContain('node rumor undo 0001_');
-  undo(student.root, new Date(0));
-  expect([student.read(STEP), student.read(HELPER)]).toEqual(['my work', 'my helper']);
-});
-
-test("a pull from the student's fork says so, and where their conflicting version is", () => {
-  const [, fork] = startCourse();
-  fork.git('config', 'receive.denyCurrentBranch', 'updateInstead');
-  const student = new Repository('clone', fork.root);
-  student.commit({ [OTHER_STEP]: 'my work' });
-  student.git('push');
-  expect(student.pull()).toContain('git remote add course');
-  fork.commit({ [STEP]: 'written in the lab' });
-  student.write({ [STEP]: 'written at home' });
-  expect(student.git('show', /git show "(.*)"/.exec(student.pull())![1]!)).toBe('written in the lab');
+  student.pull();
+  expect([STEP, HELPER, 'news.md'].map((name) => student.read(name))).toEqual([
+    stepWith('mine();'),
+    'my helper',
+    'week 2',
+  ]);
 });
 
 test('a failed pull by hand from the remote named course is noticed and finished', () => {

@@ -3,6 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
+import { MANIFEST_FILE, MANIFEST_SCHEMA } from '../../../../src/course/source/edition.ts';
 import { updateRepository } from '../../../../src/learner/git/pull.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { filesBelow } from '../../../../src/platform/fs/copy-folder.ts';
@@ -19,6 +20,13 @@ export const PULL = 'git pull --no-rebase --no-edit --autostash';
 
 export const testsOf = (...titles: string[]): string =>
   titles.map((title) => `test('${title}', () => {\n  expect(1).toBe(1);\n});\n`).join('\n');
+
+/** A step file with two gaps, far enough apart for git to merge them. An unwritten gap has its TODO. */
+export function stepWith(...gaps: [first?: string, second?: string]): string {
+  const gap = (code = "throw new Error('TODO step 03: merge');"): string =>
+    `// --- your code starts here: merge ---\n${code}\n// --- your code ends here ---\n`;
+  return `${gap(gaps[0])}\ngiven();\n\n${gap(gaps[1])}`;
+}
 
 export class Repository {
   readonly root = temporaryFolder();
@@ -107,15 +115,32 @@ export class Repository {
   }
 }
 
-export function startCourse(): [course: Repository, student: Repository] {
+/** An earlier edition does not record the course's address. */
+export function startCourse({ isRecorded = true } = {}): [course: Repository, student: Repository] {
   vi.stubEnv('GIT_CONFIG_GLOBAL', join(temporaryFolder(), 'none'));
   vi.stubEnv('GIT_CONFIG_NOSYSTEM', '1');
   for (const name of ['AUTHOR_NAME', 'AUTHOR_EMAIL', 'COMMITTER_NAME', 'COMMITTER_EMAIL'])
     vi.stubEnv(`GIT_${name}`, undefined);
   onTestFinished(() => void vi.unstubAllEnvs());
   const course = new Repository('init');
-  course.commit({ 'rumor.js': '', '.gitignore': '.workshop', '.gitattributes': '* text=auto eol=lf' });
+  const manifest = { schema: MANIFEST_SCHEMA, version: 1, released: 0, steps: {} };
+  course.commit({
+    'rumor.js': '',
+    '.gitignore': '.workshop',
+    '.gitattributes': '* text=auto eol=lf',
+    [MANIFEST_FILE]: JSON.stringify({ ...manifest, repository: isRecorded ? course.root : undefined }, null, 2),
+  });
   course.commit({ [EXAMPLES]: testsOf('given'), [STEP]: 'starter', [OTHER_STEP]: 'other starter', [LESSON]: 'lesson' });
   course.commit({ 'news.md': 'week 1' });
   return [course, new Repository('clone', course.root)];
+}
+
+/** The student's own repository on a server. A template has the course's files without its history. */
+export function hostCopy(course: Repository, kind: 'fork' | 'template'): Repository {
+  if (kind === 'fork') return new Repository('clone', '--bare', course.root);
+  const files = new Repository('init');
+  files.git('fetch', course.root);
+  files.git('checkout', 'FETCH_HEAD', '--', '.');
+  files.git('commit', '-m', 'Initial commit');
+  return new Repository('clone', '--bare', files.root);
 }
