@@ -13,7 +13,7 @@ import { removeFile } from '../../platform/fs/remove.js';
 import { refusePath, refuseTempFolder } from './folders.js';
 import { INSTALL_NODE, neededInsteadOf } from './node-version.js';
 import { isInstallIncomplete } from './native-binaries.js';
-import { IF_AGAIN, missingPackages, readPackage, tellWhatIsBlocked } from './packages.js';
+import { IF_AGAIN, missingPackages, outdatedPackages, readPackage, tellWhatIsBlocked } from './packages.js';
 import { PLUG_AND_PLAY } from './set-up.js';
 import { findConfigProblem } from './check-config.js';
 import { isTunnel, PHYSICAL } from '../../wire/network-interfaces.js';
@@ -54,6 +54,8 @@ function packages({ root, pnp }) {
   const { dependencies } = readPackage(root);
   const count = Object.keys(dependencies).length;
   const missing = missingPackages(root);
+  const outdated = outdatedPackages(root);
+  if (missing.length === 0 && outdated.length > 0) return bad('packages', `out of date: ${outdated.join(', ')}`, 'run: node rumor start   (installs them)');
   if (missing.length === 0) return good('packages', `${count} installed, with their dependencies`);
   return bad('packages', `${missing.length} of ${count} missing: ${missing.join(', ')}`, 'run: node rumor start   (installs them; if you are offline, see the README in the offline kit)');
 }

@@ -25,6 +25,47 @@ export function missingPackages(root) {
   return [...missing];
 }
 
+/**
+ * The installed packages whose versions are not the ones that the workshop asks for, as after an update.
+ * @param {string} root
+ * @returns {string[]}
+ */
+export function outdatedPackages(root) {
+  const has = (/** @type {string} */ name) => existsSync(join(root, 'node_modules', name));
+  const ranges = Object.entries(readPackage(root).dependencies ?? {});
+  const outdated = ranges.filter(([name, range]) => isOutside(versionIn(join(root, 'node_modules', name)), range)).map(([name]) => name);
+  // Other package managers do not follow npm's lock file.
+  const isByNpm = has('.package-lock.json') && !['.modules.yaml', '.yarn-state.yml', '.yarn-integrity'].some(has);
+  for (const [path, { version }] of isByNpm ? lockedPackages(root) : []) {
+    const installed = versionIn(join(root, path));
+    if (version && installed && installed !== version) outdated.push(path.split('node_modules/').at(-1));
+  }
+  return [...new Set(outdated)];
+}
+
+/** @param {string} folder */
+function versionIn(folder) {
+  try {
+    return existsSync(folder) ? readPackage(folder).version : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Understands the ranges that `npm install` writes: `1.2.3`, `~1.2.3` and `^1.2.3`. Any other counts as met.
+ * @param {string | undefined} version
+ * @param {string} range
+ */
+function isOutside(version, range) {
+  const [, operator, lowest] = /^([~^]?)(\d+\.\d+\.\d+)$/.exec(range) ?? [];
+  if (version === undefined || lowest === undefined) return false;
+  const [has, needs] = [version, lowest].map((each) => each.split('.', 3).map((part) => parseInt(part, 10)));
+  const differing = has.findIndex((part, index) => part !== needs[index]);
+  const fixedParts = { '': 3, '~': 2, '^': needs[0] === 0 ? 2 : 1 }[operator];
+  return differing !== -1 && (differing < fixedParts || has[differing] < needs[differing]);
+}
+
 /** A project in a folder above may have a version that is too old. */
 function isOlder(folder, range) {
   const numbersOf = (version) => /\d+(\.\d+)?/.exec(version)?.[0];
@@ -47,12 +88,17 @@ function isPackage(folder) {
 
 /** The folders that an install makes on this machine, from the root. @param {string} root */
 export function packageFolders(root) {
+  const fits = (allowed, ours) => allowed === undefined || allowed.includes(ours);
+  return lockedPackages(root)
+    .filter(([, { os, cpu }]) => fits(os, process.platform) && fits(cpu, process.arch))
+    .map(([path]) => path);
+}
+
+/** The lock file's entry for each package, with its folder. @param {string} root */
+function lockedPackages(root) {
   const lock = join(root, 'package-lock.json');
   const { packages = {} } = JSON.parse((existsSync(lock) && readFileSync(lock, 'utf8').trim()) || '{}');
-  const fits = (allowed, ours) => allowed === undefined || allowed.includes(ours);
-  return Object.entries(packages)
-    .filter(([path, { os, cpu }]) => path !== '' && fits(os, process.platform) && fits(cpu, process.arch))
-    .map(([path]) => path);
+  return Object.entries(packages).filter(([path]) => path !== '');
 }
 
 /** How Windows, macOS and Linux say it. For some of what security software does, Windows knows no word but UNKNOWN. */

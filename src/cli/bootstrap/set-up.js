@@ -6,7 +6,7 @@ import { clearLine, cursorTo } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { removeFile } from '../../platform/fs/remove.js';
 import { isInstallIncomplete, missingBinaries } from './native-binaries.js';
-import { missingPackages, packageFolders } from './packages.js';
+import { missingPackages, outdatedPackages, packageFolders } from './packages.js';
 
 /** The offline kit's packages. The path is relative, so that it needs no quoting in a Windows shell. */
 const KIT_CACHE = '../cache';
@@ -37,7 +37,7 @@ const TAKES_LONG = '\nStill installing. If it has stalled, press Ctrl-C and try 
 /** Is everything there, and no install half done? @param {string} root */
 export function isSetUp(root) {
   // Under Yarn's Plug'n'Play, what npm has installed is not used.
-  return !process.versions.pnp && !isHalfDone(root) && !isInstallIncomplete(root) && missingPackages(root).length === 0;
+  return !process.versions.pnp && !isHalfDone(root) && !isInstallIncomplete(root) && missingPackages(root).length === 0 && outdatedPackages(root).length === 0;
 }
 
 /** What npm, pnpm, Yarn and Yarn 1 write last: their own list of the packages. */
@@ -73,12 +73,13 @@ export async function setUp(root) {
   if (other === 'yarn' && ['.pnp.cjs', '.pnp.loader.mjs'].some((name) => existsSync(join(root, name)))) return refuse(PLUG_AND_PLAY);
   await waitForOthers(root);
   if (isSetUp(root)) return true;
+  const outdated = outdatedPackages(root);
   if (other !== undefined) {
     // Their install may write no list, and then our mark would stand for ever.
     removeFile(markOf(root));
-    return refuse(`Some packages are missing: run ${other} install and try again.`);
+    return refuse(`Some packages are ${outdated.length > 0 ? 'out of date' : 'missing'}: run ${other} install and try again.`);
   }
-  say('First-time setup: installing packages with npm …');
+  say(`${outdated.length > 0 ? 'The package versions have changed' : 'First-time setup'}: installing packages with npm …`);
   const reason = await tryToInstall(root);
   if (reason === undefined) say('Packages installed.\n');
   return reason === undefined || refuse(adviceFor(reason, root));
@@ -117,6 +118,8 @@ async function tryToInstall(root) {
   // Behind some proxies npm ends well and has brought nothing.
   const missing = reason === undefined ? missingPackages(root) : [];
   if (missing.length > 0) return `it reported success, but ${missing.join(', ')} ${missing.length === 1 ? 'is' : 'are'} missing`;
+  const [outdated] = reason === undefined ? outdatedPackages(root) : [];
+  if (outdated !== undefined) return `it reported success, but ${outdated} has the wrong version`;
   const [binary] = reason === undefined ? missingBinaries(root) : [];
   if (binary !== undefined) return `${binary} was not downloaded; the connection may have dropped`;
   if (reason === undefined && isInstallIncomplete(root)) return 'a file was truncated; the disk may be full';

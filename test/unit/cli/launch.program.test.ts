@@ -94,6 +94,22 @@ test('what is missing is installed from the lock file, said in one line, once', 
   expect(calls(root)).toHaveLength(1);
 });
 
+test.each([
+  ['package.json', '"node-diff3": "^3.2.1"', '"node-diff3": "^3.2.2"'],
+  ['package-lock.json', '"version": "3.2.1"', '"version": "3.2.2"'],
+])('a version that an update changes in %s is installed by the next command', async (name, before, after) => {
+  const root = freshClone();
+  const installs = (version: string): NodeJS.ProcessEnv =>
+    npmThat(root, `${INSTALLS}\nwriteFileSync('node_modules/.package-lock.json', '');\nwriteFileSync('node_modules/node-diff3/package.json', '{ "version": "${version}" }');`);
+  writeFileSync(join(root, 'package.json'), '{ "type": "module", "dependencies": { "node-diff3": "^3.2.1" } }');
+  writeFileSync(join(root, 'package-lock.json'), name === 'package.json' ? '{}' : '{ "packages": { "node_modules/node-diff3": { "version": "3.2.1" } } }');
+  await rumor(['list'], installs('3.2.1'), root);
+  writeFileSync(join(root, name), readFileSync(join(root, name), 'utf8').replace(before, after));
+  expect((await rumor(['list'], installs('3.2.2'), root)).stderr).toMatch(/^The package versions have changed.*\nPackages installed/);
+  await rumor(['list'], installs('3.2.2'), root);
+  expect(calls(root)).toHaveLength(2);
+});
+
 test('the error of npm is understood when its settings ask for colour', async () => {
   const root = freshClone();
   writeFileSync(join(root, 'package.json'), '{ "type": "module", "dependencies": { "no-such-package": "1.0.0" } }');
