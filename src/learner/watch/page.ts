@@ -58,6 +58,8 @@ export interface Prompt {
   readonly text: string;
   /** Whether a save withdraws the question. */
   readonly endsOnSave?: boolean;
+  /** It continues the previous key, so its answer may be typed before it is shown. */
+  readonly acceptsTypeAhead?: boolean;
   /** Returns false to pass the key on to the page. */
   onKey(key: string): boolean;
 }
