@@ -1,5 +1,5 @@
 import { emitKeypressEvents } from 'node:readline';
-import type { Input } from './io.ts';
+import type { Input, Later } from './io.ts';
 import { suspend } from './signals.ts';
 import type { Screen } from './screen.ts';
 
@@ -21,35 +21,119 @@ export function keyOf(text: string | undefined, { name, ctrl, shift, sequence }:
   return text ?? sequence ?? '';
 }
 
+export const PASTE_IGNORED = 'Pasted text was ignored. Paste it into your editor instead.';
+/** With bracketed paste, the terminal sends these around pasted text. */
+const PASTE_START = '\x1b[200~';
+const PASTE_END = '\x1b[201~';
+/** Characters that arrive closer together than this form a burst. Typing is slower, except for two overlapping keys. */
+const BURST_MS = 25;
+/** A long paste arrives in pieces, so it has ended only after this much silence. */
+const PASTE_PAUSE_MS = 150;
+/** Pasted text does not contain these, and a held key or a mouse wheel sends them in bursts. */
+const NAVIGATION = new Set(['left', 'right', 'up', 'down', 'home', 'end', 'pageup', 'pagedown']);
+
 export interface KeyOptions {
   readonly canSuspend?: boolean;
   /** Ctrl-L repaints it. */
-  readonly screen?: Pick<Screen, 'repaint'> | undefined;
+  readonly screen?: Pick<Screen, 'repaint' | 'notify'> | undefined;
+  /** Replaces the screen's notice about a paste. */
+  readonly onPaste?: () => void;
+  /** Without a timer, a burst is whatever one read returns. */
+  readonly later?: Later;
+  /** If given, the keys that were typed before this call are discarded first. Draw the page only afterward. */
+  readonly onReady?: () => void;
 }
 
-/** Calls `onKey` for every key until the answer is called, which leaves the input as it was found. */
-export function listenToKeys(input: Input, onKey: (key: string) => void, { canSuspend = process.platform !== 'win32', screen }: KeyOptions = {}): () => void {
+/**
+ * Calls `onKey` for every key until the answer is called, which leaves the input as it was found. Pasted text is
+ * ignored. A key is typed ahead if it was pressed before the effect of the previous one could be seen.
+ */
+export function listenToKeys(input: Input, onKey: (key: string, isTypedAhead: boolean) => void, options: KeyOptions = {}): () => void {
+  const { canSuspend = process.platform !== 'win32', screen, later, onReady } = options;
+  const { onPaste = () => screen?.notify(PASTE_IGNORED) } = options;
   const wasRaw = input.isRaw === true;
   const wasFlowing = input.readableFlowing === true;
+  let state: 'starting' | 'typing' | 'pasting' | 'bracketed' | 'stopped' = 'typing';
+  let burst: string[] = [];
+  let cancelWait = (): void => {};
+
+  function wait(milliseconds: number, then: () => void): void {
+    cancelWait();
+    let immediate: NodeJS.Immediate | undefined;
+    // After a busy spell, timers fire before the waiting input is read. An immediate comes after that.
+    const afterInput = (): void => void (immediate = setImmediate(then));
+    const cancelTimer = later?.(afterInput, milliseconds);
+    if (later === undefined) afterInput();
+    cancelWait = () => {
+      cancelTimer?.();
+      clearImmediate(immediate);
+    };
+  }
+  function deliver(key: string, isTypedAhead: boolean): void {
+    if (state === 'stopped') return;
+    screen?.notify(undefined);
+    if (canSuspend && key === 'ctrl-z') suspend(input);
+    else if (screen !== undefined && key === 'ctrl-l') screen.repaint();
+    else onKey(key, isTypedAhead);
+  }
+  function endBurst(): void {
+    const keys = burst;
+    burst = [];
+    state = 'typing';
+    for (const [index, key] of keys.entries()) deliver(key, index > 0);
+  }
+  function startPaste(kind: 'pasting' | 'bracketed'): void {
+    cancelWait();
+    burst = [];
+    state = kind;
+    if (kind === 'pasting') wait(PASTE_PAUSE_MS, endBurst);
+    onPaste();
+  }
+  function receive(key: string, sequence: string | undefined): void {
+    if (key === 'ctrl-c') return deliver(key, false);
+    if (state === 'starting') return;
+    if (sequence === PASTE_START) return startPaste('bracketed');
+    if (sequence === PASTE_END) return endBurst();
+    if (state === 'bracketed') return;
+    if (NAVIGATION.has(key) && burst.length === 0) return deliver(key, false);
+    if (state === 'pasting') return wait(PASTE_PAUSE_MS, endBurst);
+    // A held key must not postpone its own effect.
+    if (key !== burst.at(-1)) wait(BURST_MS, endBurst);
+    burst.push(key);
+    if (isText(burst)) startPaste('pasting');
+  }
   const listener = (text: string | undefined, pressed: Pressed): void => {
-    if (canSuspend && keyOf(text, pressed) === 'ctrl-z') return suspend(input);
-    if (screen !== undefined && keyOf(text, pressed) === 'ctrl-l') return screen.repaint();
     // Escape, and another key at once: to readline, that is one key.
     const [, second] = /^\x1b([^\x1b[O])$/.exec(pressed.sequence ?? '') ?? [];
-    if (second !== undefined) onKey('escape');
-    onKey(second ?? keyOf(text, pressed));
+    if (second !== undefined) receive('escape', undefined);
+    receive(second ?? keyOf(text, pressed), pressed.sequence);
   };
   // When the terminal goes away, nobody will ever press q.
-  const gone = (): void => onKey('q');
+  const gone = (): void => onKey('q', false);
   emitKeypressEvents(input as NodeJS.ReadableStream);
   input.setRawMode?.(true);
   input.on('keypress', listener);
   input.on('end', gone);
   input.resume();
+  if (onReady !== undefined) {
+    state = 'starting';
+    wait(BURST_MS, () => {
+      state = 'typing';
+      onReady();
+    });
+  }
   return () => {
+    state = 'stopped';
+    cancelWait();
     input.off('keypress', listener);
     input.off('end', gone);
     input.setRawMode?.(wasRaw);
     if (!wasFlowing) input.pause();
   };
+}
+
+/** A typed burst is two keys, one held key, or a key and a number, such as `l10`. Anything longer was pasted. */
+function isText(burst: readonly string[]): boolean {
+  const keys = burst.filter((key) => !NAVIGATION.has(key));
+  return keys.length > 2 && new Set(keys).size > 1 && !/^.\d\d?(return)?$/.test(keys.join(''));
 }

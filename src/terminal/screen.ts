@@ -1,13 +1,14 @@
 import type { Host, Output } from './io.ts';
-import type { Line, Size, Style } from './line.ts';
+import { line, type Line, type Size, type Style } from './line.ts';
 import { showsBlanks, type Painter } from './paint.ts';
 import { ENDINGS, RESUMED, signalSelf, SUSPENDING } from './signals.ts';
 import { isSimple } from './width.ts';
 
 const CSI = '\x1b[';
-const ENTER = `${CSI}?1049h${CSI}?25l${CSI}2J`;
+/** Mode 2004 is bracketed paste, which `keys.ts` relies on. */
+const ENTER = `${CSI}?1049h${CSI}?2004h${CSI}?25l${CSI}2J`;
 /** GNU screen has no second screen by default, so the cursor goes below the picture first. */
-const LEAVE = `${CSI}?2026l${CSI}0m${CSI}999B\r\n${CSI}?25h${CSI}?1049l`;
+const LEAVE = `${CSI}?2004l${CSI}?2026l${CSI}0m${CSI}999B\r\n${CSI}?25h${CSI}?1049l`;
 const BEGIN = `${CSI}?2026h`;
 const END = `${CSI}?2026l`;
 const CLEAR = `${CSI}2J`;
@@ -25,6 +26,8 @@ export interface Screen {
   draw(lines: readonly Line[]): void;
   /** Clears the terminal and draws everything again, in case another program has written to it. */
   repaint(): void;
+  /** Shows a sentence in place of each frame's last row. Undefined removes it. */
+  notify(text: string | undefined): void;
   /** Puts the terminal back as it was. May be called more than once. */
   close(): void;
 }
@@ -51,18 +54,27 @@ export function openScreen({ output, paint, host, writeNow, onResize, onClose }:
   let waiting: readonly Line[] | undefined;
   let open = true;
   let isPaused = false;
+  let frame: readonly Line[] = [];
+  let notice: string | undefined;
 
   const draw = (lines: readonly Line[]): void => {
     if (!open) return;
+    frame = lines;
     if (output.writableNeedDrain === true) {
       // A slow line: skip what nobody could see in time, and show the latest frame when it is free.
       waiting = lines;
       return;
     }
     waiting = undefined;
-    const changes = framed(shown, lines, paint);
-    shown = lines;
+    const next = notice === undefined ? lines : [...lines.slice(0, -1), line(` ${notice}`.slice(0, sizeOf(output).columns - 1), 'bold')];
+    const changes = framed(shown, next, paint);
+    shown = next;
     if (changes !== '') output.write(changes);
+  };
+  const notify = (text: string | undefined): void => {
+    if (text === notice) return;
+    notice = text;
+    draw(frame);
   };
   const onDrain = (): void => {
     if (waiting !== undefined) draw(waiting);
@@ -97,7 +109,7 @@ export function openScreen({ output, paint, host, writeNow, onResize, onClose }:
   output.on('drain', onDrain);
   output.on('resize', resized);
   output.write(ENTER);
-  return { size: () => sizeOf(output), draw, repaint: resized, close };
+  return { size: () => sizeOf(output), draw, repaint: resized, notify, close };
 }
 
 /** Calls `close` however the process ends; a signal is passed on, unless somebody else takes it. */

@@ -26,7 +26,9 @@ test.runIf(HAS_TERMINAL)('catching up keeps passing steps, and a zip and a Git c
   // Step 03 fails only because step 02 does.
   const watch = workshop.terminal('start', '2', '--no-open');
   await watch.shows(/\d+ of \d+ pass/);
-  watch.press('c4');
+  watch.press('c');
+  await watch.shows('Catch up to which step');
+  watch.press('4');
   await watch.shows(/Caught up: step 2\./);
   await watch.shows(new RegExp(`Step 4 of ${REQUIRED_STEPS.at(-1)!.number}.* 2 done, 1 caught up`));
   watch.press('q');

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { Step } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { BACKUPS, backupsIn, bytesIn, otherContents, type Backup } from './backups.ts';
 import { replace, type Change } from './replace-files.ts';
@@ -15,6 +16,15 @@ export type Undone = Change & { readonly from: string; readonly at?: number };
 export function wayBack(backups: readonly Backup[]): Backup[] {
   const undone = new Set(backups.map(({ undid }) => undid));
   return backups.filter(({ name, undid }) => undid === undefined && !undone.has(name)).reverse();
+}
+
+/** The sentence that says how to undo a step's reset. Undefined unless a reset made the step's latest backup. */
+export function describeUndoOfReset(root: string, step: Step): string | undefined {
+  const backups = backupsIn(root);
+  const latest = backups.findLast(({ steps }) => steps.includes(step));
+  if (latest?.why !== 'reset') return undefined;
+  const command = wayBack(backups)[0] === latest ? 'node rumor undo' : `node rumor undo ${latest.name}`;
+  return `Step ${step.number} was reset. To get your code back, run ${command}`;
 }
 
 /**

@@ -9,6 +9,8 @@ import { NOT_PASSING } from './step-actions.ts';
 import { bindingFor } from '../../terminal/bindings.ts';
 import { advance, stillFor } from '../../view/playing/player.ts';
 
+const TOO_EARLY = 'A key came before this page was shown, so it was ignored.';
+
 /** Everything that the screen is drawn from. */
 export interface View {
   readonly state: WatchState;
@@ -90,9 +92,12 @@ export class WatchSession implements Session {
   }
 
   /** `layout` is that of the screen, which plain mode does not have. */
-  press(key: string, layout?: Layout): void {
+  press(key: string, layout?: Layout, isTypedAhead = false): void {
     if (key === 'ctrl-c') return this.host.quit();
     const { prompt, page, home } = this.#view;
+    // Answering a question, quitting and spending a hint each need a look at the page first.
+    const needsLook = prompt === undefined ? key === 'q' || key === 'h' : prompt.acceptsTypeAhead !== true;
+    if (isTypedAhead && needsLook) return this.notify(TOO_EARLY);
     const binding = bindingFor(bindingsOn(page ?? home, this.state, layout), key, this.state);
     if (prompt !== undefined || binding?.keepsNotice !== true) this.#update({ notice: undefined, prompt: undefined });
     if (prompt?.onKey(key) === true || binding === undefined) return;

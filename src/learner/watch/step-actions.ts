@@ -114,6 +114,23 @@ export function confirm(session: Session, { question, declined, endsOnSave, onYe
 }
 
 /**
+ * Shows `text` while a page is being prepared. Any key but `ignored` cancels the wait, and q does nothing more, because
+ * it was meant for that page. Returns a function that ends the wait, and says whether the page is still wanted.
+ */
+export function awaitPage(session: Session, text: string, ignored?: string): () => boolean {
+  function onKey(key: string): boolean {
+    if (key === ignored) awaitPage(session, text, ignored);
+    return key === ignored || key === 'q';
+  }
+  session.ask({ text, endsOnSave: true, onKey });
+  return () => {
+    const isWanted = session.prompt?.text === text;
+    if (isWanted) session.ask(undefined);
+    return isWanted;
+  };
+}
+
+/**
  * Reads a step number that starts with `digit`, asking for a second digit if it could have one. Returns false if no
  * number starts that way. `onStep` gets undefined if the second key makes no step number.
  */
@@ -126,6 +143,7 @@ export function readStepNumber(session: Session, digit: string, onStep: (step: S
   }
   session.ask({
     text: `Type a second digit, or press enter for step ${digit}.`,
+    acceptsTypeAhead: true,
     onKey(key) {
       const typed = key === 'return' ? digit : digit + key;
       onStep(matches.find(({ number }) => String(number) === typed));

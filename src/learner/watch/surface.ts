@@ -19,7 +19,8 @@ export interface SurfaceOptions {
   readonly plain: boolean;
   readonly view: () => View;
   /** `layout` is that of the page on the screen. */
-  readonly onKey: (key: string, layout: Layout | undefined) => void;
+  readonly onKey: (key: string, layout: Layout | undefined, isTypedAhead: boolean) => void;
+  readonly onPaste: () => void;
   /** Plays the run that is on the screen. See `FrameClock`. */
   readonly onTick: (run: RunName, milliseconds: number) => number;
 }
@@ -34,6 +35,8 @@ export class Surface {
   #printed: View | undefined;
   #stopListening: () => void;
   #lent: Borrower | undefined;
+  /** Nothing is drawn until earlier keys are discarded, so every key that acts was pressed on a visible page. */
+  #isReady = false;
 
   constructor(options: SurfaceOptions) {
     this.#options = options;
@@ -47,7 +50,7 @@ export class Surface {
   }
 
   draw(): void {
-    if (this.#lent !== undefined) return;
+    if (this.#lent !== undefined || !this.#isReady) return;
     const { io } = this.#options;
     const view = this.#options.view();
     if (this.#screen !== undefined) {
@@ -76,7 +79,6 @@ export class Surface {
       this.#lent = undefined;
       this.#screen = this.#openScreen();
       this.#stopListening = this.#listen();
-      this.draw();
     }
   }
 
@@ -102,7 +104,13 @@ export class Surface {
   }
 
   #listen(): () => void {
-    const { io, onKey } = this.#options;
-    return listenToKeys(io.stdin, (key) => onKey(key.toLowerCase(), this.#layout), { screen: this.#screen });
+    const { io, onKey, onPaste } = this.#options;
+    this.#isReady = false;
+    const onReady = (): void => {
+      this.#isReady = true;
+      this.draw();
+    };
+    const options = { screen: this.#screen, later: io.later, onPaste, onReady };
+    return listenToKeys(io.stdin, (key, isTypedAhead) => onKey(key.toLowerCase(), this.#layout, isTypedAhead), options);
   }
 }

@@ -25,6 +25,7 @@ import { filmWorthShowing, showRun } from '../../runner/playback/show-run.ts';
 import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
 import { processIo, type Io } from '../../terminal/io.ts';
+import { PASTE_IGNORED } from '../../terminal/keys.ts';
 import { BUSY, neverTellBusy } from '../../terminal/progress.ts';
 import { ENDINGS, exitCodeOf, hangUpWithParents } from '../../terminal/signals.ts';
 import { describeKept } from '../progress/change-summary.ts';
@@ -32,6 +33,7 @@ import { passingStepsBefore } from '../progress/passing-steps.ts';
 import { catchUp, reset, type Change } from '../progress/replace-files.ts';
 import { lookAt } from '../progress/standing.ts';
 import { choosingEditor } from '../progress/store.ts';
+import { describeUndoOfReset } from '../progress/undo.ts';
 import { outdated, tellLeft, tellSpared, update, type Updated } from '../progress/update.ts';
 import { followRoom } from './ask-instructor.ts';
 import { BackgroundWork } from './background-work.ts';
@@ -43,8 +45,8 @@ import type { Host } from './page.ts';
 import { ProgressFile } from './progress-file.ts';
 import { initialState } from './reduce.ts';
 import type { Task } from './scheduler.ts';
-import { WatchSession } from './session.ts';
-import { isPassing, stepOf, type SavedCode, type TestRun } from './state.ts';
+import { WatchSession, type View } from './session.ts';
+import { isPassing, isUntouched, stepOf, type SavedCode, type TestRun } from './state.ts';
 import { StatusWriter } from './status-file.ts';
 import { offerUpdate } from './step-actions.ts';
 import { Surface } from './surface.ts';
@@ -108,6 +110,9 @@ class WatchMode implements Host {
   #hasUpdated = false;
   #reportedTests: TestRun | undefined;
   #isFlushPending = false;
+  /** How to undo the current step's reset, if that was the last change that it was backed up for. */
+  #wayBack: string | undefined;
+  readonly #resetSteps = new Set<Step>();
 
   constructor(options: WatchOptions, runner: TestRunner) {
     this.plain = options.plain;
@@ -121,8 +126,9 @@ class WatchMode implements Host {
     this.#surface = new Surface({
       io: this.#io,
       plain: options.plain,
-      view: () => session.view,
-      onKey: (key, layout) => session.press(key, layout),
+      view: () => this.#withWayBack(session.view),
+      onKey: (key, layout, isTypedAhead) => session.press(key, layout, isTypedAhead),
+      onPaste: () => session.notify(PASTE_IGNORED),
       onTick: (run, milliseconds) => session.play(run, milliseconds),
     });
     this.#work = new BackgroundWork({ runner, session, onOutcome: (outcome) => this.#skipIfDone(outcome) });
@@ -162,7 +168,9 @@ class WatchMode implements Host {
   }
 
   reset(): void {
-    void this.#changeFiles(() => reset(ROOT, [stepOf(this.#session.state)], new Date()), 'Reset to the starter');
+    const step = stepOf(this.#session.state);
+    this.#resetSteps.add(step);
+    void this.#changeFiles(() => reset(ROOT, [step], new Date()), 'Reset to the starter');
   }
 
   catchUp(step: Step): void {
@@ -188,9 +196,10 @@ class WatchMode implements Host {
     const session = this.#session;
     // Keys that are meant for the viewer must not change the page behind it.
     const wait = (text: string): void => session.ask({ text, endsOnSave: true, onKey });
+    let isWanted = true;
     const onKey = (key: string): boolean => {
-      if (key === 'q') this.quit();
-      wait('The run is still being recorded. Wait a moment, or press q to quit.');
+      if (key === 'q') isWanted = false;
+      else wait('The run is still being recorded. Wait a moment, or press q to cancel.');
       return true;
     };
     wait(`Recording the ${name} …`);
@@ -199,7 +208,9 @@ class WatchMode implements Host {
         let viewing: Promise<Recording> | undefined;
         try {
           const wanted = await choose();
-          const run = await this.#work.record(wanted.request, () => wait(`Recording the ${name}: ${BUSY} …`), signal);
+          const onBusy = (): void => (isWanted ? wait(`Recording the ${name}: ${BUSY} …`) : undefined);
+          const run = await this.#work.record(wanted.request, onBusy, signal);
+          if (!isWanted) return;
           const recording = filmWorthShowing(run);
           if (recording === undefined) return session.notify(run.fault?.sentence ?? 'There is nothing to view yet.');
           // The viewer is not awaited here, so that background work continues while it is open.
@@ -267,8 +278,18 @@ class WatchMode implements Host {
     this.#work.abandon();
     this.#cluster?.kill();
     this.#progress.save(this.#session.state.progress);
+    for (const step of this.#resetSteps) {
+      const wayBack = describeUndoOfReset(ROOT, step);
+      if (wayBack !== undefined) this.#io.writeNow(`${wayBack}\n`);
+    }
     if (code === 0) this.#io.writeNow('Run npm start to resume.\n');
     process.exit(code);
+  }
+
+  /** The next key clears a notice, but the way back stays until the step is edited. Plain mode has printed it. */
+  #withWayBack(view: View): View {
+    const isShown = !this.plain && view.notice === undefined && view.page === undefined && isUntouched(view.state);
+    return isShown ? { ...view, notice: this.#wayBack } : view;
   }
 
   /** Draws at once, but writes files only after the work that the same event has started. */
@@ -305,6 +326,7 @@ class WatchMode implements Host {
       experiments: experimentsOf(ROOT, step),
     };
     const saved = this.#read(step);
+    this.#wayBack = this.#options.code === 'steps' ? describeUndoOfReset(ROOT, step) : undefined;
     const { tested } = this.#session.state.progress;
     const results = this.#options.code === 'steps' ? withSavedResults(ROOT, saved.files, tested) : tested;
     this.#session.dispatch({ type: 'entered', step: step.number, lesson, saved, tested: results });

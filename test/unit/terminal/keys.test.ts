@@ -1,25 +1,74 @@
-import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
-import type { Input } from '../../../src/terminal/io.ts';
-import { listenToKeys } from '../../../src/terminal/keys.ts';
+import { listenToKeys, PASTE_IGNORED, type KeyOptions } from '../../../src/terminal/keys.ts';
+import { line } from '../../../src/terminal/line.ts';
+import { painter } from '../../../src/terminal/paint.ts';
+import { ScreenModel } from '../../../src/terminal/screen-model.ts';
+import { openScreen } from '../../../src/terminal/screen.ts';
+import { FakeWorld } from '../view/fakes.ts';
 
-/** The keys reported when a terminal sends these bytes in one chunk. */
-async function keysFor(bytes: string): Promise<string[]> {
-  const input = new PassThrough();
+const PAUSE = '';
+
+/** What is reported when a terminal sends these chunks. Time passes only at a pause, and at the end. */
+async function keysFor(chunks: readonly string[], options: KeyOptions = {}): Promise<string[]> {
+  const world = new FakeWorld();
   const keys: string[] = [];
-  const stop = listenToKeys(input as unknown as Input, (key) => keys.push(key));
-  input.write(bytes);
-  await new Promise(setImmediate);
+  const onKey = (key: string, isTypedAhead: boolean): void => void keys.push(isTypedAhead ? `(${key})` : key);
+  const stop = listenToKeys(world.io.stdin, onKey, {
+    later: world.io.later,
+    onPaste: () => keys.push('PASTE'),
+    ...options,
+  });
+  for (const chunk of [...chunks, PAUSE]) {
+    if (chunk === PAUSE) world.pass();
+    else world.stdin.write(chunk);
+    await new Promise(setImmediate);
+  }
   stop();
   return keys;
 }
 
 test.each([
-  ['a letter after Escape', '\x1bv', ['escape', 'v']],
+  ['a letter after Escape', '\x1bv', ['escape', '(v)']],
   ['an arrow', '\x1b[A', ['up']],
   ['a page', '\x1b[6~', ['pagedown']],
   ['a capital', 'L', ['L']],
   ['Ctrl-C', '\x03', ['ctrl-c']],
+  ['a held arrow', '\x1b[B'.repeat(4), ['down', 'down', 'down', 'down']],
+  ['a held key', '+++', ['+', '(+)', '(+)']],
+  ['two overlapping keys', 'xy', ['x', '(y)']],
+  ['a key and a number', 'l10', ['l', '(1)', '(0)']],
+  ['a bracketed paste of one letter', '\x1b[200~q\x1b[201~', ['PASTE']],
+  ['a paste without brackets', 'proxy\rseq', ['PASTE']],
+  ['Ctrl-C in a paste that never ends', '\x1b[200~text\x03', ['PASTE', 'ctrl-c']],
 ])('%s', async (_what, bytes, keys) => {
-  expect(await keysFor(bytes)).toEqual(keys);
+  expect(await keysFor([bytes])).toEqual(keys);
+});
+
+test.each([
+  ['one character at a time', ['q', 'u', 'i', 't', PAUSE]],
+  ['with a short last piece', ['// the pro', 'q', PAUSE]],
+  ['in brackets, with a pause', ['\x1b[200~x', PAUSE, 'y', PAUSE, '\x1b[201~']],
+])('a paste that arrives %s is ignored, and the next key acts', async (_how, chunks) => {
+  expect(await keysFor([...chunks, 'h'])).toEqual(['PASTE', 'h']);
+});
+
+test('keys that were typed before the page was ready are discarded', async () => {
+  expect(await keysFor(['q', PAUSE, 'h'], { onReady: () => {} })).toEqual(['h']);
+});
+
+test('any screen says that a paste was ignored, until the next key', async () => {
+  const { io, stdin, stdout } = new FakeWorld();
+  const screen = openScreen({ ...io, output: stdout, paint: painter(0), onResize: () => {} });
+  const stop = listenToKeys(io.stdin, () => {}, { screen });
+  screen.draw([line('picture'), line('menu')]);
+  async function rowAfter(chunk: string): Promise<string | undefined> {
+    stdin.write(chunk);
+    await new Promise(setImmediate);
+    await new Promise(setImmediate);
+    const model = new ScreenModel(80, 24);
+    model.write(stdout.text);
+    return model.rows()[1];
+  }
+  expect([await rowAfter('text'), await rowAfter('k')]).toEqual([` ${PASTE_IGNORED}`, 'menu']);
+  stop();
 });

@@ -78,7 +78,7 @@ describe('a screen', () => {
     screen.close();
     screen.close();
     expect(output.text.split('\x1b[?1049h')).toHaveLength(2);
-    expect(said).toEqual(['\x1b[?2026l\x1b[0m\x1b[999B\r\n\x1b[?25h\x1b[?1049l']);
+    expect(said).toEqual(['\x1b[?2004l\x1b[?2026l\x1b[0m\x1b[999B\r\n\x1b[?25h\x1b[?1049l']);
   });
 
   const quit = process.platform === 'win32' ? 'SIGBREAK' : 'SIGQUIT';

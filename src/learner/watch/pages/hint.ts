@@ -6,6 +6,7 @@ import { focusHints } from '../../progress/store.ts';
 import { textBlock } from '../layout.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../page.ts';
 import { currentGap, hintedTest, hintGap, isPassing, stepOf, untilSolved, type WatchState } from '../state.ts';
+import { awaitPage } from '../step-actions.ts';
 import { statusBlock } from './result.ts';
 import { kindOf } from '../../../course/content/steps.ts';
 
@@ -53,21 +54,13 @@ function withSeries(session: Session, use: (series: Series) => void): void {
   const finish = (): void => use({ gap: hintGap(session.state), hints: currentHints(session.state) });
   const hasChoice = Object.keys(lesson.shuffled).length > 1;
   if (!hasChoice || located?.source === saved.source || hintedTest(session.state) === undefined) return finish();
-  const text = 'Looking for the gap that causes this failure …';
   // A second h must not start a second search, or skip a hint.
-  const wait = (): void => session.ask({ text, endsOnSave: true, onKey });
-  const onKey = (key: string): boolean => {
-    if (key === 'h') wait();
-    return key === 'h';
-  };
-  wait();
+  const endWait = awaitPage(session, 'Looking for the gap that causes this failure …', 'h');
   session.host.request(async (signal) => {
     const gap = await session.host.findFaultyGap(signal);
     if (signal.aborted) return;
     session.dispatch({ type: 'located', gap });
-    if (session.prompt?.text !== text) return;
-    session.ask(undefined);
-    finish();
+    if (endWait()) finish();
   });
 }
 

@@ -165,6 +165,33 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     expect(await loop.shows('Your step 5 was not changed')).not.toContain('[y/N]');
   });
 
+  test('ignores early keys and pasted text, and keeps the way back from a reset in view', async () => {
+    const root = workshopCopy();
+    const wayBack = 'Step 1 was reset. To get your code back, run node rumor undo';
+    const watch = drive(root, ['start', '--no-open']);
+    watch.press('q');
+    await watch.shows('Press any key');
+    writeFileSync(join(root, STEP_1), WRITTEN_BY_A_LEARNER);
+    await watch.shows(/Step \d of/);
+    watch.press('\x1b[200~// the proxy asks, seq\x1b[201~');
+    await watch.shows('Pasted text was ignored');
+    watch.press('\x03');
+    await watch.ended;
+    expect(readFileSync(join(root, STEP_1), 'utf8')).toBe(WRITTEN_BY_A_LEARNER);
+
+    const again = drive(root, ['start', '1', '--no-open']);
+    await again.shows(/all \d+ pass/);
+    again.press('x');
+    await again.shows('[y/N]');
+    again.press('y');
+    await again.shows('Reset to the starter');
+    again.press('r');
+    await again.shows(wayBack);
+    again.press('q');
+    await again.ended;
+    expect(again.raw()).toContain(`\x1b[?1049l${wayBack}\r\n`);
+  });
+
   test('gives the terminal back on SIGTERM', async () => {
     const loop = drive(workshopCopy(), ['start', '1', '--no-open']);
     await loop.shows(/Step 1 of \d+/);

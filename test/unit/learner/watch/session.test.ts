@@ -156,6 +156,12 @@ describe('hints', () => {
     expect(watch.host.findFaultyGap).toHaveBeenCalledOnce();
   });
 
+  test('q cancels the search for a hint, without quitting or spending the hint', async () => {
+    const watch = openSession({ step: 5, lesson, source: solution }).after(failureIn('answer'), 'h', 'q');
+    await expect.poll(() => watch.session.state.located).toBeDefined();
+    expect([watch.host.quit.mock.calls, watch.session.state.progress.hints]).toEqual([[], {}]);
+  });
+
   test('an open hint is unchanged by half-typed code, and shows the latest result below it', async () => {
     const watch = openSession({ step: 5, lesson, source: solution })
       .resize(81, 10)
@@ -329,5 +335,21 @@ describe('the questions of a lesson', () => {
     expect(watch.after(tested(RED)).words()).not.toContain('So it is');
     expect(watch.after(tested(GREEN)).words()).not.toContain('So it is');
     expect(watch.after('p').words()).toContain(`And now? ${sentence}`);
+  });
+});
+
+describe('a key that was typed ahead', () => {
+  test.each(['xy', 'c4', 'tq', 'th'])('does not act in %s', ([first, second]) => {
+    const { session, host, screen } = openSession().after(tested(RED), first!);
+    session.press(second!, undefined, true);
+    expect(screen()).toContain('it was ignored');
+    expect([host.reset, host.catchUp, host.quit].flatMap(({ mock }) => mock.calls)).toEqual([]);
+    expect(session.state.progress.hints).toEqual({});
+  });
+
+  test('may jump to a step', () => {
+    const { session, host } = openSession().after('l');
+    for (const key of '10') session.press(key, undefined, true);
+    expect(host.goTo).toHaveBeenCalledWith(ALL_STEPS[9]);
   });
 });
