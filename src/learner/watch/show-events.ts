@@ -13,6 +13,7 @@ import { followResults } from './live-views.ts';
 import type { Session, Shortcut } from './page.ts';
 import { search } from './search.ts';
 import { isPassing, shownFailure, shownOwnFailure, type WatchState } from './state.ts';
+import { awaitPage } from './step-actions.ts';
 import { failingEventIn, type FailingEvent } from '../../recording/events/history.ts';
 
 interface FailureEvents extends RecordedEvents {
@@ -135,13 +136,13 @@ async function recordReplay(
 
 function open(session: Session, source: FailureSource): void {
   const { host } = session;
-  session.notify('Recording the events …');
+  const endWait = awaitPage(session, 'Recording the events …');
   host.request(async (signal) => {
-    if (source.isReady?.(session.state) === false) return session.notify('Your tests are still running. Try again.');
-    const events = await source.record(signal);
-    if (signal.aborted) return;
+    const isReady = source.isReady?.(session.state) !== false;
+    const events = isReady ? await source.record(signal) : undefined;
+    if (signal.aborted || !endWait()) return;
+    if (!isReady) return session.notify('Your tests are still running. Try again.');
     if (events === undefined) return session.notify('The test did not fail in the same way again.');
-    session.notify(undefined);
     const options = { plain: host.plain, run: events.run, follow: followFailure(session, source, events.title) };
     host.takeTerminal((io) => showEvents(events.navigation, io, options));
   }, 'events');
