@@ -14,6 +14,7 @@ import { findBrokenSimulations } from './deck/broken-simulations.ts';
 import { buildEdition } from './browser/edition.ts';
 import { isShipped } from './publish/release-files.ts';
 import { knownStarters } from '../course/source/edition.ts';
+import { exportedNames, findImports } from '../course/source/imports.ts';
 
 /** What was looked at in a step, and what is wrong with it. */
 export interface StepCheck {
@@ -46,6 +47,21 @@ export async function checkAll(onStep: (check: StepCheck) => void): Promise<read
     await runner.close();
   }
   return checks;
+}
+
+/**
+ * Whether `code` is only a function or a body from a step's file. It would fail for lack of the provided code, whatever
+ * the student wrote.
+ */
+export function isExcerpt(step: Step, code: string): boolean {
+  if (!/\bexport\b/.test(code)) return true;
+  if (code.includes(`* Step ${step.folder.slice(0, 2)}: `)) return false;
+  const starters = knownStarters(ROOT, step);
+  const importsCode = (text: string): boolean => findImports(text).some(({ isTypeOnly }) => !isTypeOnly);
+  if (starters.length > 0 && starters.every(importsCode) && findImports(code).length === 0) return true;
+  const exported = exportedNames(code);
+  const [current = [], ...earlier] = starters.map((starter) => exportedNames(starter) ?? []);
+  return current.some((name) => earlier.every((names) => names.includes(name)) && exported?.includes(name) === false);
 }
 
 /** What is wrong with the deck. An instructor may have slides of their own, and no folder `slides`. */

@@ -1,6 +1,6 @@
-import { realpathSync } from 'node:fs';
-import { join } from 'node:path';
-import { checkAll, checkPage, problemOfSlides, type StepCheck } from '../../classroom/check.ts';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
+import { checkAll, checkPage, isExcerpt, problemOfSlides, type StepCheck } from '../../classroom/check.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { join as joinLines, line, type Line } from '../../terminal/line.ts';
 import { parse, UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
@@ -10,12 +10,18 @@ import { courseWarnings, leaksInHandouts } from '../../classroom/publish/check-h
 import { readCourse } from '../../classroom/publish/course.ts';
 import { validateCourse } from '../../classroom/publish/validate-course.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { parseStepRanges } from '../../grade/step-ranges.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { IS_WEB_PAGE, WEB_PAGE } from '../../grade/submissions/part.ts';
 import { stepOfFile } from '../../grade/submissions/people.ts';
+import { withoutFence } from '../../grade/submissions/read-steps.ts';
+import { buildWorkspace, inScratchFolder } from '../../course/source/workspace.ts';
+import { filesBelow } from '../../platform/fs/copy-folder.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
+import { decode } from '../../platform/fs/text-encoding.ts';
+import { truePath } from '../../platform/fs/true-path.js';
 
 /** Raised when a reader of the old shape would misread the new one. */
 const VERSION = 1;
@@ -35,7 +41,7 @@ export const check: Command = {
   examples: [
     'node rumor check 4                      test your step 04, like node rumor step 4',
     "node rumor check ann.zip --steps 1-3    score Ann's work, like node rumor grade",
-    'node rumor check merge.ts               test one file, on the solutions of the earlier steps',
+    'node rumor check merge.ts               test a file from a student, on the solutions of the earlier steps',
     'node rumor check                        check the solutions, starters, lessons, slides and handouts',
   ],
   unused: (args) => (isCourseCheck(args) && args.on('tests') ? ['--tests'] : []),
@@ -45,31 +51,66 @@ export const check: Command = {
       const command = await commands[name]!();
       return command.run(parse(command, argv), commands);
     };
-    const work = args.positionals.filter((word) => !namesSteps(word));
-    const ranges = args.positionals.filter(namesSteps).map((word) => (RANGE.test(word) ? word : pickStep(word, ALL_STEPS).number));
-    const ownStep = work.length === 1 ? stepOfPastedFile(work[0]!) : undefined;
-    const steps = [...ranges, args.text('steps') ?? []].flat().join(',') || String(ownStep ?? '');
+    const words = args.positionals.map((word) => ownStepAt(word)?.folder ?? word);
+    const work = words.filter((word) => !namesSteps(word));
+    const ranges = words.filter(namesSteps).map((word) => (RANGE.test(word) ? word : pickStep(word, ALL_STEPS).number));
+    const pasted = work.length === 1 ? readPastedFile(work[0]!) : undefined;
+    const steps = [...ranges, args.text('steps') ?? []].flat().join(',') || String(pasted?.step.number ?? '');
     const flags = ['tests', 'json'].filter((flag) => args.on(flag)).map((flag) => `--${flag}`);
+    const grade = (paths: readonly string[]): Promise<number> => runCommand('grade', [...paths, ...(steps === '' ? [] : [`--steps=${steps}`]), ...flags]);
+    if (pasted !== undefined && pathInSteps(work[0]!) !== undefined) return withOwnSteps(work[0]!, pasted, grade);
     // Only the grader has these two formats.
-    if (work.length > 0 || flags.length > 0) {
-      const paths = work.length > 0 ? work : [join(ROOT, 'steps')];
-      return runCommand('grade', [...paths, ...(steps === '' ? [] : [`--steps=${steps}`]), ...flags]);
-    }
+    if (work.length > 0 || flags.length > 0) return grade(work.length > 0 ? work : [join(ROOT, 'steps')]);
     let exitCode = 0;
     for (const { number } of parseStepRanges(steps)) exitCode = Math.max(exitCode, await runCommand('step', [String(number)]));
     return exitCode;
   },
 };
 
+interface PastedFile {
+  readonly step: Step;
+  readonly code: string;
+}
+
 /** Undefined for anything else that the grader may be able to read. */
-function stepOfPastedFile(path: string): number | undefined {
+function readPastedFile(path: string): PastedFile | undefined {
   if (!isFile(path)) return undefined;
   if (WEB_PAGE.test(path)) throw new UsageError(`${path}: ${IS_WEB_PAGE}`);
   const step = stepOfFile(realpathSync(path));
-  if (step === undefined && /\.[jt]s$/i.test(path)) {
-    throw new UsageError(`${path}: expected the code of one step, with its header comment or under its file name, such as merge.ts`);
+  if (step === undefined && /\.([jt]s|txt|md)$/i.test(path)) {
+    throw new UsageError(`${path}: expected the whole file of one step, with its header comment or under its file name, such as merge.ts`);
   }
-  return step?.number;
+  if (step === undefined) return undefined;
+  const code = withoutFence(decode(readFileSync(path)));
+  if (isExcerpt(step, code)) {
+    const advice = `Ask for the whole file, or paste this part into a copy of steps/${fileOf(step)}`;
+    throw new UsageError(`${path} has only part of step ${step.number}, such as a function or its body, and cannot run without the provided code. ${advice}`);
+  }
+  return { step, code };
+}
+
+/** The path relative to this workshop's `steps/`, if it is in there. */
+function pathInSteps(path: string): string | undefined {
+  const name = existsSync(path) ? slashed(relative(ROOT, truePath(path))) : '';
+  return name.startsWith('steps/') ? name.slice('steps/'.length) : undefined;
+}
+
+/** The learner's own step that a path belongs to. Undefined for a second version of a step file, which needs testing itself. */
+function ownStepAt(path: string): Step | undefined {
+  const name = namesSteps(path) ? undefined : pathInSteps(path);
+  const step = ALL_STEPS.find(({ folder }) => folder === name?.split('/')[0]);
+  if (step === undefined || name === fileOf(step) || !isFile(path)) return step;
+  return stepOfFile(truePath(path)) === undefined ? step : undefined;
+}
+
+/** Grades a copy of the learner's steps, with the file at `path` in place of its step. */
+function withOwnSteps(path: string, { step, code }: PastedFile, grade: (paths: readonly string[]) => Promise<number>): Promise<number> {
+  return inScratchFolder(ROOT, (scratch) => {
+    const [from, folder] = [join(ROOT, 'steps'), join(scratch, basename(path))];
+    const files = filesBelow(from).filter((name) => name !== pathInSteps(path));
+    buildWorkspace(join(folder, 'steps'), { copy: { from, files }, sources: new Map([[step, code]]) });
+    return grade([folder]);
+  });
 }
 
 function isCourseCheck(args: Arguments): boolean {

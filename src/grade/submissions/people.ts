@@ -52,8 +52,9 @@ export function* peopleAt({ path, only, isOneLearner }: Handed, listener: Listen
 
 /** The step of a single source file, by its header comment or else its name. */
 export function stepOfFile(path: string): Step | undefined {
-  const [found] = otherFilesIn(folderEntries(dirname(path), [basename(path)]).map(itemOf));
-  return found?.code === undefined ? undefined : ALL_STEPS.find((step) => fileOf(step) === found.file);
+  const [found, another] = otherFilesIn(folderEntries(dirname(path), [basename(path)]).map(itemOf));
+  const isCode = found?.code !== undefined || (/\.md$/i.test(path) && another === undefined);
+  return isCode ? ALL_STEPS.find((step) => fileOf(step) === found?.file) : undefined;
 }
 
 function fileEntries(path: string, size: number): Entry[] {

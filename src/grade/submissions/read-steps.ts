@@ -49,10 +49,13 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
   const instead = [...near].filter(([name]) => !named.has(name));
   const importedBy = besideThem(found[0]?.root ?? '', named, other);
   let left = MOST_OF_A_PERSON;
+  const fenced: string[] = [];
   const all: Named[] = [...found, ...instead.map(([name, { entry }]) => ({ name, entry }))];
   for (const { name, entry } of all) {
     const bytes = bytesOf(entry);
-    const text = typeof bytes === 'string' ? '' : textOf(name, bytes);
+    const sent = typeof bytes === 'string' ? '' : textOf(name, bytes);
+    const text = withoutFence(sent);
+    if (text !== sent) fenced.push(name);
     const why = typeof bytes === 'string' ? bytes : whyNoText(name, text);
     if (why !== undefined) unread.set(name, why);
     else if (isAnother(files.get(name), text)) unread.set(name, TWICE);
@@ -67,11 +70,35 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
   // Of what is there twice, neither counts.
   for (const [name, why] of unread) if (why === TWICE) files.delete(name);
   const notes = instead.flatMap(([name, { path }]) => (files.has(name) ? [`${name} was read from ${path}`] : []));
+  notes.push(...fenced.map((name) => `${name} was read from inside its Markdown code fence`));
   const recordEntry = other?.([found[0]?.root, RECORD_FILE].filter(Boolean).join('/'));
   const recordText = (recordEntry && readRecord(recordEntry)) ?? '';
   const record = parseRecord(recordText);
   if (recordEntry !== undefined && record === undefined) notes.push(`${RECORD_FILE} is invalid and was ignored`);
   return { files, unread, notes, record, solutions: solutionsIn(recordText) };
+}
+
+const OPENING_FENCE = /(?:^[ \t]{0,8}|: )(`{3}|~{3})[`~]{0,8} ?(?:[\w.]{1,30}[ \t]{0,8}(?=\r?$))?/m;
+const START_OF_CODE = /^[ \t]{0,8}(\/[*/]|(import|export|const|let|function|class|type|interface) .{0,200}[={;])/m;
+
+/**
+ * The code inside a Markdown fence, as it is copied from a chat. Of several blocks, the longest is the code. It keeps
+ * its line numbers. A fence that comes after code is part of a comment or a string, and stays.
+ */
+export function withoutFence(text: string): string {
+  const opening = OPENING_FENCE.exec(text);
+  if (opening === null || START_OF_CODE.test(text.slice(0, opening.index))) return text;
+  // A chat may put the closing fence right after the last statement.
+  const closing = new RegExp(`(?<=^[ \\t]{0,8}|[;}])${opening[1]}[\`~]{0,8}[ \\t]{0,8}\\r?$`, 'gm');
+  const fences = new RegExp(OPENING_FENCE, 'gm');
+  let [start, end] = [0, 0];
+  while (fences.exec(text) !== null) {
+    const from = (closing.lastIndex = fences.lastIndex);
+    const to = closing.exec(text)?.index ?? text.length;
+    if (to - from > end - start) [start, end] = [from, to];
+    fences.lastIndex = to === text.length ? to : closing.lastIndex;
+  }
+  return text.slice(0, start).replace(/[^\n]/g, '') + text.slice(start, end);
 }
 
 function readRecord(entry: Entry): string | undefined {

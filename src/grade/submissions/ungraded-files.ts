@@ -6,7 +6,7 @@ import type { Entry } from '../archives/entry.ts';
 import { IntakeError, MOST_FILE, MOST_FILES, OF_THE_WORKSHOP } from '../archives/limits.ts';
 import { intendedStepFile } from './misnamed-files.ts';
 import { itemOf, type Item } from './part.ts';
-import type { OtherFile, Steps } from './read-steps.ts';
+import { withoutFence, type OtherFile, type Steps } from './read-steps.ts';
 import { OWN_TEST_SUFFIX } from '../../course/source/test-names.ts';
 
 /** Code, documents, images, archives, and placeholders such as shortcuts or incomplete downloads. */
@@ -51,7 +51,8 @@ export function withOtherFiles(steps: Steps, items: readonly Item[] = []): Steps
   const read = new Set(steps.files.values());
   const others = learnerItems.flatMap(({ entry, parts }, i): OtherFile[] => {
     const [name, path] = [parts.at(-1)!, parts.join('/')];
-    const text = i < MOST_FILES && (CODE.test(name) || TEXT.test(name)) ? tryReadText(entry) : undefined;
+    const sent = i < MOST_FILES && (CODE.test(name) || TEXT.test(name)) ? tryReadText(entry) : undefined;
+    const text = sent !== undefined && CODE.test(name) ? withoutFence(sent) : sent;
     if (text !== undefined && (graded.has(text) || text.trim() === '')) return [];
     if (text === undefined && steps.files.has(parts.slice(-2).join('/'))) return [];
     const renumbered = renumberedStepAt(parts);

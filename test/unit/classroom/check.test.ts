@@ -1,9 +1,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { isExcerpt } from '../../../src/classroom/check.ts';
 import { check as checkCommand } from '../../../src/cli/commands/check.ts';
-import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
+import { solutionOf } from '../../../src/course/content/material.ts';
+import { ALL_STEPS, fileOf, STEPS } from '../../../src/course/content/steps.ts';
+import { styledSolution } from '../../../src/course/content/variants.ts';
 import { currentStarter } from '../../../src/course/source/edition.ts';
+import { withoutFence } from '../../../src/grade/submissions/read-steps.ts';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { parse, type Arguments, type Command } from '../../../src/terminal/usage.ts';
 import { change, treeWith } from '../authoring/verify/copied-tree.ts';
@@ -62,6 +66,8 @@ test('check grades the folder that it is given, not the reference', async () => 
 test.each([
   [['4'], [['4']]],
   [['03-merge'], [['3']]],
+  [[join(ROOT, 'steps', '03-merge', 'merge.ts')], [['3']]],
+  [[join(ROOT, 'steps', '03-merge')], [['3']]],
   [['1-2'], [['1'], ['2']]],
 ])('check %j runs the step command', async (argv, expected) => {
   const calls: (readonly string[])[] = [];
@@ -69,4 +75,37 @@ test.each([
   const step = async (): Promise<Command> => ({ name: 'step', summary: '', usage: '', flags: {}, run });
   expect(await checkCommand.run(parse(checkCommand, argv), { step })).toBe(1);
   expect(calls).toEqual(expected);
+});
+
+test.each([
+  ['```ts\nexport {};\n```\n', '\nexport {};\n'],
+  ['let me know what is wrong: ```typescript\r\nexport {};\r\n```\r\nThanks', '\r\nexport {};\r\n'],
+  ['```export {};```', 'export {};'],
+  ['~~~\nError\n~~~\n~~~ts\nexport {};', '\n\n\n\nexport {};'],
+  ['/*\n```\nexample\n```\n*/\nexport {};', undefined],
+])('the code in %j is %j', (text, code) => {
+  expect(withoutFence(text)).toBe(code ?? text);
+});
+
+test('check scores a file that was copied from a chat with its fence', async () => {
+  const file = join(temporaryFolder(), 'message.md');
+  replaceFile(file, `Is this right?\n\`\`\`ts\n${styledSolution(ROOT, STEPS[0]!, 'unusual')}\`\`\`\n`);
+  expect(JSON.parse((await rumorHere(['check', file, '--json'])).stdout).submissions).toMatchObject([{ total: 10 }]);
+});
+
+test.each([
+  ['merge.ts', 'return current === undefined || update.version > current.version;'],
+  ['merge.ts', '```ts\nexport function isNewer(update, current) {\n  return true;\n}\n```'],
+  ['merge.ts', "import type { Merge } from '../../src/gossip/types.ts';\nexport const merge: Merge = () => [];"],
+  ['rumor-decay.ts', 'export function createNode(setup) {\n  return new RumorNode(setup);\n}'],
+])('check explains that this is only part of %s: %j', async (name, code) => {
+  const file = join(temporaryFolder(), name);
+  replaceFile(file, code);
+  await expect(checkCommand.run(parse(checkCommand, [file]), {})).rejects.toThrow('has only part of step');
+});
+
+test('a whole file is no excerpt, even without its header comment', () => {
+  const withoutHeader = (code: string): string => code.slice(code.indexOf('*/') + 2);
+  expect(ALL_STEPS.filter((step) => isExcerpt(step, withoutHeader(solutionOf(ROOT, step))))).toEqual([]);
+  expect(isExcerpt(STEPS[0]!, 'export const selectPeers = () => [];')).toBe(false);
 });
