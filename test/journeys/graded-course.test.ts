@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { gapsIn, starterOf, fillGaps } from '../../src/course/content/gaps.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
+import { courseBranch } from '../../src/learner/git/course-branch.js';
 import { ROOT } from '../unit/support/cli.ts';
 import { temporaryFolder } from '../unit/support/code-folder.ts';
 import { Workshop } from './workshop.ts';
@@ -98,17 +99,20 @@ test('a course is upgraded from 3aec7061 between two assignments', async () => {
     '  edited   slides/content/opening.md',
   ]);
   for (const name of ['docs/exam.md', 'docs/syllabus.md']) instructor.write(name, 'Text\n');
+  edition.git('remote', 'add', 'origin', 'https://ines:secret@git.example.org/course.git');
   const published = await instructor.run('publish', folder, '--solutions', '1', '--exclude', 'docs/exam.md');
   expect(published.stdout + published.stderr).toMatch(/Students get[^]*syllabus[^]*do not get[^]*exam/);
   expect(existsSync(join(folder, 'docs', 'exam.md'))).toBe(false);
   commitAll(edition, 'Upgrade');
+  expect(courseBranch(folder)).toMatchObject({ remote: 'origin', isKnown: true });
+  expect(edition.read('edition/edition.json')).not.toContain('ines:secret');
 
   // Editions without `update --pull` give these commands for a template.
   student.git('fetch', folder);
   student.git('checkout', 'FETCH_HEAD', '--', '.', ':(exclude)steps/*/*.ts');
   rmSync(join(copy, 'steps', fileOf(decay!)));
   const { stdout: updated } = await student.run('update');
-  expect(updated).toContain(`Added steps/${fileOf(decay!)}`);
+  expect(updated).toContain(`Restored steps/${fileOf(decay!)}, which was missing`);
   expect(updated).toMatch(/Removed \d+ files, which the course withdrew/);
   expect(student.read(`steps/${fileOf(first)}`)).toContain(code);
   student.save(ALL_STEPS[1]!, styledSolution(ROOT, ALL_STEPS[1]!, 'unusual')!);

@@ -41,7 +41,7 @@ export const check: Command = {
   examples: [
     'node rumor check 4                      test your step 04, like node rumor step 4',
     "node rumor check ann.zip --steps 1-3    score Ann's work, like node rumor grade",
-    'node rumor check merge.ts               test a file from a student, on the solutions of the earlier steps',
+    'node rumor check merge.ts               test a pasted file, on the solutions of the earlier steps',
     'node rumor check                        check the solutions, starters, lessons, slides and handouts',
   ],
   unused: (args) => (isCourseCheck(args) && args.on('tests') ? ['--tests'] : []),

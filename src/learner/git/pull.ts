@@ -16,6 +16,7 @@ import { finishPull, refuseLocked, type Report } from './finish-pull.ts';
 import { mergeCourse, UpdateStopped } from './merge-course.ts';
 
 const NAME_THE_COURSE = 'run git remote add course COURSE_URL, and update again';
+const LOCKED = /\.lock': File exists|cannot lock references/;
 const OFFLINE = /could not resolve|unreachable|no route|timed out|failed to connect|no answer/i;
 
 export interface Pulled {
@@ -35,7 +36,11 @@ export function updateRepository(root: string, { fetch }: { readonly fetch: bool
   } catch (error) {
     if (!(error instanceof GitError || error instanceof UpdateStopped)) throw error;
     const outcome = resolveRevision(root, 'HEAD') === head ? 'nothing was changed' : 'the update stopped';
-    throw new UsageError(`${outcome}, because ${error instanceof GitError ? 'git failed: ' : ''}${error.message}`);
+    const reason = error instanceof GitError ? `git failed: ${error.message}` : error.message;
+    const advice = LOCKED.test(reason)
+      ? '\nIf git is not running, delete any .lock file below .git, and try again.'
+      : '';
+    throw new UsageError(`${outcome}, because ${reason}${advice}`);
   }
 }
 

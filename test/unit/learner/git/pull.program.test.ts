@@ -268,7 +268,7 @@ test.each([
 
 test.each<[string, (student: Repository) => unknown]>([
   ['could not fetch', (student) => student.git('remote', 'add', 'course', join(student.root, 'gone'))],
-  ['index.lock', (student) => student.write({ '.git/index.lock': '' })],
+  ['index.lock.*delete', (student) => student.write({ '.git/index.lock': '' })],
   ['same lines', (student) => student.write({ [LESSON]: 'my notes' })],
   ['no branch', (student) => student.git('checkout', '--detach')],
   ['Rename yours', (student) => student.stage({ extra: 'mine' })],
