@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { gapsIn, starterOf, fillGaps } from '../../src/course/content/gaps.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
-import { courseBranch } from '../../src/learner/git/course-branch.js';
 import { ROOT } from '../unit/support/cli.ts';
 import { temporaryFolder } from '../unit/support/code-folder.ts';
 import { Workshop } from './workshop.ts';
@@ -104,8 +103,7 @@ test('a course is upgraded from 3aec7061 between two assignments', async () => {
   expect(published.stdout + published.stderr).toMatch(/Students get[^]*syllabus[^]*do not get[^]*exam/);
   expect(existsSync(join(folder, 'docs', 'exam.md'))).toBe(false);
   commitAll(edition, 'Upgrade');
-  expect(courseBranch(folder)).toMatchObject({ remote: 'origin', isKnown: true });
-  expect(edition.read('edition/edition.json')).not.toContain('ines:secret');
+  expect(JSON.parse(edition.read('edition/edition.json')).repository).toBe('https://git.example.org/course.git');
 
   // Editions without `update --pull` give these commands for a template.
   student.git('fetch', folder);

@@ -15,7 +15,7 @@ import {
 export const STEP_TEST = /^steps\/.+\.(test|spec)\.[cm]?[jt]sx?$/;
 const DEFAULT_BRANCH = { source: 'HEAD', ref: 'refs/rumor/course' };
 
-/** @typedef {{ remote: string, source: string, ref: string }} Branch Where to fetch from, and the ref that follows it. */
+/** @typedef {{ remote: string, source: string, ref: string }} Branch What to fetch, and the ref that follows it. */
 
 /**
  * Whether a file is code in a step's folder, where the student's version wins a conflict with the course.
@@ -89,10 +89,9 @@ function hasOwnWork(root, commit) {
   if (/starts here.*\n(?!.*throw new Error\(.TODO step)/.test(gaps)) return true;
   const code = incomingFiles(root, commit).filter((name) => isStepCode(name) && !STEP_TEST.test(name));
   if (code.some((name) => !gaps.includes(name) && resolveRevision(root, `${commit}:${name}`))) return true;
-  // The first commit's author is the instructor, who may be trying out a clone.
   const authors = git(root, 'log', '--format=%ae', commit, '--')?.trim().split('\n') ?? [];
-  const student = git(root, 'config', 'user.email')?.trim() ?? '';
-  return authors.includes(student) && student !== authors.at(-1);
+  const student = git(root, 'config', 'user.email')?.trim();
+  return student !== undefined && authors.includes(student);
 }
 
 /**

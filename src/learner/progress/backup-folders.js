@@ -92,9 +92,8 @@ export function backUpReplaced(root, files) {
   const names = [...files].filter((name) => name.startsWith('steps/') && isRegularFile(join(root, name)));
   const backup = backUpContents(root, new Map(names.map((name) => [name, readFileSync(join(root, name))])), 'update');
   if (backup === undefined) return [];
-  return [
-    `Backed up ${names.join(', ')} first. To restore ${names.length === 1 ? 'it' : 'them'}, run node rumor undo ${backup}`,
-  ];
+  const pronoun = names.length === 1 ? 'it' : 'them';
+  return [`Backed up ${names.join(', ')} first. To restore ${pronoun}, run node rumor undo ${backup}`];
 }
 
 /** @param {string} path */

@@ -44,7 +44,7 @@ export function runGit(root, args, { input, index } = {}) {
  * SSH needs its user name, which is no secret.
  * @param {string} text
  */
-export function withoutCredentials(text) {
+function withoutCredentials(text) {
   return text
     .replace(/(ssh:\/\/[^/\s:@]+):[^/\s]*@/g, '$1@')
     .replace(/(?<!ssh)(:\/\/)(?:[^/\s]*@)?([^\s?#']*)[^\s']*/g, '$1$2');

@@ -101,18 +101,16 @@ function stateOf(student: Repository): string[] {
 }
 
 const NOTES = 'steps/03-merge/notes.txt';
-const ownFiles = fc.subarray([STEP, OTHER_STEP, LESSON, EXAMPLES, HELPER, NOTES], { minLength: 1, maxLength: 2 });
+const OWN_FILES = [STEP, OTHER_STEP, LESSON, EXAMPLES, HELPER, NOTES];
 const copies = (['fork', 'template'] as const).flatMap((kind) =>
-  (['recorded', 'upstream', 'unknown'] as const).flatMap((address) => [
-    { kind, address },
-    { kind, address },
-  ]),
+  (['recorded', 'upstream', 'unknown'] as const).flatMap((address) =>
+    [false, true].map((isOverlapping) => ({ kind, address, isOverlapping })),
+  ),
 );
 const twoComputers = fc
   .sample(
     fc.record({
-      atHome: ownFiles,
-      inLab: ownFiles,
+      atHome: fc.subarray(OWN_FILES, { minLength: 1, maxLength: 5 }),
       how: fc.constantFrom('write', 'stage', 'commit'),
       change: fc.constantFrom('ordinary', 'conflicting', 'renamed'),
     }),
@@ -120,46 +118,50 @@ const twoComputers = fc
   )
   .map((each, index) => ({ ...each, ...copies[index]! }));
 
-test.each(twoComputers)('no work is lost on two computers: $kind, $address, $how, $change (%#)', (scenario) => {
-  const { kind, address, atHome, inLab, how, change } = scenario;
-  const [course] = startCourse({ isRecorded: address === 'recorded' });
-  const own = hostCopy(course, kind);
-  const [home, lab] = [new Repository('clone', own.root), new Repository('clone', own.root)];
-  function edit(computer: Repository, names: readonly string[], place: string): Record<string, string> {
-    const textOf = (name: string): string => (existsSync(join(computer.root, name)) ? computer.read(name) : '');
-    return Object.fromEntries(names.map((name) => [name, `${textOf(name)}\n// ${name} ${place};\n`]));
-  }
-  if (address === 'upstream') for (const each of [home, lab]) each.git('remote', 'add', 'upstream', course.root);
-  home.commit(edit(home, atHome, 'at home'));
-  home.git('push');
-  lab[how](edit(lab, inLab, 'in the lab'));
-  lab.forgetIdentity();
-  CHANGES[change]!(course);
+test.each(twoComputers)(
+  'no work is lost on two computers: $kind, $address, $how, $change, overlap: $isOverlapping',
+  (scenario) => {
+    const { kind, address, isOverlapping, atHome, how, change } = scenario;
+    const inLab = OWN_FILES.filter((name) => !atHome.includes(name) || (isOverlapping && name === atHome[0]));
+    const [course] = startCourse({ isRecorded: address === 'recorded' });
+    const own = hostCopy(course, kind);
+    const [home, lab] = [new Repository('clone', own.root), new Repository('clone', own.root)];
+    function edit(computer: Repository, names: readonly string[], place: string): Record<string, string> {
+      const textOf = (name: string): string => (existsSync(join(computer.root, name)) ? computer.read(name) : '');
+      return Object.fromEntries(names.map((name) => [name, `${textOf(name)}\n// ${name} ${place};\n`]));
+    }
+    if (address === 'upstream') for (const each of [home, lab]) each.git('remote', 'add', 'upstream', course.root);
+    home.commit(edit(home, atHome, 'at home'));
+    home.git('push');
+    lab[how](edit(lab, inLab, 'in the lab'));
+    // Without an address, the author may be the only sign that a commit is the student's.
+    if (address !== 'unknown') lab.forgetIdentity();
+    CHANGES[change]!(course);
 
-  const isOverlapping = atHome.some((name) => inLab.includes(name));
-  if (isOverlapping) {
-    const before = stateOf(lab);
-    expect(() => lab.pull()).toThrow(/^nothing was changed, because git could not merge your commits/);
-    expect(stateOf(lab)).toEqual(before);
-    return;
-  }
-  lab.followAdvice(true);
-  lab.git('push');
-  home.followAdvice(true);
+    if (isOverlapping) {
+      const before = stateOf(lab);
+      expect(() => lab.pull()).toThrow(/^nothing was changed, because git could not merge your commits/);
+      expect(stateOf(lab)).toEqual(before);
+      return;
+    }
+    lab.followAdvice(true);
+    lab.git('push');
+    home.followAdvice(true);
 
-  for (const computer of [lab, home]) {
-    expect(computer.read('news.md')).toBe(address === 'unknown' ? 'week 1' : 'week 2');
-    expect(computer.pull()).toMatch(address === 'unknown' ? /git remote add course/ : /^You have the latest commit/);
-    expect(inspectRepository(computer.root)).toEqual([]);
-    const [inPlace, recoverable] = [computer.steps(), computer.recoverable()];
-    const written = [
-      ...atHome.map((name) => ({ name, text: `${name} at home` })),
-      ...(computer === lab || how === 'commit' ? inLab : []).map((name) => ({ name, text: `${name} in the lab` })),
-    ];
-    // Only a lesson gives way to the course's version, and only on the computer that runs the printed command.
-    for (const { name, text } of written) expect(name === LESSON ? recoverable : inPlace).toContain(text);
-  }
-});
+    for (const computer of [lab, home]) {
+      expect(computer.read('news.md')).toBe(address === 'unknown' ? 'week 1' : 'week 2');
+      expect(computer.pull()).toMatch(address === 'unknown' ? /git remote add course/ : /^You have the latest commit/);
+      expect(inspectRepository(computer.root)).toEqual([]);
+      const [inPlace, recoverable] = [computer.steps(), computer.recoverable()];
+      const written = [
+        ...atHome.map((name) => ({ name, text: `${name} at home` })),
+        ...(computer === lab || how === 'commit' ? inLab : []).map((name) => ({ name, text: `${name} in the lab` })),
+      ];
+      // Only a lesson gives way to the course's version, and only on the computer that runs the printed command.
+      for (const { name, text } of written) expect(name === LESSON ? recoverable : inPlace).toContain(text);
+    }
+  },
+);
 
 test.each<[string, (lab: Repository) => void]>([
   ['update --pull', (lab) => expect(() => lab.pull()).toThrow(/nothing was changed.*git pull --no-rebase/s)],

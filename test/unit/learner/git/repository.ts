@@ -123,6 +123,7 @@ export function startCourse({ isRecorded = true } = {}): [course: Repository, st
     vi.stubEnv(`GIT_${name}`, undefined);
   onTestFinished(() => void vi.unstubAllEnvs());
   const course = new Repository('init');
+  course.git('config', 'user.email', 'instructor@example.org');
   const manifest = { schema: MANIFEST_SCHEMA, version: 1, released: 0, steps: {} };
   course.commit({
     'rumor.js': '',
