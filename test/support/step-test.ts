@@ -16,7 +16,7 @@ import { classifyTodo } from '../../src/host/failure/failure.ts';
 /** What a failure tells the learner. The command that shows the run is asked for only when the test fails: it may write a file. */
 export interface Explanation extends Omit<Told, 'replay'> {
   readonly replay?: () => string;
-  /** The event view opens on the last event with a line that matches. Without it, on the last event. */
+  /** The failure is about the last event with a line that matches. Without it, about the last event. */
   readonly about?: RegExp;
   /** The gap that this failure points to, if it is not the first one that the test declares. */
   readonly gap?: string | undefined;
@@ -111,8 +111,9 @@ function reportFirstFailure(title: string, error: Error, body: () => void): Erro
   const reported = fault === undefined ? error : attributed(error, fault);
   tellFailure(title, reported);
   // This comes after the report, so it does not delay the message.
-  if (process.env[FAILING_EVENT_VARIABLE] !== undefined) {
-    addFailingEvent(error, repeat);
+  const card = process.env[FAILING_EVENT_VARIABLE];
+  if (card !== undefined) {
+    addFailingEvent(error, repeat, JSON.parse(card));
     Reflect.set(reported, 'input', Reflect.get(error, 'input'));
   }
   return reported;
@@ -131,8 +132,12 @@ function attributed(error: Error, { gap, problem, isMissingArray }: GapFault): E
 
 /** What a test says when code throws in a certain situation, or does not come back. */
 export interface Situation extends Omit<Explanation, 'did'> {
-  /** It follows `threw TypeError: …` or `did not come back …`, so it begins with `when`. */
-  readonly when: string;
+  /** The same as `given`, but beginning with "when". */
+  readonly when?: string;
+}
+
+function explainedIn({ when, given = when?.replace(/^when /, ''), ...rest }: Situation, did: string): Error {
+  return explained({ ...rest, given, did });
 }
 
 /** The situation that the code is in now. It stays when a loop is stopped: no `finally` runs then. */
@@ -149,7 +154,7 @@ export function inSituation<T>(now: Situation, body: () => T): T {
   } catch (error) {
     // Whatever else is thrown, a TODO say, was thrown to be read.
     if (!(error instanceof TypeError || error instanceof RangeError)) throw error;
-    const explanation = explained({ ...now, did: `threw ${error.name}: ${error.message}\n${now.when}` });
+    const explanation = explainedIn(now, `threw ${error.name}: ${error.message}`);
     // With it comes the line of the learner's code.
     explanation.cause = error;
     throw explanation;
@@ -173,7 +178,7 @@ function stopAndExplain(seconds: number, body: () => void): void {
   } catch (error) {
     if (!(error instanceof EndlessError)) throw error;
     stopped = true;
-    if (situation !== undefined) throw explained({ ...(situation as Situation), did: `${error.message},\n${(situation as Situation).when}` });
+    if (situation !== undefined) throw explainedIn(situation, error.message);
     ensure(false, {
       did: error.message,
       expected: 'to return immediately',

@@ -34,7 +34,9 @@ export const resultPage: Page = {
     const shown =
       isRunning && early === undefined ? text.map((block) => ({ ...block, lines: block.lines.map(dimmed) })) : text;
     const picture = isPassing(state) ? pictureBlock(state, viewport, 'essential') : unfinishedPicture(state, viewport);
-    return picture === undefined ? shown : [...shown, picture];
+    const blocks = picture === undefined ? shown : [...shown, picture];
+    if (!isFailing(state)) return blocks;
+    return blocks.map((block) => (block.priority === 'low' || block === picture ? { ...block, isExtra: true } : block));
   },
 };
 
@@ -44,7 +46,7 @@ function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextB
   // The header has the count of the required tests.
   const [, ...bonus] = verdictParts(outcome, { width: columns, keys: true }).counted;
   const isRunOver = player === undefined ? state.findings.simulation !== undefined : isAtEnd(player);
-  const afterRun = compact || !isRunOver ? [] : [...comparisonLines(state), ...bonus];
+  const afterRun = compact || !isRunOver ? [] : bonus;
   return [
     ...ownTestBlocks(state),
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
@@ -118,11 +120,18 @@ export function problemSummaryLines(state: WatchState): Line[] {
   return summary === undefined ? [] : [line(`  ${summary} (t to read)`, 'dim')];
 }
 
-const PART_PRIORITIES: Readonly<Record<string, Priority>> = { because: 'high', replay: 'normal' };
+const EVIDENCE = { priority: 'high', keepsFirstRow: true } as const;
+/** The evidence is shortened before the reason is. The menu has the key that does what `replay` says. */
+const PARTS: Readonly<Record<string, Omit<TextBlock, 'lines'>>> = {
+  given: EVIDENCE,
+  did: EVIDENCE,
+  expected: EVIDENCE,
+  replay: { priority: 'normal', isExtra: true },
+};
 /** Lines that continue a labeled part are indented further than this. */
 const LABEL_INDENT = 4;
 
-/** Splits a rendered failure at its labels, so that a long `your code` cannot push `expected` off the screen. */
+/** Splits a rendered failure at its labels, so that a long part cannot push the others off the screen. */
 function explanationBlocks(explained: readonly Line[]): TextBlock[] {
   const parts: { name: string | undefined; lines: Line[] }[] = [];
   for (const each of trimmed(explained)) {
@@ -132,7 +141,7 @@ function explanationBlocks(explained: readonly Line[]): TextBlock[] {
     if (last !== undefined && name === undefined && (last.name === undefined || isContinuation)) last.lines.push(each);
     else parts.push({ name, lines: [each] });
   }
-  return parts.map(({ name = '', lines }) => ({ priority: PART_PRIORITIES[name] ?? 'essential', lines, minRows: 1 }));
+  return parts.map(({ name = '', lines }) => ({ priority: 'essential', ...PARTS[name], lines, minRows: 1 }));
 }
 
 /** The first line of the test result, for pages that stay open while the learner types. */
@@ -157,13 +166,6 @@ function printedBlock(printed: string, compact: boolean): TextBlock {
 export function missedBugLines(state: WatchState): Line[] {
   if (state.findings.counterexample === undefined || !isPassing(state)) return [];
   return [line('  But your code fails in a case that the tests miss. Press w to see it.', 'suspect')];
-}
-
-/** The metric that this step improves, beside the previous step's. */
-export function comparisonLines({ findings: { comparison }, progress }: WatchState): Line[] {
-  if (comparison === undefined) return [];
-  const { what, before, now } = comparison;
-  return [line(`  ${what}: ${before} with step ${progress.current - 1}, ${now} with this one`, 'bold')];
 }
 
 /** A failure may be the fault of an earlier step that is broken. */

@@ -70,7 +70,7 @@ test("a node's failure shows its own output, and a repeat records its events", a
 });
 
 test.each([
-  [5, 'if (message.seq === this.probe?.seq) this.probe', 'this.probe', /^ack from 1, seq: 1/],
+  [5, 'if (message.seq === this.probe?.seq) this.probe', 'this.probe', /^ack from 1 \{seq: 1/],
   [6, 'if (this.versionOf(peer) !== version) return [];', '', /^timer 'suspect 0 2'/],
 ])('a failure of step %i is about the event in which the bug acted', async (step, original, replacement, title) => {
   const env = { [INSPECT_VARIABLE]: firstFailure(await runWith(step, original, replacement))!.input!.inspect! };
@@ -80,10 +80,10 @@ test.each([
 
 test('on request, the first failure brings its event, and prints nothing twice', async () => {
   const edit = ['if (updates.length === 0) return [];', "console.log('updates:', updates.length);"] as const;
-  const outcome = await runWith(2, ...edit, { [FAILING_EVENT_VARIABLE]: '1' });
+  const outcome = await runWith(2, ...edit, { [FAILING_EVENT_VARIABLE]: '["update"]' });
   expect(firstFailure(outcome)!.input!.event!.details.flatMap(({ sent = [] }) => sent)[0]).toMatchObject({
     type: 'push',
-    fields: 'updates: []',
+    fields: '{updates: []}',
   });
   expect(outcome.printed).toBe((await runWith(2, ...edit)).printed);
 });
@@ -92,7 +92,7 @@ test('that event comes from the same random choices as the event view', async ()
   const step = ALL_STEPS[1]!;
   const { source } = mistakesOf(ROOT, step).find(({ title }) => title.startsWith('Selects one extra peer'))!;
   const run = (env: Record<string, string>) => runner.run(step, { source: source!, env, untilFailure: true });
-  const failure = firstFailure(await run({ [FAILING_EVENT_VARIABLE]: '1' }))!;
+  const failure = firstFailure(await run({ [FAILING_EVENT_VARIABLE]: '["update"]' }))!;
   const { events, focus } = historiesIn(await run({ [INSPECT_VARIABLE]: failure.input!.inspect! })).at(-1)!;
   expect(failure.input!.event!.details).toEqual(events.at(focus ?? -1)!.details);
 });
