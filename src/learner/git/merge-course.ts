@@ -19,10 +19,10 @@ import {
   withIndex,
   type Files,
 } from '../../platform/process/git.js';
-import { backUpReplaced, isRegularFile } from '../progress/backup-folders.js';
+import { backUpContents, backUpReplaced, isRegularFile } from '../progress/backup-folders.js';
 import { backUpWork, snapshotWork } from './back-up-work.js';
 import { BACKED_UP, PULL, quotePath, withCommands } from './conflicts.js';
-import { courseBase, isStepCode } from './course-branch.js';
+import { courseBase, courseBranch, isStepCode } from './course-branch.js';
 import { describeSplit, mergeFile } from './merge-file.ts';
 
 export const MERGE_MESSAGE = 'Merge the course update';
@@ -37,16 +37,20 @@ interface MergedTree {
   readonly changes: Files;
   /** Files other than step code that could not be merged. The result has the course's version. */
   readonly conflicts: readonly string[];
+  /** The incoming version of each step file that could not be merged. The result has the student's version. */
+  readonly rejected: ReadonlyMap<string, Buffer>;
   readonly notes: readonly string[];
 }
 
 /** Returns sentences about the files that needed a decision. If it throws, nothing has changed. */
 export function mergeCourse(root: string, incoming: string, onConflict: 'refuse' | 'take-course'): string[] {
-  backUpWork(root);
   const head = gitId(root, ['rev-parse', 'HEAD']);
   const base = courseBase(root, incoming);
   const merge = (tree: string) => mergeTree(root, tree, base ?? closestCommit(root, incoming, tree), incoming);
   const working = merge(snapshotWork(root, incoming));
+  // An unknown repository may hold work from the student's other computer. A plain `undo` restores the later backups.
+  const rejected = courseBranch(root)?.isKnown ? undefined : backUpContents(root, working.rejected, 'update (incoming)');
+  backUpWork(root);
   refuseFolderClash(root, working);
   if (working.conflicts.length > 0 && onConflict === 'refuse') {
     const advice =
@@ -62,7 +66,8 @@ export function mergeCourse(root: string, incoming: string, onConflict: 'refuse'
   const taken = working.conflicts.map(
     (name) => `Took the course's version of ${name}; node rumor undo restores yours.`,
   );
-  return [...working.notes, ...taken, ...backedUp];
+  const offer = `The incoming version is backed up, in case it is your work. To use it, run node rumor undo ${rejected}`;
+  return [...working.notes, ...(rejected === undefined ? [] : [offer]), ...taken, ...backedUp];
 }
 
 /** Git guesses renames from similar contents, and a solution resembles its starter. Work never leaves `steps/`. */
@@ -85,6 +90,7 @@ function mergeTree(root: string, tree: string, before: string, incoming: string)
   const [local, bases, after] = [readTree(root, tree), readTree(root, before), readTree(root, incoming)];
   const changes: Files = new Map();
   const conflicts: string[] = [];
+  const rejected = new Map<string, Buffer>();
   const notes: string[] = [];
   for (const [oldName, name] of followedRenames(root, before, incoming)) {
     if (!local.has(oldName) || local.has(name)) continue;
@@ -117,12 +123,13 @@ function mergeTree(root: string, tree: string, before: string, incoming: string)
     } else if (isStepCode(name)) {
       // The rest of `update` brings the course's code around the student's gaps.
       notes.push(`Kept your ${name}, where the course changed the same lines.`);
+      rejected.set(name, readBlob(root, theirs.id));
     } else {
       changes.set(name, theirs);
       conflicts.push(name);
     }
   }
-  return { from: tree, to: changeTree(root, tree, changes), changes, conflicts, notes };
+  return { from: tree, to: changeTree(root, tree, changes), changes, conflicts, rejected, notes };
 }
 
 /** Where one side has a file and the other a folder, git's tree silently keeps only one of them. */

@@ -202,6 +202,20 @@ test("a clone that does not record the course keeps the student's gaps, and says
   expect(student.pull()).toMatch(/^Found nothing new in .*\nIf that is your own repository/);
 });
 
+test('a conflicting version from a repository that may be the course is backed up and named', () => {
+  const [course] = startCourse({ isRecorded: false });
+  course.commit({ [STEP]: `// title\n${stepWith()}` });
+  const own = hostCopy(course, 'template');
+  const [home, lab] = [new Repository('clone', own.root), new Repository('clone', own.root)];
+  home.commit({ [STEP]: `// at home\n${stepWith()}function evening() {}\n` });
+  home.git('push');
+  lab.git('config', 'user.email', 'lab@example.org');
+  lab.commit({ [STEP]: `// in the lab\n${stepWith()}` });
+  const backup = /incoming version is backed up.* undo (\S+)/.exec(lab.pull())?.[1];
+  expect(lab.read(STEP)).toContain('in the lab');
+  expect(lab.read(`.workshop/backups/${backup}/03-merge/merge.ts`)).toBe(home.read(STEP));
+});
+
 test("the course's update arrives although the student's own repository is out of reach", () => {
   const [course, student] = startCourse();
   student.git('remote', 'set-url', 'origin', join(student.root, 'gone'));
