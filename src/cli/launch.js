@@ -64,7 +64,7 @@ export async function launch(argv) {
   if (NOT_FOR_STUDENTS.test(command) && existsSync(join(ROOT, 'edition', 'edition.json'))) {
     return tell(`${command} needs the instructor's copy, which has the solutions; to test your steps, run npm start.`, 2);
   }
-  if (!isSetUp(ROOT) && !(await setUp(ROOT))) return void (process.exitCode = 1);
+  if (!isSetUp(ROOT) && !(await setUp(ROOT, { retry: command === 'update' }))) return void (process.exitCode = 1);
   try {
     if (command === 'ui' && !rest.some((flag) => flag.startsWith('--api'))) rest.push(...(await portForUi()));
     if (Object.hasOwn(VITEST, command)) await runVitest([...VITEST[command], ...rest.map(forVitest)]);

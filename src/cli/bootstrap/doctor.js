@@ -55,7 +55,7 @@ function packages({ root, pnp }) {
   const count = Object.keys(dependencies).length;
   const missing = missingPackages(root);
   const outdated = outdatedPackages(root);
-  if (missing.length === 0 && outdated.length > 0) return bad('packages', `out of date: ${outdated.join(', ')}`, 'run: node rumor start   (installs them)');
+  if (missing.length === 0 && outdated.length > 0) return bad('packages', `out of date: ${outdated.join(', ')}`, 'run: node rumor update   (installs them)');
   if (missing.length === 0) return good('packages', `${count} installed, with their dependencies`);
   return bad('packages', `${missing.length} of ${count} missing: ${missing.join(', ')}`, 'run: node rumor start   (installs them; if you are offline, see the README in the offline kit)');
 }

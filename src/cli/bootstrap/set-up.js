@@ -1,10 +1,10 @@
 // Brings the packages, when they are missing. Plain JavaScript, with imports from Node alone.
 import { spawn } from 'node:child_process';
-import { constants, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { constants, copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { clearLine, cursorTo } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
-import { removeFile } from '../../platform/fs/remove.js';
+import { removeFile, removeFolder } from '../../platform/fs/remove.js';
 import { isInstallIncomplete, missingBinaries } from './native-binaries.js';
 import { missingPackages, outdatedPackages, packageFolders } from './packages.js';
 
@@ -25,6 +25,10 @@ const SYSTEM = ['--install-strategy=hoisted', `--os=${process.platform}`, `--cpu
 const AS_USUAL = ['--no-color', '--no-json', '--no-global', '--location=project', '--no-dry-run', '--no-package-lock-only'];
 /** npm waits ten seconds and a minute before it tries again; somebody is looking at the screen. */
 const PATIENCE = ['--fetch-retry-mintimeout=1000', '--fetch-retry-maxtimeout=4000'];
+/** With working packages, a stalled network may cost one short timeout, so all requests start at once. */
+const FAIL_FAST = ['--prefer-offline', '--fetch-retries=0', '--fetch-timeout=10000', '--maxsockets=100'];
+/** After an upgrade of the packages has failed, only `update` tries again within this time. */
+const RETRY_AFTER_MS = 60 * 60_000;
 const NETWORK = /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENETUNREACH|EHOSTUNREACH|ERR_SOCKET|ENOTCACHED|E\w+TIMEOUT|network timeout/;
 /** What npm says when it gets a web page in place of a package. */
 const LOGIN_PAGE = /invalid json response body|E511|EMAXREDIRECT|EINTEGRITY|TAR_BAD_ARCHIVE|ERR_TLS_CERT_ALTNAME/;
@@ -36,8 +40,12 @@ const TAKES_LONG = '\nStill installing. If it has stalled, press Ctrl-C and try 
 
 /** Is everything there, and no install half done? @param {string} root */
 export function isSetUp(root) {
+  return isUsable(root) && outdatedPackages(root).length === 0;
+}
+
+function isUsable(root) {
   // Under Yarn's Plug'n'Play, what npm has installed is not used.
-  return !process.versions.pnp && !isHalfDone(root) && !isInstallIncomplete(root) && missingPackages(root).length === 0 && outdatedPackages(root).length === 0;
+  return !process.versions.pnp && !isHalfDone(root) && !isInstallIncomplete(root) && missingPackages(root).length === 0;
 }
 
 /** What npm, pnpm, Yarn and Yarn 1 write last: their own list of the packages. */
@@ -66,13 +74,22 @@ function forgetMark(root) {
   }
 }
 
-/** Installs what the lock file says, and tells so. Answers whether it is there now. @param {string} root */
-export async function setUp(root) {
+/**
+ * Installs what the lock file says, and returns whether a command can run.
+ * @param {string} root
+ * @param {{ retry?: boolean }} [options] `retry` upgrades outdated packages even if that failed recently
+ */
+export async function setUp(root, { retry = false } = {}) {
   if (process.versions.pnp) return refuse(PLUG_AND_PLAY);
   const other = /^(pnpm|yarn|bun)\//.exec(process.env.npm_config_user_agent ?? '')?.[1];
   if (other === 'yarn' && ['.pnp.cjs', '.pnp.loader.mjs'].some((name) => existsSync(join(root, name)))) return refuse(PLUG_AND_PLAY);
   await waitForOthers(root);
   if (isSetUp(root)) return true;
+  if (isUsable(root)) {
+    if (other === undefined) await upgrade(root, retry);
+    else say(`Warning: some packages are out of date: run ${other} install.`);
+    return true;
+  }
   const outdated = outdatedPackages(root);
   if (other !== undefined) {
     // Their install may write no list, and then our mark would stand for ever.
@@ -85,11 +102,64 @@ export async function setUp(root) {
   return reason === undefined || refuse(adviceFor(reason, root));
 }
 
+/** Outdated packages usually still work, so a failure is only a warning. */
+async function upgrade(root, retry) {
+  const failure = join(root, '.workshop', 'upgrade-failed');
+  const failedAt = statSync(failure, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  if (!retry && Math.abs(Date.now() - failedAt) < RETRY_AFTER_MS) return;
+  say('The package versions have changed: installing packages with npm …');
+  const reason = await replacePackages(root).catch((error) => error.message);
+  if (reason === undefined) say('Packages installed.\n');
+  else say(`Warning: still using the old packages, because npm could not install the new ones (${reason}). To try again, run node rumor update\n`);
+  try {
+    if (reason === undefined) removeFile(failure);
+    else writeFileSync(failure, `${reason}\n`);
+  } catch {
+    // In a read-only folder, the next attempt fails before it uses the network.
+  }
+}
+
+/**
+ * Installs into a staging folder, and swaps `node_modules` only if that worked. Returns the reason if it did not.
+ * In place, `npm ci` deletes the packages first, and `npm install` drops a native binary that it cannot download.
+ */
+async function replacePackages(root) {
+  const parent = join(root, '.workshop');
+  const staging = join(parent, `packages-${process.pid}`);
+  mkdirSync(staging, { recursive: true });
+  try {
+    for (const name of readdirSync(parent)) {
+      const pid = /^packages-(\d+)$/.exec(name)?.[1];
+      // An interrupted upgrade leaves its staging folder behind.
+      if (pid !== undefined && !isRunning(Number(pid))) removeFolder(join(parent, name));
+    }
+    for (const name of ['package.json', 'package-lock.json', '.npmrc']) {
+      if (existsSync(join(root, name))) copyFileSync(join(root, name), join(staging, name));
+    }
+    const reason = await tryToInstall(staging, `../../${KIT_CACHE}`, FAIL_FAST);
+    // Another terminal may have finished first.
+    if (reason !== undefined || isSetUp(root)) return reason;
+    const [installed, old] = [join(root, 'node_modules'), join(staging, 'old')];
+    renameSync(installed, old);
+    try {
+      renameSync(join(staging, 'node_modules'), installed);
+    } catch (error) {
+      renameSync(old, installed);
+      throw error;
+    }
+    // npm has corrected a lock file that disagreed with package.json.
+    if (!isSetUp(root)) copyFileSync(join(staging, 'package-lock.json'), join(root, 'package-lock.json'));
+    return undefined;
+  } finally {
+    removeFolder(staging);
+  }
+}
+
 export const PLUG_AND_PLAY =
   'Vite and tsx cannot find packages under Yarn Plug\'n\'Play: add "nodeLinker: node-modules" to .yarnrc.yml next to yarn.lock, run yarn install in that folder, and try again. Or run npm start, which does not need Yarn.';
 
 /** Tries the offline kit, then the network, then npm's own cache. Returns the reason if all fail. */
-async function tryToInstall(root) {
+async function tryToInstall(root, kitCache = KIT_CACHE, networkFlags = PATIENCE) {
   try {
     mkdirSync(dirname(markOf(root)), { recursive: true });
     beat(root);
@@ -103,12 +173,17 @@ async function tryToInstall(root) {
   // npm rewrites a yarn.lock in the format of Yarn 1, which later Yarns refuse.
   const yarnLock = join(root, 'yarn.lock');
   const ofYarn = existsSync(yarnLock) ? readFileSync(yarnLock) : undefined;
-  const isKit = existsSync(join(root, KIT_CACHE, '_cacache'));
-  let reason = isKit ? await install(root, [...how, '--offline', `--cache=${KIT_CACHE}`]) : undefined;
+  const isKit = existsSync(join(root, kitCache, '_cacache'));
+  let reason = isKit ? await install(root, [...how, '--offline', `--cache=${kitCache}`]) : undefined;
   // A kit that was copied only in part can still be installed from the network.
-  if (!isKit || reason !== undefined) reason = await install(root, [...how, ...PATIENCE]);
+  if (!isKit || reason !== undefined) reason = await install(root, [...how, ...networkFlags]);
   // An instructor has added a package that the lock file does not know.
-  if (reason?.startsWith('EUSAGE')) reason = await install(root, [...how.with(0, 'install'), ...PATIENCE]);
+  if (reason?.startsWith('EUSAGE')) {
+    how[0] = 'install';
+    reason = await install(root, [...how, ...networkFlags]);
+  }
+  // The cached list of a package's versions may be older than the lock file.
+  if (reason?.startsWith('ETARGET')) reason = await install(root, [...how, ...networkFlags, '--no-prefer-offline']);
   if (NETWORK.test(reason ?? '') && (await install(root, [...how, '--offline'])) === undefined) reason = undefined;
   clearInterval(beats);
   // The mark must be newer than what npm wrote, or the next start takes this for an install by hand.

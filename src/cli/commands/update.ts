@@ -34,6 +34,7 @@ import { describeChangedTests, takeTestChanges } from '../../classroom/publish/c
 import { deliverHelpers, describeDelivery, removeWithdrawn, supersededIn } from '../../classroom/publish/file-history.ts';
 import { importSession } from '../../classroom/live/session.ts';
 import { IS_WEB_PAGE, WEB_PAGE } from '../../grade/submissions/part.ts';
+import { outdatedPackages } from '../bootstrap/packages.js';
 
 /** Tells the new release's `update` that it continues one which has already changed files. */
 const CONTINUED_VARIABLE = 'RUMOR_UPDATE_CONTINUED';
@@ -86,6 +87,7 @@ export const update: Command = {
     const problem = inspectRepository(ROOT).find(({ kind }) => kind !== 'stashed');
     if (problem !== undefined) throw new UsageError(problem.message);
     if (spared.length > 0 || !hasStarters) print(['Some steps were not updated; see above.']);
+    else if (outdatedPackages(ROOT).length > 0) print(['Your steps are up to date, but the packages are still old; see above.']);
     else if (isQuiet && change.changed.length === 0) tellChange(change, 'up to date');
     else if (!isUnclear) print(['Update complete.']);
     return 0;

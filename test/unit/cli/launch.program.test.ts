@@ -24,7 +24,7 @@ function freshClone(): string {
 /** In place of npm: it says what it was called with, and then does as `program` says. */
 function npmThat(root: string, program: string): NodeJS.ProcessEnv {
   const file = join(root, 'npm-cli.js');
-  writeFileSync(file, `const { appendFileSync, mkdirSync, writeFileSync } = await import('node:fs');\nappendFileSync('calls.txt', process.argv.slice(2).join(' ') + '\\n');\n${program}\n`);
+  writeFileSync(file, `const { appendFileSync, mkdirSync, writeFileSync } = await import('node:fs');\nappendFileSync(${JSON.stringify(join(root, 'calls.txt'))}, process.argv.slice(2).join(' ') + '\\n');\n${program}\n`);
   return { npm_execpath: file, npm_config_user_agent: 'npm/11.0.0' };
 }
 
@@ -108,6 +108,19 @@ test.each([
   expect((await rumor(['list'], installs('3.2.2'), root)).stderr).toMatch(/^The package versions have changed.*\nPackages installed/);
   await rumor(['list'], installs('3.2.2'), root);
   expect(calls(root)).toHaveLength(2);
+});
+
+test('outdated packages stay in use if npm fails, and only update tries again soon', async () => {
+  const root = freshClone();
+  const manifest = join('node_modules', 'node-diff3', 'package.json');
+  await rumor(['list'], npmThat(root, INSTALLS), root);
+  writeFileSync(join(root, manifest), '{ "version": "0.0.1" }');
+  const fails = npmThat(root, "(await import('node:fs')).rmSync('node_modules', { recursive: true, force: true });\nconsole.error('npm error code E503');\nprocess.exit(1);");
+  expect((await rumor(['list'], fails, root)).stderr).toMatch(/^The package versions.*\nWarning: still using the old packages.*E503/);
+  expect(readFileSync(join(root, manifest), 'utf8')).toContain('0.0.1');
+  expect((await rumor(['list'], fails, root)).stderr).not.toContain('old packages');
+  expect(calls(root).slice(1)).toEqual([expect.stringContaining('--fetch-retries=0')]);
+  expect((await rumor(['update'], fails, root)).stderr).toContain('old packages');
 });
 
 test('the error of npm is understood when its settings ask for colour', async () => {
