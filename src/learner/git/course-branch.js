@@ -56,7 +56,7 @@ export function courseBranch(root) {
   const format = '--format=%(upstream:remotename) %(upstream:remoteref) %(upstream)';
   const [name, source, ref] = (git(root, 'for-each-ref', format, branch) ?? '').trim().split(' ');
   const tracked = name && source && ref && name !== '.' ? { remote: name, source, ref } : undefined;
-  const remote = courseRemote(root);
+  const remote = courseRemote(root, tracked);
   if (remote === undefined) return { remote: 'origin', ...DEFAULT_BRANCH, ...tracked, isKnown: false };
   if (remote === tracked?.remote) return { ...tracked, isKnown: true };
   // A fetch or pull that the student runs by hand updates only this ref.
@@ -68,15 +68,29 @@ export function courseBranch(root) {
 /**
  * A remote's name, or the address that `publish` recorded if no remote has it. A remote may use the student's key.
  * @param {string} root
+ * @param {Branch} [tracked]
  */
-function courseRemote(root) {
+function courseRemote(root, tracked) {
   const remotes = readRemotes(root);
   if (remotes.has('course')) return 'course';
-  // The committed manifest is readable even during a conflict.
-  const recorded = /^ {2}"repository": (".*")/m.exec(git(root, 'show', 'HEAD:./edition/edition.json') ?? '')?.[1];
-  if (recorded === undefined) return remotes.has('upstream') ? 'upstream' : undefined;
-  const address = String(JSON.parse(recorded));
+  const address = recordedAddress(root, 'HEAD');
+  // An edition that names the repository it was fetched from is the course's, unless HEAD has a later one.
+  if (tracked !== undefined && address === undefined && !isAncestor(root, tracked.ref, 'HEAD')) {
+    const fetched = recordedAddress(root, tracked.ref);
+    if (fetched && isSameRepository(fetched, remotes.get(tracked.remote) ?? '')) return tracked.remote;
+  }
+  if (address === undefined) return remotes.has('upstream') ? 'upstream' : undefined;
   return [...remotes].find(([, each]) => isSameRepository(each, address))?.[0] ?? address;
+}
+
+/**
+ * Unlike the file on disk, a committed manifest is readable during a conflict.
+ * @param {string} root
+ * @param {string} commit
+ */
+function recordedAddress(root, commit) {
+  const recorded = /^ {2}"repository": (".*")/m.exec(git(root, 'show', `${commit}:./edition/edition.json`) ?? '')?.[1];
+  return recorded && String(JSON.parse(recorded));
 }
 
 /**
@@ -88,7 +102,12 @@ function hasOwnWork(root, commit) {
   const gaps = git(root, 'grep', '--no-color', '-A1', 'your code starts here', commit, '--', 'steps/*/*.ts') ?? '';
   if (/starts here.*\n(?!.*throw new Error\(.TODO step)/.test(gaps)) return true;
   const code = incomingFiles(root, commit).filter((name) => isStepCode(name) && !STEP_TEST.test(name));
-  if (code.some((name) => !gaps.includes(name) && resolveRevision(root, `${commit}:${name}`))) return true;
+  // The edition lists the text of each helper that it provides.
+  const helpers = git(root, 'show', `${commit}:./edition/file-history.json`) ?? '';
+  for (const name of code.filter((each) => !gaps.includes(each))) {
+    const text = git(root, 'show', `${commit}:${name}`);
+    if (text !== undefined && !helpers.includes(`${JSON.stringify(name)}: ${JSON.stringify(text)}`)) return true;
+  }
   const authors = git(root, 'log', '--format=%ae', commit, '--')?.trim().split('\n') ?? [];
   const student = git(root, 'config', 'user.email')?.trim();
   return student !== undefined && authors.includes(student);

@@ -48,6 +48,8 @@ export function updateRepository(root: string, { fetch }: { readonly fetch: bool
 function pull(root: string, report: Report): boolean {
   const course = findCourse(root);
   const commit = fetchBranch(root, course, report);
+  // The fetched edition may be the first that records its address.
+  if (!course.isKnown && findCourse(root).isKnown) return pull(root, report);
   const address = addressOf(root, course);
   if (resolveRevision(root, `${commit}:rumor.js`) === undefined) {
     throw new UpdateStopped(`${address} does not contain this workshop. To use another address, ${NAME_THE_COURSE}`);

@@ -2,6 +2,7 @@ import { chmodSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { MANIFEST_FILE } from '../../../../src/course/source/edition.ts';
 import { checkRepository, inspectRepository, watchRepository } from '../../../../src/learner/git/repository-state.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { isSameRepository, unfinishedOperation, whyRefused } from '../../../../src/platform/process/git.js';
@@ -214,6 +215,23 @@ test('a conflicting version from a repository that may be the course is backed u
   const backup = /incoming version is backed up.* undo (\S+)/.exec(lab.pull())?.[1];
   expect(lab.read(STEP)).toContain('in the lab');
   expect(lab.read(`.workshop/backups/${backup}/03-merge/merge.ts`)).toBe(home.read(STEP));
+});
+
+function manifestNaming(course: Repository): Record<string, string> {
+  const manifest = { ...JSON.parse(course.read(MANIFEST_FILE)), repository: course.root };
+  return { [MANIFEST_FILE]: JSON.stringify(manifest, null, 2) };
+}
+
+test.each(['its address', 'its helpers'])('a new helper is not own work if the fetched edition records %s', (what) => {
+  const [course, student] = startCourse({ isRecorded: false });
+  course.commit({ [STEP]: stepWith() });
+  student.pull();
+  student.write({ [STEP]: stepWith('mine();') });
+  const history = { 'edition/file-history.json': JSON.stringify({ helpers: { [HELPER]: 'given\n' } }, null, 2) };
+  const record = what === 'its address' ? manifestNaming(course) : history;
+  course.commit({ ...record, [HELPER]: 'given\n', [STEP]: `${stepWith()}corrected();\n` });
+  expect(student.pull()).toMatch(/^Merged commit/);
+  expect(student.read(STEP)).toBe(`${stepWith('mine();')}corrected();\n`);
 });
 
 test("the course's update arrives although the student's own repository is out of reach", () => {
