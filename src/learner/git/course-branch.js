@@ -73,12 +73,12 @@ export function courseBranch(root) {
 function courseRemote(root, tracked) {
   const remotes = readRemotes(root);
   if (remotes.has('course')) return 'course';
-  const address = recordedAddress(root, 'HEAD');
   // An edition that names the repository it was fetched from is the course's, unless HEAD has a later one.
-  if (tracked !== undefined && address === undefined && !isAncestor(root, tracked.ref, 'HEAD')) {
+  if (tracked !== undefined && !isAncestor(root, tracked.ref, 'HEAD')) {
     const fetched = recordedAddress(root, tracked.ref);
     if (fetched && isSameRepository(fetched, remotes.get(tracked.remote) ?? '')) return tracked.remote;
   }
+  const address = recordedAddress(root, 'HEAD');
   if (address === undefined) return remotes.has('upstream') ? 'upstream' : undefined;
   return [...remotes].find(([, each]) => isSameRepository(each, address))?.[0] ?? address;
 }

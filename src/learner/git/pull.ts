@@ -46,6 +46,9 @@ export function updateRepository(root: string, { fetch }: { readonly fetch: bool
 
 /** Returns false if it is unclear whether the course has an update. */
 function pull(root: string, report: Report): boolean {
+  // The tracked branch comes first, because its edition may show that the course has moved there.
+  const { own } = findCourse(root);
+  const hasOwn = own !== undefined && fetchOwn(root, own, report);
   const course = findCourse(root);
   const commit = fetchBranch(root, course, report);
   // The fetched edition may be the first that records its address.
@@ -60,7 +63,7 @@ function pull(root: string, report: Report): boolean {
     report([`Checked only ${address}, which seems to be your own. For the course's updates, ${NAME_THE_COURSE}.`]);
     return false;
   }
-  if (course.own !== undefined) pullOwn(root, course.own, commit, report);
+  if (hasOwn && !isAncestor(root, own.ref, commit)) mergeOwn(root, own.ref, addressOf(root, own), report);
   const isNew = !isAncestor(root, commit, 'HEAD');
   if (isNew) report([`Merged commit ${commit.slice(0, 7)} of ${address}.`, ...mergeCourse(root, commit, 'refuse')]);
   else report([course.isKnown ? `You have the latest commit of ${address}.` : `Found nothing new in ${address}.`]);
@@ -104,14 +107,15 @@ function fetchBranch(root: string, branch: Branch, report: Report): string {
 }
 
 /** The student's own repository may be out of reach, which must not hold up the course's update. */
-function pullOwn(root: string, own: Branch, course: string, report: Report): void {
+function fetchOwn(root: string, own: Branch, report: Report): boolean {
   try {
     runGit(root, ['fetch', '--quiet', '--no-tags', '--', own.remote, `+${own.source}:${own.ref}`]);
+    return true;
   } catch (error) {
     if (!(error instanceof GitError)) throw error;
-    return report([`Warning: ${addressOf(root, own)} was not checked for your own commits: ${error.message}`]);
+    report([`Warning: ${addressOf(root, own)} was not checked for your own commits: ${error.message}`]);
+    return false;
   }
-  if (!isAncestor(root, own.ref, course)) mergeOwn(root, own.ref, addressOf(root, own), report);
 }
 
 /** Both sides are the student's work, so neither may win a conflict. Git merges them, or refuses. */

@@ -234,6 +234,17 @@ test.each(['its address', 'its helpers'])('a new helper is not own work if the f
   expect(student.read(STEP)).toBe(`${stepWith('mine();')}corrected();\n`);
 });
 
+test.each([true, false])('origin is set to a course that has moved (old address reachable: %s)', (isReachable) => {
+  const [old, student] = startCourse();
+  const moved = new Repository('clone', old.root);
+  moved.commit({ ...manifestNaming(moved), [STEP]: 'fixed' });
+  if (!isReachable) rmSync(join(old.root, '.git'), { recursive: true });
+  student.write({ [STEP]: 'my work' });
+  student.git('remote', 'set-url', 'origin', moved.root);
+  expect(student.pull()).toContain(`of ${moved.root}.\nKept your ${STEP}`);
+  expect(student.pull()).toBe(`You have the latest commit of ${moved.root}.`);
+});
+
 test("the course's update arrives although the student's own repository is out of reach", () => {
   const [course, student] = startCourse();
   student.git('remote', 'set-url', 'origin', join(student.root, 'gone'));
