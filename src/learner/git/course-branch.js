@@ -45,7 +45,7 @@ export function isInLargerRepository(root) {
 }
 
 /**
- * The course's branch, and the student's own if the current branch tracks another repository. If nothing says where the
+ * The course's branch, and the student's own if the current branch tracks a different one. If nothing says where the
  * course is, the tracked branch stands in for it. Undefined if no branch is checked out.
  * @param {string} root
  * @returns {(Branch & { isKnown: boolean, own?: Branch }) | undefined}
@@ -58,7 +58,14 @@ export function courseBranch(root) {
   const tracked = name && source && ref && name !== '.' ? { remote: name, source, ref } : undefined;
   const remote = courseRemote(root, tracked);
   if (remote === undefined) return { remote: 'origin', ...DEFAULT_BRANCH, ...tracked, isKnown: false };
-  if (remote === tracked?.remote) return { ...tracked, isKnown: true };
+  if (remote === tracked?.remote) {
+    const head = git(root, 'symbolic-ref', '--quiet', `refs/remotes/${remote}/HEAD`)?.trim();
+    // A branch other than the default may also be the course's, such as one for each semester.
+    const isOwn = head !== tracked.ref && (wasPushed(root, tracked.ref) || (head && hasOwnWork(root, tracked.ref)));
+    if (!isOwn) return { ...tracked, isKnown: true };
+    const main = head ? { source: head.replace(`remotes/${remote}/`, 'heads/'), ref: head } : DEFAULT_BRANCH;
+    return { remote, ...main, isKnown: true, own: tracked };
+  }
   // A fetch or pull that the student runs by hand updates only this ref.
   const tracking = branch.replace('refs/heads/', `refs/remotes/${remote}/`);
   const followed = resolveRevision(root, tracking) === undefined ? DEFAULT_BRANCH : { source: branch, ref: tracking };
@@ -94,6 +101,14 @@ function recordedAddress(root, commit) {
 }
 
 /**
+ * @param {string} root
+ * @param {string} ref
+ */
+function wasPushed(root, ref) {
+  return /^update by push$/m.test(git(root, 'reflog', 'show', '--format=%gs', ref, '--') ?? '');
+}
+
+/**
  * Whether a commit, or its history, shows signs of a student's work. A course hands out step files with open gaps.
  * @param {string} root
  * @param {string} commit
@@ -122,11 +137,10 @@ export function fetchedCommits(root) {
   const { ref, isKnown } = courseBranch(root) ?? {};
   const latest = ref && resolveRevision(root, ref);
   if (!ref || !latest) return [];
-  const reflog = git(root, 'reflog', 'show', '--format=%H %gs', ref, '--') ?? '';
   // Commits that the student pushed are not the course's to withdraw.
-  if (/^\w+ update by push$/m.test(reflog)) return isKnown ? [latest] : [];
+  if (wasPushed(root, ref)) return isKnown ? [latest] : [];
   if (!isKnown && hasOwnWork(root, latest)) return [];
-  const log = reflog.match(/^\w+/gm) ?? [];
+  const log = git(root, 'reflog', 'show', '--format=%H', ref, '--')?.match(/^\w+/gm) ?? [];
   // A clone writes no entry, so its commit appears only as the value before the first one.
   const cloned = resolveRevision(root, `${ref}@{${log.length}}`) ?? latest;
   return [...new Set([latest, ...log, cloned])];

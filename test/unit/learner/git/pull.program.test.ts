@@ -245,6 +245,27 @@ test.each([true, false])('origin is set to a course that has moved (old address 
   expect(student.pull()).toBe(`You have the latest commit of ${moved.root}.`);
 });
 
+test("a branch that the student pushed to the course's repository does not hide the course's update", () => {
+  const [course, home] = startCourse();
+  home.git('checkout', '-b', 'work');
+  home.commit({ [STEP]: 'my work' });
+  home.git('push', '-u', 'origin', 'work');
+  const lab = new Repository('clone', '--branch=work', course.root);
+  course.commit(NEWS);
+  for (const computer of [home, lab]) {
+    computer.pull();
+    expect([computer.read('news.md'), computer.read(STEP)]).toEqual(['week 2', 'my work']);
+  }
+});
+
+test("a clone of one semester's branch stays on it", () => {
+  const [course] = startCourse();
+  course.git('branch', 'spring');
+  const student = new Repository('clone', '--branch=spring', course.root);
+  course.commit(NEWS);
+  expect(student.pull()).toMatch(/^You have the latest commit/);
+});
+
 test("the course's update arrives although the student's own repository is out of reach", () => {
   const [course, student] = startCourse();
   student.git('remote', 'set-url', 'origin', join(student.root, 'gone'));
