@@ -13,10 +13,11 @@ import { pickStep } from '../../course/content/pick-step.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { parseStepRanges } from '../../grade/step-ranges.ts';
-import { isFile } from '../../course/source/imported-files.ts';
+import { helpersOf, isFile } from '../../course/source/imported-files.ts';
 import { IS_WEB_PAGE, WEB_PAGE } from '../../grade/submissions/part.ts';
 import { stepOfFile } from '../../grade/submissions/people.ts';
 import { withoutFence } from '../../grade/submissions/read-steps.ts';
+import { STEP_TEST } from '../../learner/git/course-branch.js';
 import { buildWorkspace, inScratchFolder } from '../../course/source/workspace.ts';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
@@ -95,12 +96,13 @@ function pathInSteps(path: string): string | undefined {
   return name.startsWith('steps/') ? name.slice('steps/'.length) : undefined;
 }
 
-/** The learner's own step that a path belongs to. Undefined for a second version of a step file, which needs testing itself. */
+/** The learner's own step that a path belongs to. Undefined for a file that testing the step would not run. */
 function ownStepAt(path: string): Step | undefined {
   const name = namesSteps(path) ? undefined : pathInSteps(path);
   const step = ALL_STEPS.find(({ folder }) => folder === name?.split('/')[0]);
   if (step === undefined || name === fileOf(step) || !isFile(path)) return step;
-  return stepOfFile(truePath(path)) === undefined ? step : undefined;
+  const isRun = STEP_TEST.test(`steps/${name}`) || helpersOf(join(ROOT, 'steps'), step).includes(join(ROOT, 'steps', name!));
+  return isRun ? step : undefined;
 }
 
 /** Grades a copy of the learner's steps, with the file at `path` in place of its step. */

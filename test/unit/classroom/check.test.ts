@@ -104,6 +104,11 @@ test.each([
   await expect(checkCommand.run(parse(checkCommand, [file]), {})).rejects.toThrow('has only part of step');
 });
 
+test('check does not test the step in place of another file in its folder', async () => {
+  const file = join(ROOT, 'steps', '03-merge', 'README.md');
+  await expect(checkCommand.run(parse(checkCommand, [file]), {})).rejects.toThrow('expected the whole file');
+});
+
 test('a whole file is no excerpt, even without its header comment', () => {
   const withoutHeader = (code: string): string => code.slice(code.indexOf('*/') + 2);
   expect(ALL_STEPS.filter((step) => isExcerpt(step, withoutHeader(solutionOf(ROOT, step))))).toEqual([]);
