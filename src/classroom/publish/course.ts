@@ -89,8 +89,9 @@ export function stillReleased(released: number, folders: readonly string[]): num
 }
 
 /**
- * Where students fetch the edition in `folder` from, without credentials. Undefined if it has no remote. A remote named
- * `course` is taken as it is; otherwise SSH becomes HTTPS, as on the slides, because students may have no key.
+ * Where students fetch the edition in `folder` from, without credentials. Undefined if it has no remote, or a malformed
+ * one. A remote named `course` is taken as it is; otherwise SSH becomes HTTPS, as on the slides, because students may
+ * have no key.
  */
 export function addressOf(folder: string): string | undefined {
   // Git would otherwise find the instructor's own repository above the folder.
@@ -99,6 +100,8 @@ export function addressOf(folder: string): string | undefined {
   const address = remotes.get('course') ?? remotes.get('origin') ?? [...remotes.values()][0];
   if (address === undefined) return undefined;
   if (!/^[^/\\]{2,}:/.test(address)) return slashed(resolve(folder, address));
+  // An unescaped slash in a password hides where the credentials end, so they were not removed.
+  if (address.replace(/^([\w+]*ssh:\/\/)?[^/:@]+@/, '').includes('@')) return undefined;
   const web = repositoryOf(address).address;
   if (!remotes.has('course') && URL.canParse(web)) return web;
   // Hosting services share the SSH user git. Any other user is the instructor's own login.
