@@ -49,7 +49,9 @@ export function mergeCourse(root: string, incoming: string, onConflict: 'refuse'
   const merge = (tree: string) => mergeTree(root, tree, base ?? closestCommit(root, incoming, tree), incoming);
   const working = merge(snapshotWork(root, incoming));
   // An unknown repository may hold work from the student's other computer. A plain `undo` restores the later backups.
-  const rejected = courseBranch(root)?.isKnown ? undefined : backUpContents(root, working.rejected, 'update (incoming)');
+  const rejected = courseBranch(root)?.isKnown
+    ? undefined
+    : backUpContents(root, working.rejected, 'update (incoming)');
   backUpWork(root);
   refuseFolderClash(root, working);
   if (working.conflicts.length > 0 && onConflict === 'refuse') {

@@ -99,11 +99,8 @@ test.each([
   expect(warnings).toEqual([expect.stringContaining(`cannot find the course at ${recorded};`)]);
 });
 
-test.each(['https://u:to/k@host/x', 'ssh://u:to/k@host/x'])(
-  'the malformed address %s is not recorded',
-  (address) => {
-    const folder = repository();
-    execFileSync('git', ['remote', 'add', 'origin', address], { cwd: folder });
-    expect(addressOf(folder)).toBeUndefined();
-  },
-);
+test.each(['https://u:to/k@host/x', 'ssh://u:to/k@host/x'])('the malformed address %s is not recorded', (address) => {
+  const folder = repository();
+  execFileSync('git', ['remote', 'add', 'origin', address], { cwd: folder });
+  expect(addressOf(folder)).toBeUndefined();
+});
