@@ -98,7 +98,7 @@ export async function showLive(options: LiveOptions): Promise<void> {
         return quit();
       }
       draw();
-    }, { canSuspend: false, screen });
+    }, { canSuspend: false, screen, later: io.later });
   });
   clearInterval(timer);
   clock.setRunning(false);

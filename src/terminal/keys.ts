@@ -26,9 +26,11 @@ export const PASTE_IGNORED = 'Pasted text was ignored. Paste it into your editor
 const PASTE_START = '\x1b[200~';
 const PASTE_END = '\x1b[201~';
 /** Characters that arrive closer together than this form a burst. Typing is slower, except for two overlapping keys. */
-const BURST_MS = 25;
+export const BURST_MS = 25;
 /** A long paste arrives in pieces, so it has ended only after this much silence. */
 const PASTE_PAUSE_MS = 150;
+/** A bracketed paste whose end marker was lost has ended after this much silence. */
+const PASTE_TIMEOUT_MS = 1000;
 /** Pasted text does not contain these, and a held key or a mouse wheel sends them in bursts. */
 const NAVIGATION = new Set(['left', 'right', 'up', 'down', 'home', 'end', 'pageup', 'pagedown']);
 
@@ -83,20 +85,22 @@ export function listenToKeys(input: Input, onKey: (key: string, isTypedAhead: bo
     for (const [index, key] of keys.entries()) deliver(key, index > 0);
   }
   function startPaste(kind: 'pasting' | 'bracketed'): void {
-    cancelWait();
     burst = [];
     state = kind;
-    if (kind === 'pasting') wait(PASTE_PAUSE_MS, endBurst);
+    waitForPasteEnd();
     onPaste();
+  }
+  function waitForPasteEnd(): void {
+    wait(state === 'bracketed' ? PASTE_TIMEOUT_MS : PASTE_PAUSE_MS, endBurst);
   }
   function receive(key: string, sequence: string | undefined): void {
     if (key === 'ctrl-c') return deliver(key, false);
     if (state === 'starting') return;
     if (sequence === PASTE_START) return startPaste('bracketed');
     if (sequence === PASTE_END) return endBurst();
-    if (state === 'bracketed') return;
+    if (state === 'bracketed') return waitForPasteEnd();
     if (NAVIGATION.has(key) && burst.length === 0) return deliver(key, false);
-    if (state === 'pasting') return wait(PASTE_PAUSE_MS, endBurst);
+    if (state === 'pasting') return waitForPasteEnd();
     // A held key must not postpone its own effect.
     if (key !== burst.at(-1)) wait(BURST_MS, endBurst);
     burst.push(key);

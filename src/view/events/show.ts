@@ -102,7 +102,7 @@ function interact(first: RecordedEvents, io: Io, follow: ShowEventsOptions['foll
         if (next === undefined) close(key === 'ctrl-c');
         else update(next);
       },
-      { screen },
+      { screen, later: io.later },
     );
     const stopFollowing = follow?.({
       close,

@@ -233,7 +233,10 @@ function view(film: Recording, io: Io, options: PlayOptions): Promise<Played> {
       stopListening();
       stopFollowing?.();
     });
-    const stopListening = listenToKeys(io.stdin, (key) => change(() => press(viewer, key, screen.size())), { screen });
+    const stopListening = listenToKeys(io.stdin, (key) => change(() => press(viewer, key, screen.size())), {
+      screen,
+      later: io.later,
+    });
     const stopFollowing = options.follow?.({
       markOutdated: (reason) => act({ type: 'outdated', reason }),
       refresh: (notice) => act({ type: 'saved', notice }),

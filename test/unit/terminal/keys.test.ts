@@ -47,7 +47,8 @@ test.each([
 test.each([
   ['one character at a time', ['q', 'u', 'i', 't', PAUSE]],
   ['with a short last piece', ['// the pro', 'q', PAUSE]],
-  ['in brackets, with a pause', ['\x1b[200~x', PAUSE, 'y', PAUSE, '\x1b[201~']],
+  ['in brackets, in pieces', ['\x1b[200~x', 'y', '\x1b[201~']],
+  ['without its end marker', ['\x1b[200~x', 'y', PAUSE]],
 ])('a paste that arrives %s is ignored, and the next key acts', async (_how, chunks) => {
   expect(await keysFor([...chunks, 'h'])).toEqual(['PASTE', 'h']);
 });

@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { PassThrough } from 'node:stream';
 import type { Host, Input, Io, Output } from '../../../src/terminal/io.ts';
+import { BURST_MS } from '../../../src/terminal/keys.ts';
 
 /** A terminal of 80 by 24 that keeps what is written. */
 export class FakeOutput extends EventEmitter implements Output {
@@ -79,6 +80,17 @@ export class FakeWorld {
       now: () => this.time,
       writeNow: (text) => this.said.push(text),
     };
+  }
+
+  /** Sends a key, and fires only the timer that ends its burst, so that the key acts while the clock stands still. */
+  async press(key: string): Promise<void> {
+    const earlier = new Set(this.waiting);
+    this.stdin.write(key);
+    await new Promise(setImmediate);
+    for (const entry of this.waiting.filter((each) => !earlier.has(each) && each.milliseconds === BURST_MS)) {
+      this.waiting.splice(this.waiting.indexOf(entry), 1);
+      entry.callback();
+    }
   }
 
   /** Lets the time pass until the next thing that was put off, and says how long that was. */

@@ -181,12 +181,12 @@ describe('playing', () => {
     const playing = playFilm(push, world.io, { keys: true });
     world.pass();
     expect(world.pass()).toBe(interval);
-    world.stdin.write(' ');
+    await world.press(' ');
     await expect.poll(() => world.waiting).toEqual([]);
     const screen = new ScreenModel(80, 24);
     screen.feed(world.stdout.text);
     expect(screen.rows()[0]).toContain('round  1/13  PAUSED');
-    world.stdin.write('q');
+    await world.press('q');
     await playing;
   });
 });

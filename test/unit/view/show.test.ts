@@ -12,7 +12,7 @@ const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resol
 /** Keys as a terminal sends them, and what is on the screen after each. */
 async function drive(world: FakeWorld, ...keys: string[]): Promise<string[]> {
   for (const key of keys) {
-    world.stdin.write(key);
+    await world.press(key);
     await settled();
     await settled();
   }
@@ -109,6 +109,15 @@ describe('with keys', () => {
     expect(rows[0]).toContain('round  4/14');
     expect(rows.join('\n')).toContain('[17x]');
     await drive(world, 'q');
+  });
+
+  it('ignores the short last piece of a paste', async () => {
+    const world = new FakeWorld();
+    const playing = playFilm(film, world.io, { keys: true, round: 3 });
+    await drive(world, 'pasted text', 'q');
+    expect(world.stdin.isRaw).toBe(true);
+    await drive(world, '\x03');
+    await playing;
   });
 
   it('records one change at a time, and leaves none out', async () => {

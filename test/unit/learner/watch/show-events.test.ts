@@ -66,7 +66,7 @@ test.each(['step', 'own'])('the events of a failing %s test follow each save, an
   fail('old');
   driver.after('e');
   await expectDrawn(world, /expected (others only|by your test: mine)[^]*> r2 old/);
-  world.stdin.write('[');
+  await world.press('[');
   await expectDrawn(world, /> r1 old/);
   driver.save().after(tested(BROKEN));
   await expectDrawn(world, /OLD CODE.*Syntax error/);
