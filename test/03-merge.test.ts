@@ -200,7 +200,11 @@ test('does not modify any update or the incoming array', () => {
   const whose = changed < known.length ? 'was already stored' : 'arrived';
   ensure(changed === -1, () => ({
     given: `an update that ${whose}: ${texts[changed]}`,
-    did: `modified that object, to ${isUpdate(objects[changed]) && updateText(objects[changed]) !== texts[changed] ? updateText(objects[changed]) : snapshot(objects[changed]!)}`,
+    did:
+      'modified that object, to ' +
+      (isUpdate(objects[changed]) && updateText(objects[changed]) !== texts[changed]
+        ? updateText(objects[changed])
+        : snapshot(objects[changed]!)),
     about: NO_EVENT,
     expected: 'the object unchanged: replace the entry in the map instead',
     because: 'other code may still hold that update: a message in flight, or a rumor in step 04',

@@ -104,7 +104,9 @@ test('sends all hot rumors in one message to each peer', () => {
   const counts = sent.map(({ message }) => new Set(message.updates.map(({ key }) => key)).size);
   ensure(sent.length === 2 && peers === 2 && counts.every((count) => count === 4), () => ({
     given: 'fanout 2 and four hot rumors, then a round began',
-    did: `sent ${sent.length} messages to ${peers} peers, with ${[...new Set(counts)].join(' or ') || 'no'} of the rumors in each`,
+    did:
+      `sent ${sent.length} messages to ${peers} peers, ` +
+      `with ${[...new Set(counts)].join(' or ') || 'no'} of the rumors in each`,
     expected: '2 messages to 2 peers, with all four in each: call push once, with all hot updates',
     because: 'the fanout limits your messages, no matter how many rumors you have',
   }));
@@ -405,7 +407,9 @@ function ensureHotness(model: Model): void {
   story.ensure(one.node.isHot('rumor') === isHot(model), () => ({
     given: `k = ${k}, and ${peers + 1} ${peers === 0 ? 'node' : 'nodes'}`,
     did: `treated the rumor as ${isHot(model) ? 'cooled' : 'hot'}`,
-    expected: `${isHot(model) ? 'hot' : 'cooled'}: ${updateText(known ?? RUMOR)} has had ${contacts(unnecessary)} in a row`,
+    expected:
+      `${isHot(model) ? 'hot' : 'cooled'}: ` +
+      `${updateText(known ?? RUMOR)} has had ${contacts(unnecessary)} in a row`,
     because: 'only feedback for this exact update counts, and only a newer update makes the key hot again',
   }));
 }

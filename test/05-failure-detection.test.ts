@@ -196,7 +196,9 @@ test('reshuffles after each pass', () => {
   const turns = targets(start({ random: seeded(4) }), 12 * 9);
   const pairs = new Set(turns.flatMap((peer, i) => (i % 9 === 0 ? [] : [`${turns[i - 1]} ${peer}`])));
   ensure(pairs.size > 16, {
-    did: `pinged in the order ${[0, 9, 18].map((from) => turns.slice(from, from + 9).join()).join(', then ')}, and so on`,
+    did:
+      `pinged in the order ${[0, 9, 18].map((from) => turns.slice(from, from + 9).join()).join(', then ')}, ` +
+      `and so on`,
     about: NO_EVENT,
     expected: 'a new order for each pass: use `shuffled`',
     because: 'in a fixed order, all nodes may end up pinging the same peers at the same time, and missing the rest',
@@ -263,7 +265,9 @@ test("with probeOrder 'random', can ping any peer in any round, even twice in a 
   const repeats = turns.filter((peer, i) => i % 4 !== 0 && peer === turns[i - 1]).length;
   ensure(repeats > 0 && new Set(turns).size === 4, {
     given: 'four peers, and 100 rounds',
-    did: `pinged ${turns.slice(0, 8).join(', ')} …, and ${repeats === 0 ? 'repeated no peer within a pass of four' : `only ${new Set(turns).size} different peers`}`,
+    did:
+      `pinged ${turns.slice(0, 8).join(', ')} …, and ` +
+      (repeats === 0 ? 'repeated no peer within a pass of four' : `only ${new Set(turns).size} different peers`),
     about: NO_EVENT,
     expected: "all four peers, with occasional repeats: 'random' picks from all of them every time",
     because: "with 'random', each pick is independent. Passes are for 'round-robin'",
@@ -295,7 +299,10 @@ const ANYBODY = 'always reply, even if the sender is not in your live list';
 
 function whyOtherAck({ to, message }: Sent<Ack>, from: NodeId, origin: NodeId): string {
   if (to === from && message.seq === 7) {
-    return `the origin is the node that started the probe: node ${origin}, not you. That is how the ack finds its way back`;
+    return (
+      `the origin is the node that started the probe: node ${origin}, not you. ` +
+      `That is how the ack finds its way back`
+    );
   }
   if (from === origin) return 'seq tells the sender which ping this ack is for';
   return `node ${from} is a proxy for node ${origin}, whose link to you may be down: reply to the proxy`;
@@ -413,7 +420,9 @@ test('starts an indirect probe after the timeout, and not before', () => {
     const isMisnamed = !one.timers.gone.includes(`ping ${ping.seq}`);
     const ignored = ids !== '' && sent.length === 0 && deadFor(one).length === 0;
     ensure(only('ping-req', sent).length > 0 && deadFor(one).length === 0, {
-      given: `it sent a ping, ${pingTimeout} ms passed without an ack, and ${ids === '' ? 'no timer' : `its timer ${ids}`} fired`,
+      given:
+        `it sent a ping, ${pingTimeout} ms passed without an ack, ` +
+        `and ${ids === '' ? 'no timer' : `its timer ${ids}`} fired`,
       did: `${told(sent)}${deadFor(one).length === 0 ? '' : `, and declared ${list(deadFor(one))} dead`}`,
       gap: ids === '' || (ignored && (isUnrecorded || isMisnamed)) ? 'startProbe' : undefined,
       expected: `ping-reqs, and no peer dead yet: pingTimeout is ${pingTimeout} ms`,
@@ -444,7 +453,9 @@ test('keeps responsive peers in `this.alive`', () => {
       .map(({ to }) => to)
       .sort((a, b) => a - b);
     ensure(called.join() === '0,1,2,4', {
-      given: `node 3 of nodes 0 to 4, fanout 4, probeOrder '${probeOrder}'; for nine rounds, every peer acked after the timeout`,
+      given:
+        `node 3 of nodes 0 to 4, fanout 4, probeOrder '${probeOrder}'; for nine rounds, ` +
+        `every peer acked after the timeout`,
       did: `then pushed a new rumor to ${list(called)}`,
       about: /^alive removed/,
       expected: 'a push to nodes 0, 1, 2 and 4: `this.alive` unchanged',
@@ -478,7 +489,8 @@ test('sends ping-reqs to up to `proxies` peers, never to the target', () => {
       const others = numbered(size).filter((peer) => peer !== 0 && peer !== target);
       const right = Math.min(proxies, others.length);
       const given =
-        `node 0 of nodes 0 to ${size - 1}, ${proxies} ${proxies === 1 ? 'proxy' : 'proxies'}${probeOrder === 'random' ? ', random targets' : ''}; ` +
+        `node 0 of nodes 0 to ${size - 1}, ` +
+        `${proxies} ${proxies === 1 ? 'proxy' : 'proxies'}${probeOrder === 'random' ? ', random targets' : ''}; ` +
         `node ${target} did not ack${isBuried ? ', and was reported dead' : ''}`;
       ensure(
         asked.every((peer) => others.includes(peer)),
@@ -536,7 +548,9 @@ test('ignores the timer of an earlier ping', () => {
     for (const id of earlier) {
       const sent = one.node.handle({ type: 'timer', id });
       ensure(sent.length === 0 && deadFor(one).length === 0, () => ({
-        given: `its current ping has seq ${ping.seq} and timer '${present}'; an earlier ping's timer '${id}' fired late`,
+        given:
+          `its current ping has seq ${ping.seq} and timer '${present}'; ` +
+          `an earlier ping's timer '${id}' fired late`,
         did: sent.length === 0 ? `declared ${list(deadFor(one))} dead` : `asked proxies to ping node ${target}`,
         gap: id === present ? 'startProbe' : undefined,
         expected: `nothing sent, and no peer declared dead: ping ${ping.seq} has not timed out yet`,
@@ -658,7 +672,11 @@ test('accepts an ack from any node until the round is over', () => {
     if (from !== undefined) answered(one, from, ping);
     probe(one);
     ensure(from !== undefined && deadFor(one).every((peer) => peer === buried), {
-      given: `after the timeout, ${buried === undefined ? '' : `it heard that node ${buried} is dead, then `}${nth === -1 ? `node ${target} sent` : `proxy ${from ?? '(there was none)'} forwarded`} the ack for its ping`,
+      given:
+        `after the timeout, ` +
+        `${buried === undefined ? '' : `it heard that node ${buried} is dead, then `}` +
+        `${nth === -1 ? `node ${target} sent` : `proxy ${from ?? '(there was none)'} forwarded`} the ack for its ` +
+        `ping`,
       did: `declared node ${target} dead`,
       about: /^ack from/,
       expected: `node ${target} alive: one ack with the right seq is enough, from any node`,

@@ -185,7 +185,9 @@ test('gives a suspect `suspicionTimeout` to refute', () => {
     const timers = effects.filter((effect) => effect.type === 'timer');
     ensure(timers.length > 0 && timers.every(({ after }) => after === suspicionTimeout), {
       given: `it heard ${updateText(memberUpdate(42, 0, 'suspect'))}`,
-      did: `set ${timers.map(({ id, after }) => `the timer ${brief(id)} of ${String(after)} ms`).join(' and ') || 'no timer'}`,
+      did:
+        `set ` +
+        `${timers.map(({ id, after }) => `the timer ${brief(id)} of ${String(after)} ms`).join(' and ') || 'no timer'}`,
       expected: `a timer of ${suspicionTimeout} ms: \`this.setup.suspicionTimeout\``,
       because:
         timers.length === 0
@@ -223,7 +225,9 @@ test('contacts every peer that is not dead', () => {
       ),
     );
     ensure(value === 'dead' ? types.size === 0 : types.has('ping') && types.has('push'), () => ({
-      given: `it heard ${story.map(updateText).join(', then ')}${member === 42 ? '; that node was not in its member list' : ''}`,
+      given:
+        `it heard ${story.map(updateText).join(', then ')}` +
+        `${member === 42 ? '; that node was not in its member list' : ''}`,
       did: `sent node ${member} ${[...types].join(' and ') || 'nothing'} in the next seven rounds`,
       about: /^push from/,
       expected:
@@ -433,7 +437,9 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
     const timers = one.timers.set.filter((id) => !id.startsWith('ping'));
     const timerId = `suspect ${silent} 2`;
     ensure(beliefOf(one, silent) === 'dead' && written, {
-      given: `node ${silent} was suspect for ${suspicionTimeout} ms; ${timers.length === 0 ? 'no suspicion timer was set' : firedTimers(one)}`,
+      given:
+        `node ${silent} was suspect for ${suspicionTimeout} ms; ` +
+        `${timers.length === 0 ? 'no suspicion timer was set' : firedTimers(one)}`,
       did: `considered it ${beliefOf(one, silent)}, and held ${knownOf(one, silent)}`,
       about: SUSPICION,
       gap: written || timers.includes(timerId) ? undefined : timers.length === 0 ? 'suspect' : 'hear',
@@ -450,7 +456,9 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
     const wasted = sent.filter(({ to }) => to === silent);
     ensure(carried(only('push', sent)).some((update) => same(update, right)) && wasted.length === 0, {
       given: `it declared node ${silent} dead, then nine rounds passed`,
-      did: `sent it ${[...new Set(wasted.map(({ message }) => message.type))].join(' and ') || 'nothing'}, and pushed ${[...new Set(carried(only('push', sent)).map(updateText))].join(', ') || 'nothing'}`,
+      did:
+        `sent it ${[...new Set(wasted.map(({ message }) => message.type))].join(' and ') || 'nothing'}, ` +
+        `and pushed ${[...new Set(carried(only('push', sent)).map(updateText))].join(', ') || 'nothing'}`,
       about: SUSPICION,
       expected: `nothing to node ${silent}, and a push with ${stored(right)} to others`,
       because: 'stop contacting a dead node, and tell your peers',
@@ -467,7 +475,8 @@ test('does not let an old timer end a new suspicion', () => {
     [LARGE_ID, 0],
   ] as const) {
     const one = start({ id: 3 });
-    const story = `it heard ${[first, first + 1].map((each) => updateText(memberUpdate(member, each, 'suspect'))).join(', and 1,000 ms later ')}`;
+    const suspicions = [first, first + 1].map((each) => updateText(memberUpdate(member, each, 'suspect')));
+    const story = `it heard ${suspicions.join(', and 1,000 ms later ')}`;
     hears(one, memberUpdate(member, first, 'suspect'));
     pass(one, 1000);
     hears(one, memberUpdate(member, first + 1, 'suspect'));
@@ -547,7 +556,10 @@ function ensureBeliefs({ story, one, setup, holds }: Model): void {
     const belief = one.node.beliefs?.get(member);
     const right = update.value === 'alive' ? undefined : update.value;
     story.ensure(belief === right && same(one.node.read(update.key), update), () => ({
-      did: `considered node ${member} ${belief ?? 'alive'}, and held ${knownOf(one, member)}${one.timers.gone.every((id) => id.startsWith('ping')) ? '' : `; ${firedTimers(one)}`}`,
+      did:
+        `considered node ${member} ${belief ?? 'alive'}, ` +
+        `and held ${knownOf(one, member)}` +
+        `${one.timers.gone.every((id) => id.startsWith('ping')) ? '' : `; ${firedTimers(one)}`}`,
       expected: `${update.value}, and ${stored(update)}`,
       because:
         member === setup.id

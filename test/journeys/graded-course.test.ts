@@ -21,7 +21,10 @@ test('publish, get stuck, release a solution, update, submit and grade', async (
 
   const demo = ['play', '6', '--code', 'solutions', '--plain'];
   const [recorded, live] = await Promise.all([student.run(...demo), instructor.run(...demo)]);
-  expect(recorded).toEqual({ ...live, code: 0 });
+  // Without the solutions, there is no run of the previous step to compare with.
+  const withoutResult = (text: string) => text.replace(/^story \(result\).*\n/m, '');
+  expect(recorded.code).toBe(0);
+  expect([withoutResult(recorded.stdout), recorded.stderr]).toEqual([withoutResult(live.stdout), live.stderr]);
   expect((await student.run(...demo, '--seed', '99')).stderr).toContain('has not released the solution for step 06');
   expect((await student.run('play', '10', '--code', 'solutions')).stderr).toMatch(/solution for step 10\.?\n$/);
   expect((await student.run('incident', '4', '--remedy', 'b')).stdout).toMatch(

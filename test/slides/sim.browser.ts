@@ -160,7 +160,7 @@ describe.skipIf(SKIP)('a run that an address names', () => {
     }, first);
     const [start, end] = [await placeOf(sim, from), await placeOf(sim, to)];
     await page.mouse.click(start.x + 0.4 * (end.x - start.x), start.y + 0.4 * (end.y - start.y));
-    const words = new RegExp(`^push from ${from} to ${to}, sent at 0 ms, arrived at 50 ms: new update`);
+    const words = new RegExp(`^push \\{"a" v1 by 0\\} from ${from} to ${to}, sent at 0 ms, arrived at 50 ms: new update`);
     expect(await sim.locator('.panel .message').textContent()).toMatch(words);
     await press('Close');
     await sim.getByRole('spinbutton', { name: 'Node' }).fill(String(to));

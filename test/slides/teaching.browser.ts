@@ -100,8 +100,8 @@ describe.skipIf(SKIP)('explanatory slides', () => {
 
     await show(PROBE, pathToFileURL(join(folder, 'dist/slides/index.html')).href);
     await page.keyboard.press('PageDown');
-    expect(await visible('[role=alert]')).toEqual([expect.stringContaining('failure-detection.ts is missing')]);
-    expect(await visible('.row')).toEqual([expect.stringContaining('Node 0 probes node 2')]);
+    expect(await visible('[role=alert]')).toEqual([expect.stringContaining('rumor-decay.ts is missing')]);
+    expect(await visible('.row')).toEqual([expect.stringContaining('Node 3 crashes')]);
     await goTo(page, await slideCalled(page, 'The whole protocol on one screen'));
     expect(await visible('blockquote')).toEqual([expect.stringContaining('released with the solution')]);
     await goTo(page, await slideCalled(page, 'Events in, effects out'));

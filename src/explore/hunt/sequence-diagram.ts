@@ -1,4 +1,4 @@
-import type { Update, NodeId } from '../../gossip/types.ts';
+import type { NodeId } from '../../gossip/types.ts';
 import { ROUND } from '../../host/node/round.ts';
 import type { Arrow, Note, Row, Sequence } from '../../view/sequence/diagram.ts';
 import { updateText, messageLabel } from '../../host/node/notation.ts';

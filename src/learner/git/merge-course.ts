@@ -68,7 +68,7 @@ export function mergeCourse(root: string, incoming: string, onConflict: 'refuse'
   const taken = working.conflicts.map(
     (name) => `Took the course's version of ${name}; node rumor undo restores yours.`,
   );
-  const offer = `The incoming version is backed up, in case it is your work. To use it, run node rumor undo ${rejected}`;
+  const offer = `The incoming version is backed up, in case it is yours. To use it, run node rumor undo ${rejected}`;
   return [...working.notes, ...(rejected === undefined ? [] : [offer]), ...taken, ...backedUp];
 }
 

@@ -128,7 +128,7 @@ export class CardLog {
   }
 }
 
-/** In correct code, a message changes only what it names. Reading every member after each one would double the time of a run. */
+/** In correct code, a message changes only what it names. Reading every member would double a run's time. */
 function membersIn({ key, updates = [] }: StepMessage): NodeId[] {
   const keys = key === undefined ? updates.map((update) => update.key) : [key];
   return keys.flatMap((each) => memberIn(each) ?? []);

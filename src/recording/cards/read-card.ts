@@ -1,4 +1,4 @@
-/** Reads a card from a real node. An entry is left out unless the node has its field, in the shape that the step gave. */
+/** Reads a card from a real node. An entry is left out unless the node has its field, in the step's shape. */
 import type { Belief, GossipNode, NodeId } from '../../gossip/types.ts';
 import { deathKey, memberKey, memberUpdate, versionOf } from '../../host/node/membership.ts';
 import { beliefText, DEFAULT_KEY, keyText, membershipParts, updateText } from '../../host/node/notation.ts';

@@ -118,11 +118,12 @@ function drawDiagram(script: readonly Row[], stage: Stage, room: number, progres
         sketch.text({ x: centerOf(stage, node), y }, down, { style: 'dim', rank: RANKS.lifeline });
       }
     }
-    if (row.round !== shown[index - 1]?.round) {
-      sketch.text({ x: 1, y: 0 }, `round ${row.round}`, { style: 'dim', rank: RANKS.lifeline });
+    const round = row.round === shown[index - 1]?.round ? '' : `round ${row.round}`;
+    if (round !== '') sketch.text({ x: 1, y: 0 }, round, { style: 'dim', rank: RANKS.lifeline });
+    if (row.from === undefined || !isInline) {
+      const center = Math.max((start + end) / 2, round.length + 2 + narrow(row.label).length / 2);
+      drawLabel(sketch, row.label, center, 0, isPast ? 'dim' : 'fresh');
     }
-    if (row.from === undefined || !isInline)
-      drawLabel(sketch, row.label, (start + end) / 2, 0, isPast ? 'dim' : 'fresh');
     if (row.from !== undefined) {
       const path = { start, end: end - Math.sign(end - start), y: sketch.rows - 1, progress: isPast ? 1 : progress };
       drawArrow(sketch, { ...row, label: isInline ? row.label : '' }, path, isPast);

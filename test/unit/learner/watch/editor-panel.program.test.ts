@@ -38,7 +38,9 @@ describe.skipIf(!HAS_TERMINAL)("in an editor's terminal", () => {
       expect(await watch.shows('Implement isNewer')).toContain('README.md');
       fillFirstGap(3, README_EXAMPLE);
       const failure = (await watch.shows(/written, failing[^]*x breaks ties/)).replaceAll(/\s+/g, ' ');
-      expect(failure).toMatch(/given isNewer.*your code returned false.*expected true.*because if neither.*never converge/);
+      expect(failure).toMatch(
+        /given isNewer.*your code returned false.*expected true.*because if neither.*never converge/,
+      );
       writeFileSync(path(3), solutionOf(ROOT, STEPS[2]!));
       await watch.shows(/all \d+ pass[^]*round +[1-9]\d*\//);
     },
