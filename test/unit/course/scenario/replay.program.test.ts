@@ -104,7 +104,7 @@ test('step 02, a rumor that stops short of some: all 300 rounds, and somebody wh
     'if (this.setup.members.length < 40 || this.id < 35) this.merge(this.known, event.message.updates);',
   );
   const { message, recording, spot, last } = await replayOf(PUSH, forgetful, /even with 50% message loss/);
-  expect(message).toContain('left 5 of 40 nodes without the rumor after 300 rounds');
+  expect(message).toMatch(/40 nodes.* 300 rounds\n.*left 5 of them without the rumor/);
   expect(last).toBe(300);
   expect(spot).toEqual({ round: 300, node: 35 });
   expect(recording.film!.frames.at(-1)!.knowing).toBe(35);
@@ -118,7 +118,7 @@ test('step 02, a rumor that is not told for long enough', async () => {
 
 test('step 03, values that never agree: all rounds, also those in which nothing is learned', async () => {
   const { message, spot, last } = await replayOf(MERGE, mistakeSource(MERGE, 'Compares the versions with `>`'), /two concurrent writes/);
-  expect(message).toContain(`after ${last} rounds`);
+  expect(message).toContain(`and ${last} rounds`);
   expect(spot).toEqual({ round: 150 });
 });
 
@@ -131,7 +131,7 @@ test('step 04, a residue that is off: the run in the middle, at its end', async 
 
 test('step 05, a false positive: the node that declares it, in that round', async () => {
   const { message, recording, spot } = await replayOf(DETECTION, mistakeSource(DETECTION, 'The ack goes straight to the origin'), /one broken link/);
-  expect(message).toContain(`was wrongly declared dead, first by node ${spot.node} in round ${spot.round}`);
+  expect(message).toMatch(new RegExp(`node ${spot.node} declared node \\d+ dead in round ${spot.round}\\b`));
   expect(recording.film!.frames[spot.round!]!.everFalselyDead).toBeGreaterThan(0);
   expect(recording.film!.frames[spot.round! - 1]!.everFalselyDead).toBe(0);
 });
