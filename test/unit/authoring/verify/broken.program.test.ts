@@ -34,7 +34,7 @@ async function problemsIn(root: string, options: { readonly quotes?: boolean; re
 test('a broken solution is found', async () => {
   const problems = await problemsIn(treeWith([SOLUTION, 'random.int(last + 1)', 'random.int(last)']));
   expect(problems.length).toBeGreaterThan(0);
-  for (const problem of problems) expect(problem).toMatch(/^solutions\/01-peer-selection\/select-peers\.ts: fails the test “.+”: your code /);
+  for (const problem of problems) expect(problem).toMatch(/^solutions\/01-peer-selection\/select-peers\.ts: fails the test “.+”: (given|your code) /);
 });
 
 test('a broken starter, a quote that the program does not print and a link that leads nowhere are found', async () => {

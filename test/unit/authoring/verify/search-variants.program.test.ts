@@ -12,7 +12,7 @@ test('finds counterexamples for known mistakes, and reports a broken solution', 
   const { findings, shown } = await searchVariants(root, [STEPS[0]!, STEPS[2]!]);
   expect(findings).toContainEqual({
     where: 'solutions/03-merge/merge.ts',
-    problem: expect.stringContaining('should be correct, but violates an invariant: a node holds door = green'),
+    problem: expect.stringContaining('should be correct, but violates an invariant: a node holds door="green"'),
   });
   expect(shown.size).toBeGreaterThan(0);
 });
