@@ -77,7 +77,8 @@ function failures({ results }: Report): Line[] {
     // What the compiler complains of has its line in the message, for reports that have nowhere else to put it.
     const where = failure.place === undefined || failure.text.includes(`steps/${failure.place}`) ? [] : [`at steps/${failure.place}`];
     const heading = failure.step === undefined ? result.name : `${result.name}, ${failure.step}`;
-    return [[], line(heading, 'bold'), ...[...lines.slice(0, MOST_LINES).flatMap((text) => wrapPart(text, FAILURE_COLUMNS)), ...more, ...where].map((each) => line(`  ${each}`))];
+    const shown = lines.slice(0, MOST_LINES).flatMap((text) => wrapPart(text, FAILURE_COLUMNS));
+    return [[], line(heading, 'bold'), ...[...shown, ...more, ...where].map((each) => line(`  ${each}`))];
   });
 }
 

@@ -139,8 +139,10 @@ const NO_BREAK = '\u00a0';
 
 /** Wraps one line of a failure message below its label, and keeps each update on one row. */
 export function wrapPart(text: string, width: number): string[] {
-  const bound = text.includes(NO_BREAK) ? text : text.replaceAll(UNBREAKABLE, (unit) => (unit.length > width - besideLabel(text) ? unit : unit.replaceAll(' ', NO_BREAK)));
-  return wrap(bound, width, besideLabel(text)).map((row) => (text.includes(NO_BREAK) ? row : row.replaceAll(NO_BREAK, ' ')));
+  const indent = besideLabel(text);
+  if (text.includes(NO_BREAK)) return wrap(text, width, indent);
+  const bind = (unit: string): string => (unit.length > width - indent ? unit : unit.replaceAll(' ', NO_BREAK));
+  return wrap(text.replaceAll(UNBREAKABLE, bind), width, indent).map((row) => row.replaceAll(NO_BREAK, ' '));
 }
 
 /** Which part begins on a line that {@link explanation} rendered. */
