@@ -25,6 +25,8 @@ export interface JobOptions<J extends Job> extends Pick<Program, 'stdout' | 'hea
   readonly isBackground?: boolean;
   /** Only the job's first reports are urgent. After them, it leaves the processor to the next save's spares. */
   readonly yieldsSoon?: boolean;
+  /** Whether only optional work follows this report. That work must not delay the next save's spare. */
+  readonly isWindingDown?: (progress: J['progress']) => boolean;
   /** Aborting kills the child. */
   readonly signal?: AbortSignal;
 }
@@ -89,6 +91,10 @@ export function runJob<J extends Job>(
       onMessage(message: JobMessage<J>) {
         last = message;
         if (message.type === 'progress') options.onProgress?.(message.progress);
+        if (standing && message.type === 'progress' && options.isWindingDown?.(message.progress)) {
+          child.lowerPriority();
+          setImmediate(() => standing.prepare());
+        }
         // A spare is kept because the learner is waiting, and exiting takes the child a while.
         if (standing && message.type === 'result' && message.isSilent) {
           resolve({ ok: true, result: message.result, printed: child.printed });

@@ -24,7 +24,7 @@ export interface RecordJob {
   /** With `streams`, the rounds so far are sent while later ones are recorded. */
   readonly request: RunRequest & { readonly streams?: boolean };
   /** Each recording that is sent has only the frames that are new. */
-  readonly progress: RoundProgress & { readonly soFar?: Packed<RunRecording> };
+  readonly progress: RoundProgress & { readonly soFar?: Packed<RunRecording>; readonly isOver: boolean };
   readonly result: Outcome & { readonly film?: Packed<RunRecording> };
 }
 
@@ -55,7 +55,8 @@ async function play(request: RecordJob['request']): Promise<RecordJob['result']>
         sentFrames = round + 1;
         due = elapsed * INTERVAL_FACTOR;
       }
-      if (!session.isOver || soFar !== undefined) reportProgress<RecordJob>({ type: 'playing', round: round + 1, soFar });
+      const { isOver } = session;
+      if (!isOver || soFar !== undefined) reportProgress<RecordJob>({ type: 'playing', round: round + 1, soFar, isOver });
       // A message that is larger than the pipe's buffer is written only while the event loop runs.
       if (sentFrames > 0) await nextTurn();
     },

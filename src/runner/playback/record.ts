@@ -77,6 +77,7 @@ async function recordCode(
     onBusy,
     signal,
     yieldsSoon: onGrowth !== undefined,
+    isWindingDown: ({ isOver }) => isOver,
     onProgress(progress) {
       tellProgress?.(progress);
       if (progress.soFar === undefined || signal?.aborted === true) return;
