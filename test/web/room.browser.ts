@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
-import { readRoomLink, writeRoomLink } from '../../src/learner/watch/help-request.ts';
+import { readRoomLink, writeRoomLink } from '../../src/learner/watch/room/help-request.ts';
 import { buildHtml } from '../../web/build/build.ts';
 import { Workshop } from '../journeys/workshop.ts';
 import { launch, replaceCode } from './support.ts';

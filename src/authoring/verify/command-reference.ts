@@ -6,7 +6,7 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import type { Command, Commands, Flag } from '../../terminal/usage.ts';
 import type { Finding } from './finding.ts';
 import { CLUSTER_KEYS } from '../../cluster/live.ts';
-import { WATCH_KEYS } from '../../learner/watch/shortcuts.ts';
+import { WATCH_KEYS } from '../../learner/watch/actions/shortcuts.ts';
 import { nameOf, type KeyHelp } from '../../terminal/bindings.ts';
 import { EVENT_KEYS } from '../../view/events/page.ts';
 import { VIEWER_KEYS } from '../../view/playing/viewer-keys.ts';

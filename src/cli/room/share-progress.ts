@@ -5,8 +5,8 @@ import type { RoomConnection, JoinOptions } from '../../classroom/live/join-room
 import { REPORT_INTERVAL, sendReport } from '../../classroom/live/board/reporting.ts';
 import { HTTP_PORT_OFFSET } from '../../classroom/live/invitation.ts';
 import { solvedSteps } from '../../learner/progress/catch-up-history.ts';
-import { readRoomLink, writeRoomLink } from '../../learner/watch/help-request.ts';
-import { readStatus } from '../../learner/watch/status-file.ts';
+import { readRoomLink, writeRoomLink } from '../../learner/watch/room/help-request.ts';
+import { readStatus } from '../../learner/watch/files/status-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { SHARING_NOTICE } from '../../classroom/live/board/sharing-notice.ts';
 

@@ -7,10 +7,10 @@ import { ROOT } from '../../../platform/fs/root.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { printable } from '../../../terminal/printable.ts';
 import { wrap } from '../../../terminal/wrap.ts';
-import { textBlock } from '../layout.ts';
-import { pageKey, type Page, type Session, type Shortcut } from '../page.ts';
-import { currentGap, isPassing, stepOf, untilSolved } from '../state.ts';
-import { confirm } from '../step-actions.ts';
+import { textBlock } from '../screen/layout.ts';
+import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
+import { currentGap, isPassing, stepOf, untilSolved } from '../session/state.ts';
+import { confirm } from '../actions/step-actions.ts';
 
 export const compareShortcut: Shortcut = {
   keys: ['d'],

@@ -5,11 +5,11 @@ import type { HuntResult } from '../../../explore/hunt/run-in-child.ts';
 import { isHuntable } from '../../../explore/hunt/scenarios.ts';
 import type { Counterexample } from '../../../explore/hunt/sequence-diagram.ts';
 import { line, type Line } from '../../../terminal/line.ts';
-import { textBlock } from '../layout.ts';
-import { pageKey, type Page, type Shortcut } from '../page.ts';
-import { search } from '../search.ts';
-import { showCounterexampleEvents } from '../show-events.ts';
-import { isPassing, shownFailure, stepOf, type WatchState } from '../state.ts';
+import { textBlock } from '../screen/layout.ts';
+import { pageKey, type Page, type Shortcut } from '../session/page.ts';
+import { search } from '../work/search.ts';
+import { showCounterexampleEvents } from '../actions/show-events.ts';
+import { isPassing, shownFailure, stepOf, type WatchState } from '../session/state.ts';
 
 const MAX_DIAGRAM_COLUMNS = 80;
 

@@ -6,9 +6,9 @@ import { readIfThere } from '../../../platform/fs/files.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { standingsOf, type Standing } from '../../progress/standing.ts';
-import { textBlock } from '../layout.ts';
-import type { Page, Shortcut } from '../page.ts';
-import { isLastStep, isPassing, stepOf, type WatchState } from '../state.ts';
+import { textBlock } from '../screen/layout.ts';
+import type { Page, Shortcut } from '../session/page.ts';
+import { isLastStep, isPassing, stepOf, type WatchState } from '../session/state.ts';
 import { jumpToStep } from './steps.ts';
 
 export const finishShortcut: Shortcut = {

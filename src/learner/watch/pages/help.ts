@@ -1,8 +1,8 @@
 import { helpLines, nameOf } from '../../../terminal/bindings.ts';
 import { line, type Line } from '../../../terminal/line.ts';
-import { textBlock } from '../layout.ts';
-import type { Shortcut, Viewport } from '../page.ts';
-import type { WatchState } from '../state.ts';
+import { textBlock } from '../screen/layout.ts';
+import type { Shortcut, Viewport } from '../session/page.ts';
+import type { WatchState } from '../session/state.ts';
 import { CHARSET_HELP } from '../../../terminal/colour.ts';
 
 const INTRODUCTION = 'Save the file to run its tests and see what your code does.';

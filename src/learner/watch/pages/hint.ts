@@ -3,10 +3,10 @@ import type { Hint } from '../../../course/content/hints.ts';
 import { orderHints } from '../../../course/source/shuffled-hints.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { focusHints } from '../../progress/store.ts';
-import { textBlock } from '../layout.ts';
-import { pageKey, type Page, type Session, type Shortcut } from '../page.ts';
-import { currentGap, hintedTest, hintGap, isPassing, stepOf, untilSolved, type WatchState } from '../state.ts';
-import { awaitPage } from '../step-actions.ts';
+import { textBlock } from '../screen/layout.ts';
+import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
+import { currentGap, hintedTest, hintGap, isPassing, stepOf, untilSolved, type WatchState } from '../session/state.ts';
+import { awaitPage } from '../actions/step-actions.ts';
 import { statusBlock } from './result.ts';
 import { kindOf } from '../../../course/content/steps.ts';
 

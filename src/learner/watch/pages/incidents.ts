@@ -5,10 +5,10 @@ import { ROOT } from '../../../platform/fs/root.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { chooseIncidentCode } from '../../incidents/choose-code.ts';
 import { briefingPage, explanationPage, hintPage, listPage, remedyPage } from '../../incidents/pages.ts';
-import { textBlock } from '../layout.ts';
-import { pageKey, type Page, type Session, type Shortcut } from '../page.ts';
-import { isPassing, stepOf } from '../state.ts';
-import type { RunToView } from '../view-run.ts';
+import { textBlock } from '../screen/layout.ts';
+import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
+import { isPassing, stepOf } from '../session/state.ts';
+import type { RunToView } from '../actions/view-run.ts';
 import { menuOf } from '../../../terminal/bindings.ts';
 
 export const incidentsShortcut: Shortcut = {

@@ -3,11 +3,11 @@ import { ownFailures, type OwnTest } from '../../../runner/tests/own-tests.ts';
 import { ownCountLines, ownFailureParts } from '../../../runner/tests/render-own-tests.ts';
 import { join, line, type Line } from '../../../terminal/line.ts';
 import { tellPrinted } from '../../../terminal/printable.ts';
-import { textBlock, type TextBlock } from '../layout.ts';
-import { pageKey, type Page, type Session, type Shortcut } from '../page.ts';
-import { showOwnEvents } from '../show-events.ts';
-import { isPassing, shownOwnFailure, stepOf, type WatchState } from '../state.ts';
-import { failingRun } from '../view-run.ts';
+import { textBlock, type TextBlock } from '../screen/layout.ts';
+import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
+import { showOwnEvents } from '../actions/show-events.ts';
+import { isPassing, shownOwnFailure, stepOf, type WatchState } from '../session/state.ts';
+import { failingRun } from '../actions/view-run.ts';
 
 const MARKS: Readonly<Record<OwnTest['state'], Line>> = {
   passed: line('  ok ', 'good'),

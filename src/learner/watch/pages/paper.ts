@@ -7,9 +7,9 @@ import { POPULATION } from '../../../explore/lab/tables.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
 import { join, line, type Line } from '../../../terminal/line.ts';
 import { BUSY } from '../../../terminal/progress.ts';
-import { textBlock } from '../layout.ts';
-import type { Session, Shortcut } from '../page.ts';
-import { isPassing, stepOf } from '../state.ts';
+import { textBlock } from '../screen/layout.ts';
+import type { Session, Shortcut } from '../session/page.ts';
+import { isPassing, stepOf } from '../session/state.ts';
 
 const TRIALS = 50;
 const WIDTHS = [3, 12, 10, 14, 10];

@@ -2,9 +2,9 @@
 import { labeledAnswer, LETTERS, type Question } from '../../../course/content/questions.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { wrap } from '../../../terminal/wrap.ts';
-import { textBlock } from '../layout.ts';
-import { pageKey, type Page, type Session, type Shortcut } from '../page.ts';
-import { isPassing, isUntouched, type WatchState } from '../state.ts';
+import { textBlock } from '../screen/layout.ts';
+import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
+import { isPassing, isUntouched, type WatchState } from '../session/state.ts';
 
 const KEY = 'p';
 

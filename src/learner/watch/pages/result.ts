@@ -12,15 +12,23 @@ import {
 import { dimmed, join, line, textOf, type Line } from '../../../terminal/line.ts';
 import { MOST_LINES, tellPrinted } from '../../../terminal/printable.ts';
 import { standingsOf } from '../../progress/standing.ts';
-import { directionsBlock } from '../header.ts';
-import type { Block, Priority, TextBlock } from '../layout.ts';
-import type { Page, Viewport } from '../page.ts';
-import { pictureBlock } from '../picture.ts';
-import { isFailing, isLastStep, isPassing, problemsOf, shownFailure, stepOf, type WatchState } from '../state.ts';
+import { directionsBlock } from '../screen/header.ts';
+import type { Block, Priority, TextBlock } from '../screen/layout.ts';
+import type { Page, Viewport } from '../session/page.ts';
+import { pictureBlock } from '../screen/picture.ts';
+import {
+  isFailing,
+  isLastStep,
+  isPassing,
+  problemsOf,
+  shownFailure,
+  stepOf,
+  type WatchState,
+} from '../session/state.ts';
 import { experimentOfferLines } from './experiment.ts';
 import { ownTestBlocks } from './own-tests.ts';
 import { isAtEnd } from '../../../view/playing/player.ts';
-import { unfinishedPicture } from '../unfinished-picture.ts';
+import { unfinishedPicture } from '../screen/unfinished-picture.ts';
 
 /** The last printed lines matter most, and a low window would show only the first. */
 const FEW_LINES = 2;

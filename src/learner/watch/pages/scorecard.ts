@@ -2,9 +2,9 @@
 import { resolve } from 'node:path';
 import { measureScorecard, scorecardLines } from '../../../explore/scorecard/scorecard.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
-import { textBlock } from '../layout.ts';
-import type { Shortcut } from '../page.ts';
-import { stepOf } from '../state.ts';
+import { textBlock } from '../screen/layout.ts';
+import type { Shortcut } from '../session/page.ts';
+import { stepOf } from '../session/state.ts';
 
 const SEED = 1;
 

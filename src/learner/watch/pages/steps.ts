@@ -2,10 +2,10 @@
 import { ALL_STEPS, dependenciesOf } from '../../../course/content/steps.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { standingsOf, type Standing, type Written } from '../../progress/standing.ts';
-import { textBlock } from '../layout.ts';
-import { pageKey, type Page, type Shortcut } from '../page.ts';
-import type { WatchState } from '../state.ts';
-import { readStepNumber } from '../step-actions.ts';
+import { textBlock } from '../screen/layout.ts';
+import { pageKey, type Page, type Shortcut } from '../session/page.ts';
+import type { WatchState } from '../session/state.ts';
+import { readStepNumber } from '../actions/step-actions.ts';
 import { DIGITS } from '../../../terminal/bindings.ts';
 
 export const stepsShortcut: Shortcut = {

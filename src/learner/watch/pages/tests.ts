@@ -4,9 +4,9 @@ import { explanation, firstFailure, troubleLines } from '../../../runner/tests/r
 import { dimmed, join, line, type Line } from '../../../terminal/line.ts';
 import { printedFor } from '../../../runner/tests/failed-input.ts';
 import { tellPrinted } from '../../../terminal/printable.ts';
-import { textBlock } from '../layout.ts';
-import type { Shortcut } from '../page.ts';
-import { problemsOf, untilSolved } from '../state.ts';
+import { textBlock } from '../screen/layout.ts';
+import type { Shortcut } from '../session/page.ts';
+import { problemsOf, untilSolved } from '../session/state.ts';
 
 export const testsShortcut: Shortcut = {
   keys: ['t'],

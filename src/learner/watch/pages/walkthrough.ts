@@ -3,10 +3,10 @@ import { describeRow, partOf, type Walkthrough } from '../../../recording/walkth
 import { inline, join, line, widthOf, type Line } from '../../../terminal/line.ts';
 import { drawWalkthrough } from '../../../view/close-up/walkthrough.ts';
 import { FLIGHT_MS } from '../../../view/playing/pace.ts';
-import { directionsBlock } from '../header.ts';
-import { textBlock, type Block } from '../layout.ts';
-import { pageKey, type Page, type Session, type Shortcut } from '../page.ts';
-import { isPassing, isUntouched, lessonPath, type Lesson, type WatchState } from '../state.ts';
+import { directionsBlock } from '../screen/header.ts';
+import { textBlock, type Block } from '../screen/layout.ts';
+import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
+import { isPassing, isUntouched, lessonPath, type Lesson, type WatchState } from '../session/state.ts';
 
 const KEY = 'i';
 

@@ -11,9 +11,9 @@ import { solvedSteps } from '../../../../src/learner/progress/catch-up-history.t
 import { catchUp } from '../../../../src/learner/progress/replace-files.ts';
 import { lookAt } from '../../../../src/learner/progress/standing.ts';
 import { AT_THE_START, saveProgress, STATE_FILE } from '../../../../src/learner/progress/store.ts';
-import { readRoomLink, writeRoomLink } from '../../../../src/learner/watch/help-request.ts';
-import { initialState } from '../../../../src/learner/watch/reduce.ts';
-import { readStatus, StatusWriter } from '../../../../src/learner/watch/status-file.ts';
+import { readRoomLink, writeRoomLink } from '../../../../src/learner/watch/room/help-request.ts';
+import { initialState } from '../../../../src/learner/watch/session/reduce.ts';
+import { readStatus, StatusWriter } from '../../../../src/learner/watch/files/status-file.ts';
 import { learnersRepository } from '../../learner/progress/repository.ts';
 import { openSession, RED, tested } from '../../learner/watch/fake-session.ts';
 import { openVirtualProjector } from './virtual-projector.ts';

@@ -6,7 +6,7 @@ import { experimentsOf } from '../../../../src/course/content/experiments.ts';
 import { questionsOf } from '../../../../src/course/content/questions.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { loadCode } from '../../../../src/course/source/load-code.ts';
-import { describeChanges } from '../../../../src/learner/watch/plain-form.ts';
+import { describeChanges } from '../../../../src/learner/watch/screen/plain-form.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
 import { ROOT } from '../../support/cli.ts';
 import { found, GREEN, openSession, recording, RED, tested, type Setup } from './fake-session.ts';

@@ -2,18 +2,18 @@ import { vi } from 'vitest';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { callerNode } from '../../../../src/host/node/caller-node.ts';
 import { AT_THE_START } from '../../../../src/learner/progress/store.ts';
-import { drawScreen } from '../../../../src/learner/watch/draw.ts';
-import { initialState } from '../../../../src/learner/watch/reduce.ts';
-import { WatchSession } from '../../../../src/learner/watch/session.ts';
+import { drawScreen } from '../../../../src/learner/watch/screen/draw.ts';
+import { initialState } from '../../../../src/learner/watch/session/reduce.ts';
+import { WatchSession } from '../../../../src/learner/watch/session/session.ts';
 import { Recorder } from '../../../../src/recording/recorder.ts';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
 import { Simulation } from '../../../../src/sim/simulate.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
 import { finish } from '../../view/films.ts';
 import type { Written } from '../../../../src/learner/progress/standing.ts';
-import type { Host } from '../../../../src/learner/watch/page.ts';
-import type { WatchEvent } from '../../../../src/learner/watch/reduce.ts';
-import type { Findings, Lesson, WatchState } from '../../../../src/learner/watch/state.ts';
+import type { Host } from '../../../../src/learner/watch/session/page.ts';
+import type { WatchEvent } from '../../../../src/learner/watch/session/reduce.ts';
+import type { Findings, Lesson, WatchState } from '../../../../src/learner/watch/session/state.ts';
 import type { StepOutcome, TestOutcome } from '../../../../src/runner/tests/outcome.ts';
 
 export const FAILURE: TestOutcome = {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
-import { followLearner } from '../../../../src/learner/watch/follow-learner.ts';
+import { followLearner } from '../../../../src/learner/watch/session/follow-learner.ts';
 import { GREEN, openSession, RED, tested } from './fake-session.ts';
 
 const MOVE = [ALL_STEPS[2], { opensEditor: false }];

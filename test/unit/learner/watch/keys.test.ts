@@ -3,7 +3,7 @@ import { CLUSTER_KEYS } from '../../../../src/cluster/live.ts';
 import { experimentsOf } from '../../../../src/course/content/experiments.ts';
 import { questionsOf } from '../../../../src/course/content/questions.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
-import { shortcutsOn } from '../../../../src/learner/watch/shortcuts.ts';
+import { shortcutsOn } from '../../../../src/learner/watch/actions/shortcuts.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { available, keysOf } from '../../../../src/terminal/bindings.ts';
 import { EVENT_KEYS } from '../../../../src/view/events/page.ts';

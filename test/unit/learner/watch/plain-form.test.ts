@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { REQUIRED_STEPS } from '../../../../src/course/content/steps.ts';
-import { describeChanges } from '../../../../src/learner/watch/plain-form.ts';
+import { describeChanges } from '../../../../src/learner/watch/screen/plain-form.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
 import { found, GREEN, openSession, RED, tested, type Setup } from './fake-session.ts';
-import type { WatchEvent } from '../../../../src/learner/watch/reduce.ts';
+import type { WatchEvent } from '../../../../src/learner/watch/session/reduce.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { readWalkthrough } from '../../../../src/course/content/walkthroughs.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunRequest } from '../../../../src/course/scenario/wanted-run.ts';
-import { Recordings } from '../../../../src/learner/watch/recordings.ts';
+import { Recordings } from '../../../../src/learner/watch/work/recordings.ts';
 import { standardScenario, STEPS } from '../../../../src/course/content/steps.ts';
 
 const requestOf = (seed: number): RunRequest => ({ step: 2, code: 'steps', scenario: { ...standardScenario(STEPS[1]!), seed }, trace: false });

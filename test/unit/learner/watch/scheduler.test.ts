@@ -1,6 +1,6 @@
 import { setImmediate as settle } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { Scheduler, type Stage } from '../../../../src/learner/watch/scheduler.ts';
+import { Scheduler, type Stage } from '../../../../src/learner/watch/work/scheduler.ts';
 
 function setUp() {
   const onError = vi.fn();

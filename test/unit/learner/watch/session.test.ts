@@ -5,7 +5,7 @@ import { solutionOf } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS, REQUIRED_STEPS, STEPS } from '../../../../src/course/content/steps.ts';
 import { shuffledGaps } from '../../../../src/course/source/shuffled-hints.ts';
 import { currentHints } from '../../../../src/learner/watch/pages/hint.ts';
-import { offerUpdate } from '../../../../src/learner/watch/step-actions.ts';
+import { offerUpdate } from '../../../../src/learner/watch/actions/step-actions.ts';
 import { gapsOf } from '../../../../src/runner/tests/hint-choice.ts';
 import { ROOT } from '../../support/cli.ts';
 import { BROKEN, failing, FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';

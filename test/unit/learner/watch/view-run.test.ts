@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { fillGaps, starterOf } from '../../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS, standardScenario, STEPS } from '../../../../src/course/content/steps.ts';
-import type { WatchEvent } from '../../../../src/learner/watch/reduce.ts';
-import { runToView, standardRun } from '../../../../src/learner/watch/view-run.ts';
+import type { WatchEvent } from '../../../../src/learner/watch/session/reduce.ts';
+import { runToView, standardRun } from '../../../../src/learner/watch/actions/view-run.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { failing, FAILURE, openSession, tested } from './fake-session.ts';
 

@@ -1,4 +1,4 @@
-import { nextStep, type Step } from '../../course/content/steps.ts';
+import { nextStep, type Step } from '../../../course/content/steps.ts';
 import type { Session } from './page.ts';
 import { isPassing, stepOf } from './state.ts';
 

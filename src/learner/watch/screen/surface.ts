@@ -1,14 +1,14 @@
-import { colourLevel, knowsUnicode } from '../../terminal/colour.ts';
-import type { processIo } from '../../terminal/io.ts';
-import { listenToKeys } from '../../terminal/keys.ts';
-import { paint, painter } from '../../terminal/paint.ts';
-import { openScreen, type Screen } from '../../terminal/screen.ts';
+import { colourLevel, knowsUnicode } from '../../../terminal/colour.ts';
+import type { processIo } from '../../../terminal/io.ts';
+import { listenToKeys } from '../../../terminal/keys.ts';
+import { paint, painter } from '../../../terminal/paint.ts';
+import { openScreen, type Screen } from '../../../terminal/screen.ts';
 import { drawScreen } from './draw.ts';
 import type { Layout } from './layout.ts';
 import { describeChanges } from './plain-form.ts';
-import type { View } from './session.ts';
-import { FrameClock } from '../../view/playing/clock.ts';
-import type { RunName } from './state.ts';
+import type { View } from '../session/session.ts';
+import { FrameClock } from '../../../view/playing/clock.ts';
+import type { RunName } from '../session/state.ts';
 
 /** A program that takes over the terminal for a while. */
 export type Borrower = 'viewer' | 'editor';

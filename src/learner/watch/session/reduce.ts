@@ -1,6 +1,6 @@
-import { gapsIn } from '../../course/content/gaps.ts';
-import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
-import type { Progress } from '../progress/store.ts';
+import { gapsIn } from '../../../course/content/gaps.ts';
+import { isDone, type StepOutcome, type TestOutcome } from '../../../runner/tests/outcome.ts';
+import type { Progress } from '../../progress/store.ts';
 import {
   hintedTest,
   isPassing,
@@ -11,8 +11,8 @@ import {
   type TestRun,
   type WatchState,
 } from './state.ts';
-import type { Recording } from '../../recording/recording.ts';
-import { openPlayer, withRecording, type Player } from '../../view/playing/player.ts';
+import type { Recording } from '../../../recording/recording.ts';
+import { openPlayer, withRecording, type Player } from '../../../view/playing/player.ts';
 
 export type WatchEvent =
   | {

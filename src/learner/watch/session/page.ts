@@ -1,18 +1,18 @@
 /** What a page implements, and what it may use. To add a page, register its shortcut in `shortcuts.ts`. */
-import type { Reading } from '../../course/claims/claims.ts';
-import type { Step } from '../../course/content/steps.ts';
-import type { RunRequest } from '../../course/scenario/wanted-run.ts';
-import type { Recording } from '../../recording/recording.ts';
-import type { Measurement } from '../../runner/claims/child.ts';
-import type { GrowthListener, RecordedRun } from '../../runner/playback/record.ts';
-import type { StepOutcome } from '../../runner/tests/outcome.ts';
-import type { Io } from '../../terminal/io.ts';
-import type { Block } from './layout.ts';
+import type { Reading } from '../../../course/claims/claims.ts';
+import type { Step } from '../../../course/content/steps.ts';
+import type { RunRequest } from '../../../course/scenario/wanted-run.ts';
+import type { Recording } from '../../../recording/recording.ts';
+import type { Measurement } from '../../../runner/claims/child.ts';
+import type { GrowthListener, RecordedRun } from '../../../runner/playback/record.ts';
+import type { StepOutcome } from '../../../runner/tests/outcome.ts';
+import type { Io } from '../../../terminal/io.ts';
+import type { Block } from '../screen/layout.ts';
 import type { WatchEvent } from './reduce.ts';
-import type { Task } from './scheduler.ts';
+import type { Task } from '../work/scheduler.ts';
 import type { WatchState } from './state.ts';
-import type { RunToView } from './view-run.ts';
-import type { Binding } from '../../terminal/bindings.ts';
+import type { RunToView } from '../actions/view-run.ts';
+import type { Binding } from '../../../terminal/bindings.ts';
 
 export interface Viewport {
   readonly columns: number;

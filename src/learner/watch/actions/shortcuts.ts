@@ -1,25 +1,25 @@
-import { askInstructorShortcut } from './ask-instructor.ts';
-import type { Page, Shortcut } from './page.ts';
-import { compareShortcut } from './pages/compare.ts';
-import { counterexampleShortcut } from './pages/counterexample.ts';
-import { finishShortcut } from './pages/end.ts';
-import { experimentShortcut, repeatExperimentShortcut } from './pages/experiment.ts';
-import { helpShortcut } from './pages/help.ts';
-import { hintShortcut, notesShortcut } from './pages/hint.ts';
-import { incidentsShortcut } from './pages/incidents.ts';
-import { ownTestsShortcut } from './pages/own-tests.ts';
-import { paperShortcut } from './pages/paper.ts';
-import { guessShortcut } from './pages/question.ts';
-import { scorecardShortcut } from './pages/scorecard.ts';
-import { stepsShortcut } from './pages/steps.ts';
-import { testsShortcut } from './pages/tests.ts';
-import { playbackShortcuts, timelineShortcut } from './picture.ts';
+import { askInstructorShortcut } from '../room/ask-instructor.ts';
+import type { Page, Shortcut } from '../session/page.ts';
+import { compareShortcut } from '../pages/compare.ts';
+import { counterexampleShortcut } from '../pages/counterexample.ts';
+import { finishShortcut } from '../pages/end.ts';
+import { experimentShortcut, repeatExperimentShortcut } from '../pages/experiment.ts';
+import { helpShortcut } from '../pages/help.ts';
+import { hintShortcut, notesShortcut } from '../pages/hint.ts';
+import { incidentsShortcut } from '../pages/incidents.ts';
+import { ownTestsShortcut } from '../pages/own-tests.ts';
+import { paperShortcut } from '../pages/paper.ts';
+import { guessShortcut } from '../pages/question.ts';
+import { scorecardShortcut } from '../pages/scorecard.ts';
+import { stepsShortcut } from '../pages/steps.ts';
+import { testsShortcut } from '../pages/tests.ts';
+import { playbackShortcuts, timelineShortcut } from '../screen/picture.ts';
 import { eventsShortcut } from './show-events.ts';
-import type { WatchState } from './state.ts';
+import type { WatchState } from '../session/state.ts';
 import * as actions from './step-actions.ts';
-import { available, keysOf } from '../../terminal/bindings.ts';
-import type { Layout } from './layout.ts';
-import { walkthroughShortcut } from './pages/walkthrough.ts';
+import { available, keysOf } from '../../../terminal/bindings.ts';
+import type { Layout } from '../screen/layout.ts';
+import { walkthroughShortcut } from '../pages/walkthrough.ts';
 
 /** What to do after a pass comes before the playback keys in the menu, and so does help with a failure. */
 const FIRST: readonly Shortcut[] = [

@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { fileOf } from '../../course/content/steps.ts';
-import { ROOT } from '../../platform/fs/root.ts';
-import type { processIo } from '../../terminal/io.ts';
-import { editorCall } from '../editor/editor-call.ts';
-import { EditorNotFound, runEditor } from '../editor/run-editor.ts';
-import type { Session } from './page.ts';
-import { stepOf } from './state.ts';
-import type { Surface } from './surface.ts';
+import { fileOf } from '../../../course/content/steps.ts';
+import { ROOT } from '../../../platform/fs/root.ts';
+import type { processIo } from '../../../terminal/io.ts';
+import { editorCall } from '../../editor/editor-call.ts';
+import { EditorNotFound, runEditor } from '../../editor/run-editor.ts';
+import type { Session } from '../session/page.ts';
+import { stepOf } from '../session/state.ts';
+import type { Surface } from '../screen/surface.ts';
 
 /** Opens the current step at its first TODO. An editor without a window of its own gets the terminal until it exits. */
 export async function openInEditor(

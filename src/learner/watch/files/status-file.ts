@@ -3,15 +3,15 @@
  * Watch mode itself never uses the network, so losing the room cannot disturb it.
  */
 import { join, resolve } from 'node:path';
-import { parseStatus, type StepStatus } from '../../course/content/step-status.ts';
-import { readIfThere } from '../../platform/fs/files.ts';
-import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { truePath } from '../../platform/fs/true-path.js';
-import { isRunning } from '../../platform/process/is-running.ts';
-import { isDone } from '../../runner/tests/outcome.ts';
-import { statusAt, StatusTracker, type TrackedStatus } from '../../runner/tests/status-tracker.ts';
-import { isCaughtUp } from '../progress/catch-up-history.ts';
-import { hintGap, stepOf, type WatchState } from './state.ts';
+import { parseStatus, type StepStatus } from '../../../course/content/step-status.ts';
+import { readIfThere } from '../../../platform/fs/files.ts';
+import { replaceFile } from '../../../platform/fs/replace-file.ts';
+import { truePath } from '../../../platform/fs/true-path.js';
+import { isRunning } from '../../../platform/process/is-running.ts';
+import { isDone } from '../../../runner/tests/outcome.ts';
+import { statusAt, StatusTracker, type TrackedStatus } from '../../../runner/tests/status-tracker.ts';
+import { isCaughtUp } from '../../progress/catch-up-history.ts';
+import { hintGap, stepOf, type WatchState } from '../session/state.ts';
 
 const STATUS_FILE = '.workshop/status.json';
 

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
-import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
-import { ROOT } from '../../platform/fs/root.ts';
-import { loadProgress, saveProgress, STATE_FILE, type Loaded, type Progress } from '../progress/store.ts';
+import { ALL_STEPS, type Step } from '../../../course/content/steps.ts';
+import { ROOT } from '../../../platform/fs/root.ts';
+import { loadProgress, saveProgress, STATE_FILE, type Loaded, type Progress } from '../../progress/store.ts';
 
 export interface SaveResult {
   /** Why the file could not be written. */

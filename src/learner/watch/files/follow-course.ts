@@ -1,6 +1,6 @@
-import { watchTests } from '../../course/content/test-files.ts';
-import { watchRepository } from '../git/repository-state.ts';
-import type { WatchSession } from './session.ts';
+import { watchTests } from '../../../course/content/test-files.ts';
+import { watchRepository } from '../../git/repository-state.ts';
+import type { WatchSession } from '../session/session.ts';
 
 /** Responds to a pull in another terminal: reruns changed tests, and says if the pull has put work aside. */
 export function followCourse(root: string, session: WatchSession): void {

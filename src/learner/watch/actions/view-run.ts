@@ -1,12 +1,12 @@
 import { resolve } from 'node:path';
-import { gapsIn, todoIn } from '../../course/content/gaps.ts';
-import { exportsOf, standardScenario, kindOf } from '../../course/content/steps.ts';
-import { argumentsOf, type Spot } from '../../course/scenario/replay.ts';
-import { runForArguments, type RunRequest } from '../../course/scenario/wanted-run.ts';
-import { ROOT } from '../../platform/fs/root.ts';
-import type { Recording } from '../../recording/recording.ts';
-import { WORKLOADS, type ApplicationName } from '../../sim/clients/workloads.ts';
-import { isPassing, replayOf, shownFailure, stepOf, type WatchState } from './state.ts';
+import { gapsIn, todoIn } from '../../../course/content/gaps.ts';
+import { exportsOf, standardScenario, kindOf } from '../../../course/content/steps.ts';
+import { argumentsOf, type Spot } from '../../../course/scenario/replay.ts';
+import { runForArguments, type RunRequest } from '../../../course/scenario/wanted-run.ts';
+import { ROOT } from '../../../platform/fs/root.ts';
+import type { Recording } from '../../../recording/recording.ts';
+import { WORKLOADS, type ApplicationName } from '../../../sim/clients/workloads.ts';
+import { isPassing, replayOf, shownFailure, stepOf, type WatchState } from '../session/state.ts';
 
 /** A run to open in the viewer. */
 export interface RunToView {

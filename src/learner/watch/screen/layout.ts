@@ -2,9 +2,9 @@
  * Fits a page's blocks to a window. If they do not all fit, the first screen is a summary of the most important ones,
  * and scrolling shows every block in full.
  */
-import { cutMark, join, line, textOf, type Line } from '../../terminal/line.ts';
-import { wrapLine } from '../../terminal/wrap.ts';
-import type { RunName } from './state.ts';
+import { cutMark, join, line, textOf, type Line } from '../../../terminal/line.ts';
+import { wrapLine } from '../../../terminal/wrap.ts';
+import type { RunName } from '../session/state.ts';
 
 /** Most important first. */
 const PRIORITIES = ['essential', 'high', 'normal', 'picture', 'low'] as const;

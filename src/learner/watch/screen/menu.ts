@@ -1,8 +1,8 @@
-import { join, line, plural, widthOf, type Line } from '../../terminal/line.ts';
+import { join, line, plural, widthOf, type Line } from '../../../terminal/line.ts';
 import type { Layout } from './layout.ts';
-import type { View } from './session.ts';
-import { bindingsOn } from './shortcuts.ts';
-import { menuOf } from '../../terminal/bindings.ts';
+import type { View } from '../session/session.ts';
+import { bindingsOn } from '../actions/shortcuts.ts';
+import { menuOf } from '../../../terminal/bindings.ts';
 
 /** The keys that fit in one row. Scrolling and the way out are always among them. */
 export function menuLine(view: View, layout: Layout, columns: number, unicode: boolean): Line {

@@ -1,13 +1,13 @@
 /** The run below a page's text, and the keys that control it. */
-import { line, type Line } from '../../terminal/line.ts';
-import { BUSY } from '../../terminal/progress.ts';
-import { drawPlayer } from '../../view/layout/frame.ts';
-import { MIN_RING_ROWS } from '../../view/panels/network/geometry.ts';
-import { PAUSE, SPEED, STEP } from '../../view/playing/playback-keys.ts';
+import { line, type Line } from '../../../terminal/line.ts';
+import { BUSY } from '../../../terminal/progress.ts';
+import { drawPlayer } from '../../../view/layout/frame.ts';
+import { MIN_RING_ROWS } from '../../../view/panels/network/geometry.ts';
+import { PAUSE, SPEED, STEP } from '../../../view/playing/playback-keys.ts';
 import type { PictureBlock, Priority } from './layout.ts';
-import type { Shortcut, Viewport } from './page.ts';
-import { type RunName, type WatchState } from './state.ts';
-import { concludeGain } from '../../recording/story/gain.ts';
+import type { Shortcut, Viewport } from '../session/page.ts';
+import { type RunName, type WatchState } from '../session/state.ts';
+import { concludeGain } from '../../../recording/story/gain.ts';
 
 export const MIN_NETWORK_ROWS = 6;
 /** The ring, and its caption. */

@@ -1,7 +1,7 @@
 /** The shortcuts that act on the step instead of opening a page. */
-import { ALL_STEPS, fileOf, nextStep, type Step } from '../../course/content/steps.ts';
-import type { Session, Shortcut } from './page.ts';
-import { isLastStep, isPassing, isUntouched, shownOwnFailure, stepOf } from './state.ts';
+import { ALL_STEPS, fileOf, nextStep, type Step } from '../../../course/content/steps.ts';
+import type { Session, Shortcut } from '../session/page.ts';
+import { isLastStep, isPassing, isUntouched, shownOwnFailure, stepOf } from '../session/state.ts';
 import { failingRun, runToView } from './view-run.ts';
 
 export const NOT_PASSING = 'This step is not passing yet. Press c to catch up or l to jump to a step.';

@@ -1,20 +1,20 @@
 /** Opens the events that led to a failure. They are recorded only when the learner asks for them. */
-import { argumentsOf } from '../../course/scenario/replay.ts';
-import { runForArguments } from '../../course/scenario/wanted-run.ts';
-import { MAX_STATES } from '../../explore/hunt/find-counterexample.ts';
-import type { Counterexample } from '../../explore/hunt/sequence-diagram.ts';
-import { eventsOfRun } from '../../runner/playback/show-run.ts';
-import { expectedBy, hasEvents, historiesIn, replayOfFailure } from '../../runner/tests/failed-input.ts';
-import { ownFailures, type OwnTest } from '../../runner/tests/own-tests.ts';
-import { openFailure, withHistory } from '../../view/events/navigation.ts';
-import { showEvents, type EventUpdate, type RecordedEvents } from '../../view/events/show.ts';
-import type { FollowSaves } from '../../view/playing/follow-saves.ts';
+import { argumentsOf } from '../../../course/scenario/replay.ts';
+import { runForArguments } from '../../../course/scenario/wanted-run.ts';
+import { MAX_STATES } from '../../../explore/hunt/find-counterexample.ts';
+import type { Counterexample } from '../../../explore/hunt/sequence-diagram.ts';
+import { eventsOfRun } from '../../../runner/playback/show-run.ts';
+import { expectedBy, hasEvents, historiesIn, replayOfFailure } from '../../../runner/tests/failed-input.ts';
+import { ownFailures, type OwnTest } from '../../../runner/tests/own-tests.ts';
+import { openFailure, withHistory } from '../../../view/events/navigation.ts';
+import { showEvents, type EventUpdate, type RecordedEvents } from '../../../view/events/show.ts';
+import type { FollowSaves } from '../../../view/playing/follow-saves.ts';
 import { followResults } from './live-views.ts';
-import type { Session, Shortcut } from './page.ts';
-import { search } from './search.ts';
-import { isPassing, shownFailure, shownOwnFailure, type WatchState } from './state.ts';
+import type { Session, Shortcut } from '../session/page.ts';
+import { search } from '../work/search.ts';
+import { isPassing, shownFailure, shownOwnFailure, type WatchState } from '../session/state.ts';
 import { awaitPage } from './step-actions.ts';
-import { failingEventIn, type FailingEvent } from '../../recording/events/failing-event.ts';
+import { failingEventIn, type FailingEvent } from '../../../recording/events/failing-event.ts';
 
 interface FailureEvents extends RecordedEvents {
   readonly title: string;

@@ -1,15 +1,15 @@
 /** The picture below a task or a failure: a close-up of the gap or of the failing event, and the learner's spread. */
-import { line, type Line } from '../../terminal/line.ts';
-import { wrap } from '../../terminal/wrap.ts';
-import { drawEvent } from '../../view/close-up/event.ts';
-import { drawWalkthrough } from '../../view/close-up/walkthrough.ts';
-import { filled } from '../../view/panels/messages.ts';
-import { drawStrip } from '../../view/panels/strip.ts';
+import { line, type Line } from '../../../terminal/line.ts';
+import { wrap } from '../../../terminal/wrap.ts';
+import { drawEvent } from '../../../view/close-up/event.ts';
+import { drawWalkthrough } from '../../../view/close-up/walkthrough.ts';
+import { filled } from '../../../view/panels/messages.ts';
+import { drawStrip } from '../../../view/panels/strip.ts';
 import type { PictureBlock } from './layout.ts';
-import type { Viewport } from './page.ts';
+import type { Viewport } from '../session/page.ts';
 import { drawRun, MIN_NETWORK_ROWS } from './picture.ts';
-import { hasFailingEvent } from './show-events.ts';
-import { currentGap, isFailing, shownFailure, type WatchState } from './state.ts';
+import { hasFailingEvent } from '../actions/show-events.ts';
+import { currentGap, isFailing, shownFailure, type WatchState } from '../session/state.ts';
 
 /** With their headings. */
 const EVENT_ROWS = 7;

@@ -1,24 +1,24 @@
 /** What watch mode knows about the learner's code. What is on the screen belongs to the session and its pages. */
-import type { Experiment } from '../../course/content/experiments.ts';
-import type { Hint } from '../../course/content/hints.ts';
-import type { Questions } from '../../course/content/questions.ts';
-import { ALL_STEPS, fileOf, nextStep, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
-import type { Problem } from '../../course/language/problem.ts';
-import type { Counterexample } from '../../explore/hunt/sequence-diagram.ts';
-import type { Recording } from '../../recording/recording.ts';
-import type { RunFault } from '../../runner/jobs/job.ts';
-import { explanationIn } from '../../runner/tests/explanation.ts';
-import { failureToHint, gapsOf, gapToHint } from '../../runner/tests/hint-choice.ts';
-import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
-import { ownFailures, type OwnResults, type OwnTest } from '../../runner/tests/own-tests.ts';
-import { firstFailure } from '../../runner/tests/render-outcome.ts';
-import { problemLines, type ProblemLines } from '../language/problem-lines.ts';
-import type { Written } from '../progress/standing.ts';
-import type { Progress } from '../progress/store.ts';
-import type { RoomLink } from './help-request.ts';
-import type { Player } from '../../view/playing/player.ts';
-import type { Walkthrough } from '../../recording/walkthrough.ts';
-import type { FailingEvent } from '../../recording/events/failing-event.ts';
+import type { Experiment } from '../../../course/content/experiments.ts';
+import type { Hint } from '../../../course/content/hints.ts';
+import type { Questions } from '../../../course/content/questions.ts';
+import { ALL_STEPS, fileOf, nextStep, REQUIRED_STEPS, type Step } from '../../../course/content/steps.ts';
+import type { Problem } from '../../../course/language/problem.ts';
+import type { Counterexample } from '../../../explore/hunt/sequence-diagram.ts';
+import type { Recording } from '../../../recording/recording.ts';
+import type { RunFault } from '../../../runner/jobs/job.ts';
+import { explanationIn } from '../../../runner/tests/explanation.ts';
+import { failureToHint, gapsOf, gapToHint } from '../../../runner/tests/hint-choice.ts';
+import { isDone, type StepOutcome, type TestOutcome } from '../../../runner/tests/outcome.ts';
+import { ownFailures, type OwnResults, type OwnTest } from '../../../runner/tests/own-tests.ts';
+import { firstFailure } from '../../../runner/tests/render-outcome.ts';
+import { problemLines, type ProblemLines } from '../../language/problem-lines.ts';
+import type { Written } from '../../progress/standing.ts';
+import type { Progress } from '../../progress/store.ts';
+import type { RoomLink } from '../room/help-request.ts';
+import type { Player } from '../../../view/playing/player.ts';
+import type { Walkthrough } from '../../../recording/walkthrough.ts';
+import type { FailingEvent } from '../../../recording/events/failing-event.ts';
 
 export interface WatchState {
   readonly progress: Progress;

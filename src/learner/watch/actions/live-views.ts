@@ -1,7 +1,7 @@
 /** Tells the viewer and the event view about saves, while one of them has the terminal. */
-import type { FollowSaves, LiveView } from '../../view/playing/follow-saves.ts';
-import type { Session } from './page.ts';
-import { isPassing, shownFailure, type WatchState } from './state.ts';
+import type { FollowSaves, LiveView } from '../../../view/playing/follow-saves.ts';
+import type { Session } from '../session/page.ts';
+import { isPassing, shownFailure, type WatchState } from '../session/state.ts';
 
 const RERUNNING = 'Running your new code …';
 

@@ -1,5 +1,5 @@
 import { HELP_FILE, readRoomLink, writeRoomLink } from './help-request.ts';
-import type { Session, Shortcut } from './page.ts';
+import type { Session, Shortcut } from '../session/page.ts';
 
 const POLL_INTERVAL_MS = 1_000;
 

@@ -1,6 +1,6 @@
-import type { RunRequest } from '../../course/scenario/wanted-run.ts';
-import { record, type GrowthListener, type RecordedRun } from '../../runner/playback/record.ts';
-import type { Recording } from '../../recording/recording.ts';
+import type { RunRequest } from '../../../course/scenario/wanted-run.ts';
+import { record, type GrowthListener, type RecordedRun } from '../../../runner/playback/record.ts';
+import type { Recording } from '../../../recording/recording.ts';
 
 interface Entry {
   readonly run: Promise<RecordedRun>;

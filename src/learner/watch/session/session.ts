@@ -1,13 +1,13 @@
-import type { Layout } from './layout.ts';
+import type { Layout } from '../screen/layout.ts';
 import type { Host, Page, Prompt, Session } from './page.ts';
-import { openingPage } from './pages/walkthrough.ts';
-import { resultPage } from './pages/result.ts';
+import { openingPage } from '../pages/walkthrough.ts';
+import { resultPage } from '../pages/result.ts';
 import { reduce, type WatchEvent } from './reduce.ts';
-import { bindingsOn } from './shortcuts.ts';
+import { bindingsOn } from '../actions/shortcuts.ts';
 import { isPassing, stepOf, type RunName, type WatchState } from './state.ts';
-import { NOT_PASSING } from './step-actions.ts';
-import { bindingFor } from '../../terminal/bindings.ts';
-import { advance, stillFor } from '../../view/playing/player.ts';
+import { NOT_PASSING } from '../actions/step-actions.ts';
+import { bindingFor } from '../../../terminal/bindings.ts';
+import { advance, stillFor } from '../../../view/playing/player.ts';
 
 const TOO_EARLY = 'A key came before this page was shown, so it was ignored.';
 

@@ -1,22 +1,22 @@
 /** Plain mode prints what changed instead of redrawing the screen, and repeats nothing. */
-import { verdictLines } from '../../runner/tests/render-outcome.ts';
-import { line, textOf, type Line } from '../../terminal/line.ts';
-import { printedFor } from '../../runner/tests/failed-input.ts';
-import { MOST_LINES, tellPrinted } from '../../terminal/printable.ts';
-import { BUSY_LINE } from '../../terminal/progress.ts';
-import { wrapLine } from '../../terminal/wrap.ts';
-import { plainStory } from '../../view/plain.ts';
-import { allLines } from '../language/problem-lines.ts';
+import { verdictLines } from '../../../runner/tests/render-outcome.ts';
+import { line, textOf, type Line } from '../../../terminal/line.ts';
+import { printedFor } from '../../../runner/tests/failed-input.ts';
+import { MOST_LINES, tellPrinted } from '../../../terminal/printable.ts';
+import { BUSY_LINE } from '../../../terminal/progress.ts';
+import { wrapLine } from '../../../terminal/wrap.ts';
+import { plainStory } from '../../../view/plain.ts';
+import { allLines } from '../../language/problem-lines.ts';
 import { placeOf } from './header.ts';
-import type { Page } from './page.ts';
-import { experimentOfferLines, experimentShortcut } from './pages/experiment.ts';
-import { ownTestBlocks } from './pages/own-tests.ts';
-import { guessLines } from './pages/question.ts';
-import { brokenEarlierLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from './pages/result.ts';
-import type { View } from './session.ts';
-import { shortcutsOn } from './shortcuts.ts';
-import { isLastStep, isPassing, lessonPath, positionOf, problemsOf, stepOf, type WatchState } from './state.ts';
-import { available, menuOf } from '../../terminal/bindings.ts';
+import type { Page } from '../session/page.ts';
+import { experimentOfferLines, experimentShortcut } from '../pages/experiment.ts';
+import { ownTestBlocks } from '../pages/own-tests.ts';
+import { guessLines } from '../pages/question.ts';
+import { brokenEarlierLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from '../pages/result.ts';
+import type { View } from '../session/session.ts';
+import { shortcutsOn } from '../actions/shortcuts.ts';
+import { isLastStep, isPassing, lessonPath, positionOf, problemsOf, stepOf, type WatchState } from '../session/state.ts';
+import { available, menuOf } from '../../../terminal/bindings.ts';
 
 /** What to print when the view changes from `before` to `now`. */
 export function describeChanges(before: View | undefined, now: View, columns = Infinity): Line[] {

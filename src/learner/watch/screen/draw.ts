@@ -1,9 +1,9 @@
-import { cut, cutMark, line, type Line, type Size } from '../../terminal/line.ts';
-import { wrapLine } from '../../terminal/wrap.ts';
+import { cut, cutMark, line, type Line, type Size } from '../../../terminal/line.ts';
+import { wrapLine } from '../../../terminal/wrap.ts';
 import { headerLines } from './header.ts';
 import { layOut, type Layout } from './layout.ts';
 import { menuLine } from './menu.ts';
-import type { View } from './session.ts';
+import type { View } from '../session/session.ts';
 
 /** Windows lower than this, such as an editor's terminal panel, get a one-line header and no rules. */
 const COMPACT_BELOW = 20;

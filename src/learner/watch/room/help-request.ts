@@ -3,10 +3,10 @@
  * file, and `room` forwards the change.
  */
 import { join, resolve } from 'node:path';
-import { readIfThere } from '../../platform/fs/files.ts';
-import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { truePath } from '../../platform/fs/true-path.js';
-import { isRunning } from '../../platform/process/is-running.ts';
+import { readIfThere } from '../../../platform/fs/files.ts';
+import { replaceFile } from '../../../platform/fs/replace-file.ts';
+import { truePath } from '../../../platform/fs/true-path.js';
+import { isRunning } from '../../../platform/process/is-running.ts';
 
 export const HELP_FILE = '.workshop/help.json';
 
