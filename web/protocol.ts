@@ -25,6 +25,9 @@ export type Files = Readonly<Record<string, string>>;
 export interface Lesson extends Step {
   readonly path: string;
   readonly markdown: string;
+  /** The Markdown that the guide shows: the lesson's first sentences, and its task. */
+  readonly opening: string;
+  readonly task: string;
   readonly questions: Questions;
   /** `markdown` has an empty `.experiment` element in place of each. */
   readonly experiments: readonly Experiment[];
@@ -36,6 +39,10 @@ export interface Lesson extends Step {
   readonly isInCourse: boolean;
   /** Undefined if the solution is not released. */
   readonly solution: string | undefined;
+  /** `solution` and its earlier versions. */
+  readonly references: readonly string[];
+  /** Changes with the step's tests, which makes stored results out of date. */
+  readonly testsChecksum: string;
   /** What Compare shows first. Released with `solution`. */
   readonly plainSolution?: string | undefined;
   readonly why: string;
@@ -54,9 +61,17 @@ export interface GapHints {
   readonly hints: readonly Hint[];
 }
 
+/** The wording that both editions share, apart from a failure's title and message. */
+export interface ResultText {
+  readonly warnings: readonly Line[];
+  /** Why the tests cannot run, or else where the first failure happened. */
+  readonly details: readonly Line[];
+  readonly counts: readonly Line[];
+}
+
 export interface TestReport extends GapHints {
   readonly outcome: StepOutcome;
-  readonly lines: readonly Line[];
+  readonly text: ResultText;
   /** Scenario files that the failure messages refer to. */
   readonly replays: Files;
   readonly hasSyntaxError: boolean;

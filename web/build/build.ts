@@ -18,7 +18,7 @@ export interface BuildOptions {
   readonly exclude?: readonly string[] | undefined;
 }
 
-const STYLES = ['base', 'layout', 'prose', 'editor', 'simulation', 'inspector', 'diagrams', 'welcome'];
+const STYLES = ['base', 'layout', 'prose', 'editor', 'simulation', 'inspector', 'diagrams', 'guide', 'welcome'];
 
 /** The whole browser edition, as one HTML document. */
 export async function buildHtml(options: BuildOptions = {}): Promise<string> {

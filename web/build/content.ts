@@ -16,8 +16,10 @@ import { startersToPublish } from '../../src/classroom/publish/edition-files.ts'
 import { leakFinder } from '../../src/classroom/publish/leaks.ts';
 import { readManifest } from '../../src/course/source/edition.ts';
 import type { Walkthrough } from '../../src/recording/walkthrough.ts';
-import { readWalkthrough } from '../../src/course/content/walkthroughs.ts';
+import { problemIn, readWalkthrough } from '../../src/course/content/walkthroughs.ts';
 import { loadCode } from '../../src/course/source/load-code.ts';
+import { currentTests } from '../../src/course/content/test-files.ts';
+import { checksum } from '../../src/classroom/publish/release-files.ts';
 
 /** Each subfolder with a README.md is an article, and its JSON files are scenarios that the article can quote. */
 const ARTICLE_FOLDER = 'incidents';
@@ -32,6 +34,8 @@ export async function lessonOf(step: Step, reference: Reference): Promise<Lesson
     ...step,
     path: `steps/${fileOf(step)}`,
     markdown: withDiagram(markdown, walkthrough !== undefined).replace(EXPERIMENT, '<div class="experiment"></div>'),
+    opening: openingOf(markdown, walkthrough !== undefined),
+    task: taskOf(markdown),
     questions: questionsOf(ROOT, step),
     experiments: parseExperiments(markdown),
     walkthrough,
@@ -39,6 +43,8 @@ export async function lessonOf(step: Step, reference: Reference): Promise<Lesson
     starters: startersToPublish(step, leakFinder(ROOT, released), course && readManifest(course.folder)),
     isInCourse: (course ?? readManifest(ROOT)) !== undefined,
     solution: reference.solution(step),
+    references: reference.versions(step),
+    testsChecksum: checksum(Buffer.from([...currentTests(ROOT).sources.get(step.number)!.values()].join())),
     plainSolution: reference.plainSolution(step),
     why: reference.why(step),
   };
@@ -65,10 +71,25 @@ export function scenarioFilesIn(root: string, exclude = readCourse(root)?.exclud
   return Object.fromEntries(scenarios.map((path) => [path, readText(root, path)]));
 }
 
+/** The paragraph below the title. The problem's first one follows, unless a walkthrough can take over from there. */
+function openingOf(markdown: string, hasWalkthrough: boolean): string {
+  const introduction = /^# .+\n+([^#\n].*)/.exec(markdown)?.[1];
+  if (introduction !== undefined && hasWalkthrough) return introduction;
+  // The figure that the problem's last sentence announces is left out.
+  return [introduction ?? [], problemIn(markdown)?.replace(/:$/, '.') ?? []].flat().join('\n\n');
+}
+
+/** The links to the tests, and the note about the rest of the lesson, stay in the lesson. */
+function taskOf(markdown: string): string {
+  const section = /^## Your task\n([^]*?)(?=^## |$(?![^]))/m.exec(markdown)?.[1] ?? '';
+  return section.replace(/^(\*\*The rest of this lesson|.*\[full tests\]).*/gm, '');
+}
+
 /** The interactive walkthrough replaces a lesson's picture. A lesson without one embeds the picture. */
 function withDiagram(markdown: string, hasWalkthrough: boolean): string {
   return markdown.replace(DIAGRAM, (_, alt: string, file: string) => {
-    const svg = hasWalkthrough ? undefined : readIfThere(join(ROOT, file));
+    if (hasWalkthrough) return '<div class="diagram"></div>';
+    const svg = readIfThere(join(ROOT, file));
     return svg === undefined ? '' : `![${alt}](data:image/svg+xml;base64,${Buffer.from(svg).toString('base64')})`;
   });
 }

@@ -4,6 +4,7 @@ import { isForStudents } from '../../src/classroom/publish/edition-files.ts';
 import { recordDemos } from '../../src/classroom/publish/record-demos.ts';
 import { whyOf } from '../../src/course/content/hints.ts';
 import {
+  earlierSolutionsOf,
   filesIn,
   hasSolutions,
   readText,
@@ -29,6 +30,11 @@ export class Reference {
 
   solution(step: Step): string | undefined {
     return step.number <= this.#releasedThrough ? solutionIfGiven(ROOT, step) : undefined;
+  }
+
+  versions(step: Step): string[] {
+    const solution = this.solution(step);
+    return solution === undefined ? [] : [solution, ...earlierSolutionsOf(ROOT, step)];
   }
 
   plainSolution(step: Step): string | undefined {

@@ -6,8 +6,9 @@ import type { Lesson } from '../protocol.ts';
 import { closeDialog, showDialog } from './dom.ts';
 import { emit } from './events.ts';
 import { backups, currentFiles, replaceWork, workOn, lessonOf, type Snapshot, type Work } from './store.ts';
-import { lastPassing, testStep } from './testing.ts';
-import { ALL_STEPS, prerequisitesOf } from '../../src/course/content/steps.ts';
+import { lastPassing, testResults, tryStep, writtenSteps } from './testing.ts';
+import { prerequisitesOf, type Step } from '../../src/course/content/steps.ts';
+import { stepBeyond, stepsKeptByCatchUp, type Trial } from '../../src/learner/model/catch-up.ts';
 
 const BACKUP_NOTE = 'Your current code is backed up, and Undo restores it.';
 
@@ -17,37 +18,58 @@ export function applyChanges(reason: string, changes: Snapshot, others?: Snapsho
   emit('workReplaced');
 }
 
-export async function catchUp(target: Lesson): Promise<void> {
-  const files = { ...currentFiles() };
-  const failing: Lesson[] = [];
-  const title = `Catch up to step ${target.number}`;
-  const waiting = el('p', { class: 'dim' }, 'Testing your earlier steps…');
-  showDialog(title, waiting);
-  for (const lesson of prerequisitesOf(ALL_STEPS[target.number - 1]!).map(lessonOf)) {
-    const { outcome } = await testStep(lesson, files);
-    if (!waiting.checkVisibility()) return;
-    if (isDone(outcome)) continue;
-    if (lesson.solution === undefined) {
-      return showDialog(
-        title,
-        `The solution to step ${lesson.number} is not released, and that step does not pass yet.`,
-      );
-    }
-    failing.push(lesson);
-    files[lesson.path] = lesson.solution;
+/** Replaces the earlier steps that fail. If none does, it offers to move on from the open step. */
+export async function catchUp(lesson: Lesson): Promise<void> {
+  const waiting = el('p', { class: 'dim' }, 'Testing your steps…');
+  showDialog(`Catch up to step ${lesson.number}`, waiting);
+  let target: Step = lesson;
+  let replaced = await replacedBy(target);
+  if (replaced.length === 0) {
+    target = stepBeyond(lesson) ?? lesson;
+    replaced = await replacedBy(target);
   }
-  if (failing.length === 0) {
-    return showDialog(title, 'No earlier step needs it. To skip this step, open the next one and catch up there.');
+  if (waiting.checkVisibility()) offerCatchUp(lesson, target, replaced);
+}
+
+function offerCatchUp(lesson: Lesson, target: Step, replaced: readonly Lesson[]): void {
+  const isMovingOn = target.number !== lesson.number;
+  const title = `${isMovingOn ? 'Move on' : 'Catch up'} to step ${target.number}`;
+  const withheld = replaced.find(({ solution }) => solution === undefined);
+  if (withheld !== undefined) {
+    return showDialog(
+      title,
+      `The solution to step ${withheld.number} is not released, and that step does not pass yet.`,
+    );
   }
-  const confirm = (): void =>
-    applyChanges('catch-up', Object.fromEntries(failing.map((each) => [each.path, caughtUp(each)])));
-  const names = failing.map(({ file }) => file).join(', ');
+  function confirm(): void {
+    const changes = Object.fromEntries(replaced.map((each) => [each.path, caughtUp(each)]));
+    if (replaced.length > 0) applyChanges('catch-up', changes);
+    if (isMovingOn) location.hash = `#${target.number}`;
+  }
+  if (replaced.length === 0) {
+    if (!isMovingOn) return showDialog(title, 'The earlier steps pass, and no later step builds on this one.');
+    return showDialog(title, 'All your steps so far pass.', button(title, confirm, 'primary'));
+  }
+  const names = replaced.map(({ file }) => file).join(', ');
   showDialog(
     title,
-    `The reference solution will replace ${names}.`,
+    `${isMovingOn ? `Stuck on step ${lesson.number}? ` : ''}The reference solution will replace ${names}.`,
     BACKUP_NOTE,
-    button('Use the solutions', confirm, 'primary'),
+    button(isMovingOn ? 'Use the solution and move on' : 'Use the solutions', confirm, 'primary'),
   );
+}
+
+async function replacedBy(target: Step): Promise<Lesson[]> {
+  const files = { ...currentFiles() };
+  const trial: Trial = {
+    passes: async (step) => isDone((await tryStep(step, files)).outcome),
+    useSolutions(steps) {
+      for (const { path, solution } of steps.map(lessonOf)) files[path] = solution ?? files[path]!;
+    },
+  };
+  const kept = await stepsKeptByCatchUp(target, writtenSteps(), testResults(), (use) => use(trial));
+  const others = prerequisitesOf(target).filter((step) => !kept.includes(step));
+  return others.map(lessonOf).filter((each) => workOn(each).source !== each.solution);
 }
 
 function caughtUp(lesson: Lesson): Work {

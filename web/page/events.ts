@@ -9,10 +9,12 @@ interface Events {
   edited: [];
   /** Typing has paused, and the open step's tests have started. */
   testsStarted: [];
-  /** A step was tested. `standingOf` in testing.ts is now up to date for it. */
+  /** A step was tested. Its standing is now up to date. */
   resultsChanged: [lesson: Lesson, outcome: StepOutcome, gap: string | undefined];
   /** The open step was tested, and its result is on screen. */
   codeSettled: [outcome: StepOutcome];
+  /** The learner asked for another part of the step, such as its experiment. */
+  movedOn: [];
   /** An inspector was opened, closed or hidden. */
   dockChanged: [];
   panelShown: [name: string];

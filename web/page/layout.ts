@@ -1,10 +1,10 @@
-/** The lesson, the simulation and a failure's events share the column beside the code. A small screen has one pane. */
+/** Arranges the panels in the column beside the code, and those below it. A small screen has one pane. */
 import { byId, onPress, press } from './dom.ts';
 import { emit } from './events.ts';
 import { load, save } from './store.ts';
 import { updateHistory } from './route.ts';
 
-const SIDE_PANELS = ['lesson', 'simulation', 'events'] as const;
+const SIDE_PANELS = ['guide', 'lesson', 'simulation', 'events'] as const;
 
 type SidePanel = (typeof SIDE_PANELS)[number];
 type Pane = SidePanel | 'code' | 'result';
@@ -17,7 +17,7 @@ export interface Place {
   readonly side?: SidePanel;
 }
 
-/** Default sizes, as a percentage of the parent. Beside a run, a pass leaves more room for the code. */
+/** Default sizes, as a percentage of the parent. Beside a picture, the result leaves more room for the code. */
 const SIZES = { lesson: 42, text: 38, picture: 74, besideRun: 28 };
 const MIN_SIZE = 15;
 const MAX_SIZE = 85;
@@ -25,7 +25,7 @@ const KEY_STEP = 3;
 const FAILURE_MARGIN = 8;
 
 const workshop = byId('workshop');
-let side: SidePanel = 'lesson';
+let side: SidePanel = 'guide';
 let resultPanel = 'tests';
 /** The pixels that the result needs to show a failure whole. */
 let failureHeight = 0;
@@ -51,7 +51,7 @@ export function setUpLayout(): void {
 /** The result only grows while the tests keep failing, so that the editor does not jump with every edit. */
 function fitFailure(): void {
   const panel = byId(resultPanel);
-  const failure = panel.querySelector('.failure, .violation');
+  const failure = panel.querySelector('.failure, .violation, .gap-task');
   if (failure === null) {
     failureHeight = 0;
   } else if (failure.checkVisibility()) {
@@ -107,14 +107,14 @@ export function revealPanel(name: string): void {
   const focused = document.activeElement as HTMLElement;
   selectPanel(name);
   showPane(isSidePanel(name) ? name : 'result');
-  // A button in the lesson disappears with it, which would leave the keyboard at the top of the page.
-  if (name === 'simulation' && byId('lesson').contains(focused) && focused.offsetParent === null) byId(name).focus();
+  // A button in the lesson or the guide disappears with it, which would leave the keyboard at the top of the page.
+  if (name === 'simulation' && byId('reading').contains(focused) && focused.offsetParent === null) byId(name).focus();
   emit('panelShown', name);
 }
 
 export function returnTo({ pane, panel, side: saved = 'lesson' }: Place): void {
   // Events are recorded on request, so a reload has none.
-  revealPanel(saved === 'events' ? 'lesson' : saved);
+  revealPanel(saved === 'events' ? 'guide' : saved);
   revealPanel(panel);
   if (!isSidePanel(panel)) showPane(isSidePanel(pane) ? side : pane);
 }
@@ -128,7 +128,7 @@ function maximize(name: string | undefined): void {
 
 function resultSize(): keyof typeof SIZES {
   if (resultPanel === 'lab' && side !== 'events') return 'picture';
-  return resultPanel === 'tests' && side === 'simulation' ? 'besideRun' : 'text';
+  return resultPanel === 'tests' && (side === 'simulation' || side === 'guide') ? 'besideRun' : 'text';
 }
 
 function sizeOf(name: keyof typeof SIZES): number {

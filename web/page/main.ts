@@ -12,19 +12,22 @@ import { editorText, focusEditor, onRunShortcut, openEditor } from './editor/edi
 import { emit, on } from './events.ts';
 import { clearHints } from './hints.ts';
 import { resetLab, setUpLab } from './lab/lab.ts';
-import { returnTo, selectPanel, setUpLayout, showPane, type Place } from './layout.ts';
+import { returnTo, revealPanel, selectPanel, setUpLayout, showPane, type Place } from './layout.ts';
 import { discardFigures } from './lesson/figure.ts';
 import { renderArticle, renderLesson } from './lesson/lesson.ts';
-import { showDocument } from './lesson/markdown.ts';
+import { scrollToSection, showDocument } from './lesson/markdown.ts';
 import { setUpRoom } from './room.ts';
 import { currentRoute, historyState, WELCOME } from './route.ts';
 import { play, resetSimulation, setUpSimulation } from './simulation/simulation.ts';
 import { adoptImportedSteps, hasUnsavedWork, load, save, workOn } from './store.ts';
-import { forgetOtherResults, runTests, scheduleTests } from './test-loop.ts';
-import { standingOf } from './testing.ts';
+import { runTests, scheduleTests } from './test-loop.ts';
+import { standingOfStep, surveySteps } from './testing.ts';
 import { download, importFiles } from './transfer.ts';
-import { setUpWelcome, showWelcome } from './welcome.ts';
+import { setUpWelcome, showStepCards, showWelcome } from './welcome.ts';
 import { setUpUpdates } from './update.ts';
+import { closeGuide, openGuide, setUpGuide } from './guide/guide.ts';
+import { beginVisit } from './guide/visit.ts';
+import { refreshSuccess } from './panels.ts';
 
 const links = lessons.map(({ number, title }) =>
   el('a', { href: `#${number}` }, labelOf(number), el('span', {}, ` ${title}`)),
@@ -41,10 +44,13 @@ function openRoute(): void {
   const wanted = route.page || load('article', '') || String(lastStep?.number);
   const article = articles.find(({ id }) => id === wanted);
   const step = article ? stepOf(article) : lessons[Number(wanted) - 1];
+  const previous = page;
   page = article?.id ?? String(step?.number ?? WELCOME);
   if (route.page !== page) history.replaceState(null, '', `#${page}`);
   closeDialog();
+  if (page === previous && route.section !== undefined) return showSection(route.section);
   discardFigures();
+  closeGuide();
   document.body.classList.toggle('welcome', step === undefined);
   document.body.classList.toggle('incident', article !== undefined);
   byId('welcome').hidden = step !== undefined;
@@ -52,6 +58,7 @@ function openRoute(): void {
   if (step === undefined) {
     document.title = 'Rumor Has It';
     showWelcome(lastStep);
+    void surveySteps();
     return;
   }
   openPage(step, article);
@@ -60,11 +67,20 @@ function openRoute(): void {
     if (route.run) play(route.run);
     else emit('panelShown', 'simulation');
     if (place) selectPanel(place.pane === 'lesson' ? 'lesson' : 'simulation');
-    return;
+  } else {
+    openStep(step);
+    if (route.run) play(route.run);
+    if (place) returnTo(place);
   }
-  openStep(step);
-  if (route.run) play(route.run);
-  if (place) returnTo(place);
+  if (route.section !== undefined) showSection(route.section);
+}
+
+/** The section then leaves the address, so that the same link works again and a reload keeps the reader's place. */
+function showSection(section: string): void {
+  history.replaceState(null, '', `#${page}`);
+  revealPanel('lesson');
+  scrollToSection(reader, section);
+  reader.focus({ preventScroll: true });
 }
 
 /** The latest step that an article runs. */
@@ -78,13 +94,19 @@ function openPage(step: Lesson, article: Article | undefined): void {
   document.title = `${(article ?? step).title} · Rumor Has It`;
   byId('page-title').textContent = (article ?? step).title;
   closeFailureEvents();
-  selectPanel('lesson');
-  showPane('lesson');
+  const front = article ? 'lesson' : 'guide';
+  selectPanel(front);
+  showPane(front);
   resetSimulation(step, article);
   reader.replaceChildren(article ? renderArticle(article, step) : renderLesson(step));
-  reader.scrollTop = load(`scroll:${page}`, 0);
+  restoreScroll();
   resetLab(step);
   showProgress();
+}
+
+/** A hidden panel cannot be scrolled, and loses its position in some browsers. */
+function restoreScroll(): void {
+  reader.scrollTop = load(`scroll:${page}`, 0);
 }
 
 function openStep(step: Lesson): void {
@@ -96,24 +118,27 @@ function openStep(step: Lesson): void {
   selectPanel('tests');
   links[step.number - 1]!.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   openEditor(step);
-  forgetOtherResults();
+  beginVisit(step);
+  openGuide(step);
   void runTests(step);
 }
 
 function showProgress(): void {
   for (const [index, each] of lessons.entries()) {
     const link = links[index]!;
-    link.className = standingOf(each);
-    link.title = `${each.title} (${link.className})`;
+    const standing = standingOfStep(each);
+    link.className = standing.replace(' ', '-');
+    link.title = `${each.title} (${standing === 'unknown' ? 'not tested yet' : standing})`;
     link.setAttribute('aria-current', String(each.number) === page ? 'step' : 'false');
   }
+  if (page === WELCOME) showStepCards();
 }
 
 /** Picks up changes from a toolbar command or another tab. */
 function refresh(): void {
   if (lesson === undefined) return;
   if (editorText() !== workOn(lesson).source) openEditor(lesson);
-  forgetOtherResults();
+  showProgress();
   scheduleTests(lesson);
 }
 
@@ -144,6 +169,8 @@ function setUpTheme(): void {
 on('edited', () => scheduleTests(lesson!));
 on('workReplaced', refresh);
 on('resultsChanged', showProgress);
+on('movedOn', () => refreshSuccess(lesson!));
+on('panelShown', (name) => name === 'lesson' && restoreScroll());
 reader.addEventListener('scroll', () => {
   // A hidden pane reports a position of zero.
   if (reader.offsetParent !== null) save(`scroll:${page}`, Math.round(reader.scrollTop));
@@ -162,6 +189,7 @@ setUpLayout();
 setUpToolbar();
 setUpUpdates();
 setUpWelcome();
+setUpGuide();
 setUpSimulation();
 setUpLab();
 setUpRoom(() => lesson);

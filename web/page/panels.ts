@@ -5,17 +5,20 @@ import { gapsIn } from '../../src/course/content/gaps.ts';
 import { byRelevance, summarize, type Problem } from '../../src/course/language/problem.ts';
 import { isHuntable } from '../../src/explore/hunt/scenarios.ts';
 import { printedFor } from '../../src/runner/tests/failed-input.ts';
-import { holds, isDone, isWaiting, required } from '../../src/runner/tests/outcome.ts';
+import { holds, isDone, required } from '../../src/runner/tests/outcome.ts';
 import type { Lesson, TestReport } from '../protocol.ts';
 import { byId, withInlineCode } from './dom.ts';
 import { focusEditor } from './editor/editor.ts';
 import { revealPanel } from './layout.ts';
 import { commandButton } from './lesson/commands.ts';
-import { experimentButton } from './lesson/experiment.ts';
 import { explainAnswer } from './lesson/lesson.ts';
 import { renderMarkdown } from './lesson/markdown.ts';
 import { load, workOn } from './store.ts';
 import { renderResult } from './test-result.ts';
+import type { Experiment } from '../../src/course/content/experiments.ts';
+import type { OpenGap } from '../../src/course/source/partial-step.ts';
+import type { Onward } from '../../src/learner/model/phase.ts';
+import { currentPhase, moveOn } from './guide/visit.ts';
 
 export function showStatus(text: string, style: 'good' | 'bad' | 'dim'): void {
   byId('status').textContent = text;
@@ -24,12 +27,6 @@ export function showStatus(text: string, style: 'good' | 'bad' | 'dim'): void {
 
 export function showNotice(...content: (string | Node)[]): void {
   byId('tests').prepend(el('p', { class: 'notice' }, ...content));
-}
-
-/** It goes below the failure, or else below the task. */
-export function showCloseUp(closeUp: HTMLElement): void {
-  const panel = byId('tests');
-  panel.querySelector('.failure, .gap-task')?.after(closeUp);
 }
 
 /** The likeliest cause of a failure goes above it. Other problems take one line until they are expanded. */
@@ -51,52 +48,77 @@ export function showProblems(lesson: Lesson, { outcome, gap }: TestReport, probl
 
 export function showReport(lesson: Lesson, report: TestReport): void {
   const { outcome } = report;
-  const tests = required(outcome);
-  const next = outcome.gaps?.open[0];
+  const phase = currentPhase({ isOpening: false, experiment: undefined });
   const panel = byId('tests');
-  if (next && !outcome.trouble && tests.every((test) => test.passed || isWaiting(outcome.gaps, test))) {
-    const howToStart = el('span', { class: 'dim' }, ' Replace the TODO line with your code. Tests run as you type.');
-    showStatus(`Next: write ${next.name}`, 'dim');
-    panel.replaceChildren(
-      button(`Go to line ${next.line}`, () => focusEditor(next.line), 'primary beside-task'),
-      el('h2', {}, holds(outcome) ? 'So far, so good. Now write ' : 'Write ', el('code', {}, next.name)),
-      el('p', { class: 'gap-task' }, ...withInlineCode(next.about), lesson.number === 1 ? howToStart : ''),
-    );
+  if (phase.kind === 'writing' && phase.gap !== undefined) {
+    showStatus(`Next: write ${phase.gap.name}`, 'dim');
+    panel.replaceChildren(...renderTask(lesson, phase.gap, holds(outcome)));
   } else {
-    const { failure } = tests.find((test) => !test.passed && !isWaiting(outcome.gaps, test)) ?? {};
+    const test = 'test' in phase ? phase.test : undefined;
+    const tests = required(outcome);
     const count =
-      failure?.kind === 'todo' && failure.step < lesson.number
-        ? `Waiting for step ${failure.step}`
+      test?.failure?.kind === 'todo' && test.failure.step < lesson.number
+        ? `Waiting for step ${test.failure.step}`
         : `${tests.filter(({ passed }) => passed).length} of ${tests.length} tests pass`;
-    showStatus(outcome.trouble ? 'The tests cannot run' : count, isDone(outcome) ? 'good' : 'bad');
-    panel.replaceChildren(...renderResult(lesson, report));
-    if (isDone(outcome)) panel.prepend(renderSuccess(lesson));
-    else if (!outcome.trouble && isHuntable(lesson)) panel.append(renderHuntOffer(lesson));
+    showStatus(phase.kind === 'broken' ? 'The tests cannot run' : count, phase.kind === 'passed' ? 'good' : 'bad');
+    panel.replaceChildren(...renderResult(lesson, report, test));
+    if (phase.kind === 'passed') panel.prepend(renderSuccess(lesson, phase));
+    else if (phase.kind === 'failing' && isHuntable(lesson)) panel.append(renderHuntOffer(lesson));
   }
   if (outcome.printed) panel.append(el('h2', {}, 'Console output'), el('pre', {}, printedFor(outcome)));
-  showComparison(lesson, isDone(outcome));
+  showComparison(lesson, phase.kind === 'passed');
+}
+
+/** An experiment changes what a passing step offers next. */
+export function refreshSuccess(lesson: Lesson): void {
+  const phase = currentPhase({ isOpening: false });
+  const shown = byId('tests').querySelector('.success');
+  if ('untried' in phase && !shown?.contains(document.activeElement)) shown?.replaceWith(renderSuccess(lesson, phase));
+}
+
+function renderTask({ number }: Lesson, { name, line, about }: OpenGap, isBegun: boolean): HTMLElement[] {
+  function goToGap(): void {
+    moveOn({ isOpening: false });
+    focusEditor(line);
+  }
+  const howToStart = el('span', { class: 'dim' }, ' Replace the TODO line with your code. Tests run as you type.');
+  return [
+    button(`Go to line ${line}`, goToGap, 'primary beside-task'),
+    el('h2', {}, isBegun ? 'So far, so good. Now write ' : 'Write ', el('code', {}, name)),
+    el('p', { class: 'gap-task' }, ...withInlineCode(about), number === 1 ? howToStart : ''),
+  ];
 }
 
 function renderHuntOffer({ number }: Lesson): HTMLElement {
   return el('p', {}, 'Search for a minimal counterexample: ', commandButton(`node rumor hunt ${number}`)!);
 }
 
-function renderSuccess(lesson: Lesson): HTMLElement {
+function experimentButton(experiment: Experiment): HTMLElement {
+  function open(): void {
+    moveOn({ isOpening: false, experiment });
+    revealPanel('guide');
+    byId('guide').querySelector('button')?.focus();
+  }
+  return button(`Now break it: ${experiment.title}`, open, 'primary');
+}
+
+function renderSuccess(lesson: Lesson, { untried, nextStep }: Onward): HTMLElement {
   const guess = load<string>(`guess:${lesson.number}`, '');
-  const next = lessons[lesson.number];
+  // After the last required step come the optional ones.
+  const next = nextStep ?? lessons[lesson.number];
+  const style = untried === undefined ? 'button primary' : '';
   const onward = next
-    ? el('a', { href: `#${next.number}` }, `Continue to step ${next.number}: ${next.title}`)
+    ? el('a', { href: `#${next.number}`, class: style }, `Continue to step ${next.number}: ${next.title}`)
     : 'To run real processes, download your work and continue in the terminal.';
   return el(
     'div',
-    {},
+    { class: 'success' },
     el('h2', { class: 'good' }, `Step ${lesson.number} ${workOn(lesson).caughtUp ? 'was caught up' : 'is done'}`),
     el(
       'p',
       { class: 'row wrap' },
-      ...lesson.experiments.slice(0, 1).map(experimentButton),
-      commandButton(`node rumor play ${lesson.number}`)!,
-      button('Finish the lesson', () => revealPanel('lesson'), 'link'),
+      untried === undefined ? '' : experimentButton(untried),
+      el('a', { href: `#${lesson.number}?section=what-you-should-see` }, 'Finish the lesson'),
       onward,
     ),
     guess &&

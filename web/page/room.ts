@@ -13,7 +13,7 @@ import { byId } from './dom.ts';
 import { on } from './events.ts';
 import { savePage } from './saved-page.ts';
 import { isStarter, load, save, workOn } from './store.ts';
-import { standingOf } from './testing.ts';
+import { hasPassed, standingOfStep } from './testing.ts';
 import { download } from './transfer.ts';
 
 const FAILURES_UNTIL_LOST = 3;
@@ -41,7 +41,7 @@ export function setUpRoom(openLesson: () => Lesson | undefined): void {
 /** Before the learner joins, the request holds nothing about them, and only shows whether the room is there. */
 function request(seat: string): SeatRequest {
   if (badge.name === '') return { seat: '', badge };
-  const steps = lessons.filter((lesson) => standingOf(lesson) === 'done').map(({ number }) => number);
+  const steps = lessons.filter(isSolved).map(({ number }) => number);
   return {
     seat,
     badge: { ...badge, ...encodeSolved(steps) },
@@ -49,9 +49,14 @@ function request(seat: string): SeatRequest {
   };
 }
 
+/** A step that was caught up does not count, even after an edit. */
+function isSolved(lesson: Lesson): boolean {
+  return standingOfStep(lesson) === 'done' && !workOn(lesson).caughtUp;
+}
+
 function track(lesson: Lesson, outcome: StepOutcome, gap: string | undefined): void {
   const { source } = workOn(lesson);
-  const isCaughtUp = standingOf(lesson) === 'caught-up';
+  const isCaughtUp = hasPassed(lesson) && !isSolved(lesson);
   const tested = { outcome, gap, revision: source, isStarter: isStarter(lesson, source), isCaughtUp };
   status = tracker.track(tested, Date.now());
 }

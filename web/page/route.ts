@@ -1,4 +1,4 @@
-/** The URL fragment: `home`, a step number or an article's folder, optionally followed by simulation parameters. */
+/** The URL fragment: `home`, a step number or an article's folder, optionally followed by a section or a run. */
 import type { PlayCommand } from '../../src/canvas/model/play-command.ts';
 
 export const WELCOME = 'home';
@@ -14,11 +14,11 @@ export interface LinkedRun extends PlayCommand {
   readonly view?: string | undefined;
 }
 
-export function currentRoute(): { page: string; run: LinkedRun | undefined } {
+export function currentRoute(): { page: string; run?: LinkedRun; section?: string | undefined } {
   const [page = '', ...query] = location.hash.slice(1).split('?');
   const parameters = new URLSearchParams(query.join('?'));
   const args = parameters.get('play');
-  if (args === null) return { page, run: undefined };
+  if (args === null) return { page, section: parameters.get('section') ?? undefined };
   return { page, run: { args, file: parameters.get('file') ?? undefined, view: parameters.get('view') ?? undefined } };
 }
 

@@ -2,7 +2,7 @@
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { explanationIn, type Explanation } from '../../src/runner/tests/explanation.ts';
 import { expectedBy, hasEvents, replayOfFailure } from '../../src/runner/tests/failed-input.ts';
-import { isWaiting, required, type TestOutcome } from '../../src/runner/tests/outcome.ts';
+import type { TestOutcome } from '../../src/runner/tests/outcome.ts';
 import { textOf, type Line } from '../../src/terminal/line.ts';
 import type { Files, Lesson, TestReport } from '../protocol.ts';
 import { openTestEvents } from './debugger/failure-events.ts';
@@ -10,25 +10,28 @@ import { withInlineCode } from './dom.ts';
 import { focusEditor } from './editor/editor.ts';
 import { commandButton, openReplayEvents } from './lesson/commands.ts';
 
-export function renderResult(lesson: Lesson, { outcome, lines, replays }: TestReport): HTMLElement[] {
+/** `failed` is the test to explain, if there is one. */
+export function renderResult(lesson: Lesson, report: TestReport, failed?: TestOutcome): HTMLElement[] {
+  const { outcome, text, replays } = report;
   const paragraphs = (some: readonly Line[]): HTMLElement[] =>
     some.filter((line) => textOf(line).trim() !== '').map((line) => renderLine(lesson, line));
   const card = (title: string, ...content: Node[]): HTMLElement =>
-    el('div', { class: 'failure' }, el('h2', {}, title), ...content);
-  if (outcome.trouble) return [card('The tests cannot run', ...paragraphs(lines))];
-  const failed = required(outcome).find((test) => !test.passed && !isWaiting(outcome.gaps, test));
-  if (failed === undefined) return paragraphs(lines);
+    el(
+      'div',
+      { class: 'failure' },
+      el('h2', {}, title),
+      ...content,
+      ...paragraphs([...text.details, ...text.warnings]),
+    );
+  const counts = el('div', { class: 'dim' }, ...paragraphs(text.counts));
+  if (outcome.trouble) return [card('The tests cannot run'), counts];
+  if (failed === undefined) return [...paragraphs(text.warnings), counts];
 
-  // The lines are the title, the message, its location, an empty line, and the counts.
   const { title, message = '' } = failed;
   const explanation = explanationIn(message);
-  const end = lines.findLastIndex((line) => line.length === 0);
-  const location = paragraphs(lines.slice(1 + message.split('\n').length, end));
-  const body = explanation ? renderExplanation(explanation, replays) : el('p', {}, message);
-  const events = hasEvents(failed) ? [eventsButton(lesson, failed, replays)] : [];
-  const failure = card(title, body, ...location);
-  failure.prepend(...events);
-  return [failure, el('div', { class: 'dim' }, ...paragraphs(lines.slice(end)))];
+  const failure = card(title, explanation ? renderExplanation(explanation, replays) : el('p', {}, message));
+  if (hasEvents(failed)) failure.prepend(eventsButton(lesson, failed, replays));
+  return [failure, counts];
 }
 
 function eventsButton({ number }: Lesson, failed: TestOutcome, replays: Files): HTMLElement {

@@ -1,33 +1,56 @@
+/** Tests steps, and keeps the results from which the shared model tells their standings. */
 import { lessons, workers } from 'generated:page';
+import type { Step } from '../../src/course/content/steps.ts';
+import {
+  classifyFile,
+  isFinished,
+  standingOf,
+  type Results,
+  type Standing,
+  type Tested,
+  type Written,
+} from '../../src/learner/model/standing.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import { line } from '../../src/terminal/line.ts';
+import { createHash } from '../platform/util.ts';
 import type { Files, Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { emit } from './events.ts';
-import { currentFiles, isWork, load, save, workOn, type Work } from './store.ts';
+import { currentFiles, isWork, lessonAt, load, save, startersOf, workOn, type Work } from './store.ts';
 import { CancelledError, WorkerClient } from './worker-client.ts';
 import { syntaxErrorIn } from './syntax-error.ts';
 
 export const TEST_TIMEOUT_MS = 10_000;
 /** For steps other than the open one, whose tests must not wait behind them. */
 const background = new WorkerClient<RunnerApi>(workers.runner, TEST_TIMEOUT_MS);
+let described: { readonly key: string; readonly steps: readonly Written[] } | undefined;
+let latestSurvey = 0;
 
-/** Tests a step and records whether it passed. A worker that had to be stopped also produces a report. */
-export async function testStep(lesson: Lesson, files = currentFiles(), runner = background): Promise<TestReport> {
+/** Tests a step and records whether it passed. */
+export async function testStep(lesson: Lesson, runner = background): Promise<TestReport> {
   const work = workOn(lesson);
-  let report: TestReport;
+  const { fingerprint } = writtenSteps()[lesson.number - 1]!;
+  const report = await tryStep(lesson, currentFiles(), runner);
+  const passed = isDone(report.outcome);
+  // A slow result must not replace one about newer code.
+  if (fingerprint !== writtenSteps()[lesson.number - 1]!.fingerprint) return report;
+  save(`tested:${lesson.number}`, { of: fingerprint, passed } satisfies Tested);
+  if (passed) save(`last-pass:${lesson.number}`, work);
+  emit('resultsChanged', lesson, report.outcome, report.gap);
+  return report;
+}
+
+/** Records nothing. A worker that had to be stopped also produces a report. */
+export async function tryStep({ number }: Step, files: Files, runner = background): Promise<TestReport> {
   try {
-    report = await runner.call('test', files, lesson.number);
-    if (report.hasSyntaxError) report = await locateSyntaxError(report, files);
+    const report = await runner.call('test', files, number);
+    return report.hasSyntaxError ? await locateSyntaxError(report, files) : report;
   } catch (error) {
     if (error instanceof CancelledError) throw error;
     const { message } = error as Error;
-    const outcome = { step: lesson.number, tests: [], printed: '', trouble: { message } };
-    report = { outcome, lines: [line(message, 'bad')], hints: [], gap: undefined, replays: {}, hasSyntaxError: false };
+    const outcome = { step: number, tests: [], printed: '', trouble: { message } };
+    const text = { warnings: [], details: [line(message, 'bad')], counts: [] };
+    return { outcome, text, hints: [], gap: undefined, replays: {}, hasSyntaxError: false };
   }
-  save(`passed:${lesson.number}`, isDone(report.outcome) ? files[lesson.path] : '');
-  if (isDone(report.outcome) && work.source === files[lesson.path]) save(`last-pass:${lesson.number}`, work);
-  emit('resultsChanged', lesson, report.outcome, report.gap);
-  return report;
 }
 
 /** Lessons ask learners to break working code, so the last version that passed is kept. */
@@ -35,27 +58,75 @@ export function lastPassing(lesson: Lesson): Work {
   return load<Work>(`last-pass:${lesson.number}`, workOn(lesson), isWork);
 }
 
-/** An import, or a fix in an earlier step, can make a step pass without an edit of its own. */
-export async function retestOtherSteps(current: Lesson): Promise<void> {
+/** Tests the steps whose results are out of date, until `stopSurvey` or the next survey. */
+export async function surveySteps(except?: Lesson): Promise<void> {
+  const survey = ++latestSurvey;
   for (const lesson of lessons) {
-    if (lesson !== current && !hasPassed(lesson) && workOn(lesson).source !== lesson.starter) await testStep(lesson);
+    if (survey !== latestSurvey) return;
+    const standing = standingOf(writtenSteps()[lesson.number - 1]!, storedResult(lesson));
+    if (lesson !== except && standing === 'unknown') await testStep(lesson);
   }
 }
 
-export function hasPassed(lesson: Lesson): boolean {
-  const { source } = workOn(lesson);
-  return source === lesson.solution || (source !== '' && source === load<string>(`passed:${lesson.number}`, ''));
+export function stopSurvey(): void {
+  latestSurvey++;
 }
 
-export function standingOf(lesson: Lesson): 'done' | 'caught-up' | 'open' {
-  if (!hasPassed(lesson)) return 'open';
-  return workOn(lesson).caughtUp ? 'caught-up' : 'done';
+export function standingOfStep({ number }: Step): Standing {
+  return standingOf(writtenSteps()[number - 1]!, testResults()[number]);
+}
+
+export function hasPassed(step: Step): boolean {
+  return isFinished(standingOfStep(step));
+}
+
+/** Describes the saved files, as `lookAt` does in the terminal. */
+export function writtenSteps(): readonly Written[] {
+  const files = currentFiles();
+  const key = JSON.stringify(files);
+  if (described?.key === key) return described.steps;
+  let chain = checksum(JSON.stringify(Object.entries(files).filter(([path]) => lessonAt(path) === undefined)));
+  let allReference = true;
+  const steps = lessons.map((lesson) => {
+    const source = files[lesson.path]!.replaceAll('\r\n', '\n');
+    chain = checksum(chain + source);
+    allReference &&= lesson.references.includes(source);
+    const file = classifyFile(source, lesson.references, startersOf(lesson));
+    return { fingerprint: `${chain} ${lesson.testsChecksum}`, file, allReference };
+  });
+  described = { key, steps };
+  return steps;
+}
+
+/**
+ * Earlier versions of the page stored only the source that passed. Such a result counts until the step is tested again,
+ * unless an earlier step has no pass.
+ */
+export function testResults(): Results {
+  const results: Record<number, Tested | undefined> = {};
+  let isSound = true;
+  for (const [index, written] of writtenSteps().entries()) {
+    const lesson = lessons[index]!;
+    const stored = storedResult(lesson);
+    const hadPassed: boolean = isSound && load(`passed:${lesson.number}`, '') === workOn(lesson).source;
+    results[lesson.number] = stored ?? (hadPassed ? { of: written.fingerprint, passed: true } : undefined);
+    isSound &&= hadPassed || written.allReference || lesson.optional === true;
+  }
+  return results;
+}
+
+function storedResult({ number }: Lesson): Tested | undefined {
+  return load<Tested | undefined>(`tested:${number}`, undefined, (value) => typeof value?.of === 'string');
+}
+
+function checksum(text: string): string {
+  return createHash().update(text).digest();
 }
 
 async function locateSyntaxError(report: TestReport, files: Files): Promise<TestReport> {
   const { file } = report.outcome.trouble!.place!;
   const problem = await syntaxErrorIn(files, file);
   if (!problem) return report;
-  const lines = [line(`Syntax error: ${problem.message}`, 'bad'), line(`${file}:${problem.line}`, 'place')];
-  return { ...report, lines };
+  const details = [line(`Syntax error: ${problem.message}`, 'bad'), line(`${file}:${problem.line}`, 'place')];
+  return { ...report, text: { warnings: [], details, counts: [] } };
 }

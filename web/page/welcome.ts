@@ -11,11 +11,11 @@ import { readSettings } from '../../src/canvas/model/settings.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
 import type { Lesson } from '../protocol.ts';
 import { byId, prefersStillness } from './dom.ts';
-import { standingOf } from './testing.ts';
+import { standingOfStep } from './testing.ts';
 
 const NODES = 200;
 const STILL_ROUND = 7;
-const STANDINGS = { done: '✓ done', 'caught-up': '» caught up', open: '' };
+const STANDINGS = { done: '✓ done', 'caught up': '» caught up', open: '', unknown: '' };
 
 const surface = new Surface();
 const ticker = new Ticker((seconds) => {
@@ -50,12 +50,16 @@ export function setUpWelcome(): void {
 export function showWelcome(resume: Lesson | undefined): void {
   byId<HTMLAnchorElement>('start').href = `#${resume?.number ?? 1}`;
   byId('start').textContent = resume ? `Continue with step ${resume.number}` : 'Start';
+  showStepCards();
+  startRumor(0);
+}
+
+export function showStepCards(): void {
   const cards = lessons.map((lesson) => {
-    const note = STANDINGS[standingOf(lesson)] || (lesson.optional ? 'optional' : '');
+    const note = STANDINGS[standingOfStep(lesson)] || (lesson.optional ? 'optional' : '');
     return card(String(lesson.number), lesson.title, lesson.markdown, labelOf(lesson.number), note);
   });
   byId('step-cards').replaceChildren(...cards);
-  startRumor(0);
 }
 
 function card(page: string, title: string, markdown: string, number: string, note: string): HTMLElement {

@@ -12,14 +12,20 @@ import { findFaultyGap } from '../../src/runner/tests/find-faulty-gap.ts';
 import { gapToHint } from '../../src/runner/tests/hint-choice.ts';
 import { historiesIn } from '../../src/runner/tests/failed-input.ts';
 import type { NodeHistory } from '../../src/recording/events/history.ts';
-import { INSPECT_VARIABLE, withCard, type StepOutcome, type Trouble } from '../../src/runner/tests/outcome.ts';
-import { verdictLines } from '../../src/runner/tests/render-outcome.ts';
+import {
+  firstFailure,
+  INSPECT_VARIABLE,
+  withCard,
+  type StepOutcome,
+  type Trouble,
+} from '../../src/runner/tests/outcome.ts';
+import { locationLines, verdictParts, warningLines } from '../../src/runner/tests/render-outcome.ts';
 import { markerProblems } from '../../src/course/content/gaps.ts';
 import { partialOutcome } from '../../src/runner/tests/partial-outcome.ts';
 import { filesBelow, mount, ROOT } from '../platform/files.ts';
 import { EndlessError, resetLoopLimit } from '../platform/loop-limit.ts';
 import { process } from '../platform/process.ts';
-import type { Files, GapHints, RunnerApi, TestReport } from '../protocol.ts';
+import type { Files, GapHints, ResultText, RunnerApi, TestReport } from '../protocol.ts';
 import { fillOpenGaps, trustIfReference } from './choose-code.ts';
 import { explore, inspectHunt } from './explore.ts';
 import { inspectWithFallback, recordWithFallback } from './incident-fallback.ts';
@@ -96,11 +102,18 @@ async function test(files: Files, number: number, untilFailure = false): Promise
   const gap = gapToHint(outcome, source);
   return {
     outcome: { ...outcome, printed: printer.text },
-    lines: verdictLines(outcome, { step: number }),
+    text: textOf(outcome),
     ...hintsFor(outcome, gap),
     replays: filesBelow('.workshop'),
     hasSyntaxError,
   };
+}
+
+function textOf(outcome: StepOutcome): ResultText {
+  const { explained, counted } = verdictParts(outcome);
+  const failure = firstFailure(outcome);
+  const location = failure === undefined ? [] : locationLines(failure, { step: outcome.step });
+  return { warnings: warningLines(outcome), details: outcome.trouble ? explained : location, counts: counted };
 }
 
 async function inspectTest(number: number, inspect: string): Promise<readonly NodeHistory[]> {

@@ -1,7 +1,6 @@
 import type { Mistake } from '../../course/content/variants.ts';
 import { explanationIn } from '../../runner/tests/explanation.ts';
-import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
-import { firstFailure } from '../../runner/tests/render-outcome.ts';
+import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 
 const MOST_LINES = 10;
 const LONGEST_LINE = 240;

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { catchUp as putSolutions } from '../../learner/progress/replace-files.ts';
-import { lookAt } from '../../learner/progress/standing.ts';
+import { lookAt } from '../../learner/progress/written-files.ts';
 import { moveTo, STATE_FILE } from '../../learner/progress/store.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';

@@ -5,7 +5,7 @@ import { archiveFor, packSteps, type HandIn } from '../../grade/hand-in/pack.ts'
 import { canPreviewScore, previewScore } from '../../grade/hand-in/score-preview.ts';
 import { writeWithBackup } from '../../platform/fs/write-with-backup.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
-import { lookAt } from '../../learner/progress/standing.ts';
+import { lookAt } from '../../learner/progress/written-files.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';

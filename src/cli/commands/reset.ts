@@ -4,7 +4,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { tellChange } from '../../learner/progress/change-summary.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
-import { activeSteps, lookAt } from '../../learner/progress/standing.ts';
+import { activeSteps, lookAt } from '../../learner/progress/written-files.ts';
 
 export const reset: Command = {
   name: 'reset',

@@ -8,7 +8,7 @@ import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
 import { reusableResults } from '../../learner/progress/listed-results.ts';
 import { loadProgress, STATE_FILE } from '../../learner/progress/store.ts';
-import { lookAt } from '../../learner/progress/standing.ts';
+import { lookAt } from '../../learner/progress/written-files.ts';
 import { lookThrough, rowOf, testSteps } from '../../learner/progress/test-steps.ts';
 import { outdated } from '../../learner/progress/update.ts';
 import { installOffline } from '../../learner/take-home/offline-install.ts';

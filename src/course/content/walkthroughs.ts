@@ -32,9 +32,15 @@ function labelsAsCards(nodes: number, rows: readonly StoredRow[], index: number)
   });
 }
 
-/** The first paragraph under the lesson's heading "The problem", without Markdown. */
+/** The first paragraph under a lesson's heading "The problem". */
+export function problemIn(lesson: string): string | undefined {
+  return /^## The problem\n+([^#`][^]*?)(?:\n\n|$(?![^]))/m.exec(lesson)?.[1];
+}
+
+/** The lesson's problem, without Markdown. */
 export function readProblem(root: string, { folder }: Step): string | undefined {
   const lesson = readIfThere(join(root, 'steps', folder, 'README.md'))?.replaceAll('\r\n', '\n') ?? '';
-  const paragraph = /^## The problem\n+([^#`][^]*?)(?:\n\n|$(?![^]))/m.exec(lesson)?.[1];
-  return paragraph?.replaceAll(/\[([^\]]+)\]\([^)]+\)/g, '$1').replaceAll(/\*\*|`/g, '');
+  return problemIn(lesson)
+    ?.replaceAll(/\[([^\]]+)\]\([^)]+\)/g, '$1')
+    .replaceAll(/\*\*|`/g, '');
 }

@@ -1,8 +1,8 @@
 import { relative } from 'node:path';
 import type { Step } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
-import { firstFailure, verdictLines } from '../../runner/tests/render-outcome.ts';
+import { firstFailure, isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
+import { verdictLines } from '../../runner/tests/render-outcome.ts';
 import { TestRunner, type RunOptions } from '../../runner/tests/runner.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { line } from '../../terminal/line.ts';

@@ -21,7 +21,7 @@ import { UsageError } from '../../terminal/usage.ts';
 import { BACKUPS, backupsIn, dropBackup } from './backups.ts';
 import { backUpAttempts, importHistory } from './catch-up-history.ts';
 import { replace } from './replace-files.ts';
-import { activeSteps, lookAt } from './standing.ts';
+import { activeSteps, lookAt } from './written-files.ts';
 import { STATE_FILE } from './store.ts';
 import { isUtf16, misnamedIn } from '../../course/source/diagnose.ts';
 import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';

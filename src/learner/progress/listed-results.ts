@@ -6,7 +6,8 @@ import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
-import { lookAt, standingOf, type Tested, type Written } from './standing.ts';
+import { standingOf, type Tested, type Written } from '../model/standing.ts';
+import { lookAt } from './written-files.ts';
 import { howFar } from './test-steps.ts';
 
 /** Apart from the saved progress, which `list` must not create: its absence marks a first start. */

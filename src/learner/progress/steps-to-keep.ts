@@ -5,7 +5,7 @@ import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS, dependenciesOf, fileOf, type Step } from '../../course/content/steps.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { DONE, lookThrough, passingIn, scoreOf } from './test-steps.ts';
-import { lookAt } from './standing.ts';
+import { lookAt } from './written-files.ts';
 import { inCopyOfSteps, inScratchFolder } from '../../course/source/workspace.ts';
 
 /** A caught-up step ranks above a failing one, and below one that the learner finished. */

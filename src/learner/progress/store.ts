@@ -4,7 +4,8 @@ import { decode } from '../../platform/fs/text-encoding.ts';
 import { FileTrouble, nameOf } from '../../platform/fs/file-errors.ts';
 import { moveFile, replaceFile } from '../../platform/fs/replace-file.ts';
 import { ALL_STEPS, REQUIRED_STEPS } from '../../course/content/steps.ts';
-import { lookAt, standingOf, type Tested } from './standing.ts';
+import { standingOf, type Tested } from '../model/standing.ts';
+import { lookAt } from './written-files.ts';
 
 /** Where the workshop keeps what it remembers. Relative to the root; git ignores the folder. */
 export const STATE_FILE = '.workshop/state.json';

@@ -3,7 +3,8 @@ import { labelOf, type Step } from '../../course/content/steps.ts';
 import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner, type SecondOpinion } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
-import { activeSteps, standingOf, type Written } from './standing.ts';
+import { standingOf, type Written } from '../model/standing.ts';
+import { activeSteps } from './written-files.ts';
 import { rootCause } from '../../course/source/diagnosis.ts';
 import { insteadOf, findStrayCopy } from '../../course/source/misplaced-files.ts';
 

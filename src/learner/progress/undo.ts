@@ -3,7 +3,7 @@ import type { Step } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { BACKUPS, backupsIn, bytesIn, otherContents, type Backup } from './backups.ts';
 import { replace, type Change } from './replace-files.ts';
-import { lookAt } from './standing.ts';
+import { lookAt } from './written-files.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 
 /** What was brought back, and from where. */

@@ -8,7 +8,7 @@ import { findCompiler } from '../../course/source/compiler.ts';
 import { readPartialStep } from '../../course/source/partial-step.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { reusableResults } from './listed-results.ts';
-import { lookAt } from './standing.ts';
+import { lookAt } from './written-files.ts';
 import { DOES_NOT_RUN, DONE, PERFECT } from './test-steps.ts';
 import { inCopyOfSteps } from '../../course/source/workspace.ts';
 

@@ -2,7 +2,7 @@ import { basename, join } from 'node:path';
 import { parseCLI } from 'vitest/node';
 import { ALL_STEPS, dependenciesOf, type Step } from '../../course/content/steps.ts';
 import { ownTestsOf } from '../../course/source/own-test-files.ts';
-import { lookAt } from './standing.ts';
+import { lookAt } from './written-files.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 import { OWN_TEST_GLOB } from '../../course/source/test-names.ts';
 

@@ -31,7 +31,7 @@ import { ENDINGS, exitCodeOf, hangUpWithParents } from '../../terminal/signals.t
 import { describeKept } from '../progress/change-summary.ts';
 import { passingStepsBefore } from '../progress/passing-steps.ts';
 import { catchUp, reset, type Change } from '../progress/replace-files.ts';
-import { lookAt } from '../progress/standing.ts';
+import { lookAt } from '../progress/written-files.ts';
 import { choosingEditor } from '../progress/store.ts';
 import { describeUndoOfReset } from '../progress/undo.ts';
 import { outdated, tellLeft, tellSpared, update, type Updated } from '../progress/update.ts';

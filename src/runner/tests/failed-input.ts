@@ -3,7 +3,7 @@ import type { NodeHistory } from '../../recording/events/history.ts';
 import { plural } from '../../terminal/line.ts';
 import { printable } from '../../terminal/printable.ts';
 import { explanationIn } from './explanation.ts';
-import { isWaiting, required, type StepOutcome, type TestOutcome } from './outcome.ts';
+import { firstFailure, type StepOutcome, type TestOutcome } from './outcome.ts';
 
 /** The `play` command that shows a failure, if it happened in a simulation. */
 export function replayOfFailure({ message = '', input }: TestOutcome): string | undefined {
@@ -25,7 +25,7 @@ export function historiesIn({ tests }: StepOutcome): readonly NodeHistory[] {
 
 /** The output to show with a result, which for a failure is about the last `most` lines of its input. */
 export function printedFor(outcome: StepOutcome, most = Infinity): string {
-  const failure = required(outcome).find((test) => !test.passed && !isWaiting(outcome.gaps, test));
+  const failure = firstFailure(outcome);
   if (failure?.input === undefined || outcome.printed.trim() === '') return outcome.printed;
   const { printed, printedCount } = failure.input;
   if (printedCount === 0) return '(nothing for this input; only for others)';

@@ -108,6 +108,11 @@ export function isWaiting(gaps: StepOutcome['gaps'], { failure }: TestOutcome): 
   return failure?.kind === 'todo' && gaps?.open.some(({ todo }) => failure.text.startsWith(todo)) === true;
 }
 
+/** The test to look at first. */
+export function firstFailure(outcome: StepOutcome): TestOutcome | undefined {
+  return required(outcome).find((test) => !test.passed && !isWaiting(outcome.gaps, test));
+}
+
 /** A further task, and its tests. */
 export interface FurtherTask {
   readonly name: string;

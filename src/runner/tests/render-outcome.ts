@@ -3,7 +3,7 @@ import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { lostImport } from '../../course/source/lost-import.ts';
 import type { Place } from '../../course/source/stack-location.ts';
 import { besideLabel, explanationIn, explanationText, partOf, type Explanation } from './explanation.ts';
-import { furtherTasks, isDone, isWaiting, openFurther, required, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
+import { firstFailure, furtherTasks, isDone, openFurther, required, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
 import { printedFor } from './failed-input.ts';
 import { MOST_LINES, printable, tellPrinted } from '../../terminal/printable.ts';
 import { wrap } from '../../terminal/wrap.ts';
@@ -116,14 +116,19 @@ function excerptLines(number: number, { text, column }: NonNullable<Trouble['exc
   return [line(label + before + after), line(`${' '.repeat(label.length + columnsOf(before))}^`, 'bad')];
 }
 
-/** The test to look at first. */
-export function firstFailure(outcome: StepOutcome): TestOutcome | undefined {
-  return required(outcome).find((test) => !test.passed && !isWaiting(outcome.gaps, test));
+/** A failure message, and the line of the learner's code that threw. */
+export function explanation(message: string, place: Place | undefined, telling: Telling = {}, failure?: Failure): Line[] {
+  const { width = Infinity, keys = false } = telling;
+  const lines = fitted(message, width, keys).split('\n').flatMap((each) => wrapPart(each, width - 4).map((part) => line(`    ${part}`)));
+  return [...lines, ...locationLines({ message, place, failure }, telling), BLANK];
 }
 
-/** A failure message, and the line of the learner's code that threw. */
-export function explanation(message: string, place: Place | undefined, { width = Infinity, keys = false, step }: Telling = {}, failure?: Failure): Line[] {
-  const lines = fitted(message, width, keys).split('\n').flatMap((each) => wrapPart(each, width - 4).map((part) => line(`    ${part}`)));
+/** Where a failure happened, and whether an earlier step or a lost import caused it. */
+export function locationLines(
+  { message = '', place, failure }: Pick<TestOutcome, 'message' | 'place' | 'failure'>,
+  { width = Infinity, step }: Telling,
+): Line[] {
+  const lines: Line[] = [];
   const caller = failure?.kind === 'todo' ? undefined : place?.caller;
   const placeLine = (label: string, shown: Place): Line => join(line(label), line(placeWithin(shown, width - label.length), 'place'));
   if (place !== undefined) lines.push(placeLine('    at ', caller ?? place));
@@ -132,7 +137,7 @@ export function explanation(message: string, place: Place | undefined, { width =
     const besides = [...lostImport(message, place?.file), ...fromEarlier(failure, caller ?? place, step)];
     lines.push(...besides.flatMap((each) => wrap(`    ${each}`, width)).map((each) => line(each)));
   }
-  return [...lines, BLANK];
+  return lines;
 }
 
 const NO_BREAK = '\u00a0';

@@ -2,7 +2,7 @@
 import { workers } from 'generated:page';
 import { button } from '../../../src/canvas/draw/controls.ts';
 import type { NodeHistory } from '../../../src/recording/events/history.ts';
-import { isDone, isWaiting, required, type StepOutcome, type TestOutcome } from '../../../src/runner/tests/outcome.ts';
+import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../../src/runner/tests/outcome.ts';
 import { expectedBy, hasEvents, replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
 import { keepPlace, moveTo, openFailure } from '../../../src/view/events/navigation.ts';
 import type { Exploration, Files, RunnerApi } from '../../protocol.ts';
@@ -56,7 +56,7 @@ export function closeFailureEvents(owner = shown?.owner): void {
   worker.cancel();
   shown = undefined;
   byId('events-tab').hidden = true;
-  if (sidePanel() === 'events') selectPanel('lesson');
+  if (sidePanel() === 'events') selectPanel('guide');
 }
 
 export function openTestEvents(step: number, test: TestOutcome): Promise<void> {
@@ -104,7 +104,7 @@ function refresh(outcome: StepOutcome): void {
   if (shown === undefined) return;
   // A search that finds nothing takes seconds, and a new pass must not wait for it.
   if (shown.owner === 'lab' && !isNewPass) return void show(shown, outcome);
-  const failed = required(outcome).find((test) => !test.passed && !isWaiting(outcome.gaps, test));
+  const failed = firstFailure(outcome);
   if (failed && hasEvents(failed) && replayOfFailure(failed) === undefined)
     return void show(failureOf(outcome.step, failed));
   closeFixed(outcome);
@@ -112,11 +112,7 @@ function refresh(outcome: StepOutcome): void {
 
 /** The failure is gone. If the step passes too, its result and its run take the place of the events. */
 function closeFixed(outcome: StepOutcome): void {
-  if (isDone(outcome) && sidePanel() === 'events') {
-    if (shown?.owner === 'lab') selectPanel('tests');
-    selectPanel('simulation');
-    emit('panelShown', 'simulation');
-  }
+  if (isDone(outcome) && sidePanel() === 'events' && shown?.owner === 'lab') selectPanel('tests');
   closeFailureEvents();
 }
 

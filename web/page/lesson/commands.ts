@@ -45,7 +45,11 @@ export function commandButton(text: string, replays: Files = {}): HTMLElement | 
 
 /** Opens the events of a failure's `replay` command. */
 export function openReplayEvents(replay: string, replays: Files, expected: string | undefined): void {
-  playFailure(withReplayFile(runOf(commandIn(replay))!, replays), expected);
+  playFailure(replayRun(replay, replays), expected);
+}
+
+export function replayRun(replay: string, replays: Files): PlayCommand {
+  return withReplayFile(runOf(commandIn(replay))!, replays);
 }
 
 function withReplayFile(run: PlayCommand, replays: Files): PlayCommand {

@@ -1,8 +1,6 @@
 /** A lesson's experiment: a prediction, then the run, and at its end what happened and why. */
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import type { Experiment } from '../../../src/course/content/experiments.ts';
-import { byId } from '../dom.ts';
-import { revealPanel } from '../layout.ts';
 import { createRecorder } from '../simulation/recorder.ts';
 import { currentFiles } from '../store.ts';
 import { describeError } from '../syntax-error.ts';
@@ -10,24 +8,17 @@ import { addFigure } from './figure.ts';
 
 const recorder = createRecorder();
 
-/** Goes to the first experiment of the open lesson. */
-export function experimentButton({ title }: Experiment): HTMLElement {
-  const open = (): void => {
-    revealPanel('lesson');
-    const experiment = byId('lesson').querySelector('.experiment')!;
-    experiment.scrollIntoView();
-    experiment.querySelector('button')?.focus({ preventScroll: true });
-  };
-  return button(`Now break it: ${title}`, open, 'primary');
-}
-
-export function renderExperiment(experiment: Experiment): HTMLElement[] {
+export function renderExperiment(experiment: Experiment, onPredicted?: () => void): HTMLElement[] {
   const { title, question } = experiment;
   const answers = el('div', { class: 'answers', role: 'group', 'aria-label': question.text });
   for (const [index, answer] of question.answers.entries()) {
     const letter = 'abc'[index]!;
     const label = `${letter}) ${answer}`;
-    answers.append(button(label, () => startRun(experiment, letter, `You predicted ${label}.`, answers)));
+    const predict = (): void => {
+      startRun(experiment, letter, `You predicted ${label}.`, answers);
+      onPredicted?.();
+    };
+    answers.append(button(label, predict));
   }
   return [el('p', {}, el('strong', {}, `Experiment: ${title}.`), ` ${question.text}`), answers];
 }

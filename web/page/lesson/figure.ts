@@ -3,7 +3,7 @@ import { button, el } from '../../../src/canvas/draw/controls.ts';
 import { flagValue, withFlag, type PlayCommand } from '../../../src/canvas/model/play-command.ts';
 import { byId } from '../dom.ts';
 import { on } from '../events.ts';
-import { createRecorder, filesFor } from '../simulation/recorder.ts';
+import { addGain, createRecorder, filesFor } from '../simulation/recorder.ts';
 import { play, quotedRun } from '../simulation/simulation.ts';
 import { Stage } from '../simulation/stage.ts';
 import { CancelledError } from '../worker-client.ts';
@@ -21,8 +21,14 @@ const observer = new IntersectionObserver(
 );
 
 on('edited', () => recorder.cancel());
-on('codeSettled', () => {
-  for (const figure of figures.values()) void figure.refresh();
+on('codeSettled', ({ trouble }) => {
+  for (const [element, figure] of figures) {
+    // Half-typed code leaves the last picture in place.
+    if (element.isConnected && trouble === undefined) void figure.refresh();
+    if (element.isConnected) continue;
+    observer.unobserve(element);
+    figures.delete(element);
+  }
 });
 
 // Beside an incident's large picture, a figure shows only its caption. Opening a remedy plays it there.
@@ -121,6 +127,7 @@ export class Figure {
       // Many figures show a problem, which must not be labeled as the goal.
       const author = recording.author === 'goal' ? 'reference' : recording.author;
       this.stage.show({ ...recording, author }, { position: playing ? 0 : (recording.round ?? Infinity), playing });
+      void addGain(this.stage, recorder, files, this.#command.args);
     } catch (error) {
       const message = await describeError(error);
       if (inputs !== this.#recorded) return;

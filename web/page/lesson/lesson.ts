@@ -17,15 +17,19 @@ export function renderArticle({ id, markdown }: Omit<Article, 'title'>, lesson: 
   return root;
 }
 
+export function renderExcerpt(markdown: string, lesson: Lesson): HTMLElement {
+  return renderArticle({ id: `steps/${lesson.folder}`, markdown }, lesson);
+}
+
 export function renderLesson(lesson: Lesson): HTMLElement {
-  const root = renderArticle({ id: `steps/${lesson.folder}`, markdown: lesson.markdown }, lesson);
+  const root = renderExcerpt(lesson.markdown, lesson);
   const { last, guess } = lesson.questions;
   if (last) optionsUnder(root, 'From last time')?.replaceWith(renderChoices(last, `review:${lesson.number}`, true));
   optionsUnder(root, 'Guess first')?.replaceWith(renderChoices(guess, `guess:${lesson.number}`, false));
   for (const [index, place] of root.querySelectorAll('.experiment').entries()) {
     place.append(...renderExperiment(lesson.experiments[index]!));
   }
-  if (lesson.walkthrough) root.querySelector('h2')?.before(renderWalkthrough(lesson.walkthrough));
+  if (lesson.walkthrough) root.querySelector('.diagram')?.replaceWith(renderWalkthrough(lesson.walkthrough));
   return root;
 }
 
@@ -36,25 +40,27 @@ function optionsUnder(root: HTMLElement, heading: string): Element | undefined {
   return start === -1 ? undefined : elements.slice(start).find(({ innerHTML }) => innerHTML.startsWith('a) '));
 }
 
-/** The nodes' cards above the messages so far, one event at a time. */
-function renderWalkthrough(walkthrough: Walkthrough): HTMLElement {
+/** The nodes' cards above the messages so far, one event at a time. Without `onEnd`, it starts over at its end. */
+export function renderWalkthrough(walkthrough: Walkthrough, onEnd?: () => void): HTMLElement {
   const { rows } = walkthrough;
   const part = el('strong');
   const count = el('span', { class: 'dim' });
   const caption = el('p', { role: 'status' });
   const picture = el('div', { class: 'picture' });
   let current = 0;
-  const select = (index: number): void => {
-    current = (index + rows.length) % rows.length;
+  const isEnding = (): boolean => onEnd !== undefined && current === rows.length - 1;
+  const back = button('Back', () => select(Math.max(0, current - 1)));
+  const next = button('Next', () => (isEnding() ? onEnd!() : select((current + 1) % rows.length)), 'primary');
+  function select(index: number): void {
+    current = index;
     const row = rows[current]!;
     part.textContent = partOf(row);
     count.textContent = `${current + 1} of ${rows.length}`;
     caption.textContent = row.caption;
+    next.textContent = isEnding() ? 'Your turn' : 'Next';
     picture.replaceChildren(...renderPicture(walkthrough, current, MAX_MESSAGES));
-  };
+  }
   select(0);
-  const back = button('Back', () => select(current - 1));
-  const next = button('Next', () => select(current + 1), 'primary');
   const title = el('figcaption', {}, part, count, back, next);
   return el('figure', { class: 'walkthrough', style: `--messages: ${MAX_MESSAGES}` }, title, caption, picture);
 }

@@ -40,8 +40,17 @@ export function showDocument(path: string, anchor?: string): void {
   const title = content.querySelector('h1');
   title?.remove();
   showDialog(title?.textContent ?? 'Reference', content);
-  const headings = [...content.querySelectorAll('h2, h3')];
-  headings.find(({ textContent }) => textContent.toLowerCase().replaceAll(' ', '-') === anchor)?.scrollIntoView();
+  scrollToSection(content, anchor);
+}
+
+/** `anchor` names a heading the way GitHub does. */
+export function scrollToSection(root: HTMLElement, anchor: string | undefined): void {
+  const anchorOf = (text: string): string =>
+    text
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-');
+  [...root.querySelectorAll('h2, h3')].find(({ textContent }) => anchorOf(textContent) === anchor)?.scrollIntoView();
 }
 
 function highlighted(source: string): HTMLElement {
@@ -68,12 +77,12 @@ function adaptLink(link: HTMLAnchorElement, folder: string): void {
   const isPage = (page: string): boolean => path.replace(/\/(README\.md)?$/, '') === page;
   const page =
     lessons.find((each) => isPage(`steps/${each.folder}`))?.number ?? articles.find(({ id }) => isPage(id))?.id;
-  if (href.startsWith('#')) {
+  if (href.startsWith('#') && page === undefined) {
     link.replaceWith(...link.childNodes);
   } else if (Object.hasOwn(documents, path)) {
     link.replaceWith(button(label, () => showDocument(path, hash.slice(1)), 'link'));
   } else if (page !== undefined) {
-    link.href = `#${page}`;
+    link.href = hash === '' ? `#${page}` : `#${page}?section=${hash.slice(1)}`;
   } else if (path.startsWith(folder) && lessons.some((each) => each.path === path)) {
     link.replaceWith(button(label, () => focusEditor(), 'link'));
   } else if (/^solutions\/[^/]+\.ts$/.test(path)) {

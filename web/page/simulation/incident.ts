@@ -2,7 +2,6 @@
 import { flagValue, withFlag, withoutFlags, type PlayCommand } from '../../../src/canvas/model/play-command.ts';
 import { dependenciesOf } from '../../../src/course/content/steps.ts';
 import type { Article, Lesson } from '../../protocol.ts';
-import { lessonOf } from '../store.ts';
 import { hasPassed } from '../testing.ts';
 
 export class Incident {
@@ -25,7 +24,7 @@ export class Incident {
 
   /** Unfinished code would hide the incident behind its own failure, so the reference runs until the steps pass. */
   onWorkingCode(command: PlayCommand): PlayCommand {
-    const isReady = [this.#lesson, ...dependenciesOf(this.#lesson)].every((step) => hasPassed(lessonOf(step)));
+    const isReady = [this.#lesson, ...dependenciesOf(this.#lesson)].every(hasPassed);
     return isReady || flagValue(command, 'code') !== undefined ? command : withFlag(command, 'code', 'solutions');
   }
 

@@ -3,6 +3,9 @@ import { SCENARIO_FILE, type PlayCommand } from '../../../src/canvas/model/play-
 import type { Files, RunnerApi } from '../../protocol.ts';
 import { currentFiles } from '../store.ts';
 import { WorkerClient } from '../worker-client.ts';
+import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { hasPassed } from '../testing.ts';
+import type { Stage } from './stage.ts';
 
 export function createRecorder(): WorkerClient<RunnerApi> {
   return new WorkerClient<RunnerApi>(workers.runner, 15_000);
@@ -11,4 +14,18 @@ export function createRecorder(): WorkerClient<RunnerApi> {
 /** The learner's code, and the command's scenario file. */
 export function filesFor({ file }: PlayCommand): Files {
   return file === undefined ? currentFiles() : { ...currentFiles(), [SCENARIO_FILE]: file };
+}
+
+/** The comparison takes a second run, which must not delay the picture. Wrong code could win it. */
+export async function addGain(
+  stage: Stage,
+  recorder: WorkerClient<RunnerApi>,
+  files: Files,
+  args: string,
+): Promise<void> {
+  const recording = stage.recording!;
+  if (recording.fault !== undefined) return;
+  if (recording.author === 'learner' && !hasPassed(ALL_STEPS[recording.step - 1]!)) return;
+  const gain = await recorder.call('compare', files, args).catch(() => undefined);
+  if (gain !== undefined && stage.recording === recording) stage.showGain(gain);
 }

@@ -21,11 +21,10 @@ import type { Author, Files, Lesson, Article, PageRecording } from '../../protoc
 import type { EventSource } from '../debugger/event-list.ts';
 import { asSentence, byId, closeDialog, onPress, press, saveFile, showDialog } from '../dom.ts';
 import { on } from '../events.ts';
-import { revealPanel, selectPanel, sidePanel } from '../layout.ts';
+import { revealPanel, sidePanel } from '../layout.ts';
 import { linkTo, updateHistory, type LinkedRun } from '../route.ts';
-import { hasPassed } from '../testing.ts';
 import { Inspector } from './inspector.ts';
-import { createRecorder, filesFor } from './recorder.ts';
+import { addGain, createRecorder, filesFor } from './recorder.ts';
 import { Stage } from './stage.ts';
 import type { ViewName } from '../../../src/recording/recording.ts';
 import { plainLines } from '../../../src/view/plain.ts';
@@ -64,7 +63,7 @@ let sliders: { step: number; controls: KnobControl[] } | undefined;
 /** The command or the code has changed since the picture was recorded. */
 let isStale = true;
 let isRecording = false;
-/** A pass starts the run once per visit, after an edit. More often, it would keep taking the lesson away. */
+/** A pass plays the whole story once per visit, after an edit. */
 let autoplay: 'unedited' | 'due' | 'played' = 'unedited';
 /** The run after an edit goes quickly to its result, unless the edit brought the first pass. */
 let isQuick = false;
@@ -185,10 +184,7 @@ function refreshIfShown(): void {
 function playOnPass(outcome: StepOutcome): void {
   if (autoplay !== 'due' || !isDone(outcome)) return;
   autoplay = 'played';
-  // The learner has gone back to reading.
-  if (byId('lesson').contains(document.activeElement)) return;
-  if (sidePanel() !== 'simulation') inspector.close();
-  selectPanel('simulation');
+  if (sidePanel() !== 'simulation') return;
   refreshIfShown();
   isQuick = false;
   if (!isRecording && inspector.spot === undefined) stage.replay();
@@ -246,7 +242,7 @@ async function rerun(
     stage.show(recording, head ?? requested, { compare, isQuick });
     showSliders(lessons[recording.step - 1]!);
     updateAddress();
-    void addGain(recording, files, command.args);
+    void addGain(stage, recorder, files, command.args);
   } catch (error) {
     const message = await describeError(error);
     if (signal.aborted) return;
@@ -265,14 +261,6 @@ async function rerun(
   byId('simulation').ariaBusy = 'false';
   byId('printed').hidden = !stage.recording?.printed;
   byId('printed').querySelector('pre')!.textContent = stage.recording?.printed ?? '';
-}
-
-/** The comparison takes a second run, which must not delay the picture. Wrong code could win it. */
-async function addGain(recording: PageRecording, files: Files, args: string): Promise<void> {
-  if (recording.fault !== undefined || (recording.author === 'learner' && !hasPassed(lessons[recording.step - 1]!)))
-    return;
-  const gain = await recorder.call('compare', files, args).catch(() => undefined);
-  if (gain !== undefined && stage.recording === recording) stage.showGain(gain);
 }
 
 /** The switch must agree with the picture: an unwritten step runs the reference, whatever the command says. */

@@ -12,7 +12,7 @@ import type { FollowSaves } from '../../../view/playing/follow-saves.ts';
 import { followResults } from './live-views.ts';
 import type { Session, Shortcut } from '../session/page.ts';
 import { search } from '../work/search.ts';
-import { isPassing, shownFailure, shownOwnFailure, type WatchState } from '../session/state.ts';
+import { isPassing, phaseIn, shownFailure, shownOwnFailure, type WatchState } from '../session/state.ts';
 import { awaitPage } from './step-actions.ts';
 import { failingEventIn, type FailingEvent } from '../../../recording/events/failing-event.ts';
 
@@ -84,11 +84,9 @@ export function showCounterexampleEvents(session: Session, first: Counterexample
   });
 }
 
-/** A failure in a simulation sums up the run, unless the code threw. */
 export function hasFailingEvent(state: WatchState): boolean {
-  const failure = shownFailure(state);
-  if (failure === undefined || !hasEvents(failure)) return false;
-  return replayOfFailure(failure) === failure.input?.replay;
+  const phase = phaseIn(state);
+  return phase.kind === 'failing' && phase.evidence === 'event';
 }
 
 /** The event on which `e` opens. A test brings its own, and a simulation is repeated for it. */

@@ -5,7 +5,7 @@ import { ALL_STEPS, fileOf } from '../../../course/content/steps.ts';
 import { readIfThere } from '../../../platform/fs/files.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
 import { line, type Line } from '../../../terminal/line.ts';
-import { standingsOf, type Standing } from '../../progress/standing.ts';
+import { standingsOf, type Standing } from '../../model/standing.ts';
 import { textBlock } from '../screen/layout.ts';
 import type { Page, Shortcut } from '../session/page.ts';
 import { isLastStep, isPassing, stepOf, type WatchState } from '../session/state.ts';

@@ -8,7 +8,7 @@ import { plainStory } from '../../../view/plain.ts';
 import { textBlock, type Block, type Priority, type TextBlock } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut, type Viewport } from '../session/page.ts';
 import { pictureBlock } from '../screen/picture.ts';
-import { isPassing, type WatchState } from '../session/state.ts';
+import { isPassing, phaseIn, type WatchState } from '../session/state.ts';
 import { optionLines } from './question.ts';
 import type { Recording } from '../../../recording/recording.ts';
 import type { Measurement } from '../../../runner/claims/child.ts';
@@ -49,7 +49,8 @@ function experimentsIn({ lesson }: WatchState): readonly Experiment[] {
 }
 
 function untriedExperiment(state: WatchState): Experiment | undefined {
-  return isPassing(state) ? experimentsIn(state)[state.experimentsTried ?? 0] : undefined;
+  const phase = phaseIn(state);
+  return phase.kind === 'passed' ? phase.untried : undefined;
 }
 
 function openExperiment(session: Session): void {
@@ -67,8 +68,8 @@ function requestFor({ run }: Pick<Experiment, 'run'>, { code }: WatchState): Run
 }
 
 /** An experiment is about the code that passed, so a save or a failure ends it. */
-function staysOpen(state: WatchState): boolean {
-  return isPassing(state) && !state.tests.isRunning;
+function isOngoing(state: WatchState, experiment: Experiment): boolean {
+  return phaseIn(state, { experiment }).kind === 'experiment' && !state.tests.isRunning;
 }
 
 function predictionPage(experiment: Experiment): Page {
@@ -79,7 +80,7 @@ function predictionPage(experiment: Experiment): Page {
       ...LEAVING,
     ],
     isModal: true,
-    staysOpen,
+    staysOpen: (state) => isOngoing(state, experiment),
     content: (_state, { columns }) => [
       { priority: 'normal', lines: [line(`  Experiment: ${title}`, 'good')] },
       textBlock([line(`  ${question.text}`, 'bold')]),
@@ -219,6 +220,7 @@ class ExperimentRun {
   }
 
   #page(bindings: readonly Shortcut[], content: Page['content']): Page {
+    const staysOpen = (state: WatchState): boolean => isOngoing(state, this.#experiment);
     return { bindings: [...bindings, ...LEAVING], isModal: true, staysOpen, content };
   }
 }

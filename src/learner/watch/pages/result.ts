@@ -1,5 +1,4 @@
 /** The page that watch mode returns to: the test result, and below it a run of the learner's code. */
-import { dependenciesOf } from '../../../course/content/steps.ts';
 import { printedFor } from '../../../runner/tests/failed-input.ts';
 import { isDone } from '../../../runner/tests/outcome.ts';
 import {
@@ -11,24 +10,17 @@ import {
 } from '../../../runner/tests/render-outcome.ts';
 import { dimmed, join, line, textOf, type Line } from '../../../terminal/line.ts';
 import { MOST_LINES, tellPrinted } from '../../../terminal/printable.ts';
-import { standingsOf } from '../../progress/standing.ts';
+import { openDependency } from '../../model/standing.ts';
 import { directionsBlock } from '../screen/header.ts';
 import type { Block, Priority, TextBlock } from '../screen/layout.ts';
 import type { Page, Viewport } from '../session/page.ts';
 import { pictureBlock } from '../screen/picture.ts';
-import {
-  isFailing,
-  isLastStep,
-  isPassing,
-  problemsOf,
-  shownFailure,
-  stepOf,
-  type WatchState,
-} from '../session/state.ts';
+import { isFailing, isPassing, phaseIn, problemsOf, shownFailure, stepOf, type WatchState } from '../session/state.ts';
 import { experimentOfferLines } from './experiment.ts';
 import { ownTestBlocks } from './own-tests.ts';
 import { isAtEnd } from '../../../view/playing/player.ts';
 import { unfinishedPicture } from '../screen/unfinished-picture.ts';
+import type { Onward } from '../../model/phase.ts';
 
 /** The last printed lines matter most, and a low window would show only the first. */
 const FEW_LINES = 2;
@@ -37,7 +29,8 @@ const CLUSTER_AHEAD = line('  Once the tests pass, this code runs as a cluster o
 export const resultPage: Page = {
   content(state, viewport) {
     const { isRunning, early } = state.tests;
-    const text = isPassing(state) ? passingBlocks(state, viewport) : unfinishedBlocks(state, viewport);
+    const phase = phaseIn(state);
+    const text = phase.kind === 'passed' ? passingBlocks(state, phase, viewport) : unfinishedBlocks(state, viewport);
     // The result of the previous save must not be mistaken for the new one.
     const shown =
       isRunning && early === undefined ? text.map((block) => ({ ...block, lines: block.lines.map(dimmed) })) : text;
@@ -48,7 +41,7 @@ export const resultPage: Page = {
   },
 };
 
-function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextBlock[] {
+function passingBlocks(state: WatchState, onward: Onward, { columns, compact }: Viewport): TextBlock[] {
   const outcome = state.tests.outcome!;
   const player = state.findings.players?.standard;
   // The header has the count of the required tests.
@@ -58,7 +51,7 @@ function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextB
   return [
     ...ownTestBlocks(state),
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
-    { priority: 'high', lines: nextActionLines(state) },
+    { priority: 'high', lines: nextActionLines(state, onward) },
     { priority: 'low', lines: afterRun },
     { priority: 'low', lines: problemSummaryLines(state) },
     { priority: 'high', lines: faultLines(state), minRows: 1 },
@@ -66,12 +59,14 @@ function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextB
   ];
 }
 
-function nextActionLines(state: WatchState): Line[] {
-  const offer = experimentOfferLines(state);
-  if (offer.length > 0) return offer;
+function nextActionLines(state: WatchState, { untried, nextStep }: Onward): Line[] {
+  if (untried !== undefined) return experimentOfferLines(state);
   const cluster = stepOf(state).reward === 'cluster' ? ', or g to run your cluster' : '';
   return [
-    line(`  This step is done. Press n ${isLastStep(state) ? 'to finish' : 'for the next one'}${cluster}.`, 'good'),
+    line(
+      `  This step is done. Press n ${nextStep === undefined ? 'to finish' : 'for the next one'}${cluster}.`,
+      'good',
+    ),
   ];
 }
 
@@ -181,8 +176,7 @@ export function brokenEarlierLines(state: WatchState): Line[] {
   const { outcome } = state.tests;
   if (outcome === undefined || isDone(outcome)) return [];
   const failure = shownFailure(state)?.failure ?? outcome.trouble?.failure;
-  const earlier = dependenciesOf(stepOf(state));
-  const broken = earlier[standingsOf(state.saved.files, state.progress.tested, earlier).indexOf('open')];
+  const broken = openDependency(stepOf(state), state.saved.files, state.progress.tested);
   return broken === undefined || failure?.kind === 'todo' ? [] : [line(`  ${tellBrokenEarlier(broken.number)}`)];
 }
 

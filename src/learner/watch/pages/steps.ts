@@ -1,7 +1,7 @@
 /** The list of steps. Typing a number jumps to one. */
 import { ALL_STEPS, dependenciesOf } from '../../../course/content/steps.ts';
 import { line, type Line } from '../../../terminal/line.ts';
-import { standingsOf, type Standing, type Written } from '../../progress/standing.ts';
+import { standingsOf, type Standing, type Written } from '../../model/standing.ts';
 import { textBlock } from '../screen/layout.ts';
 import { pageKey, type Page, type Shortcut } from '../session/page.ts';
 import type { WatchState } from '../session/state.ts';

@@ -1,6 +1,6 @@
 /** Every test of the step, with each failure explained. */
-import { isDone, isWaiting, type StepOutcome, type TestOutcome } from '../../../runner/tests/outcome.ts';
-import { explanation, firstFailure, troubleLines } from '../../../runner/tests/render-outcome.ts';
+import { firstFailure, isDone, isWaiting, type StepOutcome, type TestOutcome } from '../../../runner/tests/outcome.ts';
+import { explanation, troubleLines } from '../../../runner/tests/render-outcome.ts';
 import { dimmed, join, line, type Line } from '../../../terminal/line.ts';
 import { printedFor } from '../../../runner/tests/failed-input.ts';
 import { tellPrinted } from '../../../terminal/printable.ts';

@@ -6,7 +6,7 @@ import { FLIGHT_MS } from '../../../view/playing/pace.ts';
 import { directionsBlock } from '../screen/header.ts';
 import { textBlock, type Block } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
-import { isPassing, isUntouched, lessonPath, type Lesson, type WatchState } from '../session/state.ts';
+import { isPassing, isUntouched, lessonPath, phaseIn, type Lesson, type WatchState } from '../session/state.ts';
 
 const KEY = 'i';
 
@@ -22,7 +22,8 @@ export const walkthroughShortcut: Shortcut = {
 
 /** It takes the place of the test result until the learner saves, or has seen enough. */
 export function openingPage(state: WatchState, session: Session): Page | undefined {
-  return isUntouched(state) ? firstPage(state.lesson, session, (page) => session.setHome(page)) : undefined;
+  const { kind } = phaseIn(state, { isOpening: isUntouched(state) });
+  return kind === 'opening' ? firstPage(state.lesson, session, (page) => session.setHome(page)) : undefined;
 }
 
 function firstPage({ walkthrough, problem }: Lesson, { host }: Session, show: Show): Page | undefined {

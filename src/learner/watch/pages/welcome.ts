@@ -7,7 +7,7 @@ import { join, line, type Line } from '../../../terminal/line.ts';
 import { drawFrame } from '../../../view/layout/frame.ts';
 import { drawStrip } from '../../../view/panels/strip.ts';
 import { advance, cueOf, openPlayer } from '../../../view/playing/player.ts';
-import type { Written } from '../../progress/standing.ts';
+import type { Written } from '../../model/standing.ts';
 import type { Page, Session } from '../session/page.ts';
 
 /** With this seed, the rumor reaches 2, 4, 8, 15, 26, 36 and 40 nodes. */

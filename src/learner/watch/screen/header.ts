@@ -2,7 +2,7 @@ import { fileOf, REQUIRED_STEPS } from '../../../course/content/steps.ts';
 import { isDone, required } from '../../../runner/tests/outcome.ts';
 import { join, line, widthOf, type Line } from '../../../terminal/line.ts';
 import { BUSY } from '../../../terminal/progress.ts';
-import { standingsOf, type Standing } from '../../progress/standing.ts';
+import { standingsOf, type Standing } from '../../model/standing.ts';
 import type { TextBlock } from './layout.ts';
 import type { Viewport } from '../session/page.ts';
 import { lessonPath, positionOf, shownFailure, stepOf, type WatchState } from '../session/state.ts';

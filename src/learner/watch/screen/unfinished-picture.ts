@@ -10,6 +10,7 @@ import type { Viewport } from '../session/page.ts';
 import { drawRun, MIN_NETWORK_ROWS } from './picture.ts';
 import { hasFailingEvent } from '../actions/show-events.ts';
 import { currentGap, isFailing, shownFailure, type WatchState } from '../session/state.ts';
+import { exampleOf } from '../../model/phase.ts';
 
 /** With their headings. */
 const EVENT_ROWS = 7;
@@ -60,8 +61,8 @@ function eventCloseUp(state: WatchState, { columns, unicode }: Viewport): CloseU
 function gapCloseUp(state: WatchState, { columns, unicode }: Viewport): CloseUp | undefined {
   const { walkthrough } = state.lesson;
   const gap = currentGap(state);
-  const index = walkthrough?.rows.findIndex(({ gaps }) => gap !== undefined && gaps?.includes(gap)) ?? -1;
-  if (walkthrough === undefined || index === -1) return undefined;
+  const index = exampleOf(walkthrough, gap);
+  if (walkthrough === undefined || index === undefined) return undefined;
   return {
     heading: `An example of ${gap} at work:`,
     wantedRows: GAP_ROWS,

@@ -9,16 +9,16 @@ import type { Recording } from '../../../recording/recording.ts';
 import type { RunFault } from '../../../runner/jobs/job.ts';
 import { explanationIn } from '../../../runner/tests/explanation.ts';
 import { failureToHint, gapsOf, gapToHint } from '../../../runner/tests/hint-choice.ts';
-import { isDone, type StepOutcome, type TestOutcome } from '../../../runner/tests/outcome.ts';
+import { type StepOutcome, type TestOutcome } from '../../../runner/tests/outcome.ts';
 import { ownFailures, type OwnResults, type OwnTest } from '../../../runner/tests/own-tests.ts';
-import { firstFailure } from '../../../runner/tests/render-outcome.ts';
 import { problemLines, type ProblemLines } from '../../language/problem-lines.ts';
-import type { Written } from '../../progress/standing.ts';
+import type { Written } from '../../model/standing.ts';
 import type { Progress } from '../../progress/store.ts';
 import type { RoomLink } from '../room/help-request.ts';
 import type { Player } from '../../../view/playing/player.ts';
 import type { Walkthrough } from '../../../recording/walkthrough.ts';
 import type { FailingEvent } from '../../../recording/events/failing-event.ts';
+import { phaseOf, type Phase, type Visit } from '../../model/phase.ts';
 
 export interface WatchState {
   readonly progress: Progress;
@@ -107,13 +107,20 @@ export function lessonPath(state: WatchState): string {
   return `steps/${stepOf(state).folder}/README.md`;
 }
 
-export function isPassing({ tests: { outcome, early } }: WatchState): boolean {
-  return outcome !== undefined && early === undefined && isDone(outcome);
+/** The session's pages know whether the opening or an experiment is on the screen, and pass that as `shown`. */
+export function phaseIn(state: WatchState, shown: Pick<Visit, 'isOpening' | 'experiment'> = {}): Phase {
+  const { tests, lesson, experimentsTried } = state;
+  return phaseOf({ ...tests, experiments: lesson.experiments, experimentsTried, ...shown });
+}
+
+export function isPassing(state: WatchState): boolean {
+  return phaseIn(state).kind === 'passed';
 }
 
 /** A step that only has gaps left to write is neither passing nor failing. */
 export function isFailing(state: WatchState): boolean {
-  return shownFailure(state) !== undefined || state.tests.outcome?.trouble !== undefined;
+  const { kind } = phaseIn(state);
+  return kind === 'failing' || kind === 'broken';
 }
 
 export function isLastStep(state: WatchState): boolean {
@@ -126,8 +133,9 @@ export function isUntouched({ saved, progress }: WatchState): boolean {
 }
 
 /** The failing test that the screen explains. */
-export function shownFailure({ tests: { early, outcome } }: WatchState): TestOutcome | undefined {
-  return early ?? (outcome && firstFailure(outcome));
+export function shownFailure(state: WatchState): TestOutcome | undefined {
+  const phase = phaseIn(state);
+  return 'test' in phase ? phase.test : undefined;
 }
 
 /** A failure of the learner's own tests is explained only once the step's tests pass. */
@@ -168,11 +176,8 @@ export function currentGap(state: WatchState): string | undefined {
  */
 export function untilSolved(start: WatchState): (state: WatchState) => boolean {
   const openGaps = ({ saved }: WatchState): number => gapsOf(saved.source)?.open.length ?? 0;
-  const isCorrect = ({ tests }: WatchState): boolean =>
-    tests.outcome !== undefined &&
-    tests.outcome.trouble === undefined &&
-    !tests.isRunning &&
-    firstFailure(tests.outcome) === undefined;
+  const isCorrect = (state: WatchState): boolean =>
+    !state.tests.isRunning && ['writing', 'passed'].includes(phaseIn(state).kind);
   return (state) => !isCorrect(state) || (isCorrect(start) && openGaps(state) >= openGaps(start));
 }
 

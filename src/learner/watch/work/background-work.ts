@@ -15,7 +15,7 @@ import type { RunOptions, TestRunner } from '../../../runner/tests/runner.ts';
 import { LanguageChecker } from '../../language/check-language.ts';
 import { syncHistory } from '../../progress/catch-up-history.ts';
 import { saveResults } from '../../progress/listed-results.ts';
-import { standingsOf } from '../../progress/standing.ts';
+import { standingsOf } from '../../model/standing.ts';
 import type { Session } from '../session/page.ts';
 import { search } from './search.ts';
 import { Recordings } from './recordings.ts';

@@ -9,7 +9,7 @@ import type { StepStatus } from '../../../../src/course/content/step-status.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
 import { solvedSteps } from '../../../../src/learner/progress/catch-up-history.ts';
 import { catchUp } from '../../../../src/learner/progress/replace-files.ts';
-import { lookAt } from '../../../../src/learner/progress/standing.ts';
+import { lookAt } from '../../../../src/learner/progress/written-files.ts';
 import { AT_THE_START, saveProgress, STATE_FILE } from '../../../../src/learner/progress/store.ts';
 import { readRoomLink, writeRoomLink } from '../../../../src/learner/watch/room/help-request.ts';
 import { initialState } from '../../../../src/learner/watch/session/reduce.ts';

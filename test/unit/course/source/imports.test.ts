@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
 import { readerOf, SETUP_FILES, testSources } from '../../../../src/course/content/test-files.ts';
 import { exportedNames, findImports, importedPaths, replaceImports } from '../../../../src/course/source/imports.ts';
-import { lookAt } from '../../../../src/learner/progress/standing.ts';
+import { lookAt } from '../../../../src/learner/progress/written-files.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';

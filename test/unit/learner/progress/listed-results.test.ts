@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { EndlessError } from '../../../../src/host/watchdog/cpu-limit.ts';
 import { isRepeatable, reusableResults, saveResults } from '../../../../src/learner/progress/listed-results.ts';
-import { lookAt } from '../../../../src/learner/progress/standing.ts';
+import { lookAt } from '../../../../src/learner/progress/written-files.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { learnersRepository } from './repository.ts';

@@ -8,7 +8,7 @@ import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
 import { importWork } from '../../../../src/learner/progress/import-work.ts';
 import { reset } from '../../../../src/learner/progress/replace-files.ts';
-import { lookAt } from '../../../../src/learner/progress/standing.ts';
+import { lookAt } from '../../../../src/learner/progress/written-files.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { putStarters, temporaryFolder } from '../../support/code-folder.ts';
 import { hasConflictInCode } from '../../../../src/course/source/conflict-markers.ts';

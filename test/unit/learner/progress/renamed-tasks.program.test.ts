@@ -9,7 +9,7 @@ import { shuffledGaps } from '../../../../src/course/source/shuffled-hints.ts';
 import { readPartialStep } from '../../../../src/course/source/partial-step.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { tryTransform } from '../../../../src/course/source/esbuild.ts';
-import { lookAt } from '../../../../src/learner/progress/standing.ts';
+import { lookAt } from '../../../../src/learner/progress/written-files.ts';
 import { outdated, update } from '../../../../src/learner/progress/update.ts';
 import { ROOT } from '../../support/cli.ts';
 import { learnersRepository } from './repository.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { activeSteps, lookAt, standingOf, standingsOf, type Tested, type Written } from '../../../../src/learner/progress/standing.ts';
+import { standingOf, standingsOf, type Tested, type Written } from '../../../../src/learner/model/standing.ts';
+import { activeSteps, lookAt } from '../../../../src/learner/progress/written-files.ts';
 import { catchUp, reset } from '../../../../src/learner/progress/replace-files.ts';
 import { REQUIRED_STEPS, STEPS } from '../../../../src/course/content/steps.ts';
 import { learnersRepository } from './repository.ts';

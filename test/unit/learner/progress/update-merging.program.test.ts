@@ -6,7 +6,7 @@ import { readText } from '../../../../src/course/content/material.ts';
 import { readPartialStep as howFarWritten } from '../../../../src/course/source/partial-step.ts';
 import { fileOf, STEPS, type Step } from '../../../../src/course/content/steps.ts';
 import { withoutComments } from '../../../../src/course/content/without-comments.ts';
-import { lookAt } from '../../../../src/learner/progress/standing.ts';
+import { lookAt } from '../../../../src/learner/progress/written-files.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { outdated, tellSpared, update } from '../../../../src/learner/progress/update.ts';
 import { ROOT } from '../../support/cli.ts';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { readText } from '../../../../src/course/content/material.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
-import { lookAt } from '../../../../src/learner/progress/standing.ts';
+import { lookAt } from '../../../../src/learner/progress/written-files.ts';
 import { lookThrough, testSteps } from '../../../../src/learner/progress/test-steps.ts';
 import { outdated, update } from '../../../../src/learner/progress/update.ts';
 import { ROOT } from '../../support/cli.ts';

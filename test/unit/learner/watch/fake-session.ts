@@ -10,7 +10,7 @@ import { defineScenario } from '../../../../src/sim/scenario.ts';
 import { Simulation } from '../../../../src/sim/simulate.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
 import { finish } from '../../view/films.ts';
-import type { Written } from '../../../../src/learner/progress/standing.ts';
+import type { Written } from '../../../../src/learner/model/standing.ts';
 import type { Host } from '../../../../src/learner/watch/session/page.ts';
 import type { WatchEvent } from '../../../../src/learner/watch/session/reduce.ts';
 import type { Findings, Lesson, WatchState } from '../../../../src/learner/watch/session/state.ts';

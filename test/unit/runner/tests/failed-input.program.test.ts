@@ -3,8 +3,7 @@ import { solutionOf } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { hasEvents, historiesIn, printedFor } from '../../../../src/runner/tests/failed-input.ts';
-import { FAILING_EVENT_VARIABLE, INSPECT_VARIABLE } from '../../../../src/runner/tests/outcome.ts';
-import { firstFailure } from '../../../../src/runner/tests/render-outcome.ts';
+import { firstFailure, FAILING_EVENT_VARIABLE, INSPECT_VARIABLE } from '../../../../src/runner/tests/outcome.ts';
 import { TestRunner } from '../../../../src/runner/tests/runner.ts';
 import { mistakesOf } from '../../../../src/course/content/variants.ts';
 

@@ -6,9 +6,8 @@ import { styledSolution } from '../../../../src/course/content/variants.ts';
 import { parsePartialStep } from '../../../../src/course/source/partial-step.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { gapsOf, gapToHint } from '../../../../src/runner/tests/hint-choice.ts';
-import { FAILING_EVENT_VARIABLE } from '../../../../src/runner/tests/outcome.ts';
+import { firstFailure, FAILING_EVENT_VARIABLE } from '../../../../src/runner/tests/outcome.ts';
 import { partialOutcome } from '../../../../src/runner/tests/partial-outcome.ts';
-import { firstFailure } from '../../../../src/runner/tests/render-outcome.ts';
 import { TestRunner } from '../../../../src/runner/tests/runner.ts';
 
 const runner = await TestRunner.open({ root: ROOT, code: 'solutions' });

@@ -3,41 +3,12 @@ import { resolve } from 'node:path';
 import { knownStarters } from '../../course/source/edition.ts';
 import { importGraph, readSource } from '../../course/source/imported-files.ts';
 import { earlierSolutionsOf } from '../../course/content/material.ts';
-import { isCopyOf } from '../../course/source/starter-origin.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { ALL_STEPS, fileOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { currentTests } from '../../course/content/test-files.ts';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-
-/** How far a step is. `unknown`: its tests have not been run on the files as they are now. */
-export type Standing = 'done' | 'caught up' | 'open' | 'unknown';
-
-/** What stands in the files that a step depends on. */
-export interface Written {
-  /** Another one whenever the step's file, an earlier one, a helper, or the tests of the step are others. */
-  readonly fingerprint: string;
-  readonly file: 'starter' | 'reference' | 'own' | 'missing';
-  /** Every file up to this one is the reference, so that nobody need try whether the tests pass. */
-  readonly allReference: boolean;
-}
-
-/** The result of the tests, and the files it is about. */
-export interface Tested {
-  readonly of: string;
-  readonly passed: boolean;
-  /** How many tests passed, the last time that was counted. */
-  readonly tests?: number;
-}
-
-/** Does the step pass, and is it the learner's own work? The one answer for the loop, the list and everything else. */
-export function standingOf(written: Written, tested: Tested | undefined): Standing {
-  if (written.allReference) return 'caught up';
-  if (written.file === 'starter' || written.file === 'missing') return 'open';
-  if (tested?.of !== written.fingerprint) return 'unknown';
-  if (!tested.passed) return 'open';
-  return written.file === 'reference' ? 'caught up' : 'done';
-}
+import { classifyFile, type Written } from '../model/standing.ts';
 
 /** The required steps, plus each optional step that the learner has started. Steps beyond the end of `files` are left out. */
 export function activeSteps(files: readonly Written[]): readonly Step[] {
@@ -54,14 +25,6 @@ export function offeredSteps(files: readonly Written[]): readonly Step[] {
 
 export function describeOffer({ number, title }: Step): string {
   return `Optional: step ${number}, ${title}. To try it, run node rumor start ${number}`;
-}
-
-/** The standings of `steps`, in the same order. */
-export function standingsOf(files: readonly Written[], tested: Readonly<Record<number, Tested>>, steps: readonly Step[] = REQUIRED_STEPS): Standing[] {
-  return steps.map(({ number }) => {
-    const written = files[number - 1];
-    return written === undefined ? 'unknown' : standingOf(written, tested[number]);
-  });
 }
 
 /** Reads the files of all steps in the folder `code`. */
@@ -123,15 +86,9 @@ function classify(root: string, step: Step, text: string | undefined): Classifie
   const references = [reference ?? [], earlierSolutionsOf(root, step)].flat();
   // Deriving the starters takes time, and every starter has a TODO.
   const starters = text?.includes('TODO') === true ? knownStarters(root, step) : [];
-  const result = { text, reference, file: kindOf(text, references, starters), isReference: references.includes(text ?? '') };
+  const result = { text, reference, file: classifyFile(text, references, starters), isReference: references.includes(text ?? '') };
   classified.set(path, result);
   return result;
-}
-
-function kindOf(text: string | undefined, references: readonly string[], starters: readonly string[]): Written['file'] {
-  if (text === undefined) return 'missing';
-  if (isCopyOf(text, references)) return 'reference';
-  return starters.includes(text) ? 'starter' : 'own';
 }
 
 function read(file: string): string | undefined {

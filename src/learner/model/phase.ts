@@ -1,0 +1,71 @@
+/** Says where the learner is in a step, what to show there, and what comes next. Both editions present it. */
+import type { Experiment } from '../../course/content/experiments.ts';
+import { ALL_STEPS, nextStep, type Step } from '../../course/content/steps.ts';
+import type { OpenGap } from '../../course/source/partial-step.ts';
+import type { Walkthrough } from '../../recording/walkthrough.ts';
+import { hasEvents, replayOfFailure } from '../../runner/tests/failed-input.ts';
+import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
+
+/** What has happened since the learner opened the step. */
+export interface Visit {
+  /** The step's file is still the starter, and the learner has not moved past its introduction. */
+  readonly isOpening?: boolean;
+  /** The latest complete test result. */
+  readonly outcome?: StepOutcome | undefined;
+  /** The first failure of newer code, whose other tests are still running. */
+  readonly early?: TestOutcome | undefined;
+  /** The step's experiments, and for how many of them the learner has made a prediction. */
+  readonly experiments?: readonly Experiment[] | undefined;
+  readonly experimentsTried?: number | undefined;
+  /** The experiment that the learner has open. */
+  readonly experiment?: Experiment | undefined;
+}
+
+/** What a learner whose step passes does next. An untried experiment comes before the next step. */
+export interface Onward {
+  readonly untried: Experiment | undefined;
+  /** Undefined after the last required step. */
+  readonly nextStep: Step | undefined;
+}
+
+export type Phase =
+  /** Shows the problem and the walkthrough. */
+  | { readonly kind: 'opening' }
+  /** There is no result yet. */
+  | { readonly kind: 'testing' }
+  /** Everything that is written passes. Shows the task and the example of the next gap. */
+  | { readonly kind: 'writing'; readonly gap: OpenGap | undefined }
+  /** The tests could not run to their end, as with half-typed code. `test` is one that failed before that. */
+  | { readonly kind: 'broken'; readonly test: TestOutcome | undefined }
+  /** Shows the failure, with the picture that explains it best. */
+  | { readonly kind: 'failing'; readonly test: TestOutcome; readonly evidence: Evidence | undefined }
+  /** Shows the standard run. */
+  | ({ readonly kind: 'passed' } & Onward)
+  | ({ readonly kind: 'experiment'; readonly experiment: Experiment } & Onward);
+
+/** A failure in a simulation sums up the whole run, unless the code threw in one event. */
+export type Evidence = 'event' | 'run';
+
+export function phaseOf(visit: Visit): Phase {
+  const { isOpening, outcome, early, experiment, experiments = [], experimentsTried = 0 } = visit;
+  if (isOpening === true) return { kind: 'opening' };
+  if (early !== undefined) return failing(early);
+  if (outcome === undefined) return { kind: 'testing' };
+  const test = firstFailure(outcome);
+  if (outcome.trouble !== undefined) return { kind: 'broken', test };
+  if (test !== undefined) return failing(test);
+  if (!isDone(outcome)) return { kind: 'writing', gap: outcome.gaps?.open[0] };
+  const onward = { untried: experiments[experimentsTried], nextStep: nextStep(ALL_STEPS[outcome.step - 1]!) };
+  return experiment === undefined ? { kind: 'passed', ...onward } : { kind: 'experiment', experiment, ...onward };
+}
+
+function failing(test: TestOutcome): Phase {
+  if (!hasEvents(test)) return { kind: 'failing', test, evidence: undefined };
+  return { kind: 'failing', test, evidence: replayOfFailure(test) === test.input?.replay ? 'event' : 'run' };
+}
+
+/** The index of the walkthrough's row that shows a gap at work. */
+export function exampleOf(walkthrough: Walkthrough | undefined, gap: string | undefined): number | undefined {
+  const index = walkthrough?.rows.findIndex(({ gaps }) => gap !== undefined && gaps?.includes(gap));
+  return index === -1 ? undefined : index;
+}

@@ -1,0 +1,66 @@
+/** Decides whether a step is done. Each edition supplies its own files and test results. */
+import { dependenciesOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
+import { isCopyOf } from '../../course/source/starter-origin.ts';
+
+/** `unknown`: the step's tests have not run on the current files. */
+export type Standing = 'done' | 'caught up' | 'open' | 'unknown';
+
+/** The state of the files that a step depends on. */
+export interface Written {
+  /** Changes with the step's file, an earlier step's, a helper, or the step's tests. */
+  readonly fingerprint: string;
+  readonly file: 'starter' | 'reference' | 'own' | 'missing';
+  /** Every file up to this one is exactly the reference, so the tests need not run. */
+  readonly allReference: boolean;
+}
+
+/** A test result, with the fingerprint of the files that were tested. */
+export interface Tested {
+  readonly of: string;
+  readonly passed: boolean;
+  /** How many tests passed, the last time that was counted. */
+  readonly tests?: number;
+}
+
+/** By step number. */
+export type Results = Readonly<Record<number, Tested | undefined>>;
+
+export function classifyFile(
+  text: string | undefined,
+  references: readonly string[],
+  starters: readonly string[],
+): Written['file'] {
+  if (text === undefined) return 'missing';
+  if (isCopyOf(text, references)) return 'reference';
+  return starters.includes(text) ? 'starter' : 'own';
+}
+
+export function standingOf(written: Written, tested: Tested | undefined): Standing {
+  if (written.allReference) return 'caught up';
+  if (written.file === 'starter' || written.file === 'missing') return 'open';
+  if (tested?.of !== written.fingerprint) return 'unknown';
+  if (!tested.passed) return 'open';
+  return written.file === 'reference' ? 'caught up' : 'done';
+}
+
+/** The standings of `steps`, in the same order. */
+export function standingsOf(
+  files: readonly Written[],
+  tested: Results,
+  steps: readonly Step[] = REQUIRED_STEPS,
+): Standing[] {
+  return steps.map(({ number }) => {
+    const written = files[number - 1];
+    return written === undefined ? 'unknown' : standingOf(written, tested[number]);
+  });
+}
+
+export function isFinished(standing: Standing): boolean {
+  return standing === 'done' || standing === 'caught up';
+}
+
+/** The first step that `step` builds on, and that is known not to pass. */
+export function openDependency(step: Step, files: readonly Written[], tested: Results): Step | undefined {
+  const earlier = dependenciesOf(step);
+  return earlier[standingsOf(files, tested, earlier).indexOf('open')];
+}

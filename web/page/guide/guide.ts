@@ -1,0 +1,117 @@
+/** Keeps the Guide panel up to date, without changing it under a learner who is typing or using it. */
+import { failingEventIn } from '../../../src/recording/events/failing-event.ts';
+import type { NodeHistory } from '../../../src/recording/events/history.ts';
+import { replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
+import type { Lesson, TestReport } from '../../protocol.ts';
+import { byId } from '../dom.ts';
+import { on } from '../events.ts';
+import { selectPanel, sidePanel } from '../layout.ts';
+import { partsOf, type Material, type Part } from './parts.ts';
+import { currentPhase, noteInVisit } from './visit.ts';
+
+/** The tests run after a much shorter pause, which often falls in the middle of a line. */
+const SETTLED_MS = 1200;
+
+const panel = byId('guide');
+let material: Material | undefined;
+let shown = new Map<string, HTMLElement>();
+let editedAt = -Infinity;
+let timer: number | undefined;
+/** The learner has used the guide since last using anything else. */
+let isInUse = false;
+let isPending = false;
+/** A pass brings the guide to the front once per visit, after an edit. */
+let firstPass: 'unedited' | 'due' | 'shown' = 'unedited';
+
+export function setUpGuide(): void {
+  for (const type of ['pointerdown', 'focusin', 'wheel']) {
+    addEventListener(type, ({ target }) => setInUse(panel.contains(target as Node)), { passive: true });
+  }
+  on('edited', () => {
+    clearTimeout(timer);
+    editedAt = performance.now();
+    isInUse = isPending = false;
+    if (firstPass === 'unedited') firstPass = 'due';
+    if (currentPhase().kind !== 'opening') return;
+    noteInVisit({ isOpening: false });
+    render();
+  });
+  on('movedOn', () => {
+    const hadFocus = panel.contains(document.activeElement);
+    render();
+    if (hadFocus && !panel.contains(document.activeElement)) panel.focus({ preventScroll: true });
+  });
+  on('panelShown', () => markNews(false));
+}
+
+export function closeGuide(): void {
+  clearTimeout(timer);
+  isPending = false;
+  firstPass = 'unedited';
+}
+
+export function openGuide(lesson: Lesson): void {
+  material = { lesson };
+  shown = new Map();
+  editedAt = -Infinity;
+  isInUse = false;
+  render();
+  markNews(false);
+}
+
+/** Call this with each test result. `inspect` repeats a failing test, and records its events. */
+export async function followResult(
+  report: TestReport,
+  inspect: (input: string) => Promise<readonly NodeHistory[]>,
+  isCurrent: () => boolean,
+): Promise<void> {
+  const phase = currentPhase({ isOpening: false });
+  const isRecorded = phase.kind === 'failing' && phase.evidence === 'event' && !replayOfFailure(phase.test);
+  // The failure's text stands without the picture, and "Show events" reports what went wrong.
+  const histories = isRecorded ? await inspect(phase.test.input!.inspect!).catch(() => []) : [];
+  if (!isCurrent()) return;
+  const isFirst = material!.report === undefined;
+  material = { ...material!, report, event: histories.length === 0 ? undefined : failingEventIn(histories.at(-1)!) };
+  clearTimeout(timer);
+  if (isFirst) update(true);
+  else timer = window.setTimeout(() => update(), editedAt + SETTLED_MS - performance.now());
+}
+
+function setInUse(value: boolean): void {
+  isInUse = value;
+  if (isPending && !isInUse) update();
+}
+
+function update(isFirst = false): void {
+  isPending = isInUse && !isFirst;
+  const { kind } = currentPhase();
+  // Half-typed code says nothing new, so the last picture stays.
+  if (isPending || (kind === 'broken' && !isFirst)) return;
+  if (kind === 'failing' || kind === 'writing') noteInVisit({ experiment: undefined });
+  if (render() && !isFirst) markNews(true);
+  if (kind !== 'passed' || firstPass !== 'due') return;
+  firstPass = 'shown';
+  const lesson = byId('lesson');
+  if (sidePanel() !== 'lesson' || lesson.contains(document.activeElement) || lesson.matches(':hover')) return;
+  selectPanel('guide');
+  markNews(false);
+}
+
+/** Parts that stay the same keep their elements. Returns whether anything changed. */
+function render(): boolean {
+  const phase = currentPhase();
+  const parts = partsOf(phase, material!);
+  if (phase.kind === 'passed') material = { ...material!, hasSeenRun: true };
+  if (parts.map(({ key }) => key).join() === [...shown.keys()].join()) return false;
+  if (!shown.has(parts[0]!.key)) panel.scrollTop = 0;
+  shown = new Map(parts.map(({ key, render: create }: Part) => [key, shown.get(key) ?? create()]));
+  panel.replaceChildren(...shown.values());
+  return true;
+}
+
+/** A dot on the guide's tab says that it has changed behind another panel. */
+function markNews(hasChanged: boolean): void {
+  const { classList } = document.body;
+  if (panel.checkVisibility()) classList.remove('guide-changed');
+  else if (hasChanged) classList.add('guide-changed');
+}

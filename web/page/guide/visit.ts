@@ -1,0 +1,26 @@
+/** What has happened since the learner opened the step, as input for the shared model. */
+import { phaseOf, type Phase, type Visit } from '../../../src/learner/model/phase.ts';
+import type { Lesson } from '../../protocol.ts';
+import { emit } from '../events.ts';
+import { isStarter, workOn } from '../store.ts';
+
+let visit: Visit = {};
+
+export function beginVisit(lesson: Lesson): void {
+  visit = { isOpening: isStarter(lesson, workOn(lesson).source), experiments: lesson.experiments };
+}
+
+/** `overrides` asks where the learner would be, for example without the opening. */
+export function currentPhase(overrides: Visit = {}): Phase {
+  return phaseOf({ ...visit, ...overrides });
+}
+
+export function noteInVisit(change: Visit): void {
+  visit = { ...visit, ...change };
+}
+
+/** For a change that the learner asked for, which the guide shows at once. */
+export function moveOn(change: Visit): void {
+  noteInVisit(change);
+  emit('movedOn');
+}
