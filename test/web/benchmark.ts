@@ -82,6 +82,8 @@ try {
   }
   await replaceCode(page, source);
   await page.waitForSelector('#status.good');
+  await page.click('[data-panel=simulation]');
+  await page.focus('.cm-content');
   const frameTimes: number[] = [];
   for (let edit = 0; edit < WARM_UPS + edits; edit++) frameTimes.push(await timeFirstFrame());
   // The animation would compete with Vitest for the processor.

@@ -89,10 +89,12 @@ test.each([
 ])('lesson %i opens %s only once it is released', async (step, name, code) => {
   const page = await openWith({});
   await page.goto(`${url}#${step}`);
+  await page.click('[data-panel=lesson]');
   await page.getByText(`${name} (not released yet)`).waitFor();
   expect(readFileSync(new URL(url), 'utf8').includes(code)).toBe(false);
   expect(readFileSync(new URL(inject('page')), 'utf8').includes(code)).toBe(true);
   await page.goto(`${inject('page')}#${step}`);
+  await page.click('[data-panel=lesson]');
   await page.getByRole('button', { name }).click();
   expect(await page.textContent('dialog .source')).toContain(code);
 });

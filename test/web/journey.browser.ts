@@ -60,6 +60,7 @@ test('a newcomer starts, and always knows whose code runs', async () => {
   await expectText(page, '#demo-count', 'of 200 know');
   await expectAccessible();
   await page.click('#start');
+  await page.click('[data-panel=lesson]');
   await expectText(page, 'figure.run .author', 'The reference solution');
   await page.click('[data-panel=simulation]');
   await expectText(page, '#simulation .author', 'The goal');
@@ -167,11 +168,13 @@ test('Back and a new visit return to the same place', async () => {
   await expectText(page, '#filename', 'failure-detection');
   await page.goto(url);
   await expectText(page, '#filename', 'failure-detection');
+  await page.click('[data-panel=lesson]');
   expect(await page.locator('#lesson').evaluate((lesson) => lesson.scrollTop)).toBe(900);
 });
 
 test('lab, hunt, and a warning about the step that was broken on purpose', async () => {
   await page.click('nav [href="#4"]');
+  await page.click('[data-panel=lesson]');
   await page.click('#lesson .quote .play');
   await page.click('#lab-cancel');
   await expectText(page, '#lab-status', 'Cancelled');
@@ -223,6 +226,7 @@ test('an incident and the cluster lesson draw their runs', async () => {
   await page.click('text=Split brain');
   await page.waitForSelector('#simulation [aria-label^="The network of 7 nodes"]');
   await page.click('nav [href="#8"]');
+  await page.click('[data-panel=lesson]');
   await page.locator('figure.run').last().scrollIntoViewIfNeeded();
   await page.waitForSelector('figure.run [aria-label="The network of 8 nodes in round 40"]');
 });

@@ -87,8 +87,8 @@ test.each([
   const fresh = await browser.newPage({ viewport: LAPTOP, reducedMotion });
   await fresh.goto(`${url}#1`);
   await replaceCode(fresh, solutionOf(ROOT, ALL_STEPS[0]!));
-  await fresh.waitForSelector('#simulation .author.learner');
-  expect(await fresh.textContent('#simulation .toggle')).toBe(toggle);
+  await fresh.waitForSelector('#guide .author.learner');
+  expect(await fresh.textContent('#guide .toggle')).toBe(toggle);
   expect(await fresh.isVisible('.cm-content:focus')).toBe(true);
   const lines = await fresh
     .locator('.cm-scroller')
@@ -113,7 +113,7 @@ test.each(ALL_STEPS)('the longest known failure of step $number is readable whol
   );
   await page.goto(`${url}#${step.number}`);
   await expectText(page, '.failure', longest!.reads!.lines[0]!);
-  for (const panel of ['lesson', 'simulation']) {
+  for (const panel of ['guide', 'lesson', 'simulation']) {
     await page.click(`[data-panel=${panel}]`);
     expect.soft(await page.evaluate(failureFaults), panel).toEqual([]);
   }

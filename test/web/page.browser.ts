@@ -68,6 +68,7 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
   const page = await open();
   for (const step of STEPS.slice(0, 5)) {
     await expectText(page, '#status', 'Next: write');
+    await page.click('[data-panel=lesson]');
     await page.locator(`[name="guess:${step.number}"]`).first().check();
     await replaceCode(page, solutionOf(ROOT, step));
     await expectText(page, '#tests', 'You guessed a)');
@@ -106,12 +107,13 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
   await page.setInputFiles('#file', zip);
   await expectText(page, '#tests', 'Step 6 was caught up');
   await page.click('text="Close"');
-  await page.click('#tests .play:has-text("play 6")');
+  await page.click('#guide :text-is("Explore")');
   await expectText(page, '#simulation .round', 'of 40');
 });
 
 test('the example tests open read-only, and Import ignores test files', async () => {
   const page = await open();
+  await page.click('[data-panel=lesson]');
   await page.click('button:text-is("example tests")');
   await expectText(page, 'dialog', 'a node does not pick itself');
   await page.click('text="Close"');
@@ -313,6 +315,7 @@ test('shortcuts leave characters typed with AltGr alone', async () => {
 test('lesson 07 leads to an incident, whose remedies run when they are opened', async () => {
   const page = await open();
   await page.click('nav [href="#7"]');
+  await page.click('[data-panel=lesson]');
   await page.click('#lesson >> text=the incidents');
   await page.click('dialog >> text=Bad routes');
   await expectText(page, '#page-title', 'Bad routes');
@@ -333,6 +336,7 @@ test('no page scrolls sideways, and every figure has its own caption', async () 
   for (const { id, title } of [...lessons, ...articlesIn(ROOT)]) {
     await page.goto(`${url}#${id}`);
     await expectText(page, '#page-title', title);
+    if (await page.isHidden('#lesson')) await page.click('[data-panel=lesson]');
     const wide = await page.locator('#lesson').evaluate((lesson) => {
       for (const details of lesson.querySelectorAll('details')) details.open = true;
       const blocks = [lesson, ...lesson.querySelectorAll('pre, table, .sequence')];
@@ -387,6 +391,7 @@ test('a figure of step 10 takes its application along to the simulation', async 
   const page = await open();
   await page.goto(`${url}#10`);
   await expectText(page, '#filename', 'applications');
+  await page.click('[data-panel=lesson]');
   const figure = page.locator('figure.run').first();
   await figure.scrollIntoViewIfNeeded();
   await figure.locator('.title select').selectOption('cart');

@@ -1,0 +1,123 @@
+import { afterAll, expect, inject, test } from 'vitest';
+import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { styledSolution } from '../../src/course/content/variants.ts';
+import { ROOT } from '../../src/platform/fs/root.ts';
+import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
+import { expectText } from './expect-text.ts';
+import { launch, replaceCode } from './support.ts';
+import { fillGaps, starterOf } from '../../src/course/content/gaps.ts';
+
+const browser = await launch();
+const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
+afterAll(() => browser.close());
+
+/** How far the bottom of an element's content is below the window. */
+function hiddenPixels(selector: string): Promise<number> {
+  return page
+    .locator(selector)
+    .evaluate((part) => Math.max(0, Math.floor(part.getBoundingClientRect().top + part.scrollHeight - innerHeight)));
+}
+
+test("a pass offers the lesson's experiment, which reports on the learner's code", async () => {
+  const source = styledSolution(ROOT, ALL_STEPS[2]!, 'plain')!;
+  await page.goto(`${inject('page')}#3`);
+  await page.click('#catch-up');
+  await page.click('text=Use the solutions');
+  await replaceCode(page, source);
+  await page.click('#tests button:has-text("Now break it")');
+  expect(await page.innerText('#guide')).not.toContain('That is a stale read');
+
+  await page.click('#guide .experiment button:has-text("b) reads on the other side")');
+  await expectText(page, '#guide .experiment .author', 'Your code');
+  await page.click('text=Skip to the result');
+  await expectText(page, '#guide .experiment figcaption', '20 of 40 replicas still returned the old value');
+  await expectText(page, '#guide .experiment .round', 'Round 29 of');
+  await expectText(page, '#guide .experiment', 'You predicted b) reads on the other side. The answer is c) none.');
+  expect(await hiddenPixels('#guide')).toBe(0);
+  await axeIn(page);
+  expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
+
+  await page.click('#guide .experiment figcaption button');
+  await expect.poll(() => page.inputValue('#flags')).toContain('--partition 20@14-30');
+});
+
+test('a skip counts even before the run has been recorded', async () => {
+  await page.goto(`${inject('page')}#2`);
+  await page.click('[data-panel=lesson]');
+  await expectText(page, '.experiment', 'drop packets');
+  await page.locator('.experiment').evaluate((experiment) => {
+    experiment.querySelector('button')!.click();
+    experiment.querySelector<HTMLElement>('button.link')!.click();
+  });
+  await page.locator('.experiment .stage:not(.empty)').waitFor();
+  expect(await page.innerText('.experiment .sentence')).toContain('All 40 live nodes know the rumor');
+  await expectText(page, '.experiment figcaption', 'in 22 rounds. Without loss, it took 13.');
+});
+
+test("each of the lesson's questions has its own options", async () => {
+  const groups = await page.locator('#lesson [role=radiogroup]').allInnerTexts();
+  expect(groups).toEqual([expect.stringContaining('about 18 rounds'), expect.stringContaining('one peer short')]);
+});
+
+const PUSH = styledSolution(ROOT, ALL_STEPS[1]!, 'plain')!;
+const SILENT = fillGaps(PUSH, (_, index) => (index === 1 ? ['return [];'] : undefined));
+
+test('the guide goes from the walkthrough to the example, the failing event and the run', async () => {
+  await replaceCode(page, starterOf(PUSH, 2));
+  await page.click('[data-panel=guide]');
+  await page.click('#guide :text("How it works")');
+  while ((await page.innerText('#guide .primary')) === 'Next') {
+    expect(await hiddenPixels('#guide')).toBe(0);
+    await page.click('#guide .primary');
+  }
+  await page.click('#guide .primary');
+  await expectText(page, '#guide h2', 'An example of push');
+  await replaceCode(page, SILENT);
+  await expectText(page, '#guide .failed', 'sent nothing');
+  expect(await hiddenPixels('#guide .failed')).toBe(0);
+  await axeIn(page);
+  expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
+  await replaceCode(page, PUSH);
+  await expectText(page, '#guide .author', 'Your code');
+  expect(await hiddenPixels('#guide')).toBe(0);
+  expect(await page.isVisible('.cm-content:focus')).toBe(true);
+});
+
+test('the guide holds still for half-typed code, and while the learner uses it', async () => {
+  await page.clock.install();
+  await replaceCode(page, `${PUSH}(`);
+  await expectText(page, '#status', 'cannot run');
+  await page.clock.fastForward(5000);
+  expect(await page.innerText('#guide')).toContain('Your code in a cluster');
+
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await replaceCode(page, starterOf(PUSH, 2, 1));
+  await page.focus('#guide');
+  await expectText(page, '#status', 'Next: write handle');
+  await page.clock.fastForward(5000);
+  expect(await page.innerText('#guide')).toContain('Your code in a cluster');
+  await page.focus('.cm-content');
+  await expectText(page, '#guide h2', 'An example of handle');
+  await page.clock.resume();
+});
+
+test('the lesson stays in front during a failure, keeps its place, and opens at a linked section', async () => {
+  const topOf = (heading: string) =>
+    page.locator(`#lesson h2:text-is("${heading}")`).evaluate((each) => Math.round(each.getBoundingClientRect().top));
+  await page.goto('about:blank');
+  await page.goto(`${inject('page')}#2?section=your-task`);
+  await expectText(page, '#status', 'Next: write');
+  const top = await topOf('Your task');
+  expect(top).toBeGreaterThan(70);
+  expect(top).toBeLessThan(100);
+  await replaceCode(page, SILENT);
+  await page.waitForSelector('.guide-changed');
+  expect(await topOf('Your task')).toBe(top);
+  await page.click('[data-panel=guide]');
+  await page.click('[data-panel=lesson]');
+  expect(await topOf('Your task')).toBe(top);
+  await replaceCode(page, PUSH);
+  await page.waitForSelector('#guide .stage');
+  await page.click('text=Finish the lesson');
+  await expect.poll(() => topOf('What you should see')).toBe(top);
+});
