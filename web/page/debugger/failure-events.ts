@@ -7,7 +7,7 @@ import { expectedBy, hasEvents, replayOfFailure } from '../../../src/runner/test
 import { keepPlace, moveTo, openFailure } from '../../../src/view/events/navigation.ts';
 import type { Exploration, Files, RunnerApi } from '../../protocol.ts';
 import { byId } from '../dom.ts';
-import { emit, on } from '../events.ts';
+import { on } from '../events.ts';
 import { revealPanel, selectPanel, showPane, sidePanel } from '../layout.ts';
 import { currentFiles } from '../store.ts';
 import { describeError } from '../syntax-error.ts';
