@@ -19,14 +19,14 @@ import type { Route } from './web-server.ts';
 
 export const MAX_SEATS = 200;
 export const SEAT_KEY = /^[\da-f]{24}$/;
-/** A node whose owner is silent for this long pauses, so that a locked phone looks like a failed node. */
+/** A node whose owner is silent for this long pauses until the next request, so that it looks like a failed node. */
 const PAUSE_AFTER_MS = 3_000;
 const FREE_AFTER_MS = 10 * 60_000;
 const SWEEP_INTERVAL_MS = 500;
 /** Above every ID that `drawFirst` returns. */
 const FIRST_ID = 2 ** 31;
 
-export interface SeatsOptions extends Pick<StartParticipantOptions, 'code' | 'secret' | 'seeds'> {
+export interface SeatsOptions extends Pick<StartParticipantOptions, 'code' | 'secret' | 'seeds' | 'clock'> {
   readonly ticket: string;
   readonly board: ProgressBoard;
   readonly openTransports: (id: NodeId) => Promise<Transports>;
@@ -45,18 +45,18 @@ export function seatId(key: string): NodeId {
   return FIRST_ID + createHash('sha256').update(key).digest().readUInt32BE();
 }
 
-export function openSeats({ ticket, board, openTransports, ...setup }: SeatsOptions): {
+export function openSeats({ ticket, board, openTransports, clock = machineClock, ...setup }: SeatsOptions): {
   route: Route;
   close(): Promise<void>;
 } {
   const seats = new Map<string, Seat>();
-  const allows = reportLimiter();
+  const allows = reportLimiter(() => clock.now());
 
   async function startNode(key: string, seat: Seat): Promise<void> {
     const id = seatId(key);
     const { transport, addresses } = await openTransports(id);
     if (seats.get(key) !== seat) return transport.close();
-    const laptop = simulateLaptop(transport, machineClock);
+    const laptop = simulateLaptop(transport, clock);
     const participant = startParticipant({
       ...setup,
       id,
@@ -83,7 +83,8 @@ export function openSeats({ ticket, board, openTransports, ...setup }: SeatsOpti
       startNode(key, seat).catch(() => seats.delete(key));
     }
     if (seat !== undefined) {
-      seat.lastSeen = performance.now();
+      seat.lastSeen = clock.now();
+      seat.member?.laptop.open();
       if (JSON.stringify(badge) !== JSON.stringify(seat.badge))
         seat.member?.participant.updateBadge({ help: false, steps: '', laterSteps: '', ...badge });
       seat.badge = badge;
@@ -92,17 +93,19 @@ export function openSeats({ ticket, board, openTransports, ...setup }: SeatsOpti
     return { ...countPeers(seat.member.participant.node), ...seat.news };
   }
 
-  const sweep = setInterval(() => {
+  function sweep(): void {
     for (const [key, { lastSeen, member }] of seats) {
-      const silence = performance.now() - lastSeen;
+      const silence = clock.now() - lastSeen;
       if (silence > FREE_AFTER_MS) {
         seats.delete(key);
         void member?.participant.wired.close();
       } else if (silence > PAUSE_AFTER_MS) {
-        member?.laptop.close(2 * SWEEP_INTERVAL_MS - 10);
+        member?.laptop.close();
       }
     }
-  }, SWEEP_INTERVAL_MS);
+    cancelSweep = clock.after(SWEEP_INTERVAL_MS, sweep);
+  }
+  let cancelSweep = clock.after(SWEEP_INTERVAL_MS, sweep);
 
   const route: Route = {
     maxBytes: MAX_REPORT_BYTES,
@@ -122,7 +125,7 @@ export function openSeats({ ticket, board, openTransports, ...setup }: SeatsOpti
   return {
     route,
     async close() {
-      clearInterval(sweep);
+      cancelSweep();
       const members = [...seats.values()].flatMap(({ member }) => member ?? []);
       seats.clear();
       await Promise.all(members.map(({ participant }) => participant.wired.close()));

@@ -9,13 +9,19 @@ import type { Transports } from './transports.ts';
 export interface SimulatedLaptop {
   readonly transport: Transport;
   readonly clock: Clock;
-  /** Closes the lid for the given time. */
-  close(milliseconds: number): void;
+  /** Closes the lid for the given time, or else until `open` is called. */
+  close(milliseconds?: number): void;
+  open(): void;
 }
 
 export function simulateLaptop(transport: Transport, clock: Clock): SimulatedLaptop {
   /** The timers that came due while the lid was closed. Undefined while it is open. */
   let deferred: (() => void)[] | undefined;
+  function open(): void {
+    const due = deferred ?? [];
+    deferred = undefined;
+    for (const run of due) run();
+  }
   return {
     transport: {
       address: transport.address,
@@ -39,12 +45,9 @@ export function simulateLaptop(transport: Transport, clock: Clock): SimulatedLap
     close(milliseconds) {
       if (deferred !== undefined) return;
       deferred = [];
-      clock.after(milliseconds, () => {
-        const due = deferred ?? [];
-        deferred = undefined;
-        for (const run of due) run();
-      });
+      if (milliseconds !== undefined) clock.after(milliseconds, open);
     },
+    open,
   };
 }
 

@@ -27,6 +27,30 @@ test('the selected simulated member closes its laptop, is declared dead, and rec
   expect(views.at(-1)!.guesses).toEqual(before.guesses);
 });
 
+test.each([
+  ['while the seat is kept', 120],
+  ['after the seat is freed', 660],
+])('a learner who closes the tab stays dead until they return %s', async (_, seconds) => {
+  const { poll, advance } = await openVirtualProjector(3);
+  const beliefs = (views: View[]) => [
+    ...new Set(views.map(({ dots }) => dots.find(({ name }) => name === 'Cy')?.belief ?? 'not shown')),
+  ];
+  async function attend(): Promise<View[]> {
+    const views: View[] = [];
+    for (let second = 0; second < 20; second++) {
+      await poll('Cy');
+      views.push(...advance(1));
+    }
+    return views.slice(20);
+  }
+  expect(beliefs(await attend())).toEqual(['alive']);
+  expect(beliefs(advance(20))).toEqual(['alive', 'suspect', 'dead']);
+  expect(beliefs(advance(seconds))).toEqual(['dead', 'not shown']);
+  const views = await attend();
+  expect(beliefs(views)).toEqual(['alive']);
+  expect(views.flatMap(notAlive)).toEqual([]);
+});
+
 test('hiding a name needs a selection, and a demonstration shows no data from the previous one', async () => {
   const { projector, advance } = await openVirtualProjector(4);
   projector.toggleName();

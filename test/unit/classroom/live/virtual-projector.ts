@@ -1,4 +1,6 @@
 import { onTestFinished, vi } from 'vitest';
+import { ProgressBoard } from '../../../../src/classroom/live/board/board.ts';
+import { openSeats } from '../../../../src/classroom/live/hosted-seats.ts';
 import { simulateClass, type SimulatedMember } from '../../../../src/classroom/live/simulated-class.ts';
 import type { View } from '../../../../src/classroom/live/projector-view.ts';
 import { openProjector, type Projector } from '../../../../src/classroom/live/projector.ts';
@@ -9,6 +11,8 @@ import { CODE } from '../../cluster/virtual-cluster.ts';
 export interface VirtualProjector {
   readonly projector: Projector;
   readonly simulated: readonly SimulatedMember[];
+  /** Sends one request, as a browser tab or a phone does every second. */
+  poll(name: string): Promise<void>;
   /** Advances the clock, and returns the view at every half second. */
   advance(seconds: number): View[];
 }
@@ -40,6 +44,13 @@ export async function openVirtualProjector(count: number): Promise<VirtualProjec
       clock.pass(500);
       return projector.view();
     });
+  const board = new ProgressBoard(() => clock.now());
+  const { route } = openSeats({ ...setup, seeds: ['at-100'], ticket: 'ticket', board, openTransports });
+  async function poll(name: string): Promise<void> {
+    vi.setSystemTime(1_000_000 + clock.now());
+    const seat = Buffer.from(name).toString('hex').padEnd(24, '0');
+    await route.post!(new URLSearchParams('ticket'), JSON.stringify({ seat, badge: { name } }));
+  }
   advance(10);
-  return { projector, simulated, advance };
+  return { projector, simulated, poll, advance };
 }
