@@ -31,7 +31,7 @@ test.each([
   ['while the seat is kept', 120],
   ['after the seat is freed', 660],
 ])('a learner who closes the tab stays dead until they return %s', async (_, seconds) => {
-  const { poll, advance } = await openVirtualProjector(3);
+  const { projector, senders, poll, advance } = await openVirtualProjector(3);
   const beliefs = (views: View[]) => [
     ...new Set(views.map(({ dots }) => dots.find(({ name }) => name === 'Cy')?.belief ?? 'not shown')),
   ];
@@ -45,7 +45,11 @@ test.each([
   }
   expect(beliefs(await attend())).toEqual(['alive']);
   expect(beliefs(advance(20))).toEqual(['alive', 'suspect', 'dead']);
+  const { id } = projector.view().dots.find(({ name }) => name === 'Cy')!;
+  const lastSent = senders.lastIndexOf(id);
   expect(beliefs(advance(seconds))).toEqual(['dead', 'not shown']);
+  // A single datagram could refute the death.
+  expect(senders.lastIndexOf(id)).toBe(lastSent);
   const views = await attend();
   expect(beliefs(views)).toEqual(['alive']);
   expect(views.flatMap(notAlive)).toEqual([]);

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { onTestFinished, vi } from 'vitest';
 import { ProgressBoard } from '../../../../src/classroom/live/board/board.ts';
 import { openSeats } from '../../../../src/classroom/live/hosted-seats.ts';
@@ -11,6 +12,8 @@ import { CODE } from '../../cluster/virtual-cluster.ts';
 export interface VirtualProjector {
   readonly projector: Projector;
   readonly simulated: readonly SimulatedMember[];
+  /** The ID of the sender of each datagram so far. */
+  readonly senders: readonly number[];
   /** Sends one request, as a browser tab or a phone does every second. */
   poll(name: string): Promise<void>;
   /** Advances the clock, and returns the view at every half second. */
@@ -24,9 +27,14 @@ export async function openVirtualProjector(count: number): Promise<VirtualProjec
   onTestFinished(() => void vi.useRealTimers());
   const clock = new VirtualClock();
   const network = new MemoryNetwork(clock, 5);
+  const senders: number[] = [];
   const openTransports = async (id: number): Promise<Transports> => {
     const transport = network.open(`at-${id}`);
-    return { transport, addresses: [transport.address] };
+    const send: typeof transport.send = (to, datagram) => {
+      senders.push(id);
+      transport.send(to, datagram);
+    };
+    return { transport: { ...transport, send }, addresses: [transport.address] };
   };
   const setup = { code: CODE, secret: 'secret', clock };
   const simulated: SimulatedMember[] = [];
@@ -49,8 +57,10 @@ export async function openVirtualProjector(count: number): Promise<VirtualProjec
   async function poll(name: string): Promise<void> {
     vi.setSystemTime(1_000_000 + clock.now());
     const seat = Buffer.from(name).toString('hex').padEnd(24, '0');
-    await route.post!(new URLSearchParams('ticket'), JSON.stringify({ seat, badge: { name } }));
+    route.post!(new URLSearchParams('ticket'), JSON.stringify({ seat, badge: { name } }));
+    // A new seat's node starts once its sockets have opened.
+    await setImmediate();
   }
   advance(10);
-  return { projector, simulated, poll, advance };
+  return { projector, simulated, senders, poll, advance };
 }
