@@ -1,6 +1,7 @@
 import { networkInterfaces } from 'node:os';
 import type { NodeId, Update } from '../gossip/types.ts';
 import type { Happening, TraceEvent, TraceListener } from '../host/node/trace.ts';
+import { compareUpdates } from '../recording/values.ts';
 import type { NodeKnobs } from '../sim/knobs.ts';
 import { addressesOf } from '../wire/own-addresses.ts';
 import { WorkerSource, type Member } from './members.ts';
@@ -31,6 +32,8 @@ export interface ClusterOptions {
   readonly label?: string | undefined;
   /** Addresses of a cluster to join; without any, this is a new one. */
   readonly seeds?: readonly string[];
+  /** A script's writes get increasing versions, so that its result does not depend on timing. */
+  readonly isScripted?: boolean;
   readonly listener: TraceListener;
   /** A member ended, and nobody had asked for it. */
   readonly onFailure: (id: NodeId, sentence: string, failure?: Failure) => void;
@@ -74,7 +77,7 @@ export class Cluster {
     this.#numbering = new Numbering(options.first, this.#members);
     this.#workers = new WorkerSource(options.program, {
       said: (member, said) => {
-        if (said.type === 'happened') for (const event of said.events) this.#hear(event);
+        if (said.type === 'happened') for (const event of said.events) this.#hear(member, event);
         if (said.type === 'dropped') options.onDropped?.(member.id, said.dropping);
         if (said.type === 'open') this.#opened(member.id);
         if (said.type === 'left') this.#tell({ type: 'crashed', node: member.id });
@@ -268,12 +271,18 @@ export class Cluster {
   }
 
   #write(id: NodeId, value: string): string | undefined {
-    const version = ++this.#latest;
-    const update = { key: KEY, value, version, writer: this.#numbering.idOf(id) };
-    this.#written.set(KEY, update);
-    this.#writer = this.#members.get(id)!;
-    this.#writer.order({ do: 'write', update });
+    const member = this.#members.get(id)!;
+    const version = this.#options.isScripted ? ++this.#latest : undefined;
+    if (version !== undefined) this.#noteWrite(member, { key: KEY, value, version, writer: this.#numbering.idOf(id) });
+    member.order({ do: 'write', key: KEY, value, version });
     return undefined;
+  }
+
+  /** Keeps the write that every member should end up with, which need not be the latest. */
+  #noteWrite(writer: Member, update: Update): void {
+    if (compareUpdates(update, this.#written.get(KEY) ?? update) < 0) return;
+    this.#written.set(KEY, update);
+    this.#writer = writer;
   }
 
   /** Tells each member which of the others it cannot reach, and how much it loses. */
@@ -286,7 +295,8 @@ export class Cluster {
     return undefined;
   }
 
-  #hear(happened: TraceEvent): void {
+  #hear(member: Member, happened: TraceEvent): void {
+    if (happened.type === 'wrote' && happened.update.key === KEY) this.#noteWrite(member, happened.update);
     if (happened.type === 'learned' && happened.update.key === KEY) this.#latest = Math.max(this.#latest, happened.update.version);
     const event = this.#numbering.eventHere(happened);
     if (event !== undefined) this.#tell(event);

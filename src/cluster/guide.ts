@@ -1,10 +1,11 @@
 /** The sentence below a live cluster: what has just happened, and what to try next. */
-import type { NodeId } from '../gossip/types.ts';
-import { isDown, liveNodes, opinionOf } from '../recording/reading.ts';
+import type { NodeId, Update } from '../gossip/types.ts';
+import { isDown, lastStored, liveNodes, opinionOf, valueIn } from '../recording/reading.ts';
 import type { Frame, Recording } from '../recording/recording.ts';
+import { compareUpdates } from '../recording/values.ts';
 import { plural } from '../terminal/line.ts';
 import type { Deed } from './script.ts';
-import { valueText } from '../host/node/notation.ts';
+import { updatesText, updateText, valueText } from '../host/node/notation.ts';
 
 /** Correct code converges well within this many rounds. */
 const OVERDUE_ROUNDS = 40;
@@ -85,39 +86,63 @@ export class Guide {
     return this.#convergence(situation, latest);
   }
 
+  /** The header's word for the cluster. `isCorrect` means that the members' own reports show no errors. */
+  state(situation: Situation, isCorrect: boolean): string | undefined {
+    const held = heldUpdates(situation);
+    if (this.partitioned !== undefined) return held.length > 1 ? 'diverged' : undefined;
+    if (held.length > 1) return reusesVersion(held) ? 'diverged' : 'still converging';
+    return isCorrect ? 'converged' : 'membership converging';
+  }
+
   #duringPartition(situation: Situation): string {
     const [first, second] = this.#rivals;
-    if (first === undefined) return `The network is partitioned into two halves. ${this.#offerWrite(situation)}.`;
+    if (first === undefined) {
+      // The side with the higher IDs writes first, so that the earlier write wins, as in step 07.
+      const high = upNodes(situation).filter((node) => this.#areApart(node, 0));
+      const offer = this.#offerWrite(situation, high.length > 0 ? high : undefined);
+      return `The network is partitioned into two halves. ${offer}.`;
+    }
     if (second !== undefined) {
-      return `One side wrote "${first.value}", and the other "${second.value}". Which will survive? Press c to heal.`;
+      const both = `${writeText(situation, first)} and ${writeText(situation, second)}`;
+      return `The sides wrote ${both}. Which survives? Press c to heal.`;
     }
     const across = upNodes(situation).filter((node) => this.#areApart(node, first.id));
     if (across.length === 0) return 'No node is up on the other side. Press c to heal the partition.';
-    return `"${first.value}" cannot cross. ${this.#offerWrite(situation, across)} on the other side.`;
+    return `${writeText(situation, first)} cannot cross. ${this.#offerWrite(situation, across)} on the other side.`;
   }
 
   #convergence(situation: Situation, latest: Deed): string {
     const { recording, frame } = situation;
     const write = this.#writes.at(-1)!;
-    const live = liveNodes(recording, frame);
-    const common = recording.values[frame.holders.indexOf(live)];
+    const held = heldUpdates(situation);
+    const common = held.length === 1 ? held[0] : undefined;
     // Until the writer has reported its write, the nodes still seem to agree on the previous value.
-    const isReported = recording.frames
-      .slice(write.round, frame.round + 1)
-      .some((each) => (each.holders[recording.values.indexOf(write.value)] ?? 0) > 0 || isDown(each, write.id));
+    const isReported =
+      updateOf(situation, write) !== undefined ||
+      recording.frames.slice(write.round, frame.round + 1).some((each) => isDown(each, write.id));
     if (isReported && frame.knowing === 0) return `No live node holds a value. ${this.#offerWrite(situation)}.`;
+    if (isReported && reusesVersion(held)) {
+      const tie = updatesText(held.slice(0, 2));
+      return `A restart reused a version: ${tie} tie forever. Press w.`;
+    }
     if (common === undefined || !isReported) {
       const rounds = frame.round - latest.round;
       if (rounds >= OVERDUE_ROUNDS) return `After ${rounds} rounds, the replicas have still not converged.`;
       if (latest.do === 'write')
-        return `Node ${write.id} writes "${write.value}". Watch it spread from process to process.`;
+        return `Node ${write.id} writes ${writeText(situation, write)}. Watch it spread from process to process.`;
       return 'The network is whole again. Watch the nodes sync until they converge.';
     }
-    const agreement = `Every live node holds ${valueText(common, recording.values)}`;
-    if (this.#rivals.length < 2) return `${agreement}. Press c to partition the network.`;
-    const end = `q ${this.#isInWatchMode ? 'continues' : 'quits'}.`;
-    if (common !== write.value) return `${agreement}. The last write, "${write.value}", is lost. ${end}`;
-    return `All hold "${common}": the last writer wins, and "${this.#rivals[0]!.value}" is silently lost. ${end}`;
+    const agreement = `All hold ${updateText(common)}`;
+    const lost = this.#rivals.findLast((rival) => rival.value !== common.value);
+    if (lost === undefined) return `${agreement}. Press c to partition the network.`;
+    const quit = this.#isInWatchMode ? 'q continues.' : 'q quits.';
+    const next = this.#rivals.length < 2 ? 'c partitions.' : quit;
+    const loser = updateOf(situation, lost);
+    if (loser === undefined || compareUpdates(common, loser) <= 0) {
+      return `${agreement}. ${writeText(situation, lost)} is lost: no live node had it. ${next}`;
+    }
+    const reason = common.version > loser.version ? 'version' : 'writer ID';
+    return `${agreement}: higher ${reason} wins. ${updateText(loser)} is lost. ${next}`;
   }
 
   #offerWrite(situation: Situation, candidates = upNodes(situation)): string {
@@ -128,6 +153,34 @@ export class Guide {
   #areApart(node: NodeId, peer: NodeId): boolean {
     return this.partitioned?.includes(node) !== this.partitioned?.includes(peer);
   }
+}
+
+/** The distinct updates on live nodes, the winner first. `undefined` stands for the nodes without a value. */
+function heldUpdates(situation: Situation): (Update | undefined)[] {
+  const { recording, frame } = situation;
+  const held = upNodes(situation).map((node) =>
+    valueIn(frame.cells[node]!) === -1 ? undefined : lastStored(recording, node, frame.round),
+  );
+  const distinct = new Map(held.map((update) => [updateText(update), update]));
+  return [...distinct.values()].sort((a, b) => compareUpdates(b!, a!));
+}
+
+/** A node that restarts forgets its versions. If it uses one again, neither update can replace the other. */
+function reusesVersion([first, second]: readonly (Update | undefined)[]): boolean {
+  return first !== undefined && second !== undefined && compareUpdates(first, second) === 0;
+}
+
+/** The node chooses the version, so the update is unknown until the node has reported it. */
+function updateOf({ recording, frame }: Situation, write: Write): Update | undefined {
+  return recording.stored?.find(
+    ({ node, round, update }) =>
+      node === write.id && update.value === write.value && round >= write.round && round <= frame.round,
+  )?.update;
+}
+
+function writeText(situation: Situation, write: Write): string {
+  const update = updateOf(situation, write);
+  return update === undefined ? valueText(write.value, VALUES) : updateText(update);
 }
 
 function afterKill(situation: Situation, node: NodeId, round: number): string {

@@ -43,7 +43,8 @@ export interface MemberFaults {
 export type Order =
   | { readonly do: 'live'; readonly birth: Birth }
   | { readonly do: 'join'; readonly seeds: readonly string[] }
-  | { readonly do: 'write'; readonly update: Update }
+  /** Without a version, the member adds 1 to the version that it holds. */
+  | { readonly do: 'write'; readonly key: string; readonly value: string; readonly version?: number }
   | { readonly do: 'suffer'; readonly faults: MemberFaults }
   /** The machine is in another network now. */
   | { readonly do: 'move'; readonly addresses: readonly string[] }

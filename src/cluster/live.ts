@@ -19,8 +19,7 @@ import { bindingFor, DIGITS, menuOf, type Binding } from '../terminal/bindings.t
 import { drawHelp, pressInHelp } from '../view/panels/help.ts';
 import { FIRST_PHASE } from '../view/playing/player.ts';
 import { MOVING } from '../recording/warp.ts';
-import { Guide } from './guide.ts';
-import { liveNodes } from '../recording/reading.ts';
+import { Guide, type Situation } from './guide.ts';
 
 /** In milliseconds. A shorter round has time for too few frames. */
 const SHORTEST_ANIMATED_ROUND = 200;
@@ -183,7 +182,10 @@ class Hand {
   told(recording: Recording, frame: Frame): Omit<FrameOptions, 'unicode'> {
     const { round } = this.#options;
     const keys = menuOf<Hand>(Hand.keys, this);
-    return { mark: this.#mark, timeline: this.#showsTable, status: 'LIVE', speed: `${round} ms/round`, facts: this.#facts(frame.holders.includes(liveNodes(recording, frame))), keys, caption: { text: this.#said ?? this.guide.sentence({ recording, frame, selected: this.#mark }), isCurrent: true } };
+    const situation = { recording, frame, selected: this.#mark };
+    const caption = { text: this.#said ?? this.guide.sentence(situation), isCurrent: true };
+    const [speed, facts] = [`${round} ms/round`, this.#facts(situation)];
+    return { mark: this.#mark, timeline: this.#showsTable, status: 'LIVE', speed, facts, keys, caption };
   }
 
   press(key: string): void {
@@ -272,14 +274,14 @@ class Hand {
   }
 
   /** What is so, the most important first: how many live, what they do not know, and what it costs. */
-  #facts(hasOneValue: boolean): string[] {
+  #facts(situation: Situation): string[] {
     if (this.#report === undefined) return ['starting'];
     const { up, stopped, gone, datagrams, bytes, others } = this.#report;
-    const converging = this.guide.partitioned !== undefined ? 'diverged' : hasOneValue ? 'membership converging' : 'still converging';
-    const truth = this.#cleanReports > 1 ? 'converged' : converging;
+    const counts = [`${up} up`, ...(stopped > 0 ? [`${stopped} paused`] : []), ...(gone > 0 ? [`${gone} down`] : [])];
+    const state = this.guide.state(situation, this.#cleanReports > 1);
     const perSecond = 1_000 / this.#options.round;
     return [
-      [`${up} up`, ...(stopped > 0 ? [`${stopped} paused`] : []), ...(gone > 0 ? [`${gone} down`] : []), truth, ...this.#faults()].join(', '),
+      [...counts, ...(state === undefined ? [] : [state]), ...this.#faults()].join(', '),
       ...(others.known > 0 ? [`remote: ${others.alive} of ${others.known} alive`] : []),
       `${Math.round(datagrams * perSecond)} datagrams/s, ${((bytes * perSecond) / 1_000).toFixed(1)} kB/s`,
     ];

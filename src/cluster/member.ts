@@ -108,8 +108,12 @@ function obey(order: Order): void {
   switch (order.do) {
     case 'join':
       return join(order.seeds);
-    case 'write':
-      return node.write(order.update);
+    case 'write': {
+      const { key, value, version = (node.read(key)?.version ?? 0) + 1 } = order;
+      node.write({ key, value, version, writer: node.id });
+      // The parent must know of the write even if this process is killed next.
+      return report();
+    }
     case 'suffer':
       network.faults = { ...NO_FAULTS, loss: order.faults.loss, cut: new Set(order.faults.cut) };
       return;

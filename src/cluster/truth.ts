@@ -1,6 +1,7 @@
 import type { NodeId, Update } from '../gossip/types.ts';
 import type { Mind } from './ipc-messages.ts';
 import { memberKey } from '../host/node/membership.ts';
+import { compareUpdates } from '../recording/values.ts';
 
 /** What is really so: which members live, which are gone, and what has been written. */
 export interface Truth {
@@ -10,7 +11,7 @@ export interface Truth {
   readonly failed?: readonly NodeId[];
   /** The update that must hold for each key that was written. */
   readonly written: ReadonlyMap<string, Update>;
-  /** The process that wrote last has ended, so its write may have ended with it. */
+  /** The process that made the winning write has ended, so its write may have ended with it. */
   readonly isWriterGone?: boolean;
   /** Is this the id of a member of another machine? */
   readonly isOther?: (writer: NodeId) => boolean;
@@ -19,10 +20,12 @@ export interface Truth {
 /** The writes that can still reach everybody. Where one has died with all who knew it, the newest that is left. */
 export function survivingWrites({ written, isWriterGone }: Truth, minds: readonly Mind[]): Truth['written'] {
   if (!isWriterGone) return written;
-  const known = minds.flatMap((mind) => mind.known).toSorted((a, b) => b.version - a.version);
+  const known = minds.flatMap((mind) => mind.known).toSorted((a, b) => compareUpdates(b, a));
   const surviving = [...written.values()].flatMap((update) => {
     const newest = known.find(({ key }) => key === update.key);
-    return (newest?.version ?? 0) >= update.version ? update : (newest ?? []);
+    if (newest === undefined) return [];
+    const order = compareUpdates(newest, update);
+    return order > 0 || (order === 0 && newest.value === update.value) ? update : newest;
   });
   return new Map(surviving.map((update) => [update.key, update]));
 }

@@ -1,5 +1,5 @@
 /** Queries on a recording. */
-import type { NodeId } from '../gossip/types.ts';
+import type { NodeId, Update } from '../gossip/types.ts';
 import { isPartition } from '../sim/changes.ts';
 import type { LinkFault } from '../sim/scenario.ts';
 import type { NodeState } from './recording.ts';
@@ -40,6 +40,11 @@ export function lastTold({ changes }: Recording, node: NodeId, round: number): M
     found.set(about[i]!, { round: rounds[i]!, value: values[i]!, from: froms[i] === -1 ? undefined : froms[i] });
   }
   return found;
+}
+
+/** The update that a node of a real cluster stored last, up to `at` milliseconds into `round`. */
+export function lastStored({ stored }: Recording, node: NodeId, round: number, at = Infinity): Update | undefined {
+  return stored?.findLast((each) => each.node === node && (each.round - round || each.at - at) <= 0)?.update;
 }
 
 /** The peers that learned something from `node` up to the end of `round`, in time order. */

@@ -8,7 +8,7 @@ import { MotionLog, type MotionDetail } from './motion.ts';
 import { Probes } from './probes.ts';
 import { valueIn } from './reading.ts';
 import { BELIEF_CODES } from './recording.ts';
-import type { Feature, Frame, NodeState, Recording, Refutation, ViewName } from './recording.ts';
+import type { Feature, Frame, NodeState, Recording, Refutation, Stored, ViewName } from './recording.ts';
 import { Traffic } from './traffic.ts';
 import { Values } from './values.ts';
 import { VIEWS } from './views/views.ts';
@@ -34,6 +34,7 @@ export class Recorder {
   readonly #beliefs: Beliefs;
   readonly #traffic: Traffic;
   readonly #changes = new ChangeLog();
+  readonly #stored: Stored[] = [];
   readonly #refutations: Refutation[] = [];
   /** Present only if the view explains beliefs. */
   readonly #probes: Probes | undefined;
@@ -86,7 +87,7 @@ export class Recorder {
         if (event.update.key === this.key) this.#values.wrote(event.update);
         break;
       case 'learned':
-        if (event.update.key === this.key) this.#hold(event.node, this.#values.indexOf(event.update), event.from);
+        if (event.update.key === this.key) this.#learn(event.node, event.update, event.from);
         else this.#noteRefutation(event.node, event.update);
         break;
       case 'cooled':
@@ -141,6 +142,7 @@ export class Recorder {
       kinds: this.#traffic.kinds,
       frames: this.#frames,
       changes: this.#changes.changes,
+      stored: this.#stored,
       refutations: this.#refutations,
       probes: this.#probes?.kept ?? new Map(),
     };
@@ -157,6 +159,11 @@ export class Recorder {
     // A real cluster runs without end, and only its latest round is ever drawn.
     const old = this.#options.motion === 'live' ? this.#frames.at(-3) : undefined;
     if (old !== undefined) this.#frames[this.#frames.length - 3] = { ...old, motion: undefined };
+  }
+
+  #learn(node: NodeId, update: Update, from: NodeId | undefined): void {
+    this.#hold(node, this.#values.indexOf(update), from);
+    if (this.#options.motion === 'live') this.#stored.push({ round: this.#round, at: this.#motion!.at, node, update });
   }
 
   #hold(node: NodeId, index: number, from: NodeId = -1): void {

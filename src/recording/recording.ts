@@ -1,5 +1,5 @@
 /** What happened in a run, as plain data that can be sent between processes. Every front end presents this. */
-import type { Message, NodeId } from '../gossip/types.ts';
+import type { Message, NodeId, Update } from '../gossip/types.ts';
 import type { LossReason } from '../host/node/trace.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import type { Probe, ProbeMessage } from './probes.ts';
@@ -145,6 +145,14 @@ export interface Changes {
   readonly about: Int32Array;
 }
 
+/** A node stored an update of the watched key, `at` milliseconds into a round. */
+export interface Stored {
+  readonly round: number;
+  readonly at: number;
+  readonly node: NodeId;
+  readonly update: Update;
+}
+
 export interface Refutation {
   readonly round: number;
   readonly node: NodeId;
@@ -202,6 +210,8 @@ export interface Recording {
   /** Indexed by round. Frame 0 is the initial state. */
   readonly frames: readonly Frame[];
   readonly changes: Changes;
+  /** In time order. Recorded only for a real cluster, because no scenario lists its writes. */
+  readonly stored?: readonly Stored[];
   readonly refutations: readonly Refutation[];
   /** The failed probe behind each local entry in `changes`, by index. */
   readonly probes: ReadonlyMap<number, readonly ProbeMessage[]>;

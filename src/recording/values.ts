@@ -5,6 +5,11 @@ import { CRASHED, FRESH, INFECTIVE, REMOVED, STATE_BITS, VALUE_SHIFT, type Value
 /** While there are fewer values than this, a frame needs only one byte per node. */
 const VALUES_PER_BYTE = 256 >> VALUE_SHIFT;
 
+/** Last-writer-wins: positive if `a` beats `b`, and 0 if they have the same version and writer. */
+export function compareUpdates(a: Update, b: Update): number {
+  return a.version - b.version || a.writer - b.writer;
+}
+
 /** Tracks what each node holds under the watched key, and whether the node is down. */
 export class Values {
   readonly labels: string[] = [];
@@ -38,8 +43,7 @@ export class Values {
   }
 
   wrote(update: Update): void {
-    const latest = this.#latest ?? update;
-    if ((update.version - latest.version || update.writer - latest.writer) >= 0) this.#latest = { ...update };
+    if (compareUpdates(update, this.#latest ?? update) >= 0) this.#latest = { ...update };
   }
 
   /** An index of −1 empties the node. */

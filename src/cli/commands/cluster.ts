@@ -176,7 +176,8 @@ function inviteTo(running: Cluster, { host, secret, label, round }: Settings, te
   return tell(addresses, secret, label, round === ROUND ? undefined : round);
 }
 
-function create({ program, codeOf, nodes, seed, round, host, port, first, secret, label, seeds }: Settings, listener: TraceListener, told: Told): Cluster {
+function create(settings: Settings, listener: TraceListener, told: Told): Cluster {
+  const { program, codeOf, nodes, seed, round, host, port, first, secret, label, seeds, deeds } = settings;
   return new Cluster({
     program,
     codeOf,
@@ -189,6 +190,7 @@ function create({ program, codeOf, nodes, seed, round, host, port, first, secret
     secret,
     label,
     knobs: nodeKnobs({ ...KNOB_DEFAULTS, fanout: 2, k: 3 }),
+    isScripted: deeds.length > 0,
     listener,
     onFailure: (id, sentence, failure) => {
       if (failure?.kind === 'todo' && hasSolutions(ROOT)) told.sayOnce('unwritten', `${sentence}. ${UNWRITTEN}`);

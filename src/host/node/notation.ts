@@ -49,6 +49,11 @@ export function updateText(update: unknown): string {
   return `${key === DEFAULT_KEY ? '' : `${keyText(key)}=`}${quoted(value)} v${version} by ${writer}`;
 }
 
+/** For a label with little room, longest first: `"a" v1 by 0` and `"a" v1`. `value` comes from `valueText`. */
+export function updateLabels(value: string, { version, writer }: Version): string[] {
+  return [`${value} v${version} by ${writer}`, `${value} v${version}`];
+}
+
 /** For a sentence: `"a" v1 by 0 and "b" v1 by 2`, or `nothing`. */
 export function updatesText(updates: readonly unknown[]): string {
   const texts = listed(updates, updateText);

@@ -18,6 +18,8 @@ export interface Marker {
 const MARKERS = {
   empty: { hue: 'ink', shape: 'ring', ascii: '.' },
   down: { hue: 'red', shape: 'cross', ascii: 'x' },
+  /** Only a real cluster has paused nodes. The terminal, which alone shows one, has a pause symbol for them. */
+  paused: { hue: 'gray', shape: 'ring', ascii: 'z' },
 
   picked: { hue: 'green', shape: 'disc', ascii: '#' },
   neglected: { hue: 'violet', shape: 'square', ascii: '-' },

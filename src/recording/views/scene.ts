@@ -8,6 +8,7 @@ import type { Category, Context, Outcome, SceneMessage } from './view.ts';
 import { VIEWS } from './views.ts';
 
 const CRASHED_NODE: Category = { label: 'crashed', role: 'down', isRare: true };
+const PAUSED_NODE: Category = { label: 'paused', role: 'paused', isRare: true };
 
 /** What the viewer has pointed out. */
 export interface Focus {
@@ -35,7 +36,8 @@ export function contextOf(recording: Recording, frame: Frame, { about }: Focus =
 }
 
 export function categoriesOf(context: Context): Category[] {
-  return [...VIEWS[context.recording.view].legend(context), CRASHED_NODE];
+  const { view, cluster } = context.recording;
+  return [...VIEWS[view].legend(context), CRASHED_NODE, ...(cluster?.paused.length ? [PAUSED_NODE] : [])];
 }
 
 /** Each node's role at the end of `round`, which is the context's own or the one before it. */
@@ -111,7 +113,10 @@ export function outcomeOf(recording: Recording): Outcome | undefined {
 
 function classifierOf(context: Context): (state: NodeState, node: NodeId, belief: number) => Role {
   const roleOf = VIEWS[context.recording.view].classify(context);
-  return (state, node, belief) => ((state.cell & CRASHED) === 0 ? roleOf(state, node, belief) : 'down');
+  return (state, node, belief) => {
+    if ((state.cell & CRASHED) !== 0) return 'down';
+    return context.recording.cluster?.paused.includes(node) ? 'paused' : roleOf(state, node, belief);
+  };
 }
 
 function beliefsAfter({ recording, subject }: Context, round: number): Uint8Array {

@@ -1,13 +1,13 @@
 /** The characters for the roles of a scene. */
 import type { NodeId } from '../../gossip/types.ts';
-import { decays, hasCrashes, valueIn } from '../../recording/reading.ts';
+import { decays, hasCrashes, lastStored, valueIn } from '../../recording/reading.ts';
 import { CRASHED, FRESH, STATE_BITS, type Recording } from '../../recording/recording.ts';
 import { DISTINCT_VALUE_SHAPES, markerOf, type Hue, type Role, type Shape } from '../../recording/views/roles.ts';
 import { categoriesOf, rolesAfter } from '../../recording/views/scene.ts';
 import type { Category, Context } from '../../recording/views/view.ts';
 import { inline, type Span, type Style } from '../../terminal/line.ts';
 import { groupOf } from '../../recording/views/values.ts';
-import { escaped, valueText } from '../../host/node/notation.ts';
+import { escaped, updateLabels, valueText } from '../../host/node/notation.ts';
 
 /** A symbol, and what it means. */
 export interface Key extends Span {
@@ -52,6 +52,7 @@ const SHAPES: Readonly<Record<Shape, string>> = {
   triangle: '◭',
   cross: '✘',
 };
+const PAUSE_SYMBOL = '◫';
 
 const MAX_TAG_LENGTH = 5;
 const NEW: Span = { text: '@', style: 'fresh' };
@@ -62,7 +63,8 @@ const COUNTED: readonly Role[] = ['hot', 'cooled', 'aware', 'right'];
 export function symbolOf(role: Role, unicode: boolean): Span {
   const { hue, shape, ascii: letter } = markerOf(role);
   const hasShape = unicode && (typeof role !== 'number' || role < DISTINCT_VALUE_SHAPES);
-  return { text: hasShape ? SHAPES[shape] : letter, style: role === 'down' ? 'bad' : STYLES[hue] };
+  const symbol = role === 'paused' ? PAUSE_SYMBOL : SHAPES[shape];
+  return { text: hasShape ? symbol : letter, style: role === 'down' ? 'bad' : STYLES[hue] };
 }
 
 /** In the network, an ASCII period would get lost among the lines. */
@@ -81,18 +83,26 @@ export function lostSymbol(unicode: boolean): Span {
   return { text: unicode ? '✕' : 'x', style: 'dead' };
 }
 
-/** The value that each live node holds `at` milliseconds into a round, in one column per character. */
-export function valueTags(recording: Recording, round: number, at = Infinity): (Span | undefined)[] {
+/** What a node holds, in ever shorter forms. */
+export interface Tag {
+  readonly texts: readonly string[];
+  readonly style: Style;
+}
+
+/** The update that each live node holds `at` milliseconds into a round, in one column per character. */
+export function valueTags(recording: Recording, round: number, at = Infinity): (Tag | undefined)[] {
   const { frames, values, scenario } = recording;
   const cells = [...frames[at === Infinity ? round : Math.max(0, round - 1)]!.cells];
   const changes = at === Infinity ? [] : (frames[round]!.motion?.changes ?? []);
   for (const change of changes) if (change.at <= at) cells[change.node] = change.state.cell;
-  return cells.slice(0, scenario.nodes).map((cell) => {
+  return cells.slice(0, scenario.nodes).map((cell, node) => {
     const role = (cell & CRASHED) === 0 ? groupOf(recording, valueIn(cell)) : undefined;
     if (role === undefined) return undefined;
     const value = values[valueIn(cell)]!;
     const text = value === '' ? '""' : narrow(valueText(value, values, MAX_TAG_LENGTH));
-    return { text, style: symbolOf(role, false).style };
+    const update = lastStored(recording, node, round, at);
+    const texts = [...(update === undefined ? [] : updateLabels(text, update)), text, text.slice(1, -1)];
+    return { texts, style: symbolOf(recording.cluster?.paused.includes(node) ? 'paused' : role, false).style };
   });
 }
 

@@ -12,7 +12,8 @@ const MIN_CHART_WIDTH = 36;
 const MAX_CHART_ROWS = 14;
 const NAME_WIDTH = 12;
 const STATE_WIDTH = 12;
-const VALUE_WIDTH = 8;
+const VALUE_WIDTH = 14;
+const TIGHT_VALUE_WIDTH = 8;
 /** In a low window, the table is split into columns of at least this width. */
 const MIN_COLUMN_WIDTH = 26;
 
@@ -61,8 +62,10 @@ function memberRows(context: FrameContext, isTight: boolean): Line[] {
     if (isDown(frame, node)) return join(name, line('DOWN', 'dead'));
     const state = upOrPaused(film, node);
     const view = describeView(believed(node, BELIEF_CODES.dead), believed(node, BELIEF_CODES.suspect));
-    const condition = line(state, state === 'up' ? 'other' : 'infective');
-    const value = values[node] === undefined ? [] : [values[node]];
+    const condition = line(state, state === 'up' ? 'other' : symbolOf('paused', false).style);
+    const tag = values[node];
+    const text = tag?.texts.find(({ length }) => length < (isTight ? TIGHT_VALUE_WIDTH : VALUE_WIDTH));
+    const value = text === undefined ? [] : line(text, tag!.style);
     if (isTight) return join(name, condition, line(value.length > 0 ? ' ' : ''), value, line(', '), view);
     return join(name, fit(condition, STATE_WIDTH), hasValueColumn(context) ? fit(value, VALUE_WIDTH) : [], view);
   });

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { inline, plural } from '../../terminal/line.ts';
 import { CRASHED, FRESH, INFECTIVE, REMOVED, STATE_BITS, type Recording, type Frame } from '../../recording/recording.ts';
-import { isDown, toldBy, valueIn } from '../../recording/reading.ts';
+import { isDown, lastStored, toldBy, valueIn } from '../../recording/reading.ts';
 import { wayTo, wayWords } from '../panels/order.ts';
 import { named, kindWords } from './words.ts';
 import type { MessageSigns, News } from './topic.ts';
@@ -48,9 +48,12 @@ const STATE_WORDS: Record<number, string> = { [FRESH]: 'new this round', [INFECT
 export function knowerWords(film: Recording, frame: Frame, node: NodeId, withValue: boolean, role?: string): [string, string] {
   const cell = frame.cells[node]!;
   const states = [...(isDown(frame, node) ? ['crashed'] : []), role ?? STATE_WORDS[cell & STATE_BITS]].filter((word) => word !== undefined);
+  if (film.cluster?.paused.includes(node)) states.unshift('paused');
   const way = wayTo(film, node, frame.round);
   const value = valueIn(cell);
-  const holds = withValue && value !== -1 ? [`holds ${valueWithVersion(film, film.values[value]!)}`] : [];
+  const stored = lastStored(film, node, frame.round);
+  const held = (): string => (stored ? inline(updateText(stored)) : valueWithVersion(film, film.values[value]!));
+  const holds = withValue && value !== -1 ? [`holds ${held()}`] : [];
   const how = way.length === 0 ? 'not reached yet' : value === -1 ? 'no longer holds a value' : way.length === 1 ? `received a client write in round ${way[0]!.round}` : `heard it ${wayWords(way)}`;
   const others = toldBy(film, node, frame.round);
   return [`node ${node}: ${[...states, ...holds, how].join(', ')}`, others.length === 0 ? 'has not informed any peers' : `informed ${others.join(' ')}`];

@@ -3,9 +3,13 @@ import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { bundleInto } from '../../../src/cluster/bundle.ts';
+import { Cluster } from '../../../src/cluster/cluster.ts';
 import type { RoundReport } from '../../../src/cluster/report.ts';
+import { updateText } from '../../../src/host/node/notation.ts';
 import { removeFolder } from '../../../src/platform/fs/remove.js';
+import { KNOB_DEFAULTS, nodeKnobs } from '../../../src/sim/knobs.ts';
 import { ROOT, rumorHere } from '../support/cli.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-cluster-'));
@@ -133,6 +137,41 @@ test.each([
   expect(await cluster.said(sentence)).toContain(name === 'spins' ? sentence : 'node rumor step 8');
   cluster.parent.kill('SIGKILL');
   await cluster.ended;
+});
+
+test.each([
+  ['a key press', false, '"a" v1 by 1'],
+  ['a script', true, '"b" v2 by 0'],
+])('across a partition, the versions of %s decide which write wins', async (_, isScripted, winner) => {
+  const code = await bundleInto(folder, join(ROOT, 'solutions/08-cluster/cluster.ts'));
+  const cluster = new Cluster({
+    program: await bundleInto(folder, join(ROOT, 'src/cluster/member.ts')),
+    codeOf: () => code,
+    nodes: 2,
+    host: '127.0.0.1',
+    first: 0,
+    seed: 1,
+    round: 100,
+    knobs: nodeKnobs(KNOB_DEFAULTS),
+    secret: 'secret',
+    isScripted,
+    listener() {},
+    onFailure() {},
+  });
+  onTestFinished(() => cluster.close());
+  const errors = async () => (await cluster.look(60_000)).errors;
+  const held = async () =>
+    [...(await cluster.look(60_000)).minds.values()].map(({ known }) => known.find(({ key }) => key === 'rumor'));
+  await cluster.open();
+  await expect.poll(errors).toEqual([]);
+  cluster.perform({ do: 'cut', first: 0, last: 0, round: 0 });
+  cluster.perform({ do: 'write', id: 1, value: 'a', round: 0 });
+  await held();
+  cluster.perform({ do: 'write', id: 0, value: 'b', round: 0 });
+  expect((await held()).map((update) => update?.value)).toEqual(['b', 'a']);
+  cluster.perform({ do: 'heal', round: 0 });
+  await expect.poll(errors).toEqual([]);
+  expect((await held()).map(updateText)).toEqual([winner, winner]);
 });
 
 test('who knows another secret is told of once, and who joins nobody is told so', async () => {

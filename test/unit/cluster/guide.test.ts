@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { Guide } from '../../../src/cluster/guide.ts';
 import type { Deed } from '../../../src/cluster/script.ts';
+import type { Update } from '../../../src/gossip/types.ts';
 import type { Happening } from '../../../src/host/node/trace.ts';
 import { Recorder } from '../../../src/recording/recorder.ts';
 import { defineScenario } from '../../../src/sim/scenario.ts';
@@ -16,7 +17,9 @@ function cluster(paused: number[] = []) {
   });
   const recording = () => ({ ...recorder.soFar(), view: guide.view, cluster: { paused } });
   let round = 0;
+  const situation = () => ({ recording: recording(), frame: recorder.closeRound(), selected: 0 });
   return {
+    state: (isCorrect = false) => guide.state(situation(), isCorrect),
     screen: (columns: number, rows: number) =>
       drawFrame(recording(), round, { columns, rows }, { unicode: true, mark: 0 }).map(textOf).join('\n'),
     /** Plays one round, and returns the sentence. */
@@ -25,16 +28,17 @@ function cluster(paused: number[] = []) {
       for (const event of [{ type: 'round' } as const, ...events])
         recorder.listen({ ...event, round, at: 1000 * round });
       if (action !== undefined) guide.note({ ...action, round } as Deed);
-      const frame = recorder.closeRound();
-      const sentence = guide.sentence({ recording: recording(), frame, selected: 0 });
+      recorder.closeRound();
+      const sentence = guide.sentence(situation());
       expect(sentence.length).toBeLessThan(80);
       return sentence;
     },
   };
 }
 
-const hold = (value: string, ...nodes: number[]) =>
-  nodes.map((node) => ({ type: 'learned', node, update: { key: 'rumor', value, version: 1, writer: 0 } }) as Happening);
+const update = (value: string, version: number, writer: number) => ({ key: 'rumor', value, version, writer });
+const [A, B, C] = [update('a', 1, 0), update('b', 2, 2), update('c', 2, 0)];
+const hold = (update: Update, ...nodes: number[]) => nodes.map((node) => ({ type: 'learned', node, update }) as const);
 const believe = (belief: 'alive' | 'dead') =>
   [1, 2, 3].map((node) => ({ type: 'believes', node, peer: 0, belief }) as const);
 const write = (id: number, value: string) => ({ do: 'write', id, value });
@@ -47,28 +51,62 @@ test('the guide leads from a crash to the write that survives', () => {
   expect(after(undefined, ...believe('dead'))).toContain('After 1 round, all peers see node 0 dead. Press b');
   expect(after({ do: 'start', id: 0 }, { type: 'restarted', node: 0 })).toContain('joining');
   expect(after(undefined, ...believe('alive'))).toContain('Press w to write "a"');
-  expect(after(write(0, 'a'), ...hold('a', 0))).toContain('Watch it spread');
-  expect(after(undefined, ...hold('a', 1, 2, 3))).toContain('Press c to partition');
-  expect(after(PARTITION)).toContain('Press w to write "b"');
-  expect(after(write(0, 'b'), ...hold('b', 0, 1))).toContain('Press 2, then w, to write "c"');
-  expect(after(write(2, 'c'), ...hold('c', 2))).toContain('Which will survive?');
-  expect(screen(81, 10)).toMatch(/∎"b" +∎"b" +❖"c" +◉"a"/);
-  expect(screen(100, 30).match(/[∎❖◉]"\w"|"\w"[∎❖◉]/g)).toHaveLength(4);
+  expect(after(write(0, 'a'), ...hold(A, 0))).toContain('writes "a" v1 by 0. Watch it spread');
+  expect(after(undefined, ...hold(A, 1, 2, 3))).toContain('Press c to partition');
+  expect(after(PARTITION)).toContain('Press 2, then w, to write "b"');
+  expect(after(write(2, 'b'), ...hold(B, 2, 3))).toContain('Press w to write "c"');
+  expect(after(write(0, 'c'), ...hold(C, 0))).toContain('"b" v2 by 2 and "c" v2 by 0. Which survives?');
+  expect(screen(81, 10)).toMatch(/❖"c" v2 +◉"a" v1 +∎"b" v2 +∎"b" v2 *\n/);
+  expect(screen(100, 30).match(/[∎❖◉]"\w" v\d by \d|"\w" v\d by \d[∎❖◉]/g)).toHaveLength(4);
   expect(after({ do: 'heal' })).toContain('until they converge');
-  expect(after(undefined, ...hold('c', 0, 1, 3))).toContain('All hold "c": the last writer wins, and "b" is silently');
+  expect(after(undefined, ...hold(B, 0, 1))).toBe(
+    'All hold "b" v2 by 2: higher writer ID wins. "c" v2 by 0 is lost. q continues.',
+  );
 });
 
-test('it reports the value that the nodes hold, even if the last write lost', () => {
+test.each([
+  [C, B, B, 'All hold "b" v2 by 2: higher writer ID wins. "c" v2 by 0 is lost.'],
+  [B, A, B, 'All hold "b" v2 by 2: higher version wins. "a" v1 by 0 is lost.'],
+  [C, B, C, 'All hold "c" v2 by 0. "b" v2 by 2 is lost: no live node had it.'],
+])('it says why the value that the nodes hold has won (%#)', (first, second, held, sentence) => {
   const { after } = cluster();
   after(PARTITION);
-  after(write(0, 'a'), ...hold('a', 0));
-  after(write(3, 'b'), ...hold('b', 3));
-  expect(after({ do: 'heal' }, ...hold('a', 1, 2, 3))).toContain('holds "a". The last write, "b", is lost');
+  for (const each of [first, second]) after(write(each.writer, each.value), ...hold(each, each.writer));
+  const crashes = held === C ? [{ type: 'crashed', node: 2 } as const] : [];
+  expect(after({ do: 'heal' }, ...crashes, ...hold(held, 0, 1, 2, 3))).toContain(sentence);
+});
+
+test('it explains a version that a restarted node has used again', () => {
+  const { after, state } = cluster();
+  after(write(0, 'a'), ...hold(A, 0, 1, 2, 3));
+  after({ do: 'start', id: 0 }, { type: 'restarted', node: 0 });
+  expect(after(write(0, 'b'), ...hold(update('b', 1, 0), 0))).toContain('"b" v1 by 0 and "a" v1 by 0 tie forever');
+  expect(state()).toBe('diverged');
+});
+
+test('the header says "diverged" only while the nodes hold different updates', () => {
+  const { after, state } = cluster();
+  const stateAfter = (...round: Parameters<typeof after>) => {
+    after(...round);
+    return state();
+  };
+  expect(stateAfter(PARTITION)).toBeUndefined();
+  expect(stateAfter(undefined, ...hold(A, 0, 1, 2, 3))).toBeUndefined();
+  expect(stateAfter(undefined, ...hold(update('a', 8, 2), 2, 3))).toBe('diverged');
+  expect(stateAfter({ do: 'heal' })).toBe('still converging');
+  expect(stateAfter(undefined, ...hold(update('a', 8, 2), 0, 1))).toBe('membership converging');
+  expect(state(true)).toBe('converged');
+});
+
+test('a paused node has its own symbol, and keeps its value', () => {
+  const { after, screen } = cluster([2]);
+  after(write(0, 'a'), ...hold(A, 0, 2));
+  expect(screen(81, 10)).toMatch(/◉"a" v1 +❍ +◫"a" v1[^]*◫ paused: 1/);
 });
 
 test('it announces no result before a write is reported, and says when one is overdue', () => {
   const { after } = cluster();
-  after(write(0, 'a'), ...hold('a', 0, 1, 2, 3));
+  after(write(0, 'a'), ...hold(A, 0, 1, 2, 3));
   after(write(0, 'b'));
   const sentences = Array.from({ length: 40 }, () => after(undefined));
   expect(sentences[0]).toContain('writes "b"');
@@ -87,6 +125,6 @@ test('the two sides never write the same value', () => {
 
 test('in a tight row, each value stays beside its own node', () => {
   const { after, screen } = cluster();
-  after(write(0, 'a'), ...hold('a', 0, 2));
+  after(write(0, 'a'), ...hold(A, 0, 2));
   expect(screen(12, 10)).toContain('◉a ❍  ◉a ❍');
 });

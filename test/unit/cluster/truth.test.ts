@@ -46,5 +46,10 @@ test('a write that died with all who knew it is asked of nobody, and the one bef
   expect(left(true, [], [about(0)])).toEqual([]);
   expect(left(true, [], [older])).toEqual([older]);
   expect(left(true, [older], [RUMOR])).toEqual([RUMOR]);
+  // Concurrent writes share a version, and a restarted writer may even reuse its own.
+  const [rival, reused] = [{ ...RUMOR, value: 'b', writer: 0 }, { ...RUMOR, value: 'c' }];
+  expect(left(true, [rival])).toEqual([rival]);
+  expect(left(true, [rival], [RUMOR])).toEqual([RUMOR]);
+  expect(left(true, [reused])).toEqual([reused]);
   expect(left(false, [], [older])).toEqual([RUMOR]);
 });

@@ -3,9 +3,9 @@ import type { NodeId } from '../../../gossip/types.ts';
 import type { Flight } from '../../../recording/recording.ts';
 import type { Role } from '../../../recording/views/roles.ts';
 import type { Link, SceneMessage } from '../../../recording/views/view.ts';
-import type { Size, Span } from '../../../terminal/line.ts';
+import type { Size } from '../../../terminal/line.ts';
 import type { Pen, Point, Sketch } from '../../../terminal/sketch.ts';
-import { badgeOf, lostSymbol, narrow, nodeSymbol, symbolOf } from '../glyphs.ts';
+import { badgeOf, lostSymbol, narrow, nodeSymbol, symbolOf, type Tag } from '../glyphs.ts';
 import type { Geometry } from './geometry.ts';
 import type { MovingMessage } from '../../../recording/story/spotlight.ts';
 
@@ -148,8 +148,8 @@ export interface NodeMarks {
   readonly named?: readonly NodeId[] | undefined;
   /** The nodes have been moved from their usual order, so a few numbers would mislead. */
   readonly isReordered: boolean;
-  /** The value that each node holds, in quotes, to print beside it where there is room. */
-  readonly values?: readonly (Span | undefined)[] | undefined;
+  /** What each node holds, to print beside it where there is room. */
+  readonly values?: readonly (Tag | undefined)[] | undefined;
 }
 
 export function drawNodes(sketch: Sketch, geometry: Geometry, roles: readonly Role[], marks: NodeMarks): void {
@@ -191,13 +191,17 @@ export function drawNodes(sketch: Sketch, geometry: Geometry, roles: readonly Ro
     taken.push({ at, width: String(node).length, margin: 0 });
     sketch.text(at, String(node), { style: 'dim', rank: RANKS.label });
   });
+  const { divider = -1 } = geometry;
   marks.values?.forEach((value, node) => {
     if (value === undefined) return;
     const { x, y } = places[node]!;
-    const neighbor = Math.min(...places.filter((other) => other.y === y && other.x > x).map((other) => other.x));
-    for (const text of [value.text, value.text.slice(1, -1)]) {
+    const onRight = places.filter((other) => other.y === y && other.x > x).map((other) => other.x);
+    // The last node of a row gets no more room than the others, so that equal updates look equal.
+    const neighbor = Math.min(...onRight, x + (geometry.spacing ?? Infinity));
+    for (const text of value.texts) {
       const width = text.length;
-      const starts = geometry.isRow === true ? [x + 1, x + 2, x + 4] : [x + 1, x - width];
+      const sides = x < divider && x + width >= divider ? [x - width, x + 1] : [x + 1, x - width];
+      const starts = geometry.isRow === true ? [x + 1, x + 2, x + 4] : sides;
       const start = starts.find((left) => left + width < neighbor && isFree({ x: left, y }, width));
       if (start === undefined) continue;
       taken.push({ at: { x: start, y }, width, margin: 0 });

@@ -32,6 +32,8 @@ export interface Geometry extends Size {
   readonly labelsAll: boolean;
   /** The nodes are in one row, so text on the left of a node would seem to belong to its neighbor. */
   readonly isRow?: boolean;
+  /** The columns per node in that row. */
+  readonly spacing?: number;
   /** The column between the first `split` nodes of the order and the rest. */
   readonly divider?: number;
 }
@@ -142,8 +144,8 @@ export function rowSpacing(nodes: number, columns: number): number {
   return Math.min(MAX_ROW_SPACING, Math.floor((columns - 2) / Math.max(1, nodes - 1)));
 }
 
-/** One row of nodes below arcs. With `hasLabels`, the last row is for their numbers. */
-export function arcs({ order, split }: Seating, size: Size, hasLabels: boolean): Geometry {
+/** One row of nodes below arcs. `hasLabels` keeps a row for their numbers, and `hasTags` room for their values. */
+export function arcs({ order, split }: Seating, size: Size, hasLabels: boolean, hasTags = false): Geometry {
   const spacing = rowSpacing(order.length, size.columns);
   const height = size.rows - (hasLabels ? 2 : 1);
   const width = spacing * (order.length - 1);
@@ -154,7 +156,8 @@ export function arcs({ order, split }: Seating, size: Size, hasLabels: boolean):
     places,
     labelsAll: spacing >= 3,
     isRow: true,
-    divider: Math.floor(1.5 + (split - 0.5) * spacing),
+    spacing,
+    divider: Math.floor(1.5 + split * spacing - Math.min(spacing / 2, hasTags ? 2 : Infinity)),
     path: cached((from, to) => {
       const [a, b] = [places[from]!, places[to]!];
       // Longer arcs are higher, so they nest. A reply flies lower than the message that it answers.

@@ -119,7 +119,7 @@ function stageOf(round: RoundScene, area: Area): Stage {
   if (known?.key === key) return known;
   const { recording, frame } = round.context;
   const shown = sampleMessages(round.messages, area);
-  const geometry = geometryOf(seatingIn(recording, frame.round), area);
+  const geometry = geometryOf(seatingIn(recording, frame.round), area, recording.cluster !== undefined);
   const stage = { key, geometry, shown, warp: warpOf(shown.map(({ flight }) => flight)) };
   STAGES.set(round, stage);
   return stage;
@@ -131,8 +131,8 @@ function seatingIn(recording: Recording, round: number): Seating {
   return seatingOf(recording.scenario.nodes, side);
 }
 
-function geometryOf(seating: Seating, area: Area): Geometry {
-  return area.form === 'ring' ? ring(seating, area) : arcs(seating, area, area.hasLabels === true);
+function geometryOf(seating: Seating, area: Area, hasTags = false): Geometry {
+  return area.form === 'ring' ? ring(seating, area) : arcs(seating, area, area.hasLabels === true, hasTags);
 }
 
 function messageLegend(messages: readonly MovingMessage[], unicode: boolean): Key[] {
