@@ -1,4 +1,7 @@
+import { setImmediate } from 'node:timers/promises';
 import { onTestFinished, vi } from 'vitest';
+import { ProgressBoard } from '../../../../src/classroom/live/board/board.ts';
+import { openSeats } from '../../../../src/classroom/live/hosted-seats.ts';
 import { simulateClass, type SimulatedMember } from '../../../../src/classroom/live/simulated-class.ts';
 import type { View } from '../../../../src/classroom/live/projector-view.ts';
 import { openProjector, type Projector } from '../../../../src/classroom/live/projector.ts';
@@ -9,6 +12,10 @@ import { CODE } from '../../cluster/virtual-cluster.ts';
 export interface VirtualProjector {
   readonly projector: Projector;
   readonly simulated: readonly SimulatedMember[];
+  /** The ID of the sender of each datagram so far. */
+  readonly senders: readonly number[];
+  /** Sends one request, as a browser tab or a phone does every second. */
+  poll(name: string): Promise<void>;
   /** Advances the clock, and returns the view at every half second. */
   advance(seconds: number): View[];
 }
@@ -20,9 +27,14 @@ export async function openVirtualProjector(count: number): Promise<VirtualProjec
   onTestFinished(() => void vi.useRealTimers());
   const clock = new VirtualClock();
   const network = new MemoryNetwork(clock, 5);
+  const senders: number[] = [];
   const openTransports = async (id: number): Promise<Transports> => {
     const transport = network.open(`at-${id}`);
-    return { transport, addresses: [transport.address] };
+    const send: typeof transport.send = (to, datagram) => {
+      senders.push(id);
+      transport.send(to, datagram);
+    };
+    return { transport: { ...transport, send }, addresses: [transport.address] };
   };
   const setup = { code: CODE, secret: 'secret', clock };
   const simulated: SimulatedMember[] = [];
@@ -40,6 +52,15 @@ export async function openVirtualProjector(count: number): Promise<VirtualProjec
       clock.pass(500);
       return projector.view();
     });
+  const board = new ProgressBoard(() => clock.now());
+  const { route } = openSeats({ ...setup, seeds: ['at-100'], ticket: 'ticket', board, openTransports });
+  async function poll(name: string): Promise<void> {
+    vi.setSystemTime(1_000_000 + clock.now());
+    const seat = Buffer.from(name).toString('hex').padEnd(24, '0');
+    route.post!(new URLSearchParams('ticket'), JSON.stringify({ seat, badge: { name } }));
+    // A new seat's node starts once its sockets have opened.
+    await setImmediate();
+  }
   advance(10);
-  return { projector, simulated, advance };
+  return { projector, simulated, senders, poll, advance };
 }
