@@ -5,7 +5,7 @@ import { defineScenario, type Scenario } from '../../src/sim/scenario.ts';
 import { Simulation } from '../../src/sim/simulate.ts';
 import type { TraceEvent } from '../../src/host/node/trace.ts';
 import { replayCommand, type Spot } from '../../src/course/scenario/replay.ts';
-import { STEPS, standardScenario } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, standardScenario, type Step } from '../../src/course/content/steps.ts';
 import { NodeFault } from '../../src/host/node/node-fault.ts';
 import { seed } from './seed.ts';
 import { currentInput } from './test-input.ts';
@@ -57,11 +57,19 @@ export function run<M extends Message>(
  * rounds were over gives the `rounds` that it saw, so that the replay ends where the test did.
  */
 export function replayOf(stepNumber: number, changes: Partial<Scenario>, spot?: Spot): string {
-  return replayCommand(ROOT, STEPS[stepNumber - 1]!, scenarioOf(stepNumber, changes), spot);
+  return replayCommand(ROOT, registeredStep(stepNumber), scenarioOf(stepNumber, changes), spot);
 }
 
 /** The run of a step, with some of it changed. */
 export function scenarioOf(stepNumber: number, changes: Partial<Scenario> = {}): Scenario {
-  const standard = standardScenario(STEPS[stepNumber - 1]!);
+  const standard = standardScenario(registeredStep(stepNumber));
   return defineScenario({ ...standard, seed: seed(standard.seed), ...changes });
+}
+
+function registeredStep(stepNumber: number): Step {
+  const step = ALL_STEPS[stepNumber - 1];
+  if (step === undefined) {
+    throw new Error(`The test runs step ${stepNumber}, which is not in ALL_STEPS (src/course/content/steps.ts).`);
+  }
+  return step;
 }
