@@ -10,6 +10,7 @@ const FILES = {
   'solution.ts.txt': `solutions/${FOLDER}/flooding.ts`,
   'lesson.md': `steps/${FOLDER}/README.md`,
   'hints.md': `steps/${FOLDER}/hints.md`,
+  'slides.md': 'slides/content/flooding.md',
   'test.ts.txt': `test/${FOLDER}.test.ts`,
   'mistakes.md': `test/mistakes/${FOLDER}.md`,
 };
@@ -20,6 +21,7 @@ const REGISTRATION = {
   file: 'flooding.ts',
   title: 'Flooding',
   topic: 'rumor',
+  card: ['update', { field: 'id' }],
   scenario: { rounds: 5 },
   entry: 'node',
   settings: [],
@@ -47,9 +49,12 @@ test.runIf(HAS_TERMINAL)('a step added with its own files and one registration w
   await workshop.run('catch-up', STEP);
   const watch = workshop.terminal('start', '--no-open');
   await watch.shows(new RegExp(`Step ${NUMBER}\\b(?! of \\d\\b).*Flooding.*0 of 1 written`));
+  await watch.shows('Gossip reaches one peer per round.');
+  watch.press(' ');
+  await watch.shows('id: 3');
   const file = `steps/${FOLDER}/flooding.ts`;
   workshop.write(file, workshop.read(file).replace(/throw new Error.*/, 'return Math.max(0, size - 1);'));
-  await watch.shows('all 1 pass');
+  await watch.shows('all 2 pass');
   watch.press('n');
   await watch.shows('You finished the last step.');
   watch.press('\x03');
