@@ -69,7 +69,7 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   await phone.fill('#name', 'Phil');
   await phone.click('form button');
   await learner.locator('#room', { hasText: 'Your code is never shared' }).waitFor();
-  await learner.evaluate((items) => void Object.assign(localStorage, items), solved(2, 10));
+  await learner.evaluate((items) => void Object.assign(localStorage, items), solved(9, 10));
   await learner.fill('#room input', 'Bea');
   await learner.click('#room button');
 

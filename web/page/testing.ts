@@ -1,6 +1,6 @@
 /** Tests steps, and keeps the results from which the shared model tells their standings. */
 import { lessons, workers } from 'generated:page';
-import type { Step } from '../../src/course/content/steps.ts';
+import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
 import {
   classifyFile,
   isFinished,
@@ -15,7 +15,7 @@ import { line } from '../../src/terminal/line.ts';
 import { createHash } from '../platform/util.ts';
 import type { Files, Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { emit } from './events.ts';
-import { currentFiles, isWork, lessonAt, load, save, startersOf, workOn, type Work } from './store.ts';
+import { currentFiles, isWork, lessonAt, lessonOf, load, save, startersOf, workOn, type Work } from './store.ts';
 import { CancelledError, WorkerClient } from './worker-client.ts';
 import { syntaxErrorIn } from './syntax-error.ts';
 
@@ -103,16 +103,14 @@ export function writtenSteps(): readonly Written[] {
  * unless an earlier step has no pass.
  */
 export function testResults(): Results {
-  const results: Record<number, Tested | undefined> = {};
-  let isSound = true;
-  for (const [index, written] of writtenSteps().entries()) {
-    const lesson = lessons[index]!;
-    const stored = storedResult(lesson);
-    const hadPassed: boolean = isSound && load(`passed:${lesson.number}`, '') === workOn(lesson).source;
-    results[lesson.number] = stored ?? (hadPassed ? { of: written.fingerprint, passed: true } : undefined);
-    isSound &&= hadPassed || written.allReference || lesson.optional === true;
+  const files = writtenSteps();
+  const hadPassed = (step: Step): boolean =>
+    files[step.number - 1]!.file === 'reference' || load(`passed:${step.number}`, '') === workOn(lessonOf(step)).source;
+  function earlierResult(step: Step): Tested | undefined {
+    const isSound = [step, ...dependenciesOf(step)].every(hadPassed);
+    return isSound ? { of: files[step.number - 1]!.fingerprint, passed: true } : undefined;
   }
-  return results;
+  return Object.fromEntries(lessons.map((lesson) => [lesson.number, storedResult(lesson) ?? earlierResult(lesson)]));
 }
 
 function storedResult({ number }: Lesson): Tested | undefined {
