@@ -17,17 +17,17 @@ type Send = (peer: number, update: Update) => void;
 type Settings = { fanout: number; k: number; randomInt: (below: number) => number };
 
 export function createNode(peers: readonly number[], settings: Settings): Node {
-  const { k, randomInt } = settings;
-  const fanout = Math.min(settings.fanout, peers.length);
+  const { fanout, k, randomInt } = settings;
 
   // The store holds the newest update for each key. Each hot rumor has a count of its redundant pushes in a row.
   const store = new Map<string, Update>();
   const hot = new Map<Update, number>();
 
-  // Peer selection: draw until there are `fanout` different peers.
+  // Peer selection: draw until there are `fanout` different peers. With fewer peers than that, take them all.
   function pickPeers(): Set<number> {
+    const n = Math.min(fanout, peers.length);
     const picked = new Set<number>();
-    while (picked.size < fanout) {
+    while (picked.size < n) {
       const i = randomInt(peers.length);
       picked.add(peers[i]!);
     }
