@@ -2,9 +2,9 @@ import type { Scenario } from '../../src/sim/scenario.ts';
 import type { TraceListener } from '../../src/host/node/trace.ts';
 import { Answers } from '../../src/canvas/model/answer.ts';
 import { beatsOf, cueBeat, endOfBeat, showBeat, type Beat } from '../model/beats.ts';
-import { figuresOf } from '../model/figures.ts';
+import { figuresOf, namedTotal, type Figure } from '../model/figures.ts';
 import { codeWanted, loadNode, loadStandalone, whenCodeChanges } from '../model/code.ts';
-import type { Recording } from '../../src/recording/recording.ts';
+import type { Frame, Recording } from '../../src/recording/recording.ts';
 import type { Playhead } from '../../src/canvas/model/playhead.ts';
 import { Run } from '../../src/canvas/model/run.ts';
 import type { Across, RunState } from '../../src/canvas/model/run-state.ts';
@@ -354,10 +354,17 @@ export class GossipSim extends HTMLElement {
     if (inFrames && run.asked === undefined && beside.every((each, i) => each === this.#beside[i])) return;
     this.#beside = beside;
     this.#layout.show(run, this.#picture, position, answer);
-    const figures = figuresOf(run.film, run.frame!);
+    const figures = this.#figuresAt(run.film, run.frame!);
     this.#figures.replaceChildren(...figures.map(({ number, label }) => el('span', {}, el('b', {}, number), ` ${label}`)));
     this.#layout.fault(run.film.fault?.sentence);
     this.dispatchEvent(new CustomEvent(SHOWN, { bubbles: true }));
+  }
+
+  #figuresAt(recording: Recording, frame: Frame): Figure[] {
+    const name = this.getAttribute('figure');
+    if (name === null) return figuresOf(recording, frame);
+    const total = namedTotal(name, frame);
+    return total === undefined ? [] : [total];
   }
 
   /** The other simulations of a comparison that chart the same quantity. */

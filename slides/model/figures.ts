@@ -7,7 +7,19 @@ export interface Figure {
   readonly label: string;
 }
 
-/** At most two totals, which is all that an audience reads while a run plays. */
+/** The totals that a slide's `figure` attribute can name. */
+const TOTALS = new Map<string, (frame: Frame) => Figure>([
+  ['messages', ({ total }) => figure(total.sent + total.others, 'messages')],
+  ['lost', ({ total }) => figure(total.lost, 'lost messages')],
+  ['pairs', ({ falsePositives }) => figure(falsePositives, 'false positives (pairs of nodes)')],
+]);
+
+/** The total that `name` stands for, or undefined if it names the chart or a state of the nodes. */
+export function namedTotal(name: string, frame: Frame): Figure | undefined {
+  return TOTALS.get(name)?.(frame);
+}
+
+/** For a slide without a `figure`: at most two totals, which is all that an audience reads during a run. */
 export function figuresOf(recording: Recording, frame: Frame): Figure[] {
   const { sent, lost, duplicates, others } = frame.total;
   // Once nodes probe or sync, most messages do not carry the update that the view follows.
@@ -26,7 +38,7 @@ export function figuresOf(recording: Recording, frame: Frame): Figure[] {
         lost > 0 ? figure(lost, others > 0 ? 'pushes lost' : 'lost') : figure(duplicates, 'redundant'),
       ];
     case 'beliefs':
-      return [figure(frame.falsePositives, 'false positives')];
+      return [figure(frame.falsePositives, 'false positives (pairs)')];
     default:
       return VIEWS[recording.view].counts(recording, frame).slice(0, 2).map(splitNumber);
   }

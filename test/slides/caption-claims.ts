@@ -21,6 +21,7 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['every node has the update', ({ knowing, nodes }) => knowing === nodes],
   ['57,380 messages', ({ sent }) => sent === 57_380],
   ['After four rounds, 15 nodes', ({ knowing }) => knowing === 15],
+  ['After 319 messages', ({ sent }) => sent === 319],
   ['next round: 319 messages', ({ sent }) => sent === 319],
   ['The split stays at 18 to 22', ({ holders }) => holders[0] === 18 && holders[1] === 22],
   [
@@ -28,8 +29,8 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
     ({ holders }) => holders.every((count) => count > 10) && holders[0]! + holders[1]! === 40,
   ],
   [
-    'agree, and more than half of the 200 likes are gone',
-    ({ clients }) => clients?.truth === '200' && clients.isConverged && Number(clients.shown[0]) < 100,
+    'agree, but they count only 59 of the 200 likes',
+    ({ clients }) => clients?.truth === '200' && clients.isConverged && Number(clients.shown[0]) === 59,
   ],
   ['20 replicas still return “a”', ({ holders }) => holders[0] === 20],
   ['and all have been declared dead', ({ accused }) => accused === 40],
@@ -51,7 +52,7 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['no false positives remain', ({ falsePositives }) => falsePositives === 0],
   ['Each half has declared the other dead', ({ falsePositives }) => falsePositives === 800],
   ['nothing has changed', ({ falsePositives }) => falsePositives === 800],
-  ['800 false positives', ({ falsePositives }) => falsePositives === 800],
+  ['Before the heal: 800 pairs', ({ falsePositives }) => falsePositives === 800],
   ['After the first sync: 1,370', ({ falsePositives }) => falsePositives === 1370],
   ['the cluster stays split', ({ falsePositives }) => falsePositives === 800],
   ['the cluster recovers', ({ falsePositives }) => falsePositives === 0],

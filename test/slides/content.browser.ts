@@ -38,6 +38,17 @@ describe('the text of the deck', () => {
     }
   });
 
+  test('the title of a debrief asks a question', () => {
+    const debriefs = every.filter(({ markdown }) => markdown.includes('· the experiment'));
+    expect(debriefs.length).toBeGreaterThan(5);
+    for (const { markdown } of debriefs) expect(/^## .*/m.exec(markdown)![0]).toMatch(/\?$/);
+  });
+
+  test('every simulation names its one figure, unless it is only a chart or a decoration', () => {
+    const tags = every.flatMap(({ markdown }) => markdown.match(/<gossip-sim [^>]*>/g) ?? []);
+    expect(tags.filter((tag) => !/ (figure=|bare="chart"|autoplay)/.test(tag))).toEqual([]);
+  });
+
   test('a question that a lesson asks no more leaves its picture, and what somebody wrote there stays text', () => {
     const [slide] = slidesOf('x', '<!-- minutes=4 class="guess" -->\n{question 3}\n\nNote:\n**Say.** Ask.\n');
     expect(textOf(slide!, 'half')).toContain('## What will happen?');

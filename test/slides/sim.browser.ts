@@ -104,7 +104,7 @@ describe.skipIf(SKIP)('a picture between other slides', () => {
     await show();
     await ask((one) => one.seek(12));
     await page.keyboard.press('Enter');
-    await expect.poll(() => sim.locator('.said').textContent()).toBe('Now every node has the update.');
+    await expect.poll(() => sim.locator('.said').textContent()).toBe('After 319 messages, every node has the update.');
     expect(await ask((one) => [one.position, one.playing])).toEqual([13, false]);
     await page.keyboard.press('Enter');
     await expect.poll(() => ask((one) => one.position)).toBeGreaterThan(13);

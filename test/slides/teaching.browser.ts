@@ -46,6 +46,24 @@ describe.skipIf(SKIP)('explanatory slides', () => {
     expect(await visible('h2')).toEqual(['Detect crashed peers']);
   });
 
+  test('a simulation shows only the figure that it names', async () => {
+    const shown = async (): Promise<string[]> => {
+      await page.locator('section.present gossip-sim').evaluate((sim) => (sim as GossipSim).showPoster());
+      return visible(':is(.figures b, .legend b, .traffic, .chart)');
+    };
+    await show('All-to-all does not scale');
+    expect(await shown()).toEqual(['1,560']);
+    await goTo(page, await slideCalled(page, 'How many slow nodes are declared dead?'));
+    expect(await shown()).toEqual(['40']);
+  });
+
+  test('a simulation without a figure shows its totals, counts and chart', async () => {
+    await openDeck(page, `${inject('deck')}?step=5&slow=all@5:600`);
+    expect(await visible('.figures')).toEqual([expect.stringContaining('false positives (pairs)')]);
+    expect(await visible('.legend b')).not.toEqual([]);
+    expect(await visible('.chart')).toHaveLength(1);
+  });
+
   test('a comparison hides its answer until the next key press', async () => {
     await show('What does faster gossip cost?');
     await page.keyboard.press('PageDown');
@@ -81,9 +99,9 @@ describe.skipIf(SKIP)('explanatory slides', () => {
       expect(await page.locator(`${selector}:visible`).count()).toBe(await page.locator(selector).count());
     }
     const heights = await page
-      .locator('.stage gossip-sim:not([bare]) .chart')
+      .locator('.stage gossip-sim[figure=chart] .chart')
       .evaluateAll((all) => all.map((chart) => chart.clientHeight));
-    expect(heights.length).toBeGreaterThan(10);
+    expect(heights.length).toBeGreaterThan(5);
     expect(Math.min(...heights)).toBeGreaterThan(280);
   });
 

@@ -35,7 +35,7 @@ export class Layout {
   readonly tools: Tools;
   readonly #isStandalone: boolean;
   readonly #bar: Bar;
-  readonly #legend = new Legend();
+  readonly #legend: Legend;
   readonly #panel: Panel;
   readonly #knobs: readonly KnobControl[];
   readonly #fault = el('p', { class: 'fault', role: 'alert', hidden: '' });
@@ -48,6 +48,7 @@ export class Layout {
 
   constructor(root: ShadowRoot, run: Run, offer: Offer, actions: Actions) {
     this.#isStandalone = root.host.hasAttribute('standalone');
+    this.#legend = new Legend(root.host.getAttribute('figure') ?? undefined);
     this.tools = new Tools(run, offer.tools, actions);
     const more = button('…', () => root.host.toggleAttribute('more'), '', 'More controls: …');
     this.#bar = new Bar(run, more, actions);

@@ -24,13 +24,21 @@ export class Legend {
   readonly counts = el('p', { class: 'counts' });
   #shown: readonly Look[] = [];
   #numbers: HTMLElement[] = [];
+  readonly #featured: string | undefined;
+
+  /** States whose label starts with `featured` get the class `featured`, and are listed even if no node is in them. */
+  constructor(featured?: string) {
+    this.#featured = featured;
+  }
 
   show({ all, rare }: Looks, looks: readonly Look[], recording?: Recording, round = 0, sent: readonly SceneMessage[] = []): void {
-    const listed = all.filter((look) => !rare.includes(look) || looks.includes(look));
+    const isFeatured = ({ word }: Look): boolean => this.#featured !== undefined && word.startsWith(this.#featured);
+    const listed = all.filter((look) => !rare.includes(look) || looks.includes(look) || isFeatured(look));
     const messages = messageLooks(sent);
     const shown = [...listed, ...messages];
     if (shown.length !== this.#shown.length || shown.some((look, i) => look.word !== this.#shown[i]!.word)) {
       const made = listed.map(legendLine);
+      listed.forEach((look, i) => made[i]!.item.classList.toggle('featured', isFeatured(look)));
       this.#numbers = made.map(({ count }) => count);
       this.list.replaceChildren(...[...made, ...messages.map(legendLine)].map(({ item }) => item));
     }

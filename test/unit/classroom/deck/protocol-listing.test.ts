@@ -13,6 +13,10 @@ function signatures(html: string): string[] {
   return [...html.matchAll(/<b>function<\/b> (.*?\))/g)].map(([, signature]) => signature!);
 }
 
+test('the retry loop is listed with the limit that makes it end', () => {
+  expect(withProtocolListings('{protocol pickPeers}', SOURCE, vi.fn())).toContain('Math.min(fanout, peers.length)');
+});
+
 test('the listing has every function of the protocol, and nothing of the driver', () => {
   const html = withProtocolListings('{protocol}', SOURCE, vi.fn());
   expect(signatures(html)).toEqual([
