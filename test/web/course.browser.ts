@@ -72,6 +72,14 @@ test('a correction that would break the step is not applied', async () => {
   expect(await savedSource(page, 1)).toBe(source);
 });
 
+test('Catch up names the withheld step that fails, not an earlier one that passes', async () => {
+  const page = await openWith(Object.fromEntries([1, 2, 3].map((step) => [path(step), { source: solution(step) }])));
+  await page.goto(`${url}#4`);
+  await expectText(page, '#filename', 'rumor-decay');
+  await page.click('#catch-up');
+  await expectText(page, 'dialog', 'The solution to step 4 is not released');
+});
+
 test("Download previews the grader's points, and says which step is waiting", async () => {
   const page = await openWith({
     [path(1)]: { source: solution(1), caughtUp: true, attempt: ATTEMPT },

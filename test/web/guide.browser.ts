@@ -121,3 +121,23 @@ test('the lesson stays in front during a failure, keeps its place, and opens at 
   await page.click('text=Finish the lesson');
   await expect.poll(() => topOf('What you should see')).toBe(top);
 });
+
+test('a pass leaves the lesson alone if the step passed before, or the learner has just opened it', async () => {
+  await page.reload();
+  await page.waitForSelector('#status.good');
+  await page.mouse.move(1000, 200);
+  await replaceCode(page, SILENT);
+  await page.waitForSelector('#guide .failed', { state: 'attached' });
+  await replaceCode(page, PUSH);
+  await page.waitForSelector('#guide .stage', { state: 'attached' });
+  expect(await page.isVisible('#lesson')).toBe(true);
+
+  await replaceCode(page, SILENT);
+  await page.reload();
+  await page.click('[data-panel=guide]');
+  await page.waitForSelector('#guide .failed');
+  await replaceCode(page, PUSH);
+  await page.click('[data-panel=lesson]');
+  await page.waitForSelector('#guide .stage', { state: 'attached' });
+  expect(await page.isVisible('#lesson')).toBe(true);
+});

@@ -79,10 +79,11 @@ function openingOf(markdown: string, hasWalkthrough: boolean): string {
   return [introduction ?? [], problemIn(markdown)?.replace(/:$/, '.') ?? []].flat().join('\n\n');
 }
 
-/** The links to the tests, and the note about the rest of the lesson, stay in the lesson. */
+/** Subsections, the links to the tests, and the note about the rest of the lesson stay in the lesson. */
 function taskOf(markdown: string): string {
   const section = /^## Your task\n([^]*?)(?=^## |$(?![^]))/m.exec(markdown)?.[1] ?? '';
-  return section.replace(/^(\*\*The rest of this lesson|.*\[full tests\]).*/gm, '');
+  const summary = section.replace(/^### [^]*/m, '[Read the whole task](#your-task).');
+  return summary.replace(/^(\*\*The rest of this lesson|.*\[full tests\]).*/gm, '');
 }
 
 /** The interactive walkthrough replaces a lesson's picture. A lesson without one embeds the picture. */

@@ -61,13 +61,19 @@ function offerCatchUp(lesson: Lesson, target: Step, replaced: readonly Lesson[])
 
 async function replacedBy(target: Step): Promise<Lesson[]> {
   const files = { ...currentFiles() };
+  let withheld: Lesson | undefined;
   const trial: Trial = {
     passes: async (step) => isDone((await tryStep(step, files)).outcome),
     useSolutions(steps) {
-      for (const { path, solution } of steps.map(lessonOf)) files[path] = solution ?? files[path]!;
+      for (const lesson of steps.map(lessonOf)) {
+        if (lesson.solution === undefined) withheld ??= lesson;
+        else files[lesson.path] = lesson.solution;
+      }
     },
   };
   const kept = await stepsKeptByCatchUp(target, writtenSteps(), testResults(), (use) => use(trial));
+  // The trial means nothing from the first missing solution on.
+  if (withheld !== undefined) return [withheld];
   const others = prerequisitesOf(target).filter((step) => !kept.includes(step));
   return others.map(lessonOf).filter((each) => workOn(each).source !== each.solution);
 }

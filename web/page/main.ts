@@ -46,7 +46,8 @@ function openRoute(): void {
   const step = article ? stepOf(article) : lessons[Number(wanted) - 1];
   const previous = page;
   page = article?.id ?? String(step?.number ?? WELCOME);
-  if (route.page !== page) history.replaceState(null, '', `#${page}`);
+  // A section leaves the address, so that a reload keeps the reader's place.
+  if (route.page !== page || route.section !== undefined) history.replaceState(null, '', `#${page}`);
   closeDialog();
   if (page === previous && route.section !== undefined) return showSection(route.section);
   discardFigures();
@@ -75,9 +76,7 @@ function openRoute(): void {
   if (route.section !== undefined) showSection(route.section);
 }
 
-/** The section then leaves the address, so that the same link works again and a reload keeps the reader's place. */
 function showSection(section: string): void {
-  history.replaceState(null, '', `#${page}`);
   revealPanel('lesson');
   scrollToSection(reader, section);
   reader.focus({ preventScroll: true });
@@ -176,6 +175,14 @@ reader.addEventListener('scroll', () => {
   if (reader.offsetParent !== null) save(`scroll:${page}`, Math.round(reader.scrollTop));
 });
 addEventListener('hashchange', openRoute);
+// A link to a section of the open page adds no history entry, from which Back would lead nowhere.
+addEventListener('click', (event) => {
+  const [linked, section] = (event.target as Element).closest('a')?.getAttribute('href')?.split('?section=') ?? [];
+  if (linked !== `#${page}` || section === undefined) return;
+  event.preventDefault();
+  closeDialog();
+  showSection(section);
+});
 addEventListener('storage', ({ key }) => {
   if (lessons.some(({ path }) => key?.endsWith(path))) emit('workReplaced');
 });

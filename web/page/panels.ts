@@ -19,6 +19,7 @@ import type { Experiment } from '../../src/course/content/experiments.ts';
 import type { OpenGap } from '../../src/course/source/partial-step.ts';
 import type { Onward } from '../../src/learner/model/phase.ts';
 import { currentPhase, moveOn } from './guide/visit.ts';
+import { standingOfStep } from './testing.ts';
 
 export function showStatus(text: string, style: 'good' | 'bad' | 'dim'): void {
   byId('status').textContent = text;
@@ -104,6 +105,7 @@ function experimentButton(experiment: Experiment): HTMLElement {
 
 function renderSuccess(lesson: Lesson, { untried, nextStep }: Onward): HTMLElement {
   const guess = load<string>(`guess:${lesson.number}`, '');
+  const isCaughtUp = workOn(lesson).caughtUp && standingOfStep(lesson) === 'caught up';
   // After the last required step come the optional ones.
   const next = nextStep ?? lessons[lesson.number];
   const style = untried === undefined ? 'button primary' : '';
@@ -113,7 +115,7 @@ function renderSuccess(lesson: Lesson, { untried, nextStep }: Onward): HTMLEleme
   return el(
     'div',
     { class: 'success' },
-    el('h2', { class: 'good' }, `Step ${lesson.number} ${workOn(lesson).caughtUp ? 'was caught up' : 'is done'}`),
+    el('h2', { class: 'good' }, `Step ${lesson.number} ${isCaughtUp ? 'was caught up' : 'is done'}`),
     el(
       'p',
       { class: 'row wrap' },

@@ -8,6 +8,7 @@ import { on } from '../events.ts';
 import { selectPanel, sidePanel } from '../layout.ts';
 import { partsOf, type Material, type Part } from './parts.ts';
 import { currentPhase, noteInVisit } from './visit.ts';
+import { isStarter, workOn } from '../store.ts';
 
 /** The tests run after a much shorter pause, which often falls in the middle of a line. */
 const SETTLED_MS = 1200;
@@ -20,21 +21,22 @@ let timer: number | undefined;
 /** The learner has used the guide since last using anything else. */
 let isInUse = false;
 let isPending = false;
-/** A pass brings the guide to the front once per visit, after an edit. */
-let firstPass: 'unedited' | 'due' | 'shown' = 'unedited';
+/** The learner has done nothing but type since the last edit, so a first pass may bring the guide to the front. */
+let isCoding = false;
 
 export function setUpGuide(): void {
   for (const type of ['pointerdown', 'focusin', 'wheel']) {
-    addEventListener(type, ({ target }) => setInUse(panel.contains(target as Node)), { passive: true });
+    addEventListener(type, ({ target }) => noteUse(target as Node), { passive: true });
   }
   on('edited', () => {
     clearTimeout(timer);
     editedAt = performance.now();
     isInUse = isPending = false;
-    if (firstPass === 'unedited') firstPass = 'due';
-    if (currentPhase().kind !== 'opening') return;
-    noteInVisit({ isOpening: false });
-    render();
+    isCoding = true;
+    leaveOpening();
+  });
+  on('workReplaced', () => {
+    if (material !== undefined && !isStarter(material.lesson, workOn(material.lesson).source)) leaveOpening();
   });
   on('movedOn', () => {
     const hadFocus = panel.contains(document.activeElement);
@@ -46,8 +48,7 @@ export function setUpGuide(): void {
 
 export function closeGuide(): void {
   clearTimeout(timer);
-  isPending = false;
-  firstPass = 'unedited';
+  isPending = isCoding = false;
 }
 
 export function openGuide(lesson: Lesson): void {
@@ -77,8 +78,15 @@ export async function followResult(
   else timer = window.setTimeout(() => update(), editedAt + SETTLED_MS - performance.now());
 }
 
-function setInUse(value: boolean): void {
-  isInUse = value;
+function leaveOpening(): void {
+  if (currentPhase().kind !== 'opening') return;
+  noteInVisit({ isOpening: false });
+  render();
+}
+
+function noteUse(target: Node): void {
+  isInUse = panel.contains(target);
+  isCoding &&= byId('workspace').contains(target);
   if (isPending && !isInUse) update();
 }
 
@@ -86,15 +94,14 @@ function update(isFirst = false): void {
   isPending = isInUse && !isFirst;
   const { kind } = currentPhase();
   // Half-typed code says nothing new, so the last picture stays.
-  if (isPending || (kind === 'broken' && !isFirst)) return;
+  const isHeld = isPending || (kind === 'broken' && !isFirst);
+  panel.querySelector('.failed')?.classList.toggle('outdated', isHeld);
+  if (isHeld) return;
   if (kind === 'failing' || kind === 'writing') noteInVisit({ experiment: undefined });
-  if (render() && !isFirst) markNews(true);
-  if (kind !== 'passed' || firstPass !== 'due') return;
-  firstPass = 'shown';
-  const lesson = byId('lesson');
-  if (sidePanel() !== 'lesson' || lesson.contains(document.activeElement) || lesson.matches(':hover')) return;
-  selectPanel('guide');
-  markNews(false);
+  const isFirstPass = kind === 'passed' && material!.hasSeenRun !== true;
+  const hasChanged = render();
+  if (isFirstPass && isCoding && sidePanel() === 'lesson' && !byId('lesson').matches(':hover')) selectPanel('guide');
+  markNews(hasChanged && !isFirst);
 }
 
 /** Parts that stay the same keep their elements. Returns whether anything changed. */

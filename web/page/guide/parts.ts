@@ -15,6 +15,7 @@ import { renderExperiment } from '../lesson/experiment.ts';
 import { addFigure, renderFigure } from '../lesson/figure.ts';
 import { renderExcerpt, renderWalkthrough } from '../lesson/lesson.ts';
 import { currentPhase, moveOn } from './visit.ts';
+import { byId } from '../dom.ts';
 
 const EXAMPLE_MESSAGES = 2;
 
@@ -37,14 +38,14 @@ export function partsOf(phase: Phase, material: Material): Part[] {
   if (phase.kind === 'opening') return [{ key: 'opening', render: () => renderOpening(lesson) }];
   if (phase.kind === 'passed') return [heading('Your code in a cluster'), runPart(material)];
   if (phase.kind === 'experiment') return [experimentPart(lesson, phase.experiment)];
+  const task = { key: 'task', render: () => renderExcerpt(lesson.task, lesson) };
   const replay = phase.kind === 'failing' ? replayOfFailure(phase.test) : undefined;
   if (replay !== undefined) {
     const render = (): HTMLElement => renderFigure(replayRun(replay, report!.replays), 'The test judged this run.');
-    return [heading('The run in which the test failed'), { key: replay, render }];
+    return [heading('The run in which the test failed'), { key: replay, render }, task];
   }
   const gap = phase.kind === 'writing' ? phase.gap?.name : report?.gap;
   const index = exampleOf(lesson.walkthrough, gap);
-  const task = { key: 'task', render: () => renderExcerpt(lesson.task, lesson) };
   const details = phase.kind === 'failing' && event !== undefined ? [eventPart(event), task] : [task];
   if (index === undefined) return [heading('Your task'), ...details];
   const example = { key: `example ${index}`, render: () => renderExample(lesson.walkthrough!, index) };
@@ -70,7 +71,8 @@ function renderOpening(lesson: Lesson): HTMLElement {
   function leave(): void {
     moveOn({ isOpening: false });
     const phase = currentPhase();
-    if (phase.kind === 'writing') focusEditor(phase.gap?.line);
+    // On a small screen, the editor would hide the task.
+    if (phase.kind === 'writing' && byId('editor').checkVisibility()) focusEditor(phase.gap?.line);
   }
   const name = el('h2', {}, `Step ${labelOf(number)}: ${title}`);
   const problem = renderExcerpt(opening, lesson);
