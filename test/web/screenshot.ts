@@ -17,7 +17,8 @@ async function openEvent(page: Page, url: string): Promise<void> {
   for (const step of STEPS.slice(0, 2)) {
     await page.goto(`${url}#${step.number}`);
     await page.waitForSelector(`text=steps/${step.folder}/`);
-    await replaceCode(page, solutionOf(ROOT, step));
+    // An exact copy of the solution would count as caught up.
+    await replaceCode(page, `// Solved.\n${solutionOf(ROOT, step)}`);
     await page.waitForSelector(`#tests :text("Step ${step.number} is done")`);
   }
   // Round 5 has a caption of its own, so the caption and the legend count the same nodes.
