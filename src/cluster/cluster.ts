@@ -272,6 +272,8 @@ export class Cluster {
 
   #write(id: NodeId, value: string): string | undefined {
     const member = this.#members.get(id)!;
+    // The write would take effect only on resuming, and could then win for no visible reason.
+    if (member.state === 'stopped' && !this.#options.isScripted) return `member ${id} is paused`;
     const version = this.#options.isScripted ? ++this.#latest : undefined;
     if (version !== undefined) this.#noteWrite(member, { key: KEY, value, version, writer: this.#numbering.idOf(id) });
     member.order({ do: 'write', key: KEY, value, version });

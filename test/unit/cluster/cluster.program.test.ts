@@ -172,6 +172,10 @@ test.each([
   cluster.perform({ do: 'heal', round: 0 });
   await expect.poll(errors).toEqual([]);
   expect((await held()).map(updateText)).toEqual([winner, winner]);
+  cluster.perform({ do: 'stop', id: 1, round: 0 });
+  const refusal = cluster.perform({ do: 'write', id: 1, value: 'c', round: 0 });
+  cluster.perform({ do: 'go', id: 1, round: 0 });
+  expect(refusal).toBe(isScripted ? undefined : 'member 1 is paused');
 });
 
 test('who knows another secret is told of once, and who joins nobody is told so', async () => {
