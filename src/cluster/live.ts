@@ -184,7 +184,8 @@ class Hand {
     const keys = menuOf<Hand>(Hand.keys, this);
     const situation = { recording, frame, selected: this.#mark };
     const caption = { text: this.#said ?? this.guide.sentence(situation), isCurrent: true };
-    const [speed, facts] = [`${round} ms/round`, this.#facts(situation)];
+    const speed = `${round} ms/round`;
+    const facts = this.#facts(situation);
     return { mark: this.#mark, timeline: this.#showsTable, status: 'LIVE', speed, facts, keys, caption };
   }
 

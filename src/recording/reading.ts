@@ -3,7 +3,16 @@ import type { NodeId, Update } from '../gossip/types.ts';
 import { isPartition } from '../sim/changes.ts';
 import type { LinkFault } from '../sim/scenario.ts';
 import type { NodeState } from './recording.ts';
-import { CRASHED, MESSAGE_SIZE, OUTCOMES, VALUE_SHIFT, type Recording, type Frame, type Outcome } from './recording.ts';
+import {
+  CRASHED,
+  MESSAGE_SIZE,
+  OUTCOMES,
+  VALUE_SHIFT,
+  type Recording,
+  type Stored,
+  type Frame,
+  type Outcome,
+} from './recording.ts';
 
 /** A message of a frame. */
 export interface Listed {
@@ -44,7 +53,8 @@ export function lastTold({ changes }: Recording, node: NodeId, round: number): M
 
 /** The update that a node of a real cluster stored last, up to `at` milliseconds into `round`. */
 export function lastStored({ stored }: Recording, node: NodeId, round: number, at = Infinity): Update | undefined {
-  return stored?.findLast((each) => each.node === node && (each.round - round || each.at - at) <= 0)?.update;
+  const isInTime = (each: Stored): boolean => each.round < round || (each.round === round && each.at <= at);
+  return stored?.findLast((each) => each.node === node && isInTime(each))?.update;
 }
 
 /** The peers that learned something from `node` up to the end of `round`, in time order. */

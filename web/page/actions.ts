@@ -72,7 +72,7 @@ async function replacedBy(target: Step): Promise<Lesson[]> {
     },
   };
   const kept = await stepsKeptByCatchUp(target, writtenSteps(), testResults(), (use) => use(trial));
-  // The trial means nothing from the first missing solution on.
+  // Without that solution, the results of the later steps are meaningless.
   if (withheld !== undefined) return [withheld];
   const others = prerequisitesOf(target).filter((step) => !kept.includes(step));
   return others.map(lessonOf).filter((each) => workOn(each).source !== each.solution);

@@ -46,7 +46,7 @@ function openRoute(): void {
   const step = article ? stepOf(article) : lessons[Number(wanted) - 1];
   const previous = page;
   page = article?.id ?? String(step?.number ?? WELCOME);
-  // A section leaves the address, so that a reload keeps the reader's place.
+  // Remove the section from the address, so that a reload keeps the reader's place.
   if (route.page !== page || route.section !== undefined) history.replaceState(null, '', `#${page}`);
   closeDialog();
   if (page === previous && route.section !== undefined) return showSection(route.section);
@@ -169,7 +169,9 @@ on('edited', () => scheduleTests(lesson!));
 on('workReplaced', refresh);
 on('resultsChanged', showProgress);
 on('movedOn', () => refreshSuccess(lesson!));
-on('panelShown', (name) => name === 'lesson' && restoreScroll());
+on('panelShown', (name) => {
+  if (name === 'lesson') restoreScroll();
+});
 reader.addEventListener('scroll', () => {
   // A hidden pane reports a position of zero.
   if (reader.offsetParent !== null) save(`scroll:${page}`, Math.round(reader.scrollTop));

@@ -17,7 +17,7 @@ import { load, workOn } from './store.ts';
 import { renderResult } from './test-result.ts';
 import type { Experiment } from '../../src/course/content/experiments.ts';
 import type { OpenGap } from '../../src/course/source/partial-step.ts';
-import type { Onward } from '../../src/learner/model/phase.ts';
+import type { NextActions } from '../../src/learner/model/phase.ts';
 import { currentPhase, moveOn } from './guide/visit.ts';
 import { standingOfStep } from './testing.ts';
 
@@ -103,7 +103,7 @@ function experimentButton(experiment: Experiment): HTMLElement {
   return button(`Now break it: ${experiment.title}`, open, 'primary');
 }
 
-function renderSuccess(lesson: Lesson, { untried, nextStep }: Onward): HTMLElement {
+function renderSuccess(lesson: Lesson, { untried, nextStep }: NextActions): HTMLElement {
   const guess = load<string>(`guess:${lesson.number}`, '');
   const isCaughtUp = workOn(lesson).caughtUp && standingOfStep(lesson) === 'caught up';
   // After the last required step come the optional ones.

@@ -9,7 +9,7 @@ import { showNotice, showProblems, showReport, showStatus } from './panels.ts';
 import { currentFiles } from './store.ts';
 import { stopSurvey, surveySteps, TEST_TIMEOUT_MS, testResults, testStep, writtenSteps } from './testing.ts';
 import { CancelledError, WorkerClient } from './worker-client.ts';
-import { openDependency } from '../../src/learner/model/standing.ts';
+import { unfinishedDependency } from '../../src/learner/model/standing.ts';
 import { followResult } from './guide/guide.ts';
 import { noteInVisit } from './guide/visit.ts';
 
@@ -57,7 +57,7 @@ async function addNotices(lesson: Lesson, report: TestReport, isCurrent: () => b
   void addProblems(lesson, report, isCurrent);
   await surveySteps(lesson);
   if (!isCurrent()) return;
-  const unfinished = openDependency(lesson, writtenSteps(), testResults());
+  const unfinished = unfinishedDependency(lesson, writtenSteps(), testResults());
   if (unfinished && !isDone(report.outcome)) {
     showNotice(`Step ${unfinished.number} has not passed yet. Finish it first, or use Catch up.`);
   }

@@ -22,7 +22,7 @@ export interface Visit {
 }
 
 /** What a learner whose step passes does next. An untried experiment comes before the next step. */
-export interface Onward {
+export interface NextActions {
   readonly untried: Experiment | undefined;
   /** Undefined after the last required step. */
   readonly nextStep: Step | undefined;
@@ -40,8 +40,8 @@ export type Phase =
   /** Shows the failure, with the picture that explains it best. */
   | { readonly kind: 'failing'; readonly test: TestOutcome; readonly evidence: Evidence | undefined }
   /** Shows the standard run. */
-  | ({ readonly kind: 'passed' } & Onward)
-  | ({ readonly kind: 'experiment'; readonly experiment: Experiment } & Onward);
+  | ({ readonly kind: 'passed' } & NextActions)
+  | ({ readonly kind: 'experiment'; readonly experiment: Experiment } & NextActions);
 
 /** A failure in a simulation sums up the whole run, unless the code threw in one event. */
 export type Evidence = 'event' | 'run';
@@ -55,8 +55,10 @@ export function phaseOf(visit: Visit): Phase {
   if (outcome.trouble !== undefined) return { kind: 'broken', test };
   if (test !== undefined) return failing(test);
   if (!isDone(outcome)) return { kind: 'writing', gap: outcome.gaps?.open[0] };
-  const onward = { untried: experiments[experimentsTried], nextStep: nextStep(ALL_STEPS[outcome.step - 1]!) };
-  return experiment === undefined ? { kind: 'passed', ...onward } : { kind: 'experiment', experiment, ...onward };
+  const nextActions = { untried: experiments[experimentsTried], nextStep: nextStep(ALL_STEPS[outcome.step - 1]!) };
+  return experiment === undefined
+    ? { kind: 'passed', ...nextActions }
+    : { kind: 'experiment', experiment, ...nextActions };
 }
 
 function failing(test: TestOutcome): Phase {

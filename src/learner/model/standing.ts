@@ -60,7 +60,7 @@ export function isFinished(standing: Standing): boolean {
 }
 
 /** The first step that `step` builds on, and that is known not to pass. */
-export function openDependency(step: Step, files: readonly Written[], tested: Results): Step | undefined {
+export function unfinishedDependency(step: Step, files: readonly Written[], tested: Results): Step | undefined {
   const earlier = dependenciesOf(step);
   return earlier[standingsOf(files, tested, earlier).indexOf('open')];
 }

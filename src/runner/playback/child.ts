@@ -56,7 +56,9 @@ async function play(request: RecordJob['request']): Promise<RecordJob['result']>
         due = elapsed * INTERVAL_FACTOR;
       }
       const { isOver } = session;
-      if (!isOver || soFar !== undefined) reportProgress<RecordJob>({ type: 'playing', round: round + 1, soFar, isOver });
+      if (!isOver || soFar !== undefined) {
+        reportProgress<RecordJob>({ type: 'playing', round: round + 1, soFar, isOver });
+      }
       // A message that is larger than the pipe's buffer is written only while the event loop runs.
       if (sentFrames > 0) await nextTurn();
     },

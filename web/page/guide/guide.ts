@@ -6,7 +6,7 @@ import type { Lesson, TestReport } from '../../protocol.ts';
 import { byId } from '../dom.ts';
 import { on } from '../events.ts';
 import { selectPanel, sidePanel } from '../layout.ts';
-import { partsOf, type Material, type Part } from './parts.ts';
+import { partsOf, type Material } from './parts.ts';
 import { currentPhase, noteInVisit } from './visit.ts';
 import { isStarter, workOn } from '../store.ts';
 
@@ -20,6 +20,7 @@ let editedAt = -Infinity;
 let timer: number | undefined;
 /** The learner has used the guide since last using anything else. */
 let isInUse = false;
+/** A result arrived while the guide was in use. */
 let isPending = false;
 /** The learner has done nothing but type since the last edit, so a first pass may bring the guide to the front. */
 let isCoding = false;
@@ -31,7 +32,8 @@ export function setUpGuide(): void {
   on('edited', () => {
     clearTimeout(timer);
     editedAt = performance.now();
-    isInUse = isPending = false;
+    isInUse = false;
+    isPending = false;
     isCoding = true;
     leaveOpening();
   });
@@ -43,12 +45,13 @@ export function setUpGuide(): void {
     render();
     if (hadFocus && !panel.contains(document.activeElement)) panel.focus({ preventScroll: true });
   });
-  on('panelShown', () => markNews(false));
+  on('panelShown', () => markTab(false));
 }
 
 export function closeGuide(): void {
   clearTimeout(timer);
-  isPending = isCoding = false;
+  isPending = false;
+  isCoding = false;
 }
 
 export function openGuide(lesson: Lesson): void {
@@ -57,7 +60,7 @@ export function openGuide(lesson: Lesson): void {
   editedAt = -Infinity;
   isInUse = false;
   render();
-  markNews(false);
+  markTab(false);
 }
 
 /** Call this with each test result. `inspect` repeats a failing test, and records its events. */
@@ -93,7 +96,7 @@ function noteUse(target: Node): void {
 function update(isFirst = false): void {
   isPending = isInUse && !isFirst;
   const { kind } = currentPhase();
-  // Half-typed code says nothing new, so the last picture stays.
+  // Keep the last picture while the code cannot run, which is usual in the middle of a line.
   const isHeld = isPending || (kind === 'broken' && !isFirst);
   panel.querySelector('.failed')?.classList.toggle('outdated', isHeld);
   if (isHeld) return;
@@ -101,7 +104,7 @@ function update(isFirst = false): void {
   const isFirstPass = kind === 'passed' && material!.hasSeenRun !== true;
   const hasChanged = render();
   if (isFirstPass && isCoding && sidePanel() === 'lesson' && !byId('lesson').matches(':hover')) selectPanel('guide');
-  markNews(hasChanged && !isFirst);
+  markTab(hasChanged && !isFirst);
 }
 
 /** Parts that stay the same keep their elements. Returns whether anything changed. */
@@ -111,13 +114,13 @@ function render(): boolean {
   if (phase.kind === 'passed') material = { ...material!, hasSeenRun: true };
   if (parts.map(({ key }) => key).join() === [...shown.keys()].join()) return false;
   if (!shown.has(parts[0]!.key)) panel.scrollTop = 0;
-  shown = new Map(parts.map(({ key, render: create }: Part) => [key, shown.get(key) ?? create()]));
+  shown = new Map(parts.map((part) => [part.key, shown.get(part.key) ?? part.render()]));
   panel.replaceChildren(...shown.values());
   return true;
 }
 
 /** A dot on the guide's tab says that it has changed behind another panel. */
-function markNews(hasChanged: boolean): void {
+function markTab(hasChanged: boolean): void {
   const { classList } = document.body;
   if (panel.checkVisibility()) classList.remove('guide-changed');
   else if (hasChanged) classList.add('guide-changed');

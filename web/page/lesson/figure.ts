@@ -23,11 +23,13 @@ const observer = new IntersectionObserver(
 on('edited', () => recorder.cancel());
 on('codeSettled', ({ trouble }) => {
   for (const [element, figure] of figures) {
-    // Half-typed code leaves the last picture in place.
-    if (element.isConnected && trouble === undefined) void figure.refresh();
-    if (element.isConnected) continue;
-    observer.unobserve(element);
-    figures.delete(element);
+    if (!element.isConnected) {
+      observer.unobserve(element);
+      figures.delete(element);
+    } else if (trouble === undefined) {
+      // Code that cannot run leaves the last picture in place.
+      void figure.refresh();
+    }
   }
 });
 

@@ -10,7 +10,7 @@ import {
 } from '../../../runner/tests/render-outcome.ts';
 import { dimmed, join, line, textOf, type Line } from '../../../terminal/line.ts';
 import { MOST_LINES, tellPrinted } from '../../../terminal/printable.ts';
-import { openDependency } from '../../model/standing.ts';
+import { unfinishedDependency } from '../../model/standing.ts';
 import { directionsBlock } from '../screen/header.ts';
 import type { Block, Priority, TextBlock } from '../screen/layout.ts';
 import type { Page, Viewport } from '../session/page.ts';
@@ -20,7 +20,7 @@ import { experimentOfferLines } from './experiment.ts';
 import { ownTestBlocks } from './own-tests.ts';
 import { isAtEnd } from '../../../view/playing/player.ts';
 import { unfinishedPicture } from '../screen/unfinished-picture.ts';
-import type { Onward } from '../../model/phase.ts';
+import type { NextActions } from '../../model/phase.ts';
 
 /** The last printed lines matter most, and a low window would show only the first. */
 const FEW_LINES = 2;
@@ -41,7 +41,7 @@ export const resultPage: Page = {
   },
 };
 
-function passingBlocks(state: WatchState, onward: Onward, { columns, compact }: Viewport): TextBlock[] {
+function passingBlocks(state: WatchState, nextActions: NextActions, { columns, compact }: Viewport): TextBlock[] {
   const outcome = state.tests.outcome!;
   const player = state.findings.players?.standard;
   // The header has the count of the required tests.
@@ -51,7 +51,7 @@ function passingBlocks(state: WatchState, onward: Onward, { columns, compact }: 
   return [
     ...ownTestBlocks(state),
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
-    { priority: 'high', lines: nextActionLines(state, onward) },
+    { priority: 'high', lines: nextActionLines(state, nextActions) },
     { priority: 'low', lines: afterRun },
     { priority: 'low', lines: problemSummaryLines(state) },
     { priority: 'high', lines: faultLines(state), minRows: 1 },
@@ -59,7 +59,7 @@ function passingBlocks(state: WatchState, onward: Onward, { columns, compact }: 
   ];
 }
 
-function nextActionLines(state: WatchState, { untried, nextStep }: Onward): Line[] {
+function nextActionLines(state: WatchState, { untried, nextStep }: NextActions): Line[] {
   if (untried !== undefined) return experimentOfferLines(state);
   const cluster = stepOf(state).reward === 'cluster' ? ', or g to run your cluster' : '';
   return [
@@ -176,7 +176,7 @@ export function brokenEarlierLines(state: WatchState): Line[] {
   const { outcome } = state.tests;
   if (outcome === undefined || isDone(outcome)) return [];
   const failure = shownFailure(state)?.failure ?? outcome.trouble?.failure;
-  const broken = openDependency(stepOf(state), state.saved.files, state.progress.tested);
+  const broken = unfinishedDependency(stepOf(state), state.saved.files, state.progress.tested);
   return broken === undefined || failure?.kind === 'todo' ? [] : [line(`  ${tellBrokenEarlier(broken.number)}`)];
 }
 
